@@ -1,7 +1,8 @@
 import { allFaults } from '../core/experiment/all-faults.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
+import { kindOfFault } from '../core/fault/kinds/index.ts'
 import type { Deed } from '../core/model/deed.ts'
-import { commandOf, type Fault } from '../core/model/fault.ts'
+import type { Fault } from '../core/model/fault.ts'
 import type { NodeId } from '../core/model/identity.ts'
 
 /** Writes what people do to a run by hand into its experiment, so that running that again does the same. */
@@ -49,7 +50,7 @@ export class HandSchedule {
  * Orders name a member, whatever its role.
  */
 export function asMeant(fault: Fault, leader: NodeId | null): Fault {
-  const isOrder = commandOf[fault.kind] !== undefined
+  const isOrder = kindOfFault(fault.kind).command !== undefined
   return 'target' in fault && fault.target === leader && !isOrder ? { ...fault, target: 'leader' } : fault
 }
 

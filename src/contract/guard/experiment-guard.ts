@@ -1,9 +1,9 @@
 import * as v from 'valibot'
 import type { DriverKind, Recording } from '../../core/experiment/experiment.ts'
 import type { ExperimentFile } from '../../core/experiment/experiment-file.ts'
+import { faultKinds } from '../../core/fault/kinds/index.ts'
 import type { WorkloadId } from '../../core/model/operation.ts'
 import { configGuard, deedGuard } from './deed-guard.ts'
-import { faultKinds } from '../../core/model/fault.ts'
 import { faultGuard } from './fault-guard.ts'
 import { choice, flag, id, list, numberWithin, problem, record, shown, text, wholeNumber } from './field.ts'
 

@@ -1,13 +1,7 @@
 import * as v from 'valibot'
-import { kindOfFault } from '../../core/fault/kinds/index.ts'
+import { faultKinds, kindOfFault } from '../../core/fault/kinds/index.ts'
 import type { FaultField } from '../../core/fault/kinds/kind-of-fault.ts'
-import {
-  faultKinds,
-  type Fault,
-  type FaultAction,
-  type FaultKind,
-  type PartitionShape,
-} from '../../core/model/fault.ts'
+import type { Fault, FaultAction, FaultKind, PartitionShape } from '../../core/model/fault.ts'
 import { choice, isObject, list, numberWithin, problem, record, shown, text } from './field.ts'
 
 /** A day in milliseconds: no run is longer. */

@@ -1,9 +1,9 @@
 import * as v from 'valibot'
+import { faultKinds } from '../../core/fault/kinds/index.ts'
 import type { LabCheck } from '../../core/lab/lab.ts'
 import type { MeasureName } from '../../core/lab/quantity.ts'
 import type { Language } from '../../core/model/sentence.ts'
 import type { LabProgress } from '../lab.ts'
-import { faultKinds } from '../../core/model/fault.ts'
 import {
   choice,
   flag,

@@ -3,14 +3,15 @@ import type { CheckSetup } from '../check/check-setup.ts'
 import { checkNames } from '../check/check-names.ts'
 import { judge } from '../check/judge.ts'
 import { ShadowDisk } from '../check/shadow-disk.ts'
-import { diskFaults, type Fault, type FaultKind } from '../model/fault.ts'
+import { beyondOf } from '../fault/beyond.ts'
+import { diskFaults } from '../fault/kinds/index.ts'
+import type { Fault, FaultKind } from '../model/fault.ts'
 import { diskIsFull } from '../fault/disk-ailment.ts'
 import { drawDeaths, stormFaults, traitorsOf } from '../fault/storm.ts'
 import { clientIds, nodeIds, type NodeId } from '../model/identity.ts'
 import type { Violation } from '../model/verdict.ts'
 import { isTransactional, type Outcome } from '../model/operation.ts'
 import {
-  beyondOf,
   completeConfig,
   type Cluster,
   type Config,

@@ -1,7 +1,8 @@
 import type { Prng } from '../base/prng.ts'
+import { beyondOf } from '../fault/beyond.ts'
+import { isOffered, stormKinds } from '../fault/kinds/index.ts'
 import type { StormSettings } from '../fault/storm.ts'
-import { uncalledFaults, faultKinds, isOffered } from '../model/fault.ts'
-import { beyondOf, type Card } from '../protocol/contract.ts'
+import type { Card } from '../protocol/contract.ts'
 
 /**
  * Which faults are on, all within the protocol's model, and how dense they come. A few kinds at a time: some mistakes need
@@ -9,9 +10,8 @@ import { beyondOf, type Card } from '../protocol/contract.ts'
  */
 export function drawSwarm(protocol: Card, nodes: number, chance: Prng): StormSettings {
   const beyond = beyondOf(protocol)
-  const possible = faultKinds.filter(
-    (kind) =>
-      !beyond.includes(kind) && !uncalledFaults.includes(kind) && isOffered(kind, protocol.administers),
+  const possible = stormKinds.filter(
+    (kind) => !beyond.includes(kind) && isOffered(kind, protocol.administers),
   )
   const kinds = chance.shuffle(possible).slice(0, chance.integer(2, 6))
   // Where no traitor can be borne one would be beyond the fault model.

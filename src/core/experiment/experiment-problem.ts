@@ -1,5 +1,6 @@
 import { checkNames } from '../check/check-names.ts'
-import { faultKinds, isOffered, type FaultKind } from '../model/fault.ts'
+import { faultKinds, isOffered } from '../fault/kinds/index.ts'
+import type { FaultKind } from '../model/fault.ts'
 import { nodeIds } from '../model/identity.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
 import { namedOn, type Card } from '../protocol/contract.ts'

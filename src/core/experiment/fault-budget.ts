@@ -1,9 +1,10 @@
+import { beyondOf } from '../fault/beyond.ts'
 import { kindOfFault } from '../fault/kinds/index.ts'
 import { isSelector } from '../fault/selector.ts'
 import type { Fault, FaultAction, Selector } from '../model/fault.ts'
 import { nodeIds, type NodeId } from '../model/identity.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
-import { beyondOf, completeConfig, type Card } from '../protocol/contract.ts'
+import { completeConfig, type Card } from '../protocol/contract.ts'
 import type { Experiment } from './experiment.ts'
 
 /** What a schedule may cost, known before it runs. */

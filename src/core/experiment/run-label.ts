@@ -1,5 +1,6 @@
+import { beyondOf } from '../fault/beyond.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
-import { beyondOf, completeConfig, type Card } from '../protocol/contract.ts'
+import { completeConfig, type Card } from '../protocol/contract.ts'
 import type { Experiment } from './experiment.ts'
 
 /** What must be said of a run wherever it is shown, because its verdicts would be misread without it. */

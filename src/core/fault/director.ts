@@ -209,7 +209,7 @@ export class FaultDirector {
 }
 
 function keepsDown({ kind }: FaultAction): boolean {
-  return kind === 'crash' || kind === 'wipe'
+  return kindOfFault(kind).keepsDown === true
 }
 
 function effectOf({

@@ -1,6 +1,7 @@
 import { prng } from '../base/prng.ts'
 import type { NodeId } from '../model/identity.ts'
 import { firstNotation, shapeOf, sidesOf, type Injection } from '../trace/injection.ts'
+import { kindNamed } from './kinds/index.ts'
 import { cutOf, linksOf, type Link } from './partition.ts'
 
 /** What lasting faults do to the links between nodes, as a picture needs it. */
@@ -27,7 +28,7 @@ export function linkTroubles(lasting: readonly ToldFault[], nodes: readonly Node
       const drawn = sidesOf(fault)
       if (drawn.length > 1) sides = [...drawn].sort((a, b) => b.length - a.length)
     } else {
-      const set = fault.kind === 'loss' || fault.kind === 'duplicate' ? lossy : slow
+      const set = ['loss', 'duplicate', 'corrupt'].includes(fault.kind) ? lossy : slow
       for (const link of touched) set.add(link)
     }
   }
@@ -36,17 +37,9 @@ export function linkTroubles(lasting: readonly ToldFault[], nodes: readonly Node
 
 /** The directed links between nodes that a fault touches; none for faults of processes. */
 export function touchedLinks(fault: ToldFault, nodes: readonly NodeId[]): readonly Link[] {
-  switch (fault.kind) {
-    case 'partition':
-      return cutLinks(fault, nodes)
-    case 'loss':
-    case 'duplicate':
-    case 'delay':
-    case 'reorder':
-      return linksOf(firstNotation(fault), fault.targets, nodes)
-    default:
-      return []
-  }
+  const strikes = kindNamed(fault.kind)?.strikes
+  if (strikes === 'sides') return cutLinks(fault, nodes)
+  return strikes === 'links' ? linksOf(firstNotation(fault), fault.targets, nodes) : []
 }
 
 /** Sides that were drawn stay as they are; all other shapes are made again from their targets. */

@@ -1,5 +1,7 @@
+// Other projects see only the declarations that they reach, and must reach every kind's line of `FaultSettings`.
+// oxlint-disable-next-line typescript/triple-slash-reference -- an import would load the kinds with the model
+/// <reference path="../fault/kinds/list.ts" preserve="true" />
 import type { NodeId } from './identity.ts'
-import type { AdminCommand } from './input.ts'
 
 /**
  * Whom a fault hits: a node (`n3`), or a selector that is resolved when the fault begins:
@@ -65,118 +67,13 @@ export const betrayals: readonly Betrayal[] = [
 /** How late a slow traitor is, in milliseconds, when the fault does not say. */
 export const slownessMs = 80
 
-export type FaultAction =
-  | { readonly kind: 'crash'; readonly target: Target }
-  | { readonly kind: 'pause'; readonly target: Target }
-  | { readonly kind: 'wipe'; readonly target: Target }
-  | {
-      readonly kind: 'partition'
-      readonly shape: PartitionShape
-      readonly target?: Target
-      readonly groups?: readonly (readonly NodeId[])[]
-      /** `everywhere` (default): clients reach both sides. `home`: each client is cut off with its home node. */
-      readonly clients?: 'everywhere' | 'home'
-    }
-  | { readonly kind: 'loss'; readonly links: LinkTarget; readonly probability: number }
-  /** `tail`: most messages are faster than the mean, and a few many times slower. */
-  | {
-      readonly kind: 'delay'
-      readonly links: LinkTarget
-      readonly meanMs: number
-      readonly jitterMs: number
-      readonly spread?: 'even' | 'tail'
-    }
-  /** A message arrives with other numbers in it, and nobody notices. */
-  | { readonly kind: 'corrupt'; readonly links: LinkTarget; readonly probability: number }
-  | { readonly kind: 'duplicate'; readonly links: LinkTarget; readonly probability: number }
-  /** With the given probability a message is held back by up to `windowMs`, so that later ones overtake it. */
-  | {
-      readonly kind: 'reorder'
-      readonly links: LinkTarget
-      readonly probability: number
-      readonly windowMs: number
-    }
-  | { readonly kind: 'transfer-leadership'; readonly target: Target }
-  | { readonly kind: 'add-member'; readonly target: Target }
-  | { readonly kind: 'add-learner'; readonly target: Target }
-  | { readonly kind: 'remove-member'; readonly target: Target }
-  /** Fail-over by hand: the node itself is told to take over, whoever leads. */
-  | { readonly kind: 'promote'; readonly target: Target }
-  /** `delayMs`: how late a `slow` traitor is. */
-  | {
-      readonly kind: 'byzantine'
-      readonly target: Target
-      readonly behaviour: Betrayal
-      readonly delayMs?: number
-    }
-  /** The node's own clock jumps forward by the offset and goes so much faster (or, below zero, slower) while it lasts. */
-  | {
-      readonly kind: 'clock'
-      readonly target: Target
-      readonly offsetMs: number
-      readonly driftPercent: number
-    }
+/** Whom a fault strikes and how hard, by its kind. Each file of `fault/kinds/` adds its own line. */
+// oxlint-disable-next-line typescript/no-empty-object-type -- the kinds fill it
+export interface FaultSettings {}
 
-  /** The node needs that long for each message, one after the other. */
-  | { readonly kind: 'slow-node'; readonly target: Target; readonly stepMs: number }
-  /** Every sync of the node's disk takes that much longer. */
-  | { readonly kind: 'slow-disk'; readonly target: Target; readonly delayMs: number }
-  /** The disk takes no more writes. */
-  | { readonly kind: 'full-disk'; readonly target: Target }
-  /** The disk calls everything safe at once; at the next power cut all that it took since the fault began is gone. */
-  | { readonly kind: 'lost-sync'; readonly target: Target }
-  /** When the fault ends the node comes back with its disk as it was when the fault began. */
-  | { readonly kind: 'rollback'; readonly target: Target }
-  /** The node restarts, and one row of its disk cannot be read any more. */
-  | { readonly kind: 'bit-rot'; readonly target: Target }
+export type FaultKind = keyof FaultSettings
 
-export type FaultKind = FaultAction['kind']
-
-export const faultKinds: readonly FaultKind[] = [
-  'crash',
-  'pause',
-  'wipe',
-  'partition',
-  'loss',
-  'delay',
-  'duplicate',
-  'reorder',
-  'transfer-leadership',
-  'add-member',
-  'add-learner',
-  'remove-member',
-  'promote',
-  'byzantine',
-  'clock',
-  'slow-disk',
-  'full-disk',
-  'lost-sync',
-  'rollback',
-  'bit-rot',
-  'corrupt',
-  'slow-node',
-]
-
-/** What a disk does short of losing everything. */
-export const diskFaults: readonly FaultKind[] = ['slow-disk', 'full-disk', 'lost-sync', 'rollback', 'bit-rot']
-
-/** Storms have these only where they are asked for, so that known seeds keep their storms. */
-export const uncalledFaults: readonly FaultKind[] = [...diskFaults, 'corrupt', 'slow-node']
-
-/** The faults that are requests of an operator, and the command that each of them gives. */
-export const commandOf: { readonly [kind in FaultKind]?: AdminCommand['kind'] } = {
-  'transfer-leadership': 'transferLeadership',
-  'add-member': 'addMember',
-  'add-learner': 'addLearner',
-  'remove-member': 'removeMember',
-  promote: 'promote',
-}
-
-/** True when a node that takes these commands can be hit by the fault: requests need somebody who understands them. */
-export function isOffered(kind: FaultKind, administers: readonly AdminCommand['kind'][] = []): boolean {
-  const command = commandOf[kind]
-  return command === undefined || administers.includes(command)
-}
+export type FaultAction = { [K in FaultKind]: { readonly kind: K } & FaultSettings[K] }[FaultKind]
 
 /** Milliseconds since the run's start. `untilMs` null: until somebody heals it or the run ends. */
 export type Fault = FaultAction & { readonly atMs: number; readonly untilMs: number | null }

@@ -212,17 +212,6 @@ export function namedOn({ id, words }: Card, kind: 'invariant' | 'mutant'): stri
   return Object.keys(words.en).flatMap((key) => (key.startsWith(start) ? [key.slice(start.length)] : []))
 }
 
-/**
- * The kinds of faults beyond the protocol's fault model: its own list, disks that forget a part wherever none may forget all,
- * and traitors wherever it is not made for them.
- */
-export function beyondOf({ faultModel }: Card): readonly string[] {
-  const { beyond, processes } = faultModel
-  const forgetful = beyond.includes('wipe') ? ['lost-sync', 'rollback'] : []
-  const traitors = processes === 'byzantine' || beyond.includes('byzantine') ? [] : ['byzantine', 'corrupt']
-  return [...beyond, ...forgetful, ...traitors]
-}
-
 /** The configuration with every field: given values over defaults. */
 export function completeConfig(fields: readonly ConfigField[], given: Config): Config {
   return { ...Object.fromEntries(fields.map((field) => [field.name, field.default])), ...given }

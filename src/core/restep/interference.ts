@@ -1,7 +1,7 @@
+import { kindNamed } from '../fault/kinds/index.ts'
 import { meantOf } from '../fault/message-rules.ts'
 import type { Link } from '../fault/partition.ts'
 import { touchedLinks } from '../fault/trouble.ts'
-import { commandOf, type FaultKind } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 
@@ -63,7 +63,7 @@ export class Interference {
     if (kind === 'injected') {
       const links = new Set(touchedLinks({ ...event, kind: event.faultKind }, this.#nodes))
       this.#faults.set(event.fault, { event, links })
-      const command = commandOf[event.faultKind as FaultKind]
+      const command = kindNamed(event.faultKind)?.command
       if (command !== undefined) this.#commands.set(command, seq)
     } else if (kind === 'healed') this.#faults.delete(event.fault)
     else if (kind === 'administered') this.#commands.delete(event.command.kind)

@@ -5,6 +5,7 @@
  */
 import { prng, type Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
+import { kindOfFault } from '../fault/kinds/index.ts'
 import { clientIds, isClient, nodeIds, type Address, type ClientId, type NodeId } from '../model/identity.ts'
 import type { Authenticator } from '../model/authenticator.ts'
 import type { Request, Response } from '../model/envelope.ts'
@@ -342,7 +343,7 @@ export class Simulation {
     for (const [id, { fault }] of faults) this.#planEnd(id, fault)
     const isHeldDown = (id: NodeId): boolean =>
       [...faults.values()].some(
-        ({ fault, targets }) => ['crash', 'wipe'].includes(fault.kind) && targets.includes(id),
+        ({ fault, targets }) => kindOfFault(fault.kind).keepsDown === true && targets.includes(id),
       )
     for (const [id, node] of this.#nodes)
       if (!node.isUp) {

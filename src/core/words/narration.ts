@@ -1,5 +1,6 @@
 import { unreachable } from '../base/unreachable.ts'
 import { explainDetector, isDetectorNote } from '../detect/words.ts'
+import { kindNamed } from '../fault/kinds/index.ts'
 import { selectors, type Selector } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import { isRoleNote } from '../model/note.ts'
@@ -104,8 +105,8 @@ function noteSentences({ note, node }: EventOf<'noted'>, explain: Explain): read
 
 function injectedSentence(event: EventOf<'injected'>): Sentence {
   const { fault, faultKind, targets } = event
-  const onLinks = ['partition', 'loss', 'delay', 'duplicate', 'reorder']
-  if (targets.length === 0 && !onLinks.includes(faultKind)) return sentence('fault.nobody', { fault })
+  if (targets.length === 0 && kindNamed(faultKind)?.strikes === 'nodes')
+    return sentence('fault.nobody', { fault })
   const text = struckText(faultKind, event)
   const named = targets.join(' ')
   if (faultKind === 'byzantine') {

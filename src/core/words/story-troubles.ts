@@ -1,3 +1,4 @@
+import { kindNamed } from '../fault/kinds/index.ts'
 import type { NodeId } from '../model/identity.ts'
 import { isRoleNote } from '../model/note.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
@@ -101,13 +102,10 @@ export function leadersBetween(
   )
 }
 
-/** Faults of nodes, which are told by their names. */
-const named = ['crash', 'pause', 'wipe', 'partition', 'byzantine', 'clock']
-
 /** As a clause of the headline: `n5 died`. `count`: of all nodes. */
 export function troubleClause({ kind, nodes }: Trouble, count: number): Sentence {
   if (kind === 'crash' && nodes.length === count) return sentence('story.had.crash.all')
-  if (!named.includes(kind)) return sentence(`story.had.${kind}`)
+  if (!kindNamed(kind)?.words.en.had.includes('{nodes}')) return sentence(`story.had.${kind}`)
   if (nodes.length === 0) return sentence(`story.had.${kind === 'partition' ? 'split' : 'nobody'}`)
   return sentence(`story.had.${kind}`, { nodes: nodes.join(', '), count: nodes.length })
 }

@@ -1,5 +1,6 @@
+import { beyondOf } from '../../core/fault/beyond.ts'
 import type { Language } from '../../core/model/sentence.ts'
-import { beyondOf, type Protocol } from '../../core/protocol/contract.ts'
+import type { Protocol } from '../../core/protocol/contract.ts'
 import { protocols } from '../../core/protocol/registry.ts'
 import { wordOf } from '../../core/words/speak.ts'
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { kindOfFault } from '../../core/fault/kinds/index.ts'
-import { faultKinds, isOffered, type FaultKind, type PartitionShape } from '../../core/model/fault.ts'
+import { faultKinds, isOffered, kindOfFault } from '../../core/fault/kinds/index.ts'
+import type { FaultKind, PartitionShape } from '../../core/model/fault.ts'
 import { offeredSelectors, useFaultChoice } from './use-fault-choice.ts'
 import { secondsText } from '../kit/time-text.ts'
 import { useFaults } from './use-faults.ts'

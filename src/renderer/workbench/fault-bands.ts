@@ -1,4 +1,5 @@
-import { commandOf, type Fault, type FaultKind } from '../../core/model/fault.ts'
+import { kindNamed } from '../../core/fault/kinds/index.ts'
+import type { Fault } from '../../core/model/fault.ts'
 import { targetText } from '../../core/fault/target-text.ts'
 import { isInert } from '../../core/trace/fault-effect.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
@@ -25,7 +26,7 @@ export function faultBands(story: readonly TraceEvent[]): FaultBand[] {
     if (event.kind === 'injected') {
       const { fault: id, faultKind: kind } = event
       // An order is given once: there is nothing to heal about a member that was added.
-      const isOrder = commandOf[kind as FaultKind] !== undefined
+      const isOrder = kindNamed(kind)?.command !== undefined
       bands.set(id, {
         id,
         kind,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { faultKinds, isOffered } from '../../../src/core/model/fault.ts'
+import { faultKinds, isOffered } from '../../../src/core/fault/kinds/index.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
 import { EventGuard, recordedRun } from '../../../src/host/recording/recording-guard.ts'
 import { injected } from '../../injected.ts'

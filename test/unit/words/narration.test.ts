@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { faultKinds } from '../../../src/core/fault/kinds/index.ts'
 import { linkTroubles, touchedLinks, type ToldFault } from '../../../src/core/fault/trouble.ts'
-import { faultKinds, selectors, type PartitionShape } from '../../../src/core/model/fault.ts'
+import { selectors, type PartitionShape } from '../../../src/core/model/fault.ts'
 import { clusterAt } from '../../../src/core/trace/playback.ts'
 import type { Happening, TraceEvent } from '../../../src/core/trace/event.ts'
 import { noEffect } from '../../../src/core/trace/fault-effect.ts'

@@ -3,6 +3,17 @@ import { betrayedBy } from '../byzantine.ts'
 import { link } from '../partition.ts'
 import { milliseconds, type KindOfFault } from './kind-of-fault.ts'
 
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    /** `delayMs`: how late a `slow` traitor is. */
+    byzantine: {
+      readonly target: Target
+      readonly behaviour: Betrayal
+      readonly delayMs?: number
+    }
+  }
+}
+
 export const byzantine: KindOfFault<'byzantine'> = {
   group: 'node',
   strikes: 'nodes',
@@ -23,12 +34,49 @@ export const byzantine: KindOfFault<'byzantine'> = {
         'The node becomes a traitor: it follows the protocol inwardly and lies to others in the chosen way.',
       begins: '{targets} turns traitor: {behaviour}',
       ends: 'The traitor is loyal again',
+      had: '{nodes} lied',
+      more: {
+        'fault.field.behaviour': 'Behaviour',
+        'fault.betrayal.mute': 'says nothing',
+        'fault.betrayal.equivocate': 'tells two stories',
+        'fault.betrayal.lie': 'lies about itself',
+        'fault.betrayal.forge': 'forges senders',
+        'fault.betrayal.replay': 'repeats old messages',
+        'fault.betrayal.corrupt': 'damages messages',
+        'fault.betrayal.slow': 'says everything late',
+        'fault.betrayal.about.mute': 'Everything that it sends is cut, replies to clients included.',
+        'fault.betrayal.about.equivocate':
+          'Half of its peers and half of the clients are told something else.',
+        'fault.betrayal.about.lie': 'It claims logs, votes and copies that it does not have.',
+        'fault.betrayal.about.forge': 'It sends copies of messages in other nodes’ names.',
+        'fault.betrayal.about.replay': 'It sends old messages again, its own and those of others.',
+        'fault.betrayal.about.corrupt': 'It damages the content of what it sends.',
+        'fault.betrayal.about.slow': 'Everything that it sends arrives late.',
+      },
     },
     'zh-CN': {
       name: '拜占庭',
       about: '该节点成为叛徒：内部仍按协议运行，对外按所选方式欺骗。',
       begins: '{targets} 成为叛徒：{behaviour}',
       ends: '叛徒恢复忠诚',
+      had: '{nodes} 说谎',
+      more: {
+        'fault.field.behaviour': '行为',
+        'fault.betrayal.mute': '一言不发',
+        'fault.betrayal.equivocate': '两面说辞',
+        'fault.betrayal.lie': '谎报自身状态',
+        'fault.betrayal.forge': '冒充他人发送',
+        'fault.betrayal.replay': '重放旧消息',
+        'fault.betrayal.corrupt': '破坏消息内容',
+        'fault.betrayal.slow': '一切都迟到',
+        'fault.betrayal.about.mute': '它发出的一切都被切断，包括给客户端的答复。',
+        'fault.betrayal.about.equivocate': '一半的节点和一半的客户端听到的是另一套说法。',
+        'fault.betrayal.about.lie': '它声称拥有自己并没有的日志、选票和副本。',
+        'fault.betrayal.about.forge': '它以其他节点的名义再发送一份消息。',
+        'fault.betrayal.about.replay': '它重新发送旧消息，包括自己的和别人的。',
+        'fault.betrayal.about.corrupt': '它破坏所发消息的内容。',
+        'fault.betrayal.about.slow': '它发出的一切都会迟到。',
+      },
     },
   },
   draw({ chance, traitors }) {

@@ -1,6 +1,17 @@
 import type { NodeId } from '../../model/identity.ts'
 import { milliseconds, type KindOfFault, type Scene } from './kind-of-fault.ts'
 
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    /** The node's own clock jumps forward by the offset and goes so much faster (or, below zero, slower) while it lasts. */
+    clock: {
+      readonly target: Target
+      readonly offsetMs: number
+      readonly driftPercent: number
+    }
+  }
+}
+
 export const clock: KindOfFault<'clock'> = {
   group: 'node',
   strikes: 'nodes',
@@ -14,12 +25,22 @@ export const clock: KindOfFault<'clock'> = {
       about: 'The node’s own clock jumps ahead and goes faster or slower; its time-outs and leases go by it.',
       begins: '{targets}: the clock goes wrong',
       ends: 'The clock goes at its usual rate again',
+      had: 'The clock of {nodes} went wrong',
+      more: {
+        'fault.field.offsetMs': 'Jumps ahead',
+        'fault.field.driftPercent': 'Goes faster by',
+      },
     },
     'zh-CN': {
       name: '时钟',
       about: '该节点自己的时钟向前跳跃，并走得更快或更慢；它的超时和租约都以此为准。',
       begins: '{targets} 的时钟出错',
       ends: '时钟恢复正常速率',
+      had: '{nodes} 的时钟出错',
+      more: {
+        'fault.field.offsetMs': '向前跳',
+        'fault.field.driftPercent': '走快',
+      },
     },
   },
   draw: ({ chance, node }) => ({

@@ -1,6 +1,18 @@
 import { linksOf } from '../partition.ts'
 import { milliseconds, type FaultField, type KindOfFault } from './kind-of-fault.ts'
 
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    /** `tail`: most messages are faster than the mean, and a few many times slower. */
+    delay: {
+      readonly links: LinkTarget
+      readonly meanMs: number
+      readonly jitterMs: number
+      readonly spread?: 'even' | 'tail'
+    }
+  }
+}
+
 const spread: FaultField = {
   kind: 'choice',
   name: 'spread',
@@ -20,12 +32,33 @@ export const delay: KindOfFault<'delay'> = {
       about: 'Each message on these links takes longer by the mean, give or take the jitter.',
       begins: 'Messages are delayed on links of {text}',
       ends: 'Messages are no longer delayed',
+      had: 'Messages were late',
+      more: {
+        'fault.field.spread': 'Spread',
+        'fault.spread.even': 'even',
+        'fault.spread.tail': 'long tail',
+        'fault.spread.about.even': 'Around the mean, give or take the jitter.',
+        'fault.spread.about.tail':
+          'Half take about half of the mean, and one in a thousand over thirty times as long.',
+        'fault.field.meanMs': 'Mean',
+        'fault.field.jitterMs': 'Jitter',
+      },
     },
     'zh-CN': {
       name: '延迟',
       about: '这些链路上的每条消息都变慢：平均值加减抖动。',
       begins: '{text} 的链路开始延迟消息',
       ends: '消息不再延迟',
+      had: '消息迟到',
+      more: {
+        'fault.field.spread': '分布',
+        'fault.spread.even': '均匀',
+        'fault.spread.tail': '长尾',
+        'fault.spread.about.even': '在平均值上下浮动，幅度为抖动。',
+        'fault.spread.about.tail': '一半只需平均值的一半左右，千分之一要三十倍以上。',
+        'fault.field.meanMs': '平均值',
+        'fault.field.jitterMs': '抖动',
+      },
     },
   },
   draw: ({ chance, links }) => ({

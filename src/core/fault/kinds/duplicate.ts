@@ -1,6 +1,12 @@
 import { linksOf } from '../partition.ts'
 import { probability, type KindOfFault } from './kind-of-fault.ts'
 
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    duplicate: { readonly links: LinkTarget; readonly probability: number }
+  }
+}
+
 export const duplicate: KindOfFault<'duplicate'> = {
   group: 'network',
   strikes: 'links',
@@ -11,12 +17,14 @@ export const duplicate: KindOfFault<'duplicate'> = {
       about: 'Each message on these links is delivered twice with the given probability.',
       begins: 'Messages are doubled on links of {text}',
       ends: 'Messages are no longer doubled',
+      had: 'Messages came twice',
     },
     'zh-CN': {
       name: '重复',
       about: '这些链路上的每条消息都以给定概率送达两次。',
       begins: '{text} 的链路开始重复消息',
       ends: '消息不再重复',
+      had: '消息重复到达',
     },
   },
   draw: ({ links, probability }) => ({ links: links(), probability }),

@@ -1,67 +1,74 @@
 import type { FaultKind } from '../../model/fault.ts'
+import type { AdminCommand } from '../../model/input.ts'
 import type { Words } from '../../model/sentence.ts'
-import { bitRot } from './bit-rot.ts'
-import { byzantine } from './byzantine.ts'
-import { clock } from './clock.ts'
-import { corrupt } from './corrupt.ts'
-import { crash } from './crash.ts'
-import { delay } from './delay.ts'
-import { duplicate } from './duplicate.ts'
-import { fullDisk } from './full-disk.ts'
-import type { FaultWords, KindOfFault } from './kind-of-fault.ts'
-import { loss } from './loss.ts'
-import { lostSync } from './lost-sync.ts'
-import { addLearner, addMember, promote, removeMember, transferLeadership } from './orders.ts'
-import { partition } from './partition.ts'
-import { pause } from './pause.ts'
-import { reorder } from './reorder.ts'
-import { rollback } from './rollback.ts'
-import { slowDisk } from './slow-disk.ts'
-import { slowNode } from './slow-node.ts'
-import { wipe } from './wipe.ts'
+import type { KindOfFault } from './kind-of-fault.ts'
+import * as listed from './list.ts'
 
-const kinds: { readonly [K in FaultKind]: KindOfFault<K> } = {
-  crash,
-  pause,
-  wipe,
-  partition,
-  loss,
-  delay,
-  duplicate,
-  reorder,
-  'transfer-leadership': transferLeadership,
-  'add-member': addMember,
-  'add-learner': addLearner,
-  'remove-member': removeMember,
-  promote,
-  byzantine,
-  clock,
-  'slow-disk': slowDisk,
-  'full-disk': fullDisk,
-  'lost-sync': lostSync,
-  rollback,
-  'bit-rot': bitRot,
-  corrupt,
-  'slow-node': slowNode,
-}
+const kinds: { readonly [K in FaultKind]: KindOfFault<K> } = listed
+
+/** What storms draw from unasked. Known seeds go by this list and its order, so no new kind joins it. */
+export const stormKinds: readonly FaultKind[] = [
+  'crash',
+  'pause',
+  'wipe',
+  'partition',
+  'loss',
+  'delay',
+  'duplicate',
+  'reorder',
+  'transfer-leadership',
+  'add-member',
+  'add-learner',
+  'remove-member',
+  'promote',
+  'byzantine',
+  'clock',
+]
+
+export const faultKinds: readonly FaultKind[] = [
+  ...new Set([...stormKinds, ...(Object.keys(kinds) as FaultKind[]).sort()]),
+]
+
+/** What a disk does short of losing everything. */
+export const diskFaults = faultKinds.filter((kind) => kinds[kind].group === 'disk' && kind !== 'wipe')
 
 /** What is known of a kind of fault. Whoever asks hands it faults of that kind only. */
 export function kindOfFault(kind: FaultKind): KindOfFault {
   return kinds[kind]
 }
 
-const areas = { name: 'kind', about: 'about', begins: 'injected', ends: 'healed' } as const
+/** The same for a name that a trace gives, which may be any text. */
+export function kindNamed(name: string): KindOfFault | undefined {
+  return faultKinds.includes(name as FaultKind) ? kindOfFault(name as FaultKind) : undefined
+}
+
+/** True when a node that takes these commands can be hit by the fault: requests need somebody who understands them. */
+export function isOffered(kind: FaultKind, administers: readonly AdminCommand['kind'][] = []): boolean {
+  const { command } = kinds[kind]
+  return command === undefined || administers.includes(command)
+}
+
+const areas = {
+  name: 'fault.kind',
+  about: 'fault.about',
+  begins: 'fault.injected',
+  ends: 'fault.healed',
+  had: 'story.had',
+} as const
 
 /** `fault.kind.crash`, `fault.about.crash` … */
 export const kindWords: Words = { en: wordsIn('en'), 'zh-CN': wordsIn('zh-CN') }
 
 function wordsIn(language: 'en' | 'zh-CN'): Words['en'] {
   return Object.fromEntries(
-    Object.entries(kinds).flatMap(([kind, { words }]) =>
-      Object.entries(words[language]).map(([name, text]) => [
-        `fault.${areas[name as keyof FaultWords]}.${kind}`,
-        text,
-      ]),
-    ),
+    faultKinds.flatMap((kind) => {
+      const { more = {}, ...own } = kinds[kind].words[language]
+      return [
+        ...Object.entries(own).map(
+          ([name, text]) => [`${areas[name as keyof typeof own]}.${kind}`, text] as const,
+        ),
+        ...Object.entries(more),
+      ]
+    }),
   )
 }

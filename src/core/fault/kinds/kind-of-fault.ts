@@ -1,6 +1,7 @@
 import type { Prng } from '../../base/prng.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Fault, FaultAction, FaultKind, LinkTarget, Target } from '../../model/fault.ts'
+import type { AdminCommand } from '../../model/input.ts'
 import type { FaultEffect } from '../../trace/fault-effect.ts'
 import type { Actuator } from '../actuator.ts'
 import type { BetrayalCounts } from '../byzantine.ts'
@@ -15,6 +16,10 @@ export interface FaultWords {
   readonly about: string
   readonly begins: string
   readonly ends: string
+  /** As a clause of a run's headline, of `{nodes}` and their `{count}`. */
+  readonly had: string
+  /** Words that only this kind needs, by their whole keys: `fault.field.stepMs`, the names of its choices. */
+  readonly more?: Readonly<Record<string, string>>
 }
 
 /** What a fault has to do with. Orders are requests of an operator. */
@@ -124,6 +129,12 @@ export interface KindOfFault<K extends FaultKind = FaultKind> {
   readonly strikes: 'nodes' | 'links' | 'sides'
   /** Its nodes serve nobody while it lasts, or never again. Absent: they go on. */
   readonly absence?: 'while it lasts' | 'for good'
+  /** No other fault's end starts its nodes while it lasts. */
+  readonly keepsDown?: true
+  /** It is beyond every fault model that this kind is beyond. */
+  readonly akinTo?: FaultKind
+  /** What a node must understand to take this order. */
+  readonly command?: AdminCommand['kind']
   /** Absent: it has no settings. */
   readonly fields?: readonly FaultField[]
   /** A random one, without its times. */

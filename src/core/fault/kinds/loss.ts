@@ -1,6 +1,12 @@
 import { linksOf } from '../partition.ts'
 import { probability, type KindOfFault } from './kind-of-fault.ts'
 
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    loss: { readonly links: LinkTarget; readonly probability: number }
+  }
+}
+
 export const loss: KindOfFault<'loss'> = {
   group: 'network',
   strikes: 'links',
@@ -11,12 +17,14 @@ export const loss: KindOfFault<'loss'> = {
       about: 'Each message on these links is lost with the given probability.',
       begins: 'Messages get lost on links of {text}',
       ends: 'Messages are no longer lost',
+      had: 'Messages got lost',
     },
     'zh-CN': {
       name: '丢包',
       about: '这些链路上的每条消息都以给定概率丢失。',
       begins: '{text} 的链路开始丢失消息',
       ends: '消息不再丢失',
+      had: '消息丢失',
     },
   },
   draw: ({ links, probability }) => ({ links: links(), probability }),

@@ -2,9 +2,17 @@ import { ailDisk } from '../disk-ailment.ts'
 import { sickTime } from './sick-time.ts'
 import type { KindOfFault } from './kind-of-fault.ts'
 
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    /** The disk calls everything safe at once; at the next power cut all that it took since the fault began is gone. */
+    'lost-sync': { readonly target: Target }
+  }
+}
+
 export const lostSync: KindOfFault<'lost-sync'> = {
   group: 'disk',
   strikes: 'nodes',
+  akinTo: 'wipe',
   words: {
     en: {
       name: 'Lying disk',
@@ -12,12 +20,14 @@ export const lostSync: KindOfFault<'lost-sync'> = {
         'The disk says that everything is safe and keeps it in its cache. If the node crashes while this lasts, all that it wrote since is gone.',
       begins: '{targets}: the disk only says that writes are safe',
       ends: 'What the disk had in its cache is really safe',
+      had: 'The disk of {nodes} lied',
     },
     'zh-CN': {
       name: '撒谎的磁盘',
       about: '磁盘声称一切都已落盘，其实只放在缓存里。如果节点在此期间宕机，此后写入的内容全部丢失。',
       begins: '{targets} 的磁盘只是声称写入已落盘',
       ends: '磁盘缓存里的内容真正落盘了',
+      had: '{nodes} 的磁盘撒谎',
     },
   },
   draw: ({ node }) => ({ target: node() }),

@@ -3,6 +3,17 @@ import type { NodeId } from '../../model/identity.ts'
 import type { AdminCommand } from '../../model/input.ts'
 import type { ActiveFault, KindOfFault, Scene, StormLuck } from './kind-of-fault.ts'
 
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    'transfer-leadership': { readonly target: Target }
+    'add-member': { readonly target: Target }
+    'add-learner': { readonly target: Target }
+    'remove-member': { readonly target: Target }
+    /** Fail-over by hand: the node itself is told to take over, whoever leads. */
+    promote: { readonly target: Target }
+  }
+}
+
 /** An operator's requests: no faults, but what goes wrong while one is carried out is worth a look. */
 type Order = Extract<FaultKind, 'transfer-leadership' | 'add-member' | 'add-learner' | 'remove-member'>
 
@@ -31,18 +42,21 @@ function give(
 export const transferLeadership: KindOfFault<'transfer-leadership'> = {
   group: 'order',
   strikes: 'nodes',
+  command: 'transferLeadership',
   words: {
     en: {
       name: 'Transfer leadership',
       about: 'The leader is asked to hand over to this node.',
       begins: 'The leader is asked to hand over to {targets}',
       ends: 'The hand-over request is done with',
+      had: 'The lead was handed over',
     },
     'zh-CN': {
       name: '移交领导权',
       about: '请求领导者把领导权移交给该节点。',
       begins: '请求领导者移交给 {targets}',
       ends: '移交请求已处理',
+      had: '领导权被移交',
     },
   },
   ...toLeader((to) => ({ kind: 'transferLeadership', to })),
@@ -51,18 +65,21 @@ export const transferLeadership: KindOfFault<'transfer-leadership'> = {
 export const addMember: KindOfFault<'add-member'> = {
   group: 'order',
   strikes: 'nodes',
+  command: 'addMember',
   words: {
     en: {
       name: 'Add member',
       about: 'The leader is asked to take this node into the cluster.',
       begins: 'The leader is asked to add {targets}',
       ends: 'The request to add a member is done with',
+      had: 'A node joined',
     },
     'zh-CN': {
       name: '加入成员',
       about: '请求领导者把该节点加入集群。',
       begins: '请求领导者加入 {targets}',
       ends: '加入成员的请求已处理',
+      had: '一个节点加入',
     },
   },
   ...toLeader((node) => ({ kind: 'addMember', node })),
@@ -71,18 +88,21 @@ export const addMember: KindOfFault<'add-member'> = {
 export const addLearner: KindOfFault<'add-learner'> = {
   group: 'order',
   strikes: 'nodes',
+  command: 'addLearner',
   words: {
     en: {
       name: 'Add learner',
       about: 'The leader is asked to let this node copy the log without a vote.',
       begins: 'The leader is asked to add {targets} as a learner',
       ends: 'The request to add a learner is done with',
+      had: 'A learner joined',
     },
     'zh-CN': {
       name: '加入学习者',
       about: '请求领导者让该节点复制日志，但没有投票权。',
       begins: '请求领导者把 {targets} 加为学习者',
       ends: '加入学习者的请求已处理',
+      had: '一个学习者加入',
     },
   },
   ...toLeader((node) => ({ kind: 'addLearner', node })),
@@ -91,18 +111,21 @@ export const addLearner: KindOfFault<'add-learner'> = {
 export const removeMember: KindOfFault<'remove-member'> = {
   group: 'order',
   strikes: 'nodes',
+  command: 'removeMember',
   words: {
     en: {
       name: 'Remove member',
       about: 'The leader is asked to take this node out of the cluster.',
       begins: 'The leader is asked to remove {targets}',
       ends: 'The request to remove a member is done with',
+      had: 'A node left',
     },
     'zh-CN': {
       name: '移除成员',
       about: '请求领导者把该节点移出集群。',
       begins: '请求领导者移除 {targets}',
       ends: '移除成员的请求已处理',
+      had: '一个节点离开',
     },
   },
   ...toLeader((node) => ({ kind: 'removeMember', node })),
@@ -112,18 +135,21 @@ export const removeMember: KindOfFault<'remove-member'> = {
 export const promote: KindOfFault<'promote'> = {
   group: 'order',
   strikes: 'nodes',
+  command: 'promote',
   words: {
     en: {
       name: 'Promote',
       about: 'The node itself is told to take over, whoever leads: fail-over by hand.',
       begins: '{targets}: told to take over',
       ends: 'The order to take over is done with',
+      had: 'A node was told to take over',
     },
     'zh-CN': {
       name: '提升为主',
       about: '直接命令该节点接管，不管现在谁领导：手动故障切换。',
       begins: '命令 {targets} 接管',
       ends: '接管命令已处理',
+      had: '一个节点被要求接手',
     },
   },
   draw,

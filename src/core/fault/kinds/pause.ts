@@ -1,6 +1,12 @@
 import { downTime } from './down-time.ts'
 import type { KindOfFault } from './kind-of-fault.ts'
 
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    pause: { readonly target: Target }
+  }
+}
+
 export const pause: KindOfFault<'pause'> = {
   group: 'node',
   strikes: 'nodes',
@@ -11,12 +17,14 @@ export const pause: KindOfFault<'pause'> = {
       about: 'The process stands still and keeps its memory. Healing lets it go on.',
       begins: '{targets}: paused on purpose',
       ends: 'The pause is over',
+      had: '{nodes} stood still',
     },
     'zh-CN': {
       name: '暂停',
       about: '进程停住不动，但保留内存；恢复后继续运行。',
       begins: '{targets} 被人为暂停',
       ends: '暂停结束',
+      had: '{nodes} 停住不动',
     },
   },
   draw: ({ node }) => ({ target: node() }),

@@ -2,9 +2,17 @@ import { ailDisk } from '../disk-ailment.ts'
 import { sickTime } from './sick-time.ts'
 import type { KindOfFault } from './kind-of-fault.ts'
 
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    /** When the fault ends the node comes back with its disk as it was when the fault began. */
+    rollback: { readonly target: Target }
+  }
+}
+
 export const rollback: KindOfFault<'rollback'> = {
   group: 'disk',
   strikes: 'nodes',
+  akinTo: 'wipe',
   words: {
     en: {
       name: "Yesterday's disk",
@@ -12,12 +20,14 @@ export const rollback: KindOfFault<'rollback'> = {
         'When this ends the node restarts with its disk as it was when this began: somebody put a backup in its place.',
       begins: '{targets}: a backup is made of the disk',
       ends: 'The node comes back with its backup',
+      had: '{nodes} came back with an old disk',
     },
     'zh-CN': {
       name: '昨天的磁盘',
       about: '结束时节点重新启动，磁盘回到本故障开始时的样子：有人换上了备份。',
       begins: '{targets} 的磁盘被备份',
       ends: '节点带着备份回来',
+      had: '{nodes} 带着旧磁盘回来',
     },
   },
   draw: ({ node }) => ({ target: node() }),
