@@ -220,7 +220,7 @@ function addStorms({ program, terminal, signal, end }: Bar): void {
     .option('--seeds <number>', 'how many storms each', numeric, 1000)
     .option('--from <number>', 'the first seed', numeric, 1)
     .addOption(workloadOption())
-    .option('--disks', 'disks are slow, full and rotten, too')
+    .option('--disks', 'disks fail, lie and are damaged, too')
     .option('--json', 'print one JSON document')
     .action(async (protocols: string[], options: StormsFlags) =>
       end(await stormsCommand({ protocols, ...options, signal }, terminal)),
@@ -232,7 +232,7 @@ function addStorms({ program, terminal, signal, end }: Bar): void {
     .argument('<seed>', 'the seed', numeric)
     .option('--mutant <name>', 'with this mistake planted')
     .addOption(workloadOption())
-    .option('--disks', 'disks are slow, full and rotten, too')
+    .option('--disks', 'disks fail, lie and are damaged, too')
     .option('--json', 'print one JSON document')
     .action((protocol: string, seed: number, options: StormFlags) =>
       end(stormCommand({ protocol, seed, ...options }, terminal)),

@@ -7,7 +7,7 @@ const lives: readonly EventKind[] = [
   'started',
   'crashed',
   'wiped',
-  'reverted',
+  'damaged',
   'refused',
   'paused',
   'resumed',

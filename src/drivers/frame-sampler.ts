@@ -65,7 +65,7 @@ export class FrameSampler {
         return
       case 'started':
       case 'wiped':
-      case 'reverted':
+      case 'damaged':
       case 'refused':
       case 'supervised':
       case 'starved':

@@ -1,3 +1,5 @@
+import { DiskLayer } from '../core/disk/disk-layer.ts'
+import { protectionOf } from '../core/disk/protection.ts'
 import { required } from '../core/base/assert.ts'
 import type { Fault } from '../core/model/fault.ts'
 import type { NodeId } from '../core/model/identity.ts'
@@ -6,6 +8,7 @@ import type { UnderWay } from '../core/simulator/moment.ts'
 import type { Happening } from '../core/trace/event.ts'
 import { AddressBook } from './address-book.ts'
 import { databaseFile, prepareFolder } from './data-folder.ts'
+import { DatabaseMedium } from './database-medium.ts'
 import { readTable, readTables, type TablePage, type TableSummary } from './database-reader.ts'
 import { DeedDesk } from './deed-desk.ts'
 import { allocateRing } from './event-ring.ts'
@@ -92,6 +95,7 @@ export class ClusterControl implements Calls {
       alarms: this.#alarms,
       seed: data.seed,
       supervisor: data.supervisor ?? null,
+      protection: protectionOf(data),
       emit,
       postToSwitch,
     })
@@ -233,7 +237,7 @@ export class ClusterControl implements Calls {
   }
 
   #newSeat(node: number, gate: Promise<void>): NodeSeat {
-    const { dataFolder, diskPagesMax, protocol, config, workload, mutant } = this.#data
+    const { dataFolder, diskPagesMax, protocol, config, workload, mutant, tables } = this.#data
     const id = this.#book.nodeOf(node)
     const common = this.#threadData(nodeRingBytes)
     const source = this.#merger.addSource(common.ring)
@@ -253,6 +257,7 @@ export class ClusterControl implements Calls {
       node,
       id,
       dataFolder,
+      disk: new DiskLayer(new DatabaseMedium(dataFolder, id, tables), protectionOf(this.#data), id),
       gate,
       shared: this.#shared,
       data: { ...common, ...life },

@@ -1,8 +1,8 @@
 import Database from 'better-sqlite3'
 import { existsSync } from 'node:fs'
 import type { Json } from '../core/base/json.ts'
-import type { DiskImage, Key } from '../core/model/durable.ts'
-import { metaTable, rowsIn } from './node-disk.ts'
+import type { Key } from '../core/model/durable.ts'
+import { isDamage, metaTable } from './node-disk.ts'
 
 export interface TableSummary {
   readonly table: string
@@ -37,15 +37,6 @@ export function readTable(file: string, table: string, offset: number, limit: nu
   })
 }
 
-/** Everything that the protocol keeps in a node's database; nothing when there is none. */
-export function readImage(file: string): DiskImage {
-  return reading(
-    file,
-    new Map(),
-    (database) => new Map(tableNames(database).map((table) => [table, rowsIn(database, table)])),
-  )
-}
-
 /** Version of the last write that is safe in a node's database; 0 when there is none. */
 export function readSafeVersion(file: string): number {
   return reading(file, 0, (database) => {
@@ -66,12 +57,15 @@ function legible(value: string): Json {
   }
 }
 
-/** Reads with a connection of its own that cannot write; `absent` when there is no database. */
+/** Reads with a connection of its own that cannot write; `absent` when there is no database, or none any more. */
 function reading<T>(file: string, absent: T, read: (database: Database.Database) => T): T {
   if (!existsSync(file)) return absent
   const database = new Database(file, { readonly: true })
   try {
     return read(database)
+  } catch (error) {
+    if (isDamage(error)) return absent
+    throw error
   } finally {
     database.close()
   }

@@ -1,4 +1,6 @@
 import { prng } from '../core/base/prng.ts'
+import type { Harm } from '../core/disk/medium.ts'
+import { nextScrubUs, type DiskProtection } from '../core/disk/protection.ts'
 import type { Actuator } from '../core/fault/actuator.ts'
 import { FaultDirector, type SupervisorOrder } from '../core/fault/director.ts'
 import type { Fault } from '../core/model/fault.ts'
@@ -22,6 +24,7 @@ export interface FaultDeskSetup {
   readonly alarms: RunAlarms
   readonly seed: number
   readonly supervisor: SupervisorSettings | null
+  readonly protection: DiskProtection
   readonly emit: (happening: Happening) => void
   readonly postToSwitch: (order: SwitchOrder) => void
 }
@@ -117,6 +120,16 @@ export class FaultDesk {
     return settings === null ? null : { settings, nodes: book.nodes, nowUs, after }
   }
 
+  #harm(seat: NodeSeat, harm: Harm): void {
+    const { alarms, protection } = this.#setup
+    seat.harmDisk(harm)
+    const dueUs = nextScrubUs(protection, this.#nowUs)
+    if (dueUs === null) return
+    alarms.at(dueUs, () => {
+      if (seat.scrub()) this.restart(seat.id)
+    })
+  }
+
   #actuator(): Actuator {
     const { seats, shared, postToSwitch } = this.#setup
     const seat = (id: string): NodeSeat => seats.find((one) => one.id === id)!
@@ -140,8 +153,8 @@ export class FaultDesk {
       },
       setClock: (id, jumpUs, rate) => seat(id).setClock(this.#nowUs, jumpUs, rate),
       slow: (id, stepUs) => shared.setStep(seats.indexOf(seat(id)), stepUs),
-      ailDisk: (id, ailment) => seat(id).ailDisk(ailment),
-      rot: (id, luck) => seat(id).rot(luck),
+      ailDisk: (id, change) => seat(id).ailDisk(change),
+      harmDisk: (id, harm) => this.#harm(seat(id), harm),
       addRule: (id: string, rule: NetworkRule) => postToSwitch({ kind: 'addRule', id, rule }),
       removeRule: (id, counted) => {
         this.#counting.set(id, counted)

@@ -1,3 +1,4 @@
+import type { TableSpec } from '../core/model/durable.ts'
 import type { Fault } from '../core/model/fault.ts'
 import type { ClientTerms } from '../core/model/client-terms.ts'
 import type { NodeId } from '../core/model/identity.ts'
@@ -13,6 +14,7 @@ import type { ProtocolName, Still } from './thread-message.ts'
 export interface ClusterData extends Omit<LiveSetup, 'protocol' | 'protocolModule' | 'config'> {
   readonly protocol: ProtocolName
   readonly config: Config
+  readonly tables: TableSpec
   readonly terms: ClientTerms
 }
 

@@ -216,6 +216,7 @@ function clusterData(setup: LiveSetup): ClusterData {
     ...rest,
     protocol: { id: protocol.id, module: protocolModule ?? null, detector: protocol.detector ?? null },
     config: completeConfig(protocol.configFields, config),
+    tables: protocol.tables,
     terms: clientTerms(protocol, setup),
   }
 }

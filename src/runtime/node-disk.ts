@@ -4,6 +4,8 @@ import Database from 'better-sqlite3'
 import { required } from '../core/base/assert.ts'
 import type { Json } from '../core/base/json.ts'
 import { unreachable } from '../core/base/unreachable.ts'
+import { placeOf, type StoredRow } from '../core/disk/medium.ts'
+import { markOf } from '../core/model/damage.ts'
 import type { DiskImage, DurableWrite, Key, Row, TableSpec } from '../core/model/durable.ts'
 import type { GatedWrite } from '../core/node/gate.ts'
 
@@ -12,15 +14,6 @@ export const metaTable = 'faultline_meta'
 
 /** What the journal grows by. */
 const room = new Uint8Array(2 ** 20)
-
-/** What SQLite would throw if there were no room. */
-export class FullDisk extends Error {
-  readonly code = 'SQLITE_FULL'
-
-  constructor() {
-    super('database or disk is full')
-  }
-}
 
 interface TableStatements {
   readonly find: Database.Statement
@@ -64,7 +57,7 @@ export class NodeDisk {
       // A table by name without rowids is one tree and not two: a commit writes less than half as many pages.
       const [type, kind] = keys === 'index' ? ['INTEGER', ''] : ['TEXT', 'WITHOUT ROWID']
       database.exec(
-        `CREATE TABLE IF NOT EXISTS "${table}" (key ${type} PRIMARY KEY, value TEXT, sum INTEGER) ${kind}`,
+        `CREATE TABLE IF NOT EXISTS "${table}" (key ${type} PRIMARY KEY, value TEXT, sum INTEGER, version INTEGER) ${kind}`,
       )
     }
     if (pagesMax !== null) database.pragma(`max_page_count = ${(pagesMax * 4096) / pageBytes}`)
@@ -76,19 +69,26 @@ export class NodeDisk {
     this.#makeRoom()
   }
 
-  /** Everything on the disk. */
+  /** Everything on the disk, in order of keys. A row with a wrong checksum is a mark: no ledger has heard of that harm. */
   load(): DiskImage {
-    return new Map([...this.#tables.keys()].map((table) => [table, rowsIn(this.#database, table)]))
+    const valueOf = (row: StoredRow): [Key, Json] => [
+      row.key,
+      checksumOf(row, row.text) === row.sum ? (JSON.parse(row.text) as Json) : markOf('corrupt'),
+    ]
+    return new Map(
+      [...this.#tables.keys()].map((table) => [
+        table,
+        new Map(Array.from(storedRows(this.#database, table), valueOf)),
+      ]),
+    )
   }
 
-  /** The first row whose value is not what was written, or null. */
-  get rotten(): Row | null {
-    for (const table of this.#tables.keys()) {
-      const rows = this.#database.prepare(`SELECT key, value, sum FROM "${table}"`).iterate()
-      for (const { key, value, sum } of rows as Iterable<{ key: Key; value: string; sum: number }>)
-        if (crc32(value) !== sum) return { table, key }
-    }
-    return null
+  /** Puts rows there as they are, right or wrong. */
+  store(rows: readonly StoredRow[]): void {
+    this.#database.transaction(() => {
+      for (const { table, key, text, sum, version } of rows)
+        this.#tables.get(table)!.put.run(key, text, sum, version)
+    })()
   }
 
   has(table: string, key: Key): boolean {
@@ -103,7 +103,7 @@ export class NodeDisk {
     try {
       if (!happened(this.#begin.run())) return false
       for (const { writes } of waiting)
-        for (const write of writes) if (!happened(this.#carryOut(write))) return false
+        for (const write of writes) if (!happened(this.#carryOut(write, version))) return false
       if (!happened(this.#setVersion.run(version))) return false
       if (!happened(this.#commit.run())) return false
     } catch (error) {
@@ -133,11 +133,11 @@ export class NodeDisk {
     }
   }
 
-  #carryOut(write: DurableWrite): unknown {
+  #carryOut(write: DurableWrite, version: number): unknown {
     const table = required(this.#tables.get(write.table), `The protocol declares no table ${write.table}.`)
     switch (write.kind) {
       case 'put':
-        return putRow(table.put, write)
+        return putRow(table.put, write, version)
       case 'delete':
         return table.delete.run(write.key)
       case 'deleteFrom':
@@ -151,16 +151,28 @@ export class NodeDisk {
 }
 
 /** Every row of a table in order of key. */
-export function rowsIn(database: Database.Database, table: string): Map<Key, Json> {
-  const rows = database.prepare(`SELECT key, value FROM "${table}" ORDER BY key`).all()
-  return new Map(
-    (rows as { key: Key; value: string }[]).map(({ key, value }) => [key, JSON.parse(value) as Json]),
-  )
+export function storedRows(database: Database.Database, table: string): Iterable<StoredRow> {
+  return database
+    .prepare<[string], StoredRow>(
+      `SELECT ? AS "table", key, value AS text, sum, version FROM "${table}" ORDER BY key`,
+    )
+    .iterate(table)
 }
 
-function putRow(put: Database.Statement, { key, value }: DurableWrite & { kind: 'put' }): unknown {
-  const text = JSON.stringify(value)
-  return put.run(key, text, crc32(text))
+/** Whether SQLite has met a page that is none, a file that is no database or a table that is gone. */
+export function isDamage(error: unknown): boolean {
+  if (!(error instanceof Database.SqliteError)) return false
+  return /^SQLITE_(CORRUPT|NOTADB)/.test(error.code) || error.message.startsWith('no such table')
+}
+
+/** The place counts too: a right row in the wrong place is a wrong one. */
+export function checksumOf(place: Row, text: string): number {
+  return crc32(`${placeOf(place)} ${text}`)
+}
+
+function putRow(put: Database.Statement, write: DurableWrite & { kind: 'put' }, version: number): unknown {
+  const text = JSON.stringify(write.value)
+  return put.run(write.key, text, checksumOf(write, text), version)
 }
 
 /** Null in a thread that is being terminated. */
@@ -171,7 +183,7 @@ function fileBytes(file: number): number | null {
 function statementsFor(database: Database.Database, table: string): TableStatements {
   return {
     find: database.prepare(`SELECT 1 FROM "${table}" WHERE key = ?`),
-    put: database.prepare(`INSERT OR REPLACE INTO "${table}" VALUES (?, ?, ?)`),
+    put: database.prepare(`INSERT OR REPLACE INTO "${table}" VALUES (?, ?, ?, ?)`),
     delete: database.prepare(`DELETE FROM "${table}" WHERE key = ?`),
     deleteFrom: database.prepare(`DELETE FROM "${table}" WHERE key >= ?`),
     deleteUpTo: database.prepare(`DELETE FROM "${table}" WHERE key <= ?`),

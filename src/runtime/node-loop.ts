@@ -1,6 +1,7 @@
 import { prng, type Prng } from '../core/base/prng.ts'
 import { Traitor } from '../core/fault/byzantine.ts'
 import { ownTime, trueClock } from '../core/fault/node-clock.ts'
+import type { DiskImage } from '../core/model/durable.ts'
 import type { Request } from '../core/model/envelope.ts'
 import { isClient } from '../core/model/identity.ts'
 import type { AdminCommand, UntimedInput } from '../core/model/input.ts'
@@ -11,7 +12,7 @@ import { nodeSight } from '../core/node/node-sight.ts'
 import type { NodeContext, Protocol } from '../core/protocol/contract.ts'
 import type { UnderWay } from '../core/simulator/moment.ts'
 import type { Happening } from '../core/trace/event.ts'
-import { FullDisk, type NodeDisk } from './node-disk.ts'
+import type { NodeDisk } from './node-disk.ts'
 import { NodeTimers } from './node-timers.ts'
 import type { Recorder } from './recorder.ts'
 import type { SharedState } from './shared-state.ts'
@@ -68,11 +69,12 @@ export class NodeLoop {
   #hasChanged = true
   #inTurnsMs = 0
 
-  constructor(setup: NodeLoopSetup) {
+  /** `image`: what the disk holds. */
+  constructor(setup: NodeLoopSetup, image: DiskImage) {
     this.#setup = setup
     this.#timers = new NodeTimers(() => this.wake())
     this.#chance = prng(setup.seed, `timers ${setup.context.self} ${setup.incarnation}`)
-    this.#state = setup.protocol.create(setup.context, setup.disk.load())
+    this.#state = setup.protocol.create(setup.context, image)
     this.#gate = new Gate(this.#driver(), { written: setup.recorder.written })
   }
 
@@ -300,7 +302,8 @@ export class NodeLoop {
     this.#lazyAlarm = null
     recorder.publish()
     try {
-      if (shared.diskIsFull(node)) throw new FullDisk()
+      const code = shared.diskError(node)
+      if (code !== null) throw Object.assign(new Error('the disk takes no write'), { code })
       if (!disk.commit(this.#gate.writes, this.#gate.written)) return false
       shared.waitFor(node, 'syncDelayUs')
     } catch (error) {

@@ -1,4 +1,6 @@
-import type { DiskAilment } from '../core/fault/disk-ailment.ts'
+import { diskStops, type DiskAilment } from '../core/disk/ailment.ts'
+import type { DiskLayer } from '../core/disk/disk-layer.ts'
+import type { Harm } from '../core/disk/medium.ts'
 import type { Row } from '../core/model/durable.ts'
 import type { Betrayal } from '../core/model/fault.ts'
 import { resetClock, trueClock } from '../core/fault/node-clock.ts'
@@ -9,7 +11,6 @@ import type { UnderWay } from '../core/simulator/moment.ts'
 import type { Happening } from '../core/trace/event.ts'
 import { databaseFile, wipeDatabase } from './data-folder.ts'
 import { readSafeVersion } from './database-reader.ts'
-import { beginLying, endLying, losePower, rotRow } from './disk-harm.ts'
 import type { SharedState } from './shared-state.ts'
 import type { NodeOrder, NodeReport, NodeThreadData } from './thread-message.ts'
 import { startThread, type Thread } from './thread.ts'
@@ -18,6 +19,7 @@ export interface NodeSeatSetup {
   readonly node: number
   readonly id: NodeId
   readonly dataFolder: string
+  readonly disk: DiskLayer
   readonly shared: SharedState
   /** What a life is born with, but for its number and versions. */
   readonly data: Omit<NodeThreadData, 'incarnation' | 'written'>
@@ -38,8 +40,8 @@ interface Life {
   readonly incarnation: number
   readonly thread: Thread<NodeOrder>
   hasStarted: boolean
-  /** What it could not read on its disk. */
-  rotten: Row | null
+  /** It will not serve with what it found on its disk. */
+  refusal: { readonly row: Row | null } | null
 }
 
 /**
@@ -58,7 +60,6 @@ export class NodeSeat {
   /** Number of the last order to start or to die: a start that has been overtaken does not happen. */
   #order = 0
   #turn: Promise<void> = Promise.resolve()
-  #hasRotted = false
   view: NodeView | null = null
   #timers: UnderWay['timers'] = []
   /** Resolves when the first life has loaded, or failed to. */
@@ -94,32 +95,38 @@ export class NodeSeat {
 
   /** `lost` is told how many writes were not safe, when that is known. `reason`: it stopped by itself. */
   crash(wipe: boolean, lost: (writes: number) => void, reason: string | null = null): void {
-    const { shared, node, dataFolder, emit } = this.#setup
+    const { shared, node, dataFolder, disk, emit } = this.#setup
     this.#kill()
     shared.forgetPause(node)
     this.#inTurn(async () => {
       lost(await this.#bury(reason))
+      disk.losePower()
       if (!wipe) return
       wipeDatabase(dataFolder, this.id)
-      endLying(dataFolder, this.id)
-      this.#hasRotted = false
+      disk.beginAnew()
       this.#safe = this.#written
       emit({ kind: 'wiped', node: this.id })
     })
   }
 
-  ailDisk(ailment: DiskAilment): void {
-    const { shared, node, dataFolder } = this.#setup
-    shared.setDisk(node, ailment)
-    // In turn: a crash before this one still finds the disk as it was then.
-    this.#inTurn(async () => (ailment.isLying ? beginLying : endLying)(dataFolder, this.id))
+  /** In turn, as all that is done to the disk: a crash before this one still finds it as it was then. */
+  ailDisk(change: Partial<DiskAilment>): void {
+    const { shared, node, disk } = this.#setup
+    this.#inTurn(async () => {
+      disk.ail(change)
+      shared.setDisk(node, disk.ailment)
+    })
   }
 
-  /** The node must be on its way down. A disk rots once: a second time could mend it. */
-  rot(luck: number): void {
-    if (this.#hasRotted) return
-    this.#hasRotted = true
-    this.#inTurn(async () => rotRow(this.#setup.dataFolder, this.id, luck))
+  harmDisk(harm: Harm): void {
+    this.#inTurn(async () => this.#setup.disk.harm(harm))
+  }
+
+  /** True: its disk is damaged, and it has stopped to recover from that as from a crash. */
+  scrub(): boolean {
+    if (!this.isUp || !this.#setup.disk.isHarmed) return false
+    this.crash(false, () => undefined, diskStops.scrubbed)
+    return true
   }
 
   pause(): void {
@@ -180,8 +187,10 @@ export class NodeSeat {
   }
 
   async #begin(order: number): Promise<void> {
-    const { data, join, emit, shared, node, gate } = this.#setup
+    const { data, join, emit, shared, node, gate, disk } = this.#setup
+    if (order === this.#order && disk.isHarmed) await this.#examine()
     if (order !== this.#order) return
+    if (disk.ailment.failsReads) return this.#refuse(null)
     const incarnation = ++this.#incarnation
     const thread = startThread<NodeOrder, NodeReport>(
       'node',
@@ -189,22 +198,33 @@ export class NodeSeat {
       (report) => this.#onReport(incarnation, report),
       (error) => this.#onError(incarnation, error),
     )
-    const life: Life = { incarnation, thread, hasStarted: false, rotten: null }
+    const life: Life = { incarnation, thread, hasStarted: false, refusal: null }
     this.#life = life
     await Promise.race([thread.ready, thread.exited]).catch(() => undefined)
     this.#setLoaded()
     await gate
     if (order !== this.#order) return
-    if (life.rotten !== null) {
-      this.#kill()
-      return emit({ kind: 'refused', node: this.id, ...life.rotten })
-    }
+    if (life.refusal !== null) return this.#refuse(life.refusal.row)
     life.hasStarted = true
     this.view = null
     this.#timers = []
     shared.comeUp(node, incarnation)
     emit({ kind: 'started', node: this.id, incarnation })
     join(thread)
+  }
+
+  async #examine(): Promise<void> {
+    const { disk, data, emit } = this.#setup
+    // This thread needs the protocols for nothing else, and starts sooner without them.
+    const { threadProtocol } = await import('./thread-protocol.ts')
+    const findings = disk.open(await threadProtocol(data.protocol))
+    if (findings !== null) emit({ kind: 'damaged', node: this.id, ...findings })
+  }
+
+  async #refuse(row: Row | null): Promise<void> {
+    this.#kill()
+    this.#setup.emit({ kind: 'refused', node: this.id, row })
+    await this.#bury(null)
   }
 
   /** Waits for the thread's end and finds out what was safe by then. Gives the number of writes lost. */
@@ -221,8 +241,6 @@ export class NodeSeat {
     this.#safe = this.#written
     const why = reason === null ? {} : { reason }
     emit({ kind: 'crashed', node: this.id, incarnation: life.incarnation, lost, ...why })
-    const writes = losePower(dataFolder, this.id)
-    if (writes.length > 0) emit({ kind: 'reverted', node: this.id, writes })
     return lost.length
   }
 
@@ -238,11 +256,11 @@ export class NodeSeat {
         this.view = report.view
         this.#timers = report.timers
         return
-      case 'rotten':
-        this.#life.rotten = report.row
+      case 'refused':
+        this.#life.refusal = report
         return
       case 'failed':
-        return this.#giveUp(report.sentence)
+        return this.#giveUp(report.sentence, report.reason)
       case 'ready':
         return
     }
@@ -253,7 +271,7 @@ export class NodeSeat {
     this.#giveUp(`${this.id} stopped by a mistake in its program: ${error.message}`, error.message)
   }
 
-  #giveUp(sentence: string, reason: string | null = null): void {
+  #giveUp(sentence: string, reason: string): void {
     this.#setup.problem(sentence)
     this.crash(false, () => this.#setup.stopped(), reason)
   }

@@ -1,10 +1,11 @@
 import { required } from '../core/base/assert.ts'
 import { unreachable } from '../core/base/unreachable.ts'
-import type { Row } from '../core/model/durable.ts'
+import { pastRepair } from '../core/model/damage.ts'
+import type { DiskImage } from '../core/model/durable.ts'
 import type { Protocol } from '../core/protocol/contract.ts'
 import { AddressBook } from './address-book.ts'
-import { diskSentence } from './disk-sentence.ts'
-import { NodeDisk } from './node-disk.ts'
+import { diskFailure } from './disk-failure.ts'
+import { isDamage, NodeDisk } from './node-disk.ts'
 import { keyAuthenticator } from './node-keys.ts'
 import { NodeLoop } from './node-loop.ts'
 import { watchProcessor } from './processor-wait.ts'
@@ -19,7 +20,8 @@ export class NodeThread {
   readonly #data: NodeThreadData
   readonly #protocol: Protocol
   readonly #report: (message: NodeReport) => void
-  readonly #disk: NodeDisk
+  /** Null: it refuses to serve with that disk, or has begun. */
+  #opened: { readonly disk: NodeDisk; readonly image: DiskImage } | null = null
   #loop: NodeLoop | null = null
   #wires: Wires | null = null
 
@@ -27,12 +29,16 @@ export class NodeThread {
     this.#data = data
     this.#protocol = protocol
     this.#report = report
-    this.#disk = new NodeDisk(data.file, protocol.tables, data.pagesMax)
-  }
-
-  /** What cannot be read on its disk, or null. */
-  get rotten(): Row | null {
-    return this.#disk.rotten
+    try {
+      const disk = new NodeDisk(data.file, protocol.tables, data.pagesMax)
+      const image = disk.load()
+      const row = pastRepair(image)
+      if (row === null) this.#opened = { disk, image }
+      else report({ kind: 'refused', row })
+    } catch (error) {
+      if (!isDamage(error)) throw error
+      report({ kind: 'refused', row: null })
+    }
   }
 
   obey(order: NodeOrder): void {
@@ -89,22 +95,13 @@ export class NodeThread {
     const self = book.nodeOf(node)
     const authenticator = keyAuthenticator(keys)
     const context = { self, nodes: book.nodes, config, workload, accounts, mutant, authenticator }
-    const fail = (error: Error): void => this.#report({ kind: 'failed', sentence: diskSentence(self, error) })
-    const disk = required(this.#disk, 'The disk is open.')
+    const fail = (error: Error): void => this.#report({ kind: 'failed', ...diskFailure(self, error) })
+    const { disk, image } = required(this.#opened, `${self} has opened its disk.`)
+    this.#opened = null
     const protocol = this.#protocol
     this.#wires = wires
-    const loop = new NodeLoop({
-      protocol,
-      context,
-      node,
-      incarnation,
-      seed,
-      disk,
-      shared,
-      recorder,
-      wires,
-      fail,
-    })
+    const setup = { protocol, context, node, incarnation, seed, disk, shared, recorder, wires, fail }
+    const loop = new NodeLoop(setup, image)
     this.#loop = loop
     loop.start()
     watchProcessor(

@@ -10,6 +10,4 @@ const report = (message: NodeReport): void => control.postMessage(message)
 const protocol = await threadProtocol(data.protocol)
 const thread = new NodeThread(data, protocol, report)
 control.on('message', (order: NodeOrder) => thread.obey(order))
-const { rotten: row } = thread
-if (row !== null) report({ kind: 'rotten', row })
 report({ kind: 'ready' })

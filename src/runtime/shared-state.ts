@@ -1,5 +1,5 @@
 import { betrayalBits, betrayalsOf, type BetrayalCounts } from '../core/fault/byzantine.ts'
-import type { DiskAilment } from '../core/fault/disk-ailment.ts'
+import type { DiskAilment } from '../core/disk/ailment.ts'
 import type { Betrayal } from '../core/model/fault.ts'
 import type { ClockSetting } from '../core/fault/node-clock.ts'
 import type { Link } from '../core/fault/partition.ts'
@@ -18,6 +18,7 @@ export interface SharedBuffers {
   readonly halt: SharedArrayBuffer
 }
 
+const diskErrors = [null, 'SQLITE_FULL', 'SQLITE_IOERR_FSYNC']
 const wordsPerNode = 16
 const word = {
   killed: 0,
@@ -31,7 +32,7 @@ const word = {
   replayed: 8,
   clockVersion: 9,
   syncDelayUs: 10,
-  diskIsFull: 11,
+  diskError: 11,
   stepUs: 12,
 } as const
 
@@ -163,13 +164,14 @@ export class SharedState {
   }
 
   /** What is wrong with the node's disk while the node uses it; it outlives the node's lives. */
-  setDisk(node: number, { syncDelayUs, isFull }: DiskAilment): void {
+  setDisk(node: number, { syncDelayUs, isFull, failsWrites }: DiskAilment): void {
     this.#set(node, word.syncDelayUs, syncDelayUs)
-    this.#set(node, word.diskIsFull, isFull ? 1 : 0)
+    this.#set(node, word.diskError, isFull ? 1 : failsWrites ? 2 : 0)
   }
 
-  diskIsFull(node: number): boolean {
-    return this.#get(node, word.diskIsFull) === 1
+  /** What SQLite would say of the node's next commit; null: the disk takes it. */
+  diskError(node: number): string | null {
+    return diskErrors[this.#get(node, word.diskError)] ?? null
   }
 
   /** What a slow processor needs for each message beyond the usual. */

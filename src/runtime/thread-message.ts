@@ -76,9 +76,9 @@ export type NodeOrder =
 export type NodeReport =
   | { readonly kind: 'ready' }
   | { readonly kind: 'view'; readonly view: NodeView; readonly timers: UnderWay['timers'] }
-  | { readonly kind: 'failed'; readonly sentence: string }
+  | { readonly kind: 'failed'; readonly sentence: string; readonly reason: string }
   /** It cannot read that row on its disk, and does not start. */
-  | { readonly kind: 'rotten'; readonly row: Row }
+  | { readonly kind: 'refused'; readonly row: Row | null }
 
 export type MessageDeed = DeedAction & { readonly kind: 'handle' | 'intercept' }
 

@@ -1,6 +1,7 @@
 import { MessageChannel, receiveMessageOnPort, type MessagePort } from 'node:worker_threads'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { emptyDisk } from '../../src/core/model/durable.ts'
+import { emptyDisk } from '../../src/core/model/durable.ts'
 import type { Protocol } from '../../src/core/protocol/contract.ts'
 import { standInAuthenticator } from '../../src/core/simulator/stand-in-authenticator.ts'
 import { AddressBook } from '../../src/runtime/address-book.ts'
@@ -64,18 +65,8 @@ beforeEach(() => {
       .step(state, input)
       .map((effect) => (effect.kind === 'persist' && isLazy ? { ...effect, lazy: true } : effect))
   const protocol: Protocol = { ...(ledger as Protocol), step }
-  loop = new NodeLoop({
-    protocol,
-    context,
-    node: 0,
-    incarnation: 1,
-    seed: 1,
-    disk,
-    shared,
-    recorder,
-    wires,
-    fail,
-  })
+  const setup = { protocol, context, node: 0, incarnation: 1, seed: 1, disk, shared, recorder, wires, fail }
+  loop = new NodeLoop(setup, emptyDisk(protocol.tables))
   loop.start()
 })
 

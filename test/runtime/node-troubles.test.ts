@@ -38,39 +38,6 @@ test('a node whose disk is full stops, says so, and comes back when there is roo
   expect((await started).incarnation).toBe(2)
 })
 
-test('a disk that lied has lost at a crash what it took since, and nothing else', async () => {
-  trial = await LiveTrial.start()
-  await trial.acknowledged(10)
-  const id = await inject({ kind: 'lost-sync', target: 'n2' })
-  await trial.acknowledged(40)
-  const reverted = next('reverted')
-  const crash = await inject({ kind: 'crash', target: 'n2' })
-  const { writes } = await reverted
-  expect(writes.length).toBeGreaterThan(0)
-  const started = next('started')
-  await trial.cluster.heal(crash)
-  await started
-  await trial.cluster.heal(id)
-  await trial.acknowledged(5)
-})
-
-test('a node finds the row that has rotted in its database, and does not start', async () => {
-  trial = await LiveTrial.start()
-  await trial.acknowledged(20)
-  const refused = next('refused')
-  const id = await inject({ kind: 'bit-rot', target: 'n2' })
-  const { table, key } = await refused
-  expect(await trial.cluster.tables('n2')).toContainEqual(expect.objectContaining({ table }))
-  const shown = (): Promise<unknown> => trial.cluster.table('n2', table, 0, 1000)
-  const before = await shown()
-  expect(before).toMatchObject({ rows: expect.arrayContaining([expect.objectContaining({ key })]) })
-  await trial.acknowledged(5)
-  await trial.cluster.heal(id)
-  // One row has rotted, and no other when the fault ends.
-  expect(await shown()).toEqual(before)
-  expect(trial.trace.filter((one) => one.kind === 'started' && one.node === 'n2')).toHaveLength(1)
-})
-
 test('a slow processor really takes its time for each message', async () => {
   trial = await LiveTrial.start()
   await trial.acknowledged(5)

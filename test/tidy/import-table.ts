@@ -18,6 +18,7 @@ const core = [
   'core/trace',
   'core/history',
   'core/detect',
+  'core/disk',
   'core/fault',
   'core/workload',
   'core/recovery',
@@ -74,7 +75,8 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   'core/trace': { zones: ['core/base', 'core/model'] },
   'core/history': { zones: ['core/base', 'core/model', 'core/trace'] },
   'core/detect': { zones: ['core/base', 'core/model', 'core/trace'] },
-  'core/fault': { zones: ['core/base', 'core/model', 'core/trace', 'core/recovery'] },
+  'core/disk': { zones: ['core/base', 'core/model'], types: ['core/trace'] },
+  'core/fault': { zones: ['core/base', 'core/model', 'core/trace', 'core/disk', 'core/recovery'] },
   'core/workload': { zones: ['core/base', 'core/model'] },
   'core/recovery': { zones: ['core/base', 'core/model'] },
   'core/protocol': { zones: ['core/base', 'core/model', 'core/trace', 'core/detect'] },
@@ -100,6 +102,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/trace',
       'core/fault',
       'core/workload',
+      'core/disk',
       'core/recovery',
       'core/protocol',
       'core/node',
@@ -119,6 +122,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/model',
       'core/trace',
       'core/detect',
+      'core/disk',
       'core/fault',
       'core/workload',
       'core/protocol',
@@ -135,6 +139,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/base',
       'core/model',
       'core/trace',
+      'core/disk',
       'core/fault',
       'core/workload',
       'core/protocol',
@@ -147,7 +152,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   'core/report': { zones: core.filter((zone) => zone !== 'core/simulator') },
 
   // Its guards check foreign data against the types, field by field.
-  contract: { zones: ['core/model', 'core/fault'], types: core, packages: ['valibot'] },
+  contract: { zones: ['core/model', 'core/disk', 'core/fault'], types: core, packages: ['valibot'] },
   runtime: { zones: core, node: true, packages: ['better-sqlite3'] },
   // Where the machine begins: threads, databases, files, what is shipped. Behind `#ground/` stands the folder of the
   // machine that the lab runs on; whoever knows nothing else of it runs on another one too.

@@ -41,8 +41,8 @@ const members = {
   started: { node: address, incarnation: count },
   crashed: { node: address, incarnation: count, lost: v.array(count), reason: v.exactOptional(v.string()) },
   wiped: { node: address },
-  reverted: { node: address, writes: v.array(write) },
-  refused: { node: address, ...row },
+  damaged: { node: address, writes: v.array(write), marked: count, mended: count, unnoticed: count },
+  refused: { node: address, row: v.nullable(record(row)) },
   supervised: {
     node: address,
     decision: choice(['restart', 'give-up']),

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { diskChecks, scrubBoundsMs } from '../../core/disk/protection.ts'
 import type { DriverKind, Recording } from '../../core/experiment/experiment.ts'
 import type { ExperimentFile } from '../../core/experiment/experiment-file.ts'
 import { faultKinds } from '../../core/fault/kinds/index.ts'
@@ -108,6 +109,12 @@ const detector = record({
   probeOrder: v.exactOptional(choice(['shuffled', 'random'])),
 })
 
+const disk = record({
+  checks: v.exactOptional(choice(diskChecks)),
+  mirrored: v.exactOptional(list(text(40, 1), 100)),
+  scrubMs: v.exactOptional(v.nullable(numberWithin(...scrubBoundsMs))),
+})
+
 /** What the numbers may be is the supervisor's own business, see `supervisorBounds` of the core. */
 const supervisor = record({
   restart: v.exactOptional(choice(['always', 'on-failure', 'never'])),
@@ -148,6 +155,7 @@ export const experimentGuard = record({
   checks: v.exactOptional(v.nullable(list(text(60, 1), 100))),
   detector: v.exactOptional(v.nullable(detector)),
   supervisor: v.exactOptional(v.nullable(supervisor)),
+  disk: v.exactOptional(disk),
   notes: v.exactOptional(text(100_000)),
   secret: v.exactOptional(id),
   unsafe: v.exactOptional(flag()),

@@ -45,7 +45,12 @@ function guardOf(kind: FaultKind): v.GenericSchema {
 }
 
 function settingGuard(field: FaultField): v.GenericSchema {
-  const guard = field.kind === 'choice' ? choice(field.choices) : numberWithin(field.min, field.max)
+  const guard =
+    field.kind === 'choice'
+      ? choice(field.choices)
+      : field.kind === 'table'
+        ? name
+        : numberWithin(field.min, field.max)
   if (field.otherwise === undefined) return guard
   return field.otherwise === null ? v.exactOptional(guard) : v.optional(guard, field.otherwise)
 }

@@ -1,4 +1,5 @@
-import type { ClientId } from '../model/identity.ts'
+import type { ClientId, NodeId } from '../model/identity.ts'
+import { isRepairNote } from '../model/note.ts'
 import { isReadOnly, type Operation } from '../model/operation.ts'
 import type { TraceEvent } from '../trace/event.ts'
 
@@ -23,6 +24,9 @@ export interface ServiceTerms {
  */
 const refusalsMax = 12
 
+/** How long a node may go on repairing its disk once the others serve again. */
+const repairUs = 5_000_000
+
 interface Asked {
   readonly operation: Operation
   readonly atUs: number
@@ -40,6 +44,8 @@ export class Service {
   readonly #served = new Set<ClientId>()
   /** For whom and for what nothing new has succeeded since, and how often that was asked for after the stated time. */
   readonly #refusals = new Map<string, number>()
+  /** Nodes that are up and not whole. */
+  readonly #repairing = new Set<NodeId>()
   #problem: string | null = null
 
   constructor(terms: ServiceTerms) {
@@ -57,12 +63,15 @@ export class Service {
     return wholeUs + recoveryUs + refusalsMax * 1_000_000
   }
 
-  /** There is a breach, or every client has been served, nobody waits since the storm, and what was refused succeeded. */
+  /** There is a breach, or every client has been served, nobody waits since the storm, what was refused succeeded, and all are whole. */
   isOver(nowUs: number): boolean {
     for (const [client, asked] of this.#open) this.#complain(client, asked, nowUs)
-    const { clients, wholeUs, isPartial } = this.#terms
+    const { clients, wholeUs, recoveryUs, isPartial } = this.#terms
+    if (this.#repairing.size > 0 && nowUs > wholeUs + recoveryUs + repairUs)
+      this.#problem ??= `${this.#since()} at ${seconds(nowUs)} these have not repaired their disks: ${[...this.#repairing].join(', ')}.`
     if (this.#problem !== null) return true
     return (
+      this.#repairing.size === 0 &&
       this.#refusals.size === 0 &&
       (isPartial ? this.#served.size > 0 : clients.every((client) => this.#served.has(client))) &&
       [...this.#open.values()].every(({ atUs }) => atUs >= wholeUs)
@@ -70,6 +79,9 @@ export class Service {
   }
 
   see(event: TraceEvent): void {
+    if (event.kind === 'crashed') this.#repairing.delete(event.node)
+    if (event.kind === 'noted' && isRepairNote(event.note))
+      this.#repairing[event.note.kind === 'whole' ? 'delete' : 'add'](event.node)
     if (event.kind === 'invoked' && this.#terms.canServe(event.operation))
       this.#open.set(event.client, { operation: event.operation, atUs: event.timeUs })
     if (event.kind !== 'completed') return

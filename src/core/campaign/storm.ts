@@ -6,7 +6,8 @@ import { ShadowDisk } from '../check/shadow-disk.ts'
 import { beyondOf } from '../fault/beyond.ts'
 import { diskFaults } from '../fault/kinds/index.ts'
 import type { Fault, FaultKind } from '../model/fault.ts'
-import { diskIsFull } from '../fault/disk-ailment.ts'
+import { diskStops } from '../disk/ailment.ts'
+import { isSelector } from '../fault/selector.ts'
 import { drawDeaths, stormFaults, traitorsOf } from '../fault/storm.ts'
 import { clientIds, nodeIds, type NodeId } from '../model/identity.ts'
 import type { Violation } from '../model/verdict.ts'
@@ -24,6 +25,7 @@ import { Simulation, type SimulationSetup } from '../simulator/simulation.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import { Traitors } from '../trace/traitors.ts'
 import { workloadDefaults } from '../workload/workload.ts'
+import { diskStorm, isDamaging, targetsOf } from './disk-storm.ts'
 import { Service } from './service.ts'
 import { drawSwarm } from './swarm.ts'
 
@@ -83,7 +85,7 @@ export function stormSetup(
     workload,
     faults: [
       ...stormFaults(storm, durationMs, prng(seed, 'storm')),
-      ...(hint.disks === true ? withDisks(deaths, seed) : deaths),
+      ...(hint.disks === true ? diskStorm(deaths, durationMs, seed) : deaths),
     ],
     durationUs: durationMs * 1000,
     settleUs,
@@ -110,23 +112,16 @@ function deathsOf(
   // Where members are taken away the dead may become too many of those that are left.
   if (chance.chance(0.3) || kinds.some((kind) => memberships.includes(kind))) return []
   const cluster = clusterOf(protocol, count, config)
-  const mayDie = (dead: readonly NodeId[]): boolean =>
-    protocol.faultModel.servesWithout?.(dead, cluster) ??
-    dead.length <= protocol.faultModel.toleratedFailures(count)
   // A traitor uses up a failure too.
   const mortals = kinds.includes('byzantine') ? traitors : cluster.nodes
-  return drawDeaths(mortals, mayDie, durationMs, chance)
+  return drawDeaths(mortals, (dead) => servesWithout(protocol, dead, cluster), durationMs, chance)
 }
 
-/** Half of those who stay dead do so for a rotten disk, and others are slow or full for a while: from a stream of its own. */
-function withDisks(deaths: readonly Fault[], seed: number): Fault[] {
-  const chance = prng(seed, 'disks')
-  const storm = { kinds: ['slow-disk', 'full-disk'], meanIntervalMs: 700, meanDurationMs: 400 } as const
-  const rotten = deaths.map((death): Fault => {
-    const isRot = chance.chance(0.5) && 'target' in death && death.target !== undefined
-    return isRot ? { kind: 'bit-rot', target: death.target, atMs: death.atMs, untilMs: null } : death
-  })
-  return [...rotten, ...stormFaults(storm, durationMs, chance)]
+function servesWithout({ faultModel }: Protocol, dead: readonly NodeId[], cluster: Cluster): boolean {
+  return (
+    faultModel.servesWithout?.(dead, cluster) ??
+    dead.length <= faultModel.toleratedFailures(cluster.nodes.length)
+  )
 }
 
 /**
@@ -196,7 +191,7 @@ function quietAfter({ protocol, nodes, config, faults }: SimulationSetup): numbe
   const mayDiffer = [...beyondOf(protocol), ...memberships]
   if (
     !faultModel.isLevelAtRest ||
-    faults.some(({ kind, untilMs }) => untilMs === null || mayDiffer.includes(kind))
+    faults.some(({ kind, untilMs }) => untilMs === null || mayDiffer.includes(kind) || isDamaging({ kind }))
   )
     return 0
   return 1000 * (faultModel.recoveryMs(clusterOf(protocol, nodes, config).config) ?? 0)
@@ -233,7 +228,12 @@ function serviceAfter({
     faults.some(({ kind }) => beyond.includes(kind))
   )
     return null
-  const dead = faults.flatMap((fault) => (fault.untilMs === null && 'target' in fault ? [fault.target] : []))
+  const killed = faults.filter(({ untilMs }) => untilMs === null)
+  const hurt = targetsOf([...killed, ...faults.filter(isDamaging)])
+  // Damage to whomever a selector picks may leave no good copy.
+  if (faults.some(isDamaging) && (hurt.some(isSelector) || !servesWithout(protocol, hurt, cluster)))
+    return null
+  const dead = faultModel.repairs === true ? targetsOf(killed) : hurt
   return new Service({
     wholeUs: durationUs,
     recoveryUs: recoveryMs * 1000,
@@ -282,7 +282,7 @@ function watchLives(protocol: Protocol, found: (finding: Finding) => void): (eve
   return (event) => {
     traitors.see(event)
     if (!bears || event.kind !== 'crashed' || traitors.has(event.node)) return
-    if (event.reason === undefined || event.reason === diskIsFull) return
+    if (event.reason === undefined || Object.values<string>(diskStops).includes(event.reason)) return
     found({ check: 'assertion', text: `event ${event.seq}: ${event.node} stopped: ${event.reason}` })
   }
 }

@@ -40,7 +40,7 @@ export class ShadowDisk {
         this.#waiting = []
         return
       }
-      case 'reverted':
+      case 'damaged':
         for (const change of event.writes) applyWrite(this.#image, change)
         return
       case 'wiped':

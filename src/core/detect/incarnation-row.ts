@@ -1,4 +1,5 @@
-import { row, type DiskImage, type DurableWrite } from '../model/durable.ts'
+import { doubledRow } from '../model/damage.ts'
+import type { DiskImage, DurableWrite } from '../model/durable.ts'
 
 /** The one table that a detector needs: it must be among the node's tables, keyed by name. */
 export const detectorTable = 'detector'
@@ -9,5 +10,5 @@ export function incarnationRow(incarnation: number): DurableWrite {
 
 /** The highest incarnation that this disk's node has ever spoken as; 0: none. */
 export function incarnationOn(disk: DiskImage): number {
-  return Number(row(disk, detectorTable, 'incarnation') ?? 0)
+  return Number(doubledRow(disk, detectorTable, 'incarnation') ?? 0)
 }

@@ -1,4 +1,5 @@
 import type { DetectorSettings } from '../detect/settings.ts'
+import type { DiskProtection } from '../disk/protection.ts'
 import type { WorkloadSettings } from '../workload/workload.ts'
 import type { Deed } from '../model/deed.ts'
 import type { Fault, FaultKind } from '../model/fault.ts'
@@ -53,6 +54,8 @@ export interface Experiment {
   readonly detector?: DetectorSettings | null
   /** Restarts nodes that die, instead of the end of the fault; null or absent: none. */
   readonly supervisor?: SupervisorSettings | null
+  /** What guards the disks, as far as that is not as usual. */
+  readonly disk?: Partial<DiskProtection>
   readonly notes: string
   /** The lab that asks which mistake was planted: until somebody has found it there, no list and no report names it. Absent: no secret. */
   readonly secret?: string

@@ -37,6 +37,7 @@ export function runSetup(experiment: Experiment): SimulationSetup {
     seed: experiment.seed,
     recording: experiment.recording,
     supervisor: experiment.supervisor ?? null,
+    disk: experiment.disk,
   }
 }
 

@@ -13,6 +13,7 @@ import { memoryOf, revived } from '../protocol/memory.ts'
 import type { NodeMoment } from '../simulator/moment.ts'
 import type { Happening } from '../trace/event.ts'
 import type { Chance, Chances, TimeOut } from './chance.ts'
+import { pastRepair } from '../model/damage.ts'
 
 /** All that a node is while nothing happens to it. Equal ones are one object. */
 export interface Memory {
@@ -122,6 +123,8 @@ export class NodeSteps {
       case 'crash':
         return { next: this.#memory(node, null, disk, []), sent: [], told: [], news: null }
       case 'start': {
+        if (pastRepair(disk) !== null)
+          return { next: this.#memory(node, null, disk, []), sent: [], told: [], news: null }
         const born = this.#protocol.create(this.#seats[node]!.context, plainCopy(disk))
         return this.#carryOut(node, born, { disk, timers: [] }, [{ kind: 'started' }], afterUs)
       }

@@ -1,8 +1,9 @@
+import type { DiskAilment } from '../disk/ailment.ts'
+import type { Harm } from '../disk/medium.ts'
 import type { Betrayal } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { AdminCommand } from '../model/input.ts'
 import type { BetrayalCounts } from './byzantine.ts'
-import type { DiskAilment } from './disk-ailment.ts'
 import type { NetworkRule, RuleCounts } from './network.ts'
 import type { NodeStatus } from './selector.ts'
 
@@ -23,10 +24,10 @@ export interface Actuator {
   setClock(node: NodeId, jumpUs: number, rate: number): void
   /** The node needs that much longer for each message, in whole microseconds, in later lives too. */
   slow(node: NodeId, stepUs: number): void
-  /** From now on, and in later lives too. */
-  ailDisk(node: NodeId, ailment: DiskAilment): void
-  /** One row on the disk of a node that is down can no longer be read; `luck` from 0 to 1 says which. */
-  rot(node: NodeId, luck: number): void
+  /** From now on, and in later lives too; what is not named stays as it is. */
+  ailDisk(node: NodeId, change: Partial<DiskAilment>): void
+  /** Is done to the node's disk before that is read again. */
+  harmDisk(node: NodeId, harm: Harm): void
   addRule(id: string, rule: NetworkRule): void
   removeRule(id: string, counted: (counts: RuleCounts) => void): void
 }

@@ -1,5 +1,6 @@
 import type { Json } from '../base/json.ts'
 import { jsonDifference } from '../base/json-difference.ts'
+import { protectionOf } from '../disk/protection.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import { cardOf } from '../protocol/cards.ts'
@@ -36,6 +37,7 @@ function onlyFixed(experiment: Experiment, free: readonly string[]): Members {
     deeds: experiment.deeds ?? [],
     detector: experiment.detector ?? null,
     supervisor: experiment.supervisor ?? null,
+    disk: protectionOf(experiment),
     config: completeConfig(configFields, experiment.config),
   }
   return [...asYouLike, ...free].reduce((left, path) => without(left, path.split('.')), complete)

@@ -60,23 +60,14 @@ export function row(disk: DiskImage, table: string, key: Key): Json {
   return disk.get(table)?.get(key) ?? null
 }
 
-/** Leads from one image to the other, in order of tables and keys. */
-export function changesBetween(from: DiskImage, to: DiskImage): DurableWrite[] {
-  const changes: DurableWrite[] = []
-  for (const [table, rows] of from) {
-    const left = to.get(table) ?? new Map<Key, Json>()
-    for (const key of rows.keys()) if (!left.has(key)) changes.push({ kind: 'delete', table, key })
-    for (const [key, value] of left)
-      if (!rows.has(key) || !isSame(rows.get(key)!, value)) changes.push({ kind: 'put', table, key, value })
-  }
-  return changes
-}
-
-function isSame(one: Json, other: Json): boolean {
-  return one === other || JSON.stringify(one) === JSON.stringify(other)
-}
-
 /** Rows are JSON and never changed in place; tables are copied. */
 export function copyOf(disk: DiskImage): DiskImage {
   return new Map([...disk].map(([table, rows]) => [table, new Map(rows)]))
+}
+
+/** The tables of a protocol that runs inside of another, once for each group that may be: `s1.log`. */
+export function tablesWithin(groups: readonly string[], tables: TableSpec): TableSpec {
+  return Object.fromEntries(
+    groups.flatMap((group) => Object.entries(tables).map(([table, keys]) => [`${group}.${table}`, keys])),
+  )
 }

@@ -65,3 +65,13 @@ type PlainType<T> = [NonNullable<T>] extends [number]
 export const roleNotes = {
   role: { role: 'text', leads: 'flag', epoch: 'number' },
 } satisfies NoteTableOf<RoleNote>
+
+/** A node has found that many damaged rows at its start, and fetches them from others; `whole`: it has them all. */
+export type RepairNote = { readonly kind: 'repairing'; readonly rows: number } | { readonly kind: 'whole' }
+
+export function isRepairNote(note: Note): note is RepairNote {
+  return note.kind === 'repairing' || note.kind === 'whole'
+}
+
+/** The part of the table that every system has which repairs. */
+export const repairNotes = { repairing: { rows: 'number' }, whole: {} } satisfies NoteTableOf<RepairNote>

@@ -1,7 +1,8 @@
+import type { Json } from '../base/json.ts'
 import type { DetectorSettings } from '../detect/settings.ts'
 import type { Authenticator } from '../model/authenticator.ts'
 import type { ClientTerms } from '../model/client-terms.ts'
-import type { DiskImage, TableSpec } from '../model/durable.ts'
+import type { DiskImage, Key, TableSpec } from '../model/durable.ts'
 import type { Effect, Note } from '../model/effect.ts'
 import type { Formation } from '../model/formation.ts'
 import type { NodeId } from '../model/identity.ts'
@@ -60,6 +61,8 @@ export interface FaultModel {
   recoveryMs(config: Config): number | null
   /** True when in that time all members also come to have decided the same, though nobody asks for anything. */
   readonly isLevelAtRest?: true
+  /** True when a node fetches from its peers what its disk has lost (`Protocol.identifierOf`); absent: it refuses to serve. */
+  readonly repairs?: true
   /** `majority of n`, `every participant` … */
   readonly quorum: string
   /** Faults (by kind) under which its promises do not hold; a schedule with one is *beyond the fault model*. */
@@ -165,6 +168,7 @@ export interface Card {
   readonly words: Words
   /** What each kind of its messages is for: that gives them their looks. Clients' messages go without saying. */
   readonly messages: MessagePurposes
+  readonly tables: TableSpec
   /** What the logs of its nodes hold (`NodeView.log`). Null: nothing that one could have and another lack, and `<id>.noLog` says why. */
   readonly log: LogKind | null
   /** How its nodes stand in the picture of the cluster; absent: all on one circle. */
@@ -194,13 +198,18 @@ export interface Protocol<S = unknown, M extends Message = Message> extends Card
   twist?(message: M, lie: Lie, traitor: Pick<NodeContext, 'self' | 'nodes' | 'authenticator'>): M | null
   /** The detector that was put beside it (`withDetector`); absent: none. */
   readonly detector?: DetectorSettings
-  readonly tables: TableSpec
   readonly mutants: readonly Mutant[]
   /** Every kind of note that its nodes write. */
   readonly notes: NoteTable
   readonly durability: readonly DurabilityRule[]
   readonly invariants: readonly Invariant[]
-  /** A node with that disk: empty in its first life, what was safe at the crash in a later one. */
+  /**
+   * What the ledger keeps of a row, apart from the disk: the few numbers without which a node could not keep its word or ask others for
+   * that row, and nothing that clients wrote. Absent: a node with a damaged row refuses to serve. (Alagappan and others, Protocol-Aware
+   * Recovery for Consensus-Based Storage, 2018, section 3.3.)
+   */
+  identifierOf?(table: string, key: Key, value: Json): Json
+  /** A node with that disk: empty in its first life, what was safe at the crash in a later one. With `identifierOf` any row may be a mark (`damageOf`). */
   create(context: NodeContext, disk: DiskImage): S
   step(state: S, input: Input<M>): Effect<M>[]
   describe(state: S): NodeView

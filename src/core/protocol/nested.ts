@@ -1,6 +1,6 @@
 import type { Json } from '../base/json.ts'
 import { unreachable } from '../base/unreachable.ts'
-import type { DiskImage, DurableWrite, TableSpec } from '../model/durable.ts'
+import type { DiskImage, DurableWrite } from '../model/durable.ts'
 import type { Effect, Note } from '../model/effect.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { Input } from '../model/input.ts'
@@ -127,15 +127,6 @@ export class Nested<P extends string, S, M extends Message> {
   /** True for a message of the inner protocol. */
   isInner(message: Message): message is GroupMessage<P, M> {
     return message.type.startsWith(`${this.prefix}.`)
-  }
-
-  /** The tables of all groups that may be. */
-  tables(groups: readonly string[]): TableSpec {
-    return Object.fromEntries(
-      groups.flatMap((group) =>
-        Object.entries(this.inner.tables).map(([table, keys]) => [`${group}.${table}`, keys]),
-      ),
-    )
   }
 
   /** The inner table of what must be on disk, held against the sender's rows of the message's group. */

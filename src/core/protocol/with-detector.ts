@@ -48,7 +48,7 @@ export function withDetector(protocol: Protocol, settings: DetectorSettings): Pr
     durability: [...protocol.durability, incarnationRule],
     words: wordsWith(protocol),
     create: (context, disk): Layered => ({
-      inner: protocol.create(context, disk),
+      inner: protocol.create(context, new Map([...disk].filter(([table]) => table !== detectorTable))),
       detector: createDetector({
         self: context.self,
         peers: context.nodes.filter((node) => node !== context.self),
@@ -64,6 +64,10 @@ export function withDetector(protocol: Protocol, settings: DetectorSettings): Pr
     },
     explain: (note, node) =>
       isDetectorNote(note) ? explainDetector(note, node) : protocol.explain(note, node),
+    ...(protocol.identifierOf !== undefined && {
+      identifierOf: (table, key, value) =>
+        table === detectorTable ? value : protocol.identifierOf!(table, key, value),
+    }),
     ...(protocol.twist === undefined
       ? {}
       : {

@@ -167,7 +167,7 @@ export class Restepper {
       case 'woke':
       case 'crashed':
       case 'wiped':
-      case 'reverted':
+      case 'damaged':
       case 'paused':
       case 'resumed':
         this.#onLife(event, this.#node(event))
@@ -193,7 +193,7 @@ export class Restepper {
   }
 
   #onLife(
-    event: EventOf<'started' | 'woke' | 'crashed' | 'wiped' | 'reverted' | 'paused' | 'resumed'>,
+    event: EventOf<'started' | 'woke' | 'crashed' | 'wiped' | 'damaged' | 'paused' | 'resumed'>,
     node: SteppedNode,
   ): void {
     switch (event.kind) {
@@ -205,8 +205,8 @@ export class Restepper {
         return node.crash(event.lost)
       case 'wiped':
         return node.wipe()
-      case 'reverted':
-        return node.revert(event.writes)
+      case 'damaged':
+        return node.damage(event.writes)
       case 'paused':
       case 'resumed':
         return node.pause(event.kind === 'paused')

@@ -201,8 +201,8 @@ export class SteppedNode {
     this.#now.disk = emptyDisk(this.#setup.protocol.tables)
   }
 
-  /** Its disk has lost what it had called safe. */
-  revert(changes: readonly DurableWrite[]): void {
+  /** Its disk is not as it was written. */
+  damage(changes: readonly DurableWrite[]): void {
     for (const change of changes) applyWrite(this.#now.disk, change)
   }
 
@@ -291,7 +291,11 @@ export class SteppedNode {
     if (driver === 'live') this.#chance = prng(seed, `timers ${context.self} ${incarnation}`)
     else this.#chance ??= prng(seed, `timers ${context.self}`)
     this.#look(at)
-    this.#state = this.#fresh(readBack(disk, driver))
+    try {
+      this.#state = this.#fresh(readBack(disk, driver))
+    } catch (failure) {
+      this.#now.tripped = String(failure)
+    }
     this.#step({ kind: 'started' })
   }
 

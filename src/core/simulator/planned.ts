@@ -26,6 +26,7 @@ export type Planned =
   | { readonly kind: 'fire'; readonly node: NodeId; readonly timer: string; readonly token: number }
   | { readonly kind: 'wake'; readonly client: ClientId; readonly token: number }
   | { readonly kind: 'sync'; readonly node: NodeId; readonly incarnation: number }
+  | { readonly kind: 'scrub'; readonly node: NodeId }
   | { readonly kind: 'inject'; readonly fault: Fault }
   | { readonly kind: 'heal'; readonly fault: string }
   | { readonly kind: 'restart'; readonly plan: RestartPlan }

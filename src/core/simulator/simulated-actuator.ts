@@ -36,8 +36,8 @@ export function simulatedActuator({ nodes, network, reset, deceive }: ActuatorSe
     betrayed: (id) => node(id).betrayed,
     setClock: (id, jumpUs, rate) => node(id).setClock(jumpUs, rate),
     slow: (id, stepUs) => void (node(id).stepUs = stepUs),
-    ailDisk: (id, ailment) => node(id).ailDisk(ailment),
-    rot: (id, luck) => node(id).rot(luck),
+    ailDisk: (id, change) => node(id).ailDisk(change),
+    harmDisk: (id, harm) => node(id).harmDisk(harm),
     addRule: (id, rule) => network.add(id, rule),
     removeRule: (id, counted) => counted(network.remove(id)),
   }

@@ -1,12 +1,11 @@
 /**
  * Fault model of the disk: a crash loses what was not synced; a sync that was under way at the crash may have reached
- * the disk or not, as a whole (one transaction). What is synced is lost only by a wipe or while the disk lies; a row that has
- * rotted is known by its checksum. Nothing is torn.
+ * the disk or not, as a whole (one transaction). Whatever else happens to it is a fault of its own, and goes through `disk/`.
  */
-import { soundDisk, type DiskAilment } from '../fault/disk-ailment.ts'
+import { hashOf } from '../base/hash.ts'
+import { placeOf, type Medium, type StoredRow } from '../disk/medium.ts'
 import {
   applyWrite,
-  changesBetween,
   copyOf,
   emptyDisk,
   type DiskImage,
@@ -16,16 +15,14 @@ import {
 } from '../model/durable.ts'
 import type { GatedWrite } from '../node/gate.ts'
 
-export class SimulatedDisk {
+export class SimulatedDisk implements Medium {
   readonly #tables: TableSpec
   #image: DiskImage
   /** The last write of the sync that is under way; 0: there is none. */
   #syncing = 0
-  #ailment = soundDisk
-  /** What is really on the disk while it lies; null: it does not. */
-  #platter: DiskImage | null = null
-  /** The row that cannot be read, if there is one. */
-  #rotten: Row | null = null
+  #lastWritten: readonly DurableWrite[] = []
+  /** Texts and checksums exist only from the moment at which somebody changes them until the node has read them. */
+  #stored: readonly StoredRow[] | null = null
 
   constructor(tables: TableSpec) {
     this.#tables = tables
@@ -37,7 +34,7 @@ export class SimulatedDisk {
     this.#image = copyOf(image)
   }
 
-  /** What is safe. Not to be changed by the caller. */
+  /** What is safe, as far as its node knows. Not to be changed by the caller. */
   get image(): DiskImage {
     return this.#image
   }
@@ -55,8 +52,11 @@ export class SimulatedDisk {
   endSync(waiting: readonly GatedWrite[]): number {
     const upTo = this.#syncing
     this.#syncing = 0
-    for (const { version, writes } of waiting)
-      if (version <= upTo) for (const write of writes) applyWrite(this.#image, write)
+    for (const { version, writes } of waiting) {
+      if (version > upTo) break
+      for (const write of writes) applyWrite(this.#image, write)
+      this.#lastWritten = writes
+    }
     return upTo
   }
 
@@ -69,38 +69,50 @@ export class SimulatedDisk {
 
   wipe(): void {
     this.#image = emptyDisk(this.#tables)
-    if (this.#platter !== null) this.#platter = emptyDisk(this.#tables)
-    this.#rotten = null
+    this.#stored = null
   }
 
-  get ailment(): DiskAilment {
-    return this.#ailment
+  /** The node has read it, and found it changed so. */
+  read(changes: readonly DurableWrite[]): void {
+    for (const change of changes) applyWrite(this.#image, change)
+    this.#stored = null
   }
 
-  get rotten(): Row | null {
-    return this.#rotten
-  }
-
-  /** A disk that no longer lies has written what it had in its cache. */
-  ail(ailment: DiskAilment): void {
-    this.#ailment = ailment
-    if (!ailment.isLying) this.#platter = null
-    else this.#platter ??= copyOf(this.#image)
-  }
-
-  /** Power is gone: what is left, as changes to what the disk had called safe. */
-  revert(): DurableWrite[] {
-    if (this.#platter === null) return []
-    const changes = changesBetween(this.#image, this.#platter)
-    this.#image = copyOf(this.#platter)
-    return changes
-  }
-
-  /** One row can no longer be read; `luck` from 0 to 1 says which. */
-  rot(luck: number): void {
-    const rows = [...this.#image].flatMap(([table, found]) =>
-      [...found.keys()].map((key) => ({ table, key })),
+  rows(): readonly StoredRow[] {
+    if (this.#stored !== null) return this.#stored
+    const last = new Set(this.#lastWritten.map(placeOf))
+    return [...this.#image].flatMap(([table, rows]) =>
+      [...rows].map(([key, value]) => {
+        const [place, text] = [{ table, key }, JSON.stringify(value)]
+        return {
+          table,
+          key,
+          text,
+          sum: this.checksum(place, text),
+          version: last.has(placeOf(place)) ? 1 : 0,
+        }
+      }),
     )
-    this.#rotten ??= rows[Math.floor(luck * rows.length)] ?? null
+  }
+
+  put(row: StoredRow): void {
+    this.#stored = this.rows().map((one) => (one.table === row.table && one.key === row.key ? row : one))
+  }
+
+  replace(rows: readonly StoredRow[]): void {
+    this.#stored = rows
+  }
+
+  /** The end of a file has what each of its tables grew by last. */
+  cut(share: number): void {
+    const rows = this.rows()
+    this.#stored = Object.keys(this.#tables).flatMap((name) => {
+      const own = rows.filter(({ table }) => table === name)
+      return own.slice(0, Math.round(own.length * (1 - share)))
+    })
+  }
+
+  checksum(place: Row, text: string): number {
+    return Number.parseInt(hashOf(`${placeOf(place)} ${text}`).slice(0, 12), 16)
   }
 }

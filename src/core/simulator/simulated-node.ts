@@ -1,6 +1,10 @@
 import { prng, prngFrom, type Prng } from '../base/prng.ts'
+import { diskStops, type DiskAilment } from '../disk/ailment.ts'
+import { DiskLayer } from '../disk/disk-layer.ts'
+import type { Harm } from '../disk/medium.ts'
+import { nextScrubUs, type DiskProtection } from '../disk/protection.ts'
 import { Traitor, type BetrayalCounts } from '../fault/byzantine.ts'
-import { diskIsFull, type DiskAilment } from '../fault/disk-ailment.ts'
+import { pastRepair } from '../model/damage.ts'
 import type { Betrayal } from '../model/fault.ts'
 import { ownTime, realSpan, resetClock, trueClock } from '../fault/node-clock.ts'
 import { copyOf, emptyDisk } from '../model/durable.ts'
@@ -26,11 +30,13 @@ import { SimulatedDisk } from './simulated-disk.ts'
 export interface World {
   readonly agenda: Agenda
   readonly environment: Environment
+  readonly protection: DiskProtection
   emit(happening: Happening): void
   /** `as`: a traitor sends it in that node's name. */
   transmit(from: Address, to: Address, message: Message, as: NodeId | null): void
-  /** True once a traitor or somebody's hand has meddled: from then on a node that trips over it stops, alone. */
+  /** True once a traitor, a disk or somebody's hand has meddled: from then on a node that trips over it stops, alone. */
   isDeceived(): boolean
+  deceive(): void
   /** A node stopped by itself. */
   stopped(node: NodeId): void
 }
@@ -68,6 +74,7 @@ export class SimulatedNode {
   readonly #world: World
   chance: NodeChance
   readonly #disk: SimulatedDisk
+  readonly #layer: DiskLayer
   #state: unknown = null
   #timers = new Map<string, Alarm>()
   #timerCount = 0
@@ -92,6 +99,7 @@ export class SimulatedNode {
     this.#world = world
     this.chance = chance
     this.#disk = new SimulatedDisk(protocol.tables)
+    this.#layer = new DiskLayer(this.#disk, world.protection, this.id)
     this.#gate = new Gate(this.#driver())
   }
 
@@ -126,6 +134,7 @@ export class SimulatedNode {
     this.incarnation = incarnation
     this.#clock = clock
     this.#disk.continueFrom(disk)
+    this.#layer.beginAnew()
     this.#gate = new Gate(this.#driver(), gate)
     if (!this.isUp) return
     const fresh = this.#protocol.create(this.#context, emptyDisk(this.#protocol.tables))
@@ -151,14 +160,29 @@ export class SimulatedNode {
   }
 
   start(): void {
-    if (this.isUp) return
-    const { rotten } = this.#disk
-    if (rotten !== null) return this.#world.emit({ kind: 'refused', node: this.id, ...rotten })
+    if (this.isUp || !this.#readDisk()) return
     this.isUp = true
     this.incarnation++
     this.#world.emit({ kind: 'started', node: this.id, incarnation: this.incarnation })
-    this.#state = this.#protocol.create(this.#context, copyOf(this.#disk.image))
+    try {
+      this.#state = this.#protocol.create(this.#context, copyOf(this.#disk.image))
+    } catch (failure) {
+      this.#trip(failure)
+    }
     this.#step({ kind: 'started' })
+  }
+
+  /** False: it cannot serve with what it finds, and has said so. */
+  #readDisk(): boolean {
+    const { id: node } = this
+    const findings = this.#layer.open(this.#protocol)
+    if (!this.#layer.isHarmed) this.#disk.read(findings?.writes ?? [])
+    if (findings !== null) this.#world.emit({ kind: 'damaged', node, ...findings })
+    if (findings !== null && findings.unnoticed > 0) this.#world.deceive()
+    const row = pastRepair(this.#disk.image)
+    if (row === null && !this.#layer.ailment.failsReads) return true
+    this.#world.emit({ kind: 'refused', node, row })
+    return false
   }
 
   /** Of a change of settings, what cannot change while a node runs. */
@@ -202,11 +226,11 @@ export class SimulatedNode {
     const why = reason === null ? {} : { reason }
     if (wasUp)
       this.#world.emit({ kind: 'crashed', node: this.id, incarnation: this.incarnation, lost, ...why })
-    const reverted = this.#disk.revert()
-    if (reverted.length > 0) this.#world.emit({ kind: 'reverted', node: this.id, writes: reverted })
+    this.#layer.losePower()
     for (const what of held) if (what.kind === 'mail') this.#miss(what.mail)
     if (wipe) {
       this.#disk.wipe()
+      this.#layer.beginAnew()
       this.#world.emit({ kind: 'wiped', node: this.id })
     }
     return lost.length
@@ -220,12 +244,22 @@ export class SimulatedNode {
     return this.#freeUs - nowUs
   }
 
-  ailDisk(ailment: DiskAilment): void {
-    this.#disk.ail(ailment)
+  ailDisk(change: Partial<DiskAilment>): void {
+    this.#layer.ail(change)
   }
 
-  rot(luck: number): void {
-    this.#disk.rot(luck)
+  harmDisk(harm: Harm): void {
+    this.#layer.harm(harm)
+    const { agenda, protection } = this.#world
+    const dueUs = nextScrubUs(protection, agenda.nowUs)
+    if (dueUs !== null) agenda.after(dueUs - agenda.nowUs, { kind: 'scrub', node: this.id })
+  }
+
+  /** True: its disk is damaged, and it has stopped to recover from that as from a crash. */
+  scrub(): boolean {
+    if (!this.isUp || !this.#layer.isHarmed) return false
+    this.#stop(diskStops.scrubbed)
+    return true
   }
 
   pause(): void {
@@ -291,15 +325,20 @@ export class SimulatedNode {
     this.#sync()
   }
 
-  /** Null: the node tripped over what a traitor had told it, and stopped. Without a traitor that is a mistake of ours. */
+  /** Null: the node tripped over what it was told, and stopped. */
   #effectsOf(input: UntimedInput): Effect[] | null {
     try {
       return this.#protocol.step(this.#state, { ...input, nowUs: this.#nowUs })
     } catch (failure) {
-      if (!this.#world.isDeceived()) throw failure
-      this.#stop(failure instanceof Error ? failure.message : String(failure))
+      this.#trip(failure)
       return null
     }
+  }
+
+  /** Where nobody has deceived it, that is a mistake of ours. */
+  #trip(failure: unknown): void {
+    if (!this.#world.isDeceived()) throw failure
+    this.#stop(failure instanceof Error ? failure.message : String(failure))
   }
 
   #stop(reason: string): void {
@@ -347,8 +386,8 @@ export class SimulatedNode {
   /** Everything that waits goes to the disk together, unless a sync is under way: group commit. */
   #sync(): void {
     if (this.#disk.isSyncing || this.#gate.writes.length === 0) return
-    const { isFull, syncDelayUs } = this.#disk.ailment
-    if (isFull) return this.#stop(diskIsFull)
+    const { isFull, failsWrites, syncDelayUs } = this.#layer.ailment
+    if (isFull || failsWrites) return this.#stop(isFull ? diskStops.full : diskStops.failed)
     this.#disk.beginSync(this.#gate.written)
     const { id: node, incarnation } = this
     const { from, to } = this.#world.environment.syncUs

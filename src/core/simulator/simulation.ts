@@ -6,6 +6,7 @@
 import { prng, type Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
 import { kindOfFault } from '../fault/kinds/index.ts'
+import { protectionOf, type DiskProtection } from '../disk/protection.ts'
 import { clientIds, isClient, nodeIds, type Address, type ClientId, type NodeId } from '../model/identity.ts'
 import type { Authenticator } from '../model/authenticator.ts'
 import type { Request, Response } from '../model/envelope.ts'
@@ -59,6 +60,7 @@ export interface SimulationSetup {
   readonly environment?: Environment
   /** Restarts nodes that die; null or absent: nobody does, they wait for the fault's end. */
   readonly supervisor?: SupervisorSettings | null
+  readonly disk?: Partial<DiskProtection> | undefined
   /** False spares the hash over the trace, a third of a run's time, where nobody asks for it. */
   readonly fingerprinted?: boolean
 }
@@ -103,12 +105,15 @@ export class Simulation {
     const nodes = nodeIds(setup.nodes)
     const config = completeConfig(protocol.configFields, setup.config)
     this.#given = { config, mutant: setup.mutant }
+    const deceive = (): void => void (this.#isDeceived = true)
     const world: World = {
       agenda: this.#agenda,
       environment: setup.environment ?? defaultEnvironment,
+      protection: protectionOf(setup),
       emit: (happening) => this.#emit(happening),
       transmit: (from, to, message, as) => this.#transmit(from, to, message, as),
       isDeceived: () => this.#isDeceived,
+      deceive,
       stopped: (node) => {
         this.#reset(node)
         this.#director.stopped(node)
@@ -129,7 +134,6 @@ export class Simulation {
         return [id, client]
       }),
     )
-    const deceive = (): void => void (this.#isDeceived = true)
     const reset = (node: NodeId): void => this.#reset(node)
     this.#director = new FaultDirector(
       simulatedActuator({ nodes: this.#nodes, network: this.#network, reset, deceive }),
@@ -363,6 +367,9 @@ export class Simulation {
         return this.#nodes.get(what.node)!.fire(what.timer, what.token)
       case 'sync':
         return this.#nodes.get(what.node)!.sync(what.incarnation)
+      case 'scrub':
+        if (this.#nodes.get(what.node)!.scrub()) this.#director.restart(what.node)
+        return
       case 'wake':
         return this.#clients.get(what.client)!.wake(what.token)
       case 'start':

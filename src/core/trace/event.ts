@@ -1,5 +1,5 @@
 import type { Json } from '../base/json.ts'
-import type { DurableWrite } from '../model/durable.ts'
+import type { DurableWrite, Row } from '../model/durable.ts'
 import type { DeedAction } from '../model/deed.ts'
 import type { Note } from '../model/effect.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
@@ -12,6 +12,18 @@ import type { Injection } from './injection.ts'
 /** Why a message did not arrive. `down`: nobody there; `stale`: sent by a life of the sender that has ended;
  * `hand`: somebody took it away. */
 export type DropReason = 'cut' | 'loss' | 'down' | 'stale' | 'hand'
+
+/** What became of a disk's damage, in rows. */
+export interface DiskFindings {
+  /** They lead from what was safe to what the node reads. */
+  readonly writes: readonly DurableWrite[]
+  /** Noticed, and left to the protocol as marks. */
+  readonly marked: number
+  /** Noticed, and taken from the mirror. */
+  readonly mended: number
+  /** Wrong, old or gone, and believed. */
+  readonly unnoticed: number
+}
 
 /**
  * What happened, without its place in time. Every driver writes these, and nothing after the trace knows which.
@@ -30,10 +42,10 @@ export type Happening =
       readonly reason?: string
     }
   | { readonly kind: 'wiped'; readonly node: NodeId }
-  /** The disk forgot what it had called safe: these changes lead from what was there to what is left. Follows a crash. */
-  | { readonly kind: 'reverted'; readonly node: NodeId; readonly writes: readonly DurableWrite[] }
-  /** A row on the disk of a node that should start cannot be read: it stays down. */
-  | { readonly kind: 'refused'; readonly node: NodeId; readonly table: string; readonly key: string | number }
+  /** A node that is about to start has read its disk, and that is not as it was written. */
+  | ({ readonly kind: 'damaged'; readonly node: NodeId } & DiskFindings)
+  /** A node that should start stays down: for a row that it cannot repair, or (null) a disk that cannot be read at all. */
+  | { readonly kind: 'refused'; readonly node: NodeId; readonly row: Row | null }
   /** The supervisor restarts a node, that long after its death was known; its `started` follows. */
   | {
       readonly kind: 'supervised'

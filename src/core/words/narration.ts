@@ -3,7 +3,7 @@ import { explainDetector, isDetectorNote } from '../detect/words.ts'
 import { kindNamed } from '../fault/kinds/index.ts'
 import { selectors, type Selector } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
-import { isRoleNote } from '../model/note.ts'
+import { isRepairNote, isRoleNote } from '../model/note.ts'
 import type { Note } from '../model/effect.ts'
 import { deedSentences } from './deed-words.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
@@ -44,10 +44,9 @@ export function narrate(event: TraceEvent, explain: Explain): readonly Sentence[
       ]
     case 'starved':
       return [sentence('trace.starved', { node: event.node, ms: Math.round(event.waitedUs / 1000) })]
-    case 'reverted':
-      return [sentence('trace.reverted', { node: event.node, count: event.writes.length })]
+    case 'damaged':
     case 'refused':
-      return [sentence('trace.refused', { node: event.node, table: event.table, key: event.key })]
+      return diskSentences(event)
     case 'wiped':
     case 'paused':
     case 'resumed':
@@ -95,8 +94,18 @@ function effectSentence(name: string, count: number, nodes: number | null): Sent
   return sentence(`fault.effect.${nodes > 1 ? 'nodesDown' : 'nodeDown'}`, values)
 }
 
+function diskSentences(event: EventOf<'damaged' | 'refused'>): readonly Sentence[] {
+  const { node } = event
+  if (event.kind === 'refused')
+    return [sentence(event.row === null ? 'trace.unreadable' : 'trace.refused', { node, ...event.row })]
+  return (['marked', 'mended', 'unnoticed'] as const)
+    .filter((fate) => event[fate] > 0)
+    .map((fate) => sentence(`trace.${fate}`, { node, count: event[fate] }))
+}
+
 /** A protocol that says nothing of a change of role leaves it to the plain sentence. */
 function noteSentences({ note, node }: EventOf<'noted'>, explain: Explain): readonly Sentence[] {
+  if (isRepairNote(note)) return [sentence(`trace.${note.kind}`, { node })]
   const explained = isDetectorNote(note) ? explainDetector(note, node) : explain(note, node)
   if (explained !== null) return [explained]
   if (!isRoleNote(note)) return []

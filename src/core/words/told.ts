@@ -1,6 +1,6 @@
 import type { NodeId } from '../model/identity.ts'
 import type { NodeView } from '../model/node-view.ts'
-import { isRoleNote } from '../model/note.ts'
+import { isRepairNote, isRoleNote } from '../model/note.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { Card } from '../protocol/contract.ts'
@@ -66,12 +66,14 @@ function isNews(event: TraceEvent): boolean {
     case 'started':
       return event.incarnation > 1
     case 'noted':
-      return isRoleNote(event.note) ? event.note.leads : event.note.kind === 'blocked'
+      return isRoleNote(event.note)
+        ? event.note.leads
+        : event.note.kind === 'blocked' || isRepairNote(event.note)
     case 'crashed':
     case 'paused':
     case 'resumed':
     case 'wiped':
-    case 'reverted':
+    case 'damaged':
     case 'refused':
     case 'injected':
     case 'intervened':

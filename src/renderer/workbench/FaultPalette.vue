@@ -135,7 +135,7 @@ function schedule(): void {
         <p class="about small soft">{{ word(`${field.words}.about.${value}`) }}</p>
       </template>
       <NumberField
-        v-else
+        v-else-if="field.kind === 'number'"
         :label="word(`fault.field.${field.name}`)"
         :value="Math.round(Number(value) * partsIn(field.unit))"
         :min="field.min * partsIn(field.unit)"

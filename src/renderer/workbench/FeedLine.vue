@@ -32,7 +32,7 @@ const times = computed(() => {
 const tone = computed(() => toneOf(event.value))
 
 function toneOf(event: TraceEvent): string {
-  if (['injected', 'crashed', 'wiped', 'reverted', 'refused'].includes(event.kind)) return 'fault'
+  if (['injected', 'crashed', 'wiped', 'damaged', 'refused'].includes(event.kind)) return 'fault'
   if (event.kind === 'supervised') return event.decision === 'restart' ? 'healed' : 'fault'
   if (event.kind === 'healed') return 'healed'
   return event.kind === 'noted' && isRoleNote(event.note) && event.note.leads ? 'role' : ''

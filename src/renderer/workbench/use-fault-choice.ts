@@ -84,7 +84,9 @@ export function useFaultChoice(ids: () => readonly string[]): FaultPick {
   function action(): FaultAction {
     const { kind, target } = choice
     if (kind === 'partition') return partition()
-    const settings = Object.fromEntries(fields.value.map(({ field, value }) => [field.name, value]))
+    const settings = Object.fromEntries(
+      fields.value.flatMap(({ field, value }) => (value === '' ? [] : [[field.name, value]])),
+    )
     return { kind, ...(isOnLinks.value ? { links: target } : { target }), ...settings } as FaultAction
   }
 

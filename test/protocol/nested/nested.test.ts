@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { emptyDisk } from '../../../src/core/model/durable.ts'
+import { emptyDisk, tablesWithin } from '../../../src/core/model/durable.ts'
 import type { Effect } from '../../../src/core/model/effect.ts'
 import type { StateMachine } from '../../../src/core/model/state-machine.ts'
 import { completeConfig } from '../../../src/core/protocol/contract.ts'
@@ -33,7 +33,7 @@ const context = {
 }
 
 function member() {
-  const disk = emptyDisk(nested.tables(['g1', 'g2']))
+  const disk = emptyDisk(tablesWithin(['g1', 'g2'], raft.tables))
   return nested.create(
     group,
     raftOver(() => counting),
@@ -61,7 +61,7 @@ describe('a protocol inside of another one', () => {
       writes: [{ table: 'g1.hardState' }],
       done: { group: 'g1', done: { vote: 1 } },
     })
-    expect(Object.keys(nested.tables(['g1', 'g2']))).toContain('g2.log')
+    expect(Object.keys(tablesWithin(['g1', 'g2'], raft.tables))).toContain('g2.log')
   })
 
   it('knows the members of its group only, and gives its answers to the outer step', () => {
@@ -124,7 +124,7 @@ describe('the trace of a group', () => {
   })
 
   it('holds a message against the rows of its group: a term that only another group saved is missing', () => {
-    const disk = emptyDisk(nested.tables(['g1', 'g2']))
+    const disk = emptyDisk(tablesWithin(['g1', 'g2'], raft.tables))
     disk.get('g2.hardState')!.set('current', { term: 3, votedFor: null })
     const rule = nested.durability((inner) => inner).find(({ message }) => message === 'Raft.Heartbeat')!
     expect(rule.missing(nested.wrap('g2', heartbeat), disk, 'n4', 'n5')).toBeNull()

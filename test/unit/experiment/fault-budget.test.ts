@@ -21,7 +21,6 @@ test('a schedule is held against the quorum rule before it runs', () => {
   expect(budgetOf('raft', 5, { kind: 'partition', shape: 'halves' }, crash('random'))).toBe('waits')
   expect(budgetOf('two-phase-commit', 4, crash('coordinator'))).toBe('waits')
   expect(budgetOf('raft', 5, { kind: 'slow-disk', target: 'all', delayMs: 50 })).toBe('served')
-  expect(budgetOf('raft', 5, { kind: 'lost-sync', target: 'n1' })).toBe('beyond')
 })
 
 test('a node whose disk has rotted is gone for good', () => {

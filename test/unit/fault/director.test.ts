@@ -29,7 +29,7 @@ const actuator: Actuator = {
   slow: (node, stepUs) => calls.push(`slow ${node} ${stepUs}`),
   ailDisk: (node, { syncDelayUs, isFull, isLying }) =>
     calls.push(`disk ${node} ${syncDelayUs}${isFull ? ' full' : ''}${isLying ? ' lies' : ''}`),
-  rot: (node) => calls.push(`rot ${node}`),
+  harmDisk: (node) => calls.push(`harmDisk ${node}`),
   addRule: (id, rule) => calls.push(`add ${id} ${rule.kind}`),
   removeRule(id, counted) {
     calls.push(`remove ${id}`)

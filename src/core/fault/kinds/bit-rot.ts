@@ -1,11 +1,10 @@
-import type { NodeId } from '../../model/identity.ts'
-import { downTime } from './down-time.ts'
-import type { KindOfFault, Scene } from './kind-of-fault.ts'
+import { discovery, disksHarmed, harmDisk, picked, type Discovery } from './harming.ts'
+import type { KindOfFault } from './kind-of-fault.ts'
 
 declare module '../../model/fault.ts' {
   interface FaultSettings {
-    /** The node restarts, and one row of its disk cannot be read any more. */
-    'bit-rot': { readonly target: Target }
+    /** One bit flips: in a row of that table, or of any. */
+    'bit-rot': { readonly target: Target; readonly table?: string; readonly found?: Discovery }
   }
 }
 
@@ -13,38 +12,40 @@ export const bitRot: KindOfFault<'bit-rot'> = {
   group: 'disk',
   strikes: 'nodes',
   absence: 'for good',
+  damage: { noticedBy: 'checksums', sparesMirror: true },
+  fields: [{ kind: 'table', name: 'table', usual: '', otherwise: null }, discovery],
   words: {
     en: {
       name: 'Bit rot',
-      about:
-        'The node restarts, and one row on its disk cannot be read any more. The checksum shows it, and the node refuses to serve with what is left.',
-      begins: '{targets}: a row on the disk has rotted',
-      ends: 'The rotten disk is past mending',
-      had: 'The disk of {nodes} rotted',
+      about: 'One bit of one row flips. Without a checksum the node believes the new value.',
+      begins: '{targets}: a bit flips on the disk',
+      ends: 'No more bits flip',
+      had: 'A bit flipped on the disk of {nodes}',
     },
     'zh-CN': {
       name: '位衰减',
-      about: '节点重新启动，磁盘上有一行再也读不出来。校验和发现了它，节点拒绝用剩下的内容提供服务。',
-      begins: '{targets} 的磁盘上有一行损坏',
-      ends: '损坏的磁盘无法修复',
-      had: '{nodes} 的磁盘损坏',
+      about: '某一行里有一个比特翻转。没有校验和，节点就会相信这个新值。',
+      begins: '{targets} 的磁盘上有一个比特翻转',
+      ends: '不再有比特翻转',
+      had: '{nodes} 的磁盘上有比特翻转',
     },
   },
   draw: ({ node }) => ({ target: node() }),
   begin(active, node, scene) {
-    scene.actuator.crash(node, false, (writes) => (active.writesLost += writes))
-    rot(node, scene)
-    scene.release(node)
+    const [{ table }, luck] = [active.fault, scene.luck()]
+    harmDisk(active, node, scene, (medium) => {
+      const row = picked(
+        medium.rows().filter((one) => table === undefined || one.table === table),
+        luck,
+      )
+      if (row !== undefined) medium.put({ ...row, text: flipped(row.text) })
+    })
   },
-  uphold: rot,
-  // Where there was nothing to rot the node went on.
-  effect(active, nowUs, actuator) {
-    const down = actuator.cluster().flatMap(({ node, up }) => (up ? [] : [node]))
-    return downTime({ ...active, targets: active.targets.filter((node) => down.includes(node)) }, nowUs)
-  },
+  effect: disksHarmed,
 }
 
-/** What has rotted stays so. */
-function rot(node: NodeId, { actuator, luck }: Scene): void {
-  actuator.rot(node, luck())
+/** The lowest bit of the last digit: the worst case, for the text still reads well. */
+function flipped(text: string): string {
+  const at = Math.max(0, text.search(/\d\D*$/))
+  return text.slice(0, at) + String.fromCharCode(text.charCodeAt(at) ^ 1) + text.slice(at + 1)
 }

@@ -1,4 +1,4 @@
-import { ailDisk } from '../disk-ailment.ts'
+import { ailing } from './ailing.ts'
 import type { KindOfFault } from './kind-of-fault.ts'
 import { sickTime } from './sick-time.ts'
 
@@ -8,6 +8,8 @@ declare module '../../model/fault.ts' {
     'full-disk': { readonly target: Target }
   }
 }
+
+const uphold = ailing('full-disk', 'isFull')
 
 export const fullDisk: KindOfFault<'full-disk'> = {
   group: 'disk',
@@ -31,10 +33,10 @@ export const fullDisk: KindOfFault<'full-disk'> = {
     },
   },
   draw: ({ node }) => ({ target: node() }),
-  uphold: ailDisk,
+  uphold,
   end(_, node, scene) {
     // There is room before the node starts, and writes.
-    ailDisk(node, scene)
+    uphold(node, scene)
     scene.release(node)
   },
   effect: sickTime,

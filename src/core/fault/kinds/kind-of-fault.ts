@@ -49,6 +49,8 @@ export type FaultField = {
       readonly usual: string
       readonly words: string
     }
+  /** One of the protocol's tables; forms begin with none of them. */
+  | { readonly kind: 'table'; readonly usual: '' }
 )
 
 export const probability: FaultField = {
@@ -135,6 +137,8 @@ export interface KindOfFault<K extends FaultKind = FaultKind> {
   readonly akinTo?: FaultKind
   /** What a node must understand to take this order. */
   readonly command?: AdminCommand['kind']
+  /** It changes what a disk had called safe: the weakest checks that notice it, and whether a node's second disk stays whole. */
+  readonly damage?: { readonly noticedBy: 'checksums' | 'ledger'; readonly sparesMirror: boolean }
   /** Absent: it has no settings. */
   readonly fields?: readonly FaultField[]
   /** A random one, without its times. */

@@ -1,4 +1,4 @@
-import { ailDisk } from '../disk-ailment.ts'
+import { ailing } from './ailing.ts'
 import { sickTime } from './sick-time.ts'
 import type { KindOfFault } from './kind-of-fault.ts'
 
@@ -12,7 +12,8 @@ declare module '../../model/fault.ts' {
 export const lostSync: KindOfFault<'lost-sync'> = {
   group: 'disk',
   strikes: 'nodes',
-  akinTo: 'wipe',
+  absence: 'for good',
+  damage: { noticedBy: 'ledger', sparesMirror: false },
   words: {
     en: {
       name: 'Lying disk',
@@ -31,6 +32,6 @@ export const lostSync: KindOfFault<'lost-sync'> = {
     },
   },
   draw: ({ node }) => ({ target: node() }),
-  uphold: ailDisk,
+  uphold: ailing('lost-sync', 'isLying'),
   effect: sickTime,
 }

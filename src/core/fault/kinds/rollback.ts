@@ -1,4 +1,4 @@
-import { ailDisk } from '../disk-ailment.ts'
+import { ailing } from './ailing.ts'
 import { sickTime } from './sick-time.ts'
 import type { KindOfFault } from './kind-of-fault.ts'
 
@@ -9,10 +9,13 @@ declare module '../../model/fault.ts' {
   }
 }
 
+const uphold = ailing('rollback', 'isBackedUp')
+
 export const rollback: KindOfFault<'rollback'> = {
   group: 'disk',
   strikes: 'nodes',
-  akinTo: 'wipe',
+  absence: 'for good',
+  damage: { noticedBy: 'ledger', sparesMirror: false },
   words: {
     en: {
       name: "Yesterday's disk",
@@ -31,11 +34,11 @@ export const rollback: KindOfFault<'rollback'> = {
     },
   },
   draw: ({ node }) => ({ target: node() }),
-  uphold: ailDisk,
-  // The disk still lies now: what it took since is gone with this crash.
-  end(_, node, { actuator, release }) {
-    actuator.crash(node, false, () => undefined)
-    release(node)
+  uphold,
+  end(_, node, scene) {
+    uphold(node, scene)
+    scene.actuator.crash(node, false, () => undefined)
+    scene.release(node)
   },
   effect: sickTime,
 }

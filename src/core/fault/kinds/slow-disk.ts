@@ -1,4 +1,3 @@
-import { ailDisk } from '../disk-ailment.ts'
 import { sickTime } from './sick-time.ts'
 import { milliseconds, type KindOfFault } from './kind-of-fault.ts'
 
@@ -30,6 +29,9 @@ export const slowDisk: KindOfFault<'slow-disk'> = {
     },
   },
   draw: ({ chance, node }) => ({ target: node(), delayMs: chance.integer(5, 200) }),
-  uphold: ailDisk,
+  uphold(node, { actuator, lasting }) {
+    const delayMs = lasting('slow-disk', node).reduce((sum, fault) => sum + fault.delayMs, 0)
+    actuator.ailDisk(node, { syncDelayUs: Math.round(delayMs * 1000) })
+  },
   effect: sickTime,
 }

@@ -21,6 +21,7 @@ export const templateCard: Card = {
   sessions: true,
   words,
   messages: {},
+  tables: { registers: 'name', sessions: 'name' },
   log: null,
   configProblem: () => null,
   explain,

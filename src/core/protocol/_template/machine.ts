@@ -12,7 +12,6 @@ import { step } from './step.ts'
 /** To be copied, not registered. */
 export const template: Protocol<TemplateNode, TemplateMessage> = {
   ...templateCard,
-  tables: { registers: 'name', sessions: 'name' },
   mutants,
   notes,
   durability,

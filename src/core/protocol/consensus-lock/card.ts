@@ -1,9 +1,10 @@
+import { tablesWithin } from '../../model/durable.ts'
 import { without } from '../../model/identity.ts'
 import { sentence } from '../../model/sentence.ts'
 import { purposesWithin, type MessagePurposes } from '../../model/purpose.ts'
 import type { Card, ConfigField } from '../contract.ts'
 import { raftCard } from '../raft/card.ts'
-import { lockGroupOf, resourceOf, workersOf } from './membership.ts'
+import { lockGroupOf, resourceOf, workersOf, lockGroupName } from './membership.ts'
 import type { LockMessage } from './messages.ts'
 import { explain, words } from './words.ts'
 
@@ -65,6 +66,8 @@ export const consensusLockCard: Card = {
   promises: () => ['counter'],
   words,
   messages: { ...messages, ...purposesWithin('Raft', raftCard.messages) },
+  // `cells`: value and highest token of each key, at the resource. `worker`: the number of its last session.
+  tables: { ...tablesWithin([lockGroupName], raftCard.tables), cells: 'name', worker: 'name' },
   log: { holds: 'entries', epoch: 't', tables: ['lock.log'] },
   formation({ nodes, config }) {
     const locks = lockGroupOf(nodes, config)

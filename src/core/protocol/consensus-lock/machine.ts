@@ -6,12 +6,11 @@ import { invariants } from './invariants.ts'
 import { notes, type LockMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
-import { tables, type LockNode } from './state.ts'
+import type { LockNode } from './state.ts'
 import { step } from './step.ts'
 
 export const consensusLock: Protocol<LockNode, LockMessage> = {
   ...consensusLockCard,
-  tables,
   mutants,
   notes,
   durability,

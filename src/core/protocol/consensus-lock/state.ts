@@ -8,14 +8,10 @@ import type { Reply } from '../../model/operation.ts'
 import type { Config } from '../contract.ts'
 import { Nested, type Group, type GroupReply, type Member } from '../nested.ts'
 import { raft, type RaftNode } from '../raft/machine.ts'
-import { lockGroupName } from './membership.ts'
 import type { Fact, Grant, LockMessage, LockNote, LockRequest, SessionId } from './messages.ts'
 import type { Rules } from './mutants.ts'
 
 export const nested = new Nested('Raft', raft)
-
-/** `cells`: value and highest token of each key, at the resource. `worker`: the number of its last session. */
-export const tables = { ...nested.tables([lockGroupName]), cells: 'name', worker: 'name' } as const
 
 /** The configuration as the protocol uses it. */
 export interface Settings {

@@ -1,7 +1,7 @@
 import { sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import { completeConfig, type Card, type Config, type ConfigField } from '../contract.ts'
-import { phasesOfForward } from './state.ts'
+import { phasesOfForward, tables } from './state.ts'
 import type { DynamoMessage } from './messages.ts'
 import { explain, words } from './words.ts'
 
@@ -77,6 +77,7 @@ export const dynamoCard: Card = {
   promises,
   words,
   messages,
+  tables,
   log: { holds: 'keys', tables: ['versions'] },
   configProblem(config, nodes) {
     const [copies, read, write] = [Number(config['N']), Number(config['R']), Number(config['W'])]

@@ -6,12 +6,11 @@ import { invariants } from './invariants.ts'
 import { notes, type DynamoMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
-import { tables, type DynamoNode } from './state.ts'
+import type { DynamoNode } from './state.ts'
 import { step } from './step.ts'
 
 export const dynamo: Protocol<DynamoNode, DynamoMessage> = {
   ...dynamoCard,
-  tables,
   mutants,
   notes,
   durability,

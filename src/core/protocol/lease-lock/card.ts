@@ -66,6 +66,7 @@ export const leaseLockCard: Card = {
     config['variant'] === 'fencing' && config['replicatedStore'] !== true ? ['counter'] : [],
   words,
   messages,
+  tables: { leases: 'name', cells: 'name', lives: 'name' },
   log: { holds: 'keys', epoch: '#', tables: ['leases', 'cells'] },
   formation: ({ nodes }) => ({ middle: layoutOf(nodes, false).store }),
   configProblem(config, nodes) {

@@ -11,7 +11,6 @@ import { step } from './step.ts'
 
 export const leaseLock: Protocol<LeaseLockNode, LeaseLockMessage> = {
   ...leaseLockCard,
-  tables: { leases: 'name', cells: 'name', lives: 'name' },
   mutants,
   notes,
   durability,

@@ -67,6 +67,7 @@ export const membershipCard: Card = {
   restMs: () => restMs,
   words,
   messages,
+  tables: { detector: 'name' },
   log: null,
   configProblem: (config) => detectorProblem(settingsOf(config)),
   explain,

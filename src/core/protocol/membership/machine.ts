@@ -11,7 +11,6 @@ import { step } from './step.ts'
 
 export const membership: Protocol<MembershipNode, MembershipMessage> = {
   ...membershipCard,
-  tables: { detector: 'name' },
   mutants,
   notes,
   durability,

@@ -1,7 +1,7 @@
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
-import { settingsOf } from './state.ts'
+import { settingsOf, tables } from './state.ts'
 import type { PaxosMessage } from './messages.ts'
 import { explain, words } from './words.ts'
 
@@ -51,6 +51,7 @@ export const multiPaxosCard: Card = {
   administers: ['snapshot'],
   words,
   messages,
+  tables,
   log: { holds: 'entries', tables: ['slots'] },
   configProblem,
   explain,

@@ -7,12 +7,11 @@ import { invariants } from './invariants.ts'
 import { notes, type Command, type PaxosMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
-import { tables, type PaxosState } from './state.ts'
+import type { PaxosState } from './state.ts'
 import { step } from './step.ts'
 
 export const multiPaxos: Protocol<PaxosState, PaxosMessage> = {
   ...multiPaxosCard,
-  tables,
   mutants,
   notes,
   durability,

@@ -1,7 +1,7 @@
 import type { WorkloadId } from '../../model/operation.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
-import { clocks, nodesMax, resolutions, restMs, settingsOf, dataKind } from './state.ts'
+import { clocks, nodesMax, resolutions, restMs, settingsOf, dataKind, tables } from './state.ts'
 import type { MultiPrimaryMessage } from './messages.ts'
 import { explain, words } from './words.ts'
 
@@ -42,6 +42,7 @@ export const multiPrimaryCard: Card = {
   promises,
   words,
   messages,
+  tables,
   log: { holds: 'keys', tables: ['copies'] },
   // Every combination works; what it is worth is what the run shows.
   configProblem: () => null,

@@ -6,12 +6,11 @@ import { invariants } from './invariants.ts'
 import { notes, type MultiPrimaryMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
-import { tables, type MultiPrimaryNode } from './state.ts'
+import type { MultiPrimaryNode } from './state.ts'
 import { step } from './step.ts'
 
 export const multiPrimary: Protocol<MultiPrimaryNode, MultiPrimaryMessage> = {
   ...multiPrimaryCard,
-  tables,
   mutants,
   notes,
   durability,

@@ -4,6 +4,7 @@ import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
 import { majorityOf, rolesOf } from './membership.ts'
 import type { PaxosMessage } from './messages.ts'
+import { tables } from './state.ts'
 import { explain, words } from './words.ts'
 
 const configFields: readonly ConfigField[] = [
@@ -63,6 +64,7 @@ export const paxosCard: Card = {
   leadsBriefly: true,
   words,
   messages,
+  tables,
   log: { holds: 'entries', tables: ['acceptor'], isKeptWhileOpen: true },
   configProblem,
   explain,

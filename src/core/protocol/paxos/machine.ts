@@ -6,12 +6,11 @@ import { invariants } from './invariants.ts'
 import { notes, type PaxosMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
-import { tables, type PaxosNode } from './state.ts'
+import type { PaxosNode } from './state.ts'
 import { step } from './step.ts'
 
 export const paxos: Protocol<PaxosNode, PaxosMessage> = {
   ...paxosCard,
-  tables,
   mutants,
   notes,
   durability,

@@ -1,7 +1,7 @@
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
-import { faultsOf, settingsOf } from './state.ts'
+import { faultsOf, settingsOf, tables } from './state.ts'
 import type { PbftMessage } from './messages.ts'
 import { explain, words } from './words.ts'
 
@@ -50,6 +50,7 @@ export const pbftCard: Card = {
   sessions: true,
   words,
   messages,
+  tables,
   log: { holds: 'entries', epoch: 'v', tables: ['log'] },
   configProblem,
   explain,

@@ -6,7 +6,7 @@ import { invariants } from './invariants.ts'
 import { notes, twist, type PbftMessage } from './messages.ts'
 import { mutants, rulesOf } from './mutants.ts'
 import { create } from './recovery.ts'
-import { faultsOf, settingsOf, tables, type PbftState } from './state.ts'
+import { faultsOf, settingsOf, type PbftState } from './state.ts'
 import { step } from './step.ts'
 
 export const pbft: Protocol<PbftState, PbftMessage> = {
@@ -16,7 +16,6 @@ export const pbft: Protocol<PbftState, PbftMessage> = {
   // Heard by one alone it could not be ordered before the next attempt.
   asksEverybody: (config) => settingsOf(config).requests === 'vouched',
   twist,
-  tables,
   mutants,
   notes,
   durability,

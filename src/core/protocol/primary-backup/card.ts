@@ -3,7 +3,7 @@ import { isTransactional } from '../../model/operation.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
 import { viewServiceOf } from './membership.ts'
-import { modes } from './state.ts'
+import { modes, tables } from './state.ts'
 import type { PrimaryBackupMessage } from './messages.ts'
 import { explain, words } from './words.ts'
 
@@ -63,6 +63,7 @@ export const primaryBackupCard: Card = {
   administers: ['promote'],
   words,
   messages,
+  tables,
   log: { holds: 'entries', epoch: 'v', tables: ['records'] },
   promises: (config, workload) => {
     const keepsAll =

@@ -6,12 +6,11 @@ import { invariants } from './invariants.ts'
 import { notes, type PrimaryBackupMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
-import { tables, type PrimaryBackupState } from './state.ts'
+import type { PrimaryBackupState } from './state.ts'
 import { step } from './step.ts'
 
 export const primaryBackup: Protocol<PrimaryBackupState, PrimaryBackupMessage> = {
   ...primaryBackupCard,
-  tables,
   mutants,
   notes,
   durability,

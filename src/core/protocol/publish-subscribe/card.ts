@@ -48,6 +48,7 @@ export const publishSubscribeCard: Card = {
   promises: (config) => (config['delivery'] === 'log' ? ['log', 'converged'] : []),
   words,
   messages,
+  tables: { entries: 'name' },
   log: { holds: 'entries' },
   formation({ nodes, config }) {
     const [first, second] = publishersOf(nodes, Number(config['publishers']))

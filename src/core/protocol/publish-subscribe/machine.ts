@@ -11,7 +11,6 @@ import { step } from './step.ts'
 
 export const publishSubscribe: Protocol<PubSubNode, PubSubMessage> = {
   ...publishSubscribeCard,
-  tables: { entries: 'name' },
   mutants,
   notes,
   durability,

@@ -35,6 +35,8 @@ const messages = {
   AppendResponse: 'copy answer',
   InstallSnapshot: 'move',
   InstallResponse: 'move answer',
+  RepairRequest: 'move',
+  RepairResponse: 'move answer',
   Heartbeat: 'life',
   HeartbeatResponse: 'life answer',
 } satisfies MessagePurposes<RaftMessage>
@@ -56,6 +58,7 @@ export const raftCard: Card = {
     // An election or two, each with a split vote. Without its no-op a new leader answers no read before the first write.
     recoveryMs: (config) => (config['noop'] === false ? null : 200 + 4 * Number(config['electionTimeoutMs'])),
     isLevelAtRest: true,
+    repairs: true,
     quorum: 'majority of n',
     // A clock that nobody bounded breaks reads by lease: `clockDriftPercent` is all that they allow for.
     beyond: ['wipe', 'clock'],
@@ -67,6 +70,7 @@ export const raftCard: Card = {
   administers: ['transferLeadership', 'addMember', 'addLearner', 'removeMember', 'snapshot'],
   words,
   messages,
+  tables: { hardState: 'name', log: 'index', snapshot: 'name' },
   log: { holds: 'entries', epoch: 't', tables: ['log'] },
   configProblem,
   explain,

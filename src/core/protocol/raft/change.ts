@@ -271,9 +271,10 @@ function hearLeader(node: RaftNode): void {
 
 /**
  * A voter campaigns, and so does one whose removal is not committed: it may be the only one whose log is complete
- * enough to win, although it would not count itself (thesis, section 4.2.2).
+ * enough to win, although it would not count itself (thesis, section 4.2.2). Nobody does with a damaged log.
  */
 function isElectable(node: RaftNode): boolean {
+  if (node.repair !== null) return false
   const { configurations } = node
   const [before, last] = [
     configurations[configurations.length - 2],

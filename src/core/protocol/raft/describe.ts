@@ -90,6 +90,8 @@ function entryText(entry: Entry): string {
   switch (entry.kind) {
     case 'noop':
       return 'no-op'
+    case 'damaged':
+      return '???'
     case 'command':
       return askedText(entry.operation, entry)
     case 'configuration':
@@ -101,6 +103,7 @@ function entryText(entry: Entry): string {
 
 function troubleOf(node: RaftNode): Sentence | null {
   const { leadership, settings } = node
+  if (node.repair !== null) return sentence('trace.repairs')
   const electors = configurationOf(node).voters
   const quorum = node.rules.quorumSize(electors.length)
   if (leadership !== null) {

@@ -1,9 +1,13 @@
-import { row, type DiskImage } from '../../model/durable.ts'
+import { doubledRow } from '../../model/damage.ts'
+import { applyWrite, emptyDisk, row, type DiskImage } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Message } from '../../model/message.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
-import type { MessageOf, RaftMessage } from './messages.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+import { safeWrites } from '../../trace/safe-writes.ts'
+import type { MessageOf, RaftMessage, RaftNote } from './messages.ts'
 import type { SnapshotRow } from './recovery.ts'
+import type { Entry } from './state.ts'
 
 /**
  * What must be on the sender's disk when a message leaves (figure 2 of the paper, dissertation sections 3.8, 10.2.1).
@@ -57,7 +61,7 @@ interface HardState {
 }
 
 function hardStateOf(disk: DiskImage): HardState {
-  return (row(disk, 'hardState', 'current') as HardState | null) ?? { term: 0, votedFor: null }
+  return (doubledRow(disk, 'hardState', 'current') as HardState | null) ?? { term: 0, votedFor: null }
 }
 
 function termMissing(disk: DiskImage, term: number): string | null {
@@ -81,4 +85,40 @@ function logMissing(disk: DiskImage, term: number, match: number): string | null
   const snapshot = row(disk, 'snapshot', 'last') as unknown as SnapshotRow | null
   if (match <= (snapshot?.index ?? 0) || disk.get('log')?.has(match) === true) return null
   return `log entries up to ${match}`
+}
+
+/** What the disks of a cluster have called safe, as its trace tells: damage takes no promise back. */
+export class SafeDisks {
+  readonly #disks = new Map<NodeId, DiskImage>()
+  readonly #seeWrites = safeWrites((node, write) => applyWrite(this.of(node), write))
+
+  see(event: TraceEvent): void {
+    this.#seeWrites(event)
+    if (event.kind === 'wiped') this.#disks.delete(event.node)
+  }
+
+  of(node: NodeId): DiskImage {
+    const known = this.#disks.get(node) ?? emptyDisk({})
+    this.#disks.set(node, known)
+    return known
+  }
+
+  holds(node: NodeId, index: number, term: number): boolean {
+    const disk = this.of(node)
+    const snapshot = row(disk, 'snapshot', 'last') as unknown as SnapshotRow | null
+    const entry = row(disk, 'log', index) as unknown as Entry | null
+    return index <= (snapshot?.index ?? 0) || entry?.term === term
+  }
+
+  /** What a node that begins a life so has forgotten of it: entries from an index on, or its vote in a term. */
+  forgotten(
+    node: NodeId,
+    begun: RaftNote & { kind: 'restored' },
+  ): { index: number } | { term: number } | null {
+    const disk = this.of(node)
+    const index = begun.base.index + begun.entries.length + 1
+    const { term, votedFor } = hardStateOf(disk)
+    if (logMissing(disk, term, index) === null) return { index }
+    return votedFor !== null && (begun.term !== term || begun.votedFor !== votedFor) ? { term } : null
+  }
 }

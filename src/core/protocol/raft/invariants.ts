@@ -1,7 +1,6 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { hashOf } from '../../base/hash.ts'
 import type { Json } from '../../base/json.ts'
-import { applyWrite, emptyDisk, type DiskImage } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import { applyOnce, sessionsSnapshot, type Sessions } from '../../model/session.ts'
@@ -10,8 +9,7 @@ import type { Store } from '../../model/store.ts'
 import type { Violation } from '../../model/verdict.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
-import { safeWrites } from '../../trace/safe-writes.ts'
-import { durability } from './durability.ts'
+import { durability, SafeDisks } from './durability.ts'
 import { hasQuorum, initialConfiguration, isOneStep, type Configuration } from './membership.ts'
 import type { RaftMessage, RaftNote } from './messages.ts'
 import { rightRules } from './mutants.ts'
@@ -19,7 +17,7 @@ import type { SnapshotRow } from './recovery.ts'
 import { noPosition, textOf, type Entry, type Position } from './state.ts'
 
 /**
- * R1 to R17 as folds over the trace. Each fold keeps a mirror of the cluster, made of what the nodes noted and wrote,
+ * R1 to R18 as folds over the trace. Each fold keeps a mirror of the cluster, made of what the nodes noted and wrote,
  * and holds every new event against it; the rules are the right ones whatever a node plays by. A light recording has
  * role notes only: there R1 judges, and the others see nothing.
  */
@@ -88,7 +86,7 @@ export const invariants: readonly Invariant[] = [
       const entryTerm = own.entryAt(index)?.term ?? 0
       if (entryTerm !== term) return broken('R9term', { node, index, term, other: entryTerm }, [seq])
       const { configuration } = own.configuration()
-      const holds = (voter: NodeId): boolean => mirror.holds(voter, index, term)
+      const holds = (voter: NodeId): boolean => mirror.disks.holds(voter, index, term)
       if (hasQuorum(configuration, rightRules.quorumSize, holds)) return null
       const held = configuration.voters.filter(holds).length
       const quorum = rightRules.quorumSize(configuration.voters.length)
@@ -98,7 +96,7 @@ export const invariants: readonly Invariant[] = [
   invariant('R10', 'RAFT-11', (mirror) => (event) => {
     if (event.kind !== 'sent' || event.message.type !== 'AppendResponse') return null
     const rule = durability.find((one) => one.message === 'AppendResponse')!
-    const missing = rule.missing(event.message, mirror.disk(event.from), event.from, event.to)
+    const missing = rule.missing(event.message, mirror.disks.of(event.from), event.from, event.to)
     if (missing === null) return null
     const index = (event.message as unknown as { match?: number }).match ?? 0
     return broken('R10', { node: event.from, index }, [event.seq])
@@ -133,6 +131,20 @@ export const invariants: readonly Invariant[] = [
   }),
   snapshotsOver(storeMachine),
   invariant('R17', 'RAFT-18', exactlyOnce),
+  invariant('R18', 'RAFT-20', ({ disks }) => {
+    const damaged = new Map<NodeId, number>()
+    const check = onNote((note, { node, seq }) => {
+      const cause = damaged.get(node)
+      if (note.kind !== 'restored' || cause === undefined) return null
+      damaged.delete(node)
+      const lost = disks.forgotten(node, note)
+      return lost && broken('index' in lost ? 'R18' : 'R18vote', { node, ...lost }, [cause, seq])
+    })
+    return (event) => {
+      if (event.kind === 'damaged') damaged.set(event.node, event.seq)
+      return check(event)
+    }
+  }),
 ]
 
 /** R16 alone knows the state machine. */
@@ -146,7 +158,7 @@ type See = (event: TraceEvent) => Violation | null
 
 const mirrors = new WeakMap<ClusterContext, Mirror>()
 
-/** All rules of one run look into the same mirror: a log of millions of entries is kept once and not seventeen times. */
+/** All rules of one run look into the same mirror: a log of millions of entries is kept once and not by each. */
 function mirrorOf(context: ClusterContext): Mirror {
   const mirror = mirrors.get(context) ?? new Mirror(context)
   mirrors.set(context, mirror)
@@ -200,7 +212,8 @@ function logMatching(): See {
       const first = known.get(`${index} ${entry.term}`) ?? { hash, seq }
       known.set(`${index} ${entry.term}`, first)
       hashes.push(first.hash)
-      if (first.hash !== hash) return broken('R3', { node, index, term: entry.term }, [first.seq, seq])
+      if (first.hash !== hash && entry.kind !== 'damaged')
+        return broken('R3', { node, index, term: entry.term }, [first.seq, seq])
     }
     return null
   }
@@ -251,7 +264,7 @@ function termMonotonic(mirror: Mirror): See {
     if (note.kind === 'termRaised' && note.term <= mirror.of(node).term)
       return broken('R8', { node, term: note.term, other: mirror.of(node).term }, [seq])
     if (note.kind !== 'restored') return null
-    const saved = mirror.disk(node).get('hardState')?.get('current') as { term: number } | undefined
+    const saved = mirror.disks.of(node).get('hardState')?.get('current') as { term: number } | undefined
     const floor = Math.max(shown.get(node) ?? 0, saved?.term ?? 0)
     return note.term >= floor ? null : broken('R8', { node, term: note.term, other: floor }, [seq])
   }
@@ -426,10 +439,9 @@ class Mirror {
   readonly committed = new Map<number, { entry: Entry; text: string; commitTerm: number; event: number }>()
   /** Where each command (`client#seq`) took effect whose client waits for it. */
   readonly indexOf = new Map<string, number>()
+  readonly disks = new SafeDisks()
   newestCommit = { term: 0, event: 0 }
   readonly #nodes: ReadonlyMap<NodeId, MirroredNode>
-  readonly #disks = new Map<NodeId, DiskImage>()
-  readonly #seeWrites = safeWrites((node, write) => applyWrite(this.disk(node), write))
   #next: TraceEvent | null = null
 
   constructor({ nodes, config }: ClusterContext) {
@@ -441,19 +453,6 @@ class Mirror {
     return this.#nodes.get(node)!
   }
 
-  disk(node: NodeId): DiskImage {
-    const known = this.#disks.get(node) ?? emptyDisk({})
-    this.#disks.set(node, known)
-    return known
-  }
-
-  holds(node: NodeId, index: number, term: number): boolean {
-    const disk = this.disk(node)
-    const snapshot = disk.get('snapshot')?.get('last') as unknown as SnapshotRow | undefined
-    const entry = disk.get('log')?.get(index) as unknown as Entry | undefined
-    return index <= (snapshot?.index ?? 0) || entry?.term === term
-  }
-
   /** Takes in everything before that event. Each rule says so, one after the other. */
   goTo(event: TraceEvent): void {
     if (event === this.#next) return
@@ -462,10 +461,9 @@ class Mirror {
   }
 
   #see(event: TraceEvent): void {
-    this.#seeWrites(event)
+    this.disks.see(event)
     if (event.kind === 'noted') this.#onNote(event)
     else if (event.kind === 'crashed') this.of(event.node).leads = null
-    else if (event.kind === 'wiped') this.#disks.delete(event.node)
     else if (event.kind === 'completed') this.indexOf.delete(`${event.client}#${event.op}`)
   }
 

@@ -8,7 +8,7 @@ import { durability } from './durability.ts'
 import { invariants, snapshotsOver } from './invariants.ts'
 import { notes, type RaftMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
-import { create } from './recovery.ts'
+import { create, identifierOf } from './recovery.ts'
 import { hasCommittedInTerm, type Entry, type RaftNode } from './state.ts'
 import { step } from './step.ts'
 
@@ -16,12 +16,12 @@ export type { RaftMessage, RaftNode }
 
 export const raft: Protocol<RaftNode, RaftMessage> = {
   ...raftCard,
-  tables: { hardState: 'name', log: 'index', snapshot: 'name' },
   mutants,
   notes,
   durability,
   invariants,
   twist,
+  identifierOf,
   create: (context, disk) => create(context, disk, storeMachine(context.workload, context.accounts)),
   step,
   describe,

@@ -1,6 +1,6 @@
 import type { Json } from '../../base/json.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
-import { roleNotes, type NoteTableOf, type RoleNote } from '../../model/note.ts'
+import { repairNotes, roleNotes, type NoteTableOf, type RepairNote, type RoleNote } from '../../model/note.ts'
 import type { Configuration } from './membership.ts'
 import type { Entry, Position, Snapshot } from './state.ts'
 
@@ -41,6 +41,20 @@ export type RaftMessage =
       readonly term: number
       readonly id: number
       readonly index: number
+    }
+  /** The sender's disk has lost these entries, and (unless null) the state machine as it was at `stateAt`. */
+  | {
+      readonly type: 'RepairRequest'
+      readonly term: number
+      readonly wanted: readonly Position[]
+      readonly stateAt: number | null
+    }
+  /** Those of them that the sender has; its state where that stands for others. */
+  | {
+      readonly type: 'RepairResponse'
+      readonly term: number
+      readonly found: readonly { readonly index: number; readonly entry: Entry }[]
+      readonly snapshot: Snapshot | null
     }
 
 export interface AppendEntries {
@@ -89,7 +103,8 @@ export type RefusalReason =
 /** Facts for the trace. Entries are the very objects of the log: whoever keeps a note must not change them. */
 export type RaftNote =
   | RoleNote
-  /** The first fact of a life: what the disk held. `entries` follow `base`; sessions and configuration are those of the snapshot. */
+  | RepairNote
+  /** The first fact of a life, and the last of a repair: what the disk holds. `entries` follow `base`; sessions and configuration are those of the snapshot. */
   | {
       readonly kind: 'restored'
       readonly term: number
@@ -149,6 +164,7 @@ export type RaftNote =
 /** The plain fields of its notes. */
 export const notes = {
   ...roleNotes,
+  ...repairNotes,
   restored: { term: 'number', votedFor: 'text', snapshotIndex: 'number' },
   termRaised: { term: 'number', because: 'text' },
   voted: { term: 'number', candidate: 'text' },

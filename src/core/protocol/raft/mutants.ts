@@ -1,10 +1,11 @@
+import type { Damage } from '../../model/damage.ts'
 import type { ClientId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
 import { applyOnce, type Sessions } from '../../model/session.ts'
 import type { Store } from '../../model/store.ts'
 import type { StormHint } from '../contract.ts'
 import { ruleTable, type Mistake } from '../rule-table.ts'
-import type { Position } from './state.ts'
+import type { Entry, Position } from './state.ts'
 
 /**
  * The small decisions on which Raft's safety rests. The steps ask this table and never a mutant's name: the right
@@ -37,6 +38,12 @@ export interface Rules {
   mayRead(hasCommittedInTerm: boolean): boolean
   mayChangeMembership(hasCommittedInTerm: boolean): boolean
   keepsOnDisk(index: number): boolean
+  /** Whether an entry that is damaged so counts as never written, with all that follow it. */
+  endsLog(why: Damage['why']): boolean
+  /** What a peer gets who has lost this entry of ours; null: nothing. */
+  offered(entry: Entry): Entry | null
+  /** A vote whose row is damaged is taken from its second copy. */
+  readonly keepsDamagedVote: boolean
   readonly usesSessions: boolean
   readonly remembersVote: boolean
   readonly remembersTerm: boolean
@@ -60,6 +67,9 @@ export const rightRules: Rules = {
   mayRead: (hasCommittedInTerm) => hasCommittedInTerm,
   mayChangeMembership: (hasCommittedInTerm) => hasCommittedInTerm,
   keepsOnDisk: () => true,
+  endsLog: () => false,
+  offered: (entry) => (entry.kind === 'damaged' ? null : entry),
+  keepsDamagedVote: true,
   usesSessions: true,
   remembersVote: true,
   remembersTerm: true,
@@ -215,6 +225,38 @@ const mistakes: readonly Mistake<Rules>[] = [
     caughtBy: ['durable-before-send', 'R8'],
     storm: crashes,
     changes: { remembersTerm: false },
+  },
+  {
+    name: 'drops-torn-tail',
+    id: null,
+    breaks: ['RAFT-20'],
+    caughtBy: ['R18'],
+    storm: { nodes: 3, faults: ['torn-write', 'crash', 'partition'] },
+    changes: { endsLog: (why) => why === 'corrupt' },
+  },
+  {
+    name: 'trusts-old-disk',
+    id: null,
+    breaks: ['RAFT-20'],
+    caughtBy: ['R18'],
+    storm: { nodes: 3, faults: ['rollback', 'crash', 'partition'] },
+    changes: { endsLog: (why) => why !== 'corrupt' },
+  },
+  {
+    name: 'votes-again-after-damage',
+    id: null,
+    breaks: ['RAFT-20', 'RAFT-3'],
+    caughtBy: ['R18'],
+    storm: { nodes: 3, faults: ['rollback', 'torn-write', 'delay'], config: unguarded },
+    changes: { keepsDamagedVote: false },
+  },
+  {
+    name: 'repairs-from-damaged-copy',
+    id: null,
+    breaks: ['RAFT-21'],
+    caughtBy: ['R3'],
+    storm: { nodes: 3, faults: ['truncation', 'crash'] },
+    changes: { offered: (entry) => (entry.kind === 'damaged' ? { term: entry.term, kind: 'noop' } : entry) },
   },
 ]
 

@@ -33,12 +33,13 @@ import {
 } from './state.ts'
 
 /** A message never carries more entries than this, so that one lagging follower does not stop the leader. */
-const entriesPerMessageMax = 1000
+export const entriesPerMessageMax = 1000
 const nothing: readonly number[] = []
 
 /** A client asks. Writes go into the log; reads go the way that the configuration says. */
 export function onRequested(node: RaftNode, client: ClientId, seq: number, operation: Operation): void {
   const { leadership } = node
+  if (node.repair !== null) return redirect(node, client, seq)
   if (isReadOnly(operation) && (node.settings.read !== 'log' || node.rules.readsLocally)) {
     return onRead(node, { kind: 'client', client, seq, operation })
   }
@@ -179,7 +180,7 @@ export function advanceCommit(node: RaftNode): void {
 }
 
 export function commitTo(node: RaftNode, index: number, counted: boolean): void {
-  if (index <= node.commit) return
+  if (index <= node.commit || node.repair !== null) return
   const wasReady = hasCommittedInTerm(node)
   node.commit = index
   note(node, { kind: 'committed', index, term: node.term, counted })
@@ -261,6 +262,8 @@ export function onOwnAppendDurable(node: RaftNode, index: number, term: number):
 }
 
 function acknowledge(node: RaftNode, to: NodeId, match: number): void {
+  // It would speak for all entries before these, too.
+  if (node.repair !== null) return
   const message = { type: 'AppendResponse', term: node.term, success: true, match } as const
   if (node.rules.acknowledgesEarly) sendEarly(node, to, message)
   else send(node, to, message)

@@ -1,27 +1,33 @@
-import { row, rowsByIndex, type DiskImage } from '../../model/durable.ts'
+import type { Json } from '../../base/json.ts'
+import { damagedRows, damageOf, doubledRow } from '../../model/damage.ts'
+import { row, rowsByIndex, type DiskImage, type DurableWrite, type Key } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { restoreSessions, sessionsSnapshot } from '../../model/session.ts'
 import type { StateMachine } from '../../model/state-machine.ts'
 import type { Store } from '../../model/store.ts'
 import type { Config, NodeContext } from '../contract.ts'
-import { armElectionTimer } from './change.ts'
+import { armElectionTimer, becomeFollower } from './change.ts'
 import { configurationAt, initialConfiguration } from './membership.ts'
 import type { MessageOf } from './messages.ts'
-import { rulesOf } from './mutants.ts'
-import { commitTo, onMatch } from './normal.ts'
+import { rulesOf, type Rules } from './mutants.ts'
+import { commitTo, entriesPerMessageMax, onMatch } from './normal.ts'
 import { releaseFollowerReads } from './read.ts'
 import {
+  cancelTimer,
+  entryAt,
   lastIndex,
   noPosition,
   note,
   persist,
   send,
   sendEarly,
+  setTimer,
   termAt,
   type Entry,
   type Position,
   type Progress,
   type RaftNode,
+  type Repair,
   type Settings,
   type Snapshot,
 } from './state.ts'
@@ -33,9 +39,11 @@ export type SnapshotRow = Snapshot & { readonly base: Position }
 export function create(context: NodeContext, disk: DiskImage, machine: StateMachine<Store>): RaftNode {
   const { self, nodes, config, mutant } = context
   const rules = rulesOf(mutant)
-  const hardState = row(disk, 'hardState', 'current') as { term: number; votedFor: NodeId | null } | null
-  const saved = row(disk, 'snapshot', 'last') as unknown as SnapshotRow | null
-  const log = rowsByIndex(disk, 'log').map(([, value]) => value as unknown as Entry)
+  const { hardState, saved, log, repair } = read(
+    disk,
+    rules,
+    nodes.filter((node) => node !== self),
+  )
   const base = saved?.base ?? noPosition
   const applied = saved?.index ?? 0
   const configuration = saved?.configuration ?? initialConfiguration(nodes, Number(config['initialVoters']))
@@ -55,7 +63,7 @@ export function create(context: NodeContext, disk: DiskImage, machine: StateMach
     leader: null,
     commit: applied,
     applied,
-    store: saved === null ? machine.create() : machine.restore(saved.store),
+    store: saved === null || repair?.lacksState === true ? machine.create() : machine.restore(saved.store),
     sessions: restoreSessions(saved?.sessions ?? []),
     configurations: [{ index: applied, configuration }, ...configurationsIn(log, base.index, applied)],
     granted: new Set(),
@@ -64,11 +72,21 @@ export function create(context: NodeContext, disk: DiskImage, machine: StateMach
     leadership: null,
     followerReads: [],
     readCount: 0,
+    repair,
   }
 }
 
 /** The first input of a life. */
 export function onStarted(node: RaftNode): void {
+  noteRestored(node)
+  // Before the crash we may have answered a leader whose lease rests on our silence.
+  if (node.term > 0 && node.settings.read === 'lease')
+    node.quietUntilUs = node.nowUs + node.settings.electionUs
+  armElectionTimer(node)
+  if (node.repair !== null) beginRepair(node, node.repair)
+}
+
+function noteRestored(node: RaftNode): void {
   const { term, votedFor, base, log } = node
   note(node, {
     kind: 'restored',
@@ -80,9 +98,6 @@ export function onStarted(node: RaftNode): void {
     sessions: node.snapshot?.sessions ?? [],
     configuration: node.configurations[0]!.configuration,
   })
-  // Before the crash we may have answered a leader whose lease rests on our silence.
-  if (term > 0 && node.settings.read === 'lease') node.quietUntilUs = node.nowUs + node.settings.electionUs
-  armElectionTimer(node)
 }
 
 /** Takes a snapshot when enough was applied since the last one; the entries in between stay for slow followers. */
@@ -95,23 +110,29 @@ export function snapshotIfDue(node: RaftNode): void {
 
 /** An operator wants a snapshot now, and all that it covers out of the log. */
 export function onSnapshotCommand(node: RaftNode): void {
-  if (node.applied > node.base.index) takeSnapshot(node, null)
+  if (node.applied > node.base.index && node.repair === null) takeSnapshot(node, null)
 }
 
 /** Cuts the log up to `newBase`, or up to the snapshot itself. */
 function takeSnapshot(node: RaftNode, newBase: Position | null): void {
+  const snapshot = presentState(node)
+  if (snapshot === null) return
+  const { index, term } = snapshot
+  keepSnapshot(node, snapshot, newBase ?? { index, term })
+  note(node, { kind: 'snapshotTaken', index, term })
+}
+
+function presentState(node: RaftNode): Snapshot | null {
   const index = node.applied
   const term = termAt(node, index)
-  if (term === null) return
-  const snapshot: Snapshot = {
+  if (term === null) return null
+  return {
     index,
     term,
     configuration: configurationAt(node, index),
     store: node.machine.snapshot(node.store),
     sessions: sessionsSnapshot(node.sessions),
   }
-  keepSnapshot(node, snapshot, newBase ?? { index, term })
-  note(node, { kind: 'snapshotTaken', index, term })
 }
 
 export function sendSnapshot(node: RaftNode, member: NodeId, progress: Progress): void {
@@ -133,6 +154,8 @@ export function onInstallSnapshot(
   from: NodeId,
   { snapshot }: MessageOf<'InstallSnapshot'>,
 ): void {
+  // A repair brings its own.
+  if (node.repair !== null) return
   const { index, term } = snapshot
   const respond = (match: number): void =>
     send(node, from, { type: 'InstallResponse', term: node.term, match })
@@ -166,10 +189,7 @@ function install(node: RaftNode, snapshot: Snapshot): void {
   node.log = []
   node.base = base
   node.snapshot = snapshot
-  node.commit = index
-  node.applied = index
-  node.store = node.machine.restore(snapshot.store)
-  node.sessions = restoreSessions(snapshot.sessions)
+  takeState(node, snapshot)
   node.configurations = [{ index, configuration }]
   const row = { ...snapshot, base }
   persist(node, [
@@ -177,6 +197,13 @@ function install(node: RaftNode, snapshot: Snapshot): void {
     ...(end > 0 ? [{ kind: 'deleteFrom', table: 'log', key: 1 } as const] : []),
   ])
   note(node, { kind: 'configured', index, configuration })
+}
+
+function takeState(node: RaftNode, { index, store, sessions }: Snapshot): void {
+  node.commit = index
+  node.applied = index
+  node.store = node.machine.restore(store)
+  node.sessions = restoreSessions(sessions)
 }
 
 /** In one write: a log without its beginning is never on the disk without the snapshot that replaces it. */
@@ -194,6 +221,141 @@ function keepSnapshot(node: RaftNode, snapshot: Snapshot, base: Position): void 
     { kind: 'put', table: 'snapshot', key: 'last', value },
     { kind: 'deleteUpTo', table: 'log', key: base.index },
   ])
+}
+
+/** A row without what clients wrote: term and vote whole, of a command its term, of a snapshot where it stands (RAFT-20). */
+export function identifierOf(table: string, _key: Key, value: Json): Json {
+  if (table === 'snapshot') {
+    const { index, term, configuration, base } = value as unknown as SnapshotRow
+    return { index, term, configuration, base: { index: base.index, term: base.term } }
+  }
+  const { term, kind } = value as { term: number; kind?: Entry['kind'] }
+  return kind === 'command' ? { term, kind: 'damaged' } : value
+}
+
+interface Found {
+  readonly hardState: { readonly term: number; readonly votedFor: NodeId | null } | null
+  readonly saved: SnapshotRow | null
+  readonly log: Entry[]
+  readonly repair: Repair | null
+}
+
+/** Identifiers stand in for damaged rows: so the log keeps its length and its terms, and the node votes as it would have. */
+function read(disk: DiskImage, rules: Rules, peers: readonly NodeId[]): Found {
+  const writes: DurableWrite[] = []
+  let hardState = doubledRow(disk, 'hardState', 'current') as Found['hardState']
+  if (hardState !== null && damageOf(row(disk, 'hardState', 'current')) !== null) {
+    if (!rules.keepsDamagedVote) hardState = { ...hardState, votedFor: null }
+    writes.push({ kind: 'put', table: 'hardState', key: 'current', value: hardState })
+  }
+  const saved = doubledRow(disk, 'snapshot', 'last') as unknown as SnapshotRow | null
+  const log: Entry[] = []
+  for (const [key, value] of rowsByIndex(disk, 'log')) {
+    const damage = damageOf(value)
+    if (damage !== null && key > (saved?.index ?? 0) && rules.endsLog(damage.why)) {
+      writes.push({ kind: 'deleteFrom', table: 'log', key })
+      break
+    }
+    const entry = (damage?.identifier ?? value) as unknown as Entry
+    if (damage !== null && entry.kind !== 'damaged')
+      writes.push({ kind: 'put', table: 'log', key, value: entry })
+    log.push(entry)
+  }
+  const rows = damagedRows(disk).length
+  const lacksState = damageOf(row(disk, 'snapshot', 'last')) !== null
+  return { hardState, saved, log, repair: rows === 0 ? null : { rows, peers, writes, lacksState } }
+}
+
+function beginRepair(node: RaftNode, { rows, writes, lacksState }: Repair): void {
+  note(node, { kind: 'repairing', rows })
+  if (writes.length > 0) persist(node, writes)
+  const { snapshot } = node
+  // What its own snapshot covers it needs from nobody.
+  if (snapshot !== null && !lacksState && lacksUpTo(node, snapshot.index))
+    keepSnapshot(node, snapshot, { index: snapshot.index, term: snapshot.term })
+  continueRepair(node)
+}
+
+/** Asks everybody for what is still lacking, again and again. A leader may have overwritten it meanwhile: then it was never committed. */
+export function continueRepair(node: RaftNode): void {
+  const { repair, term } = node
+  if (repair === null) return
+  const wanted = damagedEntries(node).slice(0, entriesPerMessageMax)
+  if (wanted.length === 0 && !repair.lacksState) {
+    node.repair = null
+    cancelTimer(node, 'repair')
+    noteRestored(node)
+    return note(node, { kind: 'whole' })
+  }
+  const stateAt = repair.lacksState ? node.applied : null
+  for (const peer of repair.peers) send(node, peer, { type: 'RepairRequest', term, wanted, stateAt })
+  setTimer(node, 'repair', node.settings.electionUs)
+}
+
+/** Index and term name one entry wherever it is (RAFT-6), so anybody may help, also one who is damaged elsewhere (RAFT-21). */
+export function onRepairRequest(
+  node: RaftNode,
+  from: NodeId,
+  { wanted, stateAt }: MessageOf<'RepairRequest'>,
+): void {
+  const found: { index: number; entry: Entry }[] = []
+  let needsState = stateAt !== null
+  for (const { index, term } of wanted) {
+    const own = entryAt(node, index)
+    const entry = own?.term === term ? node.rules.offered(own) : null
+    if (entry !== null) found.push({ index, entry })
+    else if (index <= node.applied) needsState = true
+  }
+  const hasState = node.repair?.lacksState !== true && node.applied >= (stateAt ?? 0)
+  const snapshot = needsState && hasState ? presentState(node) : null
+  if (found.length > 0 || snapshot !== null)
+    send(node, from, { type: 'RepairResponse', term: node.term, found, snapshot })
+}
+
+export function onRepairResponse(
+  node: RaftNode,
+  { term, found, snapshot }: MessageOf<'RepairResponse'>,
+): void {
+  const { repair } = node
+  if (repair === null) return
+  // What was committed in a later term is not to be overwritten by a leader of ours.
+  if (term > node.term) becomeFollower(node, term, null, 'RepairResponse')
+  const writes: DurableWrite[] = []
+  for (const { index, entry } of found) {
+    const own = entryAt(node, index)
+    if (own?.kind !== 'damaged' || own.term !== entry.term) continue
+    node.log[index - node.base.index - 1] = entry
+    writes.push({ kind: 'put', table: 'log', key: index, value: entry })
+  }
+  if (writes.length > 0) persist(node, writes)
+  const helps =
+    snapshot !== null &&
+    snapshot.index >= node.applied &&
+    (repair.lacksState || lacksUpTo(node, snapshot.index))
+  if (helps) {
+    repair.lacksState = false
+    mendState(node, snapshot)
+  }
+  if (helps || writes.length > 0) continueRepair(node)
+}
+
+/** Entries after a snapshot that the log matches may have been acknowledged: they stay. */
+function mendState(node: RaftNode, snapshot: Snapshot): void {
+  const { index, term, sessions, configuration } = snapshot
+  const kept = termAt(node, index) === term
+  if (kept) {
+    takeState(node, snapshot)
+    keepSnapshot(node, snapshot, { index, term })
+  } else install(node, snapshot)
+  note(node, { kind: 'snapshotInstalled', index, term, kept, sessions, configuration })
+}
+
+function damagedEntries({ log, base }: RaftNode): Position[] {
+  return log.flatMap(({ kind, term }, i) => (kind === 'damaged' ? [{ index: base.index + 1 + i, term }] : []))
+}
+
+function lacksUpTo(node: RaftNode, index: number): boolean {
+  return (damagedEntries(node)[0]?.index ?? Infinity) <= index
 }
 
 /** The configurations among some entries that follow `base`, those up to `applied` left out. */

@@ -26,6 +26,8 @@ export type Entry = { readonly term: number } & (
       readonly operation: Operation
     }
   | { readonly kind: 'configuration'; readonly configuration: Configuration }
+  /** Holds the place of a command that the disk has lost, until a peer has sent it. */
+  | { readonly kind: 'damaged' }
 )
 
 const texts = new WeakMap<Entry, string>()
@@ -145,6 +147,18 @@ export interface FollowerRead {
   index: number | null
 }
 
+/** What a node with a damaged disk must know besides the entries that it lacks. */
+export interface Repair {
+  /** How many rows were damaged when it started. */
+  readonly rows: number
+  /** Everybody else: who has a copy need not be a member any more. */
+  readonly peers: readonly NodeId[]
+  /** They put back what the ledger had whole. */
+  readonly writes: readonly DurableWrite[]
+  /** Of its snapshot only index, term and configuration are left. */
+  lacksState: boolean
+}
+
 /** What a crash erases. */
 export interface VolatileState {
   role: Role
@@ -163,6 +177,8 @@ export interface VolatileState {
   leadership: Leadership | null
   followerReads: FollowerRead[]
   readCount: number
+  /** Null: it is whole. */
+  repair: Repair | null
 }
 
 /** One Raft node. `nowUs` and `effects` belong to the step under way. */

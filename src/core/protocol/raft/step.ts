@@ -27,7 +27,15 @@ import {
   onRequested,
 } from './normal.ts'
 import { onReadIndex, onReadIndexResponse } from './read.ts'
-import { onInstallResponse, onInstallSnapshot, onSnapshotCommand, onStarted } from './recovery.ts'
+import {
+  continueRepair,
+  onInstallResponse,
+  onInstallSnapshot,
+  onRepairRequest,
+  onRepairResponse,
+  onSnapshotCommand,
+  onStarted,
+} from './recovery.ts'
 import type { RaftNode } from './state.ts'
 
 /** The tags of our writes: an own vote, or own entries up to an index, in a term. */
@@ -66,6 +74,9 @@ function receive(node: RaftNode, from: NodeId, message: RaftMessage): void {
   // Requests for votes judge terms themselves: some of them must not change ours.
   if (message.type === 'PreVote') return onPreVote(node, from, message)
   if (message.type === 'RequestVote') return onRequestVote(node, from, message)
+  // An entry is the same in whatever term its holder is.
+  if (message.type === 'RepairRequest') return onRepairRequest(node, from, message)
+  if (message.type === 'RepairResponse') return onRepairResponse(node, message)
   if (!admits(node, from, message)) return
   switch (message.type) {
     case 'PreVoteResponse':
@@ -101,6 +112,7 @@ function fire(node: RaftNode, timer: string): void {
   if (timer === 'election') onElectionTimer(node)
   else if (timer === 'heartbeat') onHeartbeatTimer(node)
   else if (timer === 'quorum') onQuorumTimer(node)
+  else if (timer === 'repair') continueRepair(node)
   else onTransferTimer(node)
 }
 

@@ -48,6 +48,8 @@ export function explain(fact: Note, node: NodeId): Sentence | null {
       return sentence(`raft.note.${note.done ? 'transferDone' : 'transferAborted'}`, { node, to: note.to })
     case 'quorumLost':
       return sentence('raft.note.quorumLost', { node, term: note.term })
+    case 'repairing':
+    case 'whole':
     case 'termRaised':
     case 'appended':
     case 'committed':
@@ -85,6 +87,8 @@ export const words: Words = {
     'raft.message.TransferRequest': 'Please hand leadership over',
     'raft.message.ReadIndex': 'Up to where must I have applied?',
     'raft.message.ReadIndexResponse': 'Apply up to here, then answer',
+    'raft.message.RepairRequest': 'My disk has lost these',
+    'raft.message.RepairResponse': 'Here is what I have of them',
     'raft.config.heartbeatMs': 'Heartbeat interval',
     'raft.config.electionTimeoutMs': 'Election timeout T, drawn from T to 2T',
     'raft.config.preVote': 'Pre-vote',
@@ -126,7 +130,7 @@ export const words: Words = {
     'raft.note.candidate': '{node} asks for votes in term {term}',
     'raft.note.preCandidate': '{node} hears no leader and asks whether it could win an election',
     'raft.note.follower': '{node} is a follower in term {term}',
-    'raft.note.restored': '{node} came back with term {term} and {count} log entries from its disk',
+    'raft.note.restored': '{node} goes on with term {term} and {count} log entries from its disk',
     'raft.note.voted': '{node} voted for {candidate} in term {term}',
     'raft.note.truncated':
       '{node} deleted uncommitted entries from index {from} on: they conflict with the leader',
@@ -163,6 +167,7 @@ export const words: Words = {
     'raft.invariant.R15': 'Pre-votes change no term',
     'raft.invariant.R16': 'A snapshot equals the committed entries that it replaces',
     'raft.invariant.R17': 'A repeated command takes effect once',
+    'raft.invariant.R18': 'A damaged disk takes back no entry and no vote',
     'raft.broken.R1': '{node} became leader of term {term}, which {other} already led.',
     'raft.broken.R2': '{node} deleted its log from index {index} on while it led term {term}.',
     'raft.broken.R3': '{node} has another log than others below index {index} of term {term}.',
@@ -186,6 +191,16 @@ export const words: Words = {
     'raft.broken.R15': '{node} changed its term to {term} because of a pre-vote.',
     'raft.broken.R16': '{node} kept a snapshot at index {index} that differs from the committed entries.',
     'raft.broken.R17': '{node} applied {client}#{seq} a second time at index {index}.',
+    'raft.broken.R18':
+      '{node} came back as if it had never had entry {index}, which its disk had called safe.',
+    'raft.broken.R18vote': '{node} came back as if it had never voted in term {term}.',
+    'raft.mutant.drops-torn-tail': 'A torn entry counts as never written: from there on the log is empty.',
+    'raft.mutant.trusts-old-disk':
+      'A disk that went back in time is believed, for all its checksums are right.',
+    'raft.mutant.votes-again-after-damage':
+      'A node whose vote is damaged takes itself for one that has not voted.',
+    'raft.mutant.repairs-from-damaged-copy':
+      'A node helps another with an entry that is damaged on its own disk too.',
     'raft.mutant.keeps-log-in-memory':
       'Acknowledges entries that it keeps only in memory: a crash loses them.',
     'raft.mutant.acknowledges-before-fsync': 'A follower acknowledges entries before they are on its disk.',
@@ -233,6 +248,8 @@ export const words: Words = {
     'raft.message.TransferRequest': '请移交领导权',
     'raft.message.ReadIndex': '我要应用到哪里才能回答？',
     'raft.message.ReadIndexResponse': '应用到这里再回答',
+    'raft.message.RepairRequest': '我的磁盘丢了这些',
+    'raft.message.RepairResponse': '其中我有的都在这里',
     'raft.config.heartbeatMs': '心跳间隔',
     'raft.config.electionTimeoutMs': '选举超时 T，在 T 到 2T 间随机',
     'raft.config.preVote': '预投票',
@@ -273,7 +290,7 @@ export const words: Words = {
     'raft.note.candidate': '{node} 在任期 {term} 请求投票',
     'raft.note.preCandidate': '{node} 没有收到领导者的消息，先询问自己能否赢得选举',
     'raft.note.follower': '{node} 在任期 {term} 是跟随者',
-    'raft.note.restored': '{node} 重新启动，从磁盘恢复任期 {term} 和 {count} 条日志',
+    'raft.note.restored': '{node} 从磁盘恢复任期 {term} 和 {count} 条日志',
     'raft.note.voted': '{node} 在任期 {term} 投票给 {candidate}',
     'raft.note.truncated': '{node} 删除了从索引 {from} 开始的未提交条目：它们与领导者冲突',
     'raft.note.snapshotTaken': '{node} 生成了截至索引 {index} 的快照',
@@ -308,6 +325,7 @@ export const words: Words = {
     'raft.invariant.R15': '预投票不改变任期',
     'raft.invariant.R16': '快照等于它所取代的已提交条目',
     'raft.invariant.R17': '重复的命令只生效一次',
+    'raft.invariant.R18': '磁盘损坏不会收回任何条目或选票',
     'raft.broken.R1': '{node} 成为任期 {term} 的领导者，而 {other} 已经领导过该任期。',
     'raft.broken.R2': '{node} 在领导任期 {term} 时删除了从索引 {index} 开始的日志。',
     'raft.broken.R3': '{node} 在任期 {term} 的索引 {index} 之前的日志与其他节点不同。',
@@ -327,6 +345,12 @@ export const words: Words = {
     'raft.broken.R15': '{node} 因为预投票把任期改成了 {term}。',
     'raft.broken.R16': '{node} 在索引 {index} 的快照与已提交的条目不符。',
     'raft.broken.R17': '{node} 在索引 {index} 第二次应用了 {client}#{seq}。',
+    'raft.broken.R18': '{node} 回来时仿佛从未有过条目 {index}，而它的磁盘曾称该条目已落盘。',
+    'raft.broken.R18vote': '{node} 回来时仿佛从未在任期 {term} 投过票。',
+    'raft.mutant.drops-torn-tail': '把撕裂的条目当作从未写入：日志从那里起就是空的。',
+    'raft.mutant.trusts-old-disk': '磁盘回到了过去，却因为校验和都正确而被信任。',
+    'raft.mutant.votes-again-after-damage': '选票记录损坏的节点以为自己还没有投票。',
+    'raft.mutant.repairs-from-damaged-copy': '节点用自己磁盘上同样损坏的条目去帮别人修复。',
     'raft.mutant.keeps-log-in-memory': '日志只放在内存里就确认：一崩溃就丢失。',
     'raft.mutant.acknowledges-before-fsync': '跟随者在条目落盘之前就确认。',
     'raft.mutant.forgets-vote-on-restart': '选票只记在内存里，重启的节点会再投一次。',

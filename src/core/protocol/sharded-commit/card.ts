@@ -1,3 +1,4 @@
+import { tablesWithin } from '../../model/durable.ts'
 import { without } from '../../model/identity.ts'
 import { sentence } from '../../model/sentence.ts'
 import { purposesWithin, type MessagePurposes } from '../../model/purpose.ts'
@@ -60,6 +61,8 @@ export const shardedCommitCard: Card = {
   sessions: true,
   words,
   messages: { ...messages, ...purposesWithin('Raft', raftCard.messages) },
+  // Of the coordinator's group and of the shards that may be. All that two-phase commit must remember is in there.
+  tables: tablesWithin(['c', 's1', 's2', 's3', 's4'], raftCard.tables),
   log: { holds: 'transactions' },
   formation: ({ nodes, config }) => ({ groups: groupsOf(nodes, config) }),
   configProblem(config, nodes) {

@@ -6,12 +6,11 @@ import { invariants } from './invariants.ts'
 import { notes, type ShardedMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
-import { tables, type ShardedNode } from './state.ts'
+import type { ShardedNode } from './state.ts'
 import { step } from './step.ts'
 
 export const shardedCommit: Protocol<ShardedNode, ShardedMessage> = {
   ...shardedCommitCard,
-  tables,
   mutants,
   notes,
   durability,

@@ -19,14 +19,8 @@ import type {
 } from './messages.ts'
 import type { Rules } from './mutants.ts'
 
-/** The coordinator's group and the shards that may be. */
-const groupNames: readonly string[] = ['c', 's1', 's2', 's3', 's4']
-
 /** How this protocol speaks of the Raft inside of it. */
 export const nested = new Nested('Raft', raft)
-
-/** Each group's Raft keeps its own rows: `c.log`, `s1.log` … All that two-phase commit must remember is in there. */
-export const tables = nested.tables(groupNames)
 
 /** The configuration as the protocol uses it. Times in whole microseconds. */
 export interface Settings {

@@ -3,6 +3,7 @@ import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
 import { methods } from './membership.ts'
 import type { ShardingMessage } from './messages.ts'
+import { tables } from './state.ts'
 import { explain, words } from './words.ts'
 
 const configFields: readonly ConfigField[] = [
@@ -44,6 +45,7 @@ export const shardingCard: Card = {
   administers: ['addMember', 'removeMember'],
   words,
   messages,
+  tables,
   log: { holds: 'keys', tables: ['keys'] },
   configProblem,
   explain,

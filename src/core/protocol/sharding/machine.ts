@@ -6,12 +6,11 @@ import { invariants } from './invariants.ts'
 import { notes, type ShardingMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
-import { tables, type ShardingState } from './state.ts'
+import type { ShardingState } from './state.ts'
 import { step } from './step.ts'
 
 export const sharding: Protocol<ShardingState, ShardingMessage> = {
   ...shardingCard,
-  tables,
   mutants,
   notes,
   durability,

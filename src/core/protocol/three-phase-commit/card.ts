@@ -1,3 +1,4 @@
+import type { TableSpec } from '../../model/durable.ts'
 import { sentence } from '../../model/sentence.ts'
 import { coordinatorOf, ownerOf } from '../atomic-commitment/membership.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
@@ -15,6 +16,22 @@ const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'attempts', default: 4, min: 1, max: 20 },
   { kind: 'choice', name: 'enlist', default: 'touched', choices: ['touched', 'all'] },
 ]
+
+/**
+ * `accounts`: balance by account. `prepared`: what a yes vote promised, by transaction. `stages`: a participant's
+ * PRECOMMIT and PREABORT records. `decisions`: committed transactions that somebody may still ask about. `precommits`
+ * and `commits`: the coordinator's log of transactions that have not ended. `node`: the rows `life` (how often the node
+ * started; the coordinator's epoch) and `floor`.
+ */
+const tables: TableSpec = {
+  accounts: 'name',
+  prepared: 'name',
+  stages: 'name',
+  decisions: 'name',
+  precommits: 'name',
+  commits: 'name',
+  node: 'name',
+}
 
 const messages = {
   Read: 'request',
@@ -66,6 +83,7 @@ export const threePhaseCommitCard: Card = {
   sessions: false,
   words,
   messages,
+  tables,
   log: { holds: 'transactions', tables: ['prepared'], isKeptWhileOpen: true },
   formation: ({ nodes }) => ({ middle: coordinatorOf(nodes) }),
   configProblem(config) {

@@ -7,12 +7,11 @@ import { invariants } from './invariants.ts'
 import { notes, type ThreePhaseMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
-import { tables, type ThreePhaseState } from './state.ts'
+import type { ThreePhaseState } from './state.ts'
 import { step } from './step.ts'
 
 export const threePhaseCommit: Protocol<ThreePhaseState, ThreePhaseMessage> = {
   ...threePhaseCommitCard,
-  tables,
   mutants,
   notes,
   durability,

@@ -1,4 +1,3 @@
-import type { TableSpec } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Txid } from '../../model/transaction-name.ts'
 import type { Decision } from '../atomic-commitment/messages.ts'
@@ -16,22 +15,6 @@ import {
 import type { Config } from '../contract.ts'
 import type { Grounds, SiteState, Stage, ThreePhaseMessage, ThreePhaseNote } from './messages.ts'
 import type { Rules } from './mutants.ts'
-
-/**
- * `accounts`: balance by account. `prepared`: what a yes vote promised, by transaction. `stages`: a participant's
- * PRECOMMIT and PREABORT records. `decisions`: committed transactions that somebody may still ask about. `precommits`
- * and `commits`: the coordinator's log of transactions that have not ended. `node`: the rows `life` (how often the node
- * started; the coordinator's epoch) and `floor`.
- */
-export const tables: TableSpec = {
-  accounts: 'name',
-  prepared: 'name',
-  stages: 'name',
-  decisions: 'name',
-  precommits: 'name',
-  commits: 'name',
-  node: 'name',
-}
 
 /** The configuration as the protocol uses it. Times in whole microseconds. */
 export interface Settings extends VotingSettings {

@@ -1,3 +1,4 @@
+import type { TableSpec } from '../../model/durable.ts'
 import { sentence } from '../../model/sentence.ts'
 import { coordinatorOf } from '../atomic-commitment/membership.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
@@ -14,6 +15,19 @@ const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'attempts', default: 4, min: 1, max: 20 },
   { kind: 'choice', name: 'enlist', default: 'touched', choices: ['touched', 'all'] },
 ]
+
+/**
+ * `accounts`: balance by account. `prepared`: what a yes vote promised, by transaction. `decisions`: committed
+ * transactions that somebody may still ask about. `commits`: the coordinator's log of committed transactions that have
+ * not ended. `node`: the rows `life` (how often the node started; the coordinator's epoch) and `floor`.
+ */
+const tables: TableSpec = {
+  accounts: 'name',
+  prepared: 'name',
+  decisions: 'name',
+  commits: 'name',
+  node: 'name',
+}
 
 const messages = {
   Read: 'request',
@@ -55,6 +69,7 @@ export const twoPhaseCommitCard: Card = {
   sessions: false,
   words,
   messages,
+  tables,
   log: { holds: 'transactions', tables: ['prepared'], isKeptWhileOpen: true },
   formation: ({ nodes }) => ({ middle: coordinatorOf(nodes) }),
   configProblem(config) {

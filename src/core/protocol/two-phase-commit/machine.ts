@@ -7,12 +7,11 @@ import { invariants } from './invariants.ts'
 import { notes, type TwoPhaseMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
-import { tables, type TwoPhaseState } from './state.ts'
+import type { TwoPhaseState } from './state.ts'
 import { step } from './step.ts'
 
 export const twoPhaseCommit: Protocol<TwoPhaseState, TwoPhaseMessage> = {
   ...twoPhaseCommitCard,
-  tables,
   mutants,
   notes,
   durability,

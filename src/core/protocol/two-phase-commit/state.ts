@@ -1,4 +1,3 @@
-import type { TableSpec } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Txid } from '../../model/transaction-name.ts'
 import {
@@ -14,19 +13,6 @@ import {
 import type { Config } from '../contract.ts'
 import type { TwoPhaseMessage } from './messages.ts'
 import type { Rules } from './mutants.ts'
-
-/**
- * `accounts`: balance by account. `prepared`: what a yes vote promised, by transaction. `decisions`: committed
- * transactions that somebody may still ask about. `commits`: the coordinator's log of committed transactions that have
- * not ended. `node`: the rows `life` (how often the node started; the coordinator's epoch) and `floor`.
- */
-export const tables: TableSpec = {
-  accounts: 'name',
-  prepared: 'name',
-  decisions: 'name',
-  commits: 'name',
-  node: 'name',
-}
 
 /** The configuration as the protocol uses it. Times in whole microseconds. */
 export interface Settings extends VotingSettings {

@@ -1,0 +1,146 @@
+import type { Json } from '../base/json.ts'
+import { damageOf } from '../model/damage.ts'
+import type { DurableWrite, Key } from '../model/durable.ts'
+import type { NodeId } from '../model/identity.ts'
+import type { DiskFindings } from '../trace/event.ts'
+import { soundDisk, type DiskAilment } from './ailment.ts'
+import { examine, type ExaminedRow, type LedgerLine } from './examination.ts'
+import { placeOf, type Harm, type Medium, type StoredRow } from './medium.ts'
+import type { DiskChecks, DiskProtection } from './protection.ts'
+
+/** The part of a protocol that the ledger needs. */
+export interface Identifying {
+  identifierOf?(table: string, key: Key, value: Json): Json
+}
+
+type Rows = readonly StoredRow[]
+
+/** What was called safe, and what the second disk has. */
+interface Unharmed {
+  readonly safe: Rows
+  mirror: Rows
+}
+
+/**
+ * What lies between a node and its medium from the end of one life to the beginning of the next, in both drivers: harm is done
+ * here, and found here. A running node reads nothing from its disk, so harm that is meant for it waits until it is down.
+ *
+ * Ledger and mirror are taken from the medium just before it is first harmed, not with every write: they hold the same either way,
+ * and a run in which no disk is hurt pays nothing for them.
+ */
+export class DiskLayer {
+  readonly #medium: Medium
+  readonly #checks: DiskChecks
+  readonly #isMirrored: boolean
+  #ailment = soundDisk
+  #waiting: Harm[] = []
+  /** What is really on the disk while it lies. */
+  #platter: Rows | null = null
+  #backup: Rows | null = null
+  /** Null while the medium is as it was written. */
+  #before: Unharmed | null = null
+
+  constructor(medium: Medium, { checks, mirrored }: DiskProtection, node: NodeId) {
+    this.#medium = medium
+    this.#checks = checks
+    this.#isMirrored = mirrored.includes(node)
+  }
+
+  /** As its node feels it. */
+  get ailment(): DiskAilment {
+    return this.#ailment
+  }
+
+  /** Whether reading the disk through could find anything. */
+  get isHarmed(): boolean {
+    return this.#waiting.length > 0 || this.#before !== null
+  }
+
+  /** A disk that no longer lies has written what it had in its cache. */
+  ail(change: Partial<DiskAilment>): void {
+    // Of two disks one that works is enough.
+    const spared = this.#isMirrored ? { failsReads: false, failsWrites: false } : {}
+    this.#ailment = { ...this.#ailment, ...change, ...spared }
+    const { isLying, isBackedUp } = this.#ailment
+    this.#platter = isLying ? (this.#platter ?? this.#medium.rows()) : null
+    if (isBackedUp) this.#backup ??= this.#medium.rows()
+  }
+
+  harm(harm: Harm): void {
+    this.#waiting.push(harm)
+  }
+
+  /** The node is down. */
+  losePower(): void {
+    const backup = this.#ailment.isBackedUp ? null : this.#backup
+    if (backup !== null) this.#backup = null
+    const earlier = backup ?? this.#platter
+    if (earlier !== null) {
+      this.#remember().mirror = earlier
+      this.#medium.replace(earlier)
+    }
+    this.#doHarm()
+  }
+
+  /** The medium is another one, a new disk or that of another run: nothing of the old one counts. */
+  beginAnew(): void {
+    this.#before = this.#platter = this.#backup = null
+    this.ail({})
+  }
+
+  /** The node is about to start: leaves on the medium what it is to read, and says how that differs from what was safe. Null: in nothing that it can see. */
+  open(protocol: Identifying): DiskFindings | null {
+    if (this.#ailment.failsReads) return null
+    this.#doHarm()
+    if (this.#before === null) return null
+    const { safe, mirror } = this.#before
+    this.#before = null
+    const rows = examine({
+      checks: this.#checks,
+      medium: this.#medium,
+      mirror: this.#isMirrored ? mirror : [],
+      ledger: this.#checks === 'ledger' ? safe.map((row) => lineOf(row, protocol)) : [],
+    })
+    this.#medium.replace(rows)
+    const findings = findingsOf(safe, rows)
+    return findings.writes.length + findings.mended === 0 ? null : findings
+  }
+
+  #doHarm(): void {
+    if (this.#waiting.length > 0) this.#remember()
+    for (const harm of this.#waiting.splice(0)) harm(this.#medium)
+  }
+
+  #remember(): Unharmed {
+    if (this.#before !== null) return this.#before
+    const safe = this.#medium.rows()
+    return (this.#before = { safe, mirror: safe })
+  }
+}
+
+/** A mark stands for the same row as before. */
+function lineOf({ table, key, text, sum }: StoredRow, protocol: Identifying): LedgerLine {
+  if (protocol.identifierOf === undefined) return { table, key, sum, identifier: undefined }
+  const value = JSON.parse(text) as Json
+  const damage = damageOf(value)
+  const identifier = damage === null ? protocol.identifierOf(table, key, value) : damage.identifier
+  return { table, key, sum, identifier }
+}
+
+/** Only the lab knows what went unnoticed. */
+function findingsOf(safe: Rows, rows: readonly ExaminedRow[]): DiskFindings {
+  const left = new Map(safe.map((row) => [placeOf(row), row]))
+  const writes: DurableWrite[] = []
+  let marked = 0
+  for (const row of rows) {
+    const { table, key, text, fate } = row
+    const isSame = left.get(placeOf(row))?.text === text
+    left.delete(placeOf(row))
+    if (isSame) continue
+    writes.push({ kind: 'put', table, key, value: JSON.parse(text) as Json })
+    if (fate === 'marked') marked++
+  }
+  for (const { table, key } of left.values()) writes.push({ kind: 'delete', table, key })
+  const mended = rows.filter(({ fate }) => fate === 'mended').length
+  return { writes, marked, mended, unnoticed: writes.length - marked }
+}

@@ -1,0 +1,63 @@
+import type { Json } from '../base/json.ts'
+import { markOf, type Damage } from '../model/damage.ts'
+import type { Row } from '../model/durable.ts'
+import { placeOf, type Medium, type StoredRow } from './medium.ts'
+import type { DiskChecks } from './protection.ts'
+
+/** What is known of a safe row apart from the disk. No identifier: its protocol does not repair. */
+export interface LedgerLine extends Row {
+  readonly sum: number
+  readonly identifier: Json | undefined
+}
+
+/** All that a node has to go by when it starts. */
+export interface Evidence {
+  readonly checks: DiskChecks
+  readonly medium: Pick<Medium, 'rows' | 'checksum'>
+  /** The rows of its second disk; none where it has one only. */
+  readonly mirror: readonly StoredRow[]
+  /** Looked at only where `checks` says that there is one. */
+  readonly ledger: readonly LedgerLine[]
+}
+
+/** A row as the node will read it: as it lies there, from the mirror, or as a mark. */
+export interface ExaminedRow extends StoredRow {
+  readonly fate: 'believed' | 'mended' | 'marked'
+}
+
+/** Reads a disk through. What is no JSON any more is noticed without any checksum. */
+export function examine({ checks, medium, mirror, ledger }: Evidence): ExaminedRow[] {
+  const byPlace = (rows: readonly StoredRow[]): Map<string, StoredRow> =>
+    new Map(rows.map((row) => [placeOf(row), row]))
+  const [first, second] = [byPlace(medium.rows()), byPlace(mirror)]
+  const isWhole = (row: StoredRow): boolean =>
+    checks === 'none' ? isJson(row.text) : medium.checksum(row, row.text) === row.sum
+  const expected: readonly (Row & Partial<LedgerLine>)[] =
+    checks === 'ledger' ? ledger : [...new Map([...second, ...first]).values()]
+  return expected.map(({ table, key, sum, identifier }) => {
+    const place = { table, key }
+    const isRight = (row?: StoredRow): row is StoredRow =>
+      row !== undefined && isWhole(row) && (checks !== 'ledger' || row.sum === sum)
+    const read = (fate: ExaminedRow['fate'], text: string, version: number): ExaminedRow => ({
+      ...place,
+      fate,
+      text,
+      version,
+      sum: medium.checksum(place, text),
+    })
+    const [own, other] = [first.get(placeOf(place)), second.get(placeOf(place))]
+    const why: Damage['why'] = own === undefined ? 'missing' : isWhole(own) ? 'stale' : 'corrupt'
+    if (isRight(own)) return read('believed', own.text, own.version)
+    if (isRight(other)) return read('mended', other.text, other.version)
+    return read('marked', JSON.stringify(markOf(why, identifier)), 0)
+  })
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text)
+    return true
+  } catch {
+    return false
+  }
+}

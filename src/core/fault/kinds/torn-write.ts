@@ -1,0 +1,56 @@
+import type { Medium } from '../../disk/medium.ts'
+import { disksHarmed, harmDisk } from './harming.ts'
+import type { KindOfFault } from './kind-of-fault.ts'
+
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    /** The node loses power, and its last write ends at the border of a sector. */
+    'torn-write': { readonly target: Target }
+  }
+}
+
+const sectorBytes = 512
+
+export const tornWrite: KindOfFault<'torn-write'> = {
+  group: 'disk',
+  strikes: 'nodes',
+  absence: 'for good',
+  damage: { noticedBy: 'checksums', sparesMirror: true },
+  words: {
+    en: {
+      name: 'Torn write',
+      about:
+        'The power fails, and of the last write only some sectors of 512 bytes are on the disk, though it was called safe. The rest is zeros.',
+      begins: '{targets}: the power fails, and tears the last write',
+      ends: 'No more writes are torn',
+      had: 'A write of {nodes} was torn',
+    },
+    'zh-CN': {
+      name: '写入撕裂',
+      about: '断电了。最后一次写入虽已声称落盘，却只有部分 512 字节的扇区写到磁盘上，其余全是零。',
+      begins: '{targets} 断电，最后一次写入被撕裂',
+      ends: '不再有写入被撕裂',
+      had: '{nodes} 的一次写入被撕裂',
+    },
+  },
+  draw: ({ node }) => ({ target: node() }),
+  begin(active, node, scene) {
+    const luck = scene.luck()
+    harmDisk(active, node, scene, (medium) => tear(medium, luck))
+  },
+  effect: disksHarmed,
+}
+
+/** The rows of the last write lie one after the other; `luck` says before which of their sectors it ends. */
+function tear(medium: Medium, luck: number): void {
+  const rows = medium.rows()
+  const newest = rows.reduce((most, { version }) => Math.max(most, version), 1)
+  const last = rows.filter(({ version }) => version === newest)
+  const bytes = last.reduce((sum, { text }) => sum + text.length, 0)
+  let arrived = Math.floor(luck * Math.ceil(bytes / sectorBytes)) * sectorBytes
+  for (const row of last) {
+    const { length } = row.text
+    if (arrived < length) medium.put({ ...row, text: row.text.slice(0, arrived).padEnd(length, '\0') })
+    arrived = Math.max(0, arrived - length)
+  }
+}
