@@ -1,7 +1,6 @@
 import { MessageChannel, receiveMessageOnPort, type MessagePort } from 'node:worker_threads'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { emptyDisk } from '../../src/core/model/durable.ts'
-import { emptyDisk } from '../../src/core/model/durable.ts'
 import type { Protocol } from '../../src/core/protocol/contract.ts'
 import { standInAuthenticator } from '../../src/core/simulator/stand-in-authenticator.ts'
 import { AddressBook } from '../../src/runtime/address-book.ts'
@@ -49,7 +48,7 @@ beforeEach(() => {
     wake: () => loop.wake(),
   })
   wires.connect(1, near)
-  const disk = { load: () => emptyDisk(ledger.tables), commit: () => commit() } as unknown as NodeDisk
+  const disk = { commit: () => commit() } as unknown as NodeDisk
   const context = {
     self: 'n1',
     nodes: ['n1'],
