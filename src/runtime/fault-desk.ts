@@ -151,7 +151,7 @@ export class FaultDesk {
         const { twisted, forged, replayed } = shared.betrayed(seats.indexOf(seat(id)))
         return { twisted, forged, replayed }
       },
-      setClock: (id, jumpUs, rate) => seat(id).setClock(this.#nowUs, jumpUs, rate),
+      setClock: (id, change) => seat(id).setClock(this.#nowUs, change),
       slow: (id, stepUs) => shared.setStep(seats.indexOf(seat(id)), stepUs),
       ailDisk: (id, change) => seat(id).ailDisk(change),
       harmDisk: (id, harm) => this.#harm(seat(id), harm),

@@ -1,7 +1,7 @@
 import { prng, type Prng } from '../core/base/prng.ts'
 import { Traitor } from '../core/fault/byzantine.ts'
-import { ownTime, trueClock } from '../core/fault/node-clock.ts'
 import type { DiskImage } from '../core/model/durable.ts'
+import { ownTime, timed, trueClock } from '../core/fault/node-clock.ts'
 import type { Request } from '../core/model/envelope.ts'
 import { isClient } from '../core/model/identity.ts'
 import type { AdminCommand, UntimedInput } from '../core/model/input.ts'
@@ -258,7 +258,7 @@ export class NodeLoop {
   #step(input: UntimedInput): void {
     this.#hasChanged = true
     this.#gate.overhear(input)
-    this.#gate.carryOut(this.#setup.protocol.step(this.#state, { ...input, nowUs: this.#nowUs }))
+    this.#gate.carryOut(this.#setup.protocol.step(this.#state, timed(input, this.#clock, this.#nowUs)))
   }
 
   #driver(): NodeDriver {

@@ -3,7 +3,7 @@ import type { DiskLayer } from '../core/disk/disk-layer.ts'
 import type { Harm } from '../core/disk/medium.ts'
 import type { Row } from '../core/model/durable.ts'
 import type { Betrayal } from '../core/model/fault.ts'
-import { resetClock, trueClock } from '../core/fault/node-clock.ts'
+import { resetClock, trueClock, type ClockChange } from '../core/fault/node-clock.ts'
 import type { NodeId } from '../core/model/identity.ts'
 import type { AdminCommand } from '../core/model/input.ts'
 import type { NodeView } from '../core/model/node-view.ts'
@@ -160,9 +160,9 @@ export class NodeSeat {
   }
 
   /** The machine's clock: it outlives the lives. */
-  setClock(nowUs: number, jumpUs: number, rate: number): void {
+  setClock(nowUs: number, change: ClockChange): void {
     const { shared, node } = this.#setup
-    shared.setClock(node, resetClock(shared.clock(node) ?? trueClock, nowUs, jumpUs, rate))
+    shared.setClock(node, resetClock(shared.clock(node) ?? trueClock, nowUs, change))
     this.#life?.thread.post({ kind: 'look' })
   }
 

@@ -1,7 +1,8 @@
 import { betrayalBits, betrayalsOf, type BetrayalCounts } from '../core/fault/byzantine.ts'
 import type { DiskAilment } from '../core/disk/ailment.ts'
+import { withWall } from '../core/fault/node-clock.ts'
+import { wallErrorParts, type ClockSetting, type WallError } from '../core/model/clock-setting.ts'
 import type { Betrayal } from '../core/model/fault.ts'
-import type { ClockSetting } from '../core/fault/node-clock.ts'
 import type { Link } from '../core/fault/partition.ts'
 import type { Address } from '../core/model/identity.ts'
 import type { AddressBook } from './address-book.ts'
@@ -11,7 +12,7 @@ import { Halt } from './run-clock.ts'
 export interface SharedBuffers {
   readonly words: SharedArrayBuffer
   readonly epochs: SharedArrayBuffer
-  /** Three numbers a node: what is set of its clock. */
+  /** What is set of each node's clocks. */
   readonly clocks: SharedArrayBuffer
   /** One byte a directed link, and before them one that is set while any of them is. */
   readonly links: SharedArrayBuffer
@@ -19,6 +20,7 @@ export interface SharedBuffers {
 }
 
 const diskErrors = [null, 'SQLITE_FULL', 'SQLITE_IOERR_FSYNC']
+const numbersPerClock = 3 + wallErrorParts.length
 const wordsPerNode = 16
 const word = {
   killed: 0,
@@ -64,7 +66,7 @@ export class SharedState {
     return new SharedState({
       words: new SharedArrayBuffer(book.nodes.length * wordsPerNode * 4),
       epochs: new SharedArrayBuffer(book.nodes.length * 8),
-      clocks: new SharedArrayBuffer(book.nodes.length * 24),
+      clocks: new SharedArrayBuffer(book.nodes.length * numbersPerClock * 8),
       links: new SharedArrayBuffer(1 + book.linkCount),
       halt: new Halt().buffer,
     })
@@ -194,19 +196,22 @@ export class SharedState {
     return this.#get(node, word.clockVersion)
   }
 
-  setClock(node: number, { realUs, ownUs, rate }: ClockSetting): void {
+  setClock(node: number, { realUs, ownUs, rate, wall }: ClockSetting): void {
     Atomics.add(this.#words, node * wordsPerNode + word.clockVersion, 1)
-    this.#clocks.set([realUs, ownUs, rate], node * 3)
+    const errors = wallErrorParts.map((part) => wall?.[part] ?? 0)
+    this.#clocks.set([realUs, ownUs, rate, ...errors], node * numbersPerClock)
     Atomics.add(this.#words, node * wordsPerNode + word.clockVersion, 1)
   }
 
   /** The clock as it was last set; null when it is being set right now. */
   clock(node: number): ClockSetting | null {
     const version = this.clockVersion(node)
-    const [realUs = 0, ownUs = 0, rate = 0] = this.#clocks.subarray(node * 3, node * 3 + 3)
+    const from = node * numbersPerClock
+    const [realUs = 0, ownUs = 0, rate = 0, ...errors] = this.#clocks.subarray(from, from + numbersPerClock)
     if (version % 2 !== 0 || this.clockVersion(node) !== version) return null
+    const wall = Object.fromEntries(wallErrorParts.map((part, i) => [part, errors[i]])) as WallError
     // All zero: never set.
-    return { realUs, ownUs, rate: rate === 0 ? 1 : rate }
+    return withWall({ realUs, ownUs, rate: rate === 0 ? 1 : rate }, wall)
   }
 
   get isAllClear(): boolean {

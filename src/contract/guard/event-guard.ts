@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import type { Json } from '../../core/base/json.ts'
+import { wallErrorParts } from '../../core/model/clock-setting.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { EventKind, TraceEvent } from '../../core/trace/event.ts'
 import { Refusal } from '../refusal.ts'
@@ -57,7 +58,15 @@ const members = {
   dropped: { ...travel, reason: choice(['cut', 'loss', 'down', 'stale', 'hand']) },
   fired: { node: address, timer: name },
   administered: { node: address, command: commandGuard },
-  woke: { node: address, clock: record({ realUs: v.number(), ownUs: v.number(), rate: v.number() }) },
+  woke: {
+    node: address,
+    clock: record({
+      realUs: v.number(),
+      ownUs: v.number(),
+      rate: v.number(),
+      wall: v.exactOptional(record(v.entriesFromList(wallErrorParts, v.number()))),
+    }),
+  },
   intervened: { deed: deedActionGuard, isVain: v.exactOptional(v.literal(true)) },
   wrote: { node: address, version: count, writes: v.array(write) },
   synced: { node: address, upTo: count },

@@ -1,7 +1,8 @@
 import { DataDigest } from '../base/data-digest.ts'
 import { plainCopy } from '../base/plain-copy.ts'
 import { unreachable } from '../base/unreachable.ts'
-import { ownTime, realSpan, type ClockSetting } from '../fault/node-clock.ts'
+import { ownTime, realSpan, timed } from '../fault/node-clock.ts'
+import type { ClockSetting } from '../model/clock-setting.ts'
 import { applyWrite, emptyDisk, type DiskImage, type DurableWrite } from '../model/durable.ts'
 import type { Request } from '../model/envelope.ts'
 import { isClient } from '../model/identity.ts'
@@ -175,7 +176,7 @@ export class NodeSteps {
     const waiting = [...inputs]
     do {
       const input = waiting.shift()
-      if (input !== undefined) gate.carryOut(this.#protocol.step(state, { ...input, nowUs }))
+      if (input !== undefined) gate.carryOut(this.#protocol.step(state, timed(input, clock, nowUs)))
       if (gate.writes.length > 0) told.push({ kind: 'synced', node: self, upTo: gate.written })
       for (const { writes, done } of gate.open(gate.written)) {
         disk.write(writes)

@@ -5,6 +5,7 @@ import type { NodeId } from '../model/identity.ts'
 import type { AdminCommand } from '../model/input.ts'
 import type { BetrayalCounts } from './byzantine.ts'
 import type { NetworkRule, RuleCounts } from './network.ts'
+import type { ClockChange } from './node-clock.ts'
 import type { NodeStatus } from './selector.ts'
 
 /** What a driver must be able to do to its cluster. Doing it twice (crash of a crashed node) has no further effect. */
@@ -20,8 +21,8 @@ export interface Actuator {
   betray(node: NodeId, kinds: readonly Betrayal[]): void
   /** How many messages the node has done wrong to since the run began. */
   betrayed(node: NodeId): BetrayalCounts
-  /** The node's clock jumps forward and goes at that rate from now on; 1: like everybody's. */
-  setClock(node: NodeId, jumpUs: number, rate: number): void
+  /** The machine's clocks: they outlive the node's lives. */
+  setClock(node: NodeId, change: ClockChange): void
   /** The node needs that much longer for each message, in whole microseconds, in later lives too. */
   slow(node: NodeId, stepUs: number): void
   /** From now on, and in later lives too; what is not named stays as it is. */

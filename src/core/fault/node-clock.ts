@@ -1,13 +1,19 @@
-/** A clock as plain data: at the moment `realUs` it showed `ownUs`, and it goes at `rate` since then. */
-export interface ClockSetting {
-  readonly realUs: number
-  readonly ownUs: number
+import type { ClockSetting, WallError } from '../model/clock-setting.ts'
+import type { Input, UntimedInput } from '../model/input.ts'
+
+/** How a node's clocks go from now on. What is absent is in order. */
+export interface ClockChange extends Partial<Omit<WallError, 'jumpedUs' | 'driftedUs'>> {
+  /** Of both clocks; 1: like everybody's. */
   readonly rate: number
+  /** Both leap forward, once. */
+  readonly leapUs?: number
+  /** The wall clock jumps either way, once. */
+  readonly jumpUs?: number
 }
 
 export const trueClock: ClockSetting = { realUs: 0, ownUs: 0, rate: 1 }
 
-/** What the clock shows; whole microseconds when the moment is. It never falls while real time rises. */
+/** What the monotonic clock shows; whole microseconds when the moment is. It never falls while real time rises. */
 export function ownTime({ realUs, ownUs, rate }: ClockSetting, nowUs: number): number {
   return rate === 1 ? ownUs + (nowUs - realUs) : ownUs + Math.floor((nowUs - realUs) * rate)
 }
@@ -17,7 +23,29 @@ export function realSpan({ rate }: ClockSetting, spanUs: number): number {
   return Math.max(0, rate === 1 ? spanUs : Math.ceil(spanUs / rate))
 }
 
-/** The clock from now on: ahead by a jump, and at another rate. */
-export function resetClock(clock: ClockSetting, nowUs: number, jumpUs: number, rate: number): ClockSetting {
-  return { realUs: nowUs, ownUs: ownTime(clock, nowUs) + Math.max(0, jumpUs), rate }
+/** An input with its times, when the monotonic clock shows `nowUs`. */
+export function timed(input: UntimedInput, clock: ClockSetting, nowUs: number): Input {
+  if (clock.wall === undefined) return { ...input, nowUs }
+  const { jumpedUs, offsetUs, strobeUs, flipUs } = clock.wall
+  const flippedUs = flipUs > 0 && Math.floor(nowUs / flipUs) % 2 === 1 ? strobeUs : 0
+  return { ...input, nowUs, wallUs: nowUs + jumpedUs + offsetUs + drifted(clock, nowUs) + flippedUs }
+}
+
+/** The clocks from now on. A wall clock that drifts no more is set right. */
+export function resetClock(clock: ClockSetting, realUs: number, change: ClockChange): ClockSetting {
+  const { rate, leapUs = 0, jumpUs = 0, offsetUs = 0, drift = 0, strobeUs = 0, flipUs = 0 } = change
+  const ownUs = ownTime(clock, realUs) + Math.max(0, leapUs)
+  const jumpedUs = (clock.wall?.jumpedUs ?? 0) + jumpUs
+  const driftedUs = drift === 0 ? 0 : drifted(clock, ownUs)
+  const wall = { jumpedUs, offsetUs, driftedUs, drift, strobeUs, flipUs }
+  return withWall({ realUs, ownUs, rate }, wall)
+}
+
+/** A wall clock that is right is not mentioned, so that such runs keep their fingerprints. */
+export function withWall(clock: ClockSetting, wall: WallError): ClockSetting {
+  return Object.values(wall).every((part) => part === 0) ? clock : { ...clock, wall }
+}
+
+function drifted({ ownUs, wall }: ClockSetting, nowUs: number): number {
+  return wall === undefined ? 0 : wall.driftedUs + Math.floor((nowUs - ownUs) * wall.drift)
 }

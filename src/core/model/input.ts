@@ -15,10 +15,11 @@ export type AdminCommand =
 
 /**
  * What happened to a node, in the past tense; the only way in which it changes.
- * `nowUs` is the node's own monotonic clock in whole microseconds. The first input of every life is `started`.
+ * `nowUs` is the node's own monotonic clock in whole microseconds: time-outs and leases go by it. `wallUs` is its
+ * wall clock where that shows something else, see `wallTime`. The first input of every life is `started`.
  * `persisted` comes once for each persist effect that carried `done`, in their order, when it is safe on disk.
  */
-export type Input<M extends Message = Message> =
+export type Input<M extends Message = Message> = { readonly wallUs?: number } & (
   | { readonly kind: 'started'; readonly nowUs: number }
   | { readonly kind: 'received'; readonly nowUs: number; readonly from: NodeId; readonly message: M }
   | { readonly kind: 'fired'; readonly nowUs: number; readonly timer: string }
@@ -31,6 +32,12 @@ export type Input<M extends Message = Message> =
     }
   | { readonly kind: 'persisted'; readonly nowUs: number; readonly done: Json }
   | { readonly kind: 'administered'; readonly nowUs: number; readonly command: AdminCommand }
+)
+
+/** The time of day, for stamps that other nodes compare. It may jump either way, to below zero too: no span is measured by it. */
+export function wallTime({ nowUs, wallUs }: Input): number {
+  return wallUs ?? nowUs
+}
 
 /** An input before its time stamp. A mapped type over the closed union, so that nothing is lost by `Omit`. */
 export type UntimedInput = Input extends infer I ? (I extends Input ? Omit<I, 'nowUs'> : never) : never

@@ -1,4 +1,4 @@
-import { kindNamed } from '../fault/kinds/index.ts'
+import { faultKinds, kindNamed, kindOfFault } from '../fault/kinds/index.ts'
 import { meantOf } from '../fault/message-rules.ts'
 import type { Link } from '../fault/partition.ts'
 import { touchedLinks } from '../fault/trouble.ts'
@@ -39,14 +39,20 @@ export class Interference {
       case 'healed':
         return [this.#faults.get(event.fault)?.event.seq ?? 0]
       case 'crashed':
-        return this.#strikes(event.node, ['crash', 'wipe'])
+        return this.#strikes(
+          event.node,
+          faultKinds.filter((kind) => kindOfFault(kind).keepsDown),
+        )
       case 'wiped':
         return this.#strikes(event.node, ['wipe'])
       case 'paused':
       case 'resumed':
         return this.#strikes(event.node, ['pause'])
       case 'woke': {
-        const clocks = this.#strikes(event.node, ['clock'])
+        const clocks = this.#strikes(
+          event.node,
+          faultKinds.filter((kind) => kindOfFault(kind).group === 'clock'),
+        )
         return clocks.length > 0 ? clocks : known(this.#lives.get(event.node))
       }
       case 'started':

@@ -2,7 +2,8 @@ import { required } from '../base/assert.ts'
 import { jsonDifference } from '../base/json-difference.ts'
 import type { Json } from '../base/json.ts'
 import { prng, prngFrom, type Prng, type PrngPlace } from '../base/prng.ts'
-import { ownTime, trueClock, type ClockSetting } from '../fault/node-clock.ts'
+import { ownTime, timed, trueClock } from '../fault/node-clock.ts'
+import type { ClockSetting } from '../model/clock-setting.ts'
 import type { DeedAction } from '../model/deed.ts'
 import { applyWrite, emptyDisk, type DiskImage, type DurableWrite, type Key } from '../model/durable.ts'
 import type { Note } from '../model/effect.ts'
@@ -316,7 +317,9 @@ export class SteppedNode {
   #step(input: UntimedInput): void {
     if (this.#now.tripped !== null) return
     try {
-      this.#gate.carryOut(this.#setup.protocol.step(this.#state, { ...input, nowUs: this.#now.nowUs }))
+      this.#gate.carryOut(
+        this.#setup.protocol.step(this.#state, timed(input, this.#now.clock, this.#now.nowUs)),
+      )
     } catch (failure) {
       this.#now.tripped = failure instanceof Error ? failure.message : String(failure)
     }

@@ -1,7 +1,7 @@
 import type { PrngPlace } from '../base/prng.ts'
 import type { LastingFault } from '../fault/kinds/kind-of-fault.ts'
 import type { MessageRule } from '../fault/message-rules.ts'
-import type { ClockSetting } from '../fault/node-clock.ts'
+import type { ClockSetting } from '../model/clock-setting.ts'
 import type { DiskImage } from '../model/durable.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
 import type { Message } from '../model/message.ts'

@@ -34,7 +34,7 @@ export function simulatedActuator({ nodes, network, reset, deceive }: ActuatorSe
       node(id).betray(kinds)
     },
     betrayed: (id) => node(id).betrayed,
-    setClock: (id, jumpUs, rate) => node(id).setClock(jumpUs, rate),
+    setClock: (id, change) => node(id).setClock(change),
     slow: (id, stepUs) => void (node(id).stepUs = stepUs),
     ailDisk: (id, change) => node(id).ailDisk(change),
     harmDisk: (id, harm) => node(id).harmDisk(harm),

@@ -6,7 +6,7 @@ import { nextScrubUs, type DiskProtection } from '../disk/protection.ts'
 import { Traitor, type BetrayalCounts } from '../fault/byzantine.ts'
 import { pastRepair } from '../model/damage.ts'
 import type { Betrayal } from '../model/fault.ts'
-import { ownTime, realSpan, resetClock, trueClock } from '../fault/node-clock.ts'
+import { ownTime, realSpan, resetClock, timed, trueClock, type ClockChange } from '../fault/node-clock.ts'
 import { copyOf, emptyDisk } from '../model/durable.ts'
 import type { Effect } from '../model/effect.ts'
 import { isClient, type Address, type NodeId } from '../model/identity.ts'
@@ -206,9 +206,9 @@ export class SimulatedNode {
     this.#gate.traitor.behave(kinds)
   }
 
-  /** The clock jumps and goes otherwise from now on; timers follow it. */
-  setClock(jumpUs: number, rate: number): void {
-    this.#clock = resetClock(this.#clock, this.#world.agenda.nowUs, jumpUs, rate)
+  /** Timers follow the monotonic clock. */
+  setClock(change: ClockChange): void {
+    this.#clock = resetClock(this.#clock, this.#world.agenda.nowUs, change)
     this.#world.emit({ kind: 'woke', node: this.id, clock: this.#clock })
     for (const [timer, { dueUs }] of [...this.#timers]) this.#plan(timer, dueUs)
   }
@@ -328,7 +328,7 @@ export class SimulatedNode {
   /** Null: the node tripped over what it was told, and stopped. */
   #effectsOf(input: UntimedInput): Effect[] | null {
     try {
-      return this.#protocol.step(this.#state, { ...input, nowUs: this.#nowUs })
+      return this.#protocol.step(this.#state, timed(input, this.#clock, this.#nowUs))
     } catch (failure) {
       this.#trip(failure)
       return null

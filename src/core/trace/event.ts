@@ -1,5 +1,6 @@
 import type { Json } from '../base/json.ts'
 import type { DurableWrite, Row } from '../model/durable.ts'
+import type { ClockSetting } from '../model/clock-setting.ts'
 import type { DeedAction } from '../model/deed.ts'
 import type { Note } from '../model/effect.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
@@ -96,13 +97,13 @@ export type Happening =
   /** A command of the operator reached the node, given by hand or by a fault of the schedule. */
   | { readonly kind: 'administered'; readonly node: NodeId; readonly command: AdminCommand }
   /**
-   * The node's first look at its clock in this life, or its clock was set: what it shows from now on. At the moment
-   * `realUs` of the run it showed `ownUs`, and it goes at `rate` since then. Absent: it shows the run's time.
+   * The node's first look at its clock in this life, or its clock was set: what it shows from now on.
+   * Absent: it shows the run's time.
    */
   | {
       readonly kind: 'woke'
       readonly node: NodeId
-      readonly clock: { readonly realUs: number; readonly ownUs: number; readonly rate: number }
+      readonly clock: ClockSetting
     }
   /** Somebody did this to the run, by hand or by its schedule; in vain where there was nothing to do it to. */
   | { readonly kind: 'intervened'; readonly deed: DeedAction; readonly isVain?: true }

@@ -28,7 +28,7 @@ const { choice, fields, set, isOnLinks, needsTarget, toggleSide, action } = useF
 const shapes: readonly PartitionShape[] = ['halves', 'isolate', 'one-way', 'bridge', 'ring', 'groups']
 const groups = computed(() => {
   const kinds = faultKinds.filter((kind) => isOffered(kind, bench.protocol?.administers))
-  return (['node', 'network', 'disk', 'order'] as const)
+  return (['node', 'network', 'disk', 'clock', 'order'] as const)
     .map((group) => ({ group, kinds: kinds.filter((kind) => kindOfFault(kind).group === group) }))
     .filter((one) => one.kinds.length > 0)
 })

@@ -61,7 +61,8 @@ export function useFaultChoice(ids: () => readonly string[]): FaultPick {
     () => strikes.value !== 'sides' || choice.shape === 'isolate' || choice.shape === 'one-way',
   )
   const fields = computed(() => {
-    const all = (kindOfFault(choice.kind).fields ?? []).map((field): ChosenField => ({
+    const offered = (kindOfFault(choice.kind).fields ?? []).filter((field) => field.isForFiles !== true)
+    const all = offered.map((field): ChosenField => ({
       field,
       value: values.get(`${choice.kind} ${field.name}`) ?? field.usual,
     }))

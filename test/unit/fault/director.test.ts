@@ -25,7 +25,7 @@ const actuator: Actuator = {
   administer: (node, command) => calls.push(`${command.kind} at ${node}`),
   betray: (node, kinds) => calls.push(`${kinds.join(' ') || 'loyal'} ${node}`),
   betrayed: () => ({ ...betrayed }),
-  setClock: (node, jumpUs, rate) => calls.push(`clock ${node} ${jumpUs} ${rate}`),
+  setClock: (node, { jumpUs = 0, rate }) => calls.push(`clock ${node} ${jumpUs} ${rate}`),
   slow: (node, stepUs) => calls.push(`slow ${node} ${stepUs}`),
   ailDisk: (node, { syncDelayUs, isFull, isLying }) =>
     calls.push(`disk ${node} ${syncDelayUs}${isFull ? ' full' : ''}${isLying ? ' lies' : ''}`),

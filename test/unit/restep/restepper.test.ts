@@ -51,7 +51,7 @@ describe('a recorded run, stepped again', () => {
   test('does so with clocks that jump and drift', () => {
     const faults = [
       { kind: 'clock', target: 'all', offsetMs: 40, driftPercent: 7, atMs: 300, untilMs: 700 },
-      { kind: 'clock', target: 'leader', offsetMs: 5, driftPercent: -30, atMs: 500, untilMs: 900 },
+      { kind: 'clock', target: 'leader', offsetMs: 0, leapMs: 5, driftPercent: -30, atMs: 500, untilMs: 900 },
       { kind: 'crash', target: 'leader', atMs: 600, untilMs: 800 },
     ] as const
     expect(steppedBeside({ ...quiet, faults, durationSeconds: 2 }).difference).toBeNull()

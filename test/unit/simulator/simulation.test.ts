@@ -257,7 +257,7 @@ describe('a simulated cluster', () => {
 
   test('says what a clock shows from the moment on in which it was set', () => {
     const { trace } = run({
-      faults: [fault({ kind: 'clock', target: 'n2', offsetMs: 30, driftPercent: 50 })],
+      faults: [fault({ kind: 'clock', target: 'n2', offsetMs: 0, leapMs: 30, driftPercent: 50 })],
     })
     expect(all(trace, 'woke').map(({ node, clock }) => ({ node, clock }))).toEqual([
       { node: 'n2', clock: { realUs: 200_000, ownUs: 230_000, rate: 1.5 } },

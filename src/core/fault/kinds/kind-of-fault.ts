@@ -23,7 +23,7 @@ export interface FaultWords {
 }
 
 /** What a fault has to do with. Orders are requests of an operator. */
-export type FaultGroup = 'node' | 'network' | 'disk' | 'order'
+export type FaultGroup = 'node' | 'network' | 'disk' | 'clock' | 'order'
 
 /** A setting of a fault besides whom it strikes: what files are held against, and what forms show. */
 export type FaultField = {
@@ -32,6 +32,8 @@ export type FaultField = {
   readonly otherwise?: number | null
   /** It counts only where the choice before it is that one. */
   readonly onlyFor?: string
+  /** No form offers it. */
+  readonly isForFiles?: true
 } & (
   | {
       readonly kind: 'number'

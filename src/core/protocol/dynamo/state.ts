@@ -120,6 +120,7 @@ export interface DynamoNode {
   repairs: number
   handedOff: number
   lastExchange: { readonly peer: NodeId; readonly keys: number } | null
+  /** By the wall clock: it stamps versions. */
   nowUs: number
   effects: Effect<DynamoMessage>[]
 }

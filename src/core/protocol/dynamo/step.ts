@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { Input } from '../../model/input.ts'
+import { wallTime, type Input } from '../../model/input.ts'
 import { onForwardLate, onHandoffTime, onWorkLate } from './change.ts'
 import { heardFrom } from './membership.ts'
 import type { DynamoMessage } from './messages.ts'
@@ -13,7 +13,7 @@ import type { DynamoNode } from './state.ts'
 /** Whose turn it is: nothing is decided here. */
 export function step(node: DynamoNode, input: Input<DynamoMessage>): Effect<DynamoMessage>[] {
   node.effects = []
-  node.nowUs = input.nowUs
+  node.nowUs = wallTime(input)
   switch (input.kind) {
     case 'started':
       onStarted(node)

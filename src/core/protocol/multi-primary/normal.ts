@@ -22,7 +22,7 @@ interface Plan {
 /** Any node carries any operation out by itself and tells the others afterwards (MMP-1). */
 export function onRequested(
   node: MultiPrimaryNode,
-  nowUs: number,
+  wallUs: number,
   { client, seq, operation }: { client: ClientId; seq: number; operation: Operation },
 ): void {
   if (!('key' in operation)) {
@@ -30,7 +30,7 @@ export function onRequested(
     node.effects.push({ kind: 'reply', client, seq, reply: refused })
     return
   }
-  const { value, effect } = planned(node, nowUs, operation)
+  const { value, effect } = planned(node, wallUs, operation)
   const reply: Reply = { kind: 'done', value }
   const early = node.rules.leavesEarly ? ({ early: true } as const) : {}
   if (effect !== null) {
@@ -113,7 +113,7 @@ function carryOut(node: MultiPrimaryNode, update: Update): void {
 
 function planned(
   node: MultiPrimaryNode,
-  nowUs: number,
+  wallUs: number,
   operation: Operation & { readonly key: string },
 ): Plan {
   const { data } = copyOf(node, operation.key)
@@ -122,11 +122,11 @@ function planned(
     return operation.f === 'increment' ? count(node, operation.key, operation.by) : nothing
   if (data.kind === 'set') return inSet(node, operation)
   if (operation.f === 'put')
-    return store(node, nowUs, operation.key, operation.value, vectorOf(operation.context))
+    return store(node, wallUs, operation.key, operation.value, vectorOf(operation.context))
   const next = rewritten(node, operation)
   if (next === null) return { value: false, effect: null }
   const value = operation.f === 'cas' || operation.f === 'remove' ? true : null
-  return { ...store(node, nowUs, operation.key, next, null), value }
+  return { ...store(node, wallUs, operation.key, next, null), value }
 }
 
 const nothing: Plan = { value: null, effect: null }
@@ -158,7 +158,7 @@ function rewritten(node: MultiPrimaryNode, operation: Operation & { readonly key
 /** Writes a whole value. `read`: what the client has read before; null: what this node has now. */
 function store(
   node: MultiPrimaryNode,
-  nowUs: number,
+  wallUs: number,
   key: string,
   value: Json,
   read: VersionVector | null,
@@ -171,7 +171,7 @@ function store(
     return { value: null, effect: { change, intent: { kind: 'version', value, covers } } }
   }
   const over = data.kind === 'register' ? data.written : null
-  const stamp = stampOf(node, nowUs)
+  const stamp = stampOf(node, wallUs)
   const history = mergeVectors(over?.history ?? {}, { [node.actor]: stamp.counter })
   const change = { kind: 'write', value, stamp, history } as const
   const intent = { kind: 'write', value, stamp, over: over === null ? null : dotOfWritten(over) } as const
@@ -198,12 +198,12 @@ function inSet(node: MultiPrimaryNode, operation: Operation & { readonly key: st
 }
 
 /** The node's clock for the next write (MMP-7). */
-function stampOf(node: MultiPrimaryNode, nowUs: number): Stamp {
+function stampOf(node: MultiPrimaryNode, wallUs: number): Stamp {
   const { actor, clock, settings } = node
   const name = { actor, counter: nextCounter(node) }
-  if (settings.clock === 'physical') return { time: nowUs, tick: 0, ...name }
+  if (settings.clock === 'physical') return { time: wallUs, tick: 0, ...name }
   if (settings.clock === 'lamport') return { time: clock.time + 1, tick: 0, ...name }
-  const time = Math.max(clock.time, nowUs)
+  const time = Math.max(clock.time, wallUs)
   return { time, tick: time === clock.time ? clock.tick + 1 : 0, ...name }
 }
 

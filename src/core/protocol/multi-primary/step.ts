@@ -1,7 +1,7 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { Input } from '../../model/input.ts'
+import { wallTime, type Input } from '../../model/input.ts'
 import type { MultiPrimaryMessage } from './messages.ts'
 import { onRequested, onUpdate } from './normal.ts'
 import { onDigest, onGossipTime, onStarted, onState } from './recovery.ts'
@@ -18,7 +18,7 @@ export function step(
       onStarted(node, input.nowUs)
       break
     case 'requested':
-      onRequested(node, input.nowUs, input)
+      onRequested(node, wallTime(input), input)
       break
     case 'received':
       onReceived(node, input.from, input.message)

@@ -1,0 +1,47 @@
+import type { NodeId } from '../../model/identity.ts'
+import type { ClockChange } from '../node-clock.ts'
+import type { FaultField, Scene } from './kind-of-fault.ts'
+
+const dayMs = 86_400_000
+
+/** A difference between clocks, of up to a day either way. */
+export function shift(name: string): FaultField {
+  return { kind: 'number', name, unit: 'ms', min: -dayMs, max: dayMs, usual: 500, otherwise: 0 }
+}
+
+export const drift: FaultField = {
+  kind: 'number',
+  name: 'driftPercent',
+  unit: '%',
+  min: -90,
+  max: 400,
+  usual: 0,
+  otherwise: 0,
+}
+
+/** Sets a node's clocks to what all faults that last come to. Of several strobes the latest counts. */
+export function setClocks(
+  node: NodeId,
+  { actuator, lasting }: Scene,
+  once: Pick<ClockChange, 'jumpUs' | 'leapUs'> = {},
+): void {
+  const offsets = lasting('clock-offset', node)
+  const { aheadMs = 0, flipMs = 0 } = lasting('clock-strobe', node).at(-1) ?? {}
+  actuator.setClock(node, {
+    ...once,
+    rate: Math.max(0.1, 1 + driftOf(lasting('clock', node))),
+    offsetUs: Math.round(offsets.reduce((sum, fault) => sum + fault.aheadMs, 0) * 1000),
+    drift: driftOf(offsets),
+    strobeUs: Math.round(aheadMs * 1000),
+    flipUs: Math.round(flipMs * 1000),
+  })
+}
+
+/** How far clocks that were moved and then drifted for that long were led astray. */
+export function errorUs(movedMs: number, driftPercent: number, forUs: number): number {
+  return Math.abs(movedMs) * 1000 + (Math.abs(driftPercent) / 100) * forUs
+}
+
+function driftOf(faults: readonly { readonly driftPercent: number }[]): number {
+  return faults.reduce((sum, { driftPercent }) => sum + driftPercent, 0) / 100
+}

@@ -1,0 +1,44 @@
+import { drift, errorUs, setClocks, shift } from './clock-change.ts'
+import type { KindOfFault } from './kind-of-fault.ts'
+
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    /** The wall clock alone is ahead (below zero: behind) and drifts, until it is set right. */
+    'clock-offset': { readonly target: Target; readonly aheadMs: number; readonly driftPercent: number }
+  }
+}
+
+export const clockOffset: KindOfFault<'clock-offset'> = {
+  group: 'clock',
+  strikes: 'nodes',
+  fields: [shift('aheadMs'), drift],
+  words: {
+    en: {
+      name: 'Wrong time of day',
+      about:
+        'The wall clock is ahead or behind, and may drift further. Healing sets it right in one jump. Time-outs do not notice.',
+      begins: '{targets}: the wall clock shows a wrong time',
+      ends: 'The wall clock is set right',
+      had: 'The wall clock of {nodes} was wrong',
+      more: { 'fault.field.aheadMs': 'Ahead by' },
+    },
+    'zh-CN': {
+      name: '时间偏差',
+      about: '墙上时钟偏快或偏慢，还可能继续漂移；恢复时一步校准。超时不受影响。',
+      begins: '{targets} 的墙上时钟显示错误的时间',
+      ends: '墙上时钟已校准',
+      had: '{nodes} 的墙上时钟不准',
+      more: { 'fault.field.aheadMs': '超前' },
+    },
+  },
+  draw: ({ chance, node }) => ({
+    target: node(),
+    aheadMs: chance.integer(-5000, 5000),
+    driftPercent: chance.integer(-50, 100),
+  }),
+  begin: (_, node, scene) => setClocks(node, scene),
+  end: (_, node, scene) => setClocks(node, scene),
+  effect: ({ fault, sinceUs, targets }, nowUs) => ({
+    clockErrorUs: Math.round(errorUs(fault.aheadMs, fault.driftPercent, nowUs - sinceUs) * targets.length),
+  }),
+}

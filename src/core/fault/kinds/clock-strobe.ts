@@ -1,0 +1,44 @@
+import { setClocks, shift } from './clock-change.ts'
+import type { KindOfFault } from './kind-of-fault.ts'
+
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    /** The wall clock is right and that far ahead by turns, each for `flipMs`. */
+    'clock-strobe': { readonly target: Target; readonly aheadMs: number; readonly flipMs: number }
+  }
+}
+
+export const clockStrobe: KindOfFault<'clock-strobe'> = {
+  group: 'clock',
+  strikes: 'nodes',
+  fields: [shift('aheadMs'), { kind: 'number', name: 'flipMs', unit: 'ms', min: 1, max: 60_000, usual: 50 }],
+  words: {
+    en: {
+      name: 'Strobe',
+      about:
+        'The wall clock jumps back and forth, as when two time services fight over it: a later write may get an earlier stamp. Time-outs do not notice.',
+      begins: '{targets}: the wall clock jumps back and forth',
+      ends: 'The wall clock is steady again',
+      had: 'The wall clock of {nodes} jumped back and forth',
+      more: { 'fault.field.flipMs': 'Jumps every' },
+    },
+    'zh-CN': {
+      name: '时钟来回跳',
+      about: '墙上时钟来回跳动，就像两个授时服务在争夺它：较晚的写入可能得到较早的时间戳。超时不受影响。',
+      begins: '{targets} 的墙上时钟来回跳动',
+      ends: '墙上时钟恢复平稳',
+      had: '{nodes} 的墙上时钟来回跳动',
+      more: { 'fault.field.flipMs': '跳动间隔' },
+    },
+  },
+  draw: ({ chance, node }) => ({
+    target: node(),
+    aheadMs: chance.integer(-5000, 5000),
+    flipMs: chance.integer(1, 100),
+  }),
+  begin: (_, node, scene) => setClocks(node, scene),
+  end: (_, node, scene) => setClocks(node, scene),
+  effect: ({ fault, targets }) => ({
+    clockErrorUs: Math.round(Math.abs(fault.aheadMs) * 1000 * targets.length),
+  }),
+}

@@ -1,0 +1,117 @@
+import { describe, expect, test } from 'vitest'
+import { judge } from '../../../src/core/check/judge.ts'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { checkSetup } from '../../../src/core/experiment/run-setup.ts'
+import type { Fault } from '../../../src/core/model/fault.ts'
+import type { LeaseLockNote } from '../../../src/core/protocol/lease-lock/messages.ts'
+import { workloadDefaults } from '../../../src/core/workload/workload.ts'
+import { preset, steppedBeside, traceOf } from '../restep/stepped-run.ts'
+
+const hourMs = 3_600_000
+const when = { target: 'n1', atMs: 200, untilMs: 800 } as const
+const wallFaults: readonly Fault[] = [
+  { kind: 'clock', offsetMs: hourMs, driftPercent: 0, ...when },
+  { kind: 'clock', offsetMs: -hourMs, driftPercent: 0, ...when },
+  { kind: 'clock-offset', aheadMs: 0, driftPercent: 300, ...when },
+  { kind: 'clock-strobe', aheadMs: hourMs, flipMs: 20, ...when },
+]
+
+const drift = (target: string, driftPercent: number, atMs = 0): Fault => ({
+  kind: 'clock',
+  target,
+  offsetMs: 0,
+  driftPercent,
+  atMs,
+  untilMs: null,
+})
+
+const isBroken = (experiment: Experiment, check: string): boolean =>
+  judge({ ...checkSetup(experiment), checks: [check] }, traceOf(experiment))[0]!.answer === 'illegal'
+
+describe.each(wallFaults)('a wrong wall clock ($kind)', (fault) => {
+  const second = (id: string, faults: readonly Fault[]): Experiment =>
+    preset(id, { faults, durationSeconds: 1 })
+  const said = (experiment: Experiment): string =>
+    JSON.stringify(traceOf(experiment).flatMap((event) => (event.kind === 'sent' ? [event.message] : [])))
+
+  test.each(['membership-lossy-time-out', 'lease-reads'])('changes no message of %s', (id) => {
+    expect(said(second(id, [fault]))).toBe(said(second(id, [])))
+  })
+
+  test.each(['multi-primary-last-writer-wins', 'dynamo-siblings'])(
+    'stamps writes of %s, stepped again too',
+    (id) => {
+      const wrong = second(id, [{ ...fault, target: 'all' } as Fault])
+      expect(said(wrong)).not.toBe(said(second(id, [])))
+      expect(steppedBeside(wrong, 500).difference).toBeNull()
+    },
+  )
+})
+
+describe('RAFT-17: a leader with a slow clock is cut off, and reads by lease', () => {
+  const breaks = (check: string, driftPercent: number, clockDriftPercent: number): boolean =>
+    [1, 4].some((seed) =>
+      isBroken(
+        preset('lease-reads', {
+          seed,
+          nodes: 5,
+          durationSeconds: 0.8,
+          config: { read: 'lease', clockDriftPercent },
+          workload: {
+            ...workloadDefaults,
+            clients: 20,
+            ratePerSecond: 2000,
+            mix: { read: 9, write: 1, cas: 0 },
+            targeting: 'home',
+            policy: { ...workloadDefaults.policy, timeoutMs: 10, giveUpMs: 10 },
+          },
+          faults: [
+            drift('leader', driftPercent, 300),
+            { kind: 'partition', shape: 'isolate', target: 'leader', atMs: 450, untilMs: null },
+          ],
+        }),
+        check,
+      ),
+    )
+
+  test('its lease outlasts its lead only beyond the bound', () => {
+    expect([breaks('R14', -9, 10), breaks('R14', -25, 10), breaks('R14', -25, 34)]).toEqual([
+      false,
+      true,
+      false,
+    ])
+  })
+
+  test('clients read what is stale, unless that drift is allowed for', () => {
+    expect([10, 100].map((allowed) => breaks('linearizable', -50, allowed))).toEqual([true, false])
+  })
+})
+
+describe('LL-7: holders with slow clocks check their leases', () => {
+  const slowBy = (percent: number, workMs: number): Experiment =>
+    preset('lease-lock-paused-holder', {
+      config: { variant: 'owner', checksLease: true, clockDriftPercent: 10, ttlMs: 110, workMs, pollMs: 2 },
+      faults: [drift('n3', -percent), drift('n4', -percent)],
+      durationSeconds: 3,
+    })
+
+  /** The store's clock is right, so its times are the run's. */
+  function writesLate(experiment: Experiment): boolean {
+    const ends = new Map<string, number>()
+    return traceOf(experiment).some((event) => {
+      const note = event.kind === 'noted' ? (event.note as LeaseLockNote) : null
+      if (note?.kind === 'granted') ends.set(note.owner, note.untilUs)
+      return note?.kind === 'writes' && event.timeUs > ends.get(note.owner)!
+    })
+  }
+
+  test('at the bound none writes after its lease however long it works, and a little beyond it one does', () => {
+    const works = [90, 94, 96, 98, 99]
+    expect(works.some((workMs) => writesLate(slowBy(9, workMs)))).toBe(false)
+    expect(works.some((workMs) => writesLate(slowBy(12, workMs)))).toBe(true)
+  })
+
+  test('increments are lost only beyond it', () => {
+    expect([9, 70].map((percent) => isBroken(slowBy(percent, 50), 'counter'))).toEqual([false, true])
+  })
+})
