@@ -78,6 +78,12 @@ export class FaultDesk {
     this.#director.heal(id, this.#nowUs)
   }
 
+  /** The next node's turn does not come before the last one's thread is there again. */
+  async #turn(id: string): Promise<void> {
+    await this.#settled(this.#director.active.get(id)?.targets ?? [])
+    this.#director.turn(id)
+  }
+
   /** A node stopped by itself, and its thread is gone. */
   stopped(node: NodeId): void {
     this.#director.stopped(node)
@@ -155,6 +161,7 @@ export class FaultDesk {
       slow: (id, stepUs) => shared.setStep(seats.indexOf(seat(id)), stepUs),
       ailDisk: (id, change) => seat(id).ailDisk(change),
       harmDisk: (id, harm) => this.#harm(seat(id), harm),
+      planTurn: (id, atUs) => this.#setup.alarms.at(atUs, () => void this.#turn(id)),
       addRule: (id: string, rule: NetworkRule) => postToSwitch({ kind: 'addRule', id, rule }),
       removeRule: (id, counted) => {
         this.#counting.set(id, counted)

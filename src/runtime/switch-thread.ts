@@ -3,7 +3,6 @@ import { required } from '../core/base/assert.ts'
 import { PriorityQueue } from '../core/base/priority-queue.ts'
 import { prng, type Prng } from '../core/base/prng.ts'
 import { unreachable } from '../core/base/unreachable.ts'
-import { blindTwist } from '../core/fault/blind-twist.ts'
 import { Network } from '../core/fault/network.ts'
 import { isClient } from '../core/model/identity.ts'
 import type { Message } from '../core/model/message.ts'
@@ -28,7 +27,7 @@ export class SwitchThread {
   readonly #report: (message: SwitchReport) => void
   readonly #book: AddressBook
   readonly #shared: SharedState
-  readonly #network = new Network()
+  readonly #network = new Network<Letter>()
   readonly #chance: Prng
   readonly #ports = new Map<number, MessagePort>()
   readonly #waiting = new PriorityQueue<Waiting>(
@@ -75,6 +74,7 @@ export class SwitchThread {
         return this.#markLinks()
       case 'removeRule': {
         const counts = this.#network.remove(order.id)
+        this.#turn(() => this.#network.flush().forEach((letter) => this.#plan(letter, this.#nowUs)))
         this.#markLinks()
         return this.#report({ kind: 'counted', id: order.id, counts })
       }
@@ -126,9 +126,10 @@ export class SwitchThread {
   }
 
   #route(letter: Letter): void {
-    const route = this.#network.route(letter.from, letter.to, this.#chance)
+    const read = (): Message => JSON.parse(letter.text) as Message
+    const route = this.#network.route(letter.from, letter.to, this.#chance, this.#nowUs, read)
     if (route.kind === 'dropped') return this.#drop(letter, route.reason)
-    const text = route.isDamaged === true ? this.#damaged(letter.text) : letter.text
+    const text = route.damaged === undefined ? letter.text : JSON.stringify(route.damaged)
     const isRestated = text !== letter.text || route.delaysUs.length > 1
     const sent: Letter = isRestated ? { ...letter, text, isRestated } : letter
     const how = this.#hands.rulingOn(letter)
@@ -137,11 +138,6 @@ export class SwitchThread {
       if (how === null) this.#plan(sent, dueUs)
       else this.#hands.handle(sent, dueUs, how)
     }
-  }
-
-  #damaged(text: string): string {
-    const twisted = blindTwist(JSON.parse(text) as Message, this.#chance)
-    return twisted === null ? text : JSON.stringify(twisted)
   }
 
   #plan(letter: Letter, dueUs: number): void {
@@ -154,6 +150,7 @@ export class SwitchThread {
     if (thread === undefined) return
     // A partition also stops what was under way when it began.
     if (this.#network.isCut(letter.from, letter.to)) return this.#drop(letter, 'cut')
+    if (this.#network.keeps(letter)) return
     const isDown = thread !== this.#book.clientThread && !this.#shared.isUp(thread)
     if (!isDown) return this.#post(thread, { kind: 'letters', letters: [letter] })
     this.#drop(letter, 'down')

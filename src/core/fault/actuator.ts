@@ -29,6 +29,8 @@ export interface Actuator {
   ailDisk(node: NodeId, change: Partial<DiskAilment>): void
   /** Is done to the node's disk before that is read again. */
   harmDisk(node: NodeId, harm: Harm): void
+  /** Calls the director's `turn` for that fault at that time of the run. */
+  planTurn(id: string, atUs: number): void
   addRule(id: string, rule: NetworkRule): void
   removeRule(id: string, counted: (counts: RuleCounts) => void): void
 }

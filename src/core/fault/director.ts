@@ -64,11 +64,30 @@ export class FaultDirector {
     if (rule !== null) this.#actuator.addRule(id, rule)
     const kind = kindOfFault(fault.kind)
     const scene = this.#sceneWith(cluster)
-    for (const target of targets) {
+    for (const target of struckBy(active)) {
       kind.begin?.(active, target, scene)
       kind.uphold?.(target, scene)
     }
+    this.#planTurn(id, active)
     return id
+  }
+
+  /** A fault that strikes by turns lets go of a node, or strikes the next. */
+  turn(id: string): void {
+    const active = this.#active.get(id)
+    if (active === undefined) return
+    const kind = kindOfFault(active.fault.kind)
+    const scene = this.#sceneWith(this.#actuator.cluster())
+    const before = struckBy(active)
+    active.turnCount++
+    for (const node of before) kind.end?.(active.fault, node, scene)
+    for (const node of struckBy(active)) kind.begin?.(active, node, scene)
+    this.#planTurn(id, active)
+  }
+
+  #planTurn(id: string, active: ActiveFault): void {
+    const atUs = nextTurnUs(active)
+    if (atUs < Infinity) this.#actuator.planTurn(id, atUs)
   }
 
   /** How many faults have begun so far: their names count them. */
@@ -77,13 +96,15 @@ export class FaultDirector {
   }
 
   /** Goes on where another run stood: what these did to nodes is done, what they do to messages and by traitors goes on. */
-  continueFrom(lasting: ReadonlyMap<string, LastingFault>, count: number): void {
+  continueFrom(lasting: ReadonlyMap<string, LastingFault>, count: number, nowUs: number): void {
     this.#count = count
     const cluster = this.#actuator.cluster()
     for (const [id, one] of lasting) {
       const fault = { ...one.fault, ...kindOfFault(one.fault.kind).asDrawn?.(one) }
       const { rule } = this.#networkOf(fault, one.targets, cluster)
-      this.#activate(id, one, rule)
+      const active = this.#activate(id, one, rule)
+      while (nextTurnUs(active) < nowUs) active.turnCount++
+      this.#planTurn(id, active)
       if (rule !== null) this.#actuator.addRule(id, rule)
     }
     for (const { fault, targets } of lasting.values())
@@ -96,6 +117,7 @@ export class FaultDirector {
       hasRule: rule !== null,
       returnedUs: new Map(),
       betrayedBefore: betrayedBy(lasting.targets, this.#actuator),
+      turnCount: 1,
       writesLost: 0,
       commandsGiven: 0,
     }
@@ -107,10 +129,10 @@ export class FaultDirector {
     const active = this.#active.get(id)
     if (active === undefined) return
     this.#active.delete(id)
-    const { fault, targets } = active
+    const { fault } = active
     const kind = kindOfFault(fault.kind)
     const scene = this.#sceneWith(this.#actuator.cluster())
-    for (const target of targets) {
+    for (const target of struckBy(active)) {
       kind.end?.(fault, target, scene)
       kind.uphold?.(target, scene)
     }
@@ -153,9 +175,8 @@ export class FaultDirector {
       after,
       stop: (node) => this.#actuator.crash(node, false, () => undefined),
       start: (node) => {
-        for (const { fault, targets, returnedUs } of this.#active.values())
-          if (keepsDown(fault) && targets.includes(node) && !returnedUs.has(node))
-            returnedUs.set(node, nowUs())
+        for (const active of this.#active.values())
+          if (keepsDown(active, node)) active.returnedUs.set(node, nowUs())
         this.#restart(node)
       },
       restarts: (node, waitedUs) => this.#emit({ kind: 'supervised', node, decision: 'restart', waitedUs }),
@@ -179,7 +200,7 @@ export class FaultDirector {
       died: (node) => this.#supervision?.died(node),
       release: (node) => {
         const isPlanned = this.#supervision?.hasPlanned(node) ?? false
-        if (!isPlanned && !this.#isKeptDown(node)) this.#restart(node)
+        if (!isPlanned && !this.isKeptDown(node)) this.#restart(node)
       },
     }
   }
@@ -191,10 +212,8 @@ export class FaultDirector {
   }
 
   /** A node that was restarted in spite of a crash is free of it. */
-  #isKeptDown(node: NodeId): boolean {
-    return [...this.#active.values()].some(
-      ({ fault, targets, returnedUs }) => keepsDown(fault) && targets.includes(node) && !returnedUs.has(node),
-    )
+  isKeptDown(node: NodeId): boolean {
+    return [...this.#active.values()].some((active) => keepsDown(active, node))
   }
 
   #networkOf(
@@ -208,8 +227,27 @@ export class FaultDirector {
   }
 }
 
-function keepsDown({ kind }: FaultAction): boolean {
-  return kindOfFault(kind).keepsDown === true
+function keepsDown(active: ActiveFault, node: NodeId): boolean {
+  const { fault, returnedUs } = active
+  return (
+    kindOfFault(fault.kind).keepsDown === true && struckBy(active).includes(node) && !returnedUs.has(node)
+  )
+}
+
+/** Whom it holds just now. */
+function struckBy({ fault, targets, turnCount }: ActiveFault): readonly NodeId[] {
+  if (kindOfFault(fault.kind).turns === undefined) return targets
+  return targets.filter((_, place) => turnCount === 2 * place + 1)
+}
+
+/** Infinite: there is none. */
+function nextTurnUs({ fault, sinceUs, targets, turnCount }: ActiveFault): number {
+  const turns = kindOfFault(fault.kind).turns?.(fault)
+  if (turns === undefined || turnCount >= 2 * targets.length) return Infinity
+  return (
+    sinceUs +
+    Math.round(1000 * (Math.ceil(turnCount / 2) * turns.forMs + Math.floor(turnCount / 2) * turns.gapMs))
+  )
 }
 
 function effectOf({
@@ -219,6 +257,7 @@ function effectOf({
   duplicated,
   reordered,
   corrupted,
+  caught,
 }: RuleCounts): Partial<FaultEffect> {
   return {
     messagesCut: cut,
@@ -227,5 +266,6 @@ function effectOf({
     messagesDuplicated: duplicated,
     messagesReordered: reordered,
     ...(corrupted > 0 && { messagesCorrupted: corrupted }),
+    ...(caught > 0 && { messagesCaught: caught }),
   }
 }

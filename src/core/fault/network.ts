@@ -1,12 +1,17 @@
 /**
- * Fault model of the network: messages may be cut (partition), lost, delayed, duplicated or overtaken while a rule
+ * Fault model of the network: messages may be cut (partition), lost, delayed, queued, duplicated or overtaken while a rule
  * says so, or arrive damaged; never invented. Without rules every message arrives. The same rules serve the simulator
  * and the live switch; chance comes from the stream that the caller passes.
  */
 import { assert } from '../base/assert.ts'
+import { jsonBytes } from '../base/json-bytes.ts'
+import type { Json } from '../base/json.ts'
 import type { Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
 import type { Address } from '../model/identity.ts'
+import type { Message } from '../model/message.ts'
+import { blindTwist } from './blind-twist.ts'
+import { checksumOf, type Checksum } from './checksum.ts'
 import { link, type Link } from './partition.ts'
 
 /** What is wrong with some links, already resolved: plain data that can be posted to another thread. */
@@ -14,7 +19,9 @@ export type NetworkRule = { readonly links: readonly Link[] } & (
   | { readonly kind: 'cut' }
   | { readonly kind: 'loss'; readonly probability: number }
   | { readonly kind: 'delay'; readonly meanUs: number; readonly jitterUs: number; readonly isTailed?: true }
-  | { readonly kind: 'corrupt'; readonly probability: number }
+  | { readonly kind: 'corrupt'; readonly probability: number; readonly checksum: Checksum }
+  | { readonly kind: 'bandwidth'; readonly bytesPerSecond: number }
+  | { readonly kind: 'clog' }
   | { readonly kind: 'duplicate'; readonly probability: number }
   | { readonly kind: 'reorder'; readonly probability: number; readonly windowUs: number }
 )
@@ -27,23 +34,37 @@ export interface RuleCounts {
   duplicated: number
   reordered: number
   corrupted: number
+  /** Damaged, and thrown away for their checksum. */
+  caught: number
 }
 
 /** What becomes of one message: dropped, or one delivery for each extra delay (whole microseconds, mostly just [0]). */
 export type Route =
   | { readonly kind: 'dropped'; readonly reason: 'cut' | 'loss' }
-  /** `isDamaged`: whoever carries it changes what it says. */
-  | { readonly kind: 'deliveries'; readonly delaysUs: readonly number[]; readonly isDamaged?: true }
+  /** `damaged`: what arrives in its place. */
+  | { readonly kind: 'deliveries'; readonly delaysUs: readonly number[]; readonly damaged?: Message }
 
 interface ActiveRule {
   readonly rule: NetworkRule
   readonly links: ReadonlySet<Link>
   readonly counts: RuleCounts
+  /** When each narrow link will have sent all that it has taken. */
+  readonly freeUs: Map<Link, number>
+}
+
+interface Addressed {
+  readonly from: Address
+  readonly to: Address
 }
 
 const direct: Route = { kind: 'deliveries', delaysUs: [0] }
 
-export class Network {
+/** A narrow link takes no more when what waits for it needs that long. */
+const queueUsMax = 1_000_000
+
+/** `M`: a message as its driver carries it. */
+export class Network<M extends Addressed = Addressed> {
+  #clogged: M[] = []
   readonly #rules = new Map<string, ActiveRule>()
 
   add(id: string, rule: NetworkRule): void {
@@ -51,7 +72,8 @@ export class Network {
     this.#rules.set(id, {
       rule,
       links: new Set(rule.links),
-      counts: { cut: 0, lost: 0, delayed: 0, duplicated: 0, reordered: 0, corrupted: 0 },
+      counts: { cut: 0, lost: 0, delayed: 0, duplicated: 0, reordered: 0, corrupted: 0, caught: 0 },
+      freeUs: new Map(),
     })
   }
 
@@ -69,38 +91,74 @@ export class Network {
   }
 
   isCut(from: Address, to: Address): boolean {
-    if (this.#rules.size === 0) return false
-    const between = link(from, to)
-    return [...this.#rules.values()].some(({ rule, links }) => rule.kind === 'cut' && links.has(between))
+    return this.#ruleOn('cut', from, to) !== undefined
   }
 
-  route(from: Address, to: Address, prng: Prng): Route {
+  isClogged(from: Address, to: Address): boolean {
+    return this.#ruleOn('clog', from, to) !== undefined
+  }
+
+  /** What is stuck in clogged links, in the order in which it came. */
+  get clogged(): readonly M[] {
+    return this.#clogged
+  }
+
+  /** Asked as a message is about to arrive. True: it is stuck in a clog, until `flush` gives it back. */
+  keeps(mail: M): boolean {
+    const clog = this.#ruleOn('clog', mail.from, mail.to)
+    if (clog === undefined) return false
+    clog.counts.delayed++
+    this.#clogged.push(mail)
+    return true
+  }
+
+  /** Gives back what no clog holds any more. */
+  flush(): M[] {
+    const free = this.#clogged.filter(({ from, to }) => !this.isClogged(from, to))
+    this.#clogged = this.#clogged.filter(({ from, to }) => this.isClogged(from, to))
+    return free
+  }
+
+  #ruleOn(kind: NetworkRule['kind'], from: Address, to: Address): ActiveRule | undefined {
+    if (this.#rules.size === 0) return undefined
+    for (const active of this.#rules.values())
+      if (active.rule.kind === kind && active.links.has(link(from, to))) return active
+    return undefined
+  }
+
+  /** `read` gives the message, which few rules need. */
+  route(from: Address, to: Address, prng: Prng, nowUs: number, read: () => Message): Route {
     if (this.#rules.size === 0) return direct
     const between = link(from, to)
     let delayUs = 0
     let copies = 1
-    let isDamaged = false
-    for (const { rule, links, counts } of this.#rules.values()) {
+    let damage: Damage | null = null
+    for (const { rule, links, counts, freeUs } of this.#rules.values()) {
       if (!links.has(between)) continue
       switch (rule.kind) {
         case 'cut':
           counts.cut++
           return { kind: 'dropped', reason: 'cut' }
         case 'loss':
-          if (!prng.chance(rule.probability)) break
-          counts.lost++
-          return { kind: 'dropped', reason: 'loss' }
+          if (prng.chance(rule.probability)) return lost(counts)
+          break
         case 'delay':
           counts.delayed++
-          delayUs +=
-            rule.isTailed === true
-              ? tailed(rule.meanUs, prng)
-              : Math.max(0, rule.meanUs + prng.integer(-rule.jitterUs, rule.jitterUs))
+          delayUs += delayBy(rule, prng)
           break
         case 'corrupt':
-          if (!prng.chance(rule.probability)) break
-          counts.corrupted++
-          isDamaged = true
+          if (prng.chance(rule.probability)) damage = { checksum: rule.checksum, counts }
+          break
+        case 'bandwidth': {
+          const fromUs = Math.max(nowUs, freeUs.get(between) ?? 0)
+          if (fromUs - nowUs > queueUsMax) return lost(counts)
+          const sentUs = fromUs + (jsonBytes(read() as unknown as Json) * 1_000_000) / rule.bytesPerSecond
+          freeUs.set(between, sentUs)
+          counts.delayed++
+          delayUs += Math.ceil(sentUs - nowUs)
+          break
+        }
+        case 'clog':
           break
         case 'duplicate':
           if (!prng.chance(rule.probability)) break
@@ -119,8 +177,38 @@ export class Network {
     // A copy travels on its own: it arrives up to a millisecond after the first.
     const delaysUs = [delayUs]
     for (let copy = 1; copy < copies; copy++) delaysUs.push(delayUs + prng.integer(1, 1000))
-    return { kind: 'deliveries', delaysUs, ...(isDamaged && { isDamaged }) }
+    return damage === null ? { kind: 'deliveries', delaysUs } : withDamage(delaysUs, read(), damage, prng)
   }
+}
+
+interface Damage {
+  readonly checksum: Checksum
+  readonly counts: RuleCounts
+}
+
+/** The checksum is really worked out, of what was sent and of what came. */
+function withDamage(
+  delaysUs: readonly number[],
+  message: Message,
+  { checksum, counts }: Damage,
+  prng: Prng,
+): Route {
+  const damaged = blindTwist(message, prng)
+  if (damaged === null) return { kind: 'deliveries', delaysUs }
+  counts.corrupted++
+  const [sent, came] = [message, damaged].map((one) => checksumOf(checksum, JSON.stringify(one)))
+  if (sent === came) return { kind: 'deliveries', delaysUs, damaged }
+  counts.caught++
+  return { kind: 'dropped', reason: 'loss' }
+}
+
+function lost(counts: RuleCounts): Route {
+  counts.lost++
+  return { kind: 'dropped', reason: 'loss' }
+}
+
+function delayBy({ meanUs, jitterUs, isTailed }: NetworkRule & { kind: 'delay' }, prng: Prng): number {
+  return isTailed === true ? tailed(meanUs, prng) : Math.max(0, meanUs + prng.integer(-jitterUs, jitterUs))
 }
 
 /** Pareto's law with a shape of 1.5, as response times in large systems have it: half below 0.53 of the mean, one in a thousand above 33 times. */

@@ -97,7 +97,7 @@ export class Interference {
     if (reason === 'hand') return known(this.#hands.get(id))
     if (reason === 'down') return known(this.#lives.get(to))
     if (reason === 'stale') return known(this.#lives.get(from))
-    const kinds = reason === 'loss' ? ['loss'] : ['partition', 'byzantine']
+    const kinds = reason === 'loss' ? ['loss', 'corrupt', 'bandwidth'] : ['partition', 'byzantine']
     const able = [...this.#faults.values()].filter(({ event }) => kinds.includes(event.faultKind))
     const touching = able.filter(
       ({ event, links }) =>

@@ -29,6 +29,7 @@ export type Planned =
   | { readonly kind: 'scrub'; readonly node: NodeId }
   | { readonly kind: 'inject'; readonly fault: Fault }
   | { readonly kind: 'heal'; readonly fault: string }
+  | { readonly kind: 'turn'; readonly fault: string }
   | { readonly kind: 'restart'; readonly plan: RestartPlan }
   | { readonly kind: 'act'; readonly deed: DeedAction }
   /** The working time is over. */

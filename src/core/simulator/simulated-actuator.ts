@@ -1,11 +1,14 @@
 import type { Actuator } from '../fault/actuator.ts'
 import type { Network } from '../fault/network.ts'
 import type { NodeId } from '../model/identity.ts'
+import type { Agenda } from './agenda.ts'
+import type { Mail } from './planned.ts'
 import type { SimulatedNode } from './simulated-node.ts'
 
 export interface ActuatorSetup {
   readonly nodes: ReadonlyMap<NodeId, SimulatedNode>
-  readonly network: Network
+  readonly network: Network<Mail>
+  readonly agenda: Agenda
   /** Connections to a node break. */
   readonly reset: (node: NodeId) => void
   /** From now on a node may trip over what it is told. */
@@ -13,7 +16,7 @@ export interface ActuatorSetup {
 }
 
 /** What faults can do to a cluster in virtual time. */
-export function simulatedActuator({ nodes, network, reset, deceive }: ActuatorSetup): Actuator {
+export function simulatedActuator({ nodes, network, agenda, reset, deceive }: ActuatorSetup): Actuator {
   const node = (id: NodeId): SimulatedNode => nodes.get(id)!
   return {
     cluster: () =>
@@ -39,6 +42,10 @@ export function simulatedActuator({ nodes, network, reset, deceive }: ActuatorSe
     ailDisk: (id, change) => node(id).ailDisk(change),
     harmDisk: (id, harm) => node(id).harmDisk(harm),
     addRule: (id, rule) => network.add(id, rule),
-    removeRule: (id, counted) => counted(network.remove(id)),
+    removeRule: (id, counted) => {
+      counted(network.remove(id))
+      for (const mail of network.flush()) agenda.after(0, { kind: 'arrive', mail })
+    },
+    planTurn: (fault, atUs) => agenda.after(atUs - agenda.nowUs, { kind: 'turn', fault }),
   }
 }

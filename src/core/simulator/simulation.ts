@@ -5,7 +5,6 @@
  */
 import { prng, type Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
-import { kindOfFault } from '../fault/kinds/index.ts'
 import { protectionOf, type DiskProtection } from '../disk/protection.ts'
 import { clientIds, isClient, nodeIds, type Address, type ClientId, type NodeId } from '../model/identity.ts'
 import type { Authenticator } from '../model/authenticator.ts'
@@ -15,7 +14,6 @@ import type { NodeView } from '../model/node-view.ts'
 import type { DiskImage } from '../model/durable.ts'
 import type { Deed, DeedAction } from '../model/deed.ts'
 import type { Fault } from '../model/fault.ts'
-import { blindTwist } from '../fault/blind-twist.ts'
 import { FaultDirector, type SupervisorOrder } from '../fault/director.ts'
 import { Network } from '../fault/network.ts'
 import type { SupervisorSettings } from '../recovery/supervisor.ts'
@@ -78,7 +76,7 @@ type Placed = Happening & { seq: number; timeUs: number }
 export class Simulation {
   readonly setup: SimulationSetup
   readonly #agenda = new Agenda((what) => this.#carryOut(what))
-  readonly #network = new Network()
+  readonly #network = new Network<Mail>()
   #networkPrng: Prng
   readonly #nodes: Map<NodeId, SimulatedNode>
   readonly #clients: Map<ClientId, SimulatedClient>
@@ -136,7 +134,7 @@ export class Simulation {
     )
     const reset = (node: NodeId): void => this.#reset(node)
     this.#director = new FaultDirector(
-      simulatedActuator({ nodes: this.#nodes, network: this.#network, reset, deceive }),
+      simulatedActuator({ nodes: this.#nodes, network: this.#network, agenda: this.#agenda, reset, deceive }),
       prng(seed, 'faults'),
       homes,
       (happening) => this.#emit(happening),
@@ -225,7 +223,7 @@ export class Simulation {
     })
     const waiting = [...this.#nodes.values()].flatMap((node) => node.waiting)
     return [
-      ...waiting.map((mail) => shown(mail, this.#agenda.nowUs)),
+      ...[...waiting, ...this.#network.clogged].map((mail) => shown(mail, this.#agenda.nowUs)),
       ...this.#agenda.entries.flatMap(({ atUs, what }) =>
         what.kind === 'arrive' ? [shown(what.mail, Number.isFinite(atUs) ? atUs : null)] : [],
       ),
@@ -254,9 +252,9 @@ export class Simulation {
     return !this.#finished
   }
 
-  /** Whether a partition keeps messages from arriving now. */
+  /** Whether a partition or a clog keeps messages from arriving now. */
   isCut(from: Address, to: Address): boolean {
-    return this.#network.isCut(from, to)
+    return this.#network.isCut(from, to) || this.#network.isClogged(from, to)
   }
 
   /** What is safe on a node's disk. Not to be changed by the caller. */
@@ -334,7 +332,7 @@ export class Simulation {
     this.#agenda.turnTo(atUs)
     this.#seq = seq
     this.#messageCount = messageCount
-    this.#director.continueFrom(faults, faultCount)
+    this.#director.continueFrom(faults, faultCount, atUs)
     this.#hands.continueFrom(rules)
     const { hopUs } = this.setup.environment ?? defaultEnvironment
     for (const { dueUs, as = null, ...mail } of underWay) {
@@ -345,14 +343,10 @@ export class Simulation {
     for (const [id, node] of nodes) this.#nodes.get(id)!.continueFrom(node)
     for (const [id, client] of clients) this.#clients.get(id)!.continueFrom(client)
     for (const [id, { fault }] of faults) this.#planEnd(id, fault)
-    const isHeldDown = (id: NodeId): boolean =>
-      [...faults.values()].some(
-        ({ fault, targets }) => kindOfFault(fault.kind).keepsDown === true && targets.includes(id),
-      )
     for (const [id, node] of this.#nodes)
       if (!node.isUp) {
         // Nobody keeps it down: it was about to start. A supervisor hears of the others as if they died now.
-        if (isHeldDown(id)) this.#director.stopped(id)
+        if (this.#director.isKeptDown(id)) this.#director.stopped(id)
         else this.#agenda.after(0, { kind: 'start', node: id })
       }
     this.#plan(atUs)
@@ -381,6 +375,8 @@ export class Simulation {
         return
       case 'heal':
         return this.heal(what.fault)
+      case 'turn':
+        return this.#director.turn(what.fault)
       case 'restart':
         return this.#director.restartPlanned(what.plan)
       case 'act':
@@ -421,10 +417,12 @@ export class Simulation {
     this.#emit(
       as === null ? { kind: 'sent', id, from, to, message } : { kind: 'sent', id, from, to, message, as },
     )
-    const route = this.#network.route(from, to, this.#networkPrng)
+    const route = this.#network.route(from, to, this.#networkPrng, this.#agenda.nowUs, () => message)
     if (route.kind === 'dropped') return this.#drop(id, from, to, route.reason)
     const { hopUs } = this.setup.environment ?? defaultEnvironment
-    const damaged = route.isDamaged === true ? this.#damaged(message) : null
+    const { damaged = null } = route
+    // Whoever trips over it stops, alone.
+    if (damaged !== null) this.#isDeceived = true
     const isRestated = damaged !== null || route.delaysUs.length > 1
     const mail = { id, from, to, message: damaged ?? message, as, isRestated }
     const how = this.#hands.rulingOn(mail)
@@ -433,12 +431,6 @@ export class Simulation {
       if (how === null) this.#agenda.after(hop + delayUs, { kind: 'arrive', mail })
       else this.#hands.handle(mail, this.#agenda.nowUs + hop + delayUs, how)
     }
-  }
-
-  /** Whoever trips over it stops, alone. Null: there is nothing in it that could be damaged. */
-  #damaged(message: Message): Message | null {
-    this.#isDeceived = true
-    return blindTwist(message, this.#networkPrng)
   }
 
   #configure({ config, mutant = this.#given.mutant }: DeedAction & { kind: 'configure' }): void {
@@ -459,6 +451,7 @@ export class Simulation {
     const node = this.#nodes.get(to)
     // A partition also stops what was under way when it began.
     if (!isRead && this.#network.isCut(from, to)) return this.#drop(id, from, to, 'cut')
+    if (!isRead && this.#network.keeps(mail)) return
     const waitUs = isRead ? 0 : (node?.queue() ?? 0)
     if (waitUs > 0) return this.#agenda.after(waitUs, { kind: 'arrive', mail, isRead: true })
     if (node === undefined) {

@@ -27,6 +27,8 @@ export interface FaultEffect {
   readonly disksHarmed?: number
   /** Absent: none. */
   readonly messagesCorrupted?: number
+  /** Those of them that were thrown away for their checksum. Absent: none. */
+  readonly messagesCaught?: number
 }
 
 export const noEffect: FaultEffect = {

@@ -59,7 +59,8 @@ const partsIn = (unit: string): number => (unit === 'share' ? 100 : 1)
 
 function choose(kind: FaultKind): void {
   choice.kind = kind
-  if (selection.node !== null) choice.target = selection.node
+  if (kindOfFault(kind).turns !== undefined) choice.target = 'all'
+  else if (selection.node !== null) choice.target = selection.node
 }
 
 function schedule(): void {
@@ -140,7 +141,7 @@ function schedule(): void {
         :value="Math.round(Number(value) * partsIn(field.unit))"
         :min="field.min * partsIn(field.unit)"
         :max="field.max * partsIn(field.unit)"
-        :unit="field.unit === 'ms' ? 'ms' : '%'"
+        :unit="field.unit === 'share' ? '%' : field.unit"
         @change="(chosen) => chosen !== null && set(field.name, chosen / partsIn(field.unit))"
       />
     </template>

@@ -30,10 +30,11 @@ const actuator: Actuator = {
   ailDisk: (node, { syncDelayUs, isFull, isLying }) =>
     calls.push(`disk ${node} ${syncDelayUs}${isFull ? ' full' : ''}${isLying ? ' lies' : ''}`),
   harmDisk: (node) => calls.push(`harmDisk ${node}`),
+  planTurn: (id, atUs) => calls.push(`turn ${id} ${atUs}`),
   addRule: (id, rule) => calls.push(`add ${id} ${rule.kind}`),
   removeRule(id, counted) {
     calls.push(`remove ${id}`)
-    counted({ cut: 7, lost: 0, delayed: 0, duplicated: 0, reordered: 0, corrupted: 0 })
+    counted({ cut: 7, lost: 0, delayed: 0, duplicated: 0, reordered: 0, corrupted: 0, caught: 0 })
   },
 }
 

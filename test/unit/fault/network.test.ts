@@ -1,12 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
+import { checksumOf } from '../../../src/core/fault/checksum.ts'
 import { Network, type NetworkRule, type Route } from '../../../src/core/fault/network.ts'
+
+const message = { type: 'Append', term: 4, index: 125, commit: 123, values: [17, 5, 64] }
 
 function routes(rules: NetworkRule[], count = 1000): { routes: Route[]; network: Network } {
   const network = new Network()
   rules.forEach((rule, i) => network.add(`f${i}`, rule))
   const chance = prng(1, 'network')
-  return { routes: Array.from({ length: count }, () => network.route('n1', 'n2', chance)), network }
+  return {
+    routes: Array.from({ length: count }, () => network.route('n1', 'n2', chance, 0, () => message)),
+    network,
+  }
 }
 
 describe('the network', () => {
@@ -67,7 +73,7 @@ describe('the network', () => {
     network.add('f0', { kind: 'delay', links: ['n1>n2'], meanUs: 10_000, jitterUs: 0, isTailed: true })
     const chance = prng(1, 'network')
     const delays = Array.from({ length: 50_000 }, () => {
-      const route = network.route('n1', 'n2', chance)
+      const route = network.route('n1', 'n2', chance, 0, () => message)
       return route.kind === 'deliveries' ? route.delaysUs[0]! : 0
     }).sort((a, b) => a - b)
     const mean = delays.reduce((sum, delay) => sum + delay, 0) / delays.length
@@ -76,4 +82,33 @@ describe('the network', () => {
     expect(delays[25_000]! / 10_000).toBeCloseTo(0.53, 1)
     expect(delays[49_950]! / 10_000).toBeGreaterThan(25)
   })
+})
+
+test('a narrow link sends one message after the other, and takes no more than a second of them', () => {
+  const bytesPerSecond = 2.5 * JSON.stringify(message).length
+  const { routes: seen, network } = routes([{ kind: 'bandwidth', links: ['n1>n2'], bytesPerSecond }], 4)
+  expect(seen.map((route) => (route.kind === 'dropped' ? route.reason : route.delaysUs[0]))).toEqual([
+    400_000,
+    800_000,
+    1_200_000,
+    'loss',
+  ])
+  expect(network.route('n1', 'n2', prng(1, 'later'), 5_000_000, () => message)).toEqual(seen[0])
+})
+
+test.each([
+  ['none', 1000, 1000],
+  ['parity', 350, 650],
+  ['sum', 20, 200],
+  ['crc32', 0, 0],
+] as const)('of 1,000 damaged messages the checksum %s lets %d to %d through', (checksum, least, most) => {
+  const { routes: seen, network } = routes([{ kind: 'corrupt', links: ['n1>n2'], probability: 1, checksum }])
+  const through = seen.filter((route) => 'damaged' in route).length
+  expect(through).toBeGreaterThanOrEqual(least)
+  expect(through).toBeLessThanOrEqual(most)
+  expect(network.remove('f0')).toMatchObject({ corrupted: 1000, caught: 1000 - through })
+})
+
+test('the CRC has the check value of its standard', () => {
+  expect(checksumOf('crc32', '123456789')).toBe(0xcbf43926)
 })

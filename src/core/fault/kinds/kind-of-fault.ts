@@ -38,7 +38,7 @@ export type FaultField = {
   | {
       readonly kind: 'number'
       /** `share`: from 0 to 1, for people in percent. */
-      readonly unit: 'ms' | '%' | 'share'
+      readonly unit: 'ms' | '%' | 'kB/s' | 'share'
       readonly min: number
       readonly max: number
       /** What a form begins with. */
@@ -85,6 +85,8 @@ export interface ActiveFault<A extends FaultAction = Fault> extends LastingFault
   /** When a supervisor restarted a target, the fault notwithstanding. */
   readonly returnedUs: Map<NodeId, number>
   readonly betrayedBefore: BetrayalCounts
+  /** Where it strikes by turns: how often it has struck a node or let one go. */
+  turnCount: number
   writesLost: number
   commandsGiven: number
 }
@@ -150,6 +152,8 @@ export interface KindOfFault<K extends FaultKind = FaultKind> {
     fault: ActionOf<K>,
     reach: Reach,
   ): { readonly rule: NetworkRule; readonly sides?: Cut['sides'] } | null
+  /** It strikes its nodes one after the other: each for so long, with a gap before the next. Absent: all at once, to its end. */
+  turns?(fault: ActionOf<K>): { readonly forMs: number; readonly gapMs: number }
   /** Strikes a node. */
   begin?(active: ActiveFault<ActionOf<K>>, node: NodeId, scene: Scene): void
   /** Lets go of a node. Others that last may hold it still. */

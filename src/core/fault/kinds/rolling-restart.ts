@@ -1,0 +1,47 @@
+import { milliseconds, type KindOfFault } from './kind-of-fault.ts'
+
+declare module '../../model/fault.ts' {
+  interface FaultSettings {
+    /** One after the other is down for `downMs`, with `gapMs` between them: once, and as far as it comes before it ends. */
+    'rolling-restart': { readonly target: Target; readonly downMs: number; readonly gapMs: number }
+  }
+}
+
+export const rollingRestart: KindOfFault<'rolling-restart'> = {
+  group: 'node',
+  strikes: 'nodes',
+  absence: 'while it lasts',
+  keepsDown: true,
+  akinTo: 'crash',
+  fields: [milliseconds('downMs', 400), milliseconds('gapMs', 600)],
+  words: {
+    en: {
+      name: 'Rolling restart',
+      about:
+        'One node after the other is stopped and started again, as for a new version. Healing ends the round early.',
+      begins: '{targets}: restarted one after the other',
+      ends: 'The round of restarts is over',
+      had: 'Nodes were restarted one after the other',
+      more: { 'fault.field.downMs': 'Each down for', 'fault.field.gapMs': 'Until the next' },
+    },
+    'zh-CN': {
+      name: '滚动重启',
+      about: '像升级版本那样，逐个停止并重新启动节点；恢复会提前结束这一轮。',
+      begins: '{targets} 依次重启',
+      ends: '这一轮重启结束',
+      had: '节点依次重启',
+      more: { 'fault.field.downMs': '每个停机', 'fault.field.gapMs': '间隔' },
+    },
+  },
+  draw: ({ chance }) => ({ target: 'all', downMs: chance.integer(10, 150), gapMs: chance.integer(10, 150) }),
+  turns: ({ downMs, gapMs }) => ({ forMs: downMs, gapMs }),
+  // A planned stop is no death: the supervisor is not told.
+  begin: (active, node, { actuator }) =>
+    actuator.crash(node, false, (writes) => (active.writesLost += writes)),
+  end: (_, node, { release }) => release(node),
+  effect({ fault: { downMs, gapMs }, sinceUs, targets }, nowUs) {
+    const sinceTurnsMs = targets.map((_, place) => (nowUs - sinceUs) / 1000 - place * (downMs + gapMs))
+    const allMs = sinceTurnsMs.reduce((sum, ms) => sum + Math.min(downMs, Math.max(0, ms)), 0)
+    return { nodeDownUs: Math.round(allMs * 1000) }
+  },
+}
