@@ -3,6 +3,7 @@ import { diskFaults, kindOfFault } from '../fault/kinds/index.ts'
 import { stormFaults } from '../fault/storm.ts'
 import type { Fault, FaultKind } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
+import type { Card } from '../protocol/contract.ts'
 
 export function isDamaging({ kind }: { readonly kind: FaultKind }): boolean {
   return kindOfFault(kind).damage !== undefined
@@ -17,13 +18,18 @@ export function targetsOf(faults: readonly Fault[]): NodeId[] {
  * The faults of disks in a storm, from a stream of its own. Any disk may be slow, full or out of order for a while. Damage strikes only those
  * who might as well die, so never all good copies; half of them are spared their death for it.
  */
-export function diskStorm(deaths: readonly Fault[], durationMs: number, seed: number): Fault[] {
+export function diskStorm(
+  { faultModel }: Card,
+  deaths: readonly Fault[],
+  durationMs: number,
+  seed: number,
+): Fault[] {
   const chance = prng(seed, 'disks')
   const drawn = (isDamage: boolean, meanIntervalMs: number): Fault[] => {
     const kinds = diskFaults.filter((kind) => isDamaging({ kind }) === isDamage)
     return stormFaults({ kinds, meanIntervalMs, meanDurationMs: 400 }, durationMs, chance)
   }
-  const victims = targetsOf(deaths)
+  const victims = faultModel.answersAlone === true ? [] : targetsOf(deaths)
   const damage = (victims.length === 0 ? [] : drawn(true, 600)).flatMap((fault): Fault[] => {
     const target = chance.pick(victims)
     const aimed = { ...fault, target } as Fault

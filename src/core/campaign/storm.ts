@@ -85,7 +85,7 @@ export function stormSetup(
     workload,
     faults: [
       ...stormFaults(storm, durationMs, prng(seed, 'storm')),
-      ...(hint.disks === true ? diskStorm(deaths, durationMs, seed) : deaths),
+      ...(hint.disks === true ? diskStorm(protocol, deaths, durationMs, seed) : deaths),
     ],
     durationUs: durationMs * 1000,
     settleUs,

@@ -63,6 +63,8 @@ export interface FaultModel {
   readonly isLevelAtRest?: true
   /** True when a node fetches from its peers what its disk has lost (`Protocol.identifierOf`); absent: it refuses to serve. */
   readonly repairs?: true
+  /** True when a node acknowledges what it alone has, and others serve without it: then one damaged disk may be all good copies. */
+  readonly answersAlone?: true
   /** `majority of n`, `every participant` … */
   readonly quorum: string
   /** Faults (by kind) under which its promises do not hold; a schedule with one is *beyond the fault model*. */
@@ -169,6 +171,8 @@ export interface Card {
   /** What each kind of its messages is for: that gives them their looks. Clients' messages go without saying. */
   readonly messages: MessagePurposes
   readonly tables: TableSpec
+  /** Whether its nodes write nothing with these settings; absent: they do. */
+  isDiskless?(config: Config): boolean
   /** What the logs of its nodes hold (`NodeView.log`). Null: nothing that one could have and another lack, and `<id>.noLog` says why. */
   readonly log: LogKind | null
   /** How its nodes stand in the picture of the cluster; absent: all on one circle. */

@@ -30,6 +30,7 @@ export const multiPrimaryCard: Card = {
     toleratedFailures: (nodes) => nodes - 1,
     // Every node answers by itself.
     recoveryMs: () => 500,
+    answersAlone: true,
     quorum: 'any one node',
     beyond: ['wipe'],
   },

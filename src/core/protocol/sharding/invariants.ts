@@ -58,13 +58,14 @@ const tolerance = (part: number, samples: number): number =>
 
 /** H2: a change moves keys to or from the node that it is about and nobody else; hash mod n as many as it must. */
 const h2 = invariant('H2', 'SHARD-3', ({ config }) => {
-  let before: NoteOf<'configured'> | null = null
+  // By number: one that never reached the controller's disk is made again, from the one before it.
+  const made = new Map<number, NoteOf<'configured'>>()
   return {
     see(note) {
       if (note.kind !== 'configured') return null
-      const [old, now] = [before, note]
-      before = note
-      if (old === null) return null
+      const [old, now] = [made.get(note.configuration.number - 1), note]
+      made.set(note.configuration.number, note)
+      if (old === undefined) return null
       const moves = now.sample.flatMap((owner, i): [NodeId | undefined, NodeId | undefined][] => {
         const from = old.configuration.owners[old.sample[i]!]
         const to = now.configuration.owners[owner]

@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest'
+import { protocolOf } from '../../src/core/experiment/run-setup.ts'
+import { report, runStorm, stormSetup } from './storm.ts'
+
+/** What storms with disks brought up in systems that do not repair. `faultline storm sharding 16 --disks` replays one. */
+it.each([
+  ['sharding', 16, 'H2 compared with a configuration that had never reached the disk'],
+  ['multi-primary', 4, 'the storm damaged the only copy of an acknowledged element'],
+])('%s, seed %i: %s', (id, seed) => {
+  const setup = stormSetup(protocolOf(id), seed, null, { disks: true })
+  expect(runStorm(setup).findings.map((finding) => report(setup, finding))).toEqual([])
+})

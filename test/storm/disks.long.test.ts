@@ -1,0 +1,26 @@
+import { describe, expect, it } from 'vitest'
+import { isDamaging } from '../../src/core/campaign/disk-storm.ts'
+import { diskFaults } from '../../src/core/fault/kinds/index.ts'
+import type { Protocol, StormHint } from '../../src/core/protocol/contract.ts'
+import { protocols } from '../../src/core/protocol/registry.ts'
+import { report, runStorm, stormSetup } from './storm.ts'
+
+function alarmsOf(protocol: Protocol, seeds: number, hint: StormHint): string[] {
+  return Array.from({ length: seeds }, (_, i) => stormSetup(protocol, i + 1, null, hint)).flatMap((setup) =>
+    runStorm(setup).findings.map((finding) => report(setup, finding)),
+  )
+}
+
+describe.each(protocols)('$id with disks that are hurt', (protocol) => {
+  const { repairs, answersAlone } = protocol.faultModel
+  const seeds = repairs === true ? 40 : 12
+
+  it('keeps its promises and serves again where good copies are left', () => {
+    expect(alarmsOf(protocol, seeds, { disks: true })).toEqual([])
+  })
+
+  it.skipIf(answersAlone)('gives no wrong answer however many of them are damaged', () => {
+    const faults = [...diskFaults.filter((kind) => isDamaging({ kind })), 'crash']
+    expect(alarmsOf(protocol, seeds, { faults })).toEqual([])
+  })
+})
