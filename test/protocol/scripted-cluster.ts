@@ -1,5 +1,12 @@
 import { prng } from '../../src/core/base/prng.ts'
-import { applyWrite, emptyDisk, type DiskImage, type DurableWrite } from '../../src/core/model/durable.ts'
+import { damagedRows, markOf } from '../../src/core/model/damage.ts'
+import {
+  applyWrite,
+  emptyDisk,
+  type DiskImage,
+  type DurableWrite,
+  type Key,
+} from '../../src/core/model/durable.ts'
 import type { Response } from '../../src/core/model/envelope.ts'
 import { nodeIds, type Address, type NodeId } from '../../src/core/model/identity.ts'
 import type { AdminCommand, Input } from '../../src/core/model/input.ts'
@@ -140,6 +147,28 @@ export class ScriptedCluster<S, M extends Message> {
     this.#emit({ kind: 'crashed', node, incarnation: seat.incarnation, lost })
     seat.gate.close()
     Object.assign(seat, { state: null, timers: new Map(), isStalled: false })
+  }
+
+  /** The node crashes, and starts again with marks in the place of these rows; of all, if none are named. */
+  damage(node: NodeId, rows?: { readonly [table: string]: readonly Key[] }): void {
+    this.crash(node)
+    const disk = this.disk(node)
+    const writes = [...disk].flatMap(([table, held]) =>
+      [...held]
+        .filter(([key]) => rows === undefined || rows[table]?.includes(key))
+        .map(([key, value]): DurableWrite => {
+          const mark = markOf('corrupt', this.#protocol.identifierOf?.(table, key, value))
+          return { kind: 'put', table, key, value: mark }
+        }),
+    )
+    for (const write of writes) applyWrite(disk, write)
+    this.#emit({ kind: 'damaged', node, writes, marked: writes.length, mended: 0, unnoticed: 0 })
+    this.restart(node)
+  }
+
+  /** The nodes on whose disks there are marks. */
+  damaged(): NodeId[] {
+    return this.nodes.filter((node) => damagedRows(this.disk(node)).length > 0)
   }
 
   stallSync(node: NodeId): void {

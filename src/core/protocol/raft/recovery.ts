@@ -248,7 +248,13 @@ function read(disk: DiskImage, rules: Rules, peers: readonly NodeId[]): Found {
     if (!rules.keepsDamagedVote) hardState = { ...hardState, votedFor: null }
     writes.push({ kind: 'put', table: 'hardState', key: 'current', value: hardState })
   }
-  const saved = doubledRow(disk, 'snapshot', 'last') as unknown as SnapshotRow | null
+  let saved = doubledRow(disk, 'snapshot', 'last') as unknown as SnapshotRow | null
+  const isSnapshotDamaged = damageOf(row(disk, 'snapshot', 'last')) !== null
+  // A log that still begins with its first entry needs no snapshot.
+  if (isSnapshotDamaged && saved?.base.index === 0) {
+    saved = null
+    writes.push({ kind: 'delete', table: 'snapshot', key: 'last' })
+  }
   const log: Entry[] = []
   for (const [key, value] of rowsByIndex(disk, 'log')) {
     const damage = damageOf(value)
@@ -262,7 +268,7 @@ function read(disk: DiskImage, rules: Rules, peers: readonly NodeId[]): Found {
     log.push(entry)
   }
   const rows = damagedRows(disk).length
-  const lacksState = damageOf(row(disk, 'snapshot', 'last')) !== null
+  const lacksState = isSnapshotDamaged && saved !== null
   return { hardState, saved, log, repair: rows === 0 ? null : { rows, peers, writes, lacksState } }
 }
 
