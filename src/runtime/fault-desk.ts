@@ -1,5 +1,5 @@
 import { prng } from '../core/base/prng.ts'
-import type { Harm } from '../core/disk/medium.ts'
+import type { RowHarm } from '../core/disk/medium.ts'
 import { nextScrubUs, type DiskProtection } from '../core/disk/protection.ts'
 import type { Actuator } from '../core/fault/actuator.ts'
 import { FaultDirector, type SupervisorOrder } from '../core/fault/director.ts'
@@ -126,9 +126,9 @@ export class FaultDesk {
     return settings === null ? null : { settings, nodes: book.nodes, nowUs, after }
   }
 
-  #harm(seat: NodeSeat, harm: Harm): void {
+  #hideHarm(seat: NodeSeat, harm: RowHarm): void {
     const { alarms, protection } = this.#setup
-    seat.harmDisk(harm)
+    seat.hideHarm(harm)
     const dueUs = nextScrubUs(protection, this.#nowUs)
     if (dueUs === null) return
     alarms.at(dueUs, () => {
@@ -160,8 +160,9 @@ export class FaultDesk {
       setClock: (id, change) => seat(id).setClock(this.#nowUs, change),
       slow: (id, stepUs) => shared.setStep(seats.indexOf(seat(id)), stepUs),
       ailDisk: (id, change) => seat(id).ailDisk(change),
-      harmDisk: (id, harm) => this.#harm(seat(id), harm),
       planTurn: (id, atUs) => this.#setup.alarms.at(atUs, () => void this.#turn(id)),
+      harmDisk: (id, harm) => seat(id).harmDisk(harm),
+      hideHarm: (id, harm) => this.#hideHarm(seat(id), harm),
       addRule: (id: string, rule: NetworkRule) => postToSwitch({ kind: 'addRule', id, rule }),
       removeRule: (id, counted) => {
         this.#counting.set(id, counted)

@@ -1,6 +1,6 @@
 import { diskStops, type DiskAilment } from '../core/disk/ailment.ts'
 import type { DiskLayer } from '../core/disk/disk-layer.ts'
-import type { Harm } from '../core/disk/medium.ts'
+import type { Harm, RowHarm } from '../core/disk/medium.ts'
 import type { Row } from '../core/model/durable.ts'
 import type { Betrayal } from '../core/model/fault.ts'
 import { resetClock, trueClock, type ClockChange } from '../core/fault/node-clock.ts'
@@ -120,6 +120,11 @@ export class NodeSeat {
 
   harmDisk(harm: Harm): void {
     this.#inTurn(async () => this.#setup.disk.harm(harm))
+  }
+
+  hideHarm(harm: RowHarm): void {
+    const { disk } = this.#setup
+    this.#inTurn(async () => (this.#life === null ? disk.harm(harm) : disk.hide(harm)))
   }
 
   /** True: its disk is damaged, and it has stopped to recover from that as from a crash. */

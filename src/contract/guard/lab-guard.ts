@@ -51,6 +51,8 @@ const measureNames = [
   'messagesPerOperation',
   'attemptsPerOperation',
   'leaderChanges',
+  'unnoticedRows',
+  'repairedRows',
   'outageMs',
 ] as const satisfies readonly MeasureName[]
 

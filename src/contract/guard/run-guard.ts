@@ -78,6 +78,9 @@ const measures = record({
   recoveries: v.array(
     record({ ...fault, injectedUs: amount, interrupted: flag(), recoveryMs: v.nullable(amount) }),
   ),
+  damage: v.exactOptional(
+    record({ unnoticed: amount, mirrored: amount, repaired: amount, unrepaired: amount }),
+  ),
   processorWaitMs: v.exactOptional(amount),
   messagesPerOperation: v.nullable(amount),
   // Earlier versions did not count them.

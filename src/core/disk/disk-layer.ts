@@ -5,7 +5,7 @@ import type { NodeId } from '../model/identity.ts'
 import type { DiskFindings } from '../trace/event.ts'
 import { soundDisk, type DiskAilment } from './ailment.ts'
 import { examine, type ExaminedRow, type LedgerLine } from './examination.ts'
-import { placeOf, type Harm, type Medium, type StoredRow } from './medium.ts'
+import { placeOf, type Harm, type RowHarm, type Medium, type StoredRow } from './medium.ts'
 import type { DiskChecks, DiskProtection } from './protection.ts'
 
 /** The part of a protocol that the ledger needs. */
@@ -23,7 +23,8 @@ interface Unharmed {
 
 /**
  * What lies between a node and its medium from the end of one life to the beginning of the next, in both drivers: harm is done
- * here, and found here. A running node reads nothing from its disk, so harm that is meant for it waits until it is down.
+ * here, and found here. A running node reads nothing from its disk, so harm to one of its rows waits until it is down,
+ * and is gone if the node has written that row again by then.
  *
  * Ledger and mirror are taken from the medium just before it is first harmed, not with every write: they hold the same either way,
  * and a run in which no disk is hurt pays nothing for them.
@@ -33,7 +34,8 @@ export class DiskLayer {
   readonly #checks: DiskChecks
   readonly #isMirrored: boolean
   #ailment = soundDisk
-  #waiting: Harm[] = []
+  /** Harm under a running node, by place: the row as it was, and as it is to be. */
+  readonly #hidden = new Map<string, { readonly was: StoredRow; readonly is: StoredRow }>()
   /** What is really on the disk while it lies. */
   #platter: Rows | null = null
   #backup: Rows | null = null
@@ -51,9 +53,9 @@ export class DiskLayer {
     return this.#ailment
   }
 
-  /** Whether reading the disk through could find anything. */
+  /** Whether reading the disk through finds anything. */
   get isHarmed(): boolean {
-    return this.#waiting.length > 0 || this.#before !== null
+    return this.#before !== null || this.#standing().length > 0
   }
 
   /** A disk that no longer lies has written what it had in its cache. */
@@ -66,8 +68,18 @@ export class DiskLayer {
     if (isBackedUp) this.#backup ??= this.#medium.rows()
   }
 
+  /** Of the disk of a node that is down. */
   harm(harm: Harm): void {
-    this.#waiting.push(harm)
+    this.#remember()
+    harm(this.#medium)
+  }
+
+  /** Of the disk of a node that runs. */
+  hide(harm: RowHarm): void {
+    const rows = this.#medium.rows()
+    const put = (is: StoredRow): void =>
+      void this.#hidden.set(placeOf(is), { was: rows.find((row) => placeOf(row) === placeOf(is))!, is })
+    harm({ rows: () => rows, put })
   }
 
   /** The node is down. */
@@ -79,7 +91,8 @@ export class DiskLayer {
       this.#remember().mirror = earlier
       this.#medium.replace(earlier)
     }
-    this.#doHarm()
+    for (const row of this.#standing()) this.harm((medium) => medium.put(row))
+    this.#hidden.clear()
   }
 
   /** The medium is another one, a new disk or that of another run: nothing of the old one counts. */
@@ -91,7 +104,6 @@ export class DiskLayer {
   /** The node is about to start: leaves on the medium what it is to read, and says how that differs from what was safe. Null: in nothing that it can see. */
   open(protocol: Identifying): DiskFindings | null {
     if (this.#ailment.failsReads) return null
-    this.#doHarm()
     if (this.#before === null) return null
     const { safe, mirror } = this.#before
     this.#before = null
@@ -106,9 +118,13 @@ export class DiskLayer {
     return findings.writes.length + findings.mended === 0 ? null : findings
   }
 
-  #doHarm(): void {
-    if (this.#waiting.length > 0) this.#remember()
-    for (const harm of this.#waiting.splice(0)) harm(this.#medium)
+  /** The hidden harm that nothing has been written over. */
+  #standing(): StoredRow[] {
+    if (this.#hidden.size === 0) return []
+    return this.#medium.rows().flatMap((row) => {
+      const hidden = this.#hidden.get(placeOf(row))
+      return hidden?.was.text === row.text ? [hidden.is] : []
+    })
   }
 
   #remember(): Unharmed {

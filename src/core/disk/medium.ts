@@ -26,6 +26,9 @@ export interface Medium {
 /** What a fault does to a disk behind its node's back, whatever the disk is made of. */
 export type Harm = (medium: Medium) => void
 
+/** One that changes single rows, and so can lie hidden under a running node. */
+export type RowHarm = (medium: Pick<Medium, 'rows' | 'put'>) => void
+
 /** Tells the rows of one disk apart. */
 export function placeOf({ table, key }: Row): string {
   return `${table} ${key}`

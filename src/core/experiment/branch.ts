@@ -1,7 +1,7 @@
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Fault } from '../model/fault.ts'
 import type { Deed, Handling, MessagePattern } from '../model/deed.ts'
-import { nodeIds, type ClientId, type NodeId } from '../model/identity.ts'
+import type { ClientId, NodeId } from '../model/identity.ts'
 import type { Operation } from '../model/operation.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
 import type { Card, Config } from '../protocol/contract.ts'
@@ -95,7 +95,7 @@ export function branchProblem(
   const early = (timeMs: number): Sentence | null =>
     timeMs < atMs ? phrase`atMs: ${timeMs} lies before the moment of the branch, ${atMs}` : null
   for (const [index, fault] of (change.faults ?? []).entries()) {
-    const problem = early(fault.atMs) ?? faultProblem(fault, nodeIds(experiment.nodes))
+    const problem = early(fault.atMs) ?? faultProblem(fault, experiment, protocol)
     if (problem !== null) return phrase`faults[${index}].${problem}`
   }
   for (const { place, deed } of deedsOf(change, atMs)) {

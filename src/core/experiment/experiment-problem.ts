@@ -1,12 +1,12 @@
 import { checkNames } from '../check/check-names.ts'
 import { faultKinds, isOffered } from '../fault/kinds/index.ts'
 import type { FaultKind } from '../model/fault.ts'
-import { nodeIds } from '../model/identity.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
 import { namedOn, type Card } from '../protocol/contract.ts'
 import { configProblem, hint, mutantProblem } from './config-problem.ts'
 import { deedProblem } from './deed-problem.ts'
 import { detectorProblem } from './detector-problem.ts'
+import { protectionProblem } from './disk-problem.ts'
 import { driverAbilities, type Experiment } from './experiment.ts'
 import { faultProblem } from './fault-problem.ts'
 import { supervisorProblem } from './supervisor-problem.ts'
@@ -25,6 +25,7 @@ export function experimentProblem(experiment: Experiment, protocol: Card): Sente
     deedsProblem(experiment, protocol) ??
     checksProblem(experiment, protocol) ??
     detectorProblem(experiment, protocol) ??
+    protectionProblem(experiment) ??
     supervisorProblem(experiment.supervisor ?? null)
   )
 }
@@ -80,11 +81,11 @@ function checksProblem({ checks, workload }: Experiment, protocol: Card): Senten
   return null
 }
 
-function faultsProblem({ faults, nodes, storm }: Experiment, protocol: Card): Sentence | null {
+function faultsProblem({ faults, nodes, config, storm }: Experiment, protocol: Card): Sentence | null {
   for (const [index, fault] of faults.entries()) {
     const problem = kindProblem(fault.kind, protocol)
     if (problem !== null) return phrase`faults[${index}].kind: ${problem}`
-    const other = faultProblem(fault, nodeIds(nodes))
+    const other = faultProblem(fault, { nodes, config }, protocol)
     if (other !== null) return phrase`faults[${index}].${other}`
   }
   for (const [index, kind] of (storm?.kinds ?? []).entries()) {

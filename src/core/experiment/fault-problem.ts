@@ -1,16 +1,26 @@
 import { selectors, type Fault, type FaultAction, type PartitionShape } from '../model/fault.ts'
-import type { Address, NodeId } from '../model/identity.ts'
+import { nodeIds, type Address, type NodeId } from '../model/identity.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
+import type { Card } from '../protocol/contract.ts'
+import { diskFaultProblem } from './disk-problem.ts'
+import type { Experiment } from './experiment.ts'
 
 /**
- * What is wrong with a fault in a cluster of these nodes, as `target: "n9" does not exist, …`, or null.
+ * What is wrong with a fault in that experiment, as `target: "n9" does not exist, …`, or null.
  * Its shape is right already.
  */
-export function faultProblem(fault: Fault, nodes: readonly NodeId[]): Sentence | null {
+export function faultProblem(
+  fault: Fault,
+  experiment: Pick<Experiment, 'nodes' | 'config'>,
+  card: Card,
+): Sentence | null {
+  const nodes = nodeIds(experiment.nodes)
   if (fault.untilMs !== null && fault.untilMs <= fault.atMs)
     return phrase`untilMs: ${fault.untilMs} is not after atMs ${fault.atMs}`
   if (fault.kind === 'partition') return partitionProblem(fault, nodes)
-  return 'links' in fault ? linksProblem(fault.links, nodes) : targetProblem(fault.target, nodes)
+  return 'links' in fault
+    ? linksProblem(fault.links, nodes)
+    : (targetProblem(fault.target, nodes) ?? diskFaultProblem(fault, experiment, card))
 }
 
 function targetProblem(target: string, nodes: readonly NodeId[]): Sentence | null {

@@ -1,5 +1,5 @@
 import type { DiskAilment } from '../disk/ailment.ts'
-import type { Harm } from '../disk/medium.ts'
+import type { Harm, RowHarm } from '../disk/medium.ts'
 import type { Betrayal } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { AdminCommand } from '../model/input.ts'
@@ -27,10 +27,12 @@ export interface Actuator {
   slow(node: NodeId, stepUs: number): void
   /** From now on, and in later lives too; what is not named stays as it is. */
   ailDisk(node: NodeId, change: Partial<DiskAilment>): void
-  /** Is done to the node's disk before that is read again. */
+  /** The node has been crashed. */
   harmDisk(node: NodeId, harm: Harm): void
   /** Calls the director's `turn` for that fault at that time of the run. */
   planTurn(id: string, atUs: number): void
+  /** The node may be running, and goes on until it restarts or a scrub finds it. */
+  hideHarm(node: NodeId, harm: RowHarm): void
   addRule(id: string, rule: NetworkRule): void
   removeRule(id: string, counted: (counts: RuleCounts) => void): void
 }

@@ -159,7 +159,7 @@ function pathProblem(path: string, experiment: Experiment): Sentence | null {
     if (rest.length === 1 && names.includes(rest[0]!)) return null
     return phrase`"${path}" does not exist, expected config.… of ${names.join(', ')}`
   }
-  let members: unknown = { deeds: [], ...experiment }
+  let members: unknown = { deeds: [], disk: {}, ...experiment }
   for (const name of [first!, ...rest]) {
     const known = typeof members === 'object' && members !== null ? members : {}
     if (!Object.hasOwn(known, name))

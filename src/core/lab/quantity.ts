@@ -23,6 +23,9 @@ const readers = {
   messagesPerOperation: ({ messagesPerOperation }) => messagesPerOperation,
   attemptsPerOperation: ({ attemptsPerOperation }) => attemptsPerOperation,
   leaderChanges: ({ leaderChanges }) => leaderChanges,
+  unnoticedRows: ({ damage }) => damage?.unnoticed ?? 0,
+  /** From a mirror or from other nodes. */
+  repairedRows: ({ damage }) => (damage === undefined ? 0 : damage.mirrored + damage.repaired),
   /** The longest time in which nobody was served although somebody waited. */
   outageMs: ({ downtimes }) =>
     Math.max(0, ...downtimes.map(({ fromUs, untilUs }) => (untilUs - fromUs) / 1000)),

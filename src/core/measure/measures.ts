@@ -2,6 +2,7 @@ import type { NodeId } from '../model/identity.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { FaultEffect } from '../trace/fault-effect.ts'
 import type { Injection } from '../trace/injection.ts'
+import type { DamageCount } from './damage-count.ts'
 import { createMeter, type MeterOptions } from './meter.ts'
 
 /** What a run came to, in numbers. Times `…Us` in microseconds since its start, `…Ms` in milliseconds. */
@@ -37,6 +38,8 @@ export interface Measures {
   readonly faults: readonly FaultReport[]
   /** The longest that a node waited for a processor, when the machine was busy; absent: it was not. */
   readonly processorWaitMs?: number
+  /** Absent: no node has read a damaged disk. */
+  readonly damage?: DamageCount
   readonly series: Series
 }
 

@@ -1,6 +1,7 @@
 import { isClient } from '../model/identity.ts'
 import { isRoleNote } from '../model/note.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
+import { DamageCounter } from './damage-count.ts'
 import { FaultLog } from './fault-log.ts'
 import { Gaps, shortestDowntimeUs } from './gaps.ts'
 import { Histogram } from './histogram.ts'
@@ -74,6 +75,7 @@ class RunMeter implements Meter {
   #messages: number | null = null
   #attempts = 0
   #processorWaitMs = 0
+  readonly #damage = new DamageCounter()
   /** How it stood when the working time was over: invocations under way, and whether somebody waited. */
   #atEnd: { readonly open: readonly number[]; readonly anyWaiting: boolean } | null = null
 
@@ -113,6 +115,8 @@ class RunMeter implements Meter {
       case 'starved':
         this.#processorWaitMs = Math.max(this.#processorWaitMs, event.waitedUs / 1000)
         return
+      case 'damaged':
+        return this.#damage.damaged(event)
       case 'noted':
         return this.#onNoted(event)
       default:
@@ -132,6 +136,7 @@ class RunMeter implements Meter {
       open: [...this.#open.times()],
       anyWaiting: this.#open.anyWaiting,
     }
+    const damage = this.#damage.count
     const ended = ok + fail + info
     const asked = ended + this.#open.size
     const series = this.#windows.series(this.#nowUs, open)
@@ -154,6 +159,7 @@ class RunMeter implements Meter {
       leaderChanges: Math.max(0, this.#leaders.length - 1),
       faults: this.#faults.reports(),
       ...(this.#processorWaitMs > 0 && { processorWaitMs: this.#processorWaitMs }),
+      ...(damage !== null && { damage }),
       series: { ...series, bands: this.#faults.bands(this.#nowUs) },
     }
   }
@@ -176,6 +182,7 @@ class RunMeter implements Meter {
   }
 
   #onNoted({ node, note, timeUs }: EventOf<'noted'>): void {
+    if (note.kind === 'whole') this.#damage.whole(node)
     if (!isRoleNote(note) || !note.leads) return
     const last = this.#leaders.at(-1)
     if (last?.node === node && last.epoch === note.epoch) return

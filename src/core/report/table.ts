@@ -12,6 +12,8 @@ import { sentence, type Language } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { protocolOf } from '../experiment/run-setup.ts'
 import type { HistoryOperation } from '../trace/history.ts'
+import { protectionOf } from '../disk/protection.ts'
+import { protectionSentences } from '../words/disk-words.ts'
 import { documentLabels, tone, type ReportDocument } from './document.ts'
 import type { NamedTrouble } from './troubles.ts'
 
@@ -22,6 +24,7 @@ export function setupTable(document: ReportDocument, language: Language): Table 
   const { experiment } = document
   const { workload } = experiment
   const rate = workload.ratePerSecond === null ? '' : `, ${perSecond(workload.ratePerSecond, language)}`
+  const guards = protectionSentences(protectionOf(experiment)).map((one) => speak(one, language))
   return [
     [label('protocol', language), wordOf(protocolOf(experiment.protocol).title, language)],
     [label('mutant', language), wordOf(mistakeIn(experiment) ?? 'report.none', language)],
@@ -30,6 +33,9 @@ export function setupTable(document: ReportDocument, language: Language): Table 
       label('workload', language),
       `${wordOf(`workload.${workload.kind}`, language)}, ${workload.clients} × ${label('client', language)}${rate}`,
     ],
+    ...(experiment.disk === undefined && document.measures.damage === undefined
+      ? []
+      : [[wordOf('disk.title', language), guards.join(' · ')]]),
     [label('driver', language), label(`driver.${experiment.driver}`, language)],
     [label('seed', language), String(experiment.seed)],
     [label('duration', language), say('seconds', (document.durationUs / 1_000_000).toFixed(1), language)],

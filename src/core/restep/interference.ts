@@ -1,4 +1,4 @@
-import { faultKinds, kindNamed, kindOfFault } from '../fault/kinds/index.ts'
+import { diskFaults, faultKinds, kindNamed, kindOfFault } from '../fault/kinds/index.ts'
 import { meantOf } from '../fault/message-rules.ts'
 import type { Link } from '../fault/partition.ts'
 import { touchedLinks } from '../fault/trouble.ts'
@@ -39,10 +39,13 @@ export class Interference {
       case 'healed':
         return [this.#faults.get(event.fault)?.event.seq ?? 0]
       case 'crashed':
-        return this.#strikes(
-          event.node,
-          faultKinds.filter((kind) => kindOfFault(kind).keepsDown),
-        )
+        return this.#strikes(event.node, [
+          ...faultKinds.filter((kind) => kindOfFault(kind).keepsDown),
+          ...diskFaults.filter((kind) => kindOfFault(kind).absence),
+        ])
+      case 'damaged':
+      case 'refused':
+        return this.#strikes(event.node, diskFaults)
       case 'wiped':
         return this.#strikes(event.node, ['wipe'])
       case 'paused':

@@ -41,6 +41,7 @@ export function simulatedActuator({ nodes, network, agenda, reset, deceive }: Ac
     slow: (id, stepUs) => void (node(id).stepUs = stepUs),
     ailDisk: (id, change) => node(id).ailDisk(change),
     harmDisk: (id, harm) => node(id).harmDisk(harm),
+    hideHarm: (id, harm) => node(id).hideHarm(harm),
     addRule: (id, rule) => network.add(id, rule),
     removeRule: (id, counted) => {
       counted(network.remove(id))

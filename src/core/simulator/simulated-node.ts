@@ -1,7 +1,7 @@
 import { prng, prngFrom, type Prng } from '../base/prng.ts'
 import { diskStops, type DiskAilment } from '../disk/ailment.ts'
 import { DiskLayer } from '../disk/disk-layer.ts'
-import type { Harm } from '../disk/medium.ts'
+import type { Harm, RowHarm } from '../disk/medium.ts'
 import { nextScrubUs, type DiskProtection } from '../disk/protection.ts'
 import { Traitor, type BetrayalCounts } from '../fault/byzantine.ts'
 import { pastRepair } from '../model/damage.ts'
@@ -166,6 +166,8 @@ export class SimulatedNode {
     this.#world.emit({ kind: 'started', node: this.id, incarnation: this.incarnation })
     try {
       this.#state = this.#protocol.create(this.#context, copyOf(this.#disk.image))
+      // What it has made of rubbish may be no state at all, and whoever looks at it next would trip in its place.
+      if (this.#world.isDeceived()) this.#protocol.describe(this.#state)
     } catch (failure) {
       this.#trip(failure)
     }
@@ -250,6 +252,11 @@ export class SimulatedNode {
 
   harmDisk(harm: Harm): void {
     this.#layer.harm(harm)
+  }
+
+  hideHarm(harm: RowHarm): void {
+    if (!this.isUp) return this.harmDisk(harm)
+    this.#layer.hide(harm)
     const { agenda, protection } = this.#world
     const dueUs = nextScrubUs(protection, agenda.nowUs)
     if (dueUs !== null) agenda.after(dueUs - agenda.nowUs, { kind: 'scrub', node: this.id })

@@ -7,6 +7,7 @@ import { cards } from '../protocol/cards.ts'
 import { restepWords } from '../restep/words.ts'
 import { deedWords } from './deed-words.ts'
 import { meaningWords } from './meaning-words.ts'
+import { diskWords } from './disk-words.ts'
 import { phraseWords } from './phrase-words.ts'
 import { reportWords } from './report-words.ts'
 import { storyWords } from './story-words.ts'
@@ -18,6 +19,7 @@ function sources(): readonly Words[] {
   return [
     faultWords,
     traceWords,
+    diskWords,
     deedWords,
     checkWords,
     labWords,

@@ -3,6 +3,11 @@ export const experimentPhrases = {
   nothing: '空值',
   none: '无',
   nobody: '未署名者',
+  '"{0}" does not exist, the last node is n{1}': '“{0}”不存在，最后一个节点是 n{1}',
+  'scrubbing finds nothing without checksums, expected null or other disk.checks':
+    '没有校验和，巡检什么也发现不了；应为 null，或改用其他 disk.checks',
+  '"{0}" needs a disk, and with these settings the nodes of {1} have none':
+    '“{0}”需要磁盘，而在这些设置下 {1} 的节点没有磁盘',
   'an object': '一个对象',
   'a list of {0}': '一个 {0} 项的列表',
   '{0} to {1}': '{0} 到 {1}',

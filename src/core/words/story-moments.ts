@@ -49,10 +49,14 @@ export function momentsOf(known: Known): readonly StoryMoment[] {
       if (chosen.length < max && !chosen.some((one) => one.atUs === moment.atUs)) chosen.push(moment)
   }
   const { momentsMax = usualMax } = known
-  choose([...proofMoments(known), ...courseMoments(known)], momentsMax)
+  const [began, ...course] = courseMoments(known)
+  choose([...proofMoments(known), ...(began === undefined ? [] : [began])], momentsMax)
+  // A disk may be harmed and read in the same instant, and both are worth telling.
+  chosen.push(...damageMoments(known).slice(0, momentsMax - chosen.length))
+  choose(course, momentsMax)
   if (momentsMax > usualMax) choose(furtherMoments(known), momentsMax)
   choose(frameMoments(known), usualMax - 1)
-  return chosen.sort((a, b) => a.atUs - b.atUs)
+  return chosen.sort((a, b) => a.atUs - b.atUs || Number(a.tag !== null) - Number(b.tag !== null))
 }
 
 const plain = (atUs: number, said: Sentence, nodes: readonly NodeId[] = []): StoryMoment => ({
@@ -103,6 +107,19 @@ function courseMoments(known: Known): StoryMoment[] {
   if (released !== undefined) moments.push(told(released, card))
   if (back !== undefined) moments.push(told(back, card))
   return moments.filter(({ atUs }) => atUs < seenUs(known))
+}
+
+/** The first damage that a node read, and how that ended for it. */
+function damageMoments({ story, card }: Known): StoryMoment[] {
+  const found = story.find((event) => event.kind === 'damaged')
+  if (found === undefined) return []
+  const end = story.find(
+    (event) =>
+      (event.kind === 'refused' || (event.kind === 'noted' && event.note.kind === 'whole')) &&
+      event.node === found.node &&
+      event.seq > found.seq,
+  )
+  return (end === undefined ? [found] : [found, end]).map((event) => told(event, card))
 }
 
 /** Who else was stuck; then of each other trouble how it began, and what ended it. */
@@ -223,6 +240,8 @@ function isEnd(event: TraceEvent, { events, nodes }: Trouble): boolean {
   return (
     event.kind === 'healed' &&
     event.faultKind !== 'crash' &&
+    // What was done to a disk in one instant has no end to tell of.
+    event.effect.disksHarmed === undefined &&
     events.some(({ fault }) => fault === event.fault)
   )
 }

@@ -120,5 +120,6 @@ export function troubleSentence(trouble: Trouble, count: number, leads: boolean)
       return sentence(`story.${kind}.leader`, { ...leader })
     if (nodes.length > 0) return sentence(`story.${kind}`, values)
   }
-  return narrate(events[0]!, () => null)[0]!
+  const first = events[0]!
+  return narrate(kindNamed(kind)?.group === 'disk' ? { ...first, targets: nodes } : first, () => null)[0]!
 }

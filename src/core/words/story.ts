@@ -5,6 +5,7 @@ import type { Verdict } from '../model/verdict.ts'
 import type { Card } from '../protocol/contract.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { HistoryOperation } from '../trace/history.ts'
+import { damageSentences } from './disk-words.ts'
 import { speak } from './speak.ts'
 import { momentsOf, type StoryMoment } from './story-moments.ts'
 import { outageOf, serviceSentences, type Outage } from './story-outage.ts'
@@ -58,10 +59,14 @@ export function storyOf(run: ToldRun): Story {
   const noticed = noticedOf(broken)
   const contradiction = noticed === null ? null : contradictionOf(card, noticed, broken, run.proof)
   const service = measures === null ? [] : serviceSentences(measures, outage)
+  const damage = damageSentences(measures?.damage)
   const [rule] = broken
   return {
     headline: contradiction !== null ? [contradiction.headline] : endClauses(run, trouble, broken),
-    lines: contradiction?.lines ?? (rule === undefined ? service : [rule.verdict.sentence]),
+    lines:
+      rule === undefined
+        ? [...damage, ...service]
+        : [...(contradiction?.lines ?? [rule.verdict.sentence]), ...damage],
     moments: momentsOf({ ...run, troubles, trouble, outage, broken, contradiction }),
     broken,
     contradiction,
@@ -100,7 +105,7 @@ function successor(card: Card, story: readonly TraceEvent[], trouble: Trouble): 
   if (next === undefined) return []
   if (changes.length > manyChanges) return [sentence('story.leadMoved', { count: changes.length })]
   if (next !== leader.node) return [sentence('story.tookOver', { node: next })]
-  return nodes.includes(next) ? [sentence('story.waitedFor')] : []
+  return nodes.length === 1 && nodes[0] === next ? [sentence('story.waitedFor')] : []
 }
 
 /** So often a lead does not change while a system gets on with its work. */
@@ -114,6 +119,7 @@ function promiseClause(
   if (measures !== null && measures.operations.ok === 0) return [sentence('story.nobodyAnswered')]
   if (verdicts === null || verdicts.length === 0) return []
   if (verdicts.some(({ answer }) => answer !== 'ok')) return [sentence('story.undecided')]
+  if ((measures?.damage?.unrepaired ?? 0) > 0) return [sentence('disk.stayedDamaged')]
   const isOfData = verdicts.some(({ check }) => !isRuleOf(card, check))
   return [sentence(isOfData ? 'story.nothingLost' : 'story.allHeld')]
 }

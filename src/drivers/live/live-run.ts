@@ -2,6 +2,7 @@ import { Refusal } from '../../contract/refusal.ts'
 import type { UnderWay } from '../../contract/session.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { deedProblem } from '../../core/experiment/deed-problem.ts'
+import { cardOf } from '../../core/protocol/cards.ts'
 import { faultProblem, nodeNames } from '../../core/experiment/fault-problem.ts'
 import { protocolOf, runSetup } from '../../core/experiment/run-setup.ts'
 import type { Fault } from '../../core/model/fault.ts'
@@ -33,6 +34,7 @@ export class LiveRun {
   readonly #cluster: LiveCluster
   readonly #schedule: HandSchedule
   readonly #sampler = new FrameSampler('live')
+  readonly #experiment: Experiment
   readonly #nodes: readonly NodeId[]
   readonly #trace: TraceSink
   readonly #listener: DriverListener
@@ -54,6 +56,7 @@ export class LiveRun {
   ) {
     this.#cluster = cluster
     this.#schedule = new HandSchedule(experiment)
+    this.#experiment = experiment
     this.#nodes = nodeIds(experiment.nodes)
     this.#played = clusterAtStart(this.#nodes)
     this.#trace = trace
@@ -90,7 +93,7 @@ export class LiveRun {
 
   async inject(fault: Fault): Promise<string> {
     const now = { ...fault, atMs: this.#nowUs / 1000 }
-    const problem = faultProblem(now, this.#nodes)
+    const problem = faultProblem(now, this.#experiment, cardOf(this.#experiment.protocol))
     if (problem !== null) throw new Refusal(phrase`fault.${problem}`)
     const id = await asked(this.#cluster.inject(now))
     this.#injecting.set(id, now)

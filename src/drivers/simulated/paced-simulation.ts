@@ -2,6 +2,7 @@ import type { TablePage, UnderWay } from '../../contract/session.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { deedProblem } from '../../core/experiment/deed-problem.ts'
+import { cardOf } from '../../core/protocol/cards.ts'
 import { faultProblem, nodeNames } from '../../core/experiment/fault-problem.ts'
 import { protocolOf, runSetup } from '../../core/experiment/run-setup.ts'
 import type { Fault } from '../../core/model/fault.ts'
@@ -26,6 +27,7 @@ export class PacedSimulation {
   readonly #simulation: Simulation
   readonly #schedule: HandSchedule
   readonly #sampler = new FrameSampler('simulated')
+  readonly #experiment: Experiment
   readonly #nodes: readonly NodeId[]
   #isPaused = false
   #isFinishing = false
@@ -35,6 +37,7 @@ export class PacedSimulation {
 
   /** `sink` gets every event of the trace as it happens. */
   constructor(experiment: Experiment, sink: (event: TraceEvent) => void) {
+    this.#experiment = experiment
     this.#nodes = nodeIds(experiment.nodes)
     this.#schedule = new HandSchedule(experiment)
     this.#simulation = new Simulation({ ...runSetup(experiment), fingerprinted: false }, (event) => {
@@ -83,7 +86,7 @@ export class PacedSimulation {
   inject(fault: Fault): string {
     this.#toGap(phrase`inject a fault`)
     const now = { ...fault, atMs: this.#simulation.nowUs / 1000 }
-    const problem = faultProblem(now, this.#nodes)
+    const problem = faultProblem(now, this.#experiment, cardOf(this.#experiment.protocol))
     if (problem !== null) throw new Refusal(phrase`fault.${problem}`)
     const id = this.#simulation.inject(now)
     this.#schedule.onInjected(id, now)

@@ -17,6 +17,7 @@ import ConfigFields from './ConfigFields.vue'
 import DetectorField from './DetectorField.vue'
 import Icon from '../kit/Icon.vue'
 import NumberField from '../kit/NumberField.vue'
+import DiskFields from './DiskFields.vue'
 import SupervisorFields from './SupervisorFields.vue'
 import Term from '../kit/Term.vue'
 import WorkloadSizeField from './WorkloadSizeField.vue'
@@ -158,6 +159,7 @@ function save(): void {
     </ChoiceField>
     <p v-if="mutantSentence" class="section small soft">{{ mutantSentence }}</p>
     <ClientPolicyFields :disabled="disabled" />
+    <DiskFields :disabled="disabled" />
     <SupervisorFields :disabled="disabled" />
     <details class="more">
       <summary class="section">{{ t('editor.more') }}</summary>

@@ -29,6 +29,7 @@ const icons = {
   silent: 'eye',
   broken: 'broken',
   lies: 'mask',
+  disks: 'disk',
   locks: 'lock',
   places: 'ring',
 } as const satisfies { readonly [question in Question]: string }
@@ -165,7 +166,7 @@ function runFirst(): void {
 
 .questions {
   display: grid;
-  grid-template-rows: repeat(4, 36px);
+  grid-template-rows: repeat(5, 32px);
   grid-template-columns: 1fr 1fr;
   grid-auto-flow: column;
   column-gap: 24px;
@@ -183,7 +184,7 @@ function runFirst(): void {
   align-items: center;
   gap: 12px;
   width: 100%;
-  height: 36px;
+  height: 32px;
   padding: 0 4px 0 12px;
   border: 0;
   border-radius: 4px;

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import ClientPolicyFields from '../experiment/ClientPolicyFields.vue'
 import ConfigFields from '../experiment/ConfigFields.vue'
+import DiskFields from '../experiment/DiskFields.vue'
 
 /** What the learner may change of an experiment before it runs: nothing else counts, so nothing else is shown. */
 const { free, disabled } = defineProps<{ free: readonly string[]; disabled: boolean }>()
@@ -9,13 +10,15 @@ const config = computed(() =>
   free.flatMap((path) => (path.startsWith('config.') ? [path.slice('config.'.length)] : [])),
 )
 const hasPolicy = computed(() => free.some((path) => path.startsWith('workload.policy')))
+const hasDisk = computed(() => free.includes('disk'))
 </script>
 
 <template>
-  <div v-if="config.length > 0 || hasPolicy" class="settings">
+  <div v-if="config.length > 0 || hasPolicy || hasDisk" class="settings">
     <div v-if="config.length > 0" class="config">
       <ConfigFields :only="config" :disabled="disabled" />
     </div>
+    <DiskFields v-if="hasDisk" open :disabled="disabled" />
     <ClientPolicyFields v-if="hasPolicy" open :disabled="disabled" />
   </div>
 </template>

@@ -12,6 +12,7 @@ import { useDraft } from '../experiment/draft.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
 import ChoiceField from '../kit/ChoiceField.vue'
+import FaultSetting from './FaultSetting.vue'
 import Hint from '../kit/Hint.vue'
 import Icon from '../kit/Icon.vue'
 import NumberField from '../kit/NumberField.vue'
@@ -53,9 +54,6 @@ const times = [
 ] as const
 const isPast = computed(() => bench.mode === 'replay')
 const canSchedule = computed(() => !session.isOn && !isPast.value)
-
-/** A share is shown in percent. */
-const partsIn = (unit: string): number => (unit === 'share' ? 100 : 1)
 
 function choose(kind: FaultKind): void {
   choice.kind = kind
@@ -126,24 +124,10 @@ function schedule(): void {
       @change="(clients) => (choice.clients = clients === 'home' ? 'home' : 'everywhere')"
     />
     <template v-for="{ field, value } in fields" :key="field.name">
-      <template v-if="field.kind === 'choice'">
-        <ChoiceField
-          :label="word(`fault.field.${field.name}`)"
-          :value="String(value)"
-          :choices="field.choices.map((one) => ({ value: one, label: word(`${field.words}.${one}`) }))"
-          @change="(chosen) => set(field.name, chosen)"
-        />
-        <p class="about small soft">{{ word(`${field.words}.about.${value}`) }}</p>
-      </template>
-      <NumberField
-        v-else-if="field.kind === 'number'"
-        :label="word(`fault.field.${field.name}`)"
-        :value="Math.round(Number(value) * partsIn(field.unit))"
-        :min="field.min * partsIn(field.unit)"
-        :max="field.max * partsIn(field.unit)"
-        :unit="field.unit === 'share' ? '%' : field.unit"
-        @change="(chosen) => chosen !== null && set(field.name, chosen / partsIn(field.unit))"
-      />
+      <FaultSetting :field="field" :value="value" @change="(chosen) => set(field.name, chosen)" />
+      <p v-if="field.kind === 'choice'" class="about small soft">
+        {{ word(`${field.words}.about.${value}`) }}
+      </p>
     </template>
     <template v-if="canSchedule">
       <NumberField

@@ -30,7 +30,7 @@ const isHere = (atUs: number): boolean => bench.mode === 'replay' && Math.abs(be
   <div class="story">
     <p v-if="moments.length === 0" class="empty">{{ t('story.nothing') }}</p>
     <ol class="moments" :aria-label="t('story.moments')">
-      <li v-for="({ atUs, sentence, tag }, i) in moments" :key="atUs" class="moment">
+      <li v-for="({ atUs, sentence, tag }, i) in moments" :key="i" class="moment">
         <button
           class="go"
           :class="[tag, { here: isHere(atUs) }]"

@@ -29,6 +29,7 @@ const actuator: Actuator = {
   slow: (node, stepUs) => calls.push(`slow ${node} ${stepUs}`),
   ailDisk: (node, { syncDelayUs, isFull, isLying }) =>
     calls.push(`disk ${node} ${syncDelayUs}${isFull ? ' full' : ''}${isLying ? ' lies' : ''}`),
+  hideHarm: () => undefined,
   harmDisk: (node) => calls.push(`harmDisk ${node}`),
   planTurn: (id, atUs) => calls.push(`turn ${id} ${atUs}`),
   addRule: (id, rule) => calls.push(`add ${id} ${rule.kind}`),

@@ -6,6 +6,8 @@ import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
 
 const refused: string[] = []
 const presets = readPresets((sentence) => refused.push(sentence))
+const simulated = (id: string): ReturnType<typeof runExperiment> =>
+  runExperiment({ ...presets.find((preset) => preset.id === id)!.experiment, driver: 'simulated' })
 
 test('every preset is valid, and the six situations that everybody should see come first', () => {
   expect(refused).toEqual([])
@@ -30,8 +32,6 @@ describe.each(presets)('$id', (preset) => {
 })
 
 test('the situations show what their stories tell', async () => {
-  const simulated = async (id: string) =>
-    runExperiment({ ...presets.find((preset) => preset.id === id)!.experiment, driver: 'simulated' })
   const died = await simulated('leader-dies')
   expect(died.measures.leaderChanges).toBeGreaterThanOrEqual(1)
 
@@ -52,4 +52,19 @@ test('the situations show what their stories tell', async () => {
   const verdict = lost.verdicts.find((one) => one.check === 'linearizable')!
   expect(verdict.answer).toBe('illegal')
   expect(verdict.witness.operations.length).toBeGreaterThan(0)
+})
+
+test.each([
+  ['rot-one-copy', 'unnoticed'],
+  ['rot-three-copies', 'unnoticed'],
+  ['rot-checksum', 'unrepaired'],
+  ['rot-mirror', 'mirrored'],
+  ['rotten-row', 'repaired'],
+  ['rot-unscrubbed', 'unrepaired'],
+  ['rot-scrubbed', 'repaired'],
+  ['lying-disks', 'unnoticed'],
+  ['lying-disks-repaired', 'repaired'],
+])('all damage of %s ends %s', async (id, fate) => {
+  const { damage } = (await simulated(id)).measures
+  expect(Object.entries(damage ?? {}).flatMap(([name, rows]) => (rows === 0 ? [] : [name]))).toEqual([fate])
 })

@@ -1,4 +1,4 @@
-import { discovery, disksHarmed, harmDisk, picked, type Discovery } from './harming.ts'
+import { discovery, disksHarmed, harmRows, picked, type Discovery } from './harming.ts'
 import type { KindOfFault } from './kind-of-fault.ts'
 
 declare module '../../model/fault.ts' {
@@ -33,7 +33,7 @@ export const bitRot: KindOfFault<'bit-rot'> = {
   draw: ({ node }) => ({ target: node() }),
   begin(active, node, scene) {
     const [{ table }, luck] = [active.fault, scene.luck()]
-    harmDisk(active, node, scene, (medium) => {
+    harmRows(active, node, scene, (medium) => {
       const row = picked(
         medium.rows().filter((one) => table === undefined || one.table === table),
         luck,

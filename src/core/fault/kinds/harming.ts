@@ -1,4 +1,4 @@
-import type { Harm } from '../../disk/medium.ts'
+import type { Harm, RowHarm } from '../../disk/medium.ts'
 import type { FaultAction } from '../../model/fault.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { FaultEffect } from '../../trace/fault-effect.ts'
@@ -16,16 +16,22 @@ export const discovery: FaultField = {
   words: 'fault.found',
 }
 
-/** A running node reads nothing from its disk: so it loses power with the harm, unless that is to lie hidden. */
-export function harmDisk(active: ActiveFault<FaultAction>, node: NodeId, scene: Scene, harm: Harm): void {
-  scene.actuator.harmDisk(node, harm)
-  if (!('found' in active.fault) || active.fault.found !== 'later') cutPower(active, node, scene)
+/** The node goes down, that is done to its disk, and it comes back at once, unless another fault keeps it down. */
+export function cutPower(active: ActiveFault<FaultAction>, node: NodeId, scene: Scene, harm?: Harm): void {
+  scene.actuator.crash(node, false, (writes) => (active.writesLost += writes))
+  if (harm !== undefined) scene.actuator.harmDisk(node, harm)
+  scene.release(node)
 }
 
-/** The node goes down and comes back at once, unless another fault keeps it down. */
-export function cutPower(active: ActiveFault<FaultAction>, node: NodeId, { actuator, release }: Scene): void {
-  actuator.crash(node, false, (writes) => (active.writesLost += writes))
-  release(node)
+/** A running node reads nothing from its disk: so it loses power with the harm, unless that is to lie hidden. */
+export function harmRows(
+  active: ActiveFault<FaultAction & { readonly found?: Discovery }>,
+  node: NodeId,
+  scene: Scene,
+  harm: RowHarm,
+): void {
+  if (active.fault.found === 'later') scene.actuator.hideHarm(node, harm)
+  else cutPower(active, node, scene, harm)
 }
 
 /** What became of it the trace tells when the disk is read. */

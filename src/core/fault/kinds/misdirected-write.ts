@@ -1,4 +1,4 @@
-import { discovery, disksHarmed, harmDisk, picked, type Discovery } from './harming.ts'
+import { discovery, disksHarmed, harmRows, picked, type Discovery } from './harming.ts'
 import type { KindOfFault } from './kind-of-fault.ts'
 
 declare module '../../model/fault.ts' {
@@ -34,7 +34,7 @@ export const misdirectedWrite: KindOfFault<'misdirected-write'> = {
   draw: ({ node }) => ({ target: node() }),
   begin(active, node, scene) {
     const luck = scene.luck()
-    harmDisk(active, node, scene, (medium) => {
+    harmRows(active, node, scene, (medium) => {
       const rows = medium.rows()
       const lastOf = new Map(rows.map((row) => [row.table, row]))
       const hit = picked(

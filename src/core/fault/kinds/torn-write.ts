@@ -1,5 +1,5 @@
 import type { Medium } from '../../disk/medium.ts'
-import { disksHarmed, harmDisk } from './harming.ts'
+import { disksHarmed, cutPower } from './harming.ts'
 import type { KindOfFault } from './kind-of-fault.ts'
 
 declare module '../../model/fault.ts' {
@@ -36,7 +36,7 @@ export const tornWrite: KindOfFault<'torn-write'> = {
   draw: ({ node }) => ({ target: node() }),
   begin(active, node, scene) {
     const luck = scene.luck()
-    harmDisk(active, node, scene, (medium) => tear(medium, luck))
+    cutPower(active, node, scene, (medium) => tear(medium, luck))
   },
   effect: disksHarmed,
 }

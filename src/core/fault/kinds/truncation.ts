@@ -1,4 +1,4 @@
-import { disksHarmed, harmDisk } from './harming.ts'
+import { disksHarmed, cutPower } from './harming.ts'
 import type { KindOfFault } from './kind-of-fault.ts'
 
 declare module '../../model/fault.ts' {
@@ -34,6 +34,6 @@ export const truncation: KindOfFault<'truncation'> = {
     },
   },
   draw: ({ chance, node }) => ({ target: node(), share: chance.pick([0.05, 0.2, 0.5, 1]) }),
-  begin: (active, node, scene) => harmDisk(active, node, scene, (medium) => medium.cut(active.fault.share)),
+  begin: (active, node, scene) => cutPower(active, node, scene, (medium) => medium.cut(active.fault.share)),
   effect: disksHarmed,
 }

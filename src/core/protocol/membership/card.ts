@@ -68,6 +68,8 @@ export const membershipCard: Card = {
   words,
   messages,
   tables: { detector: 'name' },
+  // Only SWIM has something to remember: its incarnation.
+  isDiskless: (config) => config['detector'] !== 'swim',
   log: null,
   configProblem: (config) => detectorProblem(settingsOf(config)),
   explain,

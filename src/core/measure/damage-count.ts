@@ -1,0 +1,36 @@
+import type { NodeId } from '../model/identity.ts'
+import type { EventOf } from '../trace/event.ts'
+
+/** What became of the damaged rows of all disks: each is counted under one name. */
+export interface DamageCount {
+  /** Wrong, old or gone, and believed. */
+  readonly unnoticed: number
+  /** Taken from the node's mirror. */
+  readonly mirrored: number
+  /** Of nodes that have become whole again. */
+  readonly repaired: number
+  /** Noticed by nodes that still wait for them, or refuse to serve. */
+  readonly unrepaired: number
+}
+
+export class DamageCounter {
+  #sums: Omit<DamageCount, 'unrepaired'> = { unnoticed: 0, mirrored: 0, repaired: 0 }
+  readonly #marked = new Map<NodeId, number>()
+
+  damaged({ node, marked, mended, unnoticed }: EventOf<'damaged'>): void {
+    const sums = this.#sums
+    this.#sums = { ...sums, unnoticed: sums.unnoticed + unnoticed, mirrored: sums.mirrored + mended }
+    this.#marked.set(node, (this.#marked.get(node) ?? 0) + marked)
+  }
+
+  whole(node: NodeId): void {
+    this.#sums = { ...this.#sums, repaired: this.#sums.repaired + (this.#marked.get(node) ?? 0) }
+    this.#marked.set(node, 0)
+  }
+
+  /** Null: no node has read a damaged disk. */
+  get count(): DamageCount | null {
+    if (this.#marked.size === 0) return null
+    return { ...this.#sums, unrepaired: [...this.#marked.values()].reduce((sum, rows) => sum + rows, 0) }
+  }
+}

@@ -1,0 +1,81 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import {
+  diskChecks,
+  protectionOf,
+  scrubBoundsMs,
+  type DiskChecks,
+  type DiskProtection,
+} from '../../core/disk/protection.ts'
+import { nodeIds } from '../../core/model/identity.ts'
+import { protectionSentences } from '../../core/words/disk-words.ts'
+import { useSpeech } from '../shell/use-speech.ts'
+import { useDraft } from './draft.ts'
+import ChoiceField from '../kit/ChoiceField.vue'
+import NumberField from '../kit/NumberField.vue'
+import SettingsFold from './SettingsFold.vue'
+
+/** What guards the disks of the nodes. */
+const { disabled, open } = defineProps<{ disabled: boolean; open?: boolean }>()
+const { t } = useI18n()
+const { say, word } = useSpeech()
+const draft = useDraft()
+
+const disk = computed(() => protectionOf(draft.experiment))
+const summary = computed(() =>
+  protectionSentences(disk.value)
+    .map((one) => say(one))
+    .join(' · '),
+)
+/** Nobody, one or all; and whoever else a file names. */
+const mirrorChoices = computed(() => {
+  const nodes = nodeIds(draft.experiment.nodes)
+  const values = new Set(['', ...nodes, nodes.join(' '), disk.value.mirrored.join(' ')])
+  return [...values].map((value) => ({ value, label: value || t('disk.nobody') }))
+})
+
+function set(change: Partial<DiskProtection>): void {
+  const next = { ...disk.value, ...change }
+  draft.set({ disk: next.checks === 'none' ? { ...next, scrubMs: null } : next })
+}
+</script>
+
+<template>
+  <SettingsFold :title="word('disk.title')" :summary="summary" :open="open">
+    <ChoiceField
+      :label="t('disk.checks')"
+      :value="disk.checks"
+      :choices="diskChecks.map((value) => ({ value, label: word(`disk.checks.${value}`) }))"
+      :disabled="disabled"
+      @change="(checks) => set({ checks: checks as DiskChecks })"
+    />
+    <p class="about small soft">{{ t(`disk.${disk.checks}`) }}</p>
+    <ChoiceField
+      :label="t('disk.mirrored')"
+      :value="disk.mirrored.join(' ')"
+      :choices="mirrorChoices"
+      :disabled="disabled"
+      @change="(nodes) => set({ mirrored: nodes === '' ? [] : nodes.split(' ') })"
+    />
+    <NumberField
+      v-if="disk.checks !== 'none'"
+      :label="t('disk.scrubMs')"
+      :value="disk.scrubMs"
+      :min="scrubBoundsMs[0]"
+      :max="scrubBoundsMs[1]"
+      unit="ms"
+      optional
+      :placeholder="t('disk.never')"
+      :disabled="disabled"
+      @change="(scrubMs) => set({ scrubMs })"
+    />
+  </SettingsFold>
+</template>
+
+<style scoped>
+.about {
+  margin: 0;
+  padding: 0 12px 4px;
+}
+</style>

@@ -1,0 +1,92 @@
+import { writeFileSync } from 'node:fs'
+import { afterEach, expect, test } from 'vitest'
+import { judge } from '../../src/core/check/judge.ts'
+import type { FaultAction } from '../../src/core/model/fault.ts'
+import { protocols } from '../../src/core/protocol/registry.ts'
+import type { TraceEvent } from '../../src/core/trace/event.ts'
+import { databaseFile, wipeDatabase } from '../../src/runtime/data-folder.ts'
+import { LiveTrial } from './live-trial.ts'
+
+let trial: LiveTrial
+afterEach(() => trial.dispose())
+
+const target = 'n3'
+const inject = (action: FaultAction): Promise<string> =>
+  trial.cluster.inject({ ...action, atMs: 0, untilMs: null })
+
+/** The next event or note of that kind at the node that is hurt. */
+const next = (kind: string): Promise<TraceEvent> =>
+  trial.next(
+    (one) => 'node' in one && one.node === target && (one.kind === 'noted' ? one.note : one).kind === kind,
+  )
+
+/** Does it, and waits for what must follow. */
+async function until(kind: string, act: () => Promise<unknown>): Promise<TraceEvent> {
+  const [event] = await Promise.all([next(kind), act()])
+  return event
+}
+
+async function work(): Promise<void> {
+  for (let i = 0; i < 3; i++) await Promise.all([trial.acknowledged(5), next('synced')])
+}
+
+test.each(protocols.filter(({ faultModel }) => faultModel.repairs))(
+  '$id repairs a real file that rots, is cut off, goes back and lies',
+  async (protocol) => {
+    const workload = { kind: protocol.workloads[0]!, ratePerSecond: 100, keys: 8 }
+    trial = await LiveTrial.start({ protocol, nodes: 4, workload, durationUs: 600_000_000 })
+    await work()
+    await until('whole', () => inject({ kind: 'bit-rot', target }))
+    await work()
+    await until('whole', () => inject({ kind: 'truncation', target, share: 0.9 }))
+    const backup = await inject({ kind: 'rollback', target })
+    await work()
+    await until('whole', () => trial.cluster.heal(backup))
+    await inject({ kind: 'lost-sync', target })
+    await work()
+    await until('whole', () => inject({ kind: 'torn-write', target }))
+    await work()
+    const verdicts = judge(trial.checkSetup, await trial.finish())
+    expect(verdicts.filter(({ answer, promised }) => answer === 'illegal' && promised !== false)).toEqual([])
+    expect(trial.problems).toEqual([])
+  },
+)
+
+test('a mirror mends a torn write, and scrubbing finds one that went astray', async () => {
+  const protocol = protocols.find(({ id }) => id === 'raft')!
+  trial = await LiveTrial.start({ protocol, disk: { checks: 'checksums', mirrored: [target], scrubMs: 200 } })
+  for (const fault of [{ kind: 'torn-write' }, { kind: 'misdirected-write', found: 'later' }] as const) {
+    await work()
+    expect(await until('damaged', () => inject({ ...fault, target }))).toMatchObject({
+      writes: [],
+      marked: 0,
+    })
+  }
+  await work()
+  expect(trial.trace).toContainEqual(expect.objectContaining({ kind: 'crashed', reason: 'disk.scrubbed' }))
+})
+
+test('errors keep a node down while they last, and damage that it cannot repair for good', async () => {
+  trial = await LiveTrial.start()
+  for (const [kind, told] of [
+    ['write-error', { kind: 'crashed', reason: 'disk.failed' }],
+    ['read-error', { kind: 'refused', row: null }],
+  ] as const) {
+    await work()
+    const [event, id] = await Promise.all([next(told.kind), inject({ kind, target })])
+    expect(event).toMatchObject(told)
+    await until('started', () => trial.cluster.heal(id))
+  }
+  expect(await until('refused', () => inject({ kind: 'bit-rot', target }))).toHaveProperty('row.table')
+  await trial.acknowledged(5)
+})
+
+test('a node whose file is no database any more says so and stays down, and the others go on', async () => {
+  trial = await LiveTrial.start()
+  const [, crash] = await Promise.all([next('crashed'), inject({ kind: 'crash', target })])
+  wipeDatabase(trial.setup.dataFolder, target)
+  writeFileSync(databaseFile(trial.setup.dataFolder, target), 'rubbish '.repeat(1000))
+  expect(await until('refused', () => trial.cluster.heal(crash))).toMatchObject({ row: null })
+  await trial.acknowledged(5)
+  expect(await trial.cluster.tables(target)).toEqual([])
+})

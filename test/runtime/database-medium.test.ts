@@ -1,0 +1,75 @@
+import { mkdtempSync, rmSync, statSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { DiskLayer } from '../../src/core/disk/disk-layer.ts'
+import type { RowHarm } from '../../src/core/disk/medium.ts'
+import { protectionOf } from '../../src/core/disk/protection.ts'
+import { damagedRows, pastRepair } from '../../src/core/model/damage.ts'
+import type { DiskImage } from '../../src/core/model/durable.ts'
+import { databaseFile } from '../../src/runtime/data-folder.ts'
+import { DatabaseMedium } from '../../src/runtime/database-medium.ts'
+import { readTable } from '../../src/runtime/database-reader.ts'
+import { NodeDisk } from '../../src/runtime/node-disk.ts'
+
+const tables = { log: 'index' } as const
+const repairing = { identifierOf: () => 7 }
+const garble: RowHarm = (medium) => medium.put({ ...medium.rows()[0]!, text: 'no JSON' })
+let folder: string
+let file: string
+let layer: DiskLayer
+
+/** One life of the node, which writes the first rows anew. Gives what it has in the end. */
+function live(count = 0, value = 'an entry of some length, so that they fill many pages'): DiskImage {
+  const disk = new NodeDisk(file, tables, null)
+  disk.commit(
+    [{ writes: Array.from({ length: count }, (_, key) => ({ kind: 'put', table: 'log', key, value })) }],
+    1,
+  )
+  const image = disk.load()
+  disk.close()
+  return image
+}
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'faultline-'))
+  file = databaseFile(folder, 'n1')
+  layer = new DiskLayer(new DatabaseMedium(folder, 'n1', tables), protectionOf({}), 'n1')
+  live(1000)
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+test('harm stands in the file, and a node knows it by its checksum even without a ledger', () => {
+  layer.harm(garble)
+  expect(readTable(file, 'log', 0, 1).rows).toEqual([{ key: 0, value: 'no JSON' }])
+  expect(pastRepair(live())).toEqual({ table: 'log', key: 0 })
+})
+
+test.each([
+  [0.3, 200, 500],
+  [0.999, 1000, 1000],
+  [1, 1000, 1000],
+])('of a file that is shorter by %d, what can be read stays and the rest is marked', (share, least, most) => {
+  const { size } = statSync(file)
+  layer.harm((medium) => medium.cut(share))
+  expect(statSync(file).size).toBe(Math.floor(size * (1 - share)))
+  const { marked, unnoticed } = layer.open(repairing)!
+  expect(marked).toBeGreaterThanOrEqual(least)
+  expect(marked).toBeLessThanOrEqual(most)
+  const image = live()
+  expect([unnoticed, image.get('log')!.size, damagedRows(image).length, pastRepair(image)]).toEqual([
+    0,
+    1000,
+    marked,
+    null,
+  ])
+})
+
+test('hidden harm is gone when its row has been written again', () => {
+  layer.hide(garble)
+  expect(layer.isHarmed).toBe(true)
+  live(1, 'another')
+  expect(layer.isHarmed).toBe(false)
+  layer.losePower()
+  expect(layer.open(repairing)).toBeNull()
+})

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
+
+const rot = { kind: 'bit-rot', target: 'n1', atMs: 100 }
+
+test.each([
+  [{ protocol: 'membership', faults: [rot] }, 'faults[0].kind: "bit-rot" needs a disk'],
+  [
+    { faults: [{ ...rot, table: 'logs' }] },
+    'faults[0].table: "logs" does not exist, expected one of hardState, log, snapshot',
+  ],
+  [{ disk: { mirrored: ['n9'] } }, 'disk.mirrored: "n9" does not exist'],
+  [{ disk: { checks: 'none', scrubMs: 500 } }, 'scrubbing finds nothing without checksums'],
+  [{ disk: { checks: 'crc' } }, 'none, checksums, ledger'],
+])('%j is refused', (members, said) => {
+  expect(() => validExperiment({ name: 'disks', protocol: 'raft', ...members })).toThrow(said)
+})
