@@ -3,7 +3,10 @@ export const course = [
   { subject: 'failures', labs: ['dead-or-slow', 'no-answer'] },
   { subject: 'commitment', labs: ['bank-without-coordinator', 'one-phase-more'] },
   { subject: 'paxos', labs: ['two-proposers'] },
-  { subject: 'raft', labs: ['leader-dies', 'minority-cut-off', 'fourth-node', 'three-of-five-disks'] },
+  {
+    subject: 'raft',
+    labs: ['leader-dies', 'minority-cut-off', 'fourth-node', 'three-of-five-disks', 'new-disk'],
+  },
   { subject: 'replication', labs: ['acknowledged'] },
   { subject: 'consistency', labs: ['r-plus-w'] },
   { subject: 'partitioning', labs: ['one-machine-more'] },

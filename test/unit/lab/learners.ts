@@ -156,6 +156,25 @@ export const learners: {
       ],
     },
   },
+  'new-disk': {
+    lucky: { right: {}, strays: [{ who: 'finishes early', hands: watch(2), told: /whole schedule/ }] },
+    unlucky: { right: {}, strays: [{ who: 'finishes early', hands: watch(4), told: /whole schedule/ }] },
+    guarded: {
+      right: { set: () => ({ disk: { checks: 'ledger' } }) },
+      strays: [
+        {
+          who: 'takes checksums',
+          set: () => ({ disk: { checks: 'checksums' } }),
+          told: /Every checksum of a backup is right/,
+        },
+        {
+          who: 'takes a mirror',
+          set: () => ({ disk: { checks: 'checksums', mirrored: ['n1'] } }),
+          told: /both disks of a mirror/,
+        },
+      ],
+    },
+  },
   acknowledged: {
     'at-once': {
       right: {},
