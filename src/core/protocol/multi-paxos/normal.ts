@@ -7,6 +7,7 @@ import { applyOnce } from '../../model/session.ts'
 import { followBallot } from './change.ts'
 import {
   compareBallots,
+  sameCommand,
   type Ballot,
   type Command,
   type DoneTag,
@@ -213,7 +214,10 @@ function castVotes(
       (old !== undefined && (old.ballot === null || sameBallot(old.ballot, ballot)))
     )
       return
-    const vote = { ballot, command }
+    // A beaten ballot may come late to a node that learned the winner without promising it. Others learn from this row.
+    const isBeaten =
+      old !== undefined && slot <= state.volatile.executed && !sameCommand(old.command, command)
+    const vote = isBeaten ? { ballot: null, command: old.command } : { ballot, command }
     durable.slots.set(slot, vote)
     if (rules.keepsVotes) writes.push({ kind: 'put', table: 'slots', key: slot, value: vote })
   })
