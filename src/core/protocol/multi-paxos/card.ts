@@ -24,6 +24,8 @@ const messages = {
   Chosen: 'decision',
   Learn: 'move',
   Snapshot: 'move answer',
+  RepairRequest: 'move',
+  RepairResponse: 'move answer',
   Heartbeat: 'life',
   HeartbeatAck: 'life answer',
 } satisfies MessagePurposes<PaxosMessage>
@@ -42,6 +44,7 @@ export const multiPaxosCard: Card = {
     // Late messages, then a suspicion and a few duels of proposers.
     recoveryMs: (config) => 600 + 6 * Number(config['suspectMs']),
     quorum: 'majority of n',
+    repairs: true,
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 9, default: 3 },

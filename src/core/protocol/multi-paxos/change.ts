@@ -9,7 +9,7 @@ import {
 } from './messages.ts'
 import { flush, learnFromProposer, propose, resendLost } from './normal.ts'
 import { beginRound, sendReadersAway, silentPeer } from './read.ts'
-import { askForChosen, clearLog } from './recovery.ts'
+import { askForChosen, askForRepair, clearLog } from './recovery.ts'
 import {
   acceptorRow,
   ballotNumber,
@@ -32,6 +32,10 @@ const backOffFactorMax = 8
 export function onSuspectTimer(state: PaxosState, nowUs: number, effects: Effects): void {
   const { role, heardUs, leader } = state.volatile
   if (role.kind === 'leader') return
+  if (state.volatile.repair !== null) {
+    askForRepair(state, effects)
+    return armSuspicion(state, 0, effects)
+  }
   if (role.kind === 'candidate') state.volatile.attempts++
   else {
     const silentUs = nowUs - heardUs
@@ -83,6 +87,8 @@ export function onPrepare(
   const { ballot, fromSlot } = prepare
   const order = compareBallots(ballot, durable.promised)
   if (order < 0) return refuse(state, from, ballot, effects)
+  // MPAXOS-16: it could not tell all its votes.
+  if (volatile.repair !== null) return
   volatile.heardUs = nowUs
   if (order > 0) {
     durable.promised = ballot

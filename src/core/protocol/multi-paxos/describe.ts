@@ -36,6 +36,7 @@ export function describe(state: PaxosState): NodeView {
 function lastSlotOf({ volatile, durable }: PaxosState): number {
   let last = Math.max(volatile.executed, durable.clearedUpTo)
   for (const slot of durable.slots.keys()) last = Math.max(last, slot)
+  for (const slot of volatile.repair?.votes.keys() ?? []) last = Math.max(last, slot)
   return last
 }
 
@@ -70,11 +71,13 @@ function logRows(state: PaxosState, last: number): LogRow[] {
   const rows: LogRow[] = []
   for (let slot = last; slot > durable.clearedUpTo && rows.length < logRowsMax; slot--) {
     const vote = durable.slots.get(slot)
+    const lost = volatile.repair?.votes.get(slot)
+    const ballot = (vote ?? lost)?.ballot
     const status = slot <= volatile.executed ? 'applied' : volatile.chosen.has(slot) ? 'decided' : 'tentative'
     rows.push({
       index: slot,
-      epoch: vote === undefined ? '' : vote.ballot === null ? '✓' : ballotText(vote.ballot),
-      text: vote === undefined ? '' : commandText(vote.command),
+      epoch: ballot === undefined ? '' : ballot === null ? '✓' : ballotText(ballot),
+      text: vote !== undefined ? commandText(vote.command) : lost === undefined ? '' : '???',
       status,
     })
   }
@@ -86,7 +89,8 @@ function commandText(command: Command): string {
 }
 
 function troubleOf(state: PaxosState): Sentence | null {
-  const { role, executed, attempts } = state.volatile
+  const { role, executed, attempts, repair } = state.volatile
+  if (repair !== null) return sentence('trace.repairs')
   if (role.kind === 'leader' && isAlone(state, role)) {
     return sentence('multi-paxos.trouble.alone', { quorum: state.quorum })
   }

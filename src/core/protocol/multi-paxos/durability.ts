@@ -1,15 +1,26 @@
 import type { Json } from '../../base/json.ts'
-import type { DiskImage } from '../../model/durable.ts'
+import { damageOf, doubledRow } from '../../model/damage.ts'
+import type { DiskImage, DurableWrite } from '../../model/durable.ts'
 import { row } from '../../model/durable.ts'
+import type { NodeId } from '../../model/identity.ts'
 import type { Message } from '../../model/message.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
-import { ballotText, compareBallots, type Ballot, type MessageOf, type Vote } from './messages.ts'
+import type { OpenMarks } from '../../trace/open-marks.ts'
+import {
+  ballotText,
+  compareBallots,
+  sameCommand,
+  type Ballot,
+  type MessageOf,
+  type Vote,
+  type VoteId,
+} from './messages.ts'
 import type { Snapshot } from './state.ts'
 
 /**
  * MPAXOS-15, Lamport's "stable storage": a ballot is safe before anybody hears of it, a promise and a vote before
  * they are told. Answers to clients have no row: a chosen value rests on a quorum's disks, which MP3 counts.
- * Nack, HeartbeatAck, Learn, Chosen and Snapshot tell of nothing that this node could take back.
+ * Nack, HeartbeatAck, Learn, Chosen, Snapshot and repairs tell of nothing that this node could take back.
  */
 export const durability: readonly DurabilityRule[] = [
   {
@@ -37,8 +48,13 @@ interface AcceptorRow {
 }
 
 function acceptorOf(disk: DiskImage): AcceptorRow {
-  const found: Json = row(disk, 'acceptor', 'self')
+  const found: Json = doubledRow(disk, 'acceptor', 'self')
   return found === null ? { promised: null, maxRound: 0 } : (found as unknown as AcceptorRow)
+}
+
+/** How far the snapshot reaches, or did before it was damaged. */
+export function snapshotSlotOf(disk: DiskImage): number {
+  return (doubledRow(disk, 'snapshot', 'latest') as Pick<Snapshot, 'slot'> | null)?.slot ?? 0
 }
 
 function ballotMissing(message: { readonly ballot: Ballot }, disk: DiskImage): string | null {
@@ -59,14 +75,39 @@ function promiseMissing(message: Message, disk: DiskImage): string | null {
 
 function votesMissing(message: Message, disk: DiskImage): string | null {
   const { ballot, fromSlot, toSlot } = message as MessageOf<'Accepted'>
-  const covered = (row(disk, 'snapshot', 'latest') as Snapshot | null)?.slot ?? 0
+  const covered = snapshotSlotOf(disk)
   for (let slot = Math.max(fromSlot, covered + 1); slot <= toSlot; slot++) {
     const vote = row(disk, 'slots', slot) as Vote | null
     if (vote === null) return `slot ${slot} is empty on disk`
+    if (damageOf(vote) !== null) return `slot ${slot} is damaged on disk`
     // Ballot null: the value is known to be chosen, which is more than a vote.
     if (vote.ballot !== null && compareBallots(vote.ballot, ballot) < 0) {
       return `slot ${slot} holds a vote of ballot ${ballotText(vote.ballot)} on disk, not ${ballotText(ballot)}`
     }
   }
   return promiseMissing(message, disk)
+}
+
+export function voteIn(write: DurableWrite): { readonly slot: number; readonly vote: Vote } | null {
+  if (write.kind !== 'put' || write.table !== 'slots') return null
+  return { slot: write.key as number, vote: write.value as unknown as Vote }
+}
+
+export function promisedIn(write: DurableWrite): Ballot | null | undefined {
+  if (write.kind !== 'put' || write.table !== 'acceptor') return undefined
+  return (write.value as unknown as { readonly promised: Ballot | null }).promised
+}
+
+/** A vote in the very ballot of the damaged one that it replaces: not a new vote, so it must be the old one. */
+export function restoredIn(
+  write: DurableWrite,
+  marks: OpenMarks,
+  node: NodeId,
+): { readonly slot: number; readonly isSame: boolean; readonly event: number } | null {
+  const held = voteIn(write)
+  const mark = held && marks.at(node, 'slots', held.slot)
+  if (held === null || mark === null) return null
+  const lost = mark.identifier as VoteId
+  if (compareBallots(lost.ballot, held.vote.ballot) !== 0) return null
+  return { slot: held.slot, isSame: sameCommand(lost.command, held.vote.command), event: mark.event }
 }

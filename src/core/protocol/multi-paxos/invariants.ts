@@ -1,4 +1,3 @@
-import type { DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isReadOnly, type Reply } from '../../model/operation.ts'
 import { isRoleNote } from '../../model/note.ts'
@@ -9,8 +8,10 @@ import { storeFor } from '../../model/store.ts'
 import type { Violation } from '../../model/verdict.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
+import { OpenMarks } from '../../trace/open-marks.ts'
 import { safeWrites } from '../../trace/safe-writes.ts'
 import { traceRules, type See } from '../trace-rules.ts'
+import { promisedIn, restoredIn, voteIn } from './durability.ts'
 import {
   ballotText,
   compareBallots,
@@ -37,16 +38,6 @@ function messageOf<T extends PaxosMessage['type']>(event: TraceEvent, type: T): 
 
 function majority(context: ClusterContext): number {
   return Math.floor(context.nodes.length / 2) + 1
-}
-
-function voteIn(write: DurableWrite): { readonly slot: number; readonly vote: Vote } | null {
-  if (write.kind !== 'put' || write.table !== 'slots') return null
-  return { slot: write.key as number, vote: write.value as unknown as Vote }
-}
-
-function promisedIn(write: DurableWrite): Ballot | null | undefined {
-  if (write.kind !== 'put' || write.table !== 'acceptor') return undefined
-  return (write.value as unknown as { readonly promised: Ballot | null }).promised
 }
 
 type ChosenValue = { readonly command: Command; readonly seq: number }
@@ -116,6 +107,7 @@ type Told = { readonly ballot: Ballot; readonly seq: number }
 
 const promiseMonotonic = invariant('P4', 'MPAXOS-3', () => {
   const told = new Map<NodeId, Told>()
+  const marks = new OpenMarks()
   const back = (event: EventOf<'wrote'>, ballot: Ballot | null): Violation | null => {
     const last = told.get(event.node)
     if (last === undefined || compareBallots(ballot, last.ballot) >= 0) return null
@@ -123,6 +115,7 @@ const promiseMonotonic = invariant('P4', 'MPAXOS-3', () => {
     return violation('P4', values, [last.seq, event.seq])
   }
   return (event) => {
+    marks.see(event)
     const promise = messageOf(event, 'Promise') ?? messageOf(event, 'Accepted')
     if (promise !== null && event.kind === 'sent') {
       const last = told.get(event.from)
@@ -132,6 +125,7 @@ const promiseMonotonic = invariant('P4', 'MPAXOS-3', () => {
     }
     if (event.kind !== 'wrote') return null
     for (const write of event.writes) {
+      if (restoredIn(write, marks, event.node) !== null) continue
       // A row that is known to be chosen (ballot null) is no vote.
       const ballot = voteIn(write)?.vote.ballot ?? promisedIn(write)
       const found =
@@ -465,6 +459,27 @@ const clearedIsCovered = invariant('MP7', 'MPAXOS-14', (context) => {
   }
 })
 
+const damageTakesNothingBack = invariant('MP8', 'MPAXOS-16, MPAXOS-17', () => {
+  const marks = new OpenMarks()
+  return (event) => {
+    marks.see(event)
+    if (event.kind === 'sent' && (event.message.type === 'Prepare' || event.message.type === 'Promise')) {
+      const mark = marks.first(event.from)
+      return (
+        mark &&
+        violation('MP8', { node: event.from, table: mark.table, key: mark.key }, [mark.event, event.seq])
+      )
+    }
+    if (event.kind !== 'wrote') return null
+    for (const write of event.writes) {
+      const vote = restoredIn(write, marks, event.node)
+      if (vote?.isSame === false)
+        return violation('MP8.other', { node: event.node, slot: vote.slot }, [vote.event, event.seq])
+    }
+    return null
+  }
+})
+
 export const invariants: readonly Invariant[] = [
   oneValuePerBallot,
   promiseMonotonic,
@@ -478,4 +493,5 @@ export const invariants: readonly Invariant[] = [
   noOpOnlyInHoles,
   atMostOnce,
   clearedIsCovered,
+  damageTakesNothingBack,
 ]

@@ -6,7 +6,7 @@ import { durability } from './durability.ts'
 import { invariants } from './invariants.ts'
 import { notes, type Command, type PaxosMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
-import { create } from './recovery.ts'
+import { create, identifierOf } from './recovery.ts'
 import type { PaxosState } from './state.ts'
 import { step } from './step.ts'
 
@@ -17,6 +17,7 @@ export const multiPaxos: Protocol<PaxosState, PaxosMessage> = {
   durability,
   invariants,
   twist,
+  identifierOf,
   create,
   step,
   describe,

@@ -1,6 +1,6 @@
 import type { Json } from '../../base/json.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
-import { roleNotes, type NoteTableOf, type RoleNote } from '../../model/note.ts'
+import { repairNotes, roleNotes, type NoteTableOf, type RepairNote, type RoleNote } from '../../model/note.ts'
 import type { Operation } from '../../model/operation.ts'
 
 /** A ballot belongs to one node for ever; ballots of all nodes are totally ordered: round first, then node. */
@@ -25,7 +25,9 @@ export type Command = {
 } | null
 
 /** A client never uses a number twice, so client and number stand for the operation too. */
-export function sameCommand(a: Command, b: Command): boolean {
+export type CommandId = { readonly client: ClientId; readonly seq: number } | null
+
+export function sameCommand(a: CommandId, b: CommandId): boolean {
   if (a === null || b === null) return a === b
   return a.client === b.client && a.seq === b.seq
 }
@@ -33,6 +35,9 @@ export function sameCommand(a: Command, b: Command): boolean {
 /** What an acceptor holds for a slot: its last vote, or, with ballot null, a value that it knows to be chosen. */
 export type Vote = { readonly ballot: Ballot | null; readonly command: Command }
 export type ReportedVote = Vote & { readonly slot: number }
+
+/** What is left of a vote whose row is damaged. */
+export type VoteId = { readonly ballot: Ballot | null; readonly command: CommandId }
 
 /**
  * Slots count from 1. `chosenUpTo`: every slot up to here is chosen, and the sender has executed it.
@@ -93,12 +98,16 @@ export type PaxosMessage =
       readonly sessions: Json
       readonly chosenUpTo: number
     }
+  /** A Learn that asks for whatever is held for these damaged slots, too. */
+  | { readonly type: 'RepairRequest'; readonly fromSlot: number; readonly slots: readonly number[] }
+  | { readonly type: 'RepairResponse'; readonly votes: readonly ReportedVote[] }
 
 export type MessageOf<T extends PaxosMessage['type']> = PaxosMessage & { readonly type: T }
 
 /** Facts for the trace. `executed` holds the very commands, not copies: a note costs nothing on the way of a command. */
 export type PaxosNote =
   | RoleNote
+  | RepairNote
   | { readonly kind: 'restored'; readonly executed: number; readonly votes: number }
   | { readonly kind: 'suspected'; readonly leader: NodeId | null; readonly ballot: Ballot }
   | { readonly kind: 'preempted'; readonly ballot: Ballot; readonly by: Ballot }
@@ -117,6 +126,7 @@ export type DoneTag =
 /** The plain fields of its notes. */
 export const notes = {
   ...roleNotes,
+  ...repairNotes,
   restored: { executed: 'number', votes: 'number' },
   suspected: { leader: 'text' },
   preempted: {},

@@ -1,5 +1,5 @@
 import { ruleTable, type Mistake } from '../rule-table.ts'
-import { compareBallots, type Ballot, type Vote } from './messages.ts'
+import { compareBallots, sameCommand, type Ballot, type CommandId, type Vote } from './messages.ts'
 
 /** The decisions that people get wrong, each a small function; a mutant is the right set with one of them replaced. */
 export interface Rules {
@@ -23,6 +23,10 @@ export interface Rules {
   readonly confirmsReads: boolean
   /** The slot up to which the log may be cleared. */
   clearableUpTo(snapshotSlot: number, executedByAll: number, slotsKept: number, executed: number): number
+  /** Whether a vote whose row is damaged must come back before the node promises again. */
+  readonly missesDamagedVotes: boolean
+  /** Whether what a peer holds for a slot may take the place of what was lost there. */
+  isCopy(lost: CommandId, offered: CommandId): boolean
 }
 
 const right: Rules = {
@@ -37,6 +41,8 @@ const right: Rules = {
   confirmsReads: true,
   clearableUpTo: (snapshotSlot, executedByAll, slotsKept) =>
     Math.max(Math.min(snapshotSlot, executedByAll), snapshotSlot - slotsKept),
+  missesDamagedVotes: true,
+  isCopy: sameCommand,
 }
 
 const mistakes: readonly Mistake<Rules>[] = [
@@ -138,6 +144,22 @@ const mistakes: readonly Mistake<Rules>[] = [
     changes: {
       clearableUpTo: (_snapshotSlot, _executedByAll, _slotsKept, executed) => executed,
     },
+  },
+  {
+    name: 'takes-damage-for-no-vote',
+    id: null,
+    breaks: ['MPAXOS-16'],
+    caughtBy: ['MP8', 'P5'],
+    storm: { nodes: 3, faults: ['torn-write', 'rollback', 'crash', 'partition'] },
+    changes: { missesDamagedVotes: false },
+  },
+  {
+    name: 'repairs-from-any-vote',
+    id: null,
+    breaks: ['MPAXOS-17'],
+    caughtBy: ['MP8'],
+    storm: { nodes: 3, faults: ['truncation', 'rollback', 'partition'] },
+    changes: { isCopy: () => true },
   },
 ]
 

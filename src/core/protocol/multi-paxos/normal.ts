@@ -206,13 +206,12 @@ function castVotes(
     durable.promised = ballot
     writes.push({ kind: 'put', table: 'acceptor', key: 'self', value: acceptorRow(state) })
   }
+  // What a lost snapshot covered is chosen, although this node has not executed it again.
+  const closedUpTo = Math.max(durable.clearedUpTo, state.volatile.repair?.snapshotSlot ?? 0)
   commands.forEach((command, i) => {
     const slot = fromSlot + i
     const old = durable.slots.get(slot)
-    if (
-      slot <= durable.clearedUpTo ||
-      (old !== undefined && (old.ballot === null || sameBallot(old.ballot, ballot)))
-    )
+    if (slot <= closedUpTo || (old !== undefined && (old.ballot === null || sameBallot(old.ballot, ballot))))
       return
     // A beaten ballot may come late to a node that learned the winner without promising it. Others learn from this row.
     const isBeaten =

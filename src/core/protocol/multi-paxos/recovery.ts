@@ -1,4 +1,6 @@
-import type { DiskImage } from '../../model/durable.ts'
+import type { Json } from '../../base/json.ts'
+import { damagedRows, damageOf, doubledRow } from '../../model/damage.ts'
+import type { DiskImage, DurableWrite, Key } from '../../model/durable.ts'
 import { row, rowsByIndex } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { AdminCommand } from '../../model/input.ts'
@@ -6,21 +8,32 @@ import { restoreSessions, sessionsSnapshot } from '../../model/session.ts'
 import { restoreStore, storeFor, storeSnapshot } from '../../model/store.ts'
 import type { NodeContext } from '../contract.ts'
 import { armSuspicion, leadWhenPromised, tellRole } from './change.ts'
-import { sameCommand, type Ballot, type Command, type MessageOf, type Vote } from './messages.ts'
-import { rulesOf } from './mutants.ts'
-import { answer, executeChosen } from './normal.ts'
+import { snapshotSlotOf } from './durability.ts'
+import { sameCommand, type Ballot, type Command, type MessageOf, type Vote, type VoteId } from './messages.ts'
+import { rulesOf, type Rules } from './mutants.ts'
+import { answer, executeChosen, flush, propose } from './normal.ts'
 import {
+  acceptorRow,
   note,
   sendEarly,
   settingsOf,
   type Durable,
   type Effects,
   type PaxosState,
+  type Repair,
   type Snapshot,
 } from './state.ts'
 
-/** Values in one answer to Learn at most. */
+/** Values in one answer to Learn or RepairRequest at most. */
 const chosenSlotsMax = 512
+
+/** MPAXOS-16: the ledger has the promise a second time, which command each vote was for, and how far the snapshot reached. */
+export function identifierOf(table: string, _key: Key, value: Json): Json {
+  if (table === 'acceptor') return value
+  if (table === 'snapshot') return { slot: (value as unknown as Snapshot).slot }
+  const { ballot, command } = value as unknown as Vote
+  return { ballot, command: command && { client: command.client, seq: command.seq } }
+}
 
 /** A node with that disk. Its snapshot is executed; of later slots it knows its votes, not what was chosen. */
 export function create(context: NodeContext, disk: DiskImage): PaxosState {
@@ -49,25 +62,38 @@ export function create(context: NodeContext, disk: DiskImage): PaxosState {
       waiting: new Map(),
       executedByAll: 0,
       asked: null,
+      repair: repairFrom(disk, rules),
     },
   }
 }
 
 function durableFrom(disk: DiskImage): Durable {
-  const acceptor = row(disk, 'acceptor', 'self') as {
+  const acceptor = doubledRow(disk, 'acceptor', 'self') as {
     readonly promised: Ballot | null
     readonly maxRound: number
   } | null
-  const snapshot = row(disk, 'snapshot', 'latest') as Snapshot | null
+  const latest = row(disk, 'snapshot', 'latest') as Snapshot | null
+  const snapshot = damageOf(latest) === null ? latest : null
   const slots = rowsByIndex(disk, 'slots') as unknown as [number, Vote][]
   const first = slots[0]?.[0] ?? Infinity
   return {
     promised: acceptor?.promised ?? null,
     maxRound: acceptor?.maxRound ?? 0,
-    slots: new Map(slots),
+    slots: new Map(slots.filter(([, vote]) => damageOf(vote) === null)),
     snapshot,
     clearedUpTo: Math.min(first - 1, snapshot?.slot ?? 0),
   }
+}
+
+function repairFrom(disk: DiskImage, rules: Rules): Repair | null {
+  const rows = damagedRows(disk).length
+  if (rows === 0) return null
+  const votes = new Map<number, VoteId>()
+  for (const [slot, value] of rowsByIndex(disk, 'slots')) {
+    const damage = damageOf(value)
+    if (damage !== null && rules.missesDamagedVotes) votes.set(slot, damage.identifier as VoteId)
+  }
+  return { rows, votes, snapshotSlot: snapshotSlotOf(disk) }
 }
 
 export function onStarted(state: PaxosState, nowUs: number, effects: Effects): void {
@@ -77,8 +103,105 @@ export function onStarted(state: PaxosState, nowUs: number, effects: Effects): v
   for (const slot of volatile.chosen) if (slot <= volatile.executed) volatile.chosen.delete(slot)
   note(effects, { kind: 'restored', executed: volatile.executed, votes: durable.slots.size })
   tellRole(state, effects)
+  if (volatile.repair !== null) beginRepair(state, volatile.repair, effects)
   executeChosen(state, effects)
   armSuspicion(state, 0, effects)
+}
+
+/** First what needs nobody's help: snapshot and log stand in for each other, and the ledger has promise and no-ops (MPAXOS-17). */
+function beginRepair(state: PaxosState, repair: Repair, effects: Effects): void {
+  const { volatile, durable } = state
+  note(effects, { kind: 'repairing', rows: repair.rows })
+  effects.push({
+    kind: 'persist',
+    writes: [{ kind: 'put', table: 'acceptor', key: 'self', value: acceptorRow(state) }],
+  })
+  const lost = [...repair.votes]
+  clearUpTo(state, lost.findLast(([slot]) => slot <= volatile.executed)?.[0] ?? 0, effects)
+  for (const slot of durable.slots.keys())
+    if (slot > volatile.executed && slot <= repair.snapshotSlot) volatile.chosen.add(slot)
+  const noOps = lost.filter(([slot, { command }]) => command === null && slot > durable.clearedUpTo)
+  const votes = noOps.map(([slot, { ballot }]) => ({ slot, ballot, command: null }))
+  onRepairResponse(state, { type: 'RepairResponse', votes }, effects)
+  endRepairWhenWhole(state, effects)
+  askForRepair(state, effects)
+}
+
+/** Asks everybody: there may be no proposer before this node is whole. */
+export function askForRepair(state: PaxosState, effects: Effects): void {
+  const { repair, executed } = state.volatile
+  if (repair === null) return
+  const slots = [...repair.votes.keys()].slice(0, chosenSlotsMax)
+  for (const to of state.peers)
+    sendEarly(effects, to, { type: 'RepairRequest', fromSlot: executed + 1, slots })
+}
+
+/** A vote that nobody else has can only be outvoted: so a proposer does not wait for clients to reach its slot (MPAXOS-17). */
+export function onRepairRequest(
+  state: PaxosState,
+  from: NodeId,
+  { fromSlot, slots }: MessageOf<'RepairRequest'>,
+  nowUs: number,
+  effects: Effects,
+): void {
+  const votes = slots.flatMap((slot) => {
+    const vote = state.durable.slots.get(slot)
+    return vote === undefined ? [] : [{ slot, ...vote }]
+  })
+  if (votes.length > 0) sendEarly(effects, from, { type: 'RepairResponse', votes })
+  onLearn(state, from, fromSlot, effects)
+  const { role } = state.volatile
+  const lastSlot = slots.at(-1) ?? 0
+  if (role.kind !== 'leader' || lastSlot < role.nextSlot) return
+  const unused = Array.from({ length: lastSlot - role.nextSlot + 1 }, (_, i) => role.nextSlot + i)
+  note(effects, { kind: 'filled', ballot: role.ballot, slots: unused })
+  propose(
+    state,
+    role,
+    unused.map(() => null),
+    effects,
+  )
+  flush(state, role, nowUs, effects)
+}
+
+/** A copy gives the command, the ledger the ballot: the vote is again what it was (MPAXOS-17). */
+export function onRepairResponse(
+  state: PaxosState,
+  { votes }: MessageOf<'RepairResponse'>,
+  effects: Effects,
+): void {
+  const { repair, chosen } = state.volatile
+  if (repair === null) return
+  const writes: DurableWrite[] = []
+  for (const { slot, command } of votes) {
+    const lost = repair.votes.get(slot)
+    if (lost === undefined || !state.rules.isCopy(lost.command, command)) continue
+    const value = { ballot: lost.ballot, command }
+    state.durable.slots.set(slot, value)
+    writes.push({ kind: 'put', table: 'slots', key: slot, value })
+    if (lost.ballot === null || slot <= repair.snapshotSlot) chosen.add(slot)
+  }
+  if (writes.length > 0) effects.push({ kind: 'persist', writes })
+  executeChosen(state, effects)
+}
+
+/** Any message may have brought a copy, a later vote, a chosen value or a snapshot in the place of what was lost. */
+export function endRepairWhenWhole(state: PaxosState, effects: Effects): void {
+  const { volatile, durable } = state
+  if (volatile.repair === null) return
+  const { votes, snapshotSlot } = volatile.repair
+  for (const slot of votes.keys())
+    if (slot <= durable.clearedUpTo || durable.slots.has(slot)) votes.delete(slot)
+  if (isBehindLostSnapshot(state)) return
+  if (durable.snapshot === null && snapshotSlot > 0) takeSnapshot(state, effects)
+  if (votes.size > 0) return
+  volatile.repair = null
+  note(effects, { kind: 'whole' })
+}
+
+/** An earlier snapshot in the place of the damaged one would hide, after the next crash, that anything is missing. */
+function isBehindLostSnapshot({ volatile }: PaxosState): boolean {
+  return volatile.executed < (volatile.repair?.snapshotSlot ?? 0)
 }
 
 /** Asks for chosen values from the first one missing, at most once a heartbeat from the same node. */
@@ -91,9 +214,8 @@ export function askForChosen(state: PaxosState, peer: NodeId, nowUs: number, eff
 }
 
 /** Tells what is chosen: the values while they are held, else the snapshot that covers them (MPAXOS-14). */
-export function onLearn(state: PaxosState, from: NodeId, learn: MessageOf<'Learn'>, effects: Effects): void {
+export function onLearn(state: PaxosState, from: NodeId, fromSlot: number, effects: Effects): void {
   const { durable, volatile } = state
-  const { fromSlot } = learn
   const chosenUpTo = volatile.executed
   const commands: Command[] = []
   const toSlot = Math.min(chosenUpTo, fromSlot + chosenSlotsMax - 1)
@@ -153,7 +275,7 @@ export function onSnapshot(
     volatile.executed = slot
     for (const chosen of volatile.chosen) if (chosen <= slot) volatile.chosen.delete(chosen)
     for (const held of durable.slots.keys()) if (held <= slot) durable.slots.delete(held)
-    keepSnapshot(state, { slot, store, sessions }, effects)
+    if (!isBehindLostSnapshot(state)) keepSnapshot(state, { slot, store, sessions }, effects)
     durable.clearedUpTo = slot
     effects.push({ kind: 'persist', writes: [{ kind: 'deleteUpTo', table: 'slots', key: slot }] })
     note(effects, { kind: 'snapshotInstalled', slot, from })
@@ -189,6 +311,7 @@ export function snapshotWhenDue(state: PaxosState, effects: Effects): void {
 }
 
 function takeSnapshot(state: PaxosState, effects: Effects): void {
+  if (isBehindLostSnapshot(state)) return
   const { volatile, durable } = state
   const { executed: slot, store, sessions } = volatile
   keepSnapshot(state, { slot, store: storeSnapshot(store), sessions: sessionsSnapshot(sessions) }, effects)
@@ -212,6 +335,10 @@ export function clearLog(state: PaxosState, effects: Effects): void {
     settings.slotsKept,
     volatile.executed,
   )
+  clearUpTo(state, upTo, effects)
+}
+
+function clearUpTo({ durable }: PaxosState, upTo: number, effects: Effects): void {
   if (upTo <= durable.clearedUpTo) return
   for (let slot = durable.clearedUpTo + 1; slot <= upTo; slot++) durable.slots.delete(slot)
   durable.clearedUpTo = upTo

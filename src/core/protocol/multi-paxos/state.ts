@@ -7,7 +7,7 @@ import type { Operation } from '../../model/operation.ts'
 import type { Sessions } from '../../model/session.ts'
 import type { Store } from '../../model/store.ts'
 import type { Config } from '../contract.ts'
-import type { Ballot, MessageOf, PaxosMessage, PaxosNote, Vote } from './messages.ts'
+import type { Ballot, MessageOf, PaxosMessage, PaxosNote, Vote, VoteId } from './messages.ts'
 import type { Rules } from './mutants.ts'
 
 /** `acceptor` has one row, `self`; `slots` one row a slot: `{ballot, command}`; `snapshot` one row, `latest`. */
@@ -79,6 +79,18 @@ export interface Volatile {
   executedByAll: number
   /** The last question for chosen values. */
   asked: { readonly peer: NodeId; readonly atUs: number } | null
+  /** Null: the disk is whole. */
+  repair: Repair | null
+}
+
+/** What a damaged disk has lost. */
+export interface Repair {
+  /** How many rows were damaged at the start. */
+  readonly rows: number
+  /** Those that are still to come, in rising order of slot. */
+  readonly votes: Map<number, VoteId>
+  /** How far the last snapshot on disk reached, damaged or not. */
+  readonly snapshotSlot: number
 }
 
 export type Role = { readonly kind: 'follower' } | Candidacy | Leadership

@@ -13,7 +13,16 @@ import {
 import type { DoneTag, PaxosMessage } from './messages.ts'
 import { onAccept, onAccepted, onPersistedVotes, onRequest } from './normal.ts'
 import { onHeartbeatAck } from './read.ts'
-import { onChosen, onCommand, onLearn, onSnapshot, onStarted } from './recovery.ts'
+import {
+  endRepairWhenWhole,
+  onChosen,
+  onCommand,
+  onLearn,
+  onRepairRequest,
+  onRepairResponse,
+  onSnapshot,
+  onStarted,
+} from './recovery.ts'
 import type { Effects, PaxosState } from './state.ts'
 
 /** Where each input goes; nothing else happens here. */
@@ -25,6 +34,7 @@ export function step(state: PaxosState, input: Input<PaxosMessage>): Effects {
       return effects
     case 'received':
       onMessage(state, input.from, input.message, input.nowUs, effects)
+      endRepairWhenWhole(state, effects)
       return effects
     case 'fired':
       if (input.timer === 'heartbeat') onHeartbeatTimer(state, input.nowUs, effects)
@@ -67,9 +77,13 @@ function onMessage(
     case 'HeartbeatAck':
       return onHeartbeatAck(state, from, message, effects)
     case 'Learn':
-      return onLearn(state, from, message, effects)
+      return onLearn(state, from, message.fromSlot, effects)
     case 'Chosen':
       return onChosen(state, from, message, nowUs, effects)
+    case 'RepairRequest':
+      return onRepairRequest(state, from, message, nowUs, effects)
+    case 'RepairResponse':
+      return onRepairResponse(state, message, effects)
     case 'Snapshot':
       return onSnapshot(state, from, message, nowUs, effects)
     default:

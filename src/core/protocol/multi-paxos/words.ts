@@ -23,6 +23,8 @@ export function explain(note: Note, node: NodeId): Sentence | null {
       return sentence(`multi-paxos.note.${fact.kind}`, { node, slots, ballot: text(fact.ballot) })
     }
     case 'executed':
+    case 'repairing':
+    case 'whole':
       return null
     case 'snapshotTaken':
       return sentence('multi-paxos.note.snapshotTaken', { node, slot: fact.slot, cleared: fact.clearedUpTo })
@@ -83,6 +85,8 @@ export const words: Words = {
     'multi-paxos.message.Learn': 'question for chosen values',
     'multi-paxos.message.Chosen': 'chosen values',
     'multi-paxos.message.Snapshot': 'snapshot',
+    'multi-paxos.message.RepairRequest': 'question for what a disk has lost',
+    'multi-paxos.message.RepairResponse': 'copies of lost votes',
     'multi-paxos.note.leads': '{node} is the {role}: a quorum promised its ballot',
     'multi-paxos.note.follows': '{node} is now {role}',
     'multi-paxos.note.restored':
@@ -117,6 +121,7 @@ export const words: Words = {
     'multi-paxos.invariant.MP5': 'A no-op only where the quorum reported no vote',
     'multi-paxos.invariant.MP6': 'A command takes effect at most once, and every answer is the one result',
     'multi-paxos.invariant.MP7': 'A cleared slot is chosen, covered by a snapshot and held by a majority',
+    'multi-paxos.invariant.MP8': 'A damaged disk takes back no vote and changes none',
     'multi-paxos.violation.P3': 'Slot {slot} got two values in ballot {ballot}: {first} and {second}',
     'multi-paxos.violation.P4': '{node} had promised ballot {promised} and went back to {ballot}',
     'multi-paxos.violation.P5':
@@ -134,6 +139,10 @@ export const words: Words = {
     'multi-paxos.violation.MP6':
       '{client} was told {second} for its operation {seq}, whose one result is {first}',
     'multi-paxos.violation.MP7': '{node} cleared its log up to slot {slot}: {reason}',
+    'multi-paxos.violation.MP8':
+      '{node} takes part in phase 1 while row {key} of its table {table} is still damaged',
+    'multi-paxos.violation.MP8.other':
+      '{node} repaired its vote for slot {slot} with a command that it never voted for',
     'multi-paxos.reason.noQuorum': 'no quorum has promised it',
     'multi-paxos.reason.notCovered': 'the promises do not cover this slot',
     'multi-paxos.reason.knownChosen': 'its quorum knew the slot to be chosen',
@@ -159,6 +168,9 @@ export const words: Words = {
       'A replica executes a chosen slot although an earlier one is still open',
     'multi-paxos.mutant.answers-reads-locally':
       'A proposer answers reads at once, even when it has been deposed without knowing',
+    'multi-paxos.mutant.takes-damage-for-no-vote': 'A vote that was torn or rolled back counts as never cast',
+    'multi-paxos.mutant.repairs-from-any-vote':
+      'A damaged vote is replaced by whatever a peer holds for that slot',
     'multi-paxos.mutant.clears-what-it-executed':
       'A replica clears its log without a snapshot and before the others have executed it',
   },
@@ -198,6 +210,8 @@ export const words: Words = {
     'multi-paxos.message.Learn': '询问已选定的值',
     'multi-paxos.message.Chosen': '已选定的值',
     'multi-paxos.message.Snapshot': '快照',
+    'multi-paxos.message.RepairRequest': '询问磁盘丢失的内容',
+    'multi-paxos.message.RepairResponse': '丢失投票的副本',
     'multi-paxos.note.leads': '{node} 成为{role}：法定人数已承诺它的提案编号',
     'multi-paxos.note.follows': '{node} 现在是{role}',
     'multi-paxos.note.restored': '{node} 从磁盘恢复了到槽位 {executed} 为止的快照和 {votes} 张投票',
@@ -226,6 +240,7 @@ export const words: Words = {
     'multi-paxos.invariant.MP5': '只有法定人数没有报告任何投票的槽位才填空操作',
     'multi-paxos.invariant.MP6': '一条命令至多生效一次，所有应答都是同一个结果',
     'multi-paxos.invariant.MP7': '被清理的槽位已经选定、被快照覆盖，并由多数节点持有',
+    'multi-paxos.invariant.MP8': '磁盘损坏不会收回或改变任何投票',
     'multi-paxos.violation.P3': '槽位 {slot} 在提案编号 {ballot} 中得到两个值：{first} 和 {second}',
     'multi-paxos.violation.P4': '{node} 已承诺提案编号 {promised}，却退回到 {ballot}',
     'multi-paxos.violation.P5':
@@ -239,6 +254,8 @@ export const words: Words = {
     'multi-paxos.violation.MP5': '提案编号 {ballot} 用空操作填补槽位 {slot}，而其法定人数报告的是 {first}',
     'multi-paxos.violation.MP6': '{client} 的操作 {seq} 得到的答复是 {second}，而唯一的结果是 {first}',
     'multi-paxos.violation.MP7': '{node} 把日志清理到槽位 {slot}：{reason}',
+    'multi-paxos.violation.MP8': '{node} 的表 {table} 中 {key} 这一行仍然损坏，它却参与了第一阶段',
+    'multi-paxos.violation.MP8.other': '{node} 修复槽位 {slot} 的投票时，填入了它从未投过的命令',
     'multi-paxos.reason.noQuorum': '没有法定人数承诺过它',
     'multi-paxos.reason.notCovered': '承诺没有覆盖这个槽位',
     'multi-paxos.reason.knownChosen': '其法定人数知道该槽位已经选定',
@@ -257,6 +274,8 @@ export const words: Words = {
     'multi-paxos.mutant.counts-an-answer-twice': '同一个接受者的重复应答被算作两次',
     'multi-paxos.mutant.executes-past-a-gap': '前面的槽位尚未选定，副本就执行了后面的槽位',
     'multi-paxos.mutant.answers-reads-locally': '主提议者立即应答读请求，即使它已在不知情时被取代',
+    'multi-paxos.mutant.takes-damage-for-no-vote': '把被撕裂或回滚的投票当作从未投过',
+    'multi-paxos.mutant.repairs-from-any-vote': '不加核对，就用其他节点在该槽位上的内容替换损坏的投票',
     'multi-paxos.mutant.clears-what-it-executed': '副本没有快照、也不等其他副本执行，就清理了日志',
   },
 }

@@ -1,0 +1,45 @@
+import type { Json } from '../base/json.ts'
+import { damageOf } from '../model/damage.ts'
+import { applyWrite, emptyDisk, row, type DiskImage, type Key, type Row } from '../model/durable.ts'
+import type { NodeId } from '../model/identity.ts'
+import type { TraceEvent } from './event.ts'
+import { safeWrites } from './safe-writes.ts'
+
+/** What the ledger says of a damaged row, and the event that found it. */
+export type OpenMark = { readonly identifier: Json; readonly event: number }
+
+/** The damaged rows of every node that no safe write has replaced yet. A run without damage pays nothing for it. */
+export class OpenMarks {
+  readonly #marks = new Map<NodeId, DiskImage>()
+  readonly #seeWrites = safeWrites((node, write) => {
+    const marks = this.#marks.get(node)!
+    if (write.kind === 'put') marks.get(write.table)?.delete(write.key)
+    else applyWrite(marks, write)
+  })
+
+  see(event: TraceEvent): void {
+    if (event.kind === 'wiped') this.#marks.delete(event.node)
+    if (this.#marks.size > 0 && 'node' in event && this.#marks.has(event.node)) this.#seeWrites(event)
+    if (event.kind !== 'damaged') return
+    const marks = this.#marks.get(event.node) ?? emptyDisk({})
+    this.#marks.set(event.node, marks)
+    for (const write of event.writes) {
+      if (write.kind !== 'put') continue
+      const damage = damageOf(write.value)
+      if (damage !== null)
+        applyWrite(marks, { ...write, value: { identifier: damage.identifier, event: event.seq } })
+    }
+  }
+
+  at(node: NodeId, table: string, key: Key): OpenMark | null {
+    const marks = this.#marks.get(node)
+    return marks === undefined ? null : (row(marks, table, key) as OpenMark | null)
+  }
+
+  /** Null: the node's disk is whole. */
+  first(node: NodeId): (Row & OpenMark) | null {
+    for (const [table, rows] of this.#marks.get(node) ?? [])
+      for (const [key, mark] of rows) return { table, key, ...(mark as OpenMark) }
+    return null
+  }
+}
