@@ -24,6 +24,8 @@ const messages = {
   ViewChange: 'vote',
   NewView: 'vote answer',
   State: 'move',
+  RepairRequest: 'move',
+  RepairResponse: 'move answer',
   Status: 'life',
 } satisfies MessagePurposes<PbftMessage>
 
@@ -42,6 +44,7 @@ export const pbftCard: Card = {
     // Late messages, then view changes whose time-outs double: one to each dead primary, one to agree on the number.
     recoveryMs: (config) => 600 + 8 * Number(config['viewChangeMs']),
     quorum: '⌈(n + f + 1) / 2⌉ of n',
+    repairs: true,
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 13, default: 4 },

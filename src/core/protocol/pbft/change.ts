@@ -239,11 +239,16 @@ export function provesStable(rank: Rank, proof: readonly Checkpoint[]): boolean 
   )
 }
 
+/** The primary of its view signed it, and the request beside it is the one meant. */
+export function provesOrdered(rank: Rank, prePrepare: PrePrepare): boolean {
+  const { view, digest, request, from } = prePrepare
+  return from === primaryOf(rank, view) && fits(digest, request) && isSigned(prePrepare, rank.authenticator)
+}
+
 /** PBFT-5, for others to check. */
-function provesPrepared(rank: Rank, { prePrepare, prepares }: Certificate): boolean {
-  const { view, seq, digest, request, from } = prePrepare
-  const primary = primaryOf(rank, view)
-  if (from !== primary || !fits(digest, request) || !isSigned(prePrepare, rank.authenticator)) return false
+export function provesPrepared(rank: Rank, { prePrepare, prepares }: Certificate): boolean {
+  const { view, seq, digest, from: primary } = prePrepare
+  if (!provesOrdered(rank, prePrepare)) return false
   if (!areDistinct(prepares, rank.quorum - 1, rank.nodes.length)) return false
   return prepares.every((one) => {
     if (one.from === primary || one.view !== view || one.seq !== seq || one.digest !== digest) return false

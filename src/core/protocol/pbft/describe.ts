@@ -10,8 +10,13 @@ const logRowsMax = 50
 export function describe(state: PbftState): NodeView {
   const { durable, volatile } = state
   const { view, active, stable } = durable
-  const leads = active && isPrimary(state)
-  const last = Math.max(volatile.executed, stable.seq, ...durable.log.keys())
+  const leads = active && isPrimary(state) && volatile.repair === null
+  const last = Math.max(
+    volatile.executed,
+    stable.seq,
+    ...durable.log.keys(),
+    ...(volatile.repair?.log.keys() ?? []),
+  )
   return {
     role: `pbft.role.${leads ? 'primary' : active ? 'backup' : 'changing'}`,
     shape: leads ? 'leader' : active ? 'follower' : 'candidate',
@@ -79,6 +84,14 @@ function logRows(state: PbftState, last: number): LogRow[] {
   const { durable, volatile } = state
   const rows: LogRow[] = []
   for (let seq = last; seq > durable.stable.seq && rows.length < logRowsMax; seq--) {
+    const lost = volatile.repair?.log.get(seq)
+    if (lost !== undefined)
+      rows.push({
+        index: seq,
+        epoch: `${(lost.accepted ?? lost.prepared)?.view ?? ''}`,
+        text: '???',
+        status: 'tentative',
+      })
     const entry = durable.log.get(seq)
     const order = entry?.accepted ?? entry?.prepared?.prePrepare
     if (entry === undefined || order === undefined) continue
@@ -100,6 +113,7 @@ function orderText(order: Order): string {
 
 function troubleOf(state: PbftState): Sentence | null {
   const { durable, volatile, quorum } = state
+  if (volatile.repair !== null) return sentence('trace.repairs')
   if (!durable.active) {
     const found = complaints(state)
     const values = { view: durable.view, found, quorum, primary: primaryOf(state, durable.view) }

@@ -1,15 +1,16 @@
-import { row, type DiskImage } from '../../model/durable.ts'
+import type { Json } from '../../base/json.ts'
+import { row, type DiskImage, type Key } from '../../model/durable.ts'
 import type { Message } from '../../model/message.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { Checkpoint, Commit, NewView, PrePrepare, Prepare, ViewChange } from './messages.ts'
-import type { Entry, Snapshot, Stable } from './state.ts'
+import type { Durable, Entry, EntryId, OrderId, Snapshot, Stable } from './state.ts'
 
 type Row = Pick<Entry, 'accepted' | 'prepared'>
 
 /**
  * PBFT-16: Q and P, the view and the checkpoints. A replica may send again what another one signed; only what it
  * signs itself binds it. Answers to clients have no row: what is committed rests on the certificates of a quorum.
- * Forward, Status and State promise nothing.
+ * Forward, Status, State and repairs promise nothing.
  */
 export const durability: readonly DurabilityRule[] = [
   { message: 'PrePrepare', rule: 'PBFT-16', missing: acceptedMissing },
@@ -19,6 +20,21 @@ export const durability: readonly DurabilityRule[] = [
   { message: 'ViewChange', rule: 'PBFT-16', missing: viewMissing },
   { message: 'NewView', rule: 'PBFT-16', missing: viewMissing },
 ]
+
+/** PBFT-17: what the ledger keeps of a row. The new-view holds requests, and others can show it: it is left out. */
+export function identifierOf(table: string, key: Key, value: Json): Json {
+  if (table === 'log') return entryIdOf(value)
+  if (table === 'snapshots') return { digest: (value as unknown as Snapshot).digest }
+  if (key === 'stable') return value
+  const { view, active } = value as unknown as Durable
+  return { view, active }
+}
+
+export function entryIdOf(value: Json): EntryId {
+  const { accepted, prepared } = value as unknown as Row
+  const idOf = ({ view, digest }: PrePrepare): OrderId => ({ view, digest })
+  return { accepted: accepted && idOf(accepted), prepared: prepared && idOf(prepared.prePrepare) }
+}
 
 function stableSeq(disk: DiskImage): number {
   return (row(disk, 'replica', 'stable') as unknown as Stable | null)?.seq ?? 0
@@ -61,6 +77,6 @@ function viewMissing(message: Message, disk: DiskImage, sender: string): string 
   return found >= view ? null : `the view is ${found} on disk, not ${view}`
 }
 
-function textOf(accepted: { readonly view: number; readonly digest: string } | null): string {
+function textOf(accepted: OrderId | null): string {
   return accepted === null ? 'nothing' : `${accepted.digest} of view ${accepted.view}`
 }

@@ -5,7 +5,9 @@ import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { Violation } from '../../model/verdict.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
+import { OpenMarks } from '../../trace/open-marks.ts'
 import { safeWrites } from '../../trace/safe-writes.ts'
+import { entryIdOf } from './durability.ts'
 import {
   digestOf,
   type Certificate,
@@ -16,7 +18,7 @@ import {
   type ViewChange,
 } from './messages.ts'
 import { chooseOrders } from './mutants.ts'
-import { faultsOf, quorumOf } from './state.ts'
+import { faultsOf, quorumOf, type EntryId } from './state.ts'
 
 /*
  * The rules as folds over the trace. They speak of correct replicas: a node that a fault makes a traitor is left out
@@ -393,6 +395,42 @@ const soundCertificates = invariant('B10', 'PBFT-5', ({ quorum, primary }) => (e
   return null
 })
 
+const binding = new Set(['PrePrepare', 'Prepare', 'Commit', 'Checkpoint', 'ViewChange', 'NewView'])
+
+/** A replica binds itself to nothing while a row is damaged, and a row comes back with the certificate that it had. */
+const damageTakesNothingBack = invariant('B11', 'PBFT-17, PBFT-18', () => {
+  const marks = new OpenMarks()
+  return (event, traitors) => {
+    marks.see(event)
+    if (event.kind === 'sent') {
+      const mark = marks.first(event.from)
+      if (mark === null || !binding.has(event.message.type) || traitors.has(event.from)) return null
+      const message = `pbft.message.${event.message.type}`
+      return violation(
+        'B11',
+        { node: event.from, message, table: mark.table, key: mark.key },
+        mark.event,
+        event.seq,
+      )
+    }
+    if (event.kind !== 'wrote' || traitors.has(event.node)) return null
+    for (const write of event.writes) {
+      if (write.kind !== 'put' || write.table !== 'log') continue
+      const mark = marks.at(event.node, 'log', write.key)
+      const lost = mark && (mark.identifier as EntryId).prepared
+      if (mark === null || lost === null || (entryIdOf(write.value).prepared?.view ?? -1) >= lost.view)
+        continue
+      return violation(
+        'B11.lost',
+        { node: event.node, seq: write.key, view: lost.view },
+        mark.event,
+        event.seq,
+      )
+    }
+    return null
+  }
+})
+
 export const invariants: readonly Invariant[] = [
   agreement,
   onePrepared,
@@ -404,4 +442,5 @@ export const invariants: readonly Invariant[] = [
   clientQuorum,
   enoughComplaints,
   soundCertificates,
+  damageTakesNothingBack,
 ]

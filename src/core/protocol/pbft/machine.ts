@@ -1,7 +1,7 @@
 import type { Protocol } from '../contract.ts'
 import { pbftCard } from './card.ts'
 import { describe } from './describe.ts'
-import { durability } from './durability.ts'
+import { durability, identifierOf } from './durability.ts'
 import { invariants } from './invariants.ts'
 import { notes, twist, type PbftMessage } from './messages.ts'
 import { mutants, rulesOf } from './mutants.ts'
@@ -20,6 +20,7 @@ export const pbft: Protocol<PbftState, PbftMessage> = {
   notes,
   durability,
   invariants,
+  identifierOf,
   create,
   step,
   describe,

@@ -4,7 +4,7 @@ import { hashOf } from '../../base/hash.ts'
 import type { Json } from '../../base/json.ts'
 import type { Authenticator } from '../../model/authenticator.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
-import { roleNotes, type NoteTableOf, type RoleNote } from '../../model/note.ts'
+import { repairNotes, roleNotes, type NoteTableOf, type RepairNote, type RoleNote } from '../../model/note.ts'
 import type { Operation } from '../../model/operation.ts'
 
 /** What a client asks for; `seq` is the paper's timestamp. */
@@ -100,6 +100,24 @@ export interface State extends Signed {
   readonly sessions: Json
 }
 
+/** The sequence numbers whose rows the sender's disk has lost. */
+export interface RepairRequest extends Signed {
+  readonly type: 'RepairRequest'
+  readonly stable: number
+  readonly log: readonly number[]
+  readonly snapshots: readonly number[]
+  /** It has asked in vain: perhaps nobody has them. */
+  readonly isRepeated: boolean
+}
+
+/** What the sender has there. Nothing of it is taken on its word. */
+export interface RepairResponse extends Signed {
+  readonly type: 'RepairResponse'
+  readonly accepted: readonly PrePrepare[]
+  readonly prepared: readonly Certificate[]
+  readonly snapshots: readonly Pick<State, 'seq' | 'store' | 'sessions'>[]
+}
+
 export type PbftMessage =
   | Forward
   | PrePrepare
@@ -110,6 +128,8 @@ export type PbftMessage =
   | NewView
   | Status
   | State
+  | RepairRequest
+  | RepairResponse
 
 export type MessageOf<T extends PbftMessage['type']> = PbftMessage & { readonly type: T }
 
@@ -133,6 +153,7 @@ export type Refusal =
 /** Facts for the trace. */
 export type PbftNote =
   | RoleNote
+  | RepairNote
   | { readonly kind: 'restored'; readonly view: number; readonly executed: number; readonly held: number }
   | {
       readonly kind: 'refused'
@@ -289,6 +310,9 @@ function boldLie(message: PbftMessage): PbftMessage | null {
       return { ...message, view: message.view + 1, executed: message.executed + 1000 }
     case 'State':
       return { ...message, store: {} }
+    case 'RepairResponse':
+      return { ...message, snapshots: message.snapshots.map((one) => ({ ...one, store: {} })) }
+    case 'RepairRequest':
     case 'Forward':
       return null
     default:
@@ -313,6 +337,9 @@ function damage(message: PbftMessage): PbftMessage | null {
       return { ...message, stable: message.stable + 1000 }
     case 'State':
       return { ...message, seq: message.seq + 1 }
+    case 'RepairResponse':
+      return { ...message, prepared: message.prepared.map((one) => ({ ...one, prepares: [] })) }
+    case 'RepairRequest':
     case 'Forward':
       return null
     default:
@@ -323,6 +350,7 @@ function damage(message: PbftMessage): PbftMessage | null {
 /** The plain fields of its notes. */
 export const notes = {
   ...roleNotes,
+  ...repairNotes,
   restored: { view: 'number', executed: 'number', held: 'number' },
   refused: { from: 'text', type: 'text', reason: 'text' },
   accepted: { view: 'number', seq: 'number', from: 'text', inNewView: 'flag' },

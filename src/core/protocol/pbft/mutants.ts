@@ -36,6 +36,10 @@ export interface Rules {
   complaints(faults: number): number
   /** Equal answers that a client waits for. */
   replies(faults: number): number
+  /** Whether a damaged row of the log must come back before the replica takes part again. */
+  readonly missesDamagedLog: boolean
+  /** Whether such a row is back only with the certificate that it held. */
+  readonly missesCertificate: boolean
 }
 
 /** PBFT-11: O. Above the highest stable checkpoint the prepared digest of the highest view, else the null request. */
@@ -65,6 +69,8 @@ const right: Rules = {
   checksNewView: true,
   complaints: (faults) => faults + 1,
   replies: (faults) => faults + 1,
+  missesDamagedLog: true,
+  missesCertificate: true,
 }
 
 const mistakes: readonly Mistake<Rules>[] = [
@@ -150,6 +156,22 @@ const mistakes: readonly Mistake<Rules>[] = [
     caughtBy: ['B9'],
     storm: { nodes: 4 },
     changes: { complaints: () => 1 },
+  },
+  {
+    name: 'takes-damage-for-an-empty-log',
+    id: null,
+    breaks: ['PBFT-17'],
+    caughtBy: ['B11'],
+    storm: { nodes: 4, faults: ['torn-write', 'rollback', 'crash', 'partition'] },
+    changes: { missesDamagedLog: false },
+  },
+  {
+    name: 'repairs-without-certificate',
+    id: null,
+    breaks: ['PBFT-18'],
+    caughtBy: ['B11'],
+    storm: { nodes: 4, faults: ['truncation', 'rollback', 'partition', 'loss'] },
+    changes: { missesCertificate: false },
   },
 ]
 

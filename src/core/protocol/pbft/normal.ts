@@ -105,16 +105,22 @@ export function orderWaiting(state: PbftState, nowUs: number, effects: Effects):
   const { volatile, durable } = state
   if (!durable.active || !isPrimary(state)) return
   for (const { request, digest } of volatile.waiting.values()) {
-    if (volatile.ordered.has(digest)) continue
-    const seq = volatile.lastOrdered + 1
-    if (!inWindow(state, seq)) return
-    volatile.lastOrdered = seq
-    const { view } = durable
-    const prePrepare = own<PrePrepare>(state, { type: 'PrePrepare', view, seq, digest, request })
-    accept(state, prePrepare, false, nowUs, effects)
-    multicast(state, effects, prePrepare)
-    tryPrepared(state, seq, nowUs, effects)
+    if (!volatile.ordered.has(digest) && !orderNext(state, request, nowUs, effects)) return
   }
+}
+
+/** False: the window is full. */
+export function orderNext(state: PbftState, request: Order, nowUs: number, effects: Effects): boolean {
+  const seq = state.volatile.lastOrdered + 1
+  if (!inWindow(state, seq)) return false
+  state.volatile.lastOrdered = seq
+  const { view } = state.durable
+  const digest = digestOf(request)
+  const prePrepare = own<PrePrepare>(state, { type: 'PrePrepare', view, seq, digest, request })
+  accept(state, prePrepare, false, nowUs, effects)
+  multicast(state, effects, prePrepare)
+  tryPrepared(state, seq, nowUs, effects)
+  return true
 }
 
 /** PBFT-4: from the primary of this view, within the window, whole, the first for its place, and asked for. */

@@ -1,9 +1,11 @@
-import { row, rowsByIndex, type DiskImage, type DurableWrite } from '../../model/durable.ts'
+import { damagedRows, damageOf, doubledRow } from '../../model/damage.ts'
+import { rowsByIndex, type DiskImage, type DurableWrite } from '../../model/durable.ts'
 import type { Json } from '../../base/json.ts'
+import type { NodeId } from '../../model/identity.ts'
 import { restoreSessions, sessionsSnapshot } from '../../model/session.ts'
 import { restoreStore, storeFor, storeSnapshot } from '../../model/store.ts'
 import type { NodeContext } from '../contract.ts'
-import { provesStable, tellRole, viewChangeNow } from './change.ts'
+import { provesOrdered, provesPrepared, provesStable, tellRole, viewChangeNow } from './change.ts'
 import {
   stateDigest,
   type Checkpoint,
@@ -11,14 +13,26 @@ import {
   type Forward,
   type PbftMessage,
   type Prepare,
+  type PrePrepare,
+  type RepairRequest,
+  type RepairResponse,
   type State,
   type Status,
 } from './messages.ts'
-import { rulesOf } from './mutants.ts'
-import { executeCommitted, forgetExecuted, onPersisted, orderWaiting, tryPrepared } from './normal.ts'
+import { rulesOf, type Rules } from './mutants.ts'
 import {
+  executeCommitted,
+  forgetExecuted,
+  onPersisted,
+  orderNext,
+  orderWaiting,
+  tryPrepared,
+} from './normal.ts'
+import {
+  entryAt,
   faultsOf,
   isPrimary,
+  logWrite,
   multicast,
   note,
   own,
@@ -26,10 +40,15 @@ import {
   quorumOf,
   refuse,
   settingsOf,
+  stableWrite,
+  viewWrite,
   type Durable,
   type Effects,
   type Entry,
+  type EntryId,
+  type OrderId,
   type PbftState,
+  type Repair,
   type Snapshot,
   type Stable,
   type Volatile,
@@ -55,14 +74,17 @@ export function create(context: NodeContext, disk: DiskImage): PbftState {
     rules,
     authenticator,
     durable,
-    volatile: volatileFrom(context, durable),
+    volatile: volatileFrom(context, durable, repairFrom(disk, rules)),
   }
 }
 
 function durableFrom(disk: DiskImage): Durable {
-  const own = row(disk, 'replica', 'self') as unknown as Pick<Durable, 'view' | 'active' | 'newView'> | null
-  const stable = row(disk, 'replica', 'stable') as unknown as Stable | null
-  const log = rowsByIndex(disk, 'log').map(([seq, held]): [number, Entry] => {
+  const own = doubledRow(disk, 'replica', 'self') as unknown as Pick<
+    Durable,
+    'view' | 'active' | 'newView'
+  > | null
+  const stable = doubledRow(disk, 'replica', 'stable') as unknown as Stable | null
+  const log = intactRows(disk, 'log').map(([seq, held]): [number, Entry] => {
     const { accepted, prepared } = held as unknown as Pick<Entry, 'accepted' | 'prepared'>
     return [seq, { accepted, prepared, prepares: [], commits: [], committed: false, sinceUs: 0 }]
   })
@@ -72,11 +94,31 @@ function durableFrom(disk: DiskImage): Durable {
     newView: own?.newView ?? null,
     stable: stable ?? { seq: 0, digest: '', proof: [] },
     log: new Map(log),
-    snapshots: new Map(rowsByIndex(disk, 'snapshots') as unknown as [number, Snapshot][]),
+    snapshots: new Map(intactRows(disk, 'snapshots') as unknown as [number, Snapshot][]),
   }
 }
 
-function volatileFrom({ workload }: NodeContext, { snapshots, stable, log }: Durable): Volatile {
+function intactRows(disk: DiskImage, table: string): [number, Json][] {
+  return rowsByIndex(disk, table).filter(([, value]) => damageOf(value) === null)
+}
+
+function repairFrom(disk: DiskImage, rules: Rules): Repair | null {
+  const damaged = damagedRows(disk).filter(({ table }) => table !== 'log' || rules.missesDamagedLog)
+  if (damaged.length === 0) return null
+  const lost = <Id>(name: string): Map<number, Id> =>
+    new Map(
+      damaged
+        .filter(({ table }) => table === name)
+        .map(({ key }) => [key as number, doubledRow(disk, name, key) as Id]),
+    )
+  return { rows: damaged.length, log: lost('log'), snapshots: lost('snapshots'), hasAsked: false }
+}
+
+function volatileFrom(
+  { workload }: NodeContext,
+  { snapshots, stable, log }: Durable,
+  repair: Repair | null,
+): Volatile {
   const executed = Math.max(0, ...snapshots.keys())
   const last = snapshots.get(executed)
   return {
@@ -96,14 +138,27 @@ function volatileFrom({ workload }: NodeContext, { snapshots, stable, log }: Dur
     heardUs: new Map(),
     awaited: -1,
     refusals: 0,
+    repair,
   }
 }
 
-/** Takes up the view where it stood: what was accepted is prepared again, what was prepared is committed again. */
 export function onStarted(state: PbftState, nowUs: number, effects: Effects): void {
   const { durable, volatile } = state
-  const { view, active, log } = durable
+  const { view, log } = durable
   note(effects, { kind: 'restored', view, executed: volatile.executed, held: log.size })
+  if (volatile.repair === null) return takeUpView(state, nowUs, effects)
+  note(effects, { kind: 'repairing', rows: volatile.repair.rows })
+  const writes = [viewWrite(state), stableWrite(state)]
+  effects.push({ kind: 'persist', writes })
+  // Rows that held nothing that still binds need nobody's help.
+  onRepairResponse(state, { from: state.self, accepted: [], prepared: [], snapshots: [] }, nowUs, effects)
+  if (state.volatile.repair !== null) onStatusTimer(state, nowUs, effects)
+}
+
+/** Goes on where it stood: what was accepted is prepared again, what was prepared is committed again. */
+function takeUpView(state: PbftState, nowUs: number, effects: Effects): void {
+  const { durable, volatile } = state
+  const { active, log } = durable
   tellRole(state, effects)
   if (!active) volatile.viewChanges.set(state.self, viewChangeNow(state))
   for (const [seq, snapshot] of durable.snapshots) {
@@ -201,7 +256,7 @@ function makeStable(state: PbftState, stable: Stable, effects: Effects): void {
   volatile.checkpoints.splice(0, Infinity, ...later)
   volatile.lastOrdered = Math.max(volatile.lastOrdered, seq)
   const writes: DurableWrite[] = [
-    { kind: 'put', table: 'replica', key: 'stable', value: stable as unknown as Json },
+    stableWrite(state),
     { kind: 'deleteUpTo', table: 'log', key: seq },
     { kind: 'deleteUpTo', table: 'snapshots', key: seq - 1 },
   ]
@@ -211,25 +266,29 @@ function makeStable(state: PbftState, stable: Stable, effects: Effects): void {
 
 /** PBFT-14: the state at a stable checkpoint, proven by a quorum's signatures, whoever hands it over. */
 export function onState(state: PbftState, message: State, nowUs: number, effects: Effects): void {
-  const { volatile, durable } = state
   const { seq, proof, store, sessions, from } = message
-  if (seq <= durable.stable.seq) return
+  if (seq <= state.durable.stable.seq) return
   const digest = stateDigest(seq, store, sessions)
   const isProven = proof[0]?.seq === seq && proof[0].digest === digest && provesStable(state, proof)
   if (!isProven) return refuse(state, effects, message, 'proof')
-  if (seq > volatile.executed) {
-    volatile.store = restoreStore(store)
-    volatile.sessions = restoreSessions(sessions)
-    volatile.executed = seq
-    volatile.isAstray = false
-    note(effects, { kind: 'transferred', seq, from })
-  }
-  if (durable.snapshots.get(seq)?.digest !== digest)
-    keepSnapshot(state, seq, { digest, store, sessions }, effects)
+  takeOver(state, from, seq, { digest, store, sessions }, effects)
   makeStable(state, { seq, digest, proof }, effects)
   forgetExecuted(state, effects)
   executeCommitted(state, nowUs, effects)
   orderWaiting(state, nowUs, effects)
+  endRepairWhenWhole(state, nowUs, effects)
+}
+
+function takeOver(state: PbftState, from: NodeId, seq: number, snapshot: Snapshot, effects: Effects): void {
+  const { volatile, durable } = state
+  if (seq > volatile.executed) {
+    volatile.store = restoreStore(snapshot.store)
+    volatile.sessions = restoreSessions(snapshot.sessions)
+    volatile.executed = seq
+    volatile.isAstray = false
+    note(effects, { kind: 'transferred', seq, from })
+  }
+  if (durable.snapshots.get(seq)?.digest !== snapshot.digest) keepSnapshot(state, seq, snapshot, effects)
 }
 
 /** PBFT-15: every so often each replica says where it stands, and says again what may have been lost. */
@@ -238,7 +297,8 @@ export function onStatusTimer(state: PbftState, nowUs: number, effects: Effects)
   const { view, active, stable } = durable
   const us = settings.statusUs
   effects.push({ kind: 'setTimer', timer: 'status', fromUs: us, toUs: Math.round(us * 1.2) })
-  const { executed } = volatile
+  const { executed, repair } = volatile
+  if (repair !== null) return askForRepair(state, repair, effects)
   multicast(
     state,
     effects,
@@ -298,4 +358,99 @@ function helpWithOrders(
     if (!isPrimary(state)) send(own<Prepare>(state, { type: 'Prepare', view, seq, digest }))
     if (prepared?.prePrepare.view === view) send(own<Commit>(state, { type: 'Commit', view, seq, digest }))
   }
+}
+
+function askForRepair(state: PbftState, repair: Repair, effects: Effects): void {
+  const request = own<RepairRequest>(state, {
+    type: 'RepairRequest',
+    stable: state.durable.stable.seq,
+    log: [...repair.log.keys()].sort((a, b) => a - b),
+    snapshots: [...repair.snapshots.keys()].sort((a, b) => a - b),
+    isRepeated: repair.hasAsked,
+  })
+  repair.hasAsked = true
+  multicast(state, effects, request)
+}
+
+/** PBFT-18: copies of what is intact here, also when something else is not. */
+export function onRepairRequest(
+  state: PbftState,
+  request: RepairRequest,
+  nowUs: number,
+  effects: Effects,
+): void {
+  const { durable, volatile, settings } = state
+  const send = (message: PbftMessage): void => void effects.push({ kind: 'send', to: request.from, message })
+  if (request.stable < durable.stable.seq) helpWithState(state, send)
+  const accepted = request.log.flatMap((seq) => durable.log.get(seq)?.accepted ?? [])
+  const prepared = request.log.flatMap((seq) => durable.log.get(seq)?.prepared ?? [])
+  const snapshots = [...durable.snapshots]
+    .filter(([seq]) => request.snapshots.includes(seq))
+    .map(([seq, { store, sessions }]) => ({ seq, store, sessions }))
+  if (accepted.length + prepared.length + snapshots.length > 0)
+    send(own<RepairResponse>(state, { type: 'RepairResponse', accepted, prepared, snapshots }))
+  if (!request.isRepeated || !durable.active || !isPrimary(state) || volatile.repair !== null) return
+  // What has no copy becomes garbage at the next checkpoint, which must come without clients too.
+  const last = Math.max(request.log.at(-1) ?? 0, request.snapshots.at(-1) ?? 0)
+  const checkpoint = Math.ceil(last / settings.checkpointEvery) * settings.checkpointEvery
+  while (volatile.lastOrdered < checkpoint) if (!orderNext(state, null, nowUs, effects)) return
+}
+
+type Copies = Omit<RepairResponse, 'type' | 'signature'>
+
+/** PBFT-18: a copy counts when it is what the ledger names, so a traitor may bring it as well as anybody. */
+export function onRepairResponse(state: PbftState, copies: Copies, nowUs: number, effects: Effects): void {
+  const { repair } = state.volatile
+  if (repair === null) return
+  for (const [seq, lost] of repair.log) restoreEntry(state, seq, lost, copies, nowUs, effects)
+  for (const { seq, store, sessions } of copies.snapshots) {
+    const digest = repair.snapshots.get(seq)?.digest
+    if (digest === stateDigest(seq, store, sessions))
+      takeOver(state, copies.from, seq, { digest, store, sessions }, effects)
+  }
+  endRepairWhenWhole(state, nowUs, effects)
+}
+
+function restoreEntry(
+  state: PbftState,
+  seq: number,
+  lost: EntryId,
+  copies: Copies,
+  nowUs: number,
+  effects: Effects,
+): void {
+  const { durable, volatile } = state
+  const is = (id: OrderId | null, one: PrePrepare): boolean =>
+    one.seq === seq && one.view === id?.view && one.digest === id.digest
+  const prepared =
+    lost.prepared &&
+    copies.prepared.find((one) => is(lost.prepared, one.prePrepare) && provesPrepared(state, one))
+  const orders = prepared ? [prepared.prePrepare, ...copies.accepted] : copies.accepted
+  // What it accepted in a view that it has left binds it no more.
+  const accepted =
+    lost.accepted?.view === durable.view
+      ? orders.find((one) => is(lost.accepted, one) && provesOrdered(state, one))
+      : null
+  if (accepted === undefined || (prepared === undefined && state.rules.missesCertificate)) return
+  const entry = entryAt(state, seq, nowUs)
+  entry.accepted = accepted
+  entry.prepared = prepared ?? null
+  volatile.lastOrdered = Math.max(volatile.lastOrdered, seq)
+  effects.push({ kind: 'persist', writes: logWrite(state, seq, entry) })
+}
+
+/** With every row back, or garbage, it is a replica that was down a little longer (PBFT-17). */
+function endRepairWhenWhole(state: PbftState, nowUs: number, effects: Effects): void {
+  const { durable, volatile } = state
+  const { repair } = volatile
+  if (repair === null) return
+  for (const table of ['log', 'snapshots'] as const) {
+    const garbageUpTo = durable.stable.seq - (table === 'log' ? 0 : 1)
+    for (const seq of repair[table].keys())
+      if (seq <= garbageUpTo || durable[table].has(seq)) repair[table].delete(seq)
+  }
+  if (repair.log.size + repair.snapshots.size > 0) return
+  volatile.repair = null
+  note(effects, { kind: 'whole' })
+  takeUpView(state, nowUs, effects)
 }

@@ -143,6 +143,23 @@ export interface Volatile {
   /** The view for which the new-view timer runs. */
   awaited: number
   refusals: number
+  /** Null: the disk is whole. */
+  repair: Repair | null
+}
+
+/** Which pre-prepare it was, at a sequence number that is known. */
+export type OrderId = { readonly view: number; readonly digest: string }
+
+/** What is left of a damaged row of the log. */
+export type EntryId = { readonly accepted: OrderId | null; readonly prepared: OrderId | null }
+
+/** What a damaged disk has lost and is still to come, by sequence number. */
+export interface Repair {
+  /** How many rows were damaged at the start. */
+  readonly rows: number
+  readonly log: Map<number, EntryId>
+  readonly snapshots: Map<number, Pick<Snapshot, 'digest'>>
+  hasAsked: boolean
 }
 
 export interface PbftState {
@@ -210,6 +227,10 @@ export function viewWrite({ durable: { view, active, newView } }: PbftState): Du
     key: 'self',
     value: { view, active, newView } as unknown as Json,
   }
+}
+
+export function stableWrite({ durable }: PbftState): DurableWrite {
+  return { kind: 'put', table: 'replica', key: 'stable', value: durable.stable as unknown as Json }
 }
 
 /** h < seq <= h + L */

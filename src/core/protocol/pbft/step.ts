@@ -5,7 +5,15 @@ import { onNewView, onNewViewTimer, onRequestTimer, onViewChange } from './chang
 import { onCommand } from './membership.ts'
 import { isSigned, type DoneTag, type PbftMessage } from './messages.ts'
 import { onCommit, onForward, onPersisted, onPrepare, onPrePrepare, onRequest } from './normal.ts'
-import { onCheckpoint, onStarted, onState, onStatus, onStatusTimer } from './recovery.ts'
+import {
+  onCheckpoint,
+  onRepairRequest,
+  onRepairResponse,
+  onStarted,
+  onState,
+  onStatus,
+  onStatusTimer,
+} from './recovery.ts'
 import { refuse, type Effects, type PbftState } from './state.ts'
 
 /** Where each input goes; nothing else happens here. */
@@ -22,7 +30,7 @@ export function step(state: PbftState, input: Input<PbftMessage>): Effects {
       onTimer(state, input.timer, input.nowUs, effects)
       return effects
     case 'requested':
-      onRequest(state, input, effects)
+      if (state.volatile.repair === null) onRequest(state, input, effects)
       return effects
     case 'persisted':
       onPersisted(state, input.done as unknown as DoneTag, input.nowUs, effects)
@@ -38,6 +46,9 @@ export function step(state: PbftState, input: Input<PbftMessage>): Effects {
 /** What a replica may send again in the words, and with the signature, of another one. */
 const relayed: readonly PbftMessage['type'][] = ['PrePrepare', 'Checkpoint', 'NewView']
 
+/** PBFT-17: all that a replica hears or says until its disk is whole. */
+const repairing: readonly PbftMessage['type'][] = ['RepairRequest', 'RepairResponse', 'State']
+
 /** PBFT-2: who is not signed as whom it claims to be is not heard. */
 function onReceived(
   state: PbftState,
@@ -50,7 +61,9 @@ function onReceived(
     return refuse(state, effects, message, 'signature')
   if (message.from !== carrier && !relayed.includes(message.type))
     return refuse(state, effects, message, 'sender')
-  state.volatile.heardUs.set(carrier, nowUs)
+  if (state.volatile.repair !== null && !repairing.includes(message.type)) return
+  // Who asks for repair will begin no view, and is worth no more patience than the dead.
+  if (message.type !== 'RepairRequest') state.volatile.heardUs.set(carrier, nowUs)
   if (message.from !== state.self) onMessage(state, message, nowUs, effects)
 }
 
@@ -72,6 +85,10 @@ function onMessage(state: PbftState, message: PbftMessage, nowUs: number, effect
       return onNewView(state, message, nowUs, effects)
     case 'Status':
       return onStatus(state, message, nowUs, effects)
+    case 'RepairRequest':
+      return onRepairRequest(state, message, nowUs, effects)
+    case 'RepairResponse':
+      return onRepairResponse(state, message, nowUs, effects)
     case 'State':
       return onState(state, message, nowUs, effects)
     default:

@@ -46,6 +46,8 @@ export function explain(note: Note, node: NodeId): Sentence | null {
     case 'committed':
     case 'executed':
     case 'stable':
+    case 'repairing':
+    case 'whole':
       return null
     default:
       return unreachable(fact)
@@ -93,6 +95,8 @@ export const words: Words = {
     'pbft.message.NewView': 'new-view',
     'pbft.message.Status': 'status',
     'pbft.message.State': 'state at a checkpoint',
+    'pbft.message.RepairRequest': 'question for what a disk has lost',
+    'pbft.message.RepairResponse': 'copies of lost rows',
     'pbft.note.leads': '{node} is now the {role} of view {view}',
     'pbft.note.follows': '{node} is now {role} (view {view})',
     'pbft.note.restored':
@@ -137,6 +141,7 @@ export const words: Words = {
     'pbft.invariant.B8': 'A client believes what f + 1 replicas answer alike',
     'pbft.invariant.B9': 'A replica joins a view change only on f + 1 complaints',
     'pbft.invariant.B10': 'A certificate holds prepares of a quorum of different replicas for its digest',
+    'pbft.invariant.B11': 'A damaged disk takes back no vote and no certificate',
     'pbft.violation.B1': 'At {seq} {a} executed {first}, {b} executed {second}',
     'pbft.violation.B2': 'In view {view} at {seq} {a} prepared {first}, {b} prepared {second}',
     'pbft.violation.B3':
@@ -154,6 +159,9 @@ export const words: Words = {
       '{client} believed the answer to its operation {op} of {equal} replicas, not of {needed}',
     'pbft.violation.B9':
       '{node} joined view {view} after {complaints} complaints about lower views, not {needed}',
+    'pbft.violation.B11': '{node} sent a {message} while row {key} of its table {table} was still damaged',
+    'pbft.violation.B11.lost':
+      '{node} replaced its damaged row for {seq} without the certificate of view {view} that it had held',
     'pbft.violation.B10':
       '{node} holds a certificate for {seq} in view {view} with prepares of {voters} backups, not of {needed}',
     'pbft.reason.sender': 'its sender is not the primary',
@@ -173,6 +181,10 @@ export const words: Words = {
     'pbft.mutant.forgets-what-it-prepared': 'Pre-prepares and certificates are kept in memory only',
     'pbft.mutant.counts-a-sender-twice': 'A vote that comes again counts again',
     'pbft.mutant.takes-the-first-reply': 'Clients believe the first answer',
+    'pbft.mutant.takes-damage-for-an-empty-log':
+      'A row of the log that was torn or rolled back counts as never written',
+    'pbft.mutant.repairs-without-certificate':
+      'A damaged row is repaired from a copy that lacks its certificate',
     'pbft.mutant.joins-a-single-complaint': 'A single complaint makes a replica join a view change',
   },
   'zh-CN': {
@@ -214,6 +226,8 @@ export const words: Words = {
     'pbft.message.NewView': '新视图',
     'pbft.message.Status': '状态',
     'pbft.message.State': '检查点处的完整状态',
+    'pbft.message.RepairRequest': '询问磁盘丢失的内容',
+    'pbft.message.RepairResponse': '丢失记录的拷贝',
     'pbft.note.leads': '{node} 成为视图 {view} 的{role}',
     'pbft.note.follows': '{node} 现在是{role}（视图 {view}）',
     'pbft.note.restored': '{node} 从磁盘恢复了视图 {view}、序号 {executed} 处的状态和 {held} 条日志',
@@ -252,6 +266,7 @@ export const words: Words = {
     'pbft.invariant.B8': '客户端相信的是 f + 1 个副本给出的相同答复',
     'pbft.invariant.B9': '副本只在有 f + 1 个投诉时才加入视图更换',
     'pbft.invariant.B10': '准备证书含有法定人数的不同副本对其摘要的准备票',
+    'pbft.invariant.B11': '磁盘损坏不会收回任何投票或证书',
     'pbft.violation.B1': '在序号 {seq} 上，{a} 执行了 {first}，{b} 却执行了 {second}',
     'pbft.violation.B2': '在视图 {view} 的序号 {seq} 上，{a} 准备了 {first}，{b} 却准备了 {second}',
     'pbft.violation.B3': '序号 {seq} 上的 {first} 已在视图 {view} 提交，视图 {later} 却准备了 {second}',
@@ -265,6 +280,8 @@ export const words: Words = {
     'pbft.violation.B7': '{node} 进入了视图 {view}：{reason}',
     'pbft.violation.B8': '{client} 的操作 {op} 只有 {equal} 个副本答复相同就被采信，需要 {needed} 个',
     'pbft.violation.B9': '{node} 仅凭 {complaints} 个投诉就加入了视图 {view}，需要 {needed} 个',
+    'pbft.violation.B11': '{node} 的表 {table} 中 {key} 这一行仍然损坏，它却发出了{message}消息',
+    'pbft.violation.B11.lost': '{node} 替换了序号 {seq} 的损坏记录，却丢掉了其中视图 {view} 的准备证书',
     'pbft.violation.B10':
       '{node} 持有视图 {view} 序号 {seq} 的准备证书，其中只有 {voters} 个备份副本的准备票，需要 {needed} 个',
     'pbft.reason.sender': '发送者不是主副本',
@@ -283,6 +300,8 @@ export const words: Words = {
     'pbft.mutant.forgets-what-it-prepared': '预准备和准备证书只留在内存里',
     'pbft.mutant.counts-a-sender-twice': '重复到来的票被重复计数',
     'pbft.mutant.takes-the-first-reply': '客户端采信第一个答复',
+    'pbft.mutant.takes-damage-for-an-empty-log': '把被撕裂或回滚的日志记录当作从未写入',
+    'pbft.mutant.repairs-without-certificate': '用缺少准备证书的拷贝修复损坏的记录',
     'pbft.mutant.joins-a-single-complaint': '仅一个投诉就让副本加入视图更换',
   },
 }
