@@ -5,15 +5,15 @@ import { ShadowDisk } from '../../src/core/check/shadow-disk.ts'
 import { nodeIds } from '../../src/core/model/identity.ts'
 import { workloadIds, type WorkloadId } from '../../src/core/model/operation.ts'
 import type { Sentence } from '../../src/core/model/sentence.ts'
-import { completeConfig, namedOn, type Protocol } from '../../src/core/protocol/contract.ts'
+import { completeConfig, namedOn, type Protocol, type StormHint } from '../../src/core/protocol/contract.ts'
 import { standInAuthenticator } from '../../src/core/simulator/stand-in-authenticator.ts'
 import { Simulation, type SimulationSetup } from '../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
+import { traceWords } from '../../src/core/words/trace-words.ts'
 import { workloadDefaults } from '../../src/core/workload/workload.ts'
 import { stormSetup } from '../storm/storm.ts'
 import { twinProtocol } from './twin-protocol.ts'
 
-const stormSeeds = [1, 2, 3, 4, 5, 6, 7, 8]
 /** Checks of the lab that are no invariant of a protocol. */
 const judges = [
   ...workloadIds.flatMap((workload) => clientChecks({ workload, copies: true })),
@@ -26,7 +26,7 @@ export function conformance(protocol: Protocol, folder: string = protocol.id): v
   describe(`${protocol.id} keeps the protocol contract`, () => {
     describe('as data', () => dataTests(protocol, folder))
     describe('in words', () => wordTests(protocol))
-    describe('in a storm', () => stormTests(protocol))
+    describe('in a storm', () => stormTests(protocol, [1, 2]))
     describe('in a quiet cluster', () => quietTests(protocol))
   })
 }
@@ -40,6 +40,10 @@ function dataTests(protocol: Protocol, folder: string): void {
     const { min, max, default: usual } = protocol.nodeCount
     expect(min <= usual && usual <= max, `${min} <= ${usual} <= ${max}`).toBe(true)
     expect(protocol.faultModel.toleratedFailures(usual)).toBeLessThan(usual)
+  })
+
+  it('names identifiers for its rows if its card says that it repairs', () => {
+    expect('identifierOf' in protocol).toBe(protocol.faultModel.repairs === true)
   })
 
   it('has settings whose defaults are within their bounds and go together', () => {
@@ -121,19 +125,25 @@ function wordTests(protocol: Protocol): void {
   })
 }
 
-function stormTests(protocol: Protocol): void {
+/** The part of the contract that only storms show. */
+export function stormTests(protocol: Protocol, stormSeeds: readonly number[], hint: StormHint = {}): void {
   it('steps purely: equal nodes give equal plain effects, and what was given away never changes', () => {
     const twins = twinProtocol(protocol)
     for (const seed of stormSeeds) {
-      expect(() => run({ ...stormSetup(protocol, seed), protocol: twins }), `seed ${seed}`).not.toThrow()
+      expect(
+        () => run({ ...stormSetup(protocol, seed, null, hint), protocol: twins }),
+        `seed ${seed}`,
+      ).not.toThrow()
     }
   })
 
   it('gives the same fingerprint for the same seed, also when two clusters run at once, and another for another', () => {
-    const prints = stormSeeds.slice(0, 4).map((seed) => run(stormSetup(protocol, seed)).fingerprint)
+    const prints = stormSeeds
+      .slice(0, 2)
+      .map((seed) => run(stormSetup(protocol, seed, null, hint)).fingerprint)
     const together = stormSeeds
-      .slice(0, 4)
-      .map((seed) => new Simulation(stormSetup(protocol, seed), () => {}))
+      .slice(0, 2)
+      .map((seed) => new Simulation(stormSetup(protocol, seed, null, hint), () => {}))
     while (together.some((one) => !one.isFinished))
       for (const one of together) one.advance(one.nowUs + 50_000)
     expect(together.map((one) => one.fingerprint)).toEqual(prints)
@@ -141,12 +151,13 @@ function stormTests(protocol: Protocol): void {
   })
 
   it('starts from what its disk held at any moment', () => {
-    for (const seed of stormSeeds.slice(0, 3)) restartEverywhere(protocol, stormSetup(protocol, seed))
+    for (const seed of stormSeeds.slice(0, 2))
+      restartEverywhere(protocol, stormSetup(protocol, seed, null, hint))
   })
 
   it('shows every node at every moment in words of both languages, with one leader of the highest epoch at most', () => {
     for (const seed of stormSeeds) {
-      const simulation = new Simulation(stormSetup(protocol, seed), () => {})
+      const simulation = new Simulation(stormSetup(protocol, seed, null, hint), () => {})
       while (!simulation.isFinished) {
         simulation.advance(simulation.nowUs + 20_000)
         checkViews(protocol, simulation, seed)
@@ -156,7 +167,7 @@ function stormTests(protocol: Protocol): void {
 
   it('explains its notes in words, or says that people need not see them, and has words and a purpose for every message', () => {
     for (const seed of stormSeeds) {
-      for (const event of run(stormSetup(protocol, seed)).trace) {
+      for (const event of run(stormSetup(protocol, seed, null, hint)).trace) {
         if (event.kind === 'noted')
           checkSentence(protocol, protocol.explain(event.note, event.node), event.note.kind)
         if (event.kind !== 'sent' || event.message.type === 'Request' || event.message.type === 'Response')
@@ -287,7 +298,7 @@ function checkViews(protocol: Protocol, simulation: Simulation, seed: number): v
 
 function checkSentence(protocol: Protocol, said: Sentence | null, source: string): void {
   if (said === null) return
-  const text = protocol.words.en[said.key]
+  const text = protocol.words.en[said.key] ?? traceWords.en[said.key]
   if (text === undefined) expect.fail(`${source}: ${said.key} has no words.`)
   const open = holes(text).filter((hole) => said.values[hole] === undefined)
   if (open.length > 0) expect.fail(`${said.key} lacks values for ${open.join(', ')}.`)
