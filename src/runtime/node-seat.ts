@@ -265,7 +265,10 @@ export class NodeSeat {
         this.#life.refusal = report
         return
       case 'failed':
-        return this.#giveUp(report.sentence, report.reason)
+        this.#giveUp(report.sentence, report.reason)
+        // The fault ended while this report was on its way, and found no node to start.
+        if (report.isInjected && this.#setup.shared.diskError(this.#setup.node) === null) this.start()
+        return
       case 'ready':
         return
     }

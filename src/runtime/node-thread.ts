@@ -95,7 +95,8 @@ export class NodeThread {
     const self = book.nodeOf(node)
     const authenticator = keyAuthenticator(keys)
     const context = { self, nodes: book.nodes, config, workload, accounts, mutant, authenticator }
-    const fail = (error: Error): void => this.#report({ kind: 'failed', ...diskFailure(self, error) })
+    const fail = (error: Error): void =>
+      this.#report({ kind: 'failed', ...diskFailure(self, error), isInjected: 'isInjected' in error })
     const { disk, image } = required(this.#opened, `${self} has opened its disk.`)
     this.#opened = null
     const protocol = this.#protocol

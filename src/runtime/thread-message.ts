@@ -76,7 +76,12 @@ export type NodeOrder =
 export type NodeReport =
   | { readonly kind: 'ready' }
   | { readonly kind: 'view'; readonly view: NodeView; readonly timers: UnderWay['timers'] }
-  | { readonly kind: 'failed'; readonly sentence: string; readonly reason: string }
+  | {
+      readonly kind: 'failed'
+      readonly sentence: string
+      readonly reason: string
+      readonly isInjected: boolean
+    }
   /** It cannot read that row on its disk, and does not start. */
   | { readonly kind: 'refused'; readonly row: Row | null }
 
