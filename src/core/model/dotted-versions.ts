@@ -18,6 +18,11 @@ export interface Version {
   readonly value: Json
   /** For those who want the last writer to win: rises along every chain of writes that have seen each other. */
   readonly stamp: number
+  /**
+   * No disk has the value any more. The version keeps the name taken, and stands for the earlier ones of its actor that went with it.
+   * `void`: none of them was acknowledged; `lost`: one may have been.
+   */
+  readonly gone?: 'void' | 'lost'
 }
 
 /** Versions side by side, none of which has seen another, in the order of their dots. */
@@ -35,7 +40,12 @@ export function contextOf(siblings: Siblings): VersionVector {
 
 /** The versions of both that none of the others has seen. Commutative, associative, idempotent. */
 export function mergeSiblings(a: Siblings, b: Siblings): Siblings {
-  const all = new Map([...a, ...b].map((version) => [dotText(version.dot), version]))
+  const all = new Map<string, Version>()
+  for (const version of [...a, ...b]) {
+    const name = dotText(version.dot)
+    // A value that turns up again counts for more than its loss, and a loss for more than the word that it did no harm.
+    if (version.gone === undefined || !all.has(name) || all.get(name)!.gone === 'void') all.set(name, version)
+  }
   const latest = [...all.values()].filter(
     ({ dot }) => ![...all.values()].some(({ past }) => includes(past, dot)),
   )
@@ -53,14 +63,28 @@ export function writeOver(
   return { siblings: mergeSiblings(held, [version]), version }
 }
 
-/** True when these versions contain that write or one that has replaced it. */
+/** True when these versions contain that write or one that has replaced it or stands for it. */
 export function hasSeen(siblings: Siblings, dot: Dot): boolean {
-  return siblings.some((version) => dotText(version.dot) === dotText(dot) || includes(version.past, dot))
+  return siblings.some(
+    (version) =>
+      dotText(version.dot) === dotText(dot) ||
+      includes(version.gone === undefined ? version.past : vectorOf(version), dot),
+  )
 }
 
 /** True when nothing of `other` is news. */
 export function covers(siblings: Siblings, other: Siblings): boolean {
   return other.every(({ dot }) => hasSeen(siblings, dot))
+}
+
+/** The versions that have their values. */
+export function withValues(siblings: Siblings): Siblings {
+  return siblings.filter(({ gone }) => gone === undefined)
+}
+
+/** True when one of them may have been acknowledged, and its value is gone. */
+export function hasLoss(siblings: Siblings): boolean {
+  return siblings.some(({ gone }) => gone === 'lost')
 }
 
 /** The winner where only one value may be: the latest stamp, and of equal ones the highest dot. */

@@ -60,6 +60,9 @@ export const dynamoCard: Card = {
     },
     // An operation that waits for the dead ends, and from then on they are passed over.
     recoveryMs: (config) => 500 + phasesOfForward * Number(config['timeoutMs']),
+    // With W = 1 one disk may take an acknowledged write along (DYN-15).
+    waits: ['dynamo.trouble.lost'],
+    repairs: true,
     quorum: 'R and W of the N copies of a key, or of their substitutes',
     beyond: ['wipe'],
   },

@@ -1,5 +1,5 @@
 import type { Json } from '../../base/json.ts'
-import { contextOf, lastWriter } from '../../model/dotted-versions.ts'
+import { contextOf, hasLoss, withValues } from '../../model/dotted-versions.ts'
 import { ringPlaces } from '../../model/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { LogRow, NodeView } from '../../model/node-view.ts'
@@ -13,7 +13,7 @@ const pointsShown = 64
 export function describe(node: DynamoNode): NodeView {
   const { durable, share, ring, self, suspects } = node
   const points = ring.filter(({ owner }) => owner === self).map(({ place }) => place / ringPlaces)
-  const parted = [...durable.versions].filter(([, versions]) => versions.length > 1)
+  const parted = [...durable.versions].filter(([, versions]) => withValues(versions).length > 1)
   return {
     role: 'dynamo.role.replica',
     shape: 'follower',
@@ -32,7 +32,7 @@ export function describe(node: DynamoNode): NodeView {
           .join(' '),
       ),
       fact('keys', String(durable.versions.size)),
-      fact('siblings', parted.map(([key, versions]) => `${key}: ${versions.length}`).join(', ')),
+      fact('siblings', parted.map(([key, versions]) => `${key}: ${withValues(versions).length}`).join(', ')),
       fact('hints', hintsText(node)),
       fact('handedOff', String(node.handedOff)),
       fact('repairs', String(node.repairs)),
@@ -42,7 +42,9 @@ export function describe(node: DynamoNode): NodeView {
     ],
     log: node.recent.map((key) => rowOf(node, key)),
     trouble: troubleOf(node),
-    store: Object.fromEntries([...durable.versions].map(([key, versions]) => [key, plain(versions)])),
+    store: Object.fromEntries(
+      [...durable.versions].map(([key, versions]) => [key, plain(withValues(versions))]),
+    ),
     ring: { points: points.slice(0, pointsShown), share },
   }
 }
@@ -63,17 +65,23 @@ function exchangeText({ lastExchange }: DynamoNode): string {
 
 function rowOf(node: DynamoNode, key: string): LogRow {
   const versions = versionsAt(node, key)
-  const last = lastWriter(versions)
+  const texts = [
+    ...withValues(versions).map(({ value }) => JSON.stringify(value)),
+    ...(hasLoss(versions) ? ['?'] : []),
+  ]
   return {
     index: key,
     epoch: vectorText(contextOf(versions)),
-    text: versions.map(({ value }) => JSON.stringify(value)).join(' | '),
-    status: last !== null && versions.length === 1 ? 'applied' : 'tentative',
+    text: texts.join(' | '),
+    status: texts.length === 1 && !hasLoss(versions) ? 'applied' : 'tentative',
   }
 }
 
-/** More than half of a key's copies keep silent: strict quorums fail here. */
-function troubleOf({ suspects, nodes, durable }: DynamoNode): Sentence | null {
+function troubleOf({ suspects, nodes, durable, searches }: DynamoNode): Sentence | null {
+  if (searches.size > 0) return sentence('trace.repairs')
+  for (const [key, versions] of durable.versions)
+    if (hasLoss(versions)) return sentence('dynamo.trouble.lost', { key })
+  // More than half of a key's copies keep silent: strict quorums fail here.
   if (suspects.size * 2 > nodes.length - 1)
     return sentence('dynamo.trouble.alone', { count: suspects.size, nodes: [...suspects].sort().join(' ') })
   if (durable.hints.size === 0) return null

@@ -1,5 +1,6 @@
 /** What must be safe on which disk before a node speaks (DYN-3, DYN-4, DYN-7). */
 import type { Json } from '../../base/json.ts'
+import { damageOf } from '../../model/damage.ts'
 import { hasSeen, type Dot, type Siblings } from '../../model/dotted-versions.ts'
 import { applyWrite, emptyDisk, row, type DiskImage, type DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
@@ -10,6 +11,12 @@ import { recentMax, tables, type DynamoNode } from './state.ts'
 
 export function hintKey(owner: NodeId, key: string): string {
   return `${owner}/${key}`
+}
+
+/** Whose hint the row of that name is, and for which key. */
+export function hintNamed(name: string): { owner: NodeId; key: string } {
+  const slash = name.indexOf('/')
+  return { owner: name.slice(0, slash), key: name.slice(slash + 1) }
 }
 
 /** Puts versions on the disk, with what else belongs to the same change. */
@@ -61,18 +68,20 @@ export const durability: readonly DurabilityRule[] = [
 ]
 
 function missingDots(held: Json, dots: readonly Dot[], key: string): string | null {
-  const siblings = (held ?? []) as unknown as Siblings
+  const siblings = (held === null || damageOf(held) !== null ? [] : held) as unknown as Siblings
   const missing = dots.filter((dot) => !hasSeen(siblings, dot))
   return missing.length === 0 ? null : `version ${missing.map((dot) => dot.join(' ')).join(', ')} of ${key}`
 }
 
 export function siblingsOnDisk(disk: DiskImage, table: string): Map<string, Siblings> {
   return new Map(
-    [...(disk.get(table) ?? [])].map(([key, value]) => [String(key), value as unknown as Siblings]),
+    [...(disk.get(table) ?? [])]
+      .filter(([, value]) => damageOf(value) === null)
+      .map(([key, value]) => [String(key), value as unknown as Siblings]),
   )
 }
 
-/** The siblings on every node's disk, as a fold over the trace: as written, and as safe. */
+/** The siblings on every node's disk, as a fold over the trace: as written, and as safe. Damage takes no promise back. */
 export function diskCopies(nodes: readonly NodeId[]): {
   see(event: TraceEvent): void
   held(node: NodeId, table: string, key: string): Siblings

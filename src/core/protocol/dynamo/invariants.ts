@@ -4,6 +4,7 @@ import {
   dotText,
   siblingsText,
   vectorOf,
+  withValues,
   type Dot,
   type Siblings,
 } from '../../model/dotted-versions.ts'
@@ -22,7 +23,7 @@ import {
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
 import { traceRules, type See } from '../trace-rules.ts'
-import { diskCopies } from './durability.ts'
+import { diskCopies, hintNamed } from './durability.ts'
 import type { DynamoMessage, DynamoNote, MessageOf } from './messages.ts'
 import { requestId } from './normal.ts'
 
@@ -36,6 +37,7 @@ export const invariants: readonly Invariant[] = [
   invariant('D4', 'DYN-9', equalTreesMeanEqualCopies),
   invariant('D6', 'DYN-2', machinesAreDistinct),
   invariant('D-Dot', 'DYN-3', dotsAreUnique),
+  invariant('D-Repair', 'DYN-15', lossesAreTold),
 ]
 
 function noteOf(event: TraceEvent): DynamoNote | null {
@@ -57,7 +59,7 @@ function quorumsMeet({ config }: ClusterContext): See {
   if (config['sloppy'] === true || Number(config['R']) + Number(config['W']) <= Number(config['N']))
     return () => null
   const keys = new Map<string, Acknowledged>()
-  const stored = new Map<string, { key: string; dot: Dot; by: readonly NodeId[]; seq: number }>()
+  const acknowledged = acknowledgements()
   const begun = new Map<string, VersionVector>()
   const at = (key: string): Acknowledged => {
     let known = keys.get(key)
@@ -65,8 +67,7 @@ function quorumsMeet({ config }: ClusterContext): See {
     return known
   }
   return (event) => {
-    const id = doneRequest(event)
-    const write = id === null ? undefined : stored.get(`${id}/w`)
+    const write = acknowledged(event)
     if (write !== undefined) {
       const known = at(write.key)
       const [actor, count] = write.dot
@@ -74,7 +75,6 @@ function quorumsMeet({ config }: ClusterContext): See {
       known.sets.set([...write.by].sort().join(' '), write)
     }
     const note = noteOf(event)
-    if (note?.kind === 'stored') stored.set(note.id, { ...note, seq: event.seq })
     if (note?.kind === 'began' && !begun.has(note.id)) begun.set(note.id, at(note.key).seen)
     if (note?.kind !== 'read') return null
     const { key, by, versions } = note
@@ -94,6 +94,24 @@ function quorumsMeet({ config }: ClusterContext): See {
       },
       [event.seq],
     )
+  }
+}
+
+interface StoredWrite {
+  readonly key: string
+  readonly dot: Dot
+  readonly by: readonly NodeId[]
+  readonly seq: number
+}
+
+/** Sees every event, and gives the write that it acknowledges. */
+function acknowledgements(): (event: TraceEvent) => StoredWrite | undefined {
+  const stored = new Map<string, StoredWrite>()
+  return (event) => {
+    const note = noteOf(event)
+    if (note?.kind === 'stored') stored.set(note.id, { ...note, seq: event.seq })
+    const id = doneRequest(event)
+    return id === null ? undefined : stored.get(`${id}/w`)
   }
 }
 
@@ -144,8 +162,7 @@ function hintsAreKept({ nodes }: ClusterContext): See {
       for (const write of event.writes) {
         if (write.kind !== 'delete' || write.table !== 'hints') continue
         const name = String(write.key)
-        const slash = name.indexOf('/')
-        const [owner, key] = [name.slice(0, slash), name.slice(slash + 1)]
+        const { owner, key } = hintNamed(name)
         const held = copies.held(event.node, 'hints', name)
         if (covers(copies.safe(owner, 'versions', key), held)) continue
         found ??= violation('D3', { node: event.node, owner, key, lost: clocks(held) }, [event.seq])
@@ -227,7 +244,7 @@ function dotsAreUnique(): See {
   return (event) => {
     if (event.kind !== 'sent' || event.message.type !== 'Store') return null
     const { key, versions } = event.message as DynamoMessage as MessageOf<'Store'>
-    for (const { dot, value } of versions) {
+    for (const { dot, value } of withValues(versions)) {
       const [name, text] = [`${key} ${dotText(dot)}`, JSON.stringify(value)]
       const known = values.get(name) ?? text
       values.set(name, text)
@@ -235,5 +252,30 @@ function dotsAreUnique(): See {
         return violation('D-Dot', { key, dot: dot.join(' '), value: known, value2: text }, [event.seq])
     }
     return null
+  }
+}
+
+/** A repair gives up no acknowledged version in silence; and with W > 1 one damaged disk loses none. */
+function lossesAreTold({ config }: ClusterContext): See {
+  const acknowledged = acknowledgements()
+  const latest = new Map<string, StoredWrite>()
+  const damaged = new Set<NodeId>()
+  return (event) => {
+    if (event.kind === 'damaged' || event.kind === 'wiped') damaged.add(event.node)
+    const write = acknowledged(event)
+    if (write !== undefined) {
+      const name = `${write.dot[0]} ${write.key}`
+      if (write.dot[1] > (latest.get(name)?.dot[1] ?? 0)) latest.set(name, write)
+    }
+    const note = noteOf(event)
+    if (event.kind !== 'noted' || note?.kind !== 'gaveUp') return null
+    const values = { node: event.node, key: note.key }
+    if (note.isLost)
+      return damaged.size < 2 && config['W'] !== 1
+        ? violation('D-Repair.needless', values, [event.seq])
+        : null
+    const last = latest.get(`${note.actor} ${note.key}`)
+    if (last === undefined || last.dot[1] < note.count) return null
+    return violation('D-Repair', { ...values, dot: last.dot.join(' ') }, [last.seq, event.seq])
   }
 }

@@ -5,7 +5,7 @@ import { durability } from './durability.ts'
 import { invariants } from './invariants.ts'
 import { notes, type DynamoMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
-import { create } from './recovery.ts'
+import { create, identifierOf } from './recovery.ts'
 import type { DynamoNode } from './state.ts'
 import { step } from './step.ts'
 
@@ -15,6 +15,7 @@ export const dynamo: Protocol<DynamoNode, DynamoMessage> = {
   notes,
   durability,
   invariants,
+  identifierOf,
   create,
   step,
   describe,

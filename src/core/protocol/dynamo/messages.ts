@@ -1,8 +1,9 @@
 import type { Dot, Siblings } from '../../model/dotted-versions.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Digest } from '../../model/merkle-tree.ts'
-import { roleNotes, type NoteTableOf, type RoleNote } from '../../model/note.ts'
+import { repairNotes, roleNotes, type NoteTableOf, type RepairNote, type RoleNote } from '../../model/note.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
+import type { VersionVector } from '../../model/version-vector.ts'
 
 /** Why versions are sent: a client's write, the repair after a read, or a hint that goes home. */
 export type Purpose = 'write' | 'repair' | 'handoff'
@@ -37,7 +38,14 @@ export type DynamoMessage =
       readonly purpose: Purpose
     }
   | { readonly type: 'Get'; readonly id: string; readonly key: string }
-  | { readonly type: 'Got'; readonly id: string; readonly key: string; readonly versions: Siblings }
+  /** `lacks`: the sender's copy is damaged, and had seen that much. */
+  | {
+      readonly type: 'Got'
+      readonly id: string
+      readonly key: string
+      readonly versions: Siblings
+      readonly lacks?: VersionVector
+    }
   /** Hashes of nodes of the Merkle tree over the keys that both keep: the root first, then what differs. */
   | { readonly type: 'Tree'; readonly hashes: readonly (readonly [node: number, hash: string])[] }
   /** All keys of the leaves that differ. */
@@ -54,6 +62,7 @@ export type MessageOf<T extends DynamoMessage['type']> = DynamoMessage & { reado
 /** Facts for the trace. `list` is the preference list that the coordinator used, `by` the nodes that answered. */
 export type DynamoNote =
   | RoleNote
+  | RepairNote
   | { readonly kind: 'began'; readonly id: string; readonly key: string; readonly list: readonly NodeId[] }
   /** Enough copies are safe, apart from the coordinator's own, whose disk the answer waits for. */
   | {
@@ -80,12 +89,21 @@ export type DynamoNote =
   | { readonly kind: 'agreed'; readonly peer: NodeId; readonly root: string }
   /** Versions came from a peer whose tree differed; they are merged in. */
   | { readonly kind: 'exchanged'; readonly peer: NodeId; readonly keys: readonly string[] }
+  /** Nobody has the versions of that coordinator from `count` on. `isLost`: one of them may have been acknowledged. */
+  | {
+      readonly kind: 'gaveUp'
+      readonly key: string
+      readonly actor: NodeId
+      readonly count: number
+      readonly isLost: boolean
+    }
 
 export type NoteOf<K extends DynamoNote['kind']> = DynamoNote & { readonly kind: K }
 
 /** The plain fields of its notes. */
 export const notes = {
   ...roleNotes,
+  ...repairNotes,
   began: { id: 'text', key: 'text' },
   stored: { id: 'text', key: 'text' },
   read: { id: 'text', key: 'text' },
@@ -96,4 +114,5 @@ export const notes = {
   offered: { peer: 'text', root: 'text' },
   agreed: { peer: 'text', root: 'text' },
   exchanged: { peer: 'text' },
+  gaveUp: { key: 'text', actor: 'text', count: 'number', isLost: 'flag' },
 } satisfies NoteTableOf<DynamoNote>

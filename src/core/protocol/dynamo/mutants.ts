@@ -24,6 +24,10 @@ export interface Rules {
   digest(siblings: Siblings): string
   /** DYN-4: an acknowledgement waits for the disk. */
   readonly acknowledgesEarly: boolean
+  /** DYN-13: a damaged row is searched for before its key is served again. */
+  readonly searchesForDamaged: boolean
+  /** DYN-15: a damaged copy's answer does not say that it never had a version. */
+  readonly heedsOthersDamage: boolean
 }
 
 const rightRules: Rules = {
@@ -36,6 +40,8 @@ const rightRules: Rules = {
   keepsHints: true,
   digest: siblingsText,
   acknowledgesEarly: false,
+  searchesForDamaged: true,
+  heedsOthersDamage: true,
 }
 
 const strict: StormHint['config'] = { sloppy: false, N: 3, R: 2, W: 2 }
@@ -105,6 +111,27 @@ const mistakes: readonly Mistake<Rules>[] = [
     caughtBy: ['durable-before-send'],
     storm: { nodes: 3, config: { N: 3 } },
     changes: { acknowledgesEarly: true },
+  },
+  {
+    name: 'takes-damaged-for-unwritten',
+    id: null,
+    breaks: ['DYN-13'],
+    caughtBy: ['D2', 'D-Dot'],
+    storm: {
+      nodes: 3,
+      workload: 'siblings',
+      config: strict,
+      faults: ['rollback', 'truncation', 'partition'],
+    },
+    changes: { searchesForDamaged: false },
+  },
+  {
+    name: 'repairs-from-a-damaged-copy',
+    id: null,
+    breaks: ['DYN-15'],
+    caughtBy: ['D-Repair'],
+    storm: { nodes: 5, config: { ...strict, N: 2 }, faults: ['rollback', 'truncation'] },
+    changes: { heedsOthersDamage: false },
   },
 ]
 

@@ -1,6 +1,5 @@
 /** A client's request finds its coordinator; a write reaches its copies (Dynamo, sections 4.4 and 4.5). */
 import { assert } from '../../base/assert.ts'
-import type { Json } from '../../base/json.ts'
 import { mergeSiblings, siblingsText, writeOver } from '../../model/dotted-versions.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isReadOnly, type Operation, type Reply } from '../../model/operation.ts'
@@ -68,6 +67,9 @@ export function requestId(client: string, seq: number): string {
 function coordinate(node: DynamoNode, asker: Asker, operation: Served): void {
   const isDone = !isReadOnly(operation) && (node.durable.clients.get(asker.client) ?? 0) >= asker.seq
   if (isDone || node.works.has(requestId(asker.client, asker.seq))) return
+  // DYN-13. No definite refusal: the network may bring the same request again when the copy is whole.
+  if (node.searches.has(operation.key))
+    return answer(node, asker, { kind: 'unknown', reason: 'the copy of the coordinator is damaged' })
   if (operation.f !== 'put') return beginRead(node, asker, operation)
   const context = (operation.context ?? emptyVector) as VersionVector
   beginWrite(node, asker, operation, { value: operation.value, context })
@@ -129,6 +131,7 @@ function ask(node: DynamoNode, { id, key, phase }: Work, to: NodeId, hintFor: No
 /** Versions arrive: they are merged in, and acknowledged when they are safe (DYN-4). */
 export function onStore(node: DynamoNode, from: NodeId, message: MessageOf<'Store'>): void {
   const { id, key, versions, hintFor, purpose } = message
+  if (node.searches.has(key)) return
   if (hintFor === null) {
     const held = versionsAt(node, key)
     const merged = purpose === 'repair' ? node.rules.repaired(held, versions) : mergeSiblings(held, versions)
@@ -173,14 +176,14 @@ function settleWrite(node: DynamoNode, work: Work): void {
   assert(phase.kind === 'writing', `${id} does not write.`)
   if (!work.isAnswered && countAnswered(work) >= node.rules.quorum(node.settings.writeQuorum)) {
     note(node, { kind: 'stored', id, key, dot: phase.version.dot, by: answerers(work) })
-    answerWork(node, work, null)
+    answerWork(node, work, { kind: 'done', value: null })
   }
   if (countAnswered(work) === slots.length) endWork(node, work)
 }
 
-export function answerWork(node: DynamoNode, work: Work, value: Json): void {
+export function answerWork(node: DynamoNode, work: Work, reply: Reply): void {
   work.isAnswered = true
-  answer(node, work.asker, { kind: 'done', value })
+  answer(node, work.asker, reply)
 }
 
 export function endWork(node: DynamoNode, { id }: Work): void {

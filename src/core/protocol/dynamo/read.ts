@@ -1,14 +1,16 @@
 /** Reading from R copies, and repairing those that lag behind (Dynamo, sections 4.5 and 5). */
 import { assert } from '../../base/assert.ts'
-import type { Json } from '../../base/json.ts'
 import {
   contextOf,
+  hasLoss,
   lastWriter,
   mergeSiblings,
   siblingsText,
+  withValues,
   type Siblings,
 } from '../../model/dotted-versions.ts'
 import type { NodeId } from '../../model/identity.ts'
+import type { Reply } from '../../model/operation.ts'
 import { keep } from './durability.ts'
 import { keeps, slotsOf } from './membership.ts'
 import type { MessageOf } from './messages.ts'
@@ -52,12 +54,15 @@ function heldFor(node: DynamoNode, key: string): Siblings {
 }
 
 export function onGet(node: DynamoNode, from: NodeId, { id, key }: MessageOf<'Get'>): void {
-  send(node, from, { type: 'Got', id, key, versions: heldFor(node, key) })
+  const got = { type: 'Got', id, key, versions: heldFor(node, key) } as const
+  const lacks = node.searches.get(key)?.lacks
+  send(node, from, lacks === undefined ? got : { ...got, lacks })
 }
 
-export function onGot(node: DynamoNode, from: NodeId, { id, versions }: MessageOf<'Got'>): void {
+/** DYN-13: the answer of a damaged copy counts for no read. */
+export function onGot(node: DynamoNode, from: NodeId, { id, versions, lacks }: MessageOf<'Got'>): void {
   const work = node.works.get(id)
-  if (work?.phase.kind !== 'reading') return
+  if (work?.phase.kind !== 'reading' || lacks !== undefined) return
   work.phase.answers.set(from, versions)
   answerFor(work, from)
   settleRead(node, work)
@@ -73,17 +78,19 @@ function settleRead(node: DynamoNode, work: Work): void {
     if (operation.f === 'write') {
       work.isAnswered = true
       beginWrite(node, work.asker, operation, { value: operation.value, context: contextOf(versions) })
-    } else answerWork(node, work, valueFor(operation.f, versions))
+    } else answerWork(node, work, replyFor(operation.f, versions))
   }
   if (countAnswered(work) < slots.length) return
   repair(node, work)
   endWork(node, work)
 }
 
-/** DYN-11: one value for those who want one, all of them with their context for those who can merge. */
-function valueFor(f: string, versions: Siblings): Json {
-  if (f === 'read') return lastWriter(versions)?.value ?? null
-  return { values: versions.map(({ value }) => value), context: contextOf(versions) }
+/** DYN-11: one value for those who want one, all of them with their context for those who can merge. DYN-15: or none. */
+function replyFor(f: string, versions: Siblings): Reply {
+  if (hasLoss(versions)) return { kind: 'rejected', reason: 'a version was lost with its disks' }
+  const left = withValues(versions)
+  if (f === 'read') return { kind: 'done', value: lastWriter(left)?.value ?? null }
+  return { kind: 'done', value: { values: left.map(({ value }) => value), context: contextOf(versions) } }
 }
 
 /** DYN-8: copies that answered with less than all answers together are sent what they lack. */

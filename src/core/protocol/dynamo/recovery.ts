@@ -1,30 +1,58 @@
-/** How a node comes to life, and how copies find out in the background where they differ (section 4.7). */
-import { mergeSiblings, siblingsText } from '../../model/dotted-versions.ts'
-import type { DiskImage } from '../../model/durable.ts'
+/** How a node comes to life and repairs its disk, and how copies find out in the background where they differ (section 4.7). */
+import type { Json } from '../../base/json.ts'
+import { damagedRows, doubledRow } from '../../model/damage.ts'
+import { contextOf, mergeSiblings, siblingsText, type Siblings } from '../../model/dotted-versions.ts'
+import type { DiskImage, DurableWrite, Key, Row } from '../../model/durable.ts'
 import { ringOf } from '../../model/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { hashAt, leafAt, leafOfKey, merkleTree, type Digest } from '../../model/merkle-tree.ts'
+import {
+  countOf,
+  descends,
+  emptyVector,
+  mergeVectors,
+  type VersionVector,
+} from '../../model/version-vector.ts'
 import type { NodeContext } from '../contract.ts'
-import { keep, siblingsOnDisk } from './durability.ts'
+import { hintNamed, keep, keepHint, siblingsOnDisk } from './durability.ts'
 import { keeps } from './membership.ts'
 import type { MessageOf } from './messages.ts'
 import { rulesOf } from './mutants.ts'
-import { note, send, setTimer, settingsOf, shareOf, versionsAt, type DynamoNode, type Hint } from './state.ts'
+import {
+  note,
+  send,
+  setTimer,
+  settingsOf,
+  shareOf,
+  versionsAt,
+  type DynamoNode,
+  type Hint,
+  type Search,
+} from './state.ts'
 
 /** Leaves of the trees: 2 to this. */
 const treeDepth = 4
 
+/** A hint may go home between the answer of its owner and that of its keeper: the second round finds it there. */
+const searchRounds = 2
+
+/** DYN-13: of versions the ledger keeps what they had seen; a client's number is its own identifier. */
+export function identifierOf(table: string, _key: Key, value: Json): Json {
+  return table === 'clients' ? value : contextOf(value as unknown as Siblings)
+}
+
 export function create({ self, nodes, config, mutant }: NodeContext, disk: DiskImage): DynamoNode {
   const ring = ringOf(nodes, Number(config['virtualNodes']))
   const versions = siblingsOnDisk(disk, 'versions')
-  const hints = [...siblingsOnDisk(disk, 'hints')].map(([name, held]): [string, Hint] => {
-    const slash = name.indexOf('/')
-    return [name, { owner: name.slice(0, slash), key: name.slice(slash + 1), versions: held }]
-  })
-  const clients = [...(disk.get('clients') ?? [])].map(([client, seq]): [string, number] => [
-    String(client),
-    Number(seq),
+  const hints = [...siblingsOnDisk(disk, 'hints')].map(([name, held]): [string, Hint] => [
+    name,
+    { ...hintNamed(name), versions: held },
   ])
+  const clients = [...(disk.get('clients') ?? [])].map(([client]): [string, number] => [
+    String(client),
+    Number(doubledRow(disk, 'clients', client)),
+  ])
+  const damaged = damagedRows(disk)
   return {
     self,
     nodes,
@@ -34,6 +62,8 @@ export function create({ self, nodes, config, mutant }: NodeContext, disk: DiskI
     lists: new Map(),
     share: shareOf(ring, self),
     durable: { versions, hints: new Map(hints), clients: new Map(clients) },
+    damaged,
+    searches: searchesFor(damaged, disk, self),
     suspects: new Set(),
     works: new Map(),
     forwarded: new Map(),
@@ -48,10 +78,100 @@ export function create({ self, nodes, config, mutant }: NodeContext, disk: DiskI
   }
 }
 
+function searchesFor(damaged: readonly Row[], disk: DiskImage, self: NodeId): Map<string, Search> {
+  const searches = new Map<string, Search>()
+  for (const { table, key: name } of damaged) {
+    if (table === 'clients') continue
+    const { owner, key } = table === 'hints' ? hintNamed(String(name)) : { owner: self, key: String(name) }
+    const { owners = [], lacks = emptyVector } = searches.get(key) ?? {}
+    searches.set(key, {
+      owners: [...owners, owner],
+      lacks: mergeVectors(lacks, doubledRow(disk, table, name) as VersionVector),
+      othersLack: emptyVector,
+      found: [],
+      round: 0,
+      id: '',
+      silent: new Set(),
+    })
+  }
+  return searches
+}
+
 export function onStarted(node: DynamoNode): void {
   note(node, { kind: 'role', role: 'dynamo.role.replica', leads: false, epoch: 0 })
   setTimer(node, 'handoff', node.settings.handoffUs)
   restartAntiEntropy(node)
+  if (node.damaged.length > 0) beginRepair(node)
+}
+
+function beginRepair(node: DynamoNode): void {
+  const { damaged, durable, searches } = node
+  note(node, { kind: 'repairing', rows: damaged.length })
+  const writes = damaged
+    .filter(({ table }) => table === 'clients')
+    .map((place): DurableWrite => ({ kind: 'put', ...place, value: durable.clients.get(String(place.key))! }))
+  if (writes.length > 0) node.effects.push({ kind: 'persist', writes })
+  if (!node.rules.searchesForDamaged) searches.clear()
+  if (searches.size === 0) return note(node, { kind: 'whole' })
+  for (const [key, search] of searches) beginRound(node, key, search)
+  setTimer(node, 'search', node.settings.timeoutUs)
+}
+
+/** DYN-14: everybody is asked, for anybody may keep a hint. */
+function beginRound(node: DynamoNode, key: string, search: Search): void {
+  search.id = `search ${++search.round} at ${node.nowUs}`
+  search.silent = new Set(node.nodes.filter((peer) => peer !== node.self))
+  askSilent(node, key, search)
+}
+
+function askSilent(node: DynamoNode, key: string, { id, silent }: Search): void {
+  for (const peer of silent) send(node, peer, { type: 'Get', id, key })
+}
+
+export function onSearchTime(node: DynamoNode): void {
+  for (const [key, search] of node.searches) askSilent(node, key, search)
+  if (node.searches.size > 0) setTimer(node, 'search', node.settings.timeoutUs)
+}
+
+/** DYN-14: a search ends when the answers have seen all that the damaged rows had, or when nobody is left to ask. */
+export function onFound(
+  node: DynamoNode,
+  from: NodeId,
+  { id, key, versions, lacks }: MessageOf<'Got'>,
+): void {
+  const search = node.searches.get(key)
+  if (search?.id !== id) return
+  search.silent.delete(from)
+  search.found = mergeSiblings(search.found, versions)
+  if (lacks !== undefined && node.rules.heedsOthersDamage)
+    search.othersLack = mergeVectors(search.othersLack, lacks)
+  if (!descends(contextOf(search.found), search.lacks)) {
+    if (search.silent.size > 0) return
+    if (search.round < searchRounds) return beginRound(node, key, search)
+    giveUp(node, key, search)
+  }
+  for (const owner of search.owners) {
+    if (owner === node.self) keep(node, key, search.found)
+    else keepHint(node, owner, key, search.found)
+  }
+  node.searches.delete(key)
+  if (node.searches.size === 0) note(node, { kind: 'whole' })
+}
+
+/** DYN-15: what never was on a second disk was not acknowledged, unless W = 1. Another's version was on that one's, too. */
+function giveUp(node: DynamoNode, key: string, search: Search): void {
+  const seen = contextOf(search.found)
+  for (const [actor, last] of Object.entries(search.lacks)) {
+    const count = countOf(seen, actor) + 1
+    if (count > last) continue
+    const isLost =
+      node.settings.writeQuorum === 1 || actor !== node.self || countOf(search.othersLack, actor) >= count
+    const gone = isLost ? 'lost' : 'void'
+    search.found = mergeSiblings(search.found, [
+      { dot: [actor, last], past: emptyVector, value: null, stamp: 0, gone },
+    ])
+    note(node, { kind: 'gaveUp', key, actor, count, isLost })
+  }
 }
 
 function restartAntiEntropy(node: DynamoNode): void {
@@ -63,7 +183,7 @@ export function onAntiEntropyTime(node: DynamoNode): void {
   const others = node.nodes.filter((peer) => peer !== node.self)
   const peer = others[node.turn++ % others.length]
   restartAntiEntropy(node)
-  if (peer === undefined) return
+  if (peer === undefined || node.searches.size > 0) return
   const root = hashAt(treeWith(node, peer), 1)
   note(node, { kind: 'offered', peer, root })
   send(node, peer, { type: 'Tree', hashes: [[1, root]] })
@@ -81,6 +201,8 @@ function treeWith(node: DynamoNode, peer: NodeId): ReturnType<typeof merkleTree>
 
 /** Where the hashes differ the next level down is sent; at the bottom the keys of the leaves. */
 export function onTree(node: DynamoNode, from: NodeId, { hashes }: MessageOf<'Tree'>): void {
+  // DYN-13: a tree with holes says nothing of what this copy has promised.
+  if (node.searches.size > 0) return
   const tree = treeWith(node, from)
   const differing = hashes.filter(([at, hash]) => hashAt(tree, at) !== hash).map(([at]) => at)
   if (differing.length === 0) {
@@ -111,6 +233,7 @@ export function onLeaves(node: DynamoNode, from: NodeId, { leaves, digests }: Me
 }
 
 export function onExchange(node: DynamoNode, from: NodeId, { keys, isAnswer }: MessageOf<'Exchange'>): void {
+  if (node.searches.size > 0) return
   for (const [key, versions] of keys) {
     const held = versionsAt(node, key)
     const merged = mergeSiblings(held, versions)

@@ -1,6 +1,6 @@
 import type { Json } from '../../base/json.ts'
 import type { Siblings, Version } from '../../model/dotted-versions.ts'
-import type { TableSpec } from '../../model/durable.ts'
+import type { Row, TableSpec } from '../../model/durable.ts'
 import type { Effect } from '../../model/effect.ts'
 import { shares, type HashRing } from '../../model/hash-ring.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
@@ -90,6 +90,21 @@ export interface Hint {
   readonly versions: Siblings
 }
 
+/** The search for what damaged rows held of one key. */
+export interface Search {
+  /** Whose rows they are: this node's own copy, or hints for others. */
+  readonly owners: readonly NodeId[]
+  /** What they had seen. */
+  readonly lacks: VersionVector
+  /** What the damaged rows of others had seen. */
+  othersLack: VersionVector
+  found: Siblings
+  round: number
+  /** Tells answers to this round from late ones, those to earlier lives too. */
+  id: string
+  silent: Set<NodeId>
+}
+
 export interface DynamoNode {
   readonly self: NodeId
   readonly nodes: readonly NodeId[]
@@ -106,6 +121,10 @@ export interface DynamoNode {
     readonly hints: Map<string, Hint>
     readonly clients: Map<ClientId, number>
   }
+  /** The rows that were marks when this life began. */
+  readonly damaged: readonly Row[]
+  /** By key. Invariant: nothing is stored under such a key until its search ends. */
+  readonly searches: Map<string, Search>
   /** Nodes that did not answer in time and were not heard since. */
   readonly suspects: Set<NodeId>
   readonly works: Map<string, Work>

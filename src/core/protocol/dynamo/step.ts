@@ -7,7 +7,15 @@ import { heardFrom } from './membership.ts'
 import type { DynamoMessage } from './messages.ts'
 import { onAnswer, onForward, onRequested, onStore, onStored } from './normal.ts'
 import { onGet, onGot } from './read.ts'
-import { onAntiEntropyTime, onExchange, onLeaves, onStarted, onTree } from './recovery.ts'
+import {
+  onAntiEntropyTime,
+  onExchange,
+  onFound,
+  onLeaves,
+  onSearchTime,
+  onStarted,
+  onTree,
+} from './recovery.ts'
 import type { DynamoNode } from './state.ts'
 
 /** Whose turn it is: nothing is decided here. */
@@ -40,6 +48,7 @@ export function step(node: DynamoNode, input: Input<DynamoMessage>): Effect<Dyna
 function onFired(node: DynamoNode, timer: string): void {
   if (timer === 'handoff') return onHandoffTime(node)
   if (timer === 'antiEntropy') return onAntiEntropyTime(node)
+  if (timer === 'search') return onSearchTime(node)
   const space = timer.indexOf(' ')
   const id = timer.slice(space + 1)
   if (timer.slice(0, space) === 'forward') onForwardLate(node, id)
@@ -59,7 +68,7 @@ function onReceived(node: DynamoNode, from: NodeId, message: DynamoMessage): voi
     case 'Get':
       return onGet(node, from, message)
     case 'Got':
-      return onGot(node, from, message)
+      return node.searches.has(message.key) ? onFound(node, from, message) : onGot(node, from, message)
     case 'Tree':
       return onTree(node, from, message)
     case 'Leaves':

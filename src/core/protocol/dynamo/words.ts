@@ -18,7 +18,15 @@ export function explain(given: Note, node: NodeId): Sentence | null {
       return sentence('dynamo.note.doubted', { node, about: note.about })
     case 'exchanged':
       return sentence('dynamo.note.exchanged', { node, peer: note.peer, keys: note.keys.join(' ') })
+    case 'gaveUp':
+      return sentence(`dynamo.note.${note.isLost ? 'lost' : 'void'}`, {
+        node,
+        key: note.key,
+        actor: note.actor,
+      })
     case 'role':
+    case 'repairing':
+    case 'whole':
     case 'began':
     case 'stored':
     case 'read':
@@ -62,6 +70,10 @@ const english: { readonly [key: string]: string } = {
   'fact.works': 'Operations under way',
   'trouble.alone': '{count} other nodes keep silent: {nodes}. Quorums may not come together here.',
   'trouble.hints': 'Keeps {count} hints until {owners} can take them.',
+  'trouble.lost': 'A version of {key} was lost with its disks: reads are refused until it is overwritten.',
+  'note.lost': '{node} finds no copy of what {actor} last wrote to {key}. It may have been acknowledged.',
+  'note.void':
+    '{node} gives up what it last wrote to {key}: nobody else had it, so it was never acknowledged.',
   'note.hinted': '{at} stands in for {owner} and keeps a hint for {key} ({node} coordinates).',
   'note.handedOff': '{node} handed the hint for {key} over to {owner}.',
   'note.repaired': '{node} read {key} and repairs what lagged behind: {nodes}.',
@@ -82,6 +94,9 @@ const english: { readonly [key: string]: string } = {
   'invariant.D4': 'Equal trees mean equal copies',
   'invariant.D6': 'Copies are on N different machines',
   'invariant.D-Dot': 'No two writes have the same name',
+  'invariant.D-Repair': 'A repair hides no loss',
+  'broken.D-Repair': '{node} gave up the version {dot} of {key} as never acknowledged, but it was.',
+  'broken.D-Repair.needless': '{node} calls a version of {key} lost, although no other disk was damaged.',
   'broken.D1': 'The read of {key} at {readers} did not meet the write that {writers} acknowledged.',
   'broken.D1.stale': 'The read of {key} found {found}, although {known} was acknowledged before it began.',
   'broken.D2': '{node} held {before} of {key} and replaced it by {after}.',
@@ -100,6 +115,8 @@ const english: { readonly [key: string]: string } = {
   'mutant.compares-plain-vector-clocks':
     'Plain vector clocks: a write replaces what its coordinator stored for somebody else in between.',
   'mutant.acknowledges-before-fsync': 'A copy acknowledges before its disk has the version.',
+  'mutant.takes-damaged-for-unwritten': 'A key whose row is damaged is taken for one that was never written.',
+  'mutant.repairs-from-a-damaged-copy': 'A repair believes a copy that is damaged too.',
 }
 
 const chinese: { readonly [key: string]: string } = {
@@ -133,6 +150,9 @@ const chinese: { readonly [key: string]: string } = {
   'fact.works': '进行中的操作',
   'trouble.alone': '另有 {count} 个节点沉默：{nodes}。这里可能凑不齐法定人数。',
   'trouble.hints': '保留着 {count} 个提示，等待 {owners} 接收。',
+  'trouble.lost': '{key} 的一个版本已随磁盘丢失：在被覆盖之前拒绝读取。',
+  'note.lost': '{node} 找不到 {actor} 最后写入 {key} 的内容的任何副本，而该写入可能已被确认。',
+  'note.void': '{node} 放弃自己最后写入 {key} 的内容：其他节点从未持有它，因此它从未被确认。',
   'note.hinted': '{at} 代替 {owner} 保存 {key} 并留下提示（由 {node} 协调）。',
   'note.handedOff': '{node} 把 {key} 的提示移交给 {owner}。',
   'note.repaired': '{node} 读取 {key} 时修复落后的副本：{nodes}。',
@@ -153,6 +173,9 @@ const chinese: { readonly [key: string]: string } = {
   'invariant.D4': '树相同则副本相同',
   'invariant.D6': '副本位于 N 台不同的机器上',
   'invariant.D-Dot': '任何两次写入的名字都不同',
+  'invariant.D-Repair': '修复不隐瞒数据丢失',
+  'broken.D-Repair': '{node} 以为 {key} 的版本 {dot} 从未被确认而将其放弃，其实它已被确认。',
+  'broken.D-Repair.needless': '{node} 宣布 {key} 的一个版本已丢失，但其他磁盘都没有损坏。',
   'broken.D1': '在 {readers} 上读取 {key} 时没有碰到 {writers} 已确认的写入。',
   'broken.D1.stale': '读取 {key} 得到 {found}，而 {known} 在读取开始之前已被确认。',
   'broken.D2': '{node} 原有 {key} 的 {before}，却被换成了 {after}。',
@@ -169,6 +192,8 @@ const chinese: { readonly [key: string]: string } = {
   'mutant.prefers-virtual-nodes': '偏好列表数的是环上的点，而不是机器。',
   'mutant.compares-plain-vector-clocks': '普通向量时钟：一次写入会替换协调者在此期间为别人存下的版本。',
   'mutant.acknowledges-before-fsync': '副本在版本落盘之前就确认。',
+  'mutant.takes-damaged-for-unwritten': '把所在行已损坏的键当作从未写入过。',
+  'mutant.repairs-from-a-damaged-copy': '修复时相信了同样已损坏的副本。',
 }
 
 export const words = wordsUnder('dynamo', english, chinese)

@@ -1,0 +1,115 @@
+import { describe, expect, it } from 'vitest'
+import { Script } from './script.ts'
+
+const strict = { N: 3, R: 2, W: 2, sloppy: false }
+
+function damage(script: Script, letters: string): void {
+  for (const node of script.nodes(letters)) script.cluster.damage(node)
+}
+
+function heal(script: Script): void {
+  script.cluster.heal()
+  script.cluster.advance(400_000)
+}
+
+function troubleAt(script: Script, letter: string): string | undefined {
+  return script.cluster.view(script.node(letter)).trouble?.key
+}
+
+/** All three have 1; only A and B have 2, which is acknowledged. */
+function withoutC(mutant: string | null = null): Script {
+  const script = new Script(3, strict, { mutant })
+  script.write('A', 1)
+  script.cut('AB', 'C')
+  expect(script.write('A', 2)).toBe('done')
+  return script
+}
+
+describe('a damaged copy (Alagappan and others 2018, section 3.4)', () => {
+  it('is no part of a quorum, through further crashes, until it has all that it had (DYN-13, DYN-14)', () => {
+    const script = withoutC()
+    script.cluster.heal()
+    script.cut('AC', 'B')
+    damage(script, 'A')
+    script.cluster.crash(script.node('A'))
+    script.cluster.restart(script.node('A'))
+    expect([script.read('A'), script.read('C')]).toEqual(['unknown', 'unknown'])
+    expect(troubleAt(script, 'A')).toBe('trace.repairs')
+    heal(script)
+    expect(script.held('A')).toEqual([2])
+    expect(script.cluster.damaged()).toEqual([])
+    expect(script.alarms()).toEqual([])
+  })
+
+  it('gives up what nobody else had, but not its name: the value may still arrive (DYN-15)', () => {
+    const script = new Script(3, strict, { workload: 'siblings' })
+    const put = { f: 'put', key: 'k', context: null, over: [] } as const
+    const look = (): unknown => script.ask('B', { f: 'read-siblings', key: 'k' })
+    script.cluster.request(script.node('A'), 'c3', 1, { ...put, value: 'late' })
+    script.cluster.hold({ type: 'Store' })
+    damage(script, 'A')
+    heal(script)
+    script.ask('A', { ...put, value: 'next' })
+    expect(look()).toMatchObject({ value: { values: ['next'] } })
+    script.cluster.deliver({ type: 'Store' })
+    expect(look()).toMatchObject({ value: { values: ['late', 'next'] } })
+    expect(script.alarms()).toEqual([])
+  })
+
+  it('refuses reads when all disks of an acknowledged write have lost it, until it is overwritten (DYN-15)', () => {
+    const script = withoutC()
+    damage(script, 'AB')
+    heal(script)
+    expect(script.read('C')).toBe('rejected')
+    expect(troubleAt(script, 'A')).toBe('dynamo.trouble.lost')
+    script.write('C', 3)
+    expect(script.read('A')).toBe(3)
+    expect(script.alarms()).toEqual([])
+  })
+
+  it('repairs-from-a-damaged-copy takes that write for one that was never acknowledged', () => {
+    const script = withoutC('repairs-from-a-damaged-copy')
+    damage(script, 'AB')
+    heal(script)
+    expect(script.alarms()).toEqual(['dynamo.broken.D-Repair'])
+  })
+
+  it('knows that with W = 1 its own disk was enough for an acknowledgement (DYN-15)', () => {
+    const script = new Script(3, { ...strict, R: 1, W: 1 })
+    script.cut('A', 'BC')
+    expect(script.write('A', 1)).toBe('done')
+    damage(script, 'A')
+    heal(script)
+    expect(script.read('A')).toBe('rejected')
+  })
+})
+
+describe('hints and damage (DYN-14)', () => {
+  /** A has the write, and C a hint of it for B. */
+  function hinted(): Script {
+    const script = new Script(3, { N: 2, R: 1, W: 2, sloppy: true })
+    script.cut('AC', 'B')
+    expect(script.write('A', 1)).toBe('done')
+    return script
+  }
+
+  it('a damaged hint is fetched again and reaches its owner', () => {
+    const script = hinted()
+    damage(script, 'C')
+    heal(script)
+    expect(script.held('B')).toEqual([1])
+    expect(script.cluster.damaged()).toEqual([])
+  })
+
+  it('a hint that goes home between two answers is found', () => {
+    const script = hinted()
+    const { cluster } = script
+    cluster.heal()
+    damage(script, 'A')
+    cluster.settle(script.nodes('AB'))
+    cluster.fire(script.node('C'), 'handoff')
+    cluster.settle(script.nodes('BC'))
+    cluster.settle()
+    expect(script.held('A')).toEqual([1])
+  })
+})
