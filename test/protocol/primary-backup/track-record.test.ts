@@ -37,3 +37,13 @@ it.each([499, 2150, 5171])('primary-backup: seed %i of a campaign raises no alar
   const cell = { settings: [], experiment: { ...experiment, driver: 'simulated' as const } }
   expect(runSeed(seedExperiment(cell, seed, true)).violations).toEqual([])
 })
+
+/**
+ * 6: a damaged primary of an unacknowledged view was not replaced (PB-19). 53: the only good copy was longer than the damaged
+ * log (PB-17). 20: PB2 counted a write whose answer a crash had kept from leaving.
+ */
+it.each([6, 20, 53])('primary-backup: seed %i with damaged disks ends in service, not in waiting', (seed) => {
+  const impatient = { ...protocol, faultModel: { ...protocol.faultModel, waits: [] } }
+  const setup = stormSetup(impatient, seed, null, { disks: true })
+  expect(runStorm(setup).findings.map((finding) => report(setup, finding))).toEqual([])
+})

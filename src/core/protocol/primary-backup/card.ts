@@ -27,6 +27,8 @@ const messages = {
   Transfer: 'move',
   Collect: 'move',
   Collected: 'move answer',
+  Fetch: 'move',
+  Fetched: 'move answer',
   Ping: 'life',
   View: 'life answer',
 } satisfies MessagePurposes<PrimaryBackupMessage>
@@ -48,8 +50,14 @@ export const primaryBackupCard: Card = {
       const isReplaced = config['failover'] === 'automatic' && !dead.includes(viewServiceOf(nodes))
       return isReplaced && dead.length <= Math.min(1, backups - needed)
     },
-    // A primary that dies before it acknowledged its view, or alone in it, is not replaced (PB-2).
-    waits: ['primary-backup.trouble.unacknowledged', 'primary-backup.trouble.nobody'],
+    // A primary that dies before it acknowledged its view, or alone in it, is not replaced (PB-2); nor is one that
+    // loses records there which nobody else has (PB-18).
+    waits: [
+      'primary-backup.trouble.unacknowledged',
+      'primary-backup.trouble.nobody',
+      'primary-backup.trouble.damaged',
+    ],
+    repairs: true,
     // Two missed checks make a dead server, its successor collects what others have, and brings them up to date.
     recoveryMs: (config) => 500 + 4 * Number(config['checkMs']) + 2 * Number(config['retryMs']),
     quorum: 'the primary and the backups of its view that the mode asks for',

@@ -68,6 +68,8 @@ function lead(node: Server, view: View, before: View | null): void {
     volatile.hasLostState = true
     return
   }
+  // PB-18. One that has yet to take over collects all the same: a more advanced log repairs it.
+  if (node.repair !== null && durable.isEstablished) return
   const carried: Map<NodeId, Progress> =
     volatile.standing === 'primary' && before !== null ? volatile.progress : new Map<NodeId, Progress>()
   const progressOf = (backup: NodeId): Progress => carried.get(backup) ?? newProgress()
@@ -148,6 +150,7 @@ export function ping(node: Server): void {
     view: durable.initialised,
     position,
     wantsPromotion,
+    ...(node.repair === null ? {} : { damagedIn: durable.view?.number ?? 0 }),
   })
 }
 

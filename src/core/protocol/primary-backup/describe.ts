@@ -28,7 +28,8 @@ export function describe(state: PrimaryBackupState): NodeView {
 function describeService(service: ViewService): NodeView {
   const { view, sightings, isAcknowledged } = service
   const dead = [...sightings].filter(([, { missed }]) => missed >= 2).map(([server]) => server)
-  const isStuck = view !== null && dead.includes(view.primary)
+  const isStuck =
+    view !== null && (dead.includes(view.primary) || sightings.get(view.primary)!.damagedIn !== null)
   return {
     role: 'primary-backup.role.view-service',
     shape: 'outside',
@@ -44,7 +45,7 @@ function describeService(service: ViewService): NodeView {
     ],
     log: [],
     trouble: isStuck
-      ? sentence(`primary-backup.trouble.${stuckReason(service)}`, {
+      ? sentence(`primary-backup.trouble.${dead.includes(view.primary) ? stuckReason(service) : 'damaged'}`, {
           primary: view.primary,
           view: view.number,
         })
@@ -69,6 +70,8 @@ function describeServer(node: Server): NodeView {
   const confirmed = leads
     ? Math.min(length, ...[...volatile.progress.values()].map(({ match }) => match))
     : length
+  const applied = node.repair === null ? length : 0
+  const decided = leads ? Math.min(volatile.commit, length) : applied
   return {
     role: `primary-backup.role.${volatile.standing}`,
     shape: shapes[volatile.standing],
@@ -76,7 +79,7 @@ function describeServer(node: Server): NodeView {
     epoch: view?.number ?? 0,
     epochText: sentence('primary-backup.epoch', { number: view?.number ?? 0 }),
     leader: view?.primary ?? null,
-    progress: { decided: leads ? Math.min(volatile.commit, length) : length, length },
+    progress: { decided, length },
     facts: [
       fact('mode', `primary-backup.${volatile.isDegraded ? 'degraded' : `config.mode.${settings.mode}`}`),
       fact('view', viewText(view)),
@@ -88,13 +91,14 @@ function describeServer(node: Server): NodeView {
       fact('discarded', String(volatile.discarded)),
       fact('rto', volatile.rtoUs === null ? '' : `${Math.round(volatile.rtoUs / 1000)} ms`),
     ],
-    log: logOf(node, leads ? volatile.commit : length),
+    log: logOf(node, decided),
     trouble: troubleOf(node),
     store: Object.fromEntries(durable.store.values),
   }
 }
 
-function troubleOf({ volatile, durable, settings, nowUs }: Server): Sentence | null {
+function troubleOf({ volatile, durable, settings, nowUs, repair }: Server): Sentence | null {
+  if (repair !== null) return sentence('trace.repairs')
   const { view } = durable
   if (volatile.hasLostState) return sentence('primary-backup.trouble.stateLost', { view: view?.number ?? 0 })
   if (volatile.isDegraded)

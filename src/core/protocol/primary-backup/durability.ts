@@ -1,3 +1,4 @@
+import { damagedRows, damageOf } from '../../model/damage.ts'
 import { row, type DiskImage } from '../../model/durable.ts'
 import type { Response } from '../../model/envelope.ts'
 import type { Message } from '../../model/message.ts'
@@ -9,10 +10,10 @@ export const durability: readonly DurabilityRule[] = [
   rule('View', 'PB-9', ({ view }: MessageOf<'View'>, disk) =>
     view === null || viewNumber(disk) >= view.number ? null : `view ${view.number}`,
   ),
-  rule('Ping', 'PB-9', ({ view, position }: MessageOf<'Ping'>, disk) => {
+  rule('Ping', 'PB-9', ({ view, position, damagedIn }: MessageOf<'Ping'>, disk) => {
     const initialised = Number(row(disk, 'node', 'initialised') ?? 0)
     if (initialised < view) return `the word that it is ready in view ${view}`
-    return initialised > view ? null : recordMissing(position.index, disk)
+    return initialised > view || damagedIn !== undefined ? null : recordMissing(position.index, disk)
   }),
   rule('Replicate', 'PB-9', ({ view, after, records }: MessageOf<'Replicate'>, disk) =>
     missingIn(view, after.index + records.length, disk),
@@ -27,6 +28,10 @@ export const durability: readonly DurabilityRule[] = [
   rule('Collected', 'PB-9', ({ view }: MessageOf<'Collected'>, disk) =>
     viewNumber(disk) >= view ? null : `view ${view}`,
   ),
+  rule('Fetched', 'PB-16', (_message, disk) => {
+    const [damaged] = damagedRows(disk)
+    return damaged === undefined ? null : `row ${damaged.key} of ${damaged.table}`
+  }),
   rule('Response', 'PB-9', ({ seq, reply }: Response, disk, to) => {
     // A swap that succeeded is a write for certain; a null may also be what a read found.
     if (reply.kind !== 'done' || reply.value !== true) return null
@@ -53,7 +58,8 @@ function missingIn(view: number, index: number, disk: DiskImage): string | null 
 
 function recordMissing(index: number, disk: DiskImage): string | null {
   const checkpoint = row(disk, 'node', 'checkpoint') as unknown as StateCopy | null
-  if (index <= (checkpoint?.index ?? 0) || row(disk, 'records', index) !== null) return null
+  const record = row(disk, 'records', index)
+  if (index <= (checkpoint?.index ?? 0) || (record !== null && damageOf(record) === null)) return null
   return `record ${index}`
 }
 

@@ -139,10 +139,25 @@ const pb2 = invariant('PB2', 'PB-6', (ledger, context) => {
   const wanted = (backups: number): number => (modeOf(context) === 'synchronous' ? backups : least)
   const counts = copies(ledger, wanted, 'primary-backup.broken.PB2.copies')
   const promised = new Map<string, Position>()
+  /** Answers that wait for the disk of their primary, by sender and request. */
+  const unsent = new Map<string, { readonly node: NodeId; readonly name: string }>()
   return (event) => {
     const place = ledger.acknowledged(event)
-    if (place !== null) promised.set(`${place.epoch}/${place.index}`, place)
     const note = noteOf(event)
+    if (place !== null && note?.kind === 'settled') {
+      const { node } = event as EventOf<'noted'>
+      const name = `${place.epoch}/${place.index}`
+      if (!promised.has(name)) unsent.set(`${node} ${note.client}/${note.seq}`, { node, name })
+      promised.set(name, place)
+    }
+    if (event.kind === 'sent' && event.message.type === 'Response') {
+      const { seq, reply } = event.message as Response
+      if (reply.kind === 'done') unsent.delete(`${event.from} ${event.to}/${seq}`)
+    }
+    // A primary without backups may crash between its decision and its disk: then nobody was told.
+    if (event.kind === 'crashed')
+      for (const [request, { node, name }] of unsent)
+        if (node === event.node && unsent.delete(request)) promised.delete(name)
     if (note?.kind !== 'tookOver') return counts(event)
     const { node } = event as EventOf<'noted'>
     const lost = [...promised.values()].filter((one) => !ledger.holds(node, one))
@@ -248,7 +263,9 @@ interface MadeView {
   readonly wasAcknowledged: boolean
 }
 
-const pb5 = invariant('PB5', 'PB-2', () => {
+const pb5 = invariant('PB5', 'PB-2, PB-19', () => {
+  /** Who has said in which view that it is damaged. */
+  const damaged = new Set<string>()
   let view: View | null = null
   let isAcknowledged = false
   /** The last write; the one with the last view, and what was before that. */
@@ -260,12 +277,14 @@ const pb5 = invariant('PB5', 'PB-2', () => {
     if (event.kind === 'crashed' && event.node === made.by?.node && event.lost.includes(made.by.version))
       ({ before: view, wasAcknowledged: isAcknowledged } = made)
     if (event.kind === 'sent' && (event.message as PrimaryBackupMessage).type === 'Ping') {
-      const { view: number } = event.message as MessageOf<'Ping'>
+      const { view: number, damagedIn } = event.message as MessageOf<'Ping'>
+      if (damagedIn !== undefined) damaged.add(`${event.from} ${damagedIn}`)
       if (event.from === view?.primary && number === view.number) isAcknowledged = true
     }
     const note = noteOf(event)
     if (note?.kind !== 'viewed') return null
-    const wrong = wrongStep(view, isAcknowledged, note)
+    const isDamaged = view !== null && damaged.has(`${view.primary} ${view.number}`)
+    const wrong = wrongStep(view, { isAcknowledged, isDamaged }, note)
     made = { by: wrote, before: view, wasAcknowledged: isAcknowledged }
     view = note.view
     isAcknowledged = false
@@ -276,13 +295,13 @@ const pb5 = invariant('PB5', 'PB-2', () => {
 
 function wrongStep(
   before: View | null,
-  isAcknowledged: boolean,
+  { isAcknowledged, isDamaged }: { isAcknowledged: boolean; isDamaged: boolean },
   { view, dead }: NoteOf<'viewed'>,
 ): string | null {
   if (view.number !== (before?.number ?? 0) + 1) return 'number'
   if (before === null) return null
   const members = [before.primary, ...before.backups]
-  if (view.primary !== before.primary && !isAcknowledged) return 'unacknowledged'
+  if (view.primary !== before.primary && !isAcknowledged && !isDamaged) return 'unacknowledged'
   if (!members.includes(view.primary)) return 'uninitialised'
   const added = view.backups.filter((backup) => !members.includes(backup))
   if (added.length > 0 && !isAcknowledged) return 'unacknowledged'
@@ -339,4 +358,25 @@ const pb6 = invariant('PB6', 'PB-7, PB-8', (ledger) => {
   }
 })
 
-export const invariants: readonly Invariant[] = [pb1, pb2, pb3, pb4, pb5, pb6]
+/** Within a view a log only grows: who has reported a record in it begins no later life and ends no repair without it. */
+const repair = invariant('PB-Repair', 'PB-16, PB-17', (ledger) => {
+  const reported = new Map<NodeId, MessageOf<'Ping'>>()
+  return (event) => {
+    if (event.kind === 'wiped') reported.delete(event.node)
+    if (event.kind === 'sent' && event.message.type === 'Ping')
+      reported.set(event.from, event.message as MessageOf<'Ping'>)
+    if (event.kind !== 'noted' || !['restored', 'installed'].includes(event.note.kind)) return null
+    const { node } = event
+    const ping = reported.get(node)
+    if (
+      ping === undefined ||
+      ping.view !== ledger.views.get(node)?.number ||
+      ledger.holds(node, ping.position)
+    )
+      return null
+    const values = { node, index: ping.position.index, view: ping.view }
+    return violation(sentence('primary-backup.broken.PB-Repair', values), event)
+  }
+})
+
+export const invariants: readonly Invariant[] = [pb1, pb2, pb3, pb4, pb5, pb6, repair]

@@ -5,7 +5,7 @@ import { durability } from './durability.ts'
 import { invariants } from './invariants.ts'
 import { notes, type PrimaryBackupMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
-import { create } from './recovery.ts'
+import { create, identifierOf } from './recovery.ts'
 import type { PrimaryBackupState } from './state.ts'
 import { step } from './step.ts'
 
@@ -15,6 +15,7 @@ export const primaryBackup: Protocol<PrimaryBackupState, PrimaryBackupMessage> =
   notes,
   durability,
   invariants,
+  identifierOf,
   create,
   step,
   describe,

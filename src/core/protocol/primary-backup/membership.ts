@@ -13,10 +13,17 @@ export function isViewService({ self, nodes }: Pick<PrimaryBackupState, 'self' |
 
 /** A server says that it lives, and in which view it has the data. */
 export function onPing(service: ViewService, from: NodeId, ping: MessageOf<'Ping'>): void {
-  const { position, wantsPromotion } = ping
+  const { position, wantsPromotion, damagedIn = null } = ping
   // An older ping may arrive late; only a server without any state says 0 (PB-2).
   const view = ping.view === 0 ? 0 : Math.max(ping.view, service.sightings.get(from)?.view ?? 0)
-  service.sightings.set(from, { missed: 0, heardUs: service.nowUs, view, position, wantsPromotion })
+  service.sightings.set(from, {
+    missed: 0,
+    heardUs: service.nowUs,
+    view,
+    position,
+    wantsPromotion,
+    damagedIn,
+  })
   if (from === service.view?.primary && view === service.view.number && !service.isAcknowledged) {
     service.isAcknowledged = true
     persistView(service)
@@ -77,17 +84,17 @@ function nextView(service: ViewService): View | null {
 function predecessorOf(service: ViewService, view: View, primary: NodeId): Predecessor | null {
   if (primary === view.primary) return view.predecessor
   const heardUs = service.sightings.get(view.primary)?.heardUs ?? service.nowUs
-  const { number, backups } = view
-  return { number, primary: view.primary, backups, silentUs: service.nowUs - heardUs }
+  // PB-19: other backups of a view that was never acknowledged may have logs of long ago.
+  const backups = service.rules.mayReplace(service.isAcknowledged) ? view.backups : [primary]
+  return { number: view.number, primary: view.primary, backups, silentUs: service.nowUs - heardUs }
 }
 
 /** The present primary, or the most advanced backup when it is dead or an operator asked for another (PB-2). */
 function primaryOf(service: ViewService, view: View, alive: readonly NodeId[]): NodeId {
-  const { sightings, rules, isAcknowledged, settings } = service
+  const { sightings, rules, settings } = service
   const sightingOf = (server: NodeId): Sighting => sightings.get(server)!
-  if (!rules.mayReplace(isAcknowledged)) return view.primary
-  const ready = view.backups.filter(
-    (server) => alive.includes(server) && rules.isReady(view, sightingOf(server).view),
+  const ready = successorsOf(service, view).filter(
+    (server) => alive.includes(server) && sightingOf(server).damagedIn === null,
   )
   const wished = ready.find((server) => sightingOf(server).wantsPromotion)
   if (wished !== undefined) return wished
@@ -100,10 +107,29 @@ function primaryOf(service: ViewService, view: View, alive: readonly NodeId[]): 
   return best ?? view.primary
 }
 
+/** The backups that may be promoted out of the view, if they live and are whole. */
+function successorsOf(
+  { sightings, rules, settings, isAcknowledged, nodes }: ViewService,
+  view: View,
+): NodeId[] {
+  const reported = (server: NodeId): number => sightings.get(server)!.view
+  if (rules.mayReplace(isAcknowledged))
+    return view.backups.filter((server) => rules.isReady(view, reported(server)))
+  // PB-19: unlike a dead primary a damaged one tells which was its last complete view. Who has been a backup since has missed nothing.
+  const { damagedIn, view: complete } = sightings.get(view.primary)!
+  const isOneEnough = rules.collectQuorum(settings, Math.min(settings.backups, nodes.length - 2)) === 1
+  if (damagedIn !== view.number || complete === 0 || !isOneEnough) return []
+  // The primary before may not know that it was deposed, and would count on confirmations that were overwritten since.
+  const mayStillLead = (server: NodeId): boolean =>
+    server === view.predecessor?.primary && reported(server) <= view.predecessor.number
+  return view.backups.filter((server) => reported(server) >= complete && !mayStillLead(server))
+}
+
 /** A primary that lives and still has the state with which it acknowledged the view. */
 function isWell({ sightings, isAcknowledged }: ViewService, view: View, alive: readonly NodeId[]): boolean {
   if (!alive.includes(view.primary)) return false
-  return !isAcknowledged || sightings.get(view.primary)!.view >= view.number
+  const sighting = sightings.get(view.primary)!
+  return sighting.damagedIn === null && (!isAcknowledged || sighting.view >= view.number)
 }
 
 /** The backups of the next view; null: nothing may change. */
@@ -120,8 +146,8 @@ function backupsOf(
   // Without an order of the operator nothing is taken away in manual mode.
   const drops = settings.isAutomatic || isNew || isConfirmed
   const kept = view.backups.filter((server) => server !== primary && (!drops || alive.includes(server)))
-  // Dead backups may leave a view that is not acknowledged: the primary is the same, nobody takes over.
-  if (!isNew && !rules.mayReplace(isAcknowledged)) return kept
+  // Dead backups may leave a view that is not acknowledged, but nobody joins.
+  if (!rules.mayReplace(isAcknowledged)) return kept
   const spare = alive.filter((server) => server !== primary && !kept.includes(server))
   return [...kept, ...spare].slice(0, Math.max(settings.backups, kept.length))
 }

@@ -1,7 +1,7 @@
 import type { Json } from '../../base/json.ts'
 import type { Note } from '../../model/effect.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
-import { roleNotes, type NoteTableOf, type RoleNote } from '../../model/note.ts'
+import { repairNotes, roleNotes, type NoteTableOf, type RepairNote, type RoleNote } from '../../model/note.ts'
 import type { Operation } from '../../model/operation.ts'
 
 /** Who serves: the number is the epoch of everything that its primary does. */
@@ -53,6 +53,8 @@ export type PrimaryBackupMessage =
       readonly view: number
       readonly position: Position
       readonly wantsPromotion: boolean
+      /** Its disk has lost some of that: the view in which it waits for a copy. */
+      readonly damagedIn?: number
     }
   /** The view service's word; null: there is no view yet. */
   | { readonly type: 'View'; readonly view: View | null }
@@ -77,6 +79,18 @@ export type PrimaryBackupMessage =
   /** A new primary asks the members of the view before its own to leave that view, and for what they have more. */
   | { readonly type: 'Collect'; readonly view: View; readonly position: Position }
   | { readonly type: 'Collected'; readonly view: number; readonly copy: StateCopy | null }
+  /**
+   * A damaged server asks for the state as it was at any index `from` … `to` of the log with that history; or beyond,
+   * after further records of epochs up to `epochMax`.
+   */
+  | {
+      readonly type: 'Fetch'
+      readonly from: number
+      readonly to: number
+      readonly history: LogHistory
+      readonly epochMax: number
+    }
+  | { readonly type: 'Fetched'; readonly copy: StateCopy }
 
 export type MessageOf<T extends PrimaryBackupMessage['type']> = PrimaryBackupMessage & { readonly type: T }
 
@@ -90,6 +104,7 @@ export interface RecordName {
 
 export type PrimaryBackupNote =
   | RoleNote
+  | RepairNote
   /** The view service formed a view; `dead` are the servers that it held to be dead. */
   | { readonly kind: 'viewed'; readonly view: View; readonly dead: readonly NodeId[] }
   | { readonly kind: 'entered'; readonly view: View }
@@ -132,6 +147,7 @@ export type NoteOf<K extends PrimaryBackupNote['kind']> = PrimaryBackupNote & No
 /** The plain fields of its notes. */
 export const notes = {
   ...roleNotes,
+  ...repairNotes,
   viewed: {},
   entered: {},
   acknowledged: { number: 'number' },

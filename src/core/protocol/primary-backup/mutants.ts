@@ -33,6 +33,10 @@ export interface Rules {
   readonly waitsForTransfers: boolean
   /** PB-9: whether a backup confirms records before they are on its disk. */
   readonly confirmsEarly: boolean
+  /** PB-16: whether the log is taken to end before its first damaged record. */
+  readonly endsLogAtDamage: boolean
+  /** PB-16: whether a damaged server gives its state to another one. */
+  readonly sharesDamaged: boolean
 }
 
 const right: Rules = {
@@ -53,6 +57,8 @@ const right: Rules = {
   fits: (after, own) => after.index === own.index && after.epoch === own.epoch,
   waitsForTransfers: true,
   confirmsEarly: false,
+  endsLogAtDamage: false,
+  sharesDamaged: false,
 }
 
 const lossy = ['loss', 'partition', 'crash', 'delay'] as const
@@ -139,6 +145,26 @@ const mistakes: readonly Mistake<Rules>[] = [
     caughtBy: ['durable-before-send', 'PB3'],
     storm: { faults: ['crash'] },
     changes: { confirmsEarly: true },
+  },
+  {
+    name: 'takes-a-torn-tail-for-the-end',
+    id: null,
+    breaks: ['PB-16'],
+    caughtBy: ['PB-Repair'],
+    storm: { faults: ['torn-write', 'truncation', 'rollback'] },
+    changes: { endsLogAtDamage: true },
+  },
+  {
+    name: 'repairs-from-a-damaged-copy',
+    id: null,
+    breaks: ['PB-16'],
+    caughtBy: ['durable-before-send', 'linearizable'],
+    storm: {
+      workload: 'kv',
+      faults: ['bit-rot', 'truncation', 'partition'],
+      config: { mode: 'synchronous' },
+    },
+    changes: { sharesDamaged: true },
   },
 ]
 

@@ -95,6 +95,7 @@ export function onReplicate(node: Server, from: NodeId, message: MessageOf<'Repl
   const { durable, rules } = node
   const { view, after, round } = message
   if (node.volatile.standing !== 'backup' || !rules.takesEpoch(view, viewOf(node).number)) return
+  if (node.repair !== null) return
   const answer = takeRecords(node, message)
   const length = lengthOf(durable.log)
   const index = answer === 'ok' ? Math.min(after.index + message.records.length, length) : length

@@ -1,13 +1,14 @@
 import type { Json } from '../../base/json.ts'
-import { row, rowsByIndex, type DiskImage } from '../../model/durable.ts'
+import { damagedRows, damageOf, doubledRow } from '../../model/damage.ts'
+import { row, rowsByIndex, type DiskImage, type DurableWrite, type Key } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
-import { applyOnce, restoreSessions, sessionsSnapshot, type Sessions } from '../../model/session.ts'
+import { applyOnce, restoreSessions, sessionsSnapshot } from '../../model/session.ts'
 import { restoreStore, storeFor, storeSnapshot } from '../../model/store.ts'
 import type { NodeContext } from '../contract.ts'
 import { becomePrimary, enterView, follow, ping } from './change.ts'
-import { isViewService } from './membership.ts'
+import { isViewService, viewServiceOf } from './membership.ts'
 import type { LogHistory, LogRecord, MessageOf, StateCopy, View } from './messages.ts'
-import { rulesOf } from './mutants.ts'
+import { rulesOf, type Rules } from './mutants.ts'
 import { becomeInitialised, withRecord } from './normal.ts'
 import {
   epochAt,
@@ -20,8 +21,10 @@ import {
   settingsOf,
   viewOf,
   type DurableState,
+  type Log,
   type PrimaryBackupState,
   type Progress,
+  type Repair,
   type Server,
   type ViewService,
 } from './state.ts'
@@ -30,6 +33,14 @@ import {
 const shownMax = 20
 /** Rounds of different lives of a server never meet. */
 const roundsPerLife = 2 ** 20
+
+/** PB-16: of a record the ledger keeps the epoch, of a checkpoint which records made it; all else is its own identifier. */
+export function identifierOf(table: string, key: Key, value: Json): Json {
+  if (table === 'records') return { epoch: (value as unknown as LogRecord).epoch }
+  if (key !== 'checkpoint') return value
+  const { index, history } = value as unknown as StateCopy
+  return { index, history }
+}
 
 /** A node with that disk: in a first life empty, later what was safe at the crash. */
 export function create(
@@ -45,14 +56,22 @@ export function create(
     effects: [],
   }
   if (isViewService({ self, nodes })) {
-    const view = row(disk, 'node', 'view') as unknown as View | null
-    const isAcknowledged = row(disk, 'node', 'acknowledged') === true
-    return { role: 'view-service', ...common, view, isAcknowledged, sightings: new Map() }
+    const view = doubledRow(disk, 'node', 'view') as unknown as View | null
+    const isAcknowledged = doubledRow(disk, 'node', 'acknowledged') === true
+    return {
+      role: 'view-service',
+      ...common,
+      repair: repairOf(disk, false),
+      view,
+      isAcknowledged,
+      sightings: new Map(),
+    }
   }
-  const durable = restore(disk, workload)
+  const { durable, lacksState } = restore(disk, workload, common.rules)
   return {
     role: 'server',
     ...common,
+    repair: repairOf(disk, lacksState),
     durable,
     volatile: {
       standing: 'idle',
@@ -74,37 +93,122 @@ export function create(
   }
 }
 
-function restore(disk: DiskImage, workload: NodeContext['workload']): DurableState {
-  const checkpoint = row(disk, 'node', 'checkpoint') as unknown as StateCopy | null
-  const rows = rowsByIndex(disk, 'records')
+function restore(
+  disk: DiskImage,
+  workload: NodeContext['workload'],
+  rules: Rules,
+): { durable: DurableState; lacksState: boolean } {
+  const checkpoint = doubledRow(disk, 'node', 'checkpoint') as unknown as StateCopy | null
   const index = checkpoint?.index ?? 0
-  const store = checkpoint === null ? storeFor(workload) : restoreStore(checkpoint.store)
-  const sessions: Sessions =
-    checkpoint === null ? new Map<string, never>() : restoreSessions(checkpoint.sessions)
-  let history: LogHistory = checkpoint?.history ?? []
-  const records = rows.map(([, value]) => value as unknown as LogRecord)
-  const base = rows[0] === undefined ? index : rows[0][0] - 1
-  for (const [i, record] of records.entries()) {
-    const at = base + i + 1
-    if (at <= index) continue
-    history = withRecord(history, record.epoch, at)
-    applyOnce(store, sessions, record.client, record.seq, record.operation)
-  }
-  return {
-    view: row(disk, 'node', 'view') as unknown as View | null,
-    initialised: Number(row(disk, 'node', 'initialised') ?? 0),
-    isEstablished: row(disk, 'node', 'established') === true,
-    life: Number(row(disk, 'node', 'life') ?? 0) + 1,
-    log: { base, records, history },
-    store,
-    sessions,
+  const log = restoreLog(disk, index, checkpoint?.history ?? [], rules)
+  const hasCheckpoint = checkpoint !== null && damageOf(row(disk, 'node', 'checkpoint')) === null
+  const durable: DurableState = {
+    view: doubledRow(disk, 'node', 'view') as unknown as View | null,
+    initialised: Number(doubledRow(disk, 'node', 'initialised') ?? 0),
+    isEstablished: doubledRow(disk, 'node', 'established') === true,
+    life: Number(doubledRow(disk, 'node', 'life') ?? 0) + 1,
+    log,
+    store: storeFor(workload),
+    sessions: new Map(),
     checkpoint: index,
   }
+  const lacksState = log.base > (hasCheckpoint ? index : 0)
+  if (!lacksState) replay(durable, hasCheckpoint ? checkpoint : null)
+  return { durable, lacksState }
+}
+
+/** PB-16: the log keeps its length and its epochs, whatever is damaged; of its records those after the last mark. */
+function restoreLog(disk: DiskImage, checkpoint: number, history: LogHistory, rules: Rules): Log {
+  const rows = rowsByIndex(disk, 'records')
+  const log: Log = { base: rows[0] === undefined ? checkpoint : rows[0][0] - 1, records: [], history }
+  for (const [index, value] of rows) {
+    const damage = damageOf(value)
+    if (damage !== null && index > checkpoint && rules.endsLogAtDamage) break
+    const record = (damage?.identifier ?? value) as unknown as LogRecord
+    if (index > checkpoint) log.history = withRecord(log.history, record.epoch, index)
+    if (damage === null) log.records.push(record)
+    else [log.base, log.records] = [index, []]
+  }
+  return log
+}
+
+/** Store and sessions from a copy (null: from the beginning) and the records of the log that follow it. */
+function replay(durable: DurableState, copy: StateCopy | null): void {
+  if (copy !== null) {
+    durable.store = restoreStore(copy.store)
+    durable.sessions = restoreSessions(copy.sessions)
+  }
+  const { log, store, sessions } = durable
+  for (const { client, seq, operation } of log.records.slice((copy?.index ?? 0) - log.base))
+    applyOnce(store, sessions, client, seq, operation)
+}
+
+function repairOf(disk: DiskImage, lacksState: boolean): Repair | null {
+  const damaged = damagedRows(disk)
+  if (damaged.length === 0) return null
+  const writes = damaged
+    .filter(({ table, key }) => table === 'node' && key !== 'checkpoint')
+    .map(({ table, key }): DurableWrite => ({ kind: 'put', table, key, value: doubledRow(disk, table, key) }))
+  return { rows: damaged.length, writes, lacksState }
+}
+
+/** PB-16: what the ledger has whole is written again at once. For the view service that is all. */
+function beginRepair(node: PrimaryBackupState): void {
+  if (node.repair === null) return
+  const { rows, writes, lacksState } = node.repair
+  note(node, { kind: 'repairing', rows })
+  if (writes.length > 0) node.effects.push({ kind: 'persist', writes })
+  if (node.role === 'view-service' || writes.length === rows) becomeWhole(node)
+  else if (lacksState) fetchState(node)
+  else install(node, copyOf(node.durable))
+}
+
+function becomeWhole(node: PrimaryBackupState): void {
+  node.repair = null
+  note(node, { kind: 'whole' })
+}
+
+/** PB-17: every server is asked, again and again. */
+export function fetchState(node: Server): void {
+  if (node.repair === null) return
+  for (const other of node.nodes)
+    if (other !== node.self && other !== viewServiceOf(node.nodes)) send(node, other, fetchFor(node.durable))
+  setTimer(node, 'fetch', node.settings.retryUs)
+}
+
+/** Only a primary decides what follows its log: it may take up writes that an earlier one left open. */
+function fetchFor({ log, view, isEstablished }: DurableState): MessageOf<'Fetch'> {
+  const epochMax = isEstablished ? view!.number : 0
+  return { type: 'Fetch', from: log.base, to: lengthOf(log), history: log.history, epochMax }
+}
+
+/** Whether the state after that log, and the records that the asker has left, make all that it had. */
+function mends(length: number, history: LogHistory, fetch: MessageOf<'Fetch'>): boolean {
+  if (length < fetch.from || (length > fetch.to && epochAt(history, length) > fetch.epochMax)) return false
+  const shared = Math.min(length, fetch.to)
+  return epochAt(history, shared) === epochAt(fetch.history, shared)
+}
+
+export function onFetch(node: Server, from: NodeId, fetch: MessageOf<'Fetch'>): void {
+  const { durable, volatile, rules } = node
+  if (node.repair !== null && !rules.sharesDamaged) return
+  if (mends(lengthOf(durable.log), durable.log.history, fetch))
+    send(node, from, { type: 'Fetched', copy: copyOf(durable) })
+  else if (volatile.standing === 'primary') send(node, from, transferOf(node))
+}
+
+export function onFetched(node: Server, { copy }: MessageOf<'Fetched'>): void {
+  const { durable } = node
+  if (node.repair === null || !mends(copy.index, copy.history, fetchFor(durable))) return
+  replay(durable, copy)
+  install(node, copy.index > lengthOf(durable.log) ? copy : copyOf(durable))
+  completeCollecting(node)
 }
 
 /** The view service takes up its word again; it gives those who serve the time to be heard of. */
 export function onServiceStarted(service: ViewService): void {
   const { view, nowUs, isAcknowledged } = service
+  beginRepair(service)
   for (const server of view === null ? [] : [view.primary, ...view.backups]) {
     const reported = server === view?.primary && isAcknowledged ? view.number : 0
     service.sightings.set(server, {
@@ -113,6 +217,7 @@ export function onServiceStarted(service: ViewService): void {
       view: reported,
       position: { epoch: 0, index: 0 },
       wantsPromotion: false,
+      damagedIn: null,
     })
   }
   note(service, {
@@ -127,6 +232,8 @@ export function onServiceStarted(service: ViewService): void {
 /** A backup goes on as one; who led waits for the view service's word that it still does (PB-15). */
 export function onServerStarted(node: Server): void {
   const { durable } = node
+  // First, for it may write the number of the last life again.
+  beginRepair(node)
   node.effects.push({
     kind: 'persist',
     writes: [{ kind: 'put', table: 'node', key: 'life', value: durable.life }],
@@ -150,17 +257,25 @@ function copyOf({ log, store, sessions }: DurableState): StateCopy {
 /** PB-8: the full state. Later records follow when it has been answered. */
 export function sendTransfer(node: Server, to: NodeId, progress: Progress): void {
   progress.sinceUs = node.nowUs
-  const { number } = viewOf(node)
-  send(node, to, {
+  send(node, to, transferOf(node))
+}
+
+function transferOf(node: Server): MessageOf<'Transfer'> {
+  return {
     type: 'Transfer',
-    view: number,
+    view: viewOf(node).number,
     copy: copyOf(node.durable),
     round: node.volatile.round,
-  })
+  }
 }
 
 export function onTransfer(node: Server, from: NodeId, { view, copy, round }: MessageOf<'Transfer'>): void {
   const { durable, volatile, rules } = node
+  // PB-17: a stand-by takes it too when it has asked for it, and confirms nothing.
+  if (node.repair !== null && volatile.standing === 'idle' && view === durable.view?.number) {
+    tellDiscarded(node, copy)
+    return install(node, copy)
+  }
   if (volatile.standing !== 'backup' || !rules.takesEpoch(view, viewOf(node).number)) return
   // A copy that comes late or twice must not take back what came after it.
   if (durable.initialised < view || copy.index > lengthOf(durable.log)) {
@@ -168,16 +283,17 @@ export function onTransfer(node: Server, from: NodeId, { view, copy, round }: Me
     install(node, copy)
     becomeInitialised(node, view)
   }
-  send(node, from, { type: 'Replicated', view, answer: 'ok', index: copy.index, round })
+  if (node.repair === null)
+    send(node, from, { type: 'Replicated', view, answer: 'ok', index: copy.index, round })
 }
 
+/** It takes the place of the checkpoint and of all records, damaged ones too. */
 function install(node: Server, copy: StateCopy): void {
   const { durable } = node
   durable.log.base = copy.index
   durable.log.records = []
   durable.log.history = copy.history
-  durable.store = restoreStore(copy.store)
-  durable.sessions = restoreSessions(copy.sessions)
+  replay(durable, copy)
   durable.checkpoint = copy.index
   node.effects.push({
     kind: 'persist',
@@ -187,6 +303,7 @@ function install(node: Server, copy: StateCopy): void {
     ],
   })
   note(node, { kind: 'installed', index: copy.index, history: copy.history })
+  if (node.repair !== null) becomeWhole(node)
 }
 
 /** PB-11: what this server alone had is thrown away, and told one by one. */
@@ -251,7 +368,8 @@ export function collectIfNeeded(node: Server): void {
 }
 
 /** The old primary knows everything; so do, together, enough of its backups that every write it acknowledged meets one. */
-function isCollected({ self, durable, volatile, rules, settings }: Server): boolean {
+function isCollected({ self, durable, volatile, rules, settings, repair }: Server): boolean {
+  if (repair !== null) return false
   const predecessor = durable.view?.predecessor ?? null
   if (predecessor === null || volatile.collected.has(predecessor.primary)) return true
   const members = predecessor.backups.filter((backup) => backup === self || volatile.collected.has(backup))
@@ -268,6 +386,8 @@ export function onCollect(node: Server, from: NodeId, { view, position }: Messag
   if (own !== null && own.number > view.number) return
   if (own === null || own.number < view.number) enterView(node, view)
   const copy = isAhead(positionOf(node.durable.log), position) ? copyOf(node.durable) : null
+  // PB-16: it had more, and must neither deny that nor hand over what is left.
+  if (copy !== null && node.repair !== null) return
   send(node, from, { type: 'Collected', view: view.number, copy })
 }
 

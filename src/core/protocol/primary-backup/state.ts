@@ -1,5 +1,5 @@
 import { required } from '../../base/assert.ts'
-import type { TableSpec } from '../../model/durable.ts'
+import type { DurableWrite, TableSpec } from '../../model/durable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
@@ -64,11 +64,22 @@ export function settingsOf(config: Config): Settings {
   }
 }
 
+/** What a node found damaged at its start. */
+export interface Repair {
+  readonly rows: number
+  /** Those that are their own identifier, to be written again. */
+  readonly writes: readonly DurableWrite[]
+  /** What is left of checkpoint and records does not make store and sessions: they are empty. */
+  readonly lacksState: boolean
+}
+
 interface Common {
   readonly self: NodeId
   readonly nodes: readonly NodeId[]
   readonly settings: Settings
   readonly rules: Rules
+  /** Null: the node is whole. */
+  repair: Repair | null
   nowUs: number
   effects: Effect<PrimaryBackupMessage>[]
 }
@@ -81,6 +92,8 @@ export interface Sighting {
   view: number
   position: Position
   wantsPromotion: boolean
+  /** Null: it is whole. */
+  damagedIn: number | null
 }
 
 export interface ViewService extends Common {

@@ -7,8 +7,11 @@ import type { PrimaryBackupMessage } from './messages.ts'
 import { onBeat, onReplicate, onReplicated, onRequested } from './normal.ts'
 import {
   collectIfNeeded,
+  fetchState,
   onCollect,
   onCollected,
+  onFetch,
+  onFetched,
   onServerStarted,
   onServiceStarted,
   onTransfer,
@@ -77,6 +80,7 @@ function onFired(node: Server, timer: string): void {
     setTimer(node, 'ping', node.settings.pingUs)
     return ping(node)
   }
+  if (timer === 'fetch') return fetchState(node)
   const { standing } = node.volatile
   setTimer(node, 'beat', node.settings.heartbeatUs)
   if (standing === 'primary') onBeat(node)
@@ -97,6 +101,10 @@ function onReceived(node: Server, from: string, message: PrimaryBackupMessage): 
       return onCollect(node, from, message)
     case 'Collected':
       return onCollected(node, from, message)
+    case 'Fetch':
+      return onFetch(node, from, message)
+    case 'Fetched':
+      return onFetched(node, message)
     case 'Ping':
       // Only the view service is told that servers live.
       return

@@ -34,6 +34,8 @@ export function explain(given: Note, node: NodeId): Sentence | null {
     case 'stateLost':
       return sentence('primary-backup.note.stateLost', { node, view: note.number })
     case 'role':
+    case 'repairing':
+    case 'whole':
     case 'entered':
     case 'acknowledged':
     case 'applied':
@@ -93,6 +95,8 @@ const english: { readonly [key: string]: string } = {
   'trouble.nobody': '{primary}, primary of view {view}, is dead, and no backup with its data lives.',
   'trouble.unacknowledged':
     '{primary} is dead and never acknowledged view {view}: a backup may lack data, so nobody takes over.',
+  'trouble.damaged':
+    '{primary}, primary of view {view}, has a damaged disk and waits for a copy; no backup has taken over.',
   'trouble.stateLost':
     'It should lead view {view} but has lost its data: it refuses to serve an empty store.',
   'trouble.degraded':
@@ -116,12 +120,16 @@ const english: { readonly [key: string]: string } = {
   'message.Transfer': 'hands over the full state',
   'message.Collect': 'asks for what the view before had',
   'message.Collected': 'leaves the old view',
+  'message.Fetch': 'asks for what its disk has lost',
+  'message.Fetched': 'sends its state for the repair',
   'invariant.PB1': 'Synchronous: what is acknowledged is on every member of the view',
   'invariant.PB2': 'What is acknowledged is on enough backups and survives a promotion',
   'invariant.PB3': 'Only what was not replicated can be lost',
   'invariant.PB4': 'One primary an epoch; older epochs are refused',
   'invariant.PB5': 'Views follow the rules',
   'invariant.PB6': 'Backups follow the order of the primary, after a full transfer',
+  'invariant.PB-Repair': 'A damaged disk shortens no log',
+  'broken.PB-Repair': '{node} had reported record {index} in view {view}, and goes on without it.',
   'broken.PB1': '{node} acknowledged record {index}, but only {have} of {wanted} backups had it.',
   'broken.PB2.copies': '{node} acknowledged record {index}, but only {have} of {wanted} backups had it.',
   'broken.PB2.promotion':
@@ -148,6 +156,8 @@ const english: { readonly [key: string]: string } = {
   'mutant.ignores-epochs': 'Backups take records of any epoch.',
   'mutant.acknowledges-view-at-once': 'The primary acknowledges a view before its backups have the state.',
   'mutant.confirms-before-disk': 'A backup confirms records before they are on its disk.',
+  'mutant.takes-a-torn-tail-for-the-end': 'A server takes the first damaged record for the end of its log.',
+  'mutant.repairs-from-a-damaged-copy': 'A server is repaired from one that is damaged too.',
 }
 
 const chinese: { readonly [key: string]: string } = {
@@ -193,6 +203,7 @@ const chinese: { readonly [key: string]: string } = {
   'trouble.operator': '视图 {view} 的主节点 {primary} 已死亡；故障切换为手动，等待运维人员。',
   'trouble.nobody': '视图 {view} 的主节点 {primary} 已死亡，没有持有其数据的备节点存活。',
   'trouble.unacknowledged': '{primary} 已死亡且从未确认视图 {view}：备节点可能缺少数据，因此无人接管。',
+  'trouble.damaged': '视图 {view} 的主节点 {primary} 磁盘损坏，正在等待副本；尚无备节点接管。',
   'trouble.stateLost': '它应当领导视图 {view}，但数据已丢失：它拒绝以空数据提供服务。',
   'trouble.degraded': '已降级为异步：确认的备节点少于 {wanted} 个。此时故障切换会丢失写操作。',
   'trouble.waits': '有客户端已等待 {nodes} 达 {ms} 毫秒。',
@@ -214,12 +225,16 @@ const chinese: { readonly [key: string]: string } = {
   'message.Transfer': '移交完整状态',
   'message.Collect': '询问前一视图的内容',
   'message.Collected': '离开旧视图',
+  'message.Fetch': '索取磁盘丢失的内容',
+  'message.Fetched': '发送自己的状态以供修复',
   'invariant.PB1': '同步：已确认的写操作存于视图的每个成员',
   'invariant.PB2': '已确认的写操作存于足够多的备节点，并在提升之后仍然存在',
   'invariant.PB3': '只有未复制的写操作才可能丢失',
   'invariant.PB4': '每个纪元一个主节点，旧纪元被拒绝',
   'invariant.PB5': '视图遵守规则',
   'invariant.PB6': '备节点在完整移交之后遵循主节点的顺序',
+  'invariant.PB-Repair': '磁盘损坏不会使日志变短',
+  'broken.PB-Repair': '{node} 曾在视图 {view} 报告持有记录 {index}，现在却在缺少它的情况下继续运行。',
   'broken.PB1': '{node} 确认了记录 {index}，但 {wanted} 个备节点中只有 {have} 个持有它。',
   'broken.PB2.copies': '{node} 确认了记录 {index}，但 {wanted} 个备节点中只有 {have} 个持有它。',
   'broken.PB2.promotion': '{node} 在视图 {view} 接管时缺少 {count} 条已确认的记录，第一条是 {first}。',
@@ -242,6 +257,8 @@ const chinese: { readonly [key: string]: string } = {
   'mutant.ignores-epochs': '备节点接受任何纪元的记录。',
   'mutant.acknowledges-view-at-once': '备节点尚无状态，主节点就确认视图。',
   'mutant.confirms-before-disk': '记录尚未落盘，备节点就已确认。',
+  'mutant.takes-a-torn-tail-for-the-end': '服务器把第一条损坏的记录当作日志的末尾。',
+  'mutant.repairs-from-a-damaged-copy': '用同样已损坏的服务器来修复。',
 }
 
 export const words = wordsUnder('primary-backup', english, chinese)
