@@ -10,7 +10,15 @@ import { axisOf } from '../host/campaigns/setting-text.ts'
 import { speak } from '../core/words/speak.ts'
 import { readPresets } from '../host/shipped/presets.ts'
 import { campaignLines } from './campaign-lines.ts'
-import { checkedWorkers, collected, languageOption, numeric, queueAt, type Bar } from './command-bar.ts'
+import {
+  budgetOption,
+  checkedWorkers,
+  collected,
+  languageOption,
+  numeric,
+  queueAt,
+  type Bar,
+} from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
 import { namedExperiment } from './experiment-source.ts'
 import { printJson, type Terminal } from './terminal.ts'
@@ -21,6 +29,7 @@ interface CampaignFlags {
   readonly grid: readonly string[]
   readonly systems?: string
   readonly swarm?: boolean
+  readonly budget?: string
   readonly workers?: number
   readonly queue?: string
   readonly out?: string
@@ -50,6 +59,7 @@ export function addCampaign({ program, terminal, signal, end }: Bar): void {
     )
     .option('--systems <ids>', 'the same clients and faults against each of these systems')
     .option('--swarm', 'each seed also draws which random faults are on and how dense they come')
+    .addOption(budgetOption())
     .option('--workers <number>', 'threads that work at the same time; without: one a core', numeric)
     .option(
       '--queue <address>',
@@ -132,12 +142,14 @@ function tellResult(
 const runsUnasked = 100_000
 
 function begun(source: string | undefined, flags: CampaignFlags, terminal: Terminal): Campaign {
-  const { systems, seeds, grid, swarm = false, workers, out = null, yes } = flags
+  const { systems, seeds, grid, budget, swarm = false, workers, out = null, yes } = flags
   const named = source ?? (systems === undefined ? undefined : 'same-storm')
   if (named === undefined)
     throw new Refusal(phrase`experiment: missing, expected a file, a preset or --systems`)
   const presets = readPresets((sentence) => terminal.tell(`faultline: left out: ${sentence}\n`))
-  const axes = [...(systems === undefined ? [] : [`protocol=${systems}`]), ...grid].map(axisOf)
+  // As a setting it stands in the table, and in the command that shows a run.
+  const within = budget === undefined ? [] : [`budget=${budget}`]
+  const axes = [...(systems === undefined ? [] : [`protocol=${systems}`]), ...within, ...grid].map(axisOf)
   const plan = {
     experiment: namedExperiment(named, presets),
     source: named,
@@ -156,9 +168,10 @@ function begun(source: string | undefined, flags: CampaignFlags, terminal: Termi
 function resumed(
   path: string,
   source: string | undefined,
-  { seeds, systems, grid, swarm, out }: CampaignFlags,
+  { seeds, systems, grid, swarm, budget, out }: CampaignFlags,
 ) {
-  const isOther = [source, seeds, systems, swarm, out].some((one) => one !== undefined) || grid.length > 0
+  const isOther =
+    [source, seeds, systems, swarm, budget, out].some((one) => one !== undefined) || grid.length > 0
   if (isOther)
     throw new Refusal(
       phrase`--resume: the file has its experiment, seeds and settings, expected no others beside it.`,

@@ -1,5 +1,6 @@
 import { InvalidArgumentError, Option, type Command } from 'commander'
 import { Refusal } from '../contract/refusal.ts'
+import { budgets } from '../core/model/budget.ts'
 import { phrase } from '../core/model/sentence.ts'
 import type { CampaignQueue } from '../queue/queue.ts'
 import type { Terminal } from './terminal.ts'
@@ -10,6 +11,12 @@ export interface Bar {
   readonly terminal: Terminal
   readonly signal: AbortSignal | undefined
   readonly end: (code: number) => void
+}
+
+export function budgetOption(): Option {
+  return new Option('--budget <label>', 'what faults may cost at most: random ones keep within it').choices(
+    budgets,
+  )
 }
 
 export function languageOption(): Option {

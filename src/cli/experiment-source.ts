@@ -11,6 +11,7 @@ export interface ExperimentChoices {
   readonly driver?: string | undefined
   readonly seed?: number | undefined
   readonly duration?: number | undefined
+  readonly budget?: string | undefined
   /** Further settings, as `nodes=3`. */
   readonly set?: readonly string[] | undefined
   /** Whether the seed also draws random faults. */
@@ -25,11 +26,12 @@ export function chosenExperiment(
   presets: readonly Preset[],
   choices: ExperimentChoices,
 ): Experiment {
-  const { driver, seed, duration, set = [], swarm } = choices
+  const { driver, seed, duration, budget, set = [], swarm } = choices
   const experiment = namedExperiment(source, presets)
   const chosen = validExperiment({
     ...experiment,
     ...(driver === undefined ? {} : { driver }),
+    ...(budget === undefined ? {} : { budget }),
     ...(seed === undefined ? {} : { seed }),
     ...(duration === undefined ? {} : { durationSeconds: duration }),
   })

@@ -5,7 +5,7 @@ import { phrase } from '../core/model/sentence.ts'
 import { writeRunFile } from '../host/recording/run-file.ts'
 import type { NodesStopped, RunProgress } from '../drivers/driver.ts'
 import { runExperiment } from '../host/bench/run-experiment.ts'
-import { runLines, runResult } from '../host/library/run-result.ts'
+import { budgetLine, runLines, runResult } from '../host/library/run-result.ts'
 import { exitCodes } from './exit-code.ts'
 import { chosenExperiment, type ExperimentChoices } from './experiment-source.ts'
 import { checkRunOut } from './out-file.ts'
@@ -29,6 +29,7 @@ export async function runCommand(
 ): Promise<number> {
   const experiment = chosenExperiment(command.source, presets, command)
   if (command.out !== undefined) checkRunOut(command.out)
+  terminal.tell(`${budgetLine(experiment, command.language)}\n`)
   let stopped: NodesStopped | null = null
   const run = await runExperiment(experiment, {
     onProgress: progressLine(terminal, experiment.durationSeconds),

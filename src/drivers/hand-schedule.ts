@@ -1,4 +1,4 @@
-import { allFaults } from '../core/experiment/all-faults.ts'
+import { unbound, writtenOut } from '../core/experiment/all-faults.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
 import { kindOfFault } from '../core/fault/kinds/index.ts'
 import type { Deed } from '../core/model/deed.ts'
@@ -20,15 +20,17 @@ export class HandSchedule {
 
   onInjected(id: string, fault: Fault): void {
     this.#byId.set(id, fault)
+    this.#experiment = unbound(this.#experiment)
     this.#experiment = { ...this.#experiment, faults: [...this.#experiment.faults, fault] }
   }
 
   /** `scheduled` is the fault of that id as the run knows it, for those that came from the schedule or the storm. */
   onHealed(id: string, scheduled: Fault, nowUs: number): void {
     const fault = this.#byId.get(id) ?? scheduled
+    this.#experiment = unbound(this.#experiment)
     if (placeOf(this.#experiment.faults, fault) === -1) {
       // A fault of the storm ended early: from now on the storm's draws are part of the schedule.
-      this.#experiment = { ...this.#experiment, faults: allFaults(this.#experiment), storm: null }
+      this.#experiment = writtenOut(this.#experiment)
     }
     const healed = { ...fault, untilMs: nowUs / 1000 }
     this.#byId.set(id, healed)
@@ -37,11 +39,11 @@ export class HandSchedule {
   }
 
   onDeed(deed: Deed): void {
-    this.#experiment = { ...this.#experiment, deeds: [...(this.#experiment.deeds ?? []), deed] }
+    this.#experiment = { ...unbound(this.#experiment), deeds: [...(this.#experiment.deeds ?? []), deed] }
   }
 
   onFinished(nowUs: number): void {
-    this.#experiment = { ...this.#experiment, durationSeconds: nowUs / 1_000_000 }
+    this.#experiment = { ...unbound(this.#experiment), durationSeconds: nowUs / 1_000_000 }
   }
 }
 

@@ -3,6 +3,7 @@ import { diskChecks, scrubBoundsMs } from '../../core/disk/protection.ts'
 import type { DriverKind, Recording } from '../../core/experiment/experiment.ts'
 import type { ExperimentFile } from '../../core/experiment/experiment-file.ts'
 import { faultKinds } from '../../core/fault/kinds/index.ts'
+import { budgets } from '../../core/model/budget.ts'
 import type { WorkloadId } from '../../core/model/operation.ts'
 import { configGuard, deedGuard } from './deed-guard.ts'
 import { faultGuard } from './fault-guard.ts'
@@ -148,6 +149,7 @@ export const experimentGuard = record({
   faults: v.exactOptional(list(faultGuard, 10_000)),
   deeds: v.exactOptional(list(deedGuard, 10_000)),
   storm: v.exactOptional(v.nullable(storm)),
+  budget: v.exactOptional(choice(budgets)),
   durationSeconds: v.exactOptional(numberWithin(0.1, 3_600)),
   driver: v.exactOptional(choice(driverKinds)),
   seed: v.exactOptional(wholeNumber(0, Number.MAX_SAFE_INTEGER)),

@@ -1,15 +1,69 @@
 import { prng } from '../base/prng.ts'
+import { kindOfFault } from '../fault/kinds/index.ts'
 import { stormFaults, traitorsOf } from '../fault/storm.ts'
+import { targetText } from '../fault/target-text.ts'
+import { isWithin } from '../model/budget.ts'
 import type { Fault } from '../model/fault.ts'
 import { nodeIds } from '../model/identity.ts'
 import { cardOf } from '../protocol/cards.ts'
 import type { Experiment } from './experiment.ts'
+import { faultBudget, lingerMs, type FaultBudget } from './fault-budget.ts'
+import { leavesMark } from './fault-toll.ts'
 
 /** The schedule together with the storm's draws, in order of time. */
-export function allFaults({ protocol, storm, seed, durationSeconds, faults, nodes }: Experiment): Fault[] {
+export function allFaults(experiment: Experiment): Fault[] {
+  const { protocol, storm, seed, durationSeconds, faults, nodes } = experiment
   const tolerated = cardOf(protocol).faultModel.toleratedFailures(nodes)
   const traitors = traitorsOf(nodeIds(nodes), tolerated, seed)
   const drawn =
     storm === null ? [] : stormFaults({ ...storm, traitors }, durationSeconds * 1000, prng(seed, 'storm'))
-  return [...faults, ...drawn].sort((a, b) => a.atMs - b.atMs)
+  return [...faults, ...affordable(drawn, experiment)].sort((a, b) => a.atMs - b.atMs)
+}
+
+/** What schedule and storm may cost together. */
+export function budgetOf(experiment: Experiment): FaultBudget {
+  return faultBudget({ ...experiment, faults: allFaults(experiment) }, cardOf(experiment.protocol))
+}
+
+/** The same run with the storm's draws in its schedule, and free to be changed: a budget binds no hands. */
+export function writtenOut(experiment: Experiment): Experiment {
+  const { budget: _, ...rest } = experiment
+  return { ...rest, faults: allFaults(experiment), storm: null }
+}
+
+/** Before anything is added to a run: with a budget, what the storm leaves out would change with it. */
+export function unbound(experiment: Experiment): Experiment {
+  return experiment.budget === undefined ? experiment : writtenOut(experiment)
+}
+
+/** Each draw in its turn, unless the schedule and those before it leave no room for it. */
+function affordable(drawn: readonly Fault[], experiment: Experiment): readonly Fault[] {
+  const { budget, faults, nodes } = experiment
+  if (budget === undefined) return drawn
+  const card = cardOf(experiment.protocol)
+  const linger = lingerMs(experiment, card)
+  let felt: Fault[] = []
+  return drawn.filter((fault) => {
+    felt = stillFelt(felt, fault.atMs - linger, nodes)
+    const isAffordable = isWithin(
+      faultBudget({ ...experiment, faults: [...faults, ...felt, fault] }, card).kind,
+      budget,
+    )
+    if (isAffordable) felt.push(fault)
+    return isAffordable
+  })
+}
+
+/** A long storm must forget: what is over and left no mark, and more equal marks than there are nodes to bear them. */
+function stillFelt(faults: readonly Fault[], sinceMs: number, nodes: number): Fault[] {
+  const counts = new Map<string, number>()
+  return faults
+    .toReversed()
+    .filter((fault) => {
+      if ((fault.untilMs ?? Infinity) >= sinceMs) return true
+      const mark = `${fault.kind} ${targetText(fault)}`
+      counts.set(mark, (counts.get(mark) ?? 0) + 1)
+      return (leavesMark(fault) || kindOfFault(fault.kind).group === 'disk') && counts.get(mark)! <= nodes
+    })
+    .reverse()
 }

@@ -8,7 +8,7 @@ import type { Card, Config } from '../protocol/contract.ts'
 import { deedProblem } from './deed-problem.ts'
 import type { Experiment } from './experiment.ts'
 import { faultProblem } from './fault-problem.ts'
-import { allFaults } from './all-faults.ts'
+import { allFaults, unbound } from './all-faults.ts'
 
 /**
  * What is to be otherwise from one moment of a run on; what is absent stays. Times count in milliseconds from the run's
@@ -53,7 +53,7 @@ export interface RunParent {
  */
 export function branchOf(experiment: Experiment, atMs: number, change: BranchChange): Experiment {
   const deeds = [...(experiment.deeds ?? []), ...deedsOf(change, atMs).map(({ deed }) => deed)]
-  const branch = { ...experiment, deeds }
+  const branch = { ...unbound(experiment), deeds }
   if (change.faults === undefined) return branch
   const begun = allFaults(experiment).filter((fault) => fault.atMs < atMs)
   return { ...branch, faults: [...begun, ...change.faults], storm: null }

@@ -2,14 +2,13 @@ import { InvariantFolds } from '../check/invariant.ts'
 import { judge } from '../check/judge.ts'
 import { Simulation } from '../simulator/simulation.ts'
 import type { TraceEvent } from '../trace/event.ts'
-import { allFaults } from './all-faults.ts'
+import { writtenOut } from './all-faults.ts'
 import type { Experiment } from './experiment.ts'
 import { checkSetup, runSetup } from './run-setup.ts'
 
 /** The same with all that happens to it written down, whatever carried it out. */
 export function inVirtualTime(experiment: Experiment): Experiment {
-  const faults = allFaults(experiment)
-  return { ...experiment, faults, storm: null, driver: 'simulated', recording: 'full', checks: null }
+  return { ...writtenOut(experiment), driver: 'simulated', recording: 'full', checks: null }
 }
 
 /**

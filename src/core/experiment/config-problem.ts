@@ -55,3 +55,13 @@ function fieldProblem(field: ConfigField, value: ConfigValue): Sentence | null {
       return unreachable(field)
   }
 }
+
+/** The rule of its own that a protocol would refuse these settings for, or null. Fields are within their bounds. */
+export function brokenRule(
+  { config, nodes }: Pick<Experiment, 'config' | 'nodes'>,
+  protocol: Card,
+): Sentence | null {
+  const { min } = protocol.nodeCount
+  if (nodes < min) return sentence('label.tooFewNodes', { nodes, min })
+  return protocol.configProblem(completeConfig(protocol.configFields, config), nodes)
+}

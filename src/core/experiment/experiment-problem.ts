@@ -1,5 +1,6 @@
 import { checkNames } from '../check/check-names.ts'
 import { faultKinds, isOffered } from '../fault/kinds/index.ts'
+import { isWithin } from '../model/budget.ts'
 import type { FaultKind } from '../model/fault.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
 import { namedOn, type Card } from '../protocol/contract.ts'
@@ -8,6 +9,7 @@ import { deedProblem } from './deed-problem.ts'
 import { detectorProblem } from './detector-problem.ts'
 import { protectionProblem } from './disk-problem.ts'
 import { driverAbilities, type Experiment } from './experiment.ts'
+import { faultBudget } from './fault-budget.ts'
 import { faultProblem } from './fault-problem.ts'
 import { supervisorProblem } from './supervisor-problem.ts'
 
@@ -26,8 +28,16 @@ export function experimentProblem(experiment: Experiment, protocol: Card): Sente
     checksProblem(experiment, protocol) ??
     detectorProblem(experiment, protocol) ??
     protectionProblem(experiment) ??
-    supervisorProblem(experiment.supervisor ?? null)
+    supervisorProblem(experiment.supervisor ?? null) ??
+    budgetProblem(experiment, protocol)
   )
+}
+
+function budgetProblem(experiment: Experiment, protocol: Card): Sentence | null {
+  const { budget } = experiment
+  if (budget === undefined) return null
+  const { kind, reason } = faultBudget(experiment, protocol)
+  return isWithin(kind, budget) ? null : phrase`budget: the schedule cannot keep "${budget}": ${reason}`
 }
 
 function nodesProblem(

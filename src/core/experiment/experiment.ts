@@ -1,5 +1,6 @@
 import type { DetectorSettings } from '../detect/settings.ts'
 import type { DiskProtection } from '../disk/protection.ts'
+import type { Budget } from '../model/budget.ts'
 import type { WorkloadSettings } from '../workload/workload.ts'
 import type { Deed } from '../model/deed.ts'
 import type { Fault, FaultKind } from '../model/fault.ts'
@@ -44,6 +45,8 @@ export interface Experiment {
   /** What else is done to the run, by hand or on purpose; absent: nothing. */
   readonly deeds?: readonly Deed[]
   readonly storm: Storm | null
+  /** What the faults may cost at most: a schedule beyond it is refused, and the storm keeps within it. Absent: anything. */
+  readonly budget?: Budget
   readonly durationSeconds: number
   readonly driver: DriverKind
   readonly seed: number

@@ -1,87 +1,162 @@
-import { beyondOf } from '../fault/beyond.ts'
-import { kindOfFault } from '../fault/kinds/index.ts'
 import { isSelector } from '../fault/selector.ts'
-import type { Fault, FaultAction, Selector } from '../model/fault.ts'
-import { nodeIds, type NodeId } from '../model/identity.ts'
+import { isAfterEnd } from '../fault/unreached-faults.ts'
+import type { Budget } from '../model/budget.ts'
+import type { Target } from '../model/fault.ts'
+import { nodeIds } from '../model/identity.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
-import { completeConfig, type Card } from '../protocol/contract.ts'
+import { completeConfig, type Card, type Cluster } from '../protocol/contract.ts'
+import { beyondReasons } from './beyond-reasons.ts'
+import { brokenRule } from './config-problem.ts'
 import type { Experiment } from './experiment.ts'
+import { changesMembers, driftIn, goneIn, moments, tollsOf, type Toll } from './fault-toll.ts'
 
 /** What a schedule may cost, known before it runs. */
 export interface FaultBudget {
-  /** `served`: clients are served all the time, but for a change of the lead; `waits`: service may stop, promises hold; `beyond`: nothing is promised. */
-  readonly kind: 'served' | 'waits' | 'beyond'
+  readonly kind: Budget
   readonly reason: Sentence
+  /** For how long nobody may be served after a fault began or ended; absent: for any time. */
+  readonly pauseMsMax?: number
 }
 
-/** Nodes that are gone at one moment: by name as far as the schedule says it. */
-interface Gone {
-  readonly named: ReadonlySet<NodeId>
-  readonly others: number
+/**
+ * No paper gives these: they are where time-outs begin to go off for nodes that live, with a wide margin. A delay counts
+ * against the shortest time-out, within which several messages and syncs must follow each other.
+ */
+const borne = { lostShare: 0.05, lateShare: 0.15, driftPercent: 25 }
+
+/** The cluster, and what decides how much it bears. */
+interface Bearer extends Cluster {
+  readonly card: Card
+  readonly planned: Experiment
 }
 
-type Planned = Pick<Experiment, 'nodes' | 'config' | 'faults'>
+/**
+ * Holds a schedule against the protocol's fault model and quorum rule. Where chance chooses whom a fault strikes, the
+ * worst choice counts. `faults` has the storm's draws too.
+ */
+export function faultBudget(experiment: Experiment, card: Card): FaultBudget {
+  const faults = experiment.faults.filter((fault) => !isAfterEnd(fault, experiment.durationSeconds))
+  const planned = { ...experiment, faults }
+  const reason = beyondReasons(planned, card)[0] ?? meddling(planned, card)
+  if (reason !== null) return { kind: 'beyond-fault-model', reason }
+  return serviceBudget({
+    card,
+    planned,
+    nodes: nodeIds(planned.nodes),
+    config: completeConfig(card.configFields, planned.config),
+  })
+}
 
-/** Holds a schedule against the protocol's quorum rule. */
-export function faultBudget(planned: Planned, card: Card): FaultBudget {
-  const { faults, nodes: count } = planned
-  const beyond = faults.find(({ kind }) => beyondOf(card).includes(kind))
-  if (beyond !== undefined) {
-    const values = { kind: `fault.kind.${beyond.kind}`, protocol: card.title }
-    return { kind: 'beyond', reason: sentence('label.beyondDetail', values) }
+/** How long a node counts as gone after its fault: until a supervisor starts it, and until it could stand in for another. */
+export function lingerMs({ supervisor, config }: Experiment, { faultModel, configFields }: Card): number {
+  const catchUpMs =
+    faultModel.waits === undefined ? 0 : faultModel.recoveryMs(completeConfig(configFields, config))
+  return (catchUpMs ?? 0) + (supervisor?.backOffMaxMs ?? 0)
+}
+
+function meddling(planned: Experiment, card: Card): Sentence | null {
+  const isMeddled = planned.deeds?.some((deed) =>
+    deed.kind === 'configure'
+      ? Object.keys(deed.config ?? {}).length > 0
+      : 'how' in deed && deed.how.kind === 'edit',
+  )
+  if (isMeddled === true) return sentence('budget.meddled')
+  return planned.unsafe === true ? brokenRule(planned, card) : null
+}
+
+function serviceBudget(bearer: Bearer): FaultBudget {
+  const { card, planned, nodes, config } = bearer
+  const waits = (reason: Sentence): FaultBudget => ({ kind: 'may-lose-availability', reason })
+  const values = { protocol: card.title, nodes: nodes.length }
+  const recoveryMs = card.faultModel.recoveryMs(config)
+  if (recoveryMs === null) return waits(sentence('budget.unsure', values))
+  const linger = lingerMs(planned, card)
+  let most = 0
+  let strain: Sentence | null = null
+  for (const { atMs, lasting } of moments(planned.faults.flatMap((fault) => tollsOf(fault, nodes, linger)))) {
+    const gone = goneIn(lasting)
+    const dated = (why: Sentence | null): Sentence | null =>
+      why && sentence(why.key, { ...why.values, ...values, seconds: (atMs / 1000).toFixed(1) })
+    // A lost quorum says more than a slow network before it.
+    const absence = dated(absenceProblem(gone, atMs, bearer))
+    if (absence !== null) return waits(absence)
+    strain ??= dated(strainProblem(lasting, bearer))
+    most = Math.max(most, gone.length)
   }
-  const worst = faults
-    .map(({ atMs }) => ({ atMs, gone: goneAt(faults, atMs, nodeIds(count)) }))
-    .find(({ gone }) => !isServedWithout(gone, planned, card))
-  const tolerated = Math.max(0, card.faultModel.toleratedFailures(count))
-  const values = { nodes: count, tolerated, protocol: card.title }
-  if (worst === undefined) return { kind: 'served', reason: sentence('budget.served', values) }
-  const gone = worst.gone.named.size + worst.gone.others
-  const seconds = (worst.atMs / 1000).toFixed(1)
+  if (strain !== null) return waits(strain)
+  if (planned.deeds?.some(({ kind }) => kind !== 'ask' && kind !== 'configure'))
+    return waits(sentence('budget.hands'))
+  // A client may ask each of those that are gone before it finds one that serves.
+  const { timeoutMs, backOff, breaker } = planned.workload.policy
+  const attemptMs = timeoutMs + (backOff.kind === 'none' ? 0 : backOff.maxMs)
+  const pauseMsMax = recoveryMs + (most + 1) * attemptMs + (breaker?.openMs ?? 0)
+  const said = { ...values, count: most, seconds: (pauseMsMax / 1000).toFixed(1) }
   return {
-    kind: 'waits',
-    reason: sentence('budget.waits', { ...values, gone: Math.min(gone, count), seconds }),
+    kind: 'must-survive',
+    reason: sentence(most === 0 ? 'budget.whole' : 'budget.borne', said),
+    pauseMsMax,
   }
 }
 
-function isServedWithout({ named, others }: Gone, { nodes, config }: Planned, card: Card): boolean {
-  const { faultModel, configFields } = card
-  const cluster = { nodes: nodeIds(nodes), config: completeConfig(configFields, config) }
-  const isServed = others > 0 ? undefined : faultModel.servesWithout?.([...named], cluster)
-  return isServed ?? named.size + others <= faultModel.toleratedFailures(nodes)
+function absenceProblem(gone: readonly Target[], atMs: number, bearer: Bearer): Sentence | null {
+  if (gone.length === 0) return null
+  const { card, planned, nodes, config } = bearer
+  if (!isServedWithout(gone, bearer))
+    return sentence('budget.gone', { count: Math.min(gone.length, nodes.length) })
+  if (planned.workload.targeting === 'home') return sentence('budget.home')
+  if ((planned.supervisor?.strategy ?? 'one-for-one') !== 'one-for-one') return sentence('budget.supervisor')
+  const isEarly = card.faultModel.waits !== undefined && atMs < (card.faultModel.recoveryMs(config) ?? 0)
+  return isEarly ? sentence('budget.early') : null
 }
 
-function goneAt(faults: readonly Fault[], atMs: number, nodes: readonly NodeId[]): Gone {
-  const named = new Set<NodeId>()
-  let others = 0
-  for (const fault of faults) {
-    const { absence } = kindOfFault(fault.kind)
-    const untilMs = absence === 'for good' ? Infinity : (fault.untilMs ?? Infinity)
-    if (fault.atMs > atMs || untilMs <= atMs) continue
-    if (absence !== undefined && 'target' in fault && fault.target !== undefined)
-      for (const node of struck(fault.target, nodes))
-        if (node !== null) named.add(node)
-        else others++
-    if (fault.kind === 'partition') others += cutOffBy(fault, nodes)
+function isServedWithout(gone: readonly Target[], bearer: Bearer): boolean {
+  const {
+    card: { faultModel },
+    nodes,
+  } = bearer
+  // Where the dead take objects along, some clients are not served.
+  if (gone.length >= nodes.length || faultModel.canServe !== undefined) return false
+  const named = gone.filter((one) => !isSelector(one))
+  const unknown = gone.filter(isSelector)
+  const possible = unknown.every((one) => one === 'leader') ? (faultModel.mayLead?.(bearer) ?? nodes) : nodes
+  const others = possible.filter((node) => !named.includes(node))
+  // Nodes of one role stand side by side, so some row of neighbours is the worst choice.
+  return nodes.every((_, first) => {
+    const dead = [...named, ...[...others, ...others].slice(first, first + unknown.length)]
+    return (
+      faultModel.servesWithout?.(dead, bearer) ?? dead.length <= faultModel.toleratedFailures(nodes.length)
+    )
+  })
+}
+
+/** Whomever it strikes: a leader that limps is worse than a dead one, for nobody replaces it. */
+function strainProblem(lasting: readonly Toll[], { card, planned, config }: Bearer): Sentence | null {
+  for (const { fault, gone, lateMs } of lasting) {
+    if (changesMembers(fault) || fault.kind === 'promote') return sentence('budget.order')
+    if (lateMs === Infinity) return sentence('budget.load')
+    if (fault.kind !== 'partition') continue
+    if (gone.length === 0) return sentence('budget.partial')
+    if (fault.clients === 'home') return sentence('budget.home')
   }
-  return { named, others }
+  const lost = onOneLink(lasting, 'lostShare')
+  if (lost > borne.lostShare) return sentence('budget.loss', { percent: Math.round(100 * Math.min(1, lost)) })
+  const timeouts = (card.faultModel.timeouts ?? []).map((name) => Number(config[name]))
+  const timeout = Math.min(planned.workload.policy.timeoutMs, ...timeouts)
+  const late = onOneLink(lasting, 'lateMs')
+  if (late > borne.lateShare * timeout) return sentence('budget.late', { late: Math.round(late), timeout })
+  return driftIn(lasting) > borne.driftPercent ? sentence('budget.clocks') : null
 }
 
-/** Whom a selector means, as far as that is known: null stands for somebody. */
-function struck(target: string, nodes: readonly NodeId[]): readonly (NodeId | null)[] {
-  if (!isSelector(target)) return [target]
-  const some = (count: number): null[] => Array.from({ length: count }, () => null)
-  const counts: { readonly [selector in Selector]?: number } = {
-    minority: Math.floor((nodes.length - 1) / 2),
-    majority: Math.floor(nodes.length / 2) + 1,
+/** The most that one link may have to bear: faults that name different pairs of nodes do not add up. */
+function onOneLink(lasting: readonly Toll[], what: 'lostShare' | 'lateMs'): number {
+  let everywhere = 0
+  const byLink = new Map<string, number>()
+  for (const { fault, [what]: amount = 0 } of lasting) {
+    const [from, way, to] = 'links' in fault ? fault.links.split(/([->])/) : []
+    if (to === undefined) everywhere += amount
+    else
+      for (const link of [`${from}>${to}`, ...(way === '-' ? [`${to}>${from}`] : [])])
+        byLink.set(link, (byLink.get(link) ?? 0) + amount)
   }
-  return target === 'all' ? nodes : some(counts[target] ?? 1)
-}
-
-/** Those outside of the largest side. In a bridge and a ring everybody hears a majority. */
-function cutOffBy(fault: FaultAction & { kind: 'partition' }, nodes: readonly NodeId[]): number {
-  const { shape, groups = [] } = fault
-  if (shape === 'bridge' || shape === 'ring') return 0
-  if (shape === 'halves') return Math.floor((nodes.length - 1) / 2)
-  return shape === 'groups' ? nodes.length - Math.max(1, ...groups.map((group) => group.length)) : 1
+  return everywhere + Math.max(0, ...byLink.values())
 }

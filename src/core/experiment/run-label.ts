@@ -1,6 +1,8 @@
-import { beyondOf } from '../fault/beyond.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
-import { completeConfig, type Card } from '../protocol/contract.ts'
+import type { Card } from '../protocol/contract.ts'
+import { allFaults } from './all-faults.ts'
+import { beyondReasons } from './beyond-reasons.ts'
+import { brokenRule } from './config-problem.ts'
 import type { Experiment } from './experiment.ts'
 
 /** What must be said of a run wherever it is shown, because its verdicts would be misread without it. */
@@ -13,36 +15,19 @@ export interface RunLabel {
   readonly details: readonly Sentence[]
 }
 
-type Settings = Pick<Experiment, 'config' | 'nodes' | 'unsafe'>
-
-/** The rule of its own that a protocol would refuse these settings for, or null. Fields are within their bounds. */
-export function brokenRule({ config, nodes }: Settings, protocol: Card): Sentence | null {
-  const { min } = protocol.nodeCount
-  if (nodes < min) return sentence('label.tooFewNodes', { nodes, min })
-  return protocol.configProblem(completeConfig(protocol.configFields, config), nodes)
-}
-
 /** `faultKinds`: what happened, or is planned. `processorWaitMs`: see `Measures`. */
 export function runLabels(
-  settings: Settings,
+  experiment: Experiment,
   protocol: Card,
   faultKinds: readonly string[],
   processorWaitMs = 0,
 ): readonly RunLabel[] {
-  const rule = settings.unsafe === true ? brokenRule(settings, protocol) : null
-  const beyond = [...new Set(faultKinds)].filter((kind) => beyondOf(protocol).includes(kind))
+  const rule = experiment.unsafe === true ? brokenRule(experiment, protocol) : null
+  const faults = allFaults(experiment).filter(({ kind }) => faultKinds.includes(kind))
+  const beyond = beyondReasons({ ...experiment, faults }, protocol)
   return [
     ...(rule === null ? [] : [{ kind: 'unsafe', details: [rule] } as const]),
-    ...(beyond.length === 0
-      ? []
-      : [
-          {
-            kind: 'beyond',
-            details: beyond.map((kind) =>
-              sentence('label.beyondDetail', { kind: `fault.kind.${kind}`, protocol: protocol.title }),
-            ),
-          } as const,
-        ]),
+    ...(beyond.length === 0 ? [] : [{ kind: 'beyond', details: beyond } as const]),
     ...(processorWaitMs === 0
       ? []
       : [

@@ -46,6 +46,12 @@ export interface Cluster {
 export interface FaultModel {
   readonly processes: 'crash-stop' | 'crash-recovery' | 'omission' | 'byzantine'
   readonly network: 'asynchronous' | 'partially-synchronous' | 'synchronous'
+  /** The settings that say after how long a silent node is given up; absent: only clients give up. */
+  readonly timeouts?: readonly string[]
+  /** By how much one monotonic clock may go faster than another; absent: not at all if `beyond` names the clock, else by anything. */
+  driftPercentMax?(config: Config): number
+  /** Who can be the one that leads; absent: anybody. */
+  mayLead?(cluster: Cluster): readonly NodeId[]
   /** How many of n nodes may fail at once without losing availability: the quorum rule. */
   toleratedFailures(nodes: number): number
   /** Whether the others serve clients while these are down; absent: as long as they are no more than tolerated. */

@@ -24,6 +24,7 @@ import {
   type Table,
 } from './table.ts'
 import { longWaitUs, renderTimeline } from './timeline.ts'
+import { toldBudget } from './told-budget.ts'
 import { renderTopology } from './topology.ts'
 
 /**
@@ -178,7 +179,10 @@ function details(document: ReportDocument, { troubles }: Account, language: Lang
     ),
     section(
       'faults',
-      faults.length === 0 ? `<p>${text(label('noFaults', language))}</p>` : table(columns, faults, 'faults'),
+      `<p>${text(toldBudget(document, language).text)}</p>` +
+        (faults.length === 0
+          ? `<p>${text(label('noFaults', language))}</p>`
+          : table(columns, faults, 'faults')),
       language,
     ),
     section('everyCheck', verdictList(document, language), language),

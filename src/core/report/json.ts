@@ -3,6 +3,7 @@ import { speak } from '../words/speak.ts'
 import { accountOf } from './account.ts'
 import { promiseText } from './checked.ts'
 import { documentLabels, type ReportDocument } from './document.ts'
+import { toldBudget } from './told-budget.ts'
 
 /**
  * The whole document as JSON; beside each key of a sentence stand its words in that language. The history comes last, operation
@@ -18,7 +19,14 @@ export function* renderJson(document: ReportDocument, language: Language): Gener
     reasons: verdict.witness.reasons.map((reason) => speak(reason, language)),
   }))
   const text = { language, title, lead, course, moments }
-  const whole = { format: 1, labels: documentLabels(document), text, ...rest, verdicts: said }
+  const whole = {
+    format: 1,
+    labels: documentLabels(document),
+    budget: toldBudget(document, language),
+    text,
+    ...rest,
+    verdicts: said,
+  }
   yield `${JSON.stringify(whole, null, 2).slice(0, -2)},\n  "history": [`
   for (const [i, operation] of history.entries())
     yield `${i === 0 ? '' : ','}\n    ${JSON.stringify(operation, null, 2).replaceAll('\n', '\n    ')}`

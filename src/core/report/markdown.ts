@@ -18,6 +18,7 @@ import {
   verdictsTable,
   type Table,
 } from './table.ts'
+import { toldBudget } from './told-budget.ts'
 
 /** The report as Markdown (CommonMark with tables): what the HTML says, in the same order, without pictures. */
 export function renderMarkdown(document: ReportDocument, language: Language): string {
@@ -46,6 +47,7 @@ export function renderMarkdown(document: ReportDocument, language: Language): st
     heading('numbers'),
     table(['', ''], numbersTable(document, language)),
     heading('faults'),
+    `${escaped(toldBudget(document, language).text)}\n\n`,
     faults.length === 0 ? `${label('noFaults', language)}\n` : table(headers(faultColumns), faults),
     heading('everyCheck'),
     table(headers(['check', 'answer', 'finding']), verdictsTable(document, language)),

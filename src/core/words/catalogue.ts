@@ -5,6 +5,7 @@ import { labWords } from '../lab/words.ts'
 import type { Language, Words } from '../model/sentence.ts'
 import { cards } from '../protocol/cards.ts'
 import { restepWords } from '../restep/words.ts'
+import { budgetWords } from './budget-words.ts'
 import { deedWords } from './deed-words.ts'
 import { meaningWords } from './meaning-words.ts'
 import { diskWords } from './disk-words.ts'
@@ -25,6 +26,7 @@ function sources(): readonly Words[] {
     labWords,
     meaningWords,
     reportWords,
+    budgetWords,
     toldWords,
     storyWords,
     restepWords,

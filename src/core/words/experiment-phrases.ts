@@ -72,6 +72,7 @@ export const experimentPhrases = {
   '{0} is shorter than one attempt (timeoutMs {1})': '{0} 短于一次尝试（timeoutMs 为 {1}）',
   '{0} is shorter than the first wait (backOffMs {1})': '{0} 短于第一次等待（backOffMs 为 {1}）',
   'all weights are 0, expected at least one above 0': '所有权重都是 0，至少应有一个大于 0',
+  'the schedule cannot keep "{0}": {1}': '故障计划无法满足“{0}”：{1}',
   'empty, expected null for all or some of {0}': '为空，应为 null（全部），或 {0} 中的若干项',
   '"{0}" does not fit {1} with {2}, expected one of {3}': '“{0}”不适用于 {1} 的 {2}，应为 {3} 之一',
   'membership is one itself, expected null': 'membership 本身就是故障检测器，应为 null',

@@ -12,10 +12,6 @@ export const reportWords: Words = {
     'report.short.unpromised': 'violated, not promised',
     'report.short.unasked': 'holds, not promised',
     'report.notPromised': 'Not promised by {protocol} with these settings.',
-    'budget.served':
-      'Clients must be served all the time: {protocol} bears the loss of {tolerated} of {nodes} nodes.',
-    'budget.waits':
-      'Service may stop at {seconds} s, and nothing may be lost: {gone} of {nodes} nodes are gone then, {protocol} bears {tolerated}.',
     'label.unsafe': 'unsafe settings',
     'label.beyond': 'beyond the fault model',
     'label.busy': 'busy machine',
@@ -137,9 +133,6 @@ export const reportWords: Words = {
     'report.short.unpromised': '违反，但未承诺',
     'report.short.unasked': '成立，但未承诺',
     'report.notPromised': '在这些设置下，{protocol} 并未承诺满足此检查。',
-    'budget.served': '客户端必须始终得到服务：{protocol} 能承受 {nodes} 个节点中失去 {tolerated} 个。',
-    'budget.waits':
-      '{seconds} 秒时服务可能中断，但什么都不能丢：此时 {nodes} 个节点中缺少 {gone} 个，{protocol} 只能承受 {tolerated} 个。',
     'label.unsafe': '不安全的设置',
     'label.beyond': '超出故障模型',
     'label.busy': '本机繁忙',

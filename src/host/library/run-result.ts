@@ -1,13 +1,20 @@
+import { budgetOf } from '../../core/experiment/all-faults.ts'
 import { mistakeIn } from '../../core/model/deed.ts'
 import { targetText } from '../../core/fault/target-text.ts'
 import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import type { Language, Sentence } from '../../core/model/sentence.ts'
 import { documentLabels, overallAnswer } from '../../core/report/document.ts'
 import { labelLines, notPromised } from '../../core/report/table.ts'
+import { budgetText, toldBudget } from '../../core/report/told-budget.ts'
 import { struckText } from '../../core/trace/injection.ts'
 import { speak, wordOf } from '../../core/words/speak.ts'
 import { targetWords } from '../../core/words/target-words.ts'
 import type { RecordedRun } from '../recording/recorded-run.ts'
+
+/** What the command line says before a run. */
+export function budgetLine(experiment: RecordedRun['experiment'], language: Language): string {
+  return `budget: ${budgetText(budgetOf(experiment), language)}`
+}
 
 /** What the command line prints of a run as JSON. */
 export function runResult(run: RecordedRun, language: Language) {
@@ -23,6 +30,7 @@ export function runResult(run: RecordedRun, language: Language) {
     answer: overallAnswer(run.verdicts),
     unsafe: documentLabels(run).some(({ kind }) => kind === 'unsafe'),
     labels: labelLines(run, language),
+    budget: toldBudget(run, language),
     operations: measures.operations,
     throughputPerSecond: measures.throughputPerSecond,
     latencyMs: latencyMs === null ? null : { p50: latencyMs.p50, p95: latencyMs.p95, p99: latencyMs.p99 },
@@ -75,6 +83,7 @@ export function runLines(run: RecordedRun, language: Language): string[] {
       `${verdict.answer.padEnd(8)}${[`${verdict.check}: ${verdict.sentence}`, ...notPromised(run.verdicts[i]!, result.protocol, language)].join(' ')}`,
       ...(verdict.answer === 'ok' ? [] : verdict.witness.reasons.map((reason) => `          ${reason}`)),
     ]),
+    `budget: ${result.budget.text}`,
     `fingerprint: ${result.fingerprint}`,
   ]
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { faultBudget } from '../../core/experiment/fault-budget.ts'
+import { budgets, type Budget } from '../../core/model/budget.ts'
 import { effectSentences } from '../../core/words/narration.ts'
 import { targetText } from '../../core/fault/target-text.ts'
 import { isAfterEnd, unreachedFaults } from '../../core/fault/unreached-faults.ts'
@@ -14,6 +14,8 @@ import { useBench } from '../workbench/bench.ts'
 import { useDraft } from './draft.ts'
 import { usePlayhead } from '../workbench/use-playhead.ts'
 import { useSession } from '../workbench/session.ts'
+import BudgetLabel from './BudgetLabel.vue'
+import ChoiceField from '../kit/ChoiceField.vue'
 import Icon from '../kit/Icon.vue'
 
 const { t } = useI18n()
@@ -51,14 +53,9 @@ const unreached = computed(() =>
 )
 /** The draft or the run that goes on. */
 const durationSeconds = computed(() => (session.isOn ? bench : draft).experiment.durationSeconds)
-/** What the schedule may cost. */
-const budget = computed(() => {
-  const { experiment } = session.isOn ? bench : draft
-  const card = bench.protocol
-  return bench.mode === 'replay' || card === null || experiment.faults.length === 0
-    ? null
-    : faultBudget(experiment, card)
-})
+/** Only a storm needs to be told; a budget that a file brought along can be lifted. */
+const hasBudget = computed(() => draft.experiment.storm !== null || draft.experiment.budget !== undefined)
+const isOver = computed(() => bench.mode === 'replay' || bench.phase === 'done')
 const isEditable = computed(() => !session.isOn && bench.mode !== 'replay')
 </script>
 
@@ -68,9 +65,14 @@ const isEditable = computed(() => !session.isOn && bench.mode !== 'replay')
     <p v-if="planned.length === 0 && bench.mode !== 'replay'" class="row soft small">
       {{ t(session.isOn ? 'schedule.nothingLeft' : 'schedule.nothing') }}
     </p>
-    <p v-if="budget !== null" class="row small soft" data-testid="budget" :data-budget="budget.kind">
-      {{ say(budget.reason) }}
-    </p>
+    <ChoiceField
+      v-if="isEditable && hasBudget"
+      :label="word('budget.title')"
+      :value="draft.experiment.budget ?? 'beyond-fault-model'"
+      :choices="budgets.map((value) => ({ value, label: word(`budget.${value}`) }))"
+      @change="(budget) => draft.set({ budget: budget as Budget })"
+    />
+    <BudgetLabel v-if="bench.mode !== 'replay'" :experiment="(session.isOn ? bench : draft).experiment" />
     <ul v-if="bench.mode !== 'replay'">
       <li v-for="{ fault, index } in planned" :key="index" class="row">
         <span class="mono soft time">{{ t('unit.seconds', { value: (fault.atMs / 1000).toFixed(1) }) }}</span>
@@ -92,6 +94,7 @@ const isEditable = computed(() => !session.isOn && bench.mode !== 'replay')
       </li>
     </ul>
     <h2 v-if="over.length + unreached.length > 0" class="section">{{ t('schedule.over') }}</h2>
+    <BudgetLabel v-if="isOver" :experiment="bench.experiment" is-judged />
     <ul>
       <li v-for="(fault, i) in unreached" :key="`unreached ${i}`" class="row" data-testid="unreached">
         <span class="mono soft time">{{ secondsText(fault.atMs * 1000) }}</span>

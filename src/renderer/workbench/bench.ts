@@ -29,9 +29,12 @@ export const useBench = defineStore('bench', () => {
     if (replay.isOpen) return 'replay'
     return session.state === null ? 'empty' : 'session'
   })
-  const experiment = computed<Experiment>(() => {
+  const experiment = computed<Experiment>((before) => {
     if (mode.value === 'replay') return replay.detail!.experiment
-    return session.state?.experiment ?? draft.experiment
+    const told = session.state?.experiment
+    if (told === undefined) return draft.experiment
+    // Every frame brings a copy, and its storm and budget are not to be worked out for each.
+    return before !== undefined && JSON.stringify(before) === JSON.stringify(told) ? before : told
   })
   const protocol = computed<Card | null>(
     () => cards.find(({ id }) => id === experiment.value.protocol) ?? null,

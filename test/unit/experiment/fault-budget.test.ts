@@ -1,30 +1,134 @@
-import { expect, test } from 'vitest'
-import { faultBudget } from '../../../src/core/experiment/fault-budget.ts'
+import { describe, expect, test } from 'vitest'
+import { allFaults, budgetOf } from '../../../src/core/experiment/all-faults.ts'
+import { branchOf } from '../../../src/core/experiment/branch.ts'
+import { budgetOutcome } from '../../../src/core/experiment/budget-outcome.ts'
+import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
+import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'
+import { stormKinds } from '../../../src/core/fault/kinds/index.ts'
 import type { FaultAction } from '../../../src/core/model/fault.ts'
-import { cardOf } from '../../../src/core/protocol/cards.ts'
 import { speak } from '../../../src/core/words/speak.ts'
+import { HandSchedule } from '../../../src/drivers/hand-schedule.ts'
+import { refusalText } from '../../refusal-text.ts'
+import { preset } from '../restep/stepped-run.ts'
+import { judged, planned } from './budget-trial.ts'
 
-function budgetOf(protocol: string, nodes: number, ...faults: readonly FaultAction[]): string {
-  const timed = faults.map((fault, i) => ({ ...fault, atMs: 1000 + i * 100, untilMs: 3000 }))
-  const { kind, reason } = faultBudget({ nodes, config: {}, faults: timed }, cardOf(protocol))
-  expect(speak(reason, 'en')).not.toMatch(/[{}]|budget\./)
-  return kind
+const crash = (target: string): FaultAction => ({ kind: 'crash', target })
+const clock = (target: string, driftPercent: number, offsetMs = 0): FaultAction => ({
+  kind: 'clock',
+  target,
+  offsetMs,
+  driftPercent,
+})
+const traitor = (target: string): FaultAction => ({ kind: 'byzantine', target, behaviour: 'lie' })
+const delay = (links: string, meanMs: number): FaultAction => ({ kind: 'delay', links, meanMs, jitterMs: 0 })
+const timed = (...faults: readonly FaultAction[]) =>
+  faults.map((fault, i) => ({ ...fault, atMs: 2000 + i * 100, untilMs: 6000 }))
+const leased = { config: { read: 'lease' } }
+const damage = { kind: 'corrupt', links: 'all', probability: 0.03 } as const
+const rolling = { kind: 'rolling-restart', target: 'all', downMs: 300, gapMs: 300 } as const
+
+const cases: Record<string, [string, Partial<ExperimentFile>, ...FaultAction[]][]> = {
+  'must-survive': [
+    ['borne', {}, crash('leader'), crash('n3')],
+    ['borne', {}, crash('n1'), crash('n1'), crash('n3')],
+    ['borne', {}, { kind: 'partition', shape: 'halves' }],
+    ['borne', {}, { kind: 'clog', links: 'leader' }],
+    ['borne', { nodes: 3 }, rolling],
+    ['borne', { protocol: 'primary-backup' }, crash('leader')],
+    ['borne', { protocol: 'pbft', nodes: 4 }, traitor('n1'), crash('n1')],
+    ['whole', {}, delay('n1-n2', 20), delay('n1-n3', 20)],
+    ['whole', {}, { ...damage, checksum: 'crc32' }],
+    ['whole', leased, clock('leader', -9, -3_600_000)],
+    ['whole', { durationSeconds: 1 }, crash('all')],
+  ],
+  'may-lose-availability': [
+    ['gone', {}, crash('leader'), crash('n2'), crash('n3')],
+    ['gone', {}, { kind: 'partition', shape: 'halves' }, crash('random')],
+    ['gone', {}, { kind: 'clog', links: 'all' }],
+    ['gone', { nodes: 3 }, rolling, crash('n1')],
+    ['gone', { protocol: 'two-phase-commit' }, delay('all', 100), crash('coordinator')],
+    ['gone', { protocol: 'primary-backup' }, crash('random')],
+    ['home', { workload: { targeting: 'home' } }, crash('n1')],
+    ['partial', {}, { kind: 'partition', shape: 'ring' }],
+    ['loss', {}, { kind: 'loss', links: 'all', probability: 0.6 }],
+    ['late', {}, delay('all', 20), delay('n1-n3', 20)],
+    ['late', {}, { kind: 'slow-disk', target: 'all', delayMs: 500 }],
+    ['load', {}, { kind: 'bandwidth', links: 'all', kilobytesPerSecond: 1 }],
+    ['clocks', {}, clock('leader', -80)],
+  ],
+  'beyond-fault-model': [
+    ['beyondDetail', {}, { ...damage, checksum: 'parity' }],
+    ['beyondDetail', { protocol: 'three-phase-commit' }, { kind: 'clog', links: 'n2' }],
+    ['drift', leased, clock('leader', -10)],
+    ['drift', leased, clock('n1', -6), clock('n2', 6)],
+    ['traitors', { protocol: 'pbft', nodes: 4 }, traitor('n1'), traitor('n2')],
+  ],
 }
 
-test('a schedule is held against the quorum rule before it runs', () => {
-  const crash = (target: string): FaultAction => ({ kind: 'crash', target })
-  expect(budgetOf('raft', 5, crash('leader'), crash('n3'))).toBe('served')
-  expect(budgetOf('raft', 5, crash('n1'), crash('n1'), crash('n3'))).toBe('served')
-  expect(budgetOf('raft', 5, crash('leader'), crash('n2'), crash('n3'))).toBe('waits')
-  expect(budgetOf('raft', 3, crash('all'))).toBe('waits')
-  expect(budgetOf('raft', 5, { kind: 'partition', shape: 'halves' })).toBe('served')
-  expect(budgetOf('raft', 5, { kind: 'partition', shape: 'halves' }, crash('random'))).toBe('waits')
-  expect(budgetOf('two-phase-commit', 4, crash('coordinator'))).toBe('waits')
-  expect(budgetOf('raft', 5, { kind: 'slow-disk', target: 'all', delayMs: 50 })).toBe('served')
+describe.each(Object.keys(cases))('a schedule is labelled %s', (label) => {
+  test.each(cases[label]!)('for the reason "%s": %j, %j', (why, file, ...faults) => {
+    const { kind, reason } = budgetOf(planned({ nodes: 5, ...file, faults: timed(...faults) }))
+    expect([kind, reason.key.split('.')[1]]).toEqual([label, why])
+    expect(speak(reason, 'en') + speak(reason, 'zh-CN')).not.toMatch(/[{}]|budget\./)
+  })
 })
 
 test('a node whose disk has rotted is gone for good', () => {
   const rot = { kind: 'bit-rot', target: 'n1', atMs: 0, untilMs: 100 } as const
-  const crash = { kind: 'crash', target: 'n2', atMs: 5000, untilMs: 6000 } as const
-  expect(faultBudget({ nodes: 3, config: {}, faults: [rot, crash] }, cardOf('raft')).kind).toBe('waits')
+  expect(budgetOf(planned({ nodes: 3, faults: [rot, ...timed(crash('n2'))] })).kind).toBe(
+    'may-lose-availability',
+  )
+})
+
+describe('a budget', () => {
+  const storm = {
+    kinds: stormKinds.filter((kind) => kind !== 'promote'),
+    meanIntervalMs: 200,
+    meanDurationMs: 600,
+  }
+
+  test.each(['must-survive', 'may-lose-availability'] as const)(
+    'of %s is kept by a storm that would spend more',
+    (budget) => {
+      const free = planned({ storm, faults: timed(crash('n1')) })
+      expect(budgetOf(free).kind).toBe('beyond-fault-model')
+      expect(budgetOf({ ...free, budget }).kind).toBe(budget)
+      expect(allFaults({ ...free, budget }).length).toBeGreaterThan(10)
+    },
+  )
+
+  test('that the schedule cannot keep is refused', () => {
+    const experiment = planned({ nodes: 3, budget: 'must-survive', faults: timed(crash('majority')) })
+    expect(refusalText(experimentOf(experiment))).toBe(
+      'budget: the schedule cannot keep "must-survive": At 2.0 s up to 2 of 3 nodes are gone, and Raft may need them.',
+    )
+  })
+
+  test('binds neither hands nor branches, and the storm stays what it was', () => {
+    const bound = planned({ storm, budget: 'must-survive' })
+    const [fault] = timed(crash('all'))
+    const hands = new HandSchedule(bound)
+    hands.onInjected('f99', fault!)
+    expect(allFaults(hands.experiment).filter((one) => one !== fault)).toEqual(allFaults(bound))
+    for (const changed of [hands.experiment, branchOf(bound, 1000, { faults: [fault!] })])
+      expect(refusalText(experimentOf(changed))).toBeNull()
+  })
+})
+
+describe('the outcome', () => {
+  test('of a long standstill keeps only the label that allows it', () => {
+    const stopped = planned({ durationSeconds: 6, faults: timed({ kind: 'pause', target: 'all' }) })
+    const run = judged(stopped)
+    expect(budgetOutcome(budgetOf(stopped), ...run).isKept).toBe(true)
+    expect(speak(budgetOutcome(budgetOf(planned({})), ...run).sentence, 'en')).toMatch(
+      /^Not kept: nobody was served for [34]/,
+    )
+  })
+
+  test('of a broken promise keeps no label, and says nothing beyond the fault model', () => {
+    const lost = preset('lost-write')
+    const run = judged(lost)
+    expect(budgetOutcome(budgetOf(lost), ...run).isKept).toBe(false)
+    expect(budgetOutcome(budgetOf(preset('pbft-two-traitors')), ...run).isKept).toBeNull()
+  })
 })

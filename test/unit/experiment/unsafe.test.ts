@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'
+import { completedExperiment, experimentOf } from '../../../src/core/experiment/experiment-of.ts'
 import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
 import { runLabels } from '../../../src/core/experiment/run-label.ts'
 import { raft } from '../../../src/core/protocol/raft/machine.ts'
@@ -44,15 +44,18 @@ describe('settings that a protocol refuses', () => {
 })
 
 describe('the labels of a run', () => {
+  const ofRaft = (file: Partial<ExperimentFile>) =>
+    completedExperiment({ name: 'x', protocol: 'raft', ...file }, raft)
+
   it('name the broken rule, only where one is broken', () => {
-    const labels = runLabels({ config: tooShort.config, nodes: 3, unsafe: true }, raft, [])
+    const labels = runLabels(ofRaft({ config: tooShort.config, nodes: 3, unsafe: true }), raft, [])
     expect(labels.map(({ kind }) => kind)).toEqual(['unsafe'])
     expect(labels[0]!.details[0]!.key).toBe('raft.problem.electionTooShort')
-    expect(runLabels({ config: {}, nodes: 3, unsafe: true }, raft, ['crash'])).toEqual([])
+    expect(runLabels(ofRaft({ config: {}, nodes: 3, unsafe: true }), raft, ['crash'])).toEqual([])
   })
 
   it('say that nodes waited for a processor, in both languages', () => {
-    const [label] = runLabels({ config: {}, nodes: 3 }, raft, [], 812)
+    const [label] = runLabels(ofRaft({ config: {}, nodes: 3 }), raft, [], 812)
     expect(label?.kind).toBe('busy')
     expect(speak(label!.details[0]!, 'en')).toBe(
       'Nodes waited up to 0.8 s for a processor: elections and time-outs may be the machine’s doing.',
@@ -61,7 +64,11 @@ describe('the labels of a run', () => {
   })
 
   it('name the faults that the protocol is not built for, each once', () => {
-    const labels = runLabels({ config: {}, nodes: 3 }, raft, ['byzantine', 'crash', 'byzantine', 'wipe'])
+    const kinds = ['byzantine', 'crash', 'byzantine', 'wipe'] as const
+    const faults = kinds.map(
+      (kind) => ({ kind, target: 'n1', behaviour: 'lie', atMs: 0, untilMs: null }) as const,
+    )
+    const labels = runLabels(ofRaft({ faults }), raft, kinds)
     expect(labels.map(({ kind }) => kind)).toEqual(['beyond'])
     expect(labels[0]!.details.map(({ values }) => values['kind'])).toEqual([
       'fault.kind.byzantine',

@@ -32,6 +32,8 @@ export const bandwidth: KindOfFault<'bandwidth'> = {
       more: { 'fault.field.kilobytesPerSecond': '每条链路带宽' },
     },
   },
+  // How long its queue grows depends on the load.
+  strain: () => ({ lateMs: Infinity }),
   draw: ({ chance, links }) => ({ links: links(), kilobytesPerSecond: chance.integer(2, 50) }),
   network: ({ links, kilobytesPerSecond }, { targets, nodes }) => ({
     rule: {

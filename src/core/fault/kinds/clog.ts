@@ -29,6 +29,7 @@ export const clog: KindOfFault<'clog'> = {
       had: '消息被堵住',
     },
   },
+  strain: () => ({ lostShare: 1 }),
   draw: ({ links }) => ({ links: links() }),
   network: ({ links }, { targets, nodes }) => ({
     rule: { kind: 'clog', links: linksOf(links, targets, nodes) },

@@ -65,6 +65,8 @@ export const corrupt: KindOfFault<'corrupt'> = {
       },
     },
   },
+  strain: ({ probability }) => ({ lostShare: probability }),
+  countsAs: ({ checksum }) => (checksum === 'crc32' ? 'loss' : 'corrupt'),
   draw: ({ links, probability }) => ({ links: links(), probability }),
   network: ({ links, probability, checksum = 'none' }, { targets, nodes }) => ({
     rule: { kind: 'corrupt', links: linksOf(links, targets, nodes), probability, checksum },

@@ -61,6 +61,8 @@ export const delay: KindOfFault<'delay'> = {
       },
     },
   },
+  // Of a long tail one in a hundred takes seven times the mean.
+  strain: (fault) => ({ lateMs: fault.spread === 'tail' ? 7 * fault.meanMs : fault.meanMs + fault.jitterMs }),
   draw: ({ chance, links }) => ({
     links: links(),
     meanMs: chance.integer(1, 120),

@@ -34,7 +34,7 @@ export const diskFaults = faultKinds.filter((kind) => kinds[kind].group === 'dis
 
 /** What is known of a kind of fault. Whoever asks hands it faults of that kind only. */
 export function kindOfFault(kind: FaultKind): KindOfFault {
-  return kinds[kind]
+  return kinds[kind] as KindOfFault
 }
 
 /** The same for a name that a trace gives, which may be any text. */

@@ -126,6 +126,14 @@ export interface StormLuck {
   readonly traitors: readonly Target[]
 }
 
+/** What a fault takes from nodes that go on. What is absent it leaves them. */
+export interface Strain {
+  /** Of the messages, from 0 to 1. */
+  readonly lostShare?: number
+  /** What a step may have to wait; infinite: nobody can say beforehand. */
+  readonly lateMs?: number
+}
+
 /** One kind of fault, whole: what it is called, how it strikes, how it ends and what it reports. */
 export interface KindOfFault<K extends FaultKind = FaultKind> {
   readonly words: { readonly en: FaultWords; readonly 'zh-CN': FaultWords }
@@ -145,6 +153,10 @@ export interface KindOfFault<K extends FaultKind = FaultKind> {
   readonly damage?: { readonly noticedBy: 'checksums' | 'ledger'; readonly sparesMirror: boolean }
   /** Absent: it has no settings. */
   readonly fields?: readonly FaultField[]
+  /** For the fault budget; absent: none. */
+  strain?(fault: ActionOf<K>): Strain
+  /** The kind by which fault models go, where its settings make it as harmless as another one. */
+  countsAs?(fault: ActionOf<K>): FaultKind
   /** A random one, without its times. */
   draw(luck: StormLuck): Omit<ActionOf<K>, 'kind'>
   /** What the network does while it lasts; null: nothing. */

@@ -27,6 +27,7 @@ export const loss: KindOfFault<'loss'> = {
       had: '消息丢失',
     },
   },
+  strain: ({ probability }) => ({ lostShare: probability }),
   draw: ({ links, probability }) => ({ links: links(), probability }),
   network: ({ links, probability }, { targets, nodes }) => ({
     rule: { kind: 'loss', links: linksOf(links, targets, nodes), probability },

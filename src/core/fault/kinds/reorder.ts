@@ -38,6 +38,7 @@ export const reorder: KindOfFault<'reorder'> = {
       },
     },
   },
+  strain: ({ windowMs }) => ({ lateMs: windowMs }),
   draw: ({ chance, links, probability }) => ({
     links: links(),
     probability,

@@ -28,6 +28,7 @@ export const slowDisk: KindOfFault<'slow-disk'> = {
       had: '{nodes} 的磁盘变慢',
     },
   },
+  strain: ({ delayMs }) => ({ lateMs: delayMs }),
   draw: ({ chance, node }) => ({ target: node(), delayMs: chance.integer(5, 200) }),
   uphold(node, { actuator, lasting }) {
     const delayMs = lasting('slow-disk', node).reduce((sum, fault) => sum + fault.delayMs, 0)

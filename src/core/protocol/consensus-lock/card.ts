@@ -42,6 +42,7 @@ export const consensusLockCard: Card = {
   faultModel: {
     processes: 'crash-recovery',
     network: 'partially-synchronous',
+    timeouts: ['electionTimeoutMs', 'sessionMs'],
     // One of the three replicas of the service; without the resource nobody is served.
     toleratedFailures: () => 1,
     servesWithout(dead, { nodes, config }) {

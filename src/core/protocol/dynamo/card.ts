@@ -46,6 +46,7 @@ export const dynamoCard: Card = {
   faultModel: {
     processes: 'crash-recovery',
     network: 'asynchronous',
+    timeouts: ['timeoutMs'],
     toleratedFailures: (nodes) => Math.min(1, nodes - 1),
     servesWithout(dead, { nodes, config }) {
       const [copies, read, write] = ['N', 'R', 'W'].map((name) => Number(config[name])) as [

@@ -43,6 +43,12 @@ export const leaseLockCard: Card = {
   faultModel: {
     processes: 'crash-recovery',
     network: 'asynchronous',
+    timeouts: ['ttlMs', 'giveUpMs'],
+    // A fence needs no clock.
+    driftPercentMax: (config) =>
+      config['checksLease'] === true && config['variant'] !== 'fencing'
+        ? Number(config['clockDriftPercent'])
+        : Infinity,
     toleratedFailures: () => 0,
     servesWithout(dead, { nodes, config }) {
       const { workers } = layoutOf(nodes, config['replicatedStore'] === true)

@@ -40,6 +40,7 @@ export const multiPaxosCard: Card = {
   faultModel: {
     processes: 'crash-recovery',
     network: 'asynchronous',
+    timeouts: ['suspectMs'],
     toleratedFailures: (nodes) => Math.ceil(nodes / 2) - 1,
     // Late messages, then a suspicion and a few duels of proposers.
     recoveryMs: (config) => 600 + 6 * Number(config['suspectMs']),

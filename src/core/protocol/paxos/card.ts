@@ -38,6 +38,7 @@ export const paxosCard: Card = {
   faultModel: {
     processes: 'crash-recovery',
     network: 'asynchronous',
+    timeouts: ['retryMs'],
     toleratedFailures: (nodes) => Math.ceil(nodes / 2) - 1,
     // One node of each role must live, and a majority of the acceptors (PAXOS-1).
     servesWithout(dead, { nodes, config }) {

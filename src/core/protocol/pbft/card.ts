@@ -38,6 +38,7 @@ export const pbftCard: Card = {
   faultModel: {
     processes: 'byzantine',
     network: 'partially-synchronous',
+    timeouts: ['requestMs', 'viewChangeMs'],
     toleratedFailures: (nodes) => faultsOf(nodes),
     servesWithout: (dead, { nodes, config }) =>
       dead.length <= faultsOf(nodes.length, settingsOf(config).tolerated),

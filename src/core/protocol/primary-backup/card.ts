@@ -42,6 +42,8 @@ export const primaryBackupCard: Card = {
   faultModel: {
     processes: 'crash-recovery',
     network: 'asynchronous',
+    timeouts: ['checkMs'],
+    mayLead: ({ nodes }) => nodes.filter((node) => node !== viewServiceOf(nodes)),
     // Any one server. A second one may be the last that has the data of the view.
     toleratedFailures: () => 1,
     servesWithout(dead, { nodes, config }) {

@@ -50,6 +50,9 @@ export const raftCard: Card = {
   faultModel: {
     processes: 'crash-recovery',
     network: 'partially-synchronous',
+    timeouts: ['electionTimeoutMs'],
+    driftPercentMax: (config) =>
+      config['read'] === 'lease' ? Number(config['clockDriftPercent']) : Infinity,
     toleratedFailures: (nodes) => Math.floor((nodes - 1) / 2),
     servesWithout: (dead, { nodes, config }) => {
       const voters = nodes.slice(0, Number(config['initialVoters']) || nodes.length)

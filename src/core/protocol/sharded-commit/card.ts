@@ -42,6 +42,7 @@ export const shardedCommitCard: Card = {
   faultModel: {
     processes: 'crash-recovery',
     network: 'partially-synchronous',
+    timeouts: ['electionTimeoutMs', 'voteTimeoutMs'],
     // One of the three replicas that a group has by default; more if they stand in different groups.
     toleratedFailures: (nodes) => (nodes >= 3 ? 1 : 0),
     servesWithout: (dead, { nodes, config }) =>

@@ -59,6 +59,7 @@ export const threePhaseCommitCard: Card = {
   faultModel: {
     processes: 'crash-recovery',
     network: 'synchronous',
+    timeouts: ['responseTimeoutMs', 'voteTimeoutMs'],
     // Half of the participants: the accounts of the others can be used. Without the coordinator nothing begins.
     toleratedFailures: (nodes) => Math.floor((nodes - 1) / 2),
     servesWithout: (dead, { nodes }) =>

@@ -52,6 +52,7 @@ export const twoPhaseCommitCard: Card = {
   faultModel: {
     processes: 'crash-recovery',
     network: 'asynchronous',
+    timeouts: ['voteTimeoutMs', 'lockTimeoutMs'],
     toleratedFailures: () => 0,
     // Who is in doubt asks, and what waited for those locks gets them.
     recoveryMs: (config) =>

@@ -1,0 +1,82 @@
+import type { Words } from '../model/sentence.ts'
+
+/** What a schedule may cost, why, and whether a run kept to it. */
+export const budgetWords: Words = {
+  en: {
+    'budget.title': 'Fault budget',
+    'budget.must-survive': 'Must survive',
+    'budget.may-lose-availability': 'May lose availability',
+    'budget.beyond-fault-model': 'Beyond the fault model',
+    'budget.said': '{label}. {reason}',
+    'budget.whole':
+      'No node is gone, and time-outs leave room for the rest: service may pause for {seconds} s at most.',
+    'budget.borne':
+      '{protocol} serves without {count} of {nodes} nodes: after a fault service may pause for {seconds} s at most.',
+    'budget.gone':
+      'At {seconds} s up to {count} of {nodes} nodes {count:is|are} gone, and {protocol} may need {count:it|them}.',
+    'budget.home': 'At {seconds} s some clients may reach only nodes that cannot serve them.',
+    'budget.supervisor':
+      'At {seconds} s the supervisor may stop other nodes along with the one that is gone.',
+    'budget.early': 'At {seconds} s a node is gone before another one is surely ready to stand in.',
+    'budget.order': 'At {seconds} s an operator changes which nodes are needed.',
+    'budget.load': 'From {seconds} s on messages queue, and the load decides for how long.',
+    'budget.partial':
+      'At {seconds} s the network is cut without clean sides, so nodes may disagree about who is there.',
+    'budget.loss':
+      'At {seconds} s up to {percent} % of the messages on a link do not come through, so living nodes may seem dead.',
+    'budget.late':
+      'At {seconds} s each step may be {late} ms late, and several must fit into a time-out of {timeout} ms.',
+    'budget.clocks': 'At {seconds} s clocks go so differently that time-outs may come too early or too late.',
+    'budget.unsure': 'With these settings {protocol} names no time within which it serves again.',
+    'budget.hands': 'Messages, timers or nodes are handled by hand.',
+    'budget.meddled': 'Messages or settings are changed by hand while it runs.',
+    'budget.traitors': 'Up to {count} of {nodes} nodes may betray, more than {protocol} bears.',
+    'budget.drift':
+      'One clock may go {percent} % faster than another, and {protocol} allows for {allowed} %.',
+    'budget.leap': 'A monotonic clock leaps, and {protocol} relies on it.',
+    'budget.outcome.steady': 'Kept: no promise broke, and service never stopped.',
+    'budget.outcome.paused': 'Kept: no promise broke, and the longest pause was {seconds} s.',
+    'budget.outcome.broken': 'Not kept: a promise broke, and these faults are no excuse.',
+    'budget.outcome.stopped': 'Not kept: nobody was served for {seconds} s.',
+    'budget.outcome.busy': 'Not decided: nobody was served for {seconds} s, but the machine was busy.',
+    'budget.outcome.unknown': 'Not decided: not every check came to an answer.',
+    'budget.outcome.broke': 'A promise broke, as it may here.',
+    'budget.outcome.lucky': 'No promise broke this time, which proves nothing.',
+  },
+  'zh-CN': {
+    'budget.title': '故障预算',
+    'budget.must-survive': '必须挺住',
+    'budget.may-lose-availability': '可能失去可用性',
+    'budget.beyond-fault-model': '超出故障模型',
+    'budget.said': '{label}。{reason}',
+    'budget.whole': '没有节点缺席，其余故障都在超时的余量之内：服务最多可以中断 {seconds} 秒。',
+    'budget.borne':
+      '{nodes} 个节点缺少 {count} 个时 {protocol} 仍能服务：每次故障后服务最多可以中断 {seconds} 秒。',
+    'budget.gone':
+      '第 {seconds} 秒时 {nodes} 个节点中最多有 {count} 个缺席，而 {protocol} 可能离不开缺席的节点。',
+    'budget.home': '第 {seconds} 秒时，有些客户端可能只连得上无法为它们服务的节点。',
+    'budget.supervisor': '第 {seconds} 秒时，监督者可能连同缺席的节点一起停掉其他节点。',
+    'budget.early': '第 {seconds} 秒时就有节点缺席，接替者未必已经就绪。',
+    'budget.order': '第 {seconds} 秒时，运维人员改变了哪些节点必不可少。',
+    'budget.load': '从第 {seconds} 秒起消息开始排队，排多久取决于负载。',
+    'budget.partial': '第 {seconds} 秒时网络被切断却没有分明的两侧，节点对谁还在可能看法不一。',
+    'budget.loss':
+      '第 {seconds} 秒时一条链路上最多有 {percent} % 的消息无法通过，活着的节点可能被当成已宕机。',
+    'budget.late': '第 {seconds} 秒时每一步都可能迟到 {late} 毫秒，而 {timeout} 毫秒的超时内要完成好几步。',
+    'budget.clocks': '第 {seconds} 秒时各时钟快慢相差太大，超时可能来得过早或过晚。',
+    'budget.unsure': '在这些设置下，{protocol} 不保证在多长时间内恢复服务。',
+    'budget.hands': '消息、定时器或节点受到手动干预。',
+    'budget.meddled': '运行期间消息或设置被手动修改。',
+    'budget.traitors': '{nodes} 个节点中最多可能有 {count} 个叛徒，超出了 {protocol} 的承受能力。',
+    'budget.drift': '一个时钟可能比另一个快 {percent} %，而 {protocol} 只允许 {allowed} %。',
+    'budget.leap': '单调时钟发生跳跃，而 {protocol} 依赖于它。',
+    'budget.outcome.steady': '符合预算：没有违反任何承诺，服务从未中断。',
+    'budget.outcome.paused': '符合预算：没有违反任何承诺，最长中断 {seconds} 秒。',
+    'budget.outcome.broken': '不符合预算：有承诺被违反，而这些故障不能成为理由。',
+    'budget.outcome.stopped': '不符合预算：有 {seconds} 秒没有任何客户端得到服务。',
+    'budget.outcome.busy': '无法判定：有 {seconds} 秒没有任何客户端得到服务，但当时机器繁忙。',
+    'budget.outcome.unknown': '无法判定：并非每项检查都得出了结论。',
+    'budget.outcome.broke': '有承诺被违反，在这里这是可能的。',
+    'budget.outcome.lucky': '这一次没有违反承诺，但这什么也证明不了。',
+  },
+}

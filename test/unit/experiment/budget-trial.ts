@@ -1,0 +1,21 @@
+import { judge } from '../../../src/core/check/judge.ts'
+import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
+import { completedExperiment } from '../../../src/core/experiment/experiment-of.ts'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { checkSetup } from '../../../src/core/experiment/run-setup.ts'
+import { measure, type Measures } from '../../../src/core/measure/measures.ts'
+import type { Verdict } from '../../../src/core/model/verdict.ts'
+import { cardOf } from '../../../src/core/protocol/cards.ts'
+import { traceOf } from '../restep/stepped-run.ts'
+
+export function planned({ protocol = 'raft', ...rest }: Partial<ExperimentFile>): Experiment {
+  return completedExperiment({ name: 'budget', protocol, driver: 'simulated', ...rest }, cardOf(protocol))
+}
+
+export function judged(experiment: Experiment): [Measures, readonly Verdict[]] {
+  const trace = traceOf(experiment)
+  return [
+    measure(trace, { workUntilUs: experiment.durationSeconds * 1_000_000 }),
+    judge(checkSetup(experiment), trace),
+  ]
+}

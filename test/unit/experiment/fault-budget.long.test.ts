@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { prng } from '../../../src/core/base/prng.ts'
+import { budgetOf, writtenOut } from '../../../src/core/experiment/all-faults.ts'
+import { budgetOutcome } from '../../../src/core/experiment/budget-outcome.ts'
+import { diskFaults, faultKinds, isOffered } from '../../../src/core/fault/kinds/index.ts'
+import { cards } from '../../../src/core/protocol/cards.ts'
+import { judged, planned } from './budget-trial.ts'
+
+test.each(cards)('$id keeps the label of storms that keep a budget', ({ id, administers }) => {
+  const offered = faultKinds.filter((kind) => isOffered(kind, administers) && !diskFaults.includes(kind))
+  for (let seed = 1; seed <= 8; seed++) {
+    const budget = seed <= 6 ? 'must-survive' : 'may-lose-availability'
+    const storm = {
+      kinds: prng(seed, id).shuffle(offered).slice(0, 7),
+      meanIntervalMs: 250,
+      meanDurationMs: 4000,
+    }
+    const whole = writtenOut(planned({ protocol: id, seed, storm, budget, durationSeconds: 8 }))
+    // Long faults, and then no new ones: each would excuse a pause.
+    const experiment = { ...whole, faults: whole.faults.filter(({ atMs }) => atMs < 3500) }
+    expect(budgetOutcome(budgetOf(experiment), ...judged(experiment)).isKept, `seed ${seed}`).not.toBe(false)
+  }
+})
