@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isDamaging } from '../../src/core/campaign/disk-storm.ts'
-import { diskFaults } from '../../src/core/fault/kinds/index.ts'
+import { diskFaults, isDamaging } from '../../src/core/fault/kinds/index.ts'
 import type { Protocol, StormHint } from '../../src/core/protocol/contract.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { report, runStorm, stormSetup } from './storm.ts'

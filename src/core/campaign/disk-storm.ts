@@ -1,13 +1,9 @@
 import { prng } from '../base/prng.ts'
-import { diskFaults, kindOfFault } from '../fault/kinds/index.ts'
+import { diskFaults, isDamaging } from '../fault/kinds/index.ts'
 import { stormFaults } from '../fault/storm.ts'
-import type { Fault, FaultKind } from '../model/fault.ts'
+import type { Fault } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { Card } from '../protocol/contract.ts'
-
-export function isDamaging({ kind }: { readonly kind: FaultKind }): boolean {
-  return kindOfFault(kind).damage !== undefined
-}
 
 /** Whom these strike, by name or by selector. */
 export function targetsOf(faults: readonly Fault[]): NodeId[] {

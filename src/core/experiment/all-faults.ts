@@ -1,5 +1,5 @@
 import { prng } from '../base/prng.ts'
-import { kindOfFault } from '../fault/kinds/index.ts'
+import { isDamaging } from '../fault/kinds/index.ts'
 import { stormFaults, traitorsOf } from '../fault/storm.ts'
 import { targetText } from '../fault/target-text.ts'
 import { isWithin } from '../model/budget.ts'
@@ -7,7 +7,7 @@ import type { Fault } from '../model/fault.ts'
 import { nodeIds } from '../model/identity.ts'
 import { cardOf } from '../protocol/cards.ts'
 import type { Experiment } from './experiment.ts'
-import { faultBudget, lingerMs, type FaultBudget } from './fault-budget.ts'
+import { faultBudget, leavesGoodCopies, lingerMs, type FaultBudget } from './fault-budget.ts'
 import { leavesMark } from './fault-toll.ts'
 
 /** The schedule together with the storm's draws, in order of time. */
@@ -45,10 +45,10 @@ function affordable(drawn: readonly Fault[], experiment: Experiment): readonly F
   let felt: Fault[] = []
   return drawn.filter((fault) => {
     felt = stillFelt(felt, fault.atMs - linger, nodes)
-    const isAffordable = isWithin(
-      faultBudget({ ...experiment, faults: [...faults, ...felt, fault] }, card).kind,
-      budget,
-    )
+    const planned = { ...experiment, faults: [...faults, ...felt, fault] }
+    const isAffordable =
+      isWithin(faultBudget(planned, card).kind, budget) &&
+      (budget === 'beyond-fault-model' || !isDamaging(fault) || leavesGoodCopies(planned, card))
     if (isAffordable) felt.push(fault)
     return isAffordable
   })
@@ -63,7 +63,7 @@ function stillFelt(faults: readonly Fault[], sinceMs: number, nodes: number): Fa
       if ((fault.untilMs ?? Infinity) >= sinceMs) return true
       const mark = `${fault.kind} ${targetText(fault)}`
       counts.set(mark, (counts.get(mark) ?? 0) + 1)
-      return (leavesMark(fault) || kindOfFault(fault.kind).group === 'disk') && counts.get(mark)! <= nodes
+      return leavesMark(fault) && counts.get(mark)! <= nodes
     })
     .reverse()
 }

@@ -1,3 +1,4 @@
+import { diskChecks, protectionOf } from '../disk/protection.ts'
 import { beyondOf } from '../fault/beyond.ts'
 import { kindOfFault } from '../fault/kinds/index.ts'
 import { nodeIds } from '../model/identity.ts'
@@ -8,7 +9,12 @@ import { driftIn, goneIn, moments, tollsOf, type Toll } from './fault-toll.ts'
 
 /** Why a protocol promises nothing under these faults; none: it does. `faults` has the storm's draws too. */
 export function beyondReasons(planned: Experiment, card: Card): Sentence[] {
-  return [...foreignKinds(planned, card), ...tooManyTraitors(planned, card), ...tooMuchDrift(planned, card)]
+  return [
+    ...foreignKinds(planned, card),
+    ...tooManyTraitors(planned, card),
+    ...tooMuchDrift(planned, card),
+    ...unguardedDamage(planned, card),
+  ]
 }
 
 /** Of a clock it is asked how wrong it is. */
@@ -48,6 +54,23 @@ function tooMuchDrift(planned: Experiment, { faultModel, configFields, title }: 
     ]
   }
   return []
+}
+
+/** Every protocol believes its disk, unless it is told of the damage. */
+function unguardedDamage(planned: Experiment, { faultModel, title }: Card): Sentence[] {
+  const { checks, mirrored } = protectionOf(planned)
+  const reasons = new Map<string, Sentence>()
+  for (const fault of planned.faults) {
+    const { damage } = kindOfFault(fault.kind)
+    if (damage === undefined) continue
+    const values = { kind: `fault.kind.${fault.kind}`, protocol: title }
+    const isMended = damage.sparesMirror && 'target' in fault && mirrored.includes(fault.target)
+    if (diskChecks.indexOf(checks) < diskChecks.indexOf(damage.noticedBy))
+      reasons.set(fault.kind, sentence(`budget.needs.${damage.noticedBy}`, values))
+    else if (faultModel.answersAlone === true && !isMended)
+      reasons.set('', sentence('budget.onlyCopy', values))
+  }
+  return [...reasons.values()]
 }
 
 function tollsOfKind({ faults, nodes }: Experiment, kind: string): Toll[] {

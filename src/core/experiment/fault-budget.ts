@@ -1,3 +1,4 @@
+import { isDamaging } from '../fault/kinds/index.ts'
 import { isSelector } from '../fault/selector.ts'
 import { isAfterEnd } from '../fault/unreached-faults.ts'
 import type { Budget } from '../model/budget.ts'
@@ -39,12 +40,23 @@ export function faultBudget(experiment: Experiment, card: Card): FaultBudget {
   const planned = { ...experiment, faults }
   const reason = beyondReasons(planned, card)[0] ?? meddling(planned, card)
   if (reason !== null) return { kind: 'beyond-fault-model', reason }
-  return serviceBudget({
+  return serviceBudget(bearerOf(planned, card))
+}
+
+/** Whether the others could do without every node whose disk is damaged at some time. Else the wait may be for ever. */
+export function leavesGoodCopies(planned: Experiment, card: Card): boolean {
+  const bearer = bearerOf(planned, card)
+  const damaged = goneIn(planned.faults.filter(isDamaging).flatMap((fault) => tollsOf(fault, bearer.nodes)))
+  return isServedWithout(damaged, bearer)
+}
+
+function bearerOf(planned: Experiment, card: Card): Bearer {
+  return {
     card,
     planned,
     nodes: nodeIds(planned.nodes),
     config: completeConfig(card.configFields, planned.config),
-  })
+  }
 }
 
 /** How long a node counts as gone after its fault: until a supervisor starts it, and until it could stand in for another. */
@@ -133,6 +145,7 @@ function isServedWithout(gone: readonly Target[], bearer: Bearer): boolean {
 function strainProblem(lasting: readonly Toll[], { card, planned, config }: Bearer): Sentence | null {
   for (const { fault, gone, lateMs } of lasting) {
     if (changesMembers(fault) || fault.kind === 'promote') return sentence('budget.order')
+    if (isDamaging(fault) && card.faultModel.waits !== undefined) return sentence('budget.onlyCopy')
     if (lateMs === Infinity) return sentence('budget.load')
     if (fault.kind !== 'partition') continue
     if (gone.length === 0) return sentence('budget.partial')

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
 import { budgetOf, writtenOut } from '../../../src/core/experiment/all-faults.ts'
 import { budgetOutcome } from '../../../src/core/experiment/budget-outcome.ts'
-import { diskFaults, faultKinds, isOffered } from '../../../src/core/fault/kinds/index.ts'
+import { faultKinds, isOffered } from '../../../src/core/fault/kinds/index.ts'
 import { cards } from '../../../src/core/protocol/cards.ts'
 import { judged, planned } from './budget-trial.ts'
 
 test.each(cards)('$id keeps the label of storms that keep a budget', ({ id, administers }) => {
-  const offered = faultKinds.filter((kind) => isOffered(kind, administers) && !diskFaults.includes(kind))
+  const offered = faultKinds.filter((kind) => isOffered(kind, administers))
   for (let seed = 1; seed <= 8; seed++) {
     const budget = seed <= 6 ? 'must-survive' : 'may-lose-availability'
     const storm = {

@@ -34,6 +34,7 @@ const cases: Record<string, [string, Partial<ExperimentFile>, ...FaultAction[]][
     ['borne', {}, { kind: 'partition', shape: 'halves' }],
     ['borne', {}, { kind: 'clog', links: 'leader' }],
     ['borne', { nodes: 3 }, rolling],
+    ['borne', {}, { kind: 'lost-sync', target: 'n1' }],
     ['borne', { protocol: 'primary-backup' }, crash('leader')],
     ['borne', { protocol: 'pbft', nodes: 4 }, traitor('n1'), crash('n1')],
     ['whole', {}, delay('n1-n2', 20), delay('n1-n3', 20)],
@@ -59,6 +60,9 @@ const cases: Record<string, [string, Partial<ExperimentFile>, ...FaultAction[]][
   'beyond-fault-model': [
     ['beyondDetail', {}, { ...damage, checksum: 'parity' }],
     ['beyondDetail', { protocol: 'three-phase-commit' }, { kind: 'clog', links: 'n2' }],
+    ['needs', { disk: { checks: 'none' } }, { kind: 'bit-rot', target: 'n1' }],
+    ['needs', { disk: { checks: 'checksums' } }, { kind: 'rollback', target: 'n1' }],
+    ['onlyCopy', { protocol: 'multi-primary' }, { kind: 'bit-rot', target: 'n1' }],
     ['drift', leased, clock('leader', -10)],
     ['drift', leased, clock('n1', -6), clock('n2', 6)],
     ['traitors', { protocol: 'pbft', nodes: 4 }, traitor('n1'), traitor('n2')],
@@ -73,11 +77,16 @@ describe.each(Object.keys(cases))('a schedule is labelled %s', (label) => {
   })
 })
 
-test('a node whose disk has rotted is gone for good', () => {
+test('a node whose disk has rotted counts as gone: nobody knows beforehand when it is whole', () => {
   const rot = { kind: 'bit-rot', target: 'n1', atMs: 0, untilMs: 100 } as const
   expect(budgetOf(planned({ nodes: 3, faults: [rot, ...timed(crash('n2'))] })).kind).toBe(
     'may-lose-availability',
   )
+})
+
+test('a storm that may cost availability still leaves good copies', () => {
+  const storm = { kinds: ['truncation'], meanIntervalMs: 200, meanDurationMs: 200 } as const
+  expect(allFaults(planned({ nodes: 3, storm, budget: 'may-lose-availability' }))).toHaveLength(1)
 })
 
 describe('a budget', () => {

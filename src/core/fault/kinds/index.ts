@@ -32,6 +32,11 @@ export const faultKinds: readonly FaultKind[] = [
 /** What a disk does short of losing everything. */
 export const diskFaults = faultKinds.filter((kind) => kinds[kind].group === 'disk' && kind !== 'wipe')
 
+/** Whether it changes what a disk had called safe. */
+export function isDamaging({ kind }: { readonly kind: FaultKind }): boolean {
+  return kinds[kind].damage !== undefined
+}
+
 /** What is known of a kind of fault. Whoever asks hands it faults of that kind only. */
 export function kindOfFault(kind: FaultKind): KindOfFault {
   return kinds[kind] as KindOfFault

@@ -141,7 +141,7 @@ export interface KindOfFault<K extends FaultKind = FaultKind> {
   readonly group: FaultGroup
   /** `target`, `links`, or the two sides of a partition. */
   readonly strikes: 'nodes' | 'links' | 'sides'
-  /** Its nodes serve nobody while it lasts, or never again. Absent: they go on. */
+  /** Its nodes serve nobody while it lasts, or perhaps never again. Absent: they go on. */
   readonly absence?: 'while it lasts' | 'for good'
   /** No other fault's end starts its nodes while it lasts. */
   readonly keepsDown?: true
