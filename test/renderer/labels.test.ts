@@ -21,10 +21,9 @@ const unsafe = { electionTimeoutMs: 60, heartbeatMs: 50 }
 describe('The fault palette', () => {
   test('offers an order only where nodes take it', async () => {
     onLab()
-    const kinds = (): string[] =>
-      mounted(FaultPalette)
-        .findAll('.kind')
-        .map((one) => one.text())
+    const page = mounted(FaultPalette)
+    const kinds = (): string[] => page.findAll('.kind').map((one) => one.text())
+    await page.findAll('.segment').at(-1)!.trigger('click')
     expect(kinds()).toContain('Add learner')
     expect(kinds()).not.toContain('Promote')
     useDraft().setProtocol('two-phase-commit')

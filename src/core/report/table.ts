@@ -7,7 +7,7 @@ import { speak, wordOf } from '../words/speak.ts'
 import { sayWhole } from '../words/story.ts'
 import { targetWords } from '../words/target-words.ts'
 import { operationText } from '../model/operation-text.ts'
-import { effectSentences } from '../words/narration.ts'
+import { effectSentences, struckAlike } from '../words/narration.ts'
 import { sentence, type Language } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { protocolOf } from '../experiment/run-setup.ts'
@@ -138,7 +138,7 @@ export function faultsTable(
     const effect =
       fault.effect === null
         ? '–'
-        : effectSentences(fault.effect, fault.targets.length)
+        : effectSentences(fault.effect, struckAlike(fault.kind, fault.targets))
             .map((one) => speak(one, language))
             .join(' ')
     return [

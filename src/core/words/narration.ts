@@ -86,6 +86,11 @@ export function effectSentences(effect: FaultEffect, nodes: number | null = null
     .map(([name, count]) => effectSentence(name, count as number, nodes))
 }
 
+/** How many nodes a fault struck for the same time; null: they had their turns, perhaps not all. */
+export function struckAlike(faultKind: string, targets: readonly string[]): number | null {
+  return kindNamed(faultKind)?.turns === undefined ? targets.length : null
+}
+
 function effectSentence(name: string, count: number, nodes: number | null): Sentence {
   const seconds = (us: number): string => (us / 1_000_000).toFixed(1)
   if (name !== 'nodeDownUs' || nodes === null)

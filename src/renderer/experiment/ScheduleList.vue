@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { budgetOf } from '../../core/experiment/all-faults.ts'
 import { budgets, type Budget } from '../../core/model/budget.ts'
-import { effectSentences } from '../../core/words/narration.ts'
+import { effectSentences, struckAlike } from '../../core/words/narration.ts'
 import { targetText } from '../../core/fault/target-text.ts'
 import { isAfterEnd, unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import { sentence } from '../../core/model/sentence.ts'
@@ -30,10 +31,10 @@ const bands = computed(() => faultBands(bench.faultEvents))
 const over = computed(() => bands.value.filter((band) => band.toUs !== null).reverse())
 /** What each fault that is over did, in words. */
 const effects = computed(() => {
-  const nodes = new Map<string, number>()
+  const nodes = new Map<string, number | null>()
   const known = new Map<string, string>()
   for (const event of bench.faultEvents) {
-    if (event.kind === 'injected') nodes.set(event.fault, event.targets.length)
+    if (event.kind === 'injected') nodes.set(event.fault, struckAlike(event.faultKind, event.targets))
     else if (event.kind === 'healed')
       known.set(event.fault, sayAll(effectSentences(event.effect, nodes.get(event.fault))))
   }
@@ -56,6 +57,11 @@ const durationSeconds = computed(() => (session.isOn ? bench : draft).experiment
 /** Only a storm needs to be told; a budget that a file brought along can be lifted. */
 const hasBudget = computed(() => draft.experiment.storm !== null || draft.experiment.budget !== undefined)
 const isOver = computed(() => bench.mode === 'replay' || bench.phase === 'done')
+/** The label of the run that is over is not said twice. */
+const isSaidBelow = computed(
+  () =>
+    isOver.value && JSON.stringify(budgetOf(draft.experiment)) === JSON.stringify(budgetOf(bench.experiment)),
+)
 const isEditable = computed(() => !session.isOn && bench.mode !== 'replay')
 </script>
 
@@ -72,7 +78,10 @@ const isEditable = computed(() => !session.isOn && bench.mode !== 'replay')
       :choices="budgets.map((value) => ({ value, label: word(`budget.${value}`) }))"
       @change="(budget) => draft.set({ budget: budget as Budget })"
     />
-    <BudgetLabel v-if="bench.mode !== 'replay'" :experiment="(session.isOn ? bench : draft).experiment" />
+    <BudgetLabel
+      v-if="bench.mode !== 'replay' && !isSaidBelow"
+      :experiment="(session.isOn ? bench : draft).experiment"
+    />
     <ul v-if="bench.mode !== 'replay'">
       <li v-for="{ fault, index } in planned" :key="index" class="row">
         <span class="mono soft time">{{ t('unit.seconds', { value: (fault.atMs / 1000).toFixed(1) }) }}</span>

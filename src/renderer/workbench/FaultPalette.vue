@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { faultKinds, isOffered, kindOfFault } from '../../core/fault/kinds/index.ts'
+import { kindOfFault } from '../../core/fault/kinds/index.ts'
 import type { FaultKind, PartitionShape } from '../../core/model/fault.ts'
 import { offeredSelectors, useFaultChoice } from './use-fault-choice.ts'
 import { secondsText } from '../kit/time-text.ts'
@@ -13,7 +13,7 @@ import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
 import ChoiceField from '../kit/ChoiceField.vue'
 import FaultSetting from './FaultSetting.vue'
-import Hint from '../kit/Hint.vue'
+import FaultKinds from './FaultKinds.vue'
 import Icon from '../kit/Icon.vue'
 import NumberField from '../kit/NumberField.vue'
 
@@ -27,12 +27,6 @@ const faults = useFaults()
 const { choice, fields, set, isOnLinks, needsTarget, toggleSide, action } = useFaultChoice(() => bench.ids)
 
 const shapes: readonly PartitionShape[] = ['halves', 'isolate', 'one-way', 'bridge', 'ring', 'groups']
-const groups = computed(() => {
-  const kinds = faultKinds.filter((kind) => isOffered(kind, bench.protocol?.administers))
-  return (['node', 'network', 'disk', 'clock', 'order'] as const)
-    .map((group) => ({ group, kinds: kinds.filter((kind) => kindOfFault(kind).group === group) }))
-    .filter((one) => one.kinds.length > 0)
-})
 const targetChoices = computed(() => [
   ...offeredSelectors(bench.protocol).map((value) => ({ value, label: word(`fault.target.${value}`) })),
   ...bench.ids.map((value) => ({ value, label: value })),
@@ -56,6 +50,8 @@ const isPast = computed(() => bench.mode === 'replay')
 const canSchedule = computed(() => !session.isOn && !isPast.value)
 
 function choose(kind: FaultKind): void {
+  // A round takes everybody; the crash that is chosen after it should not.
+  if (kindOfFault(choice.kind).turns !== undefined) choice.target = targetChoices.value[0]!.value
   choice.kind = kind
   if (kindOfFault(kind).turns !== undefined) choice.target = 'all'
   else if (selection.node !== null) choice.target = selection.node
@@ -69,24 +65,7 @@ function schedule(): void {
 
 <template>
   <div class="palette">
-    <div class="kinds" role="radiogroup" :aria-label="t('faults.title')">
-      <div v-for="{ group, kinds } in groups" :key="group" class="group">
-        <span class="soft small caption">{{ word(`fault.group.${group}`) }}</span>
-        <span class="members">
-          <Hint v-for="one in kinds" :key="one" :text="word(`fault.about.${one}`)" side="right">
-            <button
-              class="kind"
-              type="button"
-              role="radio"
-              :aria-checked="choice.kind === one"
-              @click="choose(one)"
-            >
-              {{ word(`fault.kind.${one}`) }}
-            </button>
-          </Hint>
-        </span>
-      </div>
-    </div>
+    <FaultKinds :chosen="choice.kind" @choose="choose" />
     <ChoiceField
       v-if="choice.kind === 'partition'"
       :label="t('faults.shape')"
@@ -167,24 +146,7 @@ function schedule(): void {
   border-bottom: 1px solid var(--line);
 }
 
-.kinds {
-  display: flex;
-  flex-direction: column;
-  gap: 8px;
-  padding: 8px 12px;
-}
-
-.group {
-  display: flex;
-}
-
-.caption {
-  flex: none;
-  width: 56px;
-  line-height: 24px;
-}
-
-.kind,
+:deep(.kind),
 .side {
   min-height: 24px;
   padding: 0 8px;
@@ -193,12 +155,12 @@ function schedule(): void {
   background: transparent;
 }
 
-.kind:hover,
+:deep(.kind:hover),
 .side:hover {
   background: var(--hover);
 }
 
-.kind[aria-checked='true'],
+:deep(.kind[aria-checked='true']),
 .side[aria-pressed='true'] {
   border-color: var(--fault);
   color: var(--fault);
@@ -210,7 +172,6 @@ function schedule(): void {
   padding: 0 12px 4px;
 }
 
-.members,
 .sides {
   display: flex;
   flex-wrap: wrap;

@@ -28,7 +28,7 @@ export const clock: KindOfFault<'clock'> = {
       begins: '{targets}: the clock goes wrong',
       ends: 'The clock goes at its usual rate again',
       had: 'The clock of {nodes} went wrong',
-      more: { 'fault.field.offsetMs': 'Wall clock jumps by', 'fault.field.driftPercent': 'Goes faster by' },
+      more: { 'fault.field.offsetMs': 'Jumps by', 'fault.field.driftPercent': 'Goes faster by' },
     },
     'zh-CN': {
       name: '时钟',
@@ -37,7 +37,7 @@ export const clock: KindOfFault<'clock'> = {
       begins: '{targets} 的时钟出错',
       ends: '时钟恢复正常速率',
       had: '{nodes} 的时钟出错',
-      more: { 'fault.field.offsetMs': '墙上时钟跳变', 'fault.field.driftPercent': '走快' },
+      more: { 'fault.field.offsetMs': '跳变', 'fault.field.driftPercent': '走快' },
     },
   },
   draw: ({ chance, node }) => ({
