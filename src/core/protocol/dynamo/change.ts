@@ -6,7 +6,7 @@ import { doubt, substitute } from './membership.ts'
 import type { MessageOf } from './messages.ts'
 import { answer, askSubstitute, endWork } from './normal.ts'
 import { repair } from './read.ts'
-import { note, send, setTimer, type DynamoNode } from './state.ts'
+import { note, send, setTimer, type DynamoNode, type Work } from './state.ts'
 
 /** DYN-6: the first time, substitutes are asked for those that keep silent; the second time the coordinator gives up. */
 export function onWorkLate(node: DynamoNode, id: string): void {
@@ -20,9 +20,19 @@ export function onWorkLate(node: DynamoNode, id: string): void {
   }
   for (const { substitute: other, answeredBy } of work.slots)
     if (answeredBy === null && other !== null) suspect(node, other)
-  if (!work.isAnswered) answer(node, work.asker, { kind: 'unknown', reason: 'too few copies answered' })
+  if (!work.isAnswered) {
+    answer(node, work.asker, { kind: 'unknown', reason: 'too few copies answered' })
+    askPassedOver(node, work)
+  }
   repair(node, work)
   endWork(node, work)
+}
+
+/** Without anti-entropy a substitute that was silent once has no reason to speak again, and would be passed over for ever. */
+function askPassedOver(node: DynamoNode, { id, key, slots }: Work): void {
+  if (!node.settings.isSloppy || node.settings.antiEntropyUs > 0) return
+  const asked = new Set(slots.flatMap((slot) => [slot.primary, slot.substitute]))
+  for (const peer of node.suspects) if (!asked.has(peer)) send(node, peer, { type: 'Get', id, key })
 }
 
 /** The node that was to coordinate keeps silent. */
