@@ -81,7 +81,7 @@ const mistakes: readonly [what: string, changes: Members, sentence: string | Reg
   [
     'a note that no node writes',
     { 'steps.2.checks.0': { kind: 'noted', note: 'preempted', min: 1 } },
-    /^steps\[2\]\.checks\[0\]\.note: "preempted" is written by no node, expected one of role, restored/,
+    /^steps\[2\]\.checks\[0\]\.note: "preempted" is written by no node, expected one of role, repairing, whole, restored/,
   ],
   [
     'a field that a note has not',
