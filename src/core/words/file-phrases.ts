@@ -1,5 +1,6 @@
 /** Why files, runs and requests are refused, and what the terminal says of labs. */
 export const filePhrases = {
+  'The lab is closing.': '实验室正在关闭。',
   '{0}.': '{0}。',
 
   // Files and the machine.

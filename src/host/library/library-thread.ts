@@ -31,7 +31,7 @@ export function startLibrary(
     call,
     async close() {
       isClosed = true
-      serving.abandon(new Error('The lab is closing.'))
+      serving.abandon(new Refusal(phrase`The lab is closing.`))
       await serving.end()
     },
   }
