@@ -48,7 +48,7 @@ const next = computed(() => labs.cards.find((card) => !isPassed(card)) ?? null)
 <style scoped>
 .ticks {
   display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(16px, 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(10px, 1fr));
   gap: 4px;
   margin: 8px 0 20px;
 }
