@@ -13,7 +13,7 @@ export const budgetWords: Words = {
     'budget.borne':
       '{protocol} serves without {count} of {nodes} nodes: after a fault service may pause for {seconds} s at most.',
     'budget.gone':
-      'At {seconds} s up to {count} of {nodes} nodes {count:is|are} gone, and {protocol} may need {count:it|them}.',
+      'At {seconds} s up to {count} of {nodes} nodes cannot be counted on, and {protocol} may need {count:it|them}.',
     'budget.home': 'At {seconds} s some clients may reach only nodes that cannot serve them.',
     'budget.supervisor':
       'At {seconds} s the supervisor may stop other nodes along with the one that is gone.',
@@ -56,7 +56,7 @@ export const budgetWords: Words = {
     'budget.borne':
       '{nodes} 个节点缺少 {count} 个时 {protocol} 仍能服务：每次故障后服务最多可以中断 {seconds} 秒。',
     'budget.gone':
-      '第 {seconds} 秒时 {nodes} 个节点中最多有 {count} 个缺席，而 {protocol} 可能离不开缺席的节点。',
+      '第 {seconds} 秒时 {nodes} 个节点中最多有 {count} 个靠不住，而 {protocol} 可能离不开它们。',
     'budget.home': '第 {seconds} 秒时，有些客户端可能只连得上无法为它们服务的节点。',
     'budget.supervisor': '第 {seconds} 秒时，监督者可能连同缺席的节点一起停掉其他节点。',
     'budget.early': '第 {seconds} 秒时就有节点缺席，接替者未必已经就绪。',

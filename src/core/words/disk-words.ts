@@ -24,7 +24,7 @@ export const diskWords: Words = {
     'disk.title': 'Disks',
     'disk.checks.none': 'no checks',
     'disk.checks.checksums': 'checksums',
-    'disk.checks.ledger': 'checksums and ledger',
+    'disk.checks.ledger': 'checksums, ledger',
     'disk.mirrored': 'a mirror under {nodes}',
     'disk.scrubbing': 'scrubbed every {ms} ms',
     'disk.full': 'its disk is full',

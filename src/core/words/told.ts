@@ -86,7 +86,7 @@ function isNews(event: TraceEvent): boolean {
   }
 }
 
-/** The most pressing thing first: who is missing, who is cut off, who is to lead, who cannot go on. */
+/** The most pressing thing first: who is missing, who is damaged, who is cut off, who is to lead, who cannot go on. */
 function watchOf(
   card: ToldCard,
   story: readonly TraceEvent[],
@@ -99,6 +99,8 @@ function watchOf(
     const key = `${card.id}.tooFew`
     return { watch: sentence(key in wordsOf('en') ? key : 'told.tooFew', { ...counts, nodes: named(gone) }) }
   }
+  const damaged = there.filter(({ node }) => isRepairing(node, story))
+  if (damaged.length > 0) return { watch: sentence('told.repairing', { nodes: named(damaged) }) }
   const apart = apartIn(story)
   if (apart.length > 0) return { watch: sentence('told.apart', { nodes: apart.join(' ') }) }
   const isMissed = card.leaderless !== true && card.leadsBriefly !== true
@@ -116,6 +118,15 @@ function waitedFor(there: readonly SeenNode[]): Sentence {
   return asking.length === 0
     ? sentence('told.nobodyLeads')
     : sentence('told.asksToLead', { nodes: named(asking) })
+}
+
+function isRepairing(node: NodeId, story: readonly TraceEvent[]): boolean {
+  const last = story.findLast(
+    (event) =>
+      (event.kind === 'started' || (event.kind === 'noted' && isRepairNote(event.note))) &&
+      event.node === node,
+  )
+  return last?.kind === 'noted' && last.note.kind === 'repairing'
 }
 
 /** The smaller side of a cut that has not healed. */

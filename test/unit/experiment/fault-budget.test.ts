@@ -109,7 +109,7 @@ describe('a budget', () => {
   test('that the schedule cannot keep is refused', () => {
     const experiment = planned({ nodes: 3, budget: 'must-survive', faults: timed(crash('majority')) })
     expect(refusalText(experimentOf(experiment))).toBe(
-      'budget: the schedule cannot keep "must-survive": At 2.0 s up to 2 of 3 nodes are gone, and Raft may need them.',
+      'budget: the schedule cannot keep "must-survive": At 2.0 s up to 2 of 3 nodes cannot be counted on, and Raft may need them.',
     )
   })
 

@@ -108,3 +108,10 @@ test('during a cut the clients on both sides are worth a look', () => {
   }
   expect(said([cut, healed], nodes)[1]).toMatch(/^All nodes are up/)
 })
+
+test('a node that waits for a good copy is why nobody leads, until it is whole', () => {
+  const noted = (kind: string): TraceEvent => ({ ...at(5000), kind: 'noted', node: 'n1', note: { kind } })
+  const nodes = [seen('n1', 'follower'), seen('n2', 'follower'), seen('n3', null)]
+  expect(said([noted('repairing')], nodes)[1]).toMatch(/^n1 would rather wait/)
+  expect(said([noted('repairing'), noted('whole')], nodes)[1]).toMatch(/^Nobody leads/)
+})
