@@ -11,8 +11,14 @@ let trial: LiveTrial
 afterEach(() => trial.dispose())
 
 const target = 'n3'
-const inject = (action: FaultAction): Promise<string> =>
-  trial.cluster.inject({ ...action, atMs: 0, untilMs: null })
+
+/** Whatever is heard of afterwards has happened under that fault. */
+async function inject(action: FaultAction): Promise<string> {
+  const told = trial.next(({ kind }) => kind === 'injected')
+  const id = await trial.cluster.inject({ ...action, atMs: 0, untilMs: null })
+  await told
+  return id
+}
 
 /** The next event or note of that kind at the node that is hurt. */
 const next = (kind: string): Promise<TraceEvent> =>
