@@ -1,11 +1,12 @@
+import { Option } from 'commander'
 import type { Settings } from '../contract/api.ts'
-import type { CampaignProgress, CampaignResult } from '../contract/campaign.ts'
+import { campaignMeasures, type CampaignMeasure, type CampaignProgress, type CampaignResult } from '../contract/campaign.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { coreCount } from '../ground/node/threads.ts'
 import { Campaign, estimatedSeconds, type CampaignOptions } from '../host/campaigns/campaign.ts'
 import { campaignReport } from '../host/campaigns/campaign-text.ts'
-import { runCountOf } from '../host/campaigns/cells.ts'
+import { cellCountOf, cellsMax, runCountOf } from '../host/campaigns/cells.ts'
 import { axisOf } from '../host/campaigns/setting-text.ts'
 import { speak } from '../core/words/speak.ts'
 import { readPresets } from '../host/shipped/presets.ts'
@@ -35,6 +36,7 @@ interface CampaignFlags {
   readonly out?: string
   readonly resume?: string
   readonly yes?: boolean
+  readonly plot: CampaignMeasure
   readonly json?: boolean
   readonly language: Settings['language']
 }
@@ -47,7 +49,7 @@ export function addCampaign({ program, terminal, signal, end }: Bar): void {
   program
     .command('campaign')
     .description(
-      'Many simulated runs of an experiment: every seed with every combination of settings. Exit code: 0 all promises kept, 2 a violation, 3 unknown, 1 bad input, 130 stopped.',
+      'Many simulated runs of an experiment: every seed with every combination of settings. Exit code: 0 all promises kept, 2 a violation, 3 unknown, 1 bad input or a Redis that is gone, 130 stopped.',
     )
     .argument('[experiment]', 'an experiment file (JSON), or the id of a preset')
     .option('--seeds <range>', 'the first and the last seed, like 1..100')
@@ -67,8 +69,9 @@ export function addCampaign({ program, terminal, signal, end }: Bar): void {
     )
     .option('--out <file>', 'keep what is done in this file, so that the campaign can go on after any end')
     .option('--resume <file>', 'go on with the campaign in this file')
-    .option('--yes', 'also more runs than a few hours take')
-    .option('--json', 'print one JSON document: runs, passed, failed, unknown, groups, cells')
+    .option('--yes', `also more than ${runsUnasked} runs`)
+    .addOption(new Option('--plot <measure>', 'what is drawn over the settings').choices(campaignMeasures).default('availability'))
+    .option('--json', 'print one JSON document: seeds, passed, failed, unknown, groups, measures, cells, seconds, workers')
     .addOption(languageOption())
     .addHelpText('after', gridHelp)
     .action(async (source: string | undefined, flags: CampaignFlags) =>
@@ -114,7 +117,8 @@ async function carriedOut(
     })
     if (terminal.isInteractive) terminal.tell('\n')
     const seconds = (performance.now() - begunMs) / 1000
-    return tellResult(campaign, { ...flags, seconds }, terminal)
+    const code = tellResult(campaign, { ...flags, seconds }, terminal)
+    return code === exitCodes.stopped && signal?.aborted !== true ? exitCodes.badInput : code
   } finally {
     campaign.close()
   }
@@ -130,7 +134,7 @@ function tellResult(
   const workers = queue === undefined ? (flags.workers ?? coreCount) : null
   const report = campaignReport(plan, result, language)
   if (flags.json === true) printJson(terminal, { ...report, seconds, workers })
-  else for (const line of campaignLines(report)) terminal.out(`${visibleLine(line)}\n`)
+  else for (const line of campaignLines(report, flags.plot)) terminal.out(`${visibleLine(line)}\n`)
   if (result.runs < result.of) {
     tellStopped(result, flags, terminal)
     return exitCodes.stopped
@@ -158,11 +162,13 @@ function begun(source: string | undefined, flags: CampaignFlags, terminal: Termi
     swarm,
   }
   const count = runCountOf(plan)
-  if (count > runsUnasked && yes !== true)
-    throw new Refusal(
-      phrase`${count} runs would take about ${spanText(estimatedSeconds(plan, workers))} here, expected at most ${runsUnasked}, or --yes.`,
-    )
-  return Campaign.begin(plan, out)
+  if (count <= runsUnasked || yes === true) return Campaign.begin(plan, out)
+  const span = spanText(estimatedSeconds(plan, workers))
+  throw new Refusal(
+    cellCountOf(plan) > cellsMax
+      ? phrase`${count} runs would take about ${span} here, expected --yes and a grid of at most ${cellsMax} cells.`
+      : phrase`${count} runs would take about ${span} here, expected at most ${runsUnasked}, or --yes.`,
+  )
 }
 
 function resumed(

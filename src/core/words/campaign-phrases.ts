@@ -5,6 +5,8 @@ export const campaignPhrases = {
   'missing, expected a file, a preset or --systems': '缺少，应为文件、预设或 --systems',
   '{0} runs would take about {1} here, expected at most {2}, or --yes.':
     '{0} 次运行在这里大约需要 {1}，最多应为 {2} 次，或加上 --yes。',
+  '{0} runs would take about {1} here, expected --yes and a grid of at most {2} cells.':
+    '{0} 次运行在这里大约需要 {1}，应加上 --yes，且网格最多为 {2} 格。',
   'the file has its experiment, seeds and settings, expected no others beside it.':
     '文件中已有实验、种子和设置，不应再指定别的。',
   '"{0}" is no range, expected one like 1..100': '“{0}”不是范围，应形如 1..100',

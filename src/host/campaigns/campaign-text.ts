@@ -1,4 +1,4 @@
-import type { CampaignPlan, CampaignResult, Setting, ViolationGroup } from '../../contract/campaign.ts'
+import { campaignMeasures, type CampaignPlan, type CampaignResult, type Setting, type ViolationGroup } from '../../contract/campaign.ts'
 import type { Language } from '../../core/model/sentence.ts'
 import { speak } from '../../core/words/speak.ts'
 import { settingText } from './setting-text.ts'
@@ -14,15 +14,18 @@ export function campaignReport(plan: CampaignPlan, result: CampaignResult, langu
     seeds,
     open: openCommand(plan, first.settings, first.seed),
   })
-  return {
-    ...result,
-    groups: result.groups.map(told),
-    cells: result.cells.map(({ settings, violations, ...cell }) => ({
-      ...cell,
-      settings: Object.fromEntries(settings.map(({ path, value }) => [path, value])),
-      violations: violations.map(told),
-    })),
-  }
+  const cells = result.cells.map(({ settings, violations, ...cell }) => ({
+    ...cell,
+    settings: Object.fromEntries(settings.map(({ path, value }) => [path, value])),
+    violations: violations.map(told),
+  }))
+  // A row a point, as programs that plot want it.
+  const measures = campaignMeasures.flatMap((measure) =>
+    cells.flatMap(({ settings, measures: { [measure]: interval } }) =>
+      interval === null ? [] : [{ measure, settings, ...interval }],
+    ),
+  )
+  return { seeds: result.runs, ...result, groups: result.groups.map(told), measures, cells }
 }
 
 /** Carries out that very run: the same experiment, settings and seed. */

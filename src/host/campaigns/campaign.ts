@@ -122,7 +122,8 @@ export class Campaign {
 
 /** About how long the campaign takes, by its first run; that is made twice, because a program begins slowly. */
 export function estimatedSeconds(plan: CampaignPlan, workers = coreCount): number {
-  const experiment = seedExperiment(cellsOf(plan)[0]!, plan.seeds.from, plan.swarm)
+  const grid = plan.grid.map(({ path, values }) => ({ path, values: values.slice(0, 1) }))
+  const experiment = seedExperiment(cellsOf({ ...plan, grid })[0]!, plan.seeds.from, plan.swarm)
   runSeed(experiment)
   const begunMs = performance.now()
   runSeed(experiment)

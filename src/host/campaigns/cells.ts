@@ -15,7 +15,7 @@ export interface Cell {
 }
 
 /** A table of more rows shows nobody anything. */
-const cellsMax = 10_000
+export const cellsMax = 10_000
 
 /** A plan that was written down, by whatever program. */
 export function planOf(value: unknown): CampaignPlan {
@@ -25,7 +25,11 @@ export function planOf(value: unknown): CampaignPlan {
 
 /** How many runs a campaign has. */
 export function runCountOf({ grid, seeds }: Pick<CampaignPlan, 'grid' | 'seeds'>): number {
-  return grid.reduce((count, { values }) => count * values.length, seeds.upTo - seeds.from + 1)
+  return cellCountOf({ grid }) * (seeds.upTo - seeds.from + 1)
+}
+
+export function cellCountOf({ grid }: Pick<CampaignPlan, 'grid'>): number {
+  return grid.reduce((count, { values }) => count * values.length, 1)
 }
 
 /** The cells of the grid, the last setting changing fastest; each is possible, or the whole is refused. */
@@ -35,7 +39,7 @@ export function cellsOf({ experiment, grid, seeds }: CampaignPlan): Cell[] {
     throw new Refusal(
       phrase`seeds: ${from}..${upTo} is no range, expected two whole numbers from 0, like 1..100`,
     )
-  const count = runCountOf({ grid, seeds: { from: 1, upTo: 1 } })
+  const count = cellCountOf({ grid })
   if (count > cellsMax) throw new Refusal(phrase`grid: has ${count} cells, expected at most ${cellsMax}`)
   for (const [place, axis] of grid.entries()) refuseAxis(axis, grid.slice(0, place))
   const simulated = { ...experiment, driver: 'simulated' } as const

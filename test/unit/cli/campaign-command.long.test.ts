@@ -53,8 +53,9 @@ async function report(...parameters: string[]): Promise<CampaignReport & { secon
 test('every seed runs in every cell of the grid, and each cell has its measures', async () => {
   const path = experimentFile()
   const grid = ['--grid', 'loss=0,30', '--grid', 'nodes=3,5']
-  const { cells, runs, of, passed } = await report(path, '--seeds', '4..6', ...grid)
-  expect([runs, of, passed]).toEqual([12, 12, 12])
+  const { cells, seeds, runs, of, passed, measures: points } = await report(path, '--seeds', '4..6', ...grid)
+  expect([seeds, runs, of, passed]).toEqual([12, 12, 12, 12])
+  expect(points).toContainEqual({ measure: 'latencyP99Ms', settings: { loss: 30, nodes: 3 }, ...cells[2]!.measures.latencyP99Ms })
   expect(cells.map(({ settings, runs: own }) => [settings, own])).toEqual([
     [{ loss: 0, nodes: 3 }, 3],
     [{ loss: 0, nodes: 5 }, 3],
@@ -68,6 +69,19 @@ test('every seed runs in every cell of the grid, and each cell has its measures'
   expect(calm!.recoveryMs!.low).toBeLessThan(calm!.recoveryMs!.mean)
   // Who passed leaves nothing behind.
   expect(readdirSync(folder)).toEqual(['short one.json'])
+})
+
+test('a measure is drawn over the settings, with its interval', async () => {
+  const plot = ['--grid', 'nodes=3,7', '--plot', 'messagesPerOperation', '--workers', '1']
+  await faultline('campaign', experimentFile(), '--seeds', '1..4', ...plot)
+  expect(out).toMatch(/\nmessages\/op\nnodes +[\d.]+ +[\d.]+\n +3 {2}\|-*o-* +\|\n +7 {2}\| +-+o-+\|\n/)
+})
+
+test('a grid of ten million cells is told how long it would take', async () => {
+  const paths = ['loss', 'delay', 'nodes', 'durationSeconds', 'workload.clients', 'workload.ratePerSecond', 'faults[0].atMs']
+  const grid = paths.flatMap((path) => ['--grid', `${path}=1,2,3,4,5,6,7,8,9,10`])
+  expect(await faultline('campaign', experimentFile(), '--seeds', '1..1', ...grid)).toBe(1)
+  expect(told).toMatch(/10000000 runs would take about \d+ \w+ here, expected --yes and a grid of at most/)
 })
 
 test('failures are grouped by check and rule, and the command of each group shows the very run', async () => {
