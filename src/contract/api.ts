@@ -174,6 +174,8 @@ export interface LabApi {
   'campaigns.start'(plan: CampaignPlan): Promise<void>
   /** What it has come to stays. */
   'campaigns.stop'(): Promise<void>
+  /** Goes on with the campaign that was stopped, or that the end of a lab cut short. */
+  'campaigns.resume'(): Promise<void>
   'campaigns.get'(): Promise<CampaignState | null>
   /** Carries out a seed of the campaign once more, keeps the run in the library and gives its id. */
   'campaigns.keep'(settings: readonly Setting[], seed: number): Promise<string>

@@ -48,6 +48,7 @@ const channelTable: { readonly [C in Channel]: true } = {
   'runs.cancel': true,
   'campaigns.start': true,
   'campaigns.stop': true,
+  'campaigns.resume': true,
   'campaigns.get': true,
   'campaigns.keep': true,
   'experiments.parse': true,

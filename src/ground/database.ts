@@ -6,6 +6,8 @@ export interface Database {
   run(sql: string, ...values: readonly Cell[]): void
   /** Rows as lists of their cells. */
   rows(sql: string, ...values: readonly Cell[]): readonly (readonly Cell[])[]
+  /** Puts into its file what would else lie in memory until it is closed; absent: nothing does. */
+  save?(): void
   close(): void
 }
 

@@ -72,7 +72,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
     const warn = (sentence: string): void => console.warn(`faultline: left out: ${sentence}`)
     const histories = new Histories(folder, (id) => library.call('history', id), tell('history'), warn)
     const uploads = new Uploads(inside(folder.path, 'arriving-runs'))
-    const campaigns = new CampaignDesk(tell('campaign'))
+    const campaigns = new CampaignDesk(inside(folder.path, 'last.campaign'), tell('campaign'))
     const settings = new SettingsStore(folder.settings, options.language ?? 'en')
     const api = labApi(options, folder, settings, library, uploads, bench, histories, campaigns)
     const said = (error: unknown): never => {

@@ -77,7 +77,8 @@ function campaignsApi(desk: CampaignDesk, { call }: LibraryThread): Part<'campai
   return {
     'campaigns.start': (plan) => desk.start({ ...plan, experiment: validExperiment(plan.experiment) }),
     'campaigns.stop': () => desk.stop(),
-    'campaigns.get': async () => desk.state,
+    'campaigns.resume': () => desk.resume(),
+    'campaigns.get': () => desk.state(),
     'campaigns.keep': async (settings, seed) => call('carryOut', desk.experimentOf(settings, seed)),
   }
 }

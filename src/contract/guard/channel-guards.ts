@@ -159,6 +159,7 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
   'runs.cancel': [],
   'campaigns.start': [['', campaignGuard]],
   'campaigns.stop': [],
+  'campaigns.resume': [],
   'campaigns.get': [],
   'campaigns.keep': [
     ['settings', list(settingGuard, 20)],

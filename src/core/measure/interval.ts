@@ -26,7 +26,7 @@ export function shareRange(count: number, of: number): readonly [low: number, hi
   const [z, share] = [1.96, count / of]
   const middle = (share + (z * z) / (2 * of)) / (1 + (z * z) / of)
   const half = (z * Math.sqrt((share * (1 - share)) / of + (z * z) / (4 * of * of))) / (1 + (z * z) / of)
-  return [middle - half, middle + half]
+  return [Math.max(0, middle - half), Math.min(1, middle + half)]
 }
 
 const few = [12.706, 4.303, 3.182, 2.776, 2.571]

@@ -20,6 +20,8 @@ export const campaignPhrases = {
   '{0} is out of range, expected 0 to {1} {2}': '{0} 超出范围，应为 0 到 {1} {2}',
   'this file exists and is no detection table, it stays as it is.':
     '这个文件已存在，而且不是检测表，因此保持原样。',
+  'is no campaign, expected a file that was written with campaign --out':
+    '不是批量运行，应为用 campaign --out 写出的文件',
   'There is no campaign: start one first.': '没有批量运行：请先启动一个。',
   'this file exists and stays as it is; a campaign in it goes on with --resume.':
     '这个文件已存在，因此保持原样；其中的批量运行可用 --resume 继续。',

@@ -1,3 +1,4 @@
+import { isThere } from '#ground/files.ts'
 import type { CampaignPlan, CampaignState, Setting } from '../../contract/campaign.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -9,70 +10,119 @@ const frameMsMin = 500
 /** Each is made from all runs so far: that may take this share of the time, however many there are. */
 const frameShareMax = 0.05
 
-/** The one campaign that the page has begun. It ends with the lab; what it came to is there until the next one. */
+/** The one campaign of the screen. It stays in its file until the next one begins, so it can go on however the lab ended. */
 export class CampaignDesk {
+  readonly #path: string
   readonly #tell: (state: CampaignState) => void
+  /** Invariant: its file is open only while it goes on. */
   #campaign: Campaign | null = null
   #state: CampaignState | null = null
   #stopping = new AbortController()
   #end: Promise<void> = Promise.resolve()
+  #turn: Promise<unknown> = Promise.resolve()
 
-  constructor(tell: (state: CampaignState) => void) {
+  constructor(path: string, tell: (state: CampaignState) => void) {
+    this.#path = path
     this.#tell = tell
   }
 
-  get state(): CampaignState | null {
-    return this.#state
+  /** Refuses what an earlier lab left and this one cannot go on with. */
+  state(): Promise<CampaignState | null> {
+    return this.#inTurn(async () => {
+      if (this.#state !== null || !isThere(this.#path)) return this.#state
+      this.#campaign = (await campaigns()).resume(this.#path)
+      this.#state = stateOf(this.#campaign)
+      this.#campaign.close()
+      return this.#state
+    })
   }
 
   /** Takes the place of the one that is there. */
-  async start(plan: CampaignPlan): Promise<void> {
-    await this.stop()
-    // It brings a database and the judges, which nobody needs before.
-    const { Campaign: campaigns } = await import('./campaign.ts')
-    const campaign = campaigns.begin(plan, null)
-    this.#campaign?.close()
-    this.#campaign = campaign
-    this.#stopping = new AbortController()
-    this.#end = this.#run(campaign, this.#stopping.signal)
+  start(plan: CampaignPlan): Promise<void> {
+    return this.#carryOut(async () => (await campaigns()).replace(plan, this.#path))
+  }
+
+  /** Goes on with the seeds that are missing. */
+  resume(): Promise<void> {
+    return this.#carryOut(async () => {
+      if (!isThere(this.#path)) throw none()
+      return (await campaigns()).resume(this.#path)
+    })
   }
 
   /** What is done by then stays. */
-  async stop(): Promise<void> {
-    this.#stopping.abort()
-    await this.#end
+  stop(): Promise<void> {
+    return this.#inTurn(() => this.#halt())
   }
 
   /** What was carried out for a seed in one of its cells. */
   experimentOf(settings: readonly Setting[], seed: number): Experiment {
-    if (this.#campaign === null) throw new Refusal(phrase`There is no campaign: start one first.`)
+    if (this.#campaign === null) throw none()
     return this.#campaign.experimentOf(settings, seed)
+  }
+
+  /** Two presses in a row must not both have the file. */
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#turn.then(work)
+    this.#turn = done.catch(() => undefined)
+    return done
+  }
+
+  #halt(): Promise<void> {
+    this.#stopping.abort()
+    return this.#end
+  }
+
+  #carryOut(open: () => Promise<Campaign>): Promise<void> {
+    return this.#inTurn(async () => {
+      await this.#halt()
+      const campaign = await open()
+      this.#campaign = campaign
+      this.#stopping = new AbortController()
+      this.#show({ ...stateOf(campaign), isRunning: true })
+      this.#end = this.#run(campaign, this.#stopping.signal)
+    })
   }
 
   async #run(campaign: Campaign, signal: AbortSignal): Promise<void> {
     let nextMs = 0
-    const show = (state: Omit<CampaignState, 'plan' | 'result'>): void => {
-      this.#state = { ...state, plan: campaign.plan, result: campaign.result }
-      this.#tell(this.#state)
-    }
-    const { of } = campaign.result
-    let progress = { done: 0, of, failed: 0, perSecond: null as number | null }
-    show({ isRunning: true, progress, problem: null })
     try {
       await campaign.run({
         signal,
-        onProgress: (next) => {
-          progress = next
+        onProgress: (progress) => {
           const begunMs = performance.now()
           if (begunMs < nextMs) return
-          show({ isRunning: true, progress, problem: null })
+          campaign.save()
+          this.#show({ ...stateOf(campaign), isRunning: true, progress })
           const endMs = performance.now()
           nextMs = endMs + Math.max(frameMsMin, (endMs - begunMs) / frameShareMax)
         },
       })
-      show({ isRunning: false, progress, problem: null })
+      this.#show(stateOf(campaign))
     } catch (error) {
-      show({ isRunning: false, progress, problem: (error as Error).message })
+      this.#show({ ...this.#state!, isRunning: false, problem: (error as Error).message })
+    } finally {
+      campaign.close()
     }
   }
+
+  #show(state: CampaignState): void {
+    this.#state = state
+    this.#tell(state)
+  }
+}
+
+/** They bring a database and the judges, which nobody needs before. */
+async function campaigns(): Promise<typeof Campaign> {
+  return (await import('./campaign.ts')).Campaign
+}
+
+/** Of a campaign at rest. */
+function stateOf({ plan, result }: Campaign): CampaignState {
+  const progress = { done: result.runs, of: result.of, failed: result.failed, perSecond: null }
+  return { plan, result, progress, isRunning: false, problem: null }
+}
+
+function none(): Refusal {
+  return new Refusal(phrase`There is no campaign: start one first.`)
 }

@@ -1,5 +1,5 @@
 import { foundBySqlite, memoryDatabase, openDatabase } from '#ground/database.ts'
-import { isThere } from '#ground/files.ts'
+import { isThere, remove } from '#ground/files.ts'
 import { campaignMeasures, type CampaignPlan, type SeedResult } from '../../contract/campaign.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
@@ -58,7 +58,7 @@ export class CampaignFile {
 
   /** One that was stopped or killed, or is done. */
   static resume(path: string): CampaignFile {
-    const problem = `${path}: is no campaign, expected a file that was written with campaign --out`
+    const problem = phrase`${path}: is no campaign, expected a file that was written with campaign --out`
     const database = onDisk(path, () => openDatabase(path, { mode: 'change' }))
     try {
       const [id] = database.rows('PRAGMA application_id')
@@ -69,6 +69,11 @@ export class CampaignFile {
       database.close()
       throw foundBySqlite(error) === null ? error : new Refusal(problem)
     }
+  }
+
+  /** With what SQLite leaves beside it when it is killed. */
+  static remove(path: string): void {
+    for (const end of ['-wal', '-shm', '']) onDisk(path, () => remove(path + end))
   }
 
   has(cell: number, seed: number): boolean {
@@ -103,6 +108,10 @@ export class CampaignFile {
         campaignMeasures.map((name, i) => [name, values[i] as number | null]),
       ) as SeedResult['measures'],
     }))
+  }
+
+  save(): void {
+    this.#database.save?.()
   }
 
   close(): void {

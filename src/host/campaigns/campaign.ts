@@ -62,6 +62,13 @@ export class Campaign {
     return new Campaign(CampaignFile.begin(path, plan, path === null ? '' : versionsOf(cells)), cells)
   }
 
+  /** A new one in the place of what is there; that stays where the plan is refused. */
+  static replace(plan: CampaignPlan, path: string): Campaign {
+    const cells = cellsOf(plan)
+    CampaignFile.remove(path)
+    return new Campaign(CampaignFile.begin(path, plan, versionsOf(cells)), cells)
+  }
+
   /** The campaign in that file, which goes on with the seeds that are not in it yet. */
   static resume(path: string): Campaign {
     const file = CampaignFile.resume(path)
@@ -106,6 +113,11 @@ export class Campaign {
     const cell = this.#cells.find((one) => one.settings.map(settingText).join() === wanted)
     if (cell === undefined) throw new Refusal(phrase`settings: "${wanted}" is no cell of the campaign`)
     return seedExperiment(cell, seed, this.plan.swarm)
+  }
+
+  /** What is done so far outlives a page that is closed, too. */
+  save(): void {
+    this.#file.save()
   }
 
   close(): void {

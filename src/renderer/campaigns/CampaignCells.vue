@@ -7,30 +7,46 @@ import {
   type CampaignMeasure,
   type CampaignState,
 } from '../../contract/campaign.ts'
-import type { Interval } from '../../core/measure/interval.ts'
+import { shareRange, type Interval } from '../../core/measure/interval.ts'
 import CampaignPlot from './CampaignPlot.vue'
+import { seriesLook } from './series-look.ts'
 import { useCellLabel } from './use-cell-label.ts'
+import { useSettingTitle } from './use-setting-title.ts'
 
-/** What the runs came to for each value of the setting: a small picture a measure, and all of them as a table. */
-const { state, setting } = defineProps<{ state: CampaignState; setting: string }>()
+/** What the runs came to: a small picture a measure, over the first setting and with a line for each value of the second; and a table. */
+const { state } = defineProps<{ state: CampaignState }>()
 const { t } = useI18n()
 const labelOf = useCellLabel()
+const settingTitle = useSettingTitle()
 
+const titles = computed(() => state.plan.grid.map(({ path }) => settingTitle(state.plan.experiment.protocol, path)))
 /** Between two systems there is nothing that a line could lead through. */
-const isNumeric = computed(() =>
-  state.plan.grid.every(({ values }) => values.every((value) => typeof value === 'number')),
-)
+const isNumeric = computed(() => state.plan.grid[0]!.values.every((value) => typeof value === 'number'))
+const series = computed(() => {
+  const cells = new Map<string, CampaignCell[]>()
+  for (const cell of state.result.cells) {
+    const name = labelOf(cell.settings.slice(1))
+    cells.set(name, [...(cells.get(name) ?? []), cell])
+  }
+  return [...cells].map(([name, own]) => ({ name, cells: own }))
+})
+const labels = computed(() => series.value[0]!.cells.map(({ settings }) => labelOf(settings.slice(0, 1))))
 const plots = computed(() =>
-  campaignMeasures
-    .map((name) => ({
-      name,
-      points: state.result.cells.flatMap((cell) => {
-        const interval = shownInterval(cell, name)
-        return interval === null ? [] : [{ label: labelOf(cell.settings), interval }]
-      }),
-    }))
-    .filter(({ points }) => points.length > 0),
+  [
+    ...(state.result.failed > 0 ? [plotOf('failedShare', failedShare)] : []),
+    ...campaignMeasures.map((name) => plotOf(name, (cell) => shownInterval(cell, name))),
+  ].filter(({ intervals }) => intervals.flat().some((interval) => interval !== null)),
 )
+
+function plotOf(name: string, intervalOf: (cell: CampaignCell) => Interval | null) {
+  return { name, intervals: series.value.map(({ cells }) => cells.map(intervalOf)) }
+}
+
+function failedShare({ failed, runs }: CampaignCell): Interval | null {
+  if (runs === 0) return null
+  const [low, high] = shareRange(failed, runs)
+  return { mean: (100 * failed) / runs, low: 100 * low, high: 100 * high, runs }
+}
 
 /** Shares are shown in percent. */
 function shownInterval({ measures }: CampaignCell, name: CampaignMeasure): Interval | null {
@@ -58,21 +74,32 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
 <template>
   <section>
     <template v-if="state.result.cells.length > 1">
+      <p v-if="series.length > 1" class="legend">
+        <span class="soft">{{ titles.slice(1).join(', ') }}</span>
+        <span v-for="({ name }, place) in series" :key="name">
+          <svg width="12" height="12" viewBox="-6 -6 12 12" aria-hidden="true">
+            <path :d="seriesLook(place).mark" :fill="seriesLook(place).color" />
+          </svg>
+          {{ name }}
+        </span>
+      </p>
       <div class="plots">
         <CampaignPlot
-          v-for="{ name, points } in plots"
+          v-for="{ name, intervals } in plots"
           :key="name"
           :title="t(`campaign.${name}`)"
-          :points="points"
+          :setting="titles[0]!"
+ :labels="labels"
+ :series="intervals"
           :is-numeric="isNumeric"
         />
       </div>
     </template>
-    <div class="scroll">
+    <div class="scroll" tabindex="0" role="group" :aria-label="t('campaign.title')">
       <table class="grid-table">
         <thead>
           <tr>
-            <th v-if="setting !== ''" scope="col">{{ setting }}</th>
+            <th v-for="title in titles" :key="title" scope="col">{{ title }}</th>
             <th scope="col">{{ t('campaign.runs') }}</th>
             <th scope="col">{{ t('campaign.failed') }}</th>
             <th v-for="name in campaignMeasures" :key="name" scope="col">{{ t(`campaign.${name}`) }}</th>
@@ -80,7 +107,7 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
         </thead>
         <tbody>
           <tr v-for="cell in state.result.cells" :key="labelOf(cell.settings)">
-            <th v-if="setting !== ''" scope="row">{{ labelOf(cell.settings) }}</th>
+            <th v-for="setting in cell.settings" :key="setting.path" scope="row">{{ labelOf([setting]) }}</th>
             <td class="mono">{{ cell.runs }}</td>
             <td class="mono">{{ cell.failed }}</td>
             <td v-for="name in campaignMeasures" :key="name" class="mono">{{ rangeText(cell, name) }}</td>
@@ -93,10 +120,18 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
 </template>
 
 <style scoped>
+.legend {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 16px;
+  margin: 0 0 8px;
+}
+
 .plots {
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(300px, 1fr));
   gap: 16px;
+  margin-bottom: 16px;
 }
 
 .scroll {
@@ -106,5 +141,9 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
 table {
   width: 100%;
   white-space: nowrap;
+}
+
+thead th {
+  white-space: normal;
 }
 </style>

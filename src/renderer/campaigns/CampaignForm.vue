@@ -4,7 +4,6 @@ import { useI18n } from 'vue-i18n'
 import type { CampaignPlan } from '../../contract/campaign.ts'
 import { settingValues } from '../../core/experiment/setting-value.ts'
 import { cards } from '../../core/protocol/cards.ts'
-import { configWord } from '../experiment/config-word.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { usePresets } from '../experiment/presets.ts'
 import ChoiceField from '../kit/ChoiceField.vue'
@@ -13,12 +12,14 @@ import NumberField from '../kit/NumberField.vue'
 import { useRunTitle } from '../runs/use-run-title.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { offeredSettings } from './offered-settings.ts'
+import { useSettingTitle } from './use-setting-title.ts'
 
 /** What is to be run many times, and what is to be otherwise in between. */
 const { isRunning } = defineProps<{ isRunning: boolean }>()
 const emit = defineEmits<{ start: [plan: CampaignPlan]; stop: [] }>()
 const { t } = useI18n()
-const { language, word } = useSpeech()
+const { language } = useSpeech()
+const settingTitle = useSettingTitle()
 const draft = useDraft()
 const presets = usePresets()
 const titleOf = useRunTitle()
@@ -27,8 +28,8 @@ const titleOf = useRunTitle()
 const hasDraft = draft.experiment.name !== ''
 const source = ref(hasDraft ? '' : (presets.presets[0]?.id ?? ''))
 const runs = ref(20)
-const path = ref('loss')
-const values = ref('')
+const axes = ref([{ path: 'loss', values: '' }])
+const axesMax = 2
 const swarm = ref(false)
 
 const experiment = computed(
@@ -42,31 +43,29 @@ const settings = computed(() => {
   const card = cards.find(({ id }) => id === experiment.value.protocol)
   return card === undefined ? [] : offeredSettings(experiment.value, card)
 })
-const paths = computed(() => [
-  { value: '', label: t('campaign.nothing') },
-  ...settings.value.map(({ path: value, label }) => ({
-    value,
-    label:
-      label === null
-        ? configWord(word, experiment.value.protocol, value.replace('config.', ''))
-        : t(`campaign.${label}`),
-  })),
-])
-watch(
-  [path, settings],
-  () => {
-    const offered = settings.value.find((one) => one.path === path.value)
-    if (offered === undefined) path.value = ''
-    values.value = offered?.values.join(', ') ?? ''
-  },
-  { immediate: true },
-)
+/** The settings that are varied, and room for one more while a picture can show it. */
+const rows = computed(() => [...axes.value, null].slice(0, axesMax))
+
+watch(settings, () => (axes.value = axes.value.flatMap(({ path }) => offered(path))), { immediate: true })
+
+function offered(path: string): typeof axes.value {
+  return settings.value.filter((one) => one.path === path).map(({ values }) => ({ path, values: values.join(', ') }))
+}
+
+function choicesFor(row: number): { value: string; label: string }[] {
+  const taken = axes.value.filter((_, other) => other !== row).map(({ path }) => path)
+  const free = settings.value.filter(({ path }) => !taken.includes(path))
+  return [
+    { value: '', label: t('campaign.nothing') },
+    ...free.map(({ path }) => ({ value: path, label: settingTitle(experiment.value.protocol, path) })),
+  ]
+}
 
 function start(): void {
   emit('start', {
     experiment: experiment.value,
     source: source.value === '' ? 'experiment.json' : source.value,
-    grid: path.value === '' ? [] : [{ path: path.value, values: settingValues(values.value) }],
+    grid: axes.value.map(({ path, values }) => ({ path, values: settingValues(values) })),
     seeds: { from: 1, upTo: runs.value },
     swarm: swarm.value,
   })
@@ -91,18 +90,21 @@ function start(): void {
       whole
       @change="(count) => (runs = count ?? runs)"
     />
+    <template v-for="(axis, row) in rows" :key="row">
     <ChoiceField
-      :label="t('campaign.vary')"
-      :value="path"
-      :choices="paths"
+      class="first"
+      :label="t(row === 0 ? 'campaign.vary' : 'campaign.varyToo')"
+      :value="axis?.path ?? ''"
+      :choices="choicesFor(row)"
       :disabled="isRunning"
-      @change="(chosen) => (path = chosen)"
+      @change="(path) => axes.splice(row, 1, ...offered(path))"
     />
-    <label v-if="path !== ''" class="field">
+    <label v-if="axis !== null" class="field">
       <span class="label">{{ t('campaign.values') }}</span>
-      <input v-model="values" class="mono" autocomplete="off" :disabled="isRunning" />
+      <input v-model="axis.values" class="mono" autocomplete="off" :disabled="isRunning" />
     </label>
-    <label class="swarm">
+    </template>
+    <label class="swarm first">
       <input v-model="swarm" type="checkbox" :disabled="isRunning" />{{ t('campaign.swarm') }}
     </label>
     <button v-if="isRunning" class="button" type="button" @click="$emit('stop')">
@@ -115,13 +117,17 @@ function start(): void {
 <style scoped>
 .form {
   display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(320px, 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, max(320px, 40%)), 1fr));
   align-items: center;
   gap: 4px 16px;
   padding: 12px;
   border: 1px solid var(--line);
   border-radius: 8px;
   background: var(--panel);
+}
+
+.first {
+  grid-column: 1;
 }
 
 .swarm {

@@ -4,35 +4,46 @@ import { computed, useTemplateRef } from 'vue'
 import type { Interval } from '../../core/measure/interval.ts'
 import PictureButton from '../kit/PictureButton.vue'
 import { plotLines } from './plot-scale.ts'
+import { seriesLook } from './series-look.ts'
 
 /** A measure against the values of a setting: its mean, and the interval around it. */
-const { title, points, isNumeric } = defineProps<{
+const { title, setting, labels, series, isNumeric } = defineProps<{
   title: string
   isNumeric: boolean
-  points: readonly { readonly label: string; readonly interval: Interval }[]
+  setting: string
+  labels: readonly string[]
+  /** Each has an interval a label; null: nothing was measured there. */
+  series: readonly (readonly (Interval | null)[])[]
 }>()
 const frame = useTemplateRef<HTMLElement>('frame')
 const { width } = useElementSize(frame)
-const height = 180
+const height = 192
 const [left, right, top] = [56, 16, 12]
 const letterWidth = 7
-const step = computed(() => Math.max(0, width.value - left - right) / points.length)
+const step = computed(() => Math.max(0, width.value - left - right) / labels.length)
 /** Names that have no room beside each other stand aslant. */
-const isTight = computed(() => points.some(({ label }) => label.length * letterWidth > step.value))
-const bottom = computed(() => (isTight.value ? 64 : 28))
+const isTight = computed(() => labels.some((label) => label.length * letterWidth > step.value))
+const bottom = computed(() => (isTight.value ? 64 : 42))
 
 const lines = computed(() =>
-  plotLines(points.flatMap(({ interval: { mean, low, high } }) => [mean, low ?? mean, high ?? mean])),
+  plotLines(series.flat().flatMap((one) => (one === null ? [] : [one.low ?? one.mean, one.high ?? one.mean]))),
 )
-const marks = computed(() => {
-  return points.map(({ label, interval: { mean, low, high } }, i) => ({
-    label,
-    x: left + step.value * (i + 0.5),
-    y: yOf(mean),
-    low: yOf(low ?? mean),
-    high: yOf(high ?? mean),
-  }))
-})
+const drawn = computed(() =>
+  series.map((intervals, place) => {
+    // Side by side, so that no interval hides another one.
+    const aside = (place - (series.length - 1) / 2) * Math.min(10, step.value / (series.length + 1))
+    const points = intervals.flatMap((interval, i) => {
+      if (interval === null) return []
+      const { mean, low, high } = interval
+      return [{ x: xOf(i) + aside, y: yOf(mean), low: yOf(low ?? mean), high: yOf(high ?? mean) }]
+    })
+    return { ...seriesLook(place), points }
+  }),
+)
+
+function xOf(place: number): number {
+  return left + step.value * (place + 0.5)
+}
 
 function yOf(value: number): number {
   const [min, max] = [lines.value[0]!, lines.value.at(-1)!]
@@ -51,21 +62,23 @@ function yOf(value: number): number {
         <line class="line" :x1="left" :x2="width - right" :y1="yOf(value)" :y2="yOf(value)" />
         <text class="word" :x="left - 8" :y="yOf(value) + 4" text-anchor="end">{{ value }}</text>
       </g>
-      <polyline v-if="isNumeric" class="way" :points="marks.map(({ x, y }) => `${x},${y}`).join(' ')" />
-      <g v-for="mark in marks" :key="mark.label">
-        <path
-          class="range"
-          :d="`M${mark.x} ${mark.low}V${mark.high}M${mark.x - 6} ${mark.low}h12M${mark.x - 6} ${mark.high}h12`"
-        />
-        <circle class="mean" :cx="mark.x" :cy="mark.y" r="4" />
-        <text
-          class="word"
-          :transform="`translate(${mark.x} ${height - bottom + 20})${isTight ? ' rotate(-30)' : ''}`"
-          :text-anchor="isTight ? 'end' : 'middle'"
-        >
-          {{ mark.label }}
-        </text>
+      <g v-for="({ color, mark, points }, place) in drawn" :key="place" :style="{ color }">
+        <polyline v-if="isNumeric" class="way" :points="points.map(({ x, y }) => `${x},${y}`).join(' ')" />
+        <g v-for="({ x, y, low, high }, i) in points" :key="i">
+          <path class="range" :d="`M${x} ${low}V${high}M${x - 4} ${low}h8M${x - 4} ${high}h8`" />
+          <path class="mean" :d="mark" :transform="`translate(${x} ${y})`" />
+        </g>
       </g>
+      <text
+        v-for="(label, place) in labels"
+        :key="label"
+        class="word"
+        :transform="`translate(${xOf(place)} ${height - bottom + 18})${isTight ? ' rotate(-30)' : ''}`"
+        :text-anchor="isTight ? 'end' : 'middle'"
+      >
+        {{ label }}
+      </text>
+      <text v-if="!isTight" class="word" :x="(left + width - right) / 2" :y="height - 6" text-anchor="middle">{{ setting }}</text>
     </svg>
   </figure>
 </template>
@@ -93,17 +106,17 @@ figcaption {
 
 .way {
   fill: none;
-  stroke: var(--series-1);
+  stroke: currentcolor;
   stroke-opacity: 0.4;
 }
 
 .range {
   fill: none;
-  stroke: var(--series-1);
+  stroke: currentcolor;
   stroke-width: 1.5;
 }
 
 .mean {
-  fill: var(--series-1);
+  fill: currentcolor;
 }
 </style>

@@ -1,20 +1,18 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, onMounted } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { configWord } from '../experiment/config-word.ts'
 import Icon from '../kit/Icon.vue'
+import { useRunTitle } from '../runs/use-run-title.ts'
 import { useNavigation } from '../shell/navigation.ts'
 import { useNotices } from '../shell/notices.ts'
-import { useSpeech } from '../shell/use-speech.ts'
 import CampaignCells from './CampaignCells.vue'
 import CampaignForm from './CampaignForm.vue'
 import CampaignGroups from './CampaignGroups.vue'
 import { useCampaigns } from './campaigns.ts'
 
 /** Many runs of an experiment: what they have in common, and what went wrong in which of them. */
-const words = useI18n()
-const { t } = words
-const { word } = useSpeech()
+const { t } = useI18n()
+const titleOf = useRunTitle()
 const campaigns = useCampaigns()
 const navigation = useNavigation()
 const notices = useNotices()
@@ -35,14 +33,6 @@ const progress = computed(() => {
     rate: perSecond.toFixed(1),
     left: Math.ceil((of - done) / perSecond),
   })
-})
-const setting = computed(() => {
-  const path = state.value?.plan.grid[0]?.path
-  if (path === undefined) return ''
-  const key = `campaign.${path.replace('workload.', '')}`
-  return words.te(key)
-    ? t(key)
-    : configWord(word, state.value!.plan.experiment.protocol, path.replace('config.', ''))
 })
 const isClean = computed(
   () =>
@@ -80,6 +70,7 @@ onBeforeUnmount(() => stopListening())
         @stop="campaigns.stop().catch(notices.complain)"
       />
       <div v-if="state !== null" class="result">
+        <h2>{{ titleOf(state.plan.experiment.name) }}</h2>
         <div v-if="progress !== ''" class="progress" role="status">
           <progress
             v-if="state.isRunning"
@@ -88,13 +79,16 @@ onBeforeUnmount(() => stopListening())
             :aria-label="t('campaign.title')"
           />
           {{ progress }}
+          <button v-if="!state.isRunning" class="button" type="button" @click="campaigns.resume().catch(notices.complain)">
+            <Icon name="run" />{{ t('bench.resume') }}
+          </button>
         </div>
         <p v-if="state.problem !== null" class="wrong" role="alert">{{ state.problem }}</p>
         <p v-if="isClean" class="answer ok">
           <Icon name="check" />{{ t('campaign.clean', { count: state.result.runs }) }}
         </p>
         <CampaignGroups v-if="state.result.groups.length > 0" :state="state" />
-        <CampaignCells v-if="state.result.runs > 0" :state="state" :setting="setting" />
+        <CampaignCells v-if="state.result.runs > 0" :state="state" />
       </div>
     </div>
   </div>
@@ -111,12 +105,13 @@ onBeforeUnmount(() => stopListening())
 
 .result {
   display: grid;
-  gap: 24px;
+  gap: 16px;
   padding-top: 24px;
 }
 
 .result > * {
   min-width: 0;
+  margin: 0;
 }
 
 .progress {

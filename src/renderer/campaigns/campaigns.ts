@@ -18,9 +18,10 @@ export const useCampaigns = defineStore('campaigns', () => {
 
   const start = (plan: CampaignPlan): Promise<void> => lab().request('campaigns.start', plan)
   const stop = (): Promise<void> => lab().request('campaigns.stop')
+  const resume = (): Promise<void> => lab().request('campaigns.resume')
   /** Puts the first run of the group into the library and gives its id. */
   const keep = ({ first }: ViolationGroup): Promise<string> =>
     lab().request('campaigns.keep', first.settings, first.seed)
 
-  return { state, listen, load, start, stop, keep }
+  return { state, listen, load, start, stop, resume, keep }
 })

@@ -1,20 +1,13 @@
+import type { GridAxis } from '../../contract/campaign.ts'
 import type { Card, ConfigField } from '../../core/protocol/contract.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { cards } from '../../core/protocol/cards.ts'
 
-/** A setting that a campaign may vary, with values to begin with. */
-export interface OfferedSetting {
-  readonly path: string
-  /** Null: a setting of the protocol, whose own word it has. */
-  readonly label: string | null
-  readonly values: readonly (string | number | boolean)[]
-}
-
-/** What most people vary first, then the protocol's own settings. */
+/** What most people vary first, then the protocol's own settings; each with values to begin with. */
 export function offeredSettings(
   { nodes, workload, protocol }: Experiment,
   card: Card,
-): readonly OfferedSetting[] {
+): readonly GridAxis[] {
   const { min, max } = card.nodeCount
   const others = cards.filter(
     ({ id, workloads, nodeCount }) =>
@@ -24,14 +17,13 @@ export function offeredSettings(
       nodes <= nodeCount.max,
   )
   return [
-    { path: 'loss', label: 'loss', values: [0, 5, 20] },
-    { path: 'delay', label: 'delay', values: [0, 20, 100] },
-    { path: 'nodes', label: 'nodes', values: [3, 5, 7].filter((count) => count >= min && count <= max) },
-    { path: 'workload.clients', label: 'clients', values: [2, 8, 32] },
-    { path: 'protocol', label: 'protocol', values: [protocol, ...others.map(({ id }) => id)] },
+    { path: 'loss', values: [0, 5, 20] },
+    { path: 'delay', values: [0, 20, 100] },
+    { path: 'nodes', values: [3, 5, 7].filter((count) => count >= min && count <= max) },
+    { path: 'workload.clients', values: [2, 8, 32] },
+    { path: 'protocol', values: [protocol, ...others.map(({ id }) => id)] },
     ...card.configFields.map((field) => ({
       path: `config.${field.name}`,
-      label: null,
       values: valuesOf(field),
     })),
   ].filter(({ values }) => values.length > 1)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { CampaignState } from '../../../src/contract/campaign.ts'
-import { createHost } from '../../../src/host/host.ts'
+import { createHost, type Host } from '../../../src/host/host.ts'
 import { readPresets } from '../../../src/host/shipped/presets.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
@@ -16,11 +16,7 @@ const plan = {
 
 test('the page begins a campaign, hears of it, and puts a run that failed into the library', async () => {
   const host = await createHost({ dataFolder: scratchFolder(), shell: 'browser' })
-  const ended = new Promise<CampaignState>((resolve) =>
-    host.listen('campaign', (state) => {
-      if (!state.isRunning) resolve(state)
-    }),
-  )
+  const ended = heard(host, ({ isRunning }) => !isRunning)
   await host.request('campaigns.start', [plan])
   const { result, problem, progress } = await ended
   expect(problem).toBeNull()
@@ -35,3 +31,34 @@ test('the page begins a campaign, hears of it, and puts a run that failed into t
   await expect(host.request('campaigns.keep', [[], 1])).rejects.toThrow('is no cell of the campaign')
   await host.close()
 })
+
+test('a campaign goes on in the next lab with the seeds that are missing, and no refused one takes its place', async () => {
+  const options = { dataFolder: scratchFolder(), shell: 'browser' } as const
+  const first = await createHost(options)
+  await expect(first.request('campaigns.resume', [])).rejects.toThrow('There is no campaign')
+  const begun = heard(first, ({ progress }) => progress.done > 0)
+  await Promise.all([first.request('campaigns.start', [plan]), first.request('campaigns.start', [plan])])
+  await begun
+  await first.close()
+
+  const next = await createHost(options)
+  const impossible = { ...plan, grid: [{ path: 'nodes', values: [99] }] }
+  await expect(next.request('campaigns.start', [impossible])).rejects.toThrow('out of range')
+  const { done } = (await next.api['campaigns.get']())!.progress
+  expect(done).toBeGreaterThan(0)
+  expect(done).toBeLessThan(6)
+  const goesOn = heard(next, ({ isRunning }) => isRunning)
+  const ended = heard(next, ({ isRunning }) => !isRunning)
+  await next.request('campaigns.resume', [])
+  expect((await goesOn).progress.done).toBe(done)
+  expect((await ended).result.cells.map(({ runs }) => runs)).toEqual([3, 3])
+  await next.close()
+})
+
+function heard(host: Host, isMeant: (state: CampaignState) => boolean): Promise<CampaignState> {
+  return new Promise((resolve) =>
+    host.listen('campaign', (state) => {
+      if (isMeant(state)) resolve(state)
+    }),
+  )
+}

@@ -1,0 +1,32 @@
+import { expect, test } from './app.fixture.ts'
+import { axeOffences } from './axe.ts'
+import { t } from './screen-words.ts'
+import { Workbench } from './workbench.ts'
+
+test('A campaign over loss and election time-out is stopped, and goes on after the page was loaded again', async ({
+  app,
+}) => {
+  const bench = new Workbench(app)
+  const open = async (): Promise<void> => {
+    await bench.button('app.runs').click()
+    await bench.button('campaign.title').click()
+  }
+  await open()
+  await app.getByLabel(t('campaign.seeds')).fill('10000')
+  await app.getByLabel(t('campaign.varyToo')).selectOption('config.electionTimeoutMs')
+  await bench.button('campaign.start').click()
+  const marks = app.getByRole('img', { name: t('campaign.availability') }).locator('.mean')
+  await expect(marks).toHaveCount(9)
+  await bench.button('campaign.stop').click()
+  await expect(bench.button('bench.resume')).toBeVisible()
+  expect(await axeOffences(app)).toEqual([])
+
+  await app.reload()
+  await open()
+  await expect(marks).toHaveCount(9)
+  const runs = async (): Promise<number> => Number(await app.getByRole('cell').first().textContent())
+  const before = await runs()
+  await bench.button('bench.resume').click()
+  await expect.poll(runs).toBeGreaterThan(before)
+  await bench.button('campaign.stop').click()
+})
