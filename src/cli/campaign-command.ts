@@ -1,6 +1,11 @@
 import { Option } from 'commander'
 import type { Settings } from '../contract/api.ts'
-import { campaignMeasures, type CampaignMeasure, type CampaignProgress, type CampaignResult } from '../contract/campaign.ts'
+import {
+  campaignMeasures,
+  type CampaignMeasure,
+  type CampaignProgress,
+  type CampaignResult,
+} from '../contract/campaign.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { coreCount } from '../ground/node/threads.ts'
@@ -70,8 +75,15 @@ export function addCampaign({ program, terminal, signal, end }: Bar): void {
     .option('--out <file>', 'keep what is done in this file, so that the campaign can go on after any end')
     .option('--resume <file>', 'go on with the campaign in this file')
     .option('--yes', `also more than ${runsUnasked} runs`)
-    .addOption(new Option('--plot <measure>', 'what is drawn over the settings').choices(campaignMeasures).default('availability'))
-    .option('--json', 'print one JSON document: seeds, passed, failed, unknown, groups, measures, cells, seconds, workers')
+    .addOption(
+      new Option('--plot <measure>', 'what is drawn over the settings')
+        .choices(campaignMeasures)
+        .default('availability'),
+    )
+    .option(
+      '--json',
+      'print one JSON document: seeds, passed, failed, unknown, groups, measures, cells, seconds, workers',
+    )
     .addOption(languageOption())
     .addHelpText('after', gridHelp)
     .action(async (source: string | undefined, flags: CampaignFlags) =>

@@ -3,6 +3,7 @@ import { parseArgs } from 'node:util'
 import { campaignBench } from './campaign-bench.ts'
 import { commitBench } from './commit-bench.ts'
 import { checkersBench } from './checkers-bench.ts'
+import { decisionsBench } from './decisions-bench.ts'
 import { detectorsBench } from './detectors-bench.ts'
 import { failoverBench } from './failover-bench.ts'
 import { figureTable, isMet, type Figure } from './figure.ts'
@@ -26,6 +27,7 @@ const benches: { readonly [name: string]: Bench } = {
   simulator: simulatorBench,
   recording: recordingBench,
   campaign: campaignBench,
+  decisions: decisionsBench,
   time: timeBench,
   start: startBench,
   page: async (tell) => {

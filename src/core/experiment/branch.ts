@@ -47,6 +47,17 @@ export interface RunParent {
   readonly change: BranchChange
 }
 
+/** Whether a run can happen again: no real thread had a part in it. */
+export function isRepeatable({
+  experiment,
+  parent,
+}: {
+  readonly experiment: Experiment
+  readonly parent?: RunParent | null | undefined
+}): boolean {
+  return experiment.driver === 'simulated' && (parent?.liveUs ?? 0) === 0
+}
+
 /**
  * The experiment whose run is the same up to that moment and goes its own way from there. A simulated run is its
  * experiment and its seed, so nothing has to be copied: what is otherwise stands in the schedule.

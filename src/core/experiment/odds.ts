@@ -18,10 +18,14 @@ export interface TurningPoints {
   readonly likely: TraceEvent | null
   /** The one after which all of them do. */
   readonly certain: TraceEvent | null
+  /** The kinds of the messages that these two speak of, by their numbers. */
+  readonly types: { readonly [id: number]: string }
 }
 
 /** So many futures are tried at each moment: the share is known to about a fifth (95 %). */
 const futures = 24
+/** So many must all break before that is called certain: one good future in ten is overlooked once in 160 times. */
+const futuresOfCertainty = 48
 const curvePoints = 12
 
 /**
@@ -37,12 +41,60 @@ export async function turningPoints(
   const trace = traceOf(base)
   const brokeUs = brokenUs(base, checks, trace)
   if (brokeUs === null) return null
-  const decisive = trace.filter((event) => event.timeUs > 0 && event.timeUs <= brokeUs && isSeen(base, event))
-  const looks = new Looks(base, checks, tried, curvePoints + 2 * Math.ceil(Math.log2(decisive.length + 1)))
-  const likely = await looks.first(decisive, 0.5)
-  const certain = await looks.first(decisive, 1)
-  for (let i = 0; i < curvePoints; i++) await looks.at(Math.round((brokeUs * i) / (curvePoints - 1)))
-  return { curve: looks.known, likely, certain }
+  // Luck is drawn wherever a message leaves or a timer is set, mostly between the events that people are told.
+  const instants = [...new Set(trace.map(({ timeUs }) => timeUs))].filter(
+    (atUs) => atUs > 0 && atUs <= brokeUs,
+  )
+  const looks = new Looks(
+    base,
+    checks,
+    tried,
+    curvePoints + 2 * Math.ceil(Math.log2(instants.length + 1) + 1),
+  )
+  const certainUs = await looks.first(instants, futuresOfCertainty, futuresOfCertainty)
+  const likelyUs = await looks.first(
+    instants.filter((atUs) => atUs <= (certainUs ?? brokeUs)),
+    futures / 2,
+    futures,
+  )
+  const shown = new Set([
+    ...Array.from({ length: curvePoints }, (_, i) => Math.round((brokeUs * i) / (curvePoints - 1))),
+    ...[likelyUs, certainUs].flatMap((atUs) =>
+      atUs === null ? [] : [instants[instants.indexOf(atUs) - 1] ?? 0, atUs],
+    ),
+  ])
+  const curve: Odds[] = []
+  for (const atUs of [...shown].sort((a, b) => a - b)) curve.push(await looks.at(atUs))
+  const [likely, certain] = [eventAt(base, trace, likelyUs), eventAt(base, trace, certainUs)]
+  return { curve, likely, certain, types: typesOf([likely, certain], trace) }
+}
+
+/** Of all that happened in one instant, what tells people most. */
+function eventAt(
+  experiment: Experiment,
+  trace: readonly TraceEvent[],
+  atUs: number | null,
+): TraceEvent | null {
+  const events = trace.filter(({ timeUs }) => timeUs === atUs)
+  return (
+    events.find((event) => event.kind === 'dropped' && event.reason === 'loss') ??
+    events.find((event) => isSeen(experiment, event)) ??
+    events.find(({ kind }) => kind === 'sent') ??
+    events[0] ??
+    null
+  )
+}
+
+function typesOf(
+  events: readonly (TraceEvent | null)[],
+  trace: readonly TraceEvent[],
+): TurningPoints['types'] {
+  const ids = events.flatMap((event) => (event !== null && 'id' in event ? [event.id] : []))
+  return Object.fromEntries(
+    trace.flatMap((event) =>
+      event.kind === 'sent' && ids.includes(event.id) ? [[event.id, event.message.type]] : [],
+    ),
+  )
 }
 
 function isSeen({ protocol }: Experiment, event: TraceEvent): boolean {
@@ -57,7 +109,8 @@ class Looks {
   readonly #checks: readonly string[]
   readonly #tried: (part: number) => Promise<void>
   readonly #of: number
-  readonly #known = new Map<number, Odds>()
+  /** Of each moment that was looked at, whether its first, second, … future breaks. */
+  readonly #known = new Map<number, boolean[]>()
 
   constructor(
     experiment: Experiment,
@@ -71,40 +124,51 @@ class Looks {
     this.#of = of
   }
 
-  get known(): Odds[] {
-    return [...this.#known.values()].sort((a, b) => a.atUs - b.atUs)
-  }
-
-  /** The first event after which at least that share of the futures breaks the promise. It only rises, as a rule. */
-  async first(events: readonly TraceEvent[], share: number): Promise<TraceEvent | null> {
-    const isReached = ({ broken }: Odds): boolean => broken >= share * futures
-    if (isReached(await this.at(0))) return null
-    let [low, high] = [0, events.length]
+  /** The first instant after which `needed` of so many futures break the promise. Their share only rises, as a rule. */
+  async first(instants: readonly number[], needed: number, of: number): Promise<number | null> {
+    if (await this.#isReached(0, needed, of)) return null
+    let [low, high] = [0, instants.length]
     while (low < high) {
       const middle = (low + high) >> 1
-      if (isReached(await this.at(events[middle]!.timeUs))) high = middle
+      if (await this.#isReached(instants[middle]!, needed, of)) high = middle
       else low = middle + 1
     }
-    return events[low] ?? null
+    return instants[low] ?? null
   }
 
+  /** With all futures that the search has tried there, so that the curve does not contradict it. */
   async at(atUs: number): Promise<Odds> {
-    const known = this.#known.get(atUs)
-    if (known !== undefined) return known
-    let broken = 0
-    for (let luck = 1; luck <= futures; luck++) {
-      if (this.#breaks(atUs, luck)) broken++
-      await this.#tried(Math.min(1, (this.#known.size + luck / futures) / this.#of))
-    }
-    const odds = { atUs, broken, futures }
-    this.#known.set(atUs, odds)
-    return odds
+    for (let future = 0; future < futures; future++) await this.#breaks(atUs, future)
+    const known = this.#known.get(atUs)!
+    return { atUs, broken: known.filter((isBroken) => isBroken).length, futures: known.length }
   }
 
-  #breaks(atUs: number, luck: number): boolean {
-    return breaks(this.#experiment, this.#checks, (simulation) => {
-      simulation.advance(atUs)
-      simulation.changeLuck(luck)
-    })
+  /** Tries no more of them than the answer takes. */
+  async #isReached(atUs: number, needed: number, of: number): Promise<boolean> {
+    let broken = 0
+    for (let future = 0; broken < needed && broken + of - future >= needed; future++)
+      if (await this.#breaks(atUs, future)) broken++
+    return broken === needed
   }
+
+  async #breaks(atUs: number, future: number): Promise<boolean> {
+    const known = this.#known.get(atUs) ?? []
+    this.#known.set(atUs, known)
+    known[future] ??= breaksWithLuck(this.#experiment, this.#checks, atUs, future + 1)
+    await this.#tried(Math.min(1, this.#known.size / this.#of))
+    return known[future]
+  }
+}
+
+/** Whether these checks fail in the future that goes on from that moment with the luck of that seed. */
+export function breaksWithLuck(
+  experiment: Experiment,
+  checks: readonly string[],
+  atUs: number,
+  luck: number,
+): boolean {
+  return breaks(experiment, checks, (simulation) => {
+    simulation.advance(atUs)
+    simulation.changeLuck(luck)
+  })
 }

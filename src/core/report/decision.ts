@@ -2,7 +2,8 @@ import type { TurningPoints } from '../experiment/odds.ts'
 import { shareRange } from '../measure/interval.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import { cardOf } from '../protocol/cards.ts'
-import { narrate, type Explain } from '../words/narration.ts'
+import { eventSentences } from '../words/event-sentences.ts'
+import type { Explain } from '../words/narration.ts'
 import { speak } from '../words/speak.ts'
 import type { ChartPoint } from './chart.ts'
 import type { ReportDocument } from './document.ts'
@@ -21,7 +22,7 @@ export interface Decision {
 }
 
 /** When it was decided that a run would break its promise, as people are told. */
-export function decisionOf({ curve, likely, certain }: TurningPoints, explain: Explain): Decision {
+export function decisionOf({ curve, likely, certain, types }: TurningPoints, explain: Explain): Decision {
   const found = [
     ...(likely === null || likely.seq === certain?.seq ? [] : [{ event: likely, key: 'story.likely' }]),
     ...(certain === null ? [] : [{ event: certain, key: 'story.certain' }]),
@@ -31,7 +32,7 @@ export function decisionOf({ curve, likely, certain }: TurningPoints, explain: E
   return {
     turns: found.map(({ event, key }) => ({
       atUs: event.timeUs,
-      event: narrate(event, explain),
+      event: eventSentences(event, explain, types),
       meaning: sentence(key),
     })),
     why: found.length > 0 ? null : sentence(isFated ? 'story.always' : 'story.atOnce'),

@@ -67,8 +67,9 @@ export const campaignPhrases = {
     '这次运行没有违背承诺，因此没有什么可以查明。',
   '{0} does not break in virtual time, with none of the seeds that were tried: real threads had a part in it.':
     '{0} 在虚拟时间中不会被违反，试过的种子都不会：其中有真实线程的作用。',
-  '{0} does not break when this run is carried out in virtual time: real threads had a part in it.':
-    '这次运行在虚拟时间中执行时，{0} 不会被违反：其中有真实线程的作用。',
+  '{0} does not break when this lab carries the run out again.': '再次执行这次运行时，{0} 不会被违反。',
+  'This run had real threads, whose luck cannot be drawn anew: find its smallest run first, and ask there.':
+    '这次运行使用了真实线程，无法重新抽取运气：请先找出它的最小运行，再在那里提问。',
   'This run was recorded lightly, without messages, timers and writes: what its nodes held, and why, cannot be told.':
     '这次运行是精简记录的，没有消息、定时器和写入：无法说明节点当时保存了什么以及原因。',
 }

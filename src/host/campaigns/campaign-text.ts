@@ -1,4 +1,10 @@
-import { campaignMeasures, type CampaignPlan, type CampaignResult, type Setting, type ViolationGroup } from '../../contract/campaign.ts'
+import {
+  campaignMeasures,
+  type CampaignPlan,
+  type CampaignResult,
+  type Setting,
+  type ViolationGroup,
+} from '../../contract/campaign.ts'
 import type { Language } from '../../core/model/sentence.ts'
 import { speak } from '../../core/words/speak.ts'
 import { settingText } from './setting-text.ts'

@@ -2,10 +2,11 @@ import { base64Of } from '#ground/bytes.ts'
 import { inside, readBytes } from '#ground/files.ts'
 import { temporaryFolder } from '#ground/folders.ts'
 import { Refusal } from '../../contract/refusal.ts'
+import { isRepeatable } from '../../core/experiment/branch.ts'
 import { protocolVersion } from '../../core/experiment/protocol-version.ts'
 import type { HandedRun } from '../../core/lab/hand-in.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import { interrupted, type RunRecord } from '../recording/recorded-run.ts'
+import { interrupted } from '../recording/recorded-run.ts'
 import { openRunFile, writeRunFile, type RunFile } from '../recording/run-file.ts'
 
 /** A recorded run as it is handed in. */
@@ -26,11 +27,6 @@ export function handedRun(path: string): HandedRun {
   } finally {
     run.close()
   }
-}
-
-/** Whether it can happen again: no real thread had a part in it. */
-export function isRepeatable({ experiment, parent }: Pick<RunRecord, 'experiment' | 'parent'>): boolean {
-  return experiment.driver === 'simulated' && (parent?.liveUs ?? 0) === 0
 }
 
 /** The run file without what the lab keeps beside the run to be faster, which can be most of it. */

@@ -1,5 +1,6 @@
 import { eventsAheadMax, type Foresight, type ForeseenStep } from '../../contract/run.ts'
 import { Refusal } from '../../contract/refusal.ts'
+import { isRepeatable } from '../../core/experiment/branch.ts'
 import { lookAhead } from '../../core/experiment/ahead.ts'
 import { allFaults } from '../../core/experiment/all-faults.ts'
 import type { BranchChange } from '../../core/experiment/branch.ts'
@@ -64,7 +65,7 @@ export async function foresightOf(
 }
 
 function refuseMoment(record: RunRecord, experiment: Experiment, atUs: number): void {
-  if (experiment.driver === 'live' || (record.parent?.liveUs ?? 0) > 0)
+  if (!isRepeatable(record))
     throw new Refusal(
       phrase`This run had real threads, which cannot be tried in another order: expected a simulated run.`,
     )

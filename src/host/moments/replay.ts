@@ -1,3 +1,4 @@
+import { isRepeatable } from '../../core/experiment/branch.ts'
 import { protocolVersion } from '../../core/experiment/protocol-version.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { Language } from '../../core/model/sentence.ts'
@@ -74,9 +75,7 @@ type Again = Omit<SteppingOptions, 'states'>
  * their inputs.
  */
 async function carriedOutAgain(file: RunFile, options: Again): Promise<Difference | null> {
-  const { experiment, parent } = file.record
-  if (experiment.driver === 'live' || (parent?.liveUs ?? 0) > 0)
-    return (await steppedTo(file, Infinity, options)).difference
+  if (!isRepeatable(file.record)) return (await steppedTo(file, Infinity, options)).difference
   const { length } = file.trace
   const comparison = new TraceComparison(file.trace, 'again')
   // What the lab was in the middle of when it ended is compared as far as it came.

@@ -1,5 +1,6 @@
 import { Refusal } from '../../contract/refusal.ts'
 import type { ReportFormat } from '../../contract/run.ts'
+import { isRepeatable } from '../../core/experiment/branch.ts'
 import { turningPoints, type TurningPoints } from '../../core/experiment/odds.ts'
 import { phrase, sentence } from '../../core/model/sentence.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
@@ -15,20 +16,22 @@ export interface TurningOptions {
   readonly onProgress?: ((part: number) => void) | undefined
 }
 
-/** When it was decided that a run would break its promise. Refuses a run that kept all, and one whose break is of real threads alone. */
+/** When it was decided that a run would break its promise. Refuses a run that kept all, and one of real threads. */
 export async function turningPointsOf(
-  run: Pick<RecordedRun, 'experiment' | 'verdicts'>,
+  run: Pick<RecordedRun, 'experiment' | 'verdicts' | 'parent'>,
   { signal, onProgress }: TurningOptions = {},
 ): Promise<TurningPoints> {
   const { check, rule } = breakOf(run)
+  if (!isRepeatable(run))
+    throw new Refusal(
+      phrase`This run had real threads, whose luck cannot be drawn anew: find its smallest run first, and ask there.`,
+    )
   const found = await turningPoints(run.experiment, rule === null ? [check] : [check, rule], async (part) => {
     onProgress?.(part)
     await breath(signal)
   })
   if (found === null)
-    throw new Refusal(
-      phrase`${check} does not break when this run is carried out in virtual time: real threads had a part in it.`,
-    )
+    throw new Refusal(phrase`${check} does not break when this lab carries the run out again.`)
   return found
 }
 

@@ -19,7 +19,9 @@ const { t } = useI18n()
 const labelOf = useCellLabel()
 const settingTitle = useSettingTitle()
 
-const titles = computed(() => state.plan.grid.map(({ path }) => settingTitle(state.plan.experiment.protocol, path)))
+const titles = computed(() =>
+  state.plan.grid.map(({ path }) => settingTitle(state.plan.experiment.protocol, path)),
+)
 /** Between two systems there is nothing that a line could lead through. */
 const isNumeric = computed(() => state.plan.grid[0]!.values.every((value) => typeof value === 'number'))
 const series = computed(() => {
@@ -89,8 +91,8 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
           :key="name"
           :title="t(`campaign.${name}`)"
           :setting="titles[0]!"
- :labels="labels"
- :series="intervals"
+          :labels="labels"
+          :series="intervals"
           :is-numeric="isNumeric"
         />
       </div>

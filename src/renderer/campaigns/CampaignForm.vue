@@ -49,7 +49,9 @@ const rows = computed(() => [...axes.value, null].slice(0, axesMax))
 watch(settings, () => (axes.value = axes.value.flatMap(({ path }) => offered(path))), { immediate: true })
 
 function offered(path: string): typeof axes.value {
-  return settings.value.filter((one) => one.path === path).map(({ values }) => ({ path, values: values.join(', ') }))
+  return settings.value
+    .filter((one) => one.path === path)
+    .map(({ values }) => ({ path, values: values.join(', ') }))
 }
 
 function choicesFor(row: number): { value: string; label: string }[] {
@@ -91,18 +93,18 @@ function start(): void {
       @change="(count) => (runs = count ?? runs)"
     />
     <template v-for="(axis, row) in rows" :key="row">
-    <ChoiceField
-      class="first"
-      :label="t(row === 0 ? 'campaign.vary' : 'campaign.varyToo')"
-      :value="axis?.path ?? ''"
-      :choices="choicesFor(row)"
-      :disabled="isRunning"
-      @change="(path) => axes.splice(row, 1, ...offered(path))"
-    />
-    <label v-if="axis !== null" class="field">
-      <span class="label">{{ t('campaign.values') }}</span>
-      <input v-model="axis.values" class="mono" autocomplete="off" :disabled="isRunning" />
-    </label>
+      <ChoiceField
+        class="first"
+        :label="t(row === 0 ? 'campaign.vary' : 'campaign.varyToo')"
+        :value="axis?.path ?? ''"
+        :choices="choicesFor(row)"
+        :disabled="isRunning"
+        @change="(path) => axes.splice(row, 1, ...offered(path))"
+      />
+      <label v-if="axis !== null" class="field">
+        <span class="label">{{ t('campaign.values') }}</span>
+        <input v-model="axis.values" class="mono" autocomplete="off" :disabled="isRunning" />
+      </label>
     </template>
     <label class="swarm first">
       <input v-model="swarm" type="checkbox" :disabled="isRunning" />{{ t('campaign.swarm') }}

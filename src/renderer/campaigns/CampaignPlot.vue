@@ -26,7 +26,9 @@ const isTight = computed(() => labels.some((label) => label.length * letterWidth
 const bottom = computed(() => (isTight.value ? 64 : 42))
 
 const lines = computed(() =>
-  plotLines(series.flat().flatMap((one) => (one === null ? [] : [one.low ?? one.mean, one.high ?? one.mean]))),
+  plotLines(
+    series.flat().flatMap((one) => (one === null ? [] : [one.low ?? one.mean, one.high ?? one.mean])),
+  ),
 )
 const drawn = computed(() =>
   series.map((intervals, place) => {
@@ -78,7 +80,9 @@ function yOf(value: number): number {
       >
         {{ label }}
       </text>
-      <text v-if="!isTight" class="word" :x="(left + width - right) / 2" :y="height - 6" text-anchor="middle">{{ setting }}</text>
+      <text v-if="!isTight" class="word" :x="(left + width - right) / 2" :y="height - 6" text-anchor="middle">
+        {{ setting }}
+      </text>
     </svg>
   </figure>
 </template>

@@ -79,7 +79,12 @@ onBeforeUnmount(() => stopListening())
             :aria-label="t('campaign.title')"
           />
           {{ progress }}
-          <button v-if="!state.isRunning" class="button" type="button" @click="campaigns.resume().catch(notices.complain)">
+          <button
+            v-if="!state.isRunning"
+            class="button"
+            type="button"
+            @click="campaigns.resume().catch(notices.complain)"
+          >
             <Icon name="run" />{{ t('bench.resume') }}
           </button>
         </div>

@@ -4,10 +4,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { cards } from '../../core/protocol/cards.ts'
 
 /** What most people vary first, then the protocol's own settings; each with values to begin with. */
-export function offeredSettings(
-  { nodes, workload, protocol }: Experiment,
-  card: Card,
-): readonly GridAxis[] {
+export function offeredSettings({ nodes, workload, protocol }: Experiment, card: Card): readonly GridAxis[] {
   const { min, max } = card.nodeCount
   const others = cards.filter(
     ({ id, workloads, nodeCount }) =>

@@ -113,7 +113,7 @@ async function shrink(): Promise<void> {
         <Icon name="target" />{{ t('story.shrink') }}
       </button>
       <button
-        v-if="canShrink && decision === null"
+        v-if="canShrink && canLookAhead && decision === null"
         class="button"
         type="button"
         :disabled="runs.work !== null"

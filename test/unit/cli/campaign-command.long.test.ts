@@ -55,7 +55,11 @@ test('every seed runs in every cell of the grid, and each cell has its measures'
   const grid = ['--grid', 'loss=0,30', '--grid', 'nodes=3,5']
   const { cells, seeds, runs, of, passed, measures: points } = await report(path, '--seeds', '4..6', ...grid)
   expect([seeds, runs, of, passed]).toEqual([12, 12, 12, 12])
-  expect(points).toContainEqual({ measure: 'latencyP99Ms', settings: { loss: 30, nodes: 3 }, ...cells[2]!.measures.latencyP99Ms })
+  expect(points).toContainEqual({
+    measure: 'latencyP99Ms',
+    settings: { loss: 30, nodes: 3 },
+    ...cells[2]!.measures.latencyP99Ms,
+  })
   expect(cells.map(({ settings, runs: own }) => [settings, own])).toEqual([
     [{ loss: 0, nodes: 3 }, 3],
     [{ loss: 0, nodes: 5 }, 3],
@@ -78,7 +82,15 @@ test('a measure is drawn over the settings, with its interval', async () => {
 })
 
 test('a grid of ten million cells is told how long it would take', async () => {
-  const paths = ['loss', 'delay', 'nodes', 'durationSeconds', 'workload.clients', 'workload.ratePerSecond', 'faults[0].atMs']
+  const paths = [
+    'loss',
+    'delay',
+    'nodes',
+    'durationSeconds',
+    'workload.clients',
+    'workload.ratePerSecond',
+    'faults[0].atMs',
+  ]
   const grid = paths.flatMap((path) => ['--grid', `${path}=1,2,3,4,5,6,7,8,9,10`])
   expect(await faultline('campaign', experimentFile(), '--seeds', '1..1', ...grid)).toBe(1)
   expect(told).toMatch(/10000000 runs would take about \d+ \w+ here, expected --yes and a grid of at most/)

@@ -4,6 +4,9 @@ import { turningPoints } from '../../../src/core/experiment/odds.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
 import { readPresets } from '../../../src/host/shipped/presets.ts'
 import { stormSetup } from '../../../src/core/campaign/storm.ts'
+import { decisionOf } from '../../../src/core/report/decision.ts'
+import { speak } from '../../../src/core/words/speak.ts'
+import { firstCaught } from '../../storm/first-caught.ts'
 
 const raft = protocols.find(({ id }) => id === 'raft')!
 
@@ -23,6 +26,16 @@ test('a lost election is decided when the node with the longer log comes back', 
   expect(before.length).toBeGreaterThan(5)
   for (const { broken, futures } of before) expect(broken).toBeLessThan(futures)
   expect(told.every((part, i) => part >= (told[i - 1] ?? 0) && part <= 1)).toBe(true)
+})
+
+test('a lost message that decides it is named, and not the next thing that people are told', async () => {
+  const lock = protocols.find(({ id }) => id === 'lease-lock')!
+  const mistake = lock.mutants.find(({ name }) => name === 'takes-and-expires-in-two-steps')!
+  const { experiment, check } = firstCaught(lock, mistake)!
+  const found = await turningPoints(experiment, [check])
+  expect(found!.certain).toMatchObject({ kind: 'dropped', timeUs: 3_317_404 })
+  const { event } = decisionOf(found!, () => null).turns.at(-1)!
+  expect(speak(event[0]!, 'en')).toBe('Expire of n5 never reaches n1: lost on the way')
 })
 
 test('where luck has no part it was so from the beginning', async () => {

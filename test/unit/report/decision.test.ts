@@ -20,7 +20,7 @@ const about = (decided: NonNullable<ReportDocument['decided']>): ReportDocument 
 })
 
 test('a report draws the futures that would have ended well, and names the two events that decided it', () => {
-  const found: TurningPoints = { curve, likely: event('n2', 1200), certain: event('n3', 2651) }
+  const found: TurningPoints = { curve, likely: event('n2', 1200), certain: event('n3', 2651), types: {} }
   const html = renderReport(about(found), 'html', 'en')
   const part = html.slice(html.indexOf('When it was decided'), html.indexOf('Checked:'))
   expect(part).toMatch(/1\.200<.*n2 starts again.*most futures.*2\.651<.*n3 starts again.*every future/)
@@ -34,7 +34,7 @@ test('a report draws the futures that would have ended well, and names the two e
 test('where it cannot be told a report says why, and without a question it says nothing', () => {
   const late = renderReport(about({ why: sentence('report.decidedLate', { seconds: 15 }) }), 'md', 'en')
   expect(late).toContain('It would take more than 15 s to find out.')
-  const fated = { curve: curve.slice(2), likely: null, certain: null }
+  const fated = { curve: curve.slice(2), likely: null, certain: null, types: {} }
   expect(renderReport(about(fated), 'html', 'en')).toContain('luck has no part in it')
   expect(renderReport(sampleDocument(), 'html', 'en')).not.toContain('When it was decided')
 })

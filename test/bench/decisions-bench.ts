@@ -1,0 +1,58 @@
+import { brokenUs, inVirtualTime, traceOf } from '../../src/core/experiment/broken-run.ts'
+import type { Experiment } from '../../src/core/experiment/experiment.ts'
+import { breaksWithLuck, turningPoints } from '../../src/core/experiment/odds.ts'
+import { protocols } from '../../src/core/protocol/registry.ts'
+import { firstCaught } from '../storm/first-caught.ts'
+import { numberText, type Figure } from './figure.ts'
+
+/** More futures than the lab tries, and none of its own. */
+const lucks = Array.from({ length: 100 }, (_, i) => 1_000 + i)
+/** One event decides a run where so many of them end well just before it, and none after it. */
+const goodMin = 20
+
+/** How often the moment of no return is the right one, over the first storm that catches each planted mistake. Takes minutes. */
+export async function decisionsBench(tell: (figure: Figure) => void): Promise<void> {
+  const wrong: string[] = []
+  const seconds: number[] = []
+  for (const protocol of protocols)
+    for (const mutant of protocol.mutants) {
+      const caught = firstCaught(protocol, mutant)
+      if (caught === null) continue
+      const atUs = decidedUs(inVirtualTime(caught.experiment), [caught.check])
+      if (atUs === null) continue
+      const from = process.cpuUsage()
+      const found = await turningPoints(caught.experiment, [caught.check])
+      seconds.push(process.cpuUsage(from).user / 1e6)
+      if (found?.certain?.timeUs !== atUs) wrong.push(`${protocol.id} ${mutant.name}`)
+    }
+  const { length } = seconds.sort((a, b) => a - b)
+  tell({
+    name: 'the right event, where one decides',
+    value: (100 * (length - wrong.length)) / length,
+    unit: '%',
+    limit: { is: 'above', value: 80 },
+    detail: `of ${length} planted mistakes; wrong: ${wrong.join(', ') || 'none'}`,
+  })
+  tell({
+    name: 'curve and event, median',
+    value: seconds[length >> 1]!,
+    unit: 's',
+    limit: { is: 'below', value: 10 },
+    detail: `of a processor; at most ${numberText(seconds.at(-1)!)} s`,
+  })
+}
+
+/** The microsecond of the event that decides a run; null: it was so from the beginning, or came little by little. */
+function decidedUs(experiment: Experiment, checks: readonly string[]): number | null {
+  const endsWell = (atUs: number) => (luck: number) => !breaksWithLuck(experiment, checks, atUs, luck)
+  const trace = traceOf(experiment)
+  const brokeUs = brokenUs(experiment, checks, trace)
+  if (brokeUs === null || !lucks.slice(0, goodMin).some(endsWell(0))) return null
+  let left = [...new Set(trace.map(({ timeUs }) => timeUs))].filter((atUs) => atUs <= brokeUs)
+  while (left.length > 1) {
+    const half = left.length >> 1
+    left = lucks.some(endsWell(left[half - 1]!)) ? left.slice(half) : left.slice(0, half)
+  }
+  const atUs = left[0]!
+  return lucks.filter(endsWell(atUs - 1)).length >= goodMin && !lucks.some(endsWell(atUs)) ? atUs : null
+}
