@@ -65,6 +65,13 @@ async function shrinkCommand(
 }
 
 function sizeText({ faults, operations, messages, nodes, clients, seconds }: ShrunkRun['after']): string {
-  const handled = messages === 0 ? '' : `, ${messages} messages`
-  return `${faults} faults, ${operations} operations${handled}, ${nodes} nodes, ${clients} clients, ${seconds} s`
+  const counts = {
+    fault: faults,
+    operation: operations,
+    ...(messages > 0 && { message: messages }),
+    node: nodes,
+    client: clients,
+  }
+  const texts = Object.entries(counts).map(([noun, count]) => `${count} ${noun}${count === 1 ? '' : 's'}`)
+  return `${texts.join(', ')}, ${seconds} s`
 }

@@ -4,7 +4,11 @@ import { expect, test } from 'vitest'
 import { runCommandLine } from '../../../src/cli/command-line.ts'
 import type { CampaignReport } from '../../../src/host/campaigns/campaign-text.ts'
 import type { ShownForesight } from '../../../src/host/moments/foresight.ts'
+import { turningPointsOf } from '../../../src/host/moments/turning-points.ts'
+import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
+
+const quiet = { out: () => undefined, tell: () => undefined, isInteractive: false }
 
 /** What `docs/broken-runs.md` does, command by command. */
 test('Figure 8: many runs find the rule broken, the lost entry is foreseen, and the report of the smallest run tells why', async () => {
@@ -45,11 +49,19 @@ test('Figure 8: many runs find the rule broken, the lost entry is foreseen, and 
   expect(after.faults).toBeLessThan(before.faults)
 
   const report = ['report', at('smallest.faultline'), '--out', at('why.html')]
-  const quiet = { out: () => undefined, tell: () => undefined, isInteractive: false }
   expect(await runCommandLine(report, quiet)).toBe(0)
   const html = readFileSync(at('why.html'), 'utf8')
   for (const { text } of story) expect(html).toContain(text)
   expect(html).toContain(`This is the smallest run in which ${check} breaks`)
   expect(html).toContain('When it was decided')
   expect(html).toContain('From here on it breaks in every future')
+})
+
+test('a live run is found again in virtual time and shrunk, and only that one has a moment of no return', async () => {
+  const folder = scratchFolder()
+  const [live, small] = [join(folder, 'live.faultline'), join(folder, 'small.faultline')]
+  expect(await runCommandLine(['run', 'lost-write', '--duration', '6', '--out', live], quiet)).toBe(2)
+  await expect(turningPointsOf(readRunFile(live))).rejects.toThrow('find its smallest run first')
+  expect(await runCommandLine(['shrink', live, '--out', small], quiet)).toBe(0)
+  expect((await turningPointsOf(readRunFile(small))).curve).not.toEqual([])
 })
