@@ -1,5 +1,5 @@
 import type { DriverKind, Experiment } from '../core/experiment/experiment.ts'
-import type { BranchChange, BranchDifference } from '../core/experiment/branch.ts'
+import type { BranchChange, BranchDifference, RunParent } from '../core/experiment/branch.ts'
 import type { RunLabel } from '../core/experiment/run-label.ts'
 import type { NodeId } from '../core/model/identity.ts'
 import type { Sentence } from '../core/model/sentence.ts'
@@ -144,6 +144,8 @@ export interface RunDetail {
   readonly notes: string
   /** Absent: nobody wrote anything of it. */
   readonly about?: RunAbout
+  /** Absent: it is no branch. */
+  readonly parent?: RunParent
 }
 
 /** A run and all that went on from moments of it, and from moments of those. */

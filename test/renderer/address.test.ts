@@ -16,6 +16,12 @@ test('An address leads where it was made, and nowhere when it names nothing', ()
   expect(hashOf({})).toBe('')
 })
 
+test('A link keeps its moment to the microsecond, and what is cut off is missed', () => {
+  const link = { run: 'a', atUs: 4_000_401, print: '0f', x: '1abc' }
+  expect(linkIn(hashOf(link))).toMatchObject(link)
+  expect(linkIn(hashOf(link).slice(0, -1))).toMatchObject({ ...link, x: '1ab' })
+})
+
 test('Lines of the notes that begin with a time are moments that lead there', () => {
   const notes = 'Why did it take so long?\n4.406 s: the vote arrives\n0.3 s nobody leads\n12 sheep'
   expect(namedMoments(notes)).toEqual([

@@ -129,8 +129,7 @@ export class Library {
 
   open(id: string): RunDetail {
     const file = this.#opened(id)
-    const { experiment, fingerprint, appVersion, verdicts, measures, notes } = file.record
-    const { about } = file.record
+    const { experiment, fingerprint, appVersion, verdicts, measures, notes, about, parent } = file.record
     const summary = { ...summaryOf(file.record, file.trace.length), id }
     return {
       summary,
@@ -141,6 +140,7 @@ export class Library {
       measures,
       notes,
       ...(about && { about }),
+      ...(parent && { parent }),
     }
   }
 

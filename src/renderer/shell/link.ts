@@ -33,7 +33,7 @@ export function linkIn(address: string): Link | null {
   const link: Link = {
     run: text('run'),
     beside: text('beside'),
-    atUs: Number.isFinite(at) ? at * 1_000_000 : null,
+    atUs: Number.isFinite(at) ? Math.round(at * 1_000_000) : null,
     x: text('x'),
     print: text('print'),
     lab: text('lab'),
@@ -43,8 +43,11 @@ export function linkIn(address: string): Link | null {
 }
 
 export function hashOf(given: Partial<Link>): string {
-  const { atUs, ...names } = { ...nowhere, ...given }
-  const said = Object.entries({ ...names, at: atUs === null ? null : (atUs / 1_000_000).toFixed(3) })
+  const { atUs, x, ...names } = { ...nowhere, ...given }
+  // A moment that is rounded may lie before the event that is meant.
+  const at = atUs === null ? null : (atUs / 1_000_000).toFixed(6).replace(/000$/, '')
+  // Only of the experiment it shows that an end is missing, so it stands last.
+  const said = Object.entries({ ...names, at, x })
   const texts = said.flatMap(([name, text]): [string, string][] => (text === null ? [] : [[name, text]]))
   return texts.length === 0 ? '' : `#${new URLSearchParams(texts).toString()}`
 }

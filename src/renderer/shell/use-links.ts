@@ -1,5 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { isRepeatable } from '../../core/experiment/branch.ts'
 import { lab } from '../api/lab.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { usePresets } from '../experiment/presets.ts'
@@ -47,6 +48,7 @@ function useCopying(here: ComputedRef<Partial<Link>>): () => Promise<void> {
   const { t } = useI18n()
   const bench = useBench()
   const notices = useNotices()
+  const replay = useReplay()
   const settings = useSettings()
   const takeHome = useRunExport()
 
@@ -55,8 +57,8 @@ function useCopying(here: ComputedRef<Partial<Link>>): () => Promise<void> {
     if (place !== undefined) return { link: { lab: place }, said: t('link.copiedLab') }
     const x = await lab().request('experiments.link', bench.experiment)
     if (bench.mode === 'empty') return { link: { x }, said: t('link.copiedExperiment') }
-    // Live nodes never run twice in the same way.
-    if (bench.experiment.driver === 'live') return { link: { x }, said: t('link.copiedLive') }
+    // Live nodes never run twice in the same way, nor does a branch that began with them.
+    if (!isRepeatable(replay.detail ?? bench)) return { link: { x }, said: t('link.copiedLive') }
     const seconds = (bench.nowUs / 1_000_000).toFixed(1)
     return { link: { ...here.value, atUs: bench.nowUs, x }, said: t('link.copiedMoment', { seconds }) }
   }
