@@ -57,10 +57,12 @@ test('After the first visit the page comes without a network, and what was kept 
   const context = await browser.newContext()
   const first = await context.newPage()
   await first.goto(`${server.address}#preset=leader-dies`)
+  await first.evaluate(() => caches.open('of another page').then(() => null))
   await new Workbench(first).untilKept()
   await expect
     .poll(() => first.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state))
     .toBe('activated')
+  expect(await first.evaluate(() => caches.keys())).toContain('of another page')
   await first.close()
   await server.close()
 

@@ -6,14 +6,19 @@ declare const __FILES__: readonly string[]
 declare const __BUILD__: string
 
 const worker = self as unknown as ServiceWorkerGlobalScope
+/** All pages of a server share their caches, whoever made them. */
+const own = `faultline ${worker.registration.scope} `
+const current = own + __BUILD__
 
 worker.addEventListener('install', (event) => {
-  event.waitUntil(caches.open(__BUILD__).then((cache) => cache.addAll(__FILES__)))
+  event.waitUntil(caches.open(current).then((cache) => cache.addAll(__FILES__)))
 })
 
 // Not before the last tab of the build before is closed.
 worker.addEventListener('activate', (event) => {
-  const others = caches.keys().then((names) => names.filter((name) => name !== __BUILD__))
+  const others = caches
+    .keys()
+    .then((names) => names.filter((name) => name.startsWith(own) && name !== current))
   event.waitUntil(others.then((names) => Promise.all(names.map((name) => caches.delete(name)))))
 })
 
@@ -21,7 +26,7 @@ worker.addEventListener('activate', (event) => {
 worker.addEventListener('fetch', (event) => {
   const { request } = event
   const kept = (): Promise<Response | undefined> =>
-    caches.match(request.mode === 'navigate' ? './' : request, { ignoreSearch: true })
+    caches.match(request.mode === 'navigate' ? './' : request, { cacheName: current, ignoreSearch: true })
   event.respondWith(
     request.mode === 'navigate'
       ? fetch(request).catch(async () => (await kept()) ?? Response.error())
