@@ -1,7 +1,9 @@
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, expect, test } from 'vitest'
 import type { CampaignState, ViolationGroup } from '../../src/contract/campaign.ts'
+import { cardOf } from '../../src/core/protocol/cards.ts'
 import CampaignView from '../../src/renderer/campaigns/CampaignView.vue'
+import { offeredSettings } from '../../src/renderer/campaigns/offered-settings.ts'
 import { plotLines } from '../../src/renderer/campaigns/plot-scale.ts'
 import { useDraft } from '../../src/renderer/experiment/draft.ts'
 import { useReplay } from '../../src/renderer/workbench/replay.ts'
@@ -95,6 +97,11 @@ test('A campaign is begun with what was chosen, tells how it goes, and opens a r
   await flushPromises()
   expect(lab.asked).toContainEqual({ channel: 'runs.open', parameters: ['kept-run'] })
   expect(useReplay().timeUs, 'the moment in which it broke').toBe(2_500_000)
+})
+
+test('Only values are offered that the system takes.', () => {
+  const offered = offeredSettings(experiment(), cardOf('raft'))
+  expect(offered).toContainEqual({ path: 'config.electionTimeoutMs', values: [150, 300, 600] })
 })
 
 test('The lines of a plot are round numbers around all values, also around equal ones.', () => {

@@ -146,6 +146,9 @@ table {
 }
 
 thead th {
+  padding-block: 4px;
+  line-height: 1.2;
+  vertical-align: bottom;
   white-space: normal;
 }
 </style>

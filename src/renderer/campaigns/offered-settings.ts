@@ -1,34 +1,43 @@
 import type { GridAxis } from '../../contract/campaign.ts'
-import type { Card, ConfigField } from '../../core/protocol/contract.ts'
+import type { Card, Config, ConfigField } from '../../core/protocol/contract.ts'
+import { experimentProblem } from '../../core/experiment/experiment-problem.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { cards } from '../../core/protocol/cards.ts'
 
 /** What most people vary first, then the protocol's own settings; each with values to begin with. */
-export function offeredSettings({ nodes, workload, protocol }: Experiment, card: Card): readonly GridAxis[] {
-  const { min, max } = card.nodeCount
+export function offeredSettings(experiment: Experiment, card: Card): readonly GridAxis[] {
+  const { protocol, config } = experiment
+  // One impossible value, and the whole campaign is refused.
+  const fits = (change: Partial<Experiment>, system = card): boolean =>
+    experimentProblem({ ...experiment, driver: 'simulated', ...change }, system) === null
   const others = cards.filter(
-    ({ id, workloads, nodeCount }) =>
-      id !== protocol &&
-      workloads.includes(workload.kind) &&
-      nodes >= nodeCount.min &&
-      nodes <= nodeCount.max,
+    (other) =>
+      other.id !== protocol && fits({ protocol: other.id, config: {}, mutant: null, checks: null }, other),
   )
   return [
     { path: 'loss', values: [0, 5, 20] },
     { path: 'delay', values: [0, 20, 100] },
-    { path: 'nodes', values: [3, 5, 7].filter((count) => count >= min && count <= max) },
+    { path: 'nodes', values: [3, 5, 7].filter((nodes) => fits({ nodes })) },
     { path: 'workload.clients', values: [2, 8, 32] },
     { path: 'protocol', values: [protocol, ...others.map(({ id }) => id)] },
     ...card.configFields.map((field) => ({
       path: `config.${field.name}`,
-      values: valuesOf(field),
+      values: valuesOf(field, config[field.name] ?? field.default, (value) =>
+        fits({ config: { ...config, [field.name]: value } }),
+      ),
     })),
   ].filter(({ values }) => values.length > 1)
 }
 
-function valuesOf(field: ConfigField): readonly (string | number | boolean)[] {
-  if (field.kind === 'flag') return [false, true]
-  if (field.kind === 'choice') return field.choices
-  const around = [field.default / 2, field.default, field.default * 2]
-  return [...new Set(around.map((value) => Math.min(field.max, Math.max(field.min, Math.round(value)))))]
+function valuesOf(
+  field: ConfigField,
+  own: Config[string],
+  fits: (value: string | number | boolean) => boolean,
+): GridAxis['values'] {
+  if (field.kind === 'flag') return [false, true].filter(fits)
+  if (field.kind === 'choice') return field.choices.filter(fits)
+  const around = [0.5, 1, 2, 4].map((times) =>
+    Math.min(field.max, Math.max(field.min, Math.round(times * Number(own)))),
+  )
+  return [...new Set(around)].filter(fits).slice(0, 3)
 }
