@@ -76,6 +76,21 @@ test('After the first visit the page comes without a network, and what was kept 
   await context.close()
 })
 
+test('A request for the program of a thread that breaks off costs no run', async ({ browser }) => {
+  const server = await servePage()
+  const context = await browser.newContext({ serviceWorkers: 'block' })
+  let requests = 0
+  await context.route('**/simulate.worker.js', (route) =>
+    requests++ === 0 ? route.abort() : route.continue(),
+  )
+  const page = await context.newPage()
+  await page.goto(`${server.address}#preset=leader-dies`)
+  await new Workbench(page).untilKept()
+  expect(requests).toBe(2)
+  await context.close()
+  await server.close()
+})
+
 test('A phone has room for the first picture, the run, its story and space-time', async ({ app }) => {
   await app.setViewportSize({ width: 390, height: 844 })
   const bench = new Workbench(app)

@@ -25,6 +25,10 @@ export interface Birth {
   readonly data: unknown
   readonly files: readonly Change[]
   readonly port: MessagePort
+  /** Those within `data`. */
+  readonly ports: readonly MessagePort[]
+  /** How often another worker may take its place where its program does not arrive. */
+  readonly retries: number
 }
 
 /** Starts the thread whose entry `<name>.worker.ts` was built beside the caller, `from`. */
@@ -34,11 +38,17 @@ export function startThread(name: string, from: string, options: ThreadOptions =
   const shared = sharingPort(near)
   const listeners: ((error: Error) => void)[] = []
   let worker: Worker | null = null
+  let isEnded = false
   const begin = (): void => {
-    worker = new Worker(new URL('thread.js', from), { type: 'module', name })
     const entry = new URL(`${name}.worker.js`, from).href
-    const birth: Birth = { entry, data, files: sharedFiles(), port }
-    worker.postMessage(birth, [port, ...(ports as unknown as MessagePort[])])
+    bear({ entry, data, files: sharedFiles(), port, ports: ports as unknown as MessagePort[], retries: 2 })
+  }
+  const bear = (birth: Birth): void => {
+    if (isEnded) return
+    worker?.terminate()
+    worker = new Worker(new URL('thread.js', from), { type: 'module', name })
+    worker.postMessage(birth, [birth.port, ...birth.ports])
+    worker.addEventListener('message', ({ data: again }: MessageEvent<Birth>) => bear(again))
     worker.addEventListener('error', (event) => {
       event.preventDefault()
       const problem = event.message || `The thread ${name} did not start.`
@@ -54,6 +64,7 @@ export function startThread(name: string, from: string, options: ThreadOptions =
     on: (event, heard) => shared.on(event, heard),
     onFailure: (heard) => void listeners.push(heard),
     async end() {
+      isEnded = true
       shared.close()
       worker?.terminate()
     },
