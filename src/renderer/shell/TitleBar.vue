@@ -149,6 +149,11 @@ function go(to: 'start' | (typeof places)[number]['view'] | 'settings'): void {
     padding: 0 12px;
   }
 
+  /* Its name and its verdict whole are worth more than three beginnings. */
+  .bar :deep(.about) {
+    display: none;
+  }
+
   .nav {
     padding: 0;
     border: 0;
