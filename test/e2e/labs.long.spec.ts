@@ -120,8 +120,8 @@ test('Find the planted bug: finishing before the power cut fails; after it the e
   app,
 }) => {
   const bench = await open(app, 'find-the-planted-bug', 'all')
-  await run(bench)
-  await bench.leaderId()
+  // Nothing is waited for: on a busy machine the power cut would come first.
+  await bench.button('bench.run').click()
   await handIn(bench, false)
 
   await run(bench)
