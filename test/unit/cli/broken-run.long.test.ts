@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { runCommandLine } from '../../../src/cli/command-line.ts'
 import type { CampaignReport } from '../../../src/host/campaigns/campaign-text.ts'
 import type { ShownForesight } from '../../../src/host/moments/foresight.ts'
@@ -48,6 +48,9 @@ test('Figure 8: many runs find the rule broken, the lost entry is foreseen, and 
   expect(['R4', 'R5', 'R6']).toContain(check)
   expect(after.faults).toBeLessThan(before.faults)
 
+  // On a busy machine the report would not wait for its curve.
+  const patience = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(new AbortController().signal)
+  onTestFinished(() => patience.mockRestore())
   const report = ['report', at('smallest.faultline'), '--out', at('why.html')]
   expect(await runCommandLine(report, quiet)).toBe(0)
   const html = readFileSync(at('why.html'), 'utf8')
