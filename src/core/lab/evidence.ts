@@ -69,7 +69,8 @@ export function gather(run: LabRun, wanted: ReadonlySet<string> = new Set()): Ev
     if (event.kind === 'noted' && wanted.has(event.note.kind)) notes.push(event)
     if (laneOf(event, () => false) === 'story') story.push(event)
     else if (event.kind === 'sent' && event.message.type === 'Response') {
-      if ((event.message as Response).reply.kind === 'done') lastAnswer.set(event.to, event.from)
+      // Of a message in a foreign file only the type was looked at.
+      if ((event.message as Partial<Response>).reply?.kind === 'done') lastAnswer.set(event.to, event.from)
     } else if (event.kind === 'completed' && event.outcome === 'ok') {
       const node = lastAnswer.get(event.client)
       if (node !== undefined) answers.push({ node, completed: event })
