@@ -2,6 +2,7 @@ import type { Settings } from '../contract/api.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { usualDataFolder } from '../ground/node/folders.ts'
+import { KeptStates } from '../host/moments/kept-states.ts'
 import { causeLines, lastDecision, runCauses } from '../host/moments/run-causes.ts'
 import { openRunFile } from '../host/recording/run-file.ts'
 import { languageOption, numeric, type Bar } from './command-bar.ts'
@@ -55,9 +56,9 @@ async function causesCommand(
     if ((event === undefined) === (at === undefined))
       throw new Refusal(phrase`Expected the number of an event, or --at with a moment.`)
     const seq = event ?? lastDecision(file, Math.round(at! * 1_000_000), node)
-    const place = { path, labFolder: usualDataFolder() }
+    const states = new KeptStates(file, path, usualDataFolder())
     const onProgress = eventProgress(terminal, 'stepping')
-    const found = await runCauses(file, seq, place, { onProgress, signal })
+    const found = await runCauses(file, seq, { states, onProgress, signal })
     if (command.json === true) printJson(terminal, found)
     else {
       const lines = causeLines(found, file.record.experiment.protocol, language)

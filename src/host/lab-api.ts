@@ -47,7 +47,7 @@ export function labApi(
     'experiments.parse': async (text) => parseExperiment(linkedText(text) ?? text),
     'experiments.link': async (experiment) => linkOf(validExperiment(experiment)),
     ...sessionApi(bench),
-    ...runsApi(library, uploads, options.pdf),
+    ...runsApi(library, bench, uploads, options.pdf),
     ...historiesApi(histories),
     ...campaignsApi(campaigns, library),
     ...labsApi(folder, warn, library, () => settings.get()),
@@ -83,21 +83,28 @@ function campaignsApi(desk: CampaignDesk, { call }: LibraryThread): Part<'campai
   }
 }
 
-function runsApi({ call }: LibraryThread, uploads: Uploads, pdf: HostOptions['pdf']): Part<'runs'> {
+function runsApi(
+  { call }: LibraryThread,
+  bench: Bench,
+  uploads: Uploads,
+  pdf: HostOptions['pdf'],
+): Part<'runs'> {
   return {
     'runs.list': () => call('list'),
     'runs.unreadable': () => call('unreadable'),
     'runs.open': (id) => call('open', id),
     'runs.window': (id, question) => call('window', id, question),
-    'runs.moment': (id, timeUs) => call('moment', id, timeUs),
-    'runs.causes': (id, seq) => call('causes', id, seq),
+    'runs.moment': async (id, timeUs) =>
+      (await bench.soFar(id)?.('moment', timeUs)) ?? call('moment', id, timeUs),
+    'runs.causes': async (id, seq) => (await bench.soFar(id)?.('causes', seq)) ?? call('causes', id, seq),
     'runs.branch': (id, atUs, change) => call('branch', id, atUs, change),
     'runs.shrink': (id) => call('shrink', id),
     'runs.turningPoints': (id) => call('turningPoints', id),
     'runs.lookAhead': (id, atUs, steps) => call('lookAhead', id, atUs, steps),
     'runs.family': (id) => call('family', id),
     'runs.parting': (first, second) => call('parting', first, second),
-    'runs.messages': (id, question) => call('messages', id, question),
+    'runs.messages': async (id, question) =>
+      (await bench.soFar(id)?.('messages', question)) ?? call('messages', id, question),
     'runs.witness': (id, check) => call('witness', id, check),
     'runs.carryOut': (experiment, known) => call('carryOut', validExperiment(experiment), known ?? undefined),
     'runs.delete': (id) => call('delete', id),

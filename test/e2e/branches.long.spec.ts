@@ -38,3 +38,28 @@ test('A run and the one that went on from it otherwise stand side by side, and e
   await expect(bench.nodesThatAre(t('topology.crashed'))).toHaveCount(0)
   expect(await bench.seconds()).toBe(shownAt)
 })
+
+test('While a run goes on its past is looked into, a message tells its causes, and a crash back there is a branch', async ({
+  app: page,
+}) => {
+  const bench = new Workbench(page)
+  await bench.setUp()
+  await bench.button('bench.run').click()
+  const leader = await bench.leaderId()
+  await bench.runFor(3)
+  await page.getByRole('slider', { name: t('tracks.moment') }).fill('1200000')
+  await page.getByRole('radio', { name: t('stage.logs'), exact: true }).click()
+  await expect(page.getByText(t('logs.hint'))).toBeVisible()
+
+  await page.keyboard.press(leader.slice(1))
+  await bench.inspector.getByRole('tab', { name: t('inspector.messages') }).click()
+  await bench.inspector.getByRole('button', { name: 'AppendEntries', exact: true }).first().click()
+  const message = page.getByRole('region', { name: t('message.title'), exact: true })
+  await expect(message).toContainText(new RegExp(`${t('message.because')}\\s*[01]\\.\\d{3}`))
+  await expect(bench.button('bench.finish')).toBeEnabled()
+
+  await page.getByRole('radio', { name: t('stage.cluster'), exact: true }).click()
+  await bench.choose(leader, 'faults.crash')
+  await bench.button('compare.beside').click()
+  await expect(page.getByText(/^They part at 1\.20\d s\. .*crashed on purpose/)).toBeVisible()
+})

@@ -163,7 +163,7 @@ test('A planned fault is moved by hand, whole or by an end, and stays within the
   expect(await drag(598, 0)).toEqual([4_000, 4_100])
 })
 
-test('Whoever looks back sees that moment while the run goes on, breaks nothing there, and comes back to now', async () => {
+test('Whoever looks back sees that moment while the run goes on, may branch there unless in a lab, and comes back to now', async () => {
   onLab()
   const session = useSession()
   const events = trace(
@@ -180,6 +180,8 @@ test('Whoever looks back sees that moment while the run goes on, breaks nothing 
   expect([bench.nowUs, bench.ranUs, isUp()]).toEqual([5 * second, 7 * second, false])
   await goTo(3 * second)
   expect(isUp()).toBe(true)
+  expect(useFaults().canBreak.value).toBe(true)
+  useNavigation().go({ view: 'lab', id: 'leader-dies' })
   expect(useFaults().canBreak.value).toBe(false)
   await goTo(bench.endUs)
   expect([bench.nowUs, useFaults().canBreak.value]).toEqual([7 * second, true])

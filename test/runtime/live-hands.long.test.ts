@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { SessionFrame } from '../../src/contract/session.ts'
 import { runExperiment } from '../../src/host/bench/run-experiment.ts'
 import { createHost, type Host } from '../../src/host/host.ts'
 import { replay } from '../../src/host/moments/replay.ts'
 import { openRunFile } from '../../src/host/recording/run-file.ts'
+import { frameWith } from './frame-with.ts'
 
 let folder: string
 let host: Host
@@ -19,17 +19,6 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** The first frame from now on of which this is true. */
-function frameWith(isIt: (frame: SessionFrame) => boolean): Promise<SessionFrame> {
-  return new Promise((resolve) => {
-    const stop = host.listen('session', (frame) => {
-      if (!isIt(frame)) return
-      stop()
-      resolve(frame)
-    })
-  })
-}
-
 test('what hands did to a live run stands in its file, is proven, and can be done again in virtual time', async () => {
   const experiment = {
     name: 'hands',
@@ -39,12 +28,12 @@ test('what hands did to a live run stands in its file, is proven, and can be don
     config: { electionTimeoutMs: 1000 },
   }
   await host.request('session.start', [experiment])
-  await frameWith(({ nodes }) => nodes.some(({ view }) => view?.leads === true))
+  await frameWith(host, ({ nodes }) => nodes.some(({ view }) => view?.leads === true))
   const next = { type: 'AppendEntries' }
   await host.request('session.act', [{ kind: 'intercept', next, how: { kind: 'hold' } }])
   let reach = await host.api['session.underWay']()
   while (reach.messages.length === 0) {
-    await frameWith(() => true)
+    await frameWith(host, () => true)
     reach = await host.api['session.underWay']()
   }
   const [held] = reach.messages
@@ -52,7 +41,7 @@ test('what hands did to a live run stands in its file, is proven, and can be don
   await host.request('session.act', [{ kind: 'handle', message: held!.id, how: { kind: 'deliver' } }])
   const { node } = reach.timers.find(({ timer }) => timer === 'election')!
   await host.request('session.act', [{ kind: 'fire', node, timer: 'election' }])
-  const done = frameWith(({ state }) => state.phase === 'done')
+  const done = frameWith(host, ({ state }) => state.phase === 'done')
   await host.request('session.finish', [])
   const { state, verdicts } = await done
   expect(verdicts!.filter(({ answer }) => answer !== 'ok')).toEqual([])
@@ -72,13 +61,13 @@ test('who crashes the leader by hand crashes whoever leads when the live run is 
   await host.request('session.start', [
     { name: 'hands', protocol: 'raft', driver: 'live', durationSeconds: 600 },
   ])
-  const led = await frameWith(({ nodes }) => nodes.some(({ view }) => view?.leads === true))
+  const led = await frameWith(host, ({ nodes }) => nodes.some(({ view }) => view?.leads === true))
   const [leader, follower] = [true, false].map(
     (leads) => led.nodes.find(({ view }) => view?.leads === leads)!.node,
   )
   for (const target of [follower, leader])
     await host.request('session.inject', [{ kind: 'pause', target, atMs: 0, untilMs: null }])
-  const done = frameWith(({ state }) => state.phase === 'done')
+  const done = frameWith(host, ({ state }) => state.phase === 'done')
   await host.request('session.finish', [])
   const { state } = await done
   const { faults } = (await host.api['runs.open'](state.runId)).experiment

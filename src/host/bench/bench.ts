@@ -28,6 +28,12 @@ export class Bench {
     return this.#session
   }
 
+  /** Whom to ask about the past of that run while the library does not have it. */
+  soFar(id: string): Session['soFar'] | null {
+    const session = this.#session
+    return session?.state.runId === id && session.state.phase !== 'done' ? session.soFar : null
+  }
+
   /** Takes the place of the run that is there. One that failed can still be recovered. */
   start(experiment: Experiment): Promise<Session> {
     return this.#inTurn(async () => {

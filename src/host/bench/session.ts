@@ -75,6 +75,10 @@ export class Session {
     return this.#state
   }
 
+  get soFar(): Recorder['soFar'] {
+    return this.#recorder.soFar
+  }
+
   /** Everything for a screen that comes late: the latest events, already told to others. */
   get frame(): SessionFrame {
     return this.#frameWith({ ...nothingNew, events: this.#recent })

@@ -52,7 +52,7 @@ import { noteBranch } from '../moments/branch-notes.ts'
 import { runFamily } from '../moments/run-family.ts'
 import { partingOf } from '../moments/run-comparison.ts'
 import { branchRun } from '../moments/branch-run.ts'
-import { MomentDesk } from '../moments/moment-desk.ts'
+import { fileDesk, type MomentDesk } from '../moments/moment-desk.ts'
 import { runEnding as ending } from '../recording/left-runs.ts'
 import { recoverRun } from '../recording/recovered-run.ts'
 import { gradeHandIn } from '../labs/hand-in-grading.ts'
@@ -101,7 +101,7 @@ export class Library {
   constructor(folders: LibraryFolders, tell: (progress: LibraryProgress) => void = () => undefined) {
     this.#folders = folders
     this.#tell = tell
-    this.#moments = new MomentDesk(folderOf(folders.runs))
+    this.#moments = fileDesk(folderOf(folders.runs))
     this.#studies = new RunStudies(tell)
   }
 

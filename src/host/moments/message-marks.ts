@@ -3,7 +3,7 @@ import type { MessageMark, MessageSample } from '../../contract/session.ts'
 import { thinned } from '../../core/base/thinned.ts'
 import type { EventOf, TraceEvent } from '../../core/trace/event.ts'
 import { messageMark } from '../../drivers/message-mark.ts'
-import type { RunFile } from '../recording/run-file.ts'
+import type { WrittenRun } from './stepped-run.ts'
 
 /** In so many events before and after a span the other ends of its messages are looked for. */
 const reach = 8_000
@@ -11,11 +11,11 @@ const reach = 8_000
 const eventsPerMessage = 3
 
 /** Messages of a recorded run for the eye. */
-export function messageMarks(file: RunFile, question: MessageQuestion): MessageSample {
+export function messageMarks(file: WrittenRun, question: MessageQuestion): MessageSample {
   return question.node === null ? marksWithin(file, question) : marksOf(file, question.node, question)
 }
 
-function marksWithin(file: RunFile, { fromUs, untilUs, countMax }: MessageQuestion): MessageSample {
+function marksWithin(file: WrittenRun, { fromUs, untilUs, countMax }: MessageQuestion): MessageSample {
   const beside = { node: null, countMax: reach }
   const within = look(file, { fromUs, untilUs, node: null, countMax: Infinity }, null)
   const events = [
@@ -35,17 +35,21 @@ function marksWithin(file: RunFile, { fromUs, untilUs, countMax }: MessageQuesti
 }
 
 /** The last ones from and to a node, newest first, with what is known of them at the end of the span. */
-function marksOf(file: RunFile, node: string, { fromUs, untilUs, countMax }: MessageQuestion): MessageSample {
+function marksOf(
+  file: WrittenRun,
+  node: string,
+  { fromUs, untilUs, countMax }: MessageQuestion,
+): MessageSample {
   const question = { fromUs, untilUs, node, countMax: countMax * eventsPerMessage }
   const marks = sentIn(look(file, question, untilUs).events, file)
   return { sample: marks.slice(-countMax).reverse().map(toMark), of: marks.length }
 }
 
 function look(
-  file: RunFile,
+  file: WrittenRun,
   question: MessageQuestion,
   nearUs: number | null,
-): ReturnType<RunFile['window']> {
+): ReturnType<WrittenRun['window']> {
   const kinds = ['sent', 'delivered', 'dropped', 'crashed'] as const
   return file.window({ ...question, nearUs, kinds, lanes: ['story', 'details'] })
 }
@@ -60,7 +64,7 @@ interface Sent {
 const toMark = ({ sent, ...end }: Sent): MessageMark => messageMark(sent, end)
 
 /** In the order of sending. */
-function sentIn(events: readonly TraceEvent[], { record }: RunFile): readonly Sent[] {
+function sentIn(events: readonly TraceEvent[], { record }: WrittenRun): readonly Sent[] {
   const all: Sent[] = []
   const underWay = new Map<number, Sent>()
   const end = (id: number, endUs: number, fate: MessageMark['fate']): void => {

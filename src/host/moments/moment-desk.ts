@@ -4,16 +4,25 @@ import type { TablePage } from '../../contract/session.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { Restepper } from '../../core/restep/restepper.ts'
 import type { SteppedNode } from '../../core/restep/stepped-node.ts'
-import { openRunFile, type RunFile } from '../recording/run-file.ts'
+import { openRunFile } from '../recording/run-file.ts'
+import { KeptStates } from './kept-states.ts'
 import { runCauses } from './run-causes.ts'
-import { steppedRun, type RunPlace } from './run-moment.ts'
+import { steppedRun } from './run-moment.ts'
+import type { States, WrittenRun } from './stepped-run.ts'
 
 /** Rows of a table that are shown; of a log the last ones are looked for. */
 const rowsMax = 200
 
-interface Opened {
+/** A run as the desk gets it. */
+interface DeskRun {
+  /** As far as it is written just now. */
+  readonly written: () => WrittenRun
+  readonly states: States
+  readonly close?: () => void
+}
+
+interface Opened extends DeskRun {
   readonly path: string
-  readonly file: RunFile
   readonly giveUp: AbortController
   /** Where the last moment left it: a later one begins there. */
   stepper: Restepper | null
@@ -21,18 +30,18 @@ interface Opened {
 
 /** Shows what the nodes of recorded runs held and why, one moment after the other, as somebody goes through a run. */
 export class MomentDesk {
-  readonly #labFolder: string
+  readonly #runAt: (path: string) => DeskRun
   #opened: Opened | null = null
   #last: Promise<unknown> = Promise.resolve()
 
-  constructor(labFolder: string) {
-    this.#labFolder = labFolder
+  constructor(runAt: (path: string) => DeskRun) {
+    this.#runAt = runAt
   }
 
   at(path: string, timeUs: number): Promise<RunMoment> {
-    return this.#inTurn(path, async (opened, place) => {
-      const { file, stepper: from, giveUp } = opened
-      const stepper = await steppedRun(file, timeUs, place, { from, signal: giveUp.signal })
+    return this.#inTurn(path, async (opened) => {
+      const { written, states, stepper: from, giveUp } = opened
+      const stepper = await steppedRun(written(), timeUs, { states, from, signal: giveUp.signal })
       opened.stepper = stepper
       return {
         atUs: timeUs,
@@ -42,23 +51,23 @@ export class MomentDesk {
   }
 
   causes(path: string, seq: number): Promise<RunCauses> {
-    return this.#inTurn(path, ({ file, giveUp }, place) =>
-      runCauses(file, seq, place, { signal: giveUp.signal }),
+    return this.#inTurn(path, ({ written, states, giveUp }) =>
+      runCauses(written(), seq, { states, signal: giveUp.signal }),
     )
   }
 
   /** Lets go of the file; a moment under way is given up. */
   close(): void {
     this.#opened?.giveUp.abort()
-    this.#opened?.file.close()
+    this.#opened?.close?.()
     this.#opened = null
   }
 
   /** One at a time: they share the stepper. */
-  #inTurn<T>(path: string, work: (opened: Opened, place: RunPlace) => Promise<T>): Promise<T> {
+  #inTurn<T>(path: string, work: (opened: Opened) => Promise<T>): Promise<T> {
     const answer = this.#last.then(async () => {
       const opened = this.#open(path)
-      const found = await work(opened, { path, labFolder: this.#labFolder })
+      const found = await work(opened)
       if (opened.giveUp.signal.aborted) throw new Refusal(phrase`The run was closed.`)
       return found
     })
@@ -69,9 +78,16 @@ export class MomentDesk {
   #open(path: string): Opened {
     if (this.#opened?.path === path) return this.#opened
     this.close()
-    const file = openRunFile(path, 'trusting')
-    return (this.#opened = { path, file, giveUp: new AbortController(), stepper: null })
+    return (this.#opened = { ...this.#runAt(path), path, giveUp: new AbortController(), stepper: null })
   }
+}
+
+/** The desk for whole runs. `labFolder`: where this lab keeps its key. */
+export function fileDesk(labFolder: string): MomentDesk {
+  return new MomentDesk((path) => {
+    const file = openRunFile(path, 'trusting')
+    return { written: () => file, states: new KeptStates(file, path, labFolder), close: () => file.close() }
+  })
 }
 
 function momentNode(node: string, stepped: SteppedNode): MomentNode {

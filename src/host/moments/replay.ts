@@ -7,7 +7,7 @@ import { TraceComparison } from '../../core/restep/trace-comparison.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import { speak } from '../../core/words/speak.ts'
 import { breath } from '../../ground/breath.ts'
-import { interrupted, type RunRecord } from '../recording/recorded-run.ts'
+import { interrupted, type RunHead } from '../recording/recorded-run.ts'
 import { appVersion } from '#ground/shipped.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { repeatable } from './restep-setup.ts'
@@ -57,7 +57,7 @@ export function shownDifference(difference: Difference, language: Language): Sho
 }
 
 /** Why a run may come out otherwise here than where it was recorded, as a sentence; null: its system does the same. */
-export function versionProblem(record: RunRecord): string | null {
+export function versionProblem(record: RunHead): string | null {
   const experiment = repeatable(record)
   const here = protocolVersion(experiment)
   const { protocol } = experiment

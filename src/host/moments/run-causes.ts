@@ -7,10 +7,9 @@ import { Causality, type Followed } from '../../core/restep/causality.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { eventSentences } from '../../core/words/event-sentences.ts'
 import { speak, wordOf } from '../../core/words/speak.ts'
-import { KeptStates } from './kept-states.ts'
 import type { RunFile } from '../recording/run-file.ts'
-import { provenTo, type RunPlace } from './run-moment.ts'
-import type { SteppingOptions } from './stepped-run.ts'
+import { provenTo } from './run-moment.ts'
+import type { SteppingOptions, WrittenRun } from './stepped-run.ts'
 
 /** So many events before the one that is asked for are looked at, and as many after it: some tenths of a second of work. */
 const reach = 25_000
@@ -18,10 +17,9 @@ const shownMax = 200
 
 /** What an event of a recorded run followed from, and what followed from it, stepped again around it. */
 export async function runCauses(
-  file: RunFile,
+  file: WrittenRun,
   seq: number,
-  { path, labFolder }: RunPlace,
-  options: Pick<SteppingOptions, 'signal' | 'onProgress'> = {},
+  options: Pick<SteppingOptions, 'states' | 'signal' | 'onProgress'>,
 ): Promise<RunCauses> {
   const { length } = file.trace
   if (!Number.isInteger(seq) || seq < 1 || seq > length)
@@ -33,9 +31,8 @@ export async function runCauses(
     fromUs: eventAt(Math.max(1, seq - reach)).timeUs,
     see: (event, stepper) => causality.see(event, stepper.causesOf(event)),
   }
-  const states = new KeptStates(file, path, labFolder)
-  await provenTo(file, eventAt(last).timeUs, { ...options, states, beside })
-  if (last === length) causality.end()
+  await provenTo(file, eventAt(last).timeUs, { ...options, beside })
+  if (last === length && file.record.durationUs !== undefined) causality.end()
   const event = eventAt(seq)
   const causes = causality.causesOf(seq, shownMax)
   const consequences = causality.consequencesOf(seq, shownMax)

@@ -6,7 +6,7 @@ import { speak, wordOf } from '../../core/words/speak.ts'
 import { KeptStates } from './kept-states.ts'
 import { versionProblem } from './replay.ts'
 import type { RunFile } from '../recording/run-file.ts'
-import { steppedTo, type SteppingOptions } from './stepped-run.ts'
+import { steppedTo, type SteppingOptions, type WrittenRun } from './stepped-run.ts'
 
 /** Where a run lies, and where this lab keeps its key. */
 export interface RunPlace {
@@ -18,30 +18,29 @@ export interface RunPlace {
 export async function runMoment(
   file: RunFile,
   atUs: number,
-  place: RunPlace,
+  { path, labFolder }: RunPlace,
   options: Omit<SteppingOptions, 'states'> = {},
 ): Promise<ShownMoment> {
-  return shownMoment(await steppedRun(file, atUs, place, options), atUs)
+  const states = new KeptStates(file, path, labFolder)
+  return shownMoment(await steppedRun(file, atUs, { ...options, states }), atUs)
 }
 
 /** The run stepped up to a moment. Refuses what cannot be told: a moment that there is not, nodes that come out otherwise. */
 export async function steppedRun(
-  file: RunFile,
+  file: WrittenRun,
   atUs: number,
-  { path, labFolder }: RunPlace,
-  options: Omit<SteppingOptions, 'states'>,
+  options: SteppingOptions,
 ): Promise<Restepper> {
-  const { record } = file
-  if (atUs < 0 || atUs > record.durationUs)
+  const { durationUs = Infinity } = file.record
+  if (atUs < 0 || atUs > durationUs)
     throw new Refusal(
-      phrase`There is no moment ${atUs / 1_000_000} s in this run, expected 0 to ${record.durationUs / 1_000_000}.`,
+      phrase`There is no moment ${atUs / 1_000_000} s in this run, expected 0 to ${durationUs / 1_000_000}.`,
     )
-  const states = new KeptStates(file, path, labFolder)
-  return provenTo(file, atUs, { ...options, states })
+  return provenTo(file, atUs, options)
 }
 
 /** Steps a recorded run again up to and with that moment; refuses one that comes out otherwise. */
-export async function provenTo(file: RunFile, atUs: number, options: SteppingOptions): Promise<Restepper> {
+export async function provenTo(file: WrittenRun, atUs: number, options: SteppingOptions): Promise<Restepper> {
   const stepper = await steppedTo(file, atUs, options)
   if (stepper.difference === null) return stepper
   const why = [versionProblem(file.record), speak(stepper.difference.sentence, 'en')]

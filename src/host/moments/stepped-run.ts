@@ -1,15 +1,28 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import { Restepper } from '../../core/restep/restepper.ts'
+import { Restepper, type KeptState } from '../../core/restep/restepper.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { breath } from '../../ground/breath.ts'
-import type { KeptStates } from './kept-states.ts'
 import { restepSetups } from './restep-setup.ts'
+import type { RunHead, RunRecord } from '../recording/recorded-run.ts'
 import type { RunFile } from '../recording/run-file.ts'
+
+/** What is written of a run, whether it has its end or not. */
+export interface WrittenRun extends Pick<RunFile, 'trace' | 'after' | 'events' | 'window'> {
+  readonly record: RunHead & Partial<Pick<RunRecord, 'parent' | 'durationUs'>>
+}
+
+/** States from which stepping can go on. */
+export interface States {
+  before(timeUs: number): KeptState | null
+  put(state: KeptState): void
+  /** Of those that are written somewhere. */
+  flush?(): void
+}
 
 export interface SteppingOptions {
   /** From where a kept state spares the way, and where new ones go; absent: it is stepped from its beginning. */
-  readonly states?: KeptStates
+  readonly states?: States
   /** Where an earlier moment of the same run ended: a later one that is near begins there. */
   readonly from?: Restepper | null
   /** Is shown each event from that time on, as soon as the stepper has seen it. */
@@ -31,7 +44,7 @@ const nearUs = 2_000_000
 
 /** Steps a recorded run again up to and with that moment, or to its first difference. Others are served meanwhile. */
 export async function steppedTo(
-  file: RunFile,
+  file: WrittenRun,
   untilUs: number,
   { states, from = null, beside, onProgress, signal }: SteppingOptions = {},
 ): Promise<Restepper> {
@@ -60,6 +73,6 @@ export async function steppedTo(
     }
     return stepper
   } finally {
-    states?.flush()
+    states?.flush?.()
   }
 }

@@ -2,6 +2,7 @@
 import { thisThread } from '#ground/threads.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { DriverEnd } from '../../drivers/driver.ts'
+import { runSoFar } from '../moments/run-so-far.ts'
 import { RunRecorder, type RunRecorderSetup } from './run-recorder.ts'
 import { answerCalls } from '../../ground/worker-call.ts'
 
@@ -11,6 +12,7 @@ const recorder = new RunRecorder(data as RunRecorderSetup, (told) => port.postMe
 const calls = {
   amend: (experiment: Experiment) => recorder.amend(experiment),
   keep: (end: DriverEnd) => recorder.keep(end),
+  ...runSoFar(recorder),
 }
 export type JudgeCalls = typeof calls
 answerCalls(port, calls)

@@ -1,17 +1,21 @@
 import { inside, remove } from '#ground/files.ts'
 import { newChannel, startThread } from '#ground/threads.ts'
+import { Refusal } from '../../contract/refusal.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { phrase } from '../../core/model/sentence.ts'
 import type { DriverEnd } from '../../drivers/driver.ts'
+import type { RunSoFar } from '../moments/run-so-far.ts'
 import type { JudgeCalls } from './judge.worker.ts'
 import type { RunHead } from './recorded-run.ts'
 import { runEnding } from './left-runs.ts'
 import type { JudgeTold, RunRecorderSetup } from './run-recorder.ts'
-import { caller, type Port } from '../../ground/worker-call.ts'
+import { caller, type Caller, type Port } from '../../ground/worker-call.ts'
 
 export interface Recorder {
   /** Where the driver posts the trace. */
   readonly tracePort: Port
+  readonly soFar: Caller<RunSoFar>
   amend(experiment: Experiment): void
   keep(end: DriverEnd): Promise<RunSummary>
   /** Ends at once, also in the middle of judging; nothing is kept. */
@@ -37,19 +41,21 @@ export function startRecorder(
     abandon(error)
     heard({ kind: 'failed', problem: error.message })
   })
+  async function close(): Promise<void> {
+    abandon(new Refusal(phrase`The run was closed.`))
+    await thread.end()
+  }
   return {
     tracePort: near,
+    soFar: call,
     amend: (experiment) => void call('amend', experiment).catch(() => undefined),
     keep: (end) => call('keep', end),
     async discard() {
-      abandon(new Error('The run was discarded.'))
-      await thread.end()
+      await close()
       const file = inside(folders.journals, head.id + runEnding)
       // SQLite keeps a journal beside it while it writes.
       for (const left of [file, `${file}-journal`]) remove(left)
     },
-    async close() {
-      await thread.end()
-    },
+    close,
   }
 }

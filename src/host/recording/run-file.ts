@@ -26,6 +26,7 @@ import {
   type Kept,
   type RunContent,
 } from './run-content.ts'
+import type { TraceStore } from './trace-store.ts'
 import type { Database } from '../../ground/database.ts'
 import { diskProblem, onDisk } from '../../ground/disk-problem.ts'
 
@@ -91,8 +92,13 @@ export class RunFileWriter {
 
   /** Everything appended so far. */
   trace(): Trace {
+    return this.store().trace
+  }
+
+  /** The same, to be asked for parts of it. */
+  store(): TraceStore {
     this.flush()
-    return onDisk(this.#path, () => this.#draft.store().trace)
+    return onDisk(this.#path, () => this.#draft.store())
   }
 
   /** Ends the run, gives the file its place, and says how many events it has. */

@@ -2,11 +2,13 @@ import { inside } from '#ground/files.ts'
 import { nextMessage } from '#ground/threads.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { protocolVersion } from '../../core/experiment/protocol-version.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { createFingerprint } from '../../core/trace/fingerprint.ts'
 import type { DriverEnd, TracePortMessage } from '../../drivers/driver.ts'
 import type { Port } from '../../ground/worker-call.ts'
+import type { WrittenRun } from '../moments/stepped-run.ts'
 import { RunningJudge, type Judgement } from './judgement.ts'
 import { summaryOf, type RunHead } from './recorded-run.ts'
 import { runEnding } from './left-runs.ts'
@@ -39,6 +41,8 @@ const unseenMax = 100_000
  * and gives the file its end. It holds no more of the trace than judges remember. Lives on a thread of its own.
  */
 export class RunRecorder {
+  /** Where the file lies until it has its end. */
+  readonly path: string
   readonly #setup: RunRecorderSetup
   readonly #tell: (told: JudgeTold) => void
   readonly #file: RunFileWriter
@@ -53,6 +57,7 @@ export class RunRecorder {
   readonly #ended: Promise<void>
   #end: () => void = () => undefined
   #isEnded = false
+  #isKept = false
   #hasFailed = false
   #keptUpMs = 0
   #flushedMs = performance.now()
@@ -65,13 +70,32 @@ export class RunRecorder {
     const { head, journals, tracePort } = setup
     this.#setup = setup
     this.#tell = tell
-    this.#file = RunFileWriter.begin(inside(journals, head.id + runEnding), head)
+    this.path = inside(journals, head.id + runEnding)
+    this.#file = RunFileWriter.begin(this.path, head)
     this.#judge = new RunningJudge(head.experiment)
     this.#flushing = setInterval(() => this.#flush(), flushMs)
     this.#looking = setTimeout(() => this.#look(), lookMs)
     this.#judging = setTimeout(() => this.#judgeSoFar(), flushMs - lookMs / 2)
     this.#ended = new Promise((resolve) => (this.#end = resolve))
     tracePort.on('message', (message) => this.#take(message as TracePortMessage))
+  }
+
+  get isKept(): boolean {
+    return this.#isKept
+  }
+
+  /** The run up to the last event that has come. What was done by hand stands in its trace. */
+  written(): WrittenRun {
+    this.#takeWaiting()
+    const { head } = this.#setup
+    const store = this.#file.store()
+    return {
+      record: { ...head, protocolVersion: protocolVersion(head.experiment) },
+      trace: store.trace,
+      after: (seq) => store.after(seq),
+      events: (after, limit) => store.events(after, limit),
+      window: (question) => store.window(question),
+    }
   }
 
   amend(experiment: Experiment): void {
@@ -93,6 +117,7 @@ export class RunRecorder {
     const { head, runs } = this.#setup
     const fingerprint = this.#fingerprint.digest()
     const run = { ...head, experiment, fingerprint, durationUs, ...judgement, notes: experiment.notes }
+    this.#isKept = true
     return summaryOf(run, this.#file.end(run, inside(runs, head.id + runEnding)))
   }
 
@@ -133,6 +158,12 @@ export class RunRecorder {
   /** Judging a long run keeps the thread for many seconds, in which a crash must not lose more than one of them. */
   #keepUp(): void {
     if (performance.now() - this.#keptUpMs < flushMs / 2) return
+    this.#takeWaiting()
+    this.#flush()
+    this.#keptUpMs = performance.now()
+  }
+
+  #takeWaiting(): void {
     const { tracePort } = this.#setup
     // Not until nothing waits: that may be when the run is over.
     const untilMs = performance.now() + flushMs / 2
@@ -141,8 +172,6 @@ export class RunRecorder {
       if (next === undefined) break
       this.#take(next as TracePortMessage)
     }
-    this.#flush()
-    this.#keptUpMs = performance.now()
   }
 
   /** Shows the judge the events up to that one, or as many as are read at once. */

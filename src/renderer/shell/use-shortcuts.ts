@@ -114,7 +114,7 @@ function useActionKeys(): (key: string) => boolean {
         if (control.canFinish.value) void control.finish()
         return true
       case '.':
-        if (bench.mode === 'replay') moments.go(1)
+        if (bench.isPast) moments.go(1)
         else if (control.canStep.value) void control.step()
         return true
       case 'h':

@@ -79,7 +79,7 @@ async function send(): Promise<void> {
             </div>
             <p v-if="isWrong" class="wrong" role="alert">{{ t('clients.wrong', { text: example }) }}</p>
             <p v-else-if="answer !== ''" class="mono" role="status">{{ answer }}</p>
-            <p v-else-if="bench.mode === 'replay'" class="small soft">{{ t('clients.branches') }}</p>
+            <p v-else-if="bench.isPast" class="small soft">{{ t('clients.branches') }}</p>
           </form>
           <p v-else class="small soft">{{ t('clients.cannot') }}</p>
         </div>

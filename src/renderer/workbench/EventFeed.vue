@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useVirtualizer } from '@tanstack/vue-virtual'
+import { useResizeObserver } from '@vueuse/core'
 import { computed, nextTick, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { narrate } from '../../core/words/narration.ts'
@@ -55,11 +56,10 @@ function measure(line: HTMLElement | null): void {
 }
 /** The last line up to the shown or pinned moment. */
 const current = computed(() => {
-  const atUs = selection.pinnedUs ?? (bench.mode === 'replay' ? bench.nowUs : null)
-  if (atUs === null) return -1
+  if (!bench.isPast) return -1
   const begun = indexAfter(
     folded.value.map(({ events: [first] }) => first),
-    atUs,
+    bench.nowUs,
   )
   const row = folded.value[begun - 1]
   return row === undefined ? -1 : items.value.findIndex((item) => item.row === row)
@@ -110,12 +110,18 @@ async function showNewest(): Promise<void> {
   rows.value.scrollToIndex(items.value.length - 1, { align: 'end' })
 }
 
+function keepInSight(): void {
+  if (current.value >= 0) rows.value.scrollToIndex(current.value, { align: 'auto' })
+  else if (follows.value && !bench.isPast) void showNewest()
+}
+
 watch(
-  () => items.value.length,
-  () => {
-    if (follows.value && bench.mode !== 'replay') void showNewest()
-  },
+  () => bench.isPast,
+  (isPast) => (follows.value = !isPast),
 )
+watch([current, () => (bench.isPast ? null : items.value.length)], keepInSight)
+// What opens above the list takes room from its end.
+useResizeObserver(list, keepInSight)
 // Numbers of another run mean other events, and a new run is followed wherever the last one was left.
 watch(
   () => bench.runId,
@@ -124,9 +130,6 @@ watch(
     follows.value = true
   },
 )
-watch(current, (index) => {
-  if (index >= 0 && bench.mode === 'replay') rows.value.scrollToIndex(index, { align: 'auto' })
-})
 </script>
 
 <template>

@@ -46,7 +46,7 @@ const times = [
   { name: 'fromSeconds', word: 'faults.from', min: 0, max: 3600 },
   { name: 'forSeconds', word: 'faults.for', min: 0.001, max: 3600 },
 ] as const
-const isPast = computed(() => bench.mode === 'replay')
+const isPast = computed(() => bench.isPast)
 const canSchedule = computed(() => !session.isOn && !isPast.value)
 
 function choose(kind: FaultKind): void {

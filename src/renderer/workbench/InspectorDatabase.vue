@@ -36,11 +36,11 @@ let isGone = false
 
 async function read(): Promise<void> {
   try {
-    tables.value = await lab().request('session.tables', node)
-    const first = tables.value.find(({ rowCount }) => rowCount > 0) ?? tables.value[0]
-    const table = page.value?.table ?? first?.table
-    if (table !== undefined)
-      page.value = await lab().request('session.table', node, table, offset.value, pageLength)
+    const all = await lab().request('session.tables', node)
+    const table = (page.value ?? all.find(({ rowCount }) => rowCount > 0) ?? all[0])?.table
+    const rows =
+      table === undefined ? null : await lab().request('session.table', node, table, offset.value, pageLength)
+    if (!bench.isPast) [tables.value, page.value] = [all, rows]
     problem.value = ''
   } catch (refusal) {
     problem.value = refusal instanceof Error ? refusal.message : String(refusal)
@@ -48,7 +48,7 @@ async function read(): Promise<void> {
 }
 
 async function readAgain(): Promise<void> {
-  await read()
+  if (!bench.isPast) await read()
   if (!isGone && session.isOn) timer = setTimeout(() => void readAgain(), refreshMs)
 }
 

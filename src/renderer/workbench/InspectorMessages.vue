@@ -10,7 +10,7 @@ import { useNotices } from '../shell/notices.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
 
-/** The messages to and from the node: a sample while it runs, all of them in a recorded run. */
+/** The messages to and from the node: a sample of the newest, all of them at a past moment. */
 const { node } = defineProps<{ node: string }>()
 const { t } = useI18n()
 const bench = useBench()
@@ -18,24 +18,25 @@ const session = useSession()
 const selection = useSelection()
 
 const shownMax = 100
-/** Of a recorded run, up to the shown moment, newest first. */
+const isRecorded = computed(() => bench.mode === 'replay' || (bench.isPast && !bench.isLight))
+/** Up to the shown moment, newest first. */
 const recorded = shallowRef<readonly MessageMark[]>([])
 const ask = newest(async ({ id, untilUs }: { readonly id: string; readonly untilUs: number }) => {
   const question = { fromUs: 0, untilUs, node, countMax: shownMax }
   recorded.value = (await lab().request('runs.messages', id, question)).sample
 })
 watch(
-  () => [bench.mode, bench.runId, bench.nowUs, node] as const,
-  ([mode, id, nowUs]) => {
-    if (mode === 'replay' && id !== null) ask({ id, untilUs: Math.round(nowUs) }).catch(useNotices().complain)
+  () => [isRecorded.value, bench.runId, bench.nowUs, node] as const,
+  ([isWanted, id, nowUs]) => {
+    if (isWanted && id !== null) ask({ id, untilUs: Math.round(nowUs) }).catch(useNotices().complain)
   },
   { immediate: true },
 )
 const marks = computed(() =>
-  bench.mode === 'replay'
+  isRecorded.value
     ? recorded.value
     : session.heard
-        .filter((mark) => mark.from === node || mark.to === node)
+        .filter((mark) => (mark.from === node || mark.to === node) && mark.sentUs <= bench.nowUs)
         .slice(-shownMax)
         .reverse(),
 )
@@ -67,7 +68,7 @@ const marks = computed(() =>
       </tr>
     </tbody>
   </table>
-  <p v-if="bench.mode === 'session' && marks.length > 0" class="empty small">
+  <p v-if="!isRecorded && marks.length > 0" class="empty small">
     {{ t('inspector.sampleAbout') }}
   </p>
 </template>

@@ -17,7 +17,7 @@ const session = useSession()
 const faults = useFaults()
 
 const lasting = computed(() => faultBands(bench.faultEvents).filter((band) => band.toUs === null))
-const canHeal = computed(() => session.acceptsFaults && bench.mode === 'session')
+const canHeal = computed(() => session.acceptsFaults && !bench.isPast)
 </script>
 
 <template>

@@ -62,7 +62,7 @@ function close(isOpen: boolean): void {
           v-for="choice in choices"
           :key="choice.word"
           class="menu-item"
-          :disabled="!canBreak || bench.mode === 'replay'"
+          :disabled="!canBreak || bench.isPast"
           @select="faults.inject(choice.action)"
         >
           {{ t(choice.word, { from: press?.from ?? '', to: press?.to ?? '' }) }}

@@ -33,7 +33,7 @@ watch(
 )
 const note = computed(() => {
   if (!hand.canAct.value || hand.mark.value === null) return ''
-  if (bench.mode === 'replay') return t('message.branches')
+  if (bench.isPast) return t('message.branches')
   return hand.isUnderWay.value ? '' : t('message.gone', { ...hand.mark.value })
 })
 

@@ -76,7 +76,7 @@ const unknown = computed(() => {
   if (causes.known !== null) return ''
   if (causes.problem !== '') return causes.problem
   if (causes.question !== null) return t('message.stepping')
-  return t(bench.mode === 'replay' ? 'message.light' : 'message.later')
+  return t('message.light')
 })
 </script>
 
@@ -121,7 +121,7 @@ const unknown = computed(() => {
           <div
             v-for="part in [
               { word: 'because', events: because, none: 'first' },
-              { word: 'leadsTo', events: leadsTo, none: 'nothingYet' },
+              { word: 'leadsTo', events: leadsTo, none: bench.phase === 'done' ? 'nothingYet' : 'notYet' },
             ]"
             :key="part.word"
             class="fact"

@@ -34,7 +34,7 @@ const isCut = computed(() =>
 )
 const { canBreak } = faults
 /** What is over cannot be healed, only broken otherwise. */
-const isPast = computed(() => bench.mode === 'replay')
+const isPast = computed(() => bench.isPast)
 const isTraitor = computed(() =>
   bench.faults.some((fault) => fault.kind === 'byzantine' && fault.targets.includes(node)),
 )

@@ -9,6 +9,7 @@ import { useSelection } from './selection.ts'
 import { laneHeight, laneY, timeX } from './space-time.ts'
 import { axisEdgesPx } from '../kit/time-axis.ts'
 import { useNodeWords } from './use-node-words.ts'
+import { useShownNodes } from './use-shown-nodes.ts'
 import { useSpaceTime } from './use-space-time.ts'
 import { useSpaceTimeHand } from './use-space-time-hand.ts'
 import MessageLegend from './MessageLegend.vue'
@@ -18,6 +19,7 @@ const { t } = useI18n()
 const bench = useBench()
 const selection = useSelection()
 const words = useNodeWords()
+const nodes = useShownNodes()
 const frame = ref<HTMLElement | null>(null)
 const canvas = ref<HTMLCanvasElement | null>(null)
 
@@ -26,7 +28,7 @@ const hand = useSpaceTimeHand(frame, messages)
 
 const lanes = computed(() =>
   bench.ids.map((id) => {
-    const known = bench.nodes.find(({ node }) => node === id)
+    const known = nodes.value.find(({ node }) => node === id)
     return {
       id,
       role: words.role(known),
@@ -41,7 +43,7 @@ const lanes = computed(() =>
 const cursor = computed(() =>
   selection.hoverUs === null ? null : { left: `${timeX(plot.value, selection.hoverUs)}px` },
 )
-const isLight = computed(() => bench.mode === 'replay' && bench.experiment.recording === 'light')
+const isLight = computed(() => bench.mode === 'replay' && bench.isLight)
 const isTight = computed(() => laneHeight(plot.value) < 32)
 const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>
   t('stage.message', { type, from, to, time: secondsText(sentUs) })

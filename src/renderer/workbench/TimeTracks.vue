@@ -27,8 +27,7 @@ const area = ref<HTMLElement | null>(null)
 const bands = computed(() => bandsOf(bench))
 /** The playhead stands at the moment that everything shows. */
 const playheadUs = computed(() => (bench.mode === 'empty' ? null : bench.nowUs))
-const isPast = computed(() => bench.mode === 'replay' || bench.pastUs !== null)
-const readUs = computed(() => selection.hoverUs ?? (isPast.value ? bench.nowUs : null))
+const readUs = computed(() => selection.hoverUs ?? (bench.isPast ? bench.nowUs : null))
 
 function showEvidence(atUs: number, check: string): void {
   selection.check = check

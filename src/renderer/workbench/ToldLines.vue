@@ -42,7 +42,6 @@ const news = computed(() => {
 /** What to watch, or do, now. */
 const advice = computed(() => {
   if (canGoBack.value) return t('told.over')
-  if (bench.pastUs !== null) return t('told.past')
   if (told.value === null) return ''
   const { node, watch: sentence } = told.value
   return node === undefined ? say(sentence) : `${node}: ${say(sentence)}`
@@ -60,7 +59,7 @@ watch(
       happened.value = next
       saidMs = performance.now()
     }
-    const restLeftMs = bench.phase === 'running' ? restMs - (performance.now() - saidMs) : 0
+    const restLeftMs = bench.phase === 'running' && !bench.isPast ? restMs - (performance.now() - saidMs) : 0
     if (restLeftMs <= 0 || happened.value === null) tell()
     else waiting = setTimeout(tell, restLeftMs)
   },

@@ -9,6 +9,7 @@ import Icon from '../kit/Icon.vue'
 import AppLink from '../shell/AppLink.vue'
 import { clockText } from '../kit/time-text.ts'
 import { useNavigation } from '../shell/navigation.ts'
+import { useNotices } from '../shell/notices.ts'
 import { useSettings } from '../shell/settings.ts'
 import { useBench } from './bench.ts'
 import { useReplay } from './replay.ts'
@@ -16,6 +17,7 @@ import RunPhase from './RunPhase.vue'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
 import { useFaults } from './use-faults.ts'
+import { useKeptPast } from './use-kept-past.ts'
 import { useMoments } from './use-moments.ts'
 import { usePlayhead } from './use-playhead.ts'
 import { useRunControl } from './use-run-control.ts'
@@ -33,6 +35,7 @@ const goTo = usePlayhead()
 const selection = useSelection()
 const navigation = useNavigation()
 const { canBreak } = useFaults()
+const { keep } = useKeptPast()
 
 const speeds = [0.1, 0.25, 0.5, 1, 2, 5, 10]
 const isReplay = computed(() => bench.mode === 'replay')
@@ -53,7 +56,8 @@ const main = computed(() => {
 })
 const canPress = computed(() => isReplay.value || control.canRun.value || control.canPause.value)
 
-function goOn(): void {
+async function goOn(): Promise<void> {
+  await keep().catch(useNotices().complain)
   selection.turnTo('faults')
   if (navigation.place.view === 'compare') navigation.go({ view: 'workbench' })
 }
@@ -81,13 +85,13 @@ async function setSpeed(event: Event): Promise<void> {
     </button>
     <Hint
       v-if="isReplay || (session.isOn && hasOwnTime)"
-      :text="t(isReplay ? 'bench.nextHint' : 'bench.stepHint')"
+      :text="t(bench.isPast ? 'bench.nextHint' : 'bench.stepHint')"
     >
       <button
         class="button"
         type="button"
-        :disabled="!isReplay && !control.canStep.value"
-        @click="isReplay ? moments.go(1) : control.step()"
+        :disabled="!bench.isPast && !control.canStep.value"
+        @click="bench.isPast ? moments.go(1) : control.step()"
       >
         <Icon name="step" /><span class="word">{{ t('bench.step') }}</span>
       </button>
@@ -138,7 +142,10 @@ async function setSpeed(event: Event): Promise<void> {
     </select>
     <slot />
     <CompareButton v-if="isReplay && navigation.place.view === 'workbench'" />
-    <Hint v-if="isReplay" :text="t('bench.goOnHint')">
+    <Hint
+      v-if="isReplay || (bench.isPast && canBreak)"
+      :text="t(isReplay ? 'bench.goOnHint' : 'bench.finishFirst')"
+    >
       <button class="button" type="button" :disabled="!canBreak" @click="goOn">
         <Icon name="fork" /><span class="word">{{ t('bench.goOn') }}</span>
       </button>

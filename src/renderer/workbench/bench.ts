@@ -48,6 +48,10 @@ export const useBench = defineStore('bench', () => {
   )
   /** The moment that is looked back at while the run goes on; null: the newest one is shown. */
   const pastUs = computed(() => (mode.value === 'session' && session.isOn ? selection.pinnedUs : null))
+  const isPast = computed(() => mode.value === 'replay' || pastUs.value !== null)
+  /** The run whose recording tells of the shown moment; null: frames do, or nobody. */
+  const pastRunId = computed(() => (isPast.value ? runId.value : null))
+  const isLight = computed(() => experiment.value.recording === 'light')
   /** The moment that everything shows. */
   const nowUs = computed(() => (mode.value === 'replay' ? replay.timeUs : (pastUs.value ?? ranUs.value)))
   /** Where the time axis ends. */
@@ -107,7 +111,7 @@ export const useBench = defineStore('bench', () => {
     mode.value === 'replay' ? replay.detail!.summary.id : (session.state?.runId ?? null),
   )
 
-  const what = { mode, experiment, protocol, explain, ids, runId, phase }
+  const what = { mode, experiment, protocol, explain, ids, runId, phase, isPast, pastRunId, isLight }
   return {
     ...what,
     ranUs,

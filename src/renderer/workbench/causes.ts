@@ -1,3 +1,4 @@
+import { watchThrottled } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { RunCauses } from '../../contract/run.ts'
@@ -6,18 +7,24 @@ import { lab } from '../api/lab.ts'
 import { newest } from '../kit/newest.ts'
 import { useBench } from './bench.ts'
 import { useSelection } from './selection.ts'
+import { useChosenMessage } from './use-message-hand.ts'
 
 export type Lit = ReadonlyMap<number, 'cause' | 'consequence'>
 
-/** Why the chosen message of a recorded run was sent, and what came of it. */
+/** While a run goes on more comes of a message: for so long after its end it is asked again, so often. */
+const followedUs = 2_000_000
+const againMs = 500
+
+/** Why the chosen message was sent, and what came of it. */
 export const useCauses = defineStore('causes', () => {
   const bench = useBench()
   const selection = useSelection()
+  const { mark } = useChosenMessage()
   const known = shallowRef<RunCauses | null>(null)
   const problem = ref('')
   const question = computed(() => {
-    const isRecorded = bench.mode === 'replay' && bench.experiment.recording !== 'light'
-    return isRecorded && selection.message !== null ? { id: bench.runId!, seq: selection.message.seq } : null
+    const { runId: id, isLight } = bench
+    return id === null || isLight || selection.message === null ? null : { id, seq: selection.message.seq }
   })
 
   const ask = newest(async ({ id, seq }: { readonly id: string; readonly seq: number }) => {
@@ -38,6 +45,13 @@ export const useCauses = defineStore('causes', () => {
       if (question.value !== null) void ask(question.value)
     },
     { immediate: true },
+  )
+  watchThrottled(
+    [() => Math.min(bench.ranUs, (mark.value?.endUs ?? Infinity) + followedUs), () => mark.value?.fate],
+    () => {
+      if (question.value !== null && bench.mode === 'session') void ask(question.value)
+    },
+    { throttle: againMs },
   )
 
   /** Which messages led to the chosen one, and which came of it; null: nothing is known of them. */

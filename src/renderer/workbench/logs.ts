@@ -6,7 +6,6 @@ import type { NodeView } from '../../core/model/node-view.ts'
 import { lab } from '../api/lab.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useBench } from './bench.ts'
-import { useReplay } from './replay.ts'
 import { useRunMoment } from './run-moment.ts'
 import { useSession } from './session.ts'
 
@@ -20,10 +19,10 @@ export const useLogs = defineStore('logs', () => {
 
   const frames = computed<readonly NodeFrame[]>(() => {
     if (kind.value === null) return []
-    const isReplay = bench.mode === 'replay'
-    const nodes: readonly NodeFrame[] = isReplay ? (known.moment?.nodes ?? []) : bench.nodes
+    const { isPast } = bench
+    const nodes: readonly NodeFrame[] = isPast ? (known.moment?.nodes ?? []) : bench.nodes
     return nodes.map((frame) => {
-      const last = isReplay ? fallen.value.get(frame.node) : session.fallen.get(frame.node)
+      const last = isPast ? fallen.value.get(frame.node) : session.fallen.get(frame.node)
       return frame.up || last === undefined ? frame : { ...frame, view: onDisk(last) }
     })
   })
@@ -35,10 +34,9 @@ function onDisk(view: NodeView): NodeView {
   return { ...view, leads: false, log: view.log.filter(({ isVolatile }) => isVolatile !== true) }
 }
 
-/** How nodes of the recorded run that are down at the shown moment were just before they crashed. */
+/** How nodes that are down at the past moment were just before they crashed. */
 function useFallen() {
   const bench = useBench()
-  const replay = useReplay()
   const known = useRunMoment()
   const views = shallowRef<ReadonlyMap<NodeId, NodeView>>(new Map())
 
@@ -56,7 +54,7 @@ function useFallen() {
     }),
   )
   const key = computed(() =>
-    crashes.value.map(({ node, atUs }) => `${replay.detail?.summary.id} ${node} ${atUs}`).join(),
+    crashes.value.map(({ node, atUs }) => `${bench.pastRunId} ${node} ${atUs}`).join(),
   )
 
   async function look(wanted: string, id: string): Promise<void> {
@@ -74,8 +72,8 @@ function useFallen() {
     key,
     (wanted) => {
       views.value = new Map()
-      const id = replay.detail?.summary.id
-      if (id !== undefined && wanted !== '') look(wanted, id).catch(useNotices().complain)
+      const id = bench.pastRunId
+      if (id !== null && wanted !== '') look(wanted, id).catch(useNotices().complain)
     },
     { immediate: true },
   )

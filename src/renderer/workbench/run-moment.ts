@@ -3,19 +3,19 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import type { RunMoment } from '../../contract/run.ts'
 import { lab } from '../api/lab.ts'
 import { newest } from '../kit/newest.ts'
-import { useReplay } from './replay.ts'
+import { useBench } from './bench.ts'
 
 /** An answer that is further away from the shown moment than this tells of another one. */
 const lagMaxUs = 500_000
 
-/** What the nodes of the recorded run held at the moment that is shown: one question, whoever wants to know. */
+/** What the nodes held at the past moment that is shown: one question, whoever wants to know. */
 export const useRunMoment = defineStore('run-moment', () => {
-  const replay = useReplay()
+  const bench = useBench()
   const moment = shallowRef<RunMoment | null>(null)
   const problem = ref('')
   let asked = ''
-  const runId = computed(() => replay.detail?.summary.id)
-  watch(runId, () => ([moment.value, problem.value] = [null, '']), { flush: 'sync' })
+  const runId = computed(() => bench.pastRunId)
+  watch(runId, () => ([moment.value, problem.value, asked] = [null, '', '']), { flush: 'sync' })
 
   const look = newest(async ({ id, timeUs }: { readonly id: string; readonly timeUs: number }) => {
     let found: RunMoment | null = null
@@ -30,15 +30,15 @@ export const useRunMoment = defineStore('run-moment', () => {
   })
 
   function ask(): void {
-    const timeUs = Math.round(replay.timeUs)
+    const timeUs = Math.round(bench.nowUs)
     const id = runId.value
-    if (id === undefined || `${id} ${timeUs}` === asked) return
+    if (id === null || `${id} ${timeUs}` === asked) return
     asked = `${id} ${timeUs}`
     void look({ id, timeUs })
   }
 
   const isNear = computed(
-    () => moment.value !== null && Math.abs(moment.value.atUs - replay.timeUs) <= lagMaxUs,
+    () => moment.value !== null && Math.abs(moment.value.atUs - bench.nowUs) <= lagMaxUs,
   )
   return { moment, problem, isNear, ask }
 })

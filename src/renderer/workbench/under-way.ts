@@ -13,7 +13,7 @@ export const useUnderWay = defineStore('under-way', () => {
   const bench = useBench()
   const session = useSession()
   const known = shallowRef<UnderWay | null>(null)
-  const isPaused = computed(() => bench.mode === 'session' && bench.phase === 'paused')
+  const isPaused = computed(() => !bench.isPast && bench.phase === 'paused')
 
   /** What the last step did, and from when on. */
   const step = shallowRef<{ readonly did: Sentence; readonly sinceUs: number } | null>(null)

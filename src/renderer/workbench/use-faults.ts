@@ -7,10 +7,11 @@ import { useBench } from './bench.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useReplay } from './replay.ts'
 import { useSession } from './session.ts'
+import { useKeptPast } from './use-kept-past.ts'
 import type { StrokeCut } from '../analysis/stroke-cut.ts'
 
 export interface Faults {
-  /** In a run that goes on, and in the past of one that is kept: there it goes on as another one. */
+  /** In a run that goes on, and in the past of any: there it goes on as another one. */
   readonly canBreak: ComputedRef<boolean>
   /** Begins it now, until somebody heals it. */
   readonly inject: (action: FaultAction) => Promise<unknown>
@@ -52,7 +53,7 @@ export function useFaults(): Faults {
   async function healNode(node: string, kinds: readonly string[]): Promise<boolean> {
     const hit = bench.faults.filter((fault) => kinds.includes(fault.kind) && fault.targets.includes(node))
     // What is over cannot be healed any more.
-    if (bench.mode === 'session') await said(() => Promise.all(hit.map((fault) => session.heal(fault.id))))
+    if (!bench.isPast) await said(() => Promise.all(hit.map((fault) => session.heal(fault.id))))
     return hit.length > 0
   }
 
@@ -86,7 +87,7 @@ export function useFaults(): Faults {
   }
 }
 
-/** Breaks something now; in a recorded run now is the shown moment, and the run goes on from there as another one. */
+/** Breaks something now; in the past now is the shown moment, and the run goes on from there as another one. */
 function useBreaking(): Pick<Faults, 'canBreak'> & {
   readonly inject: (action: FaultAction) => Promise<unknown>
   readonly ask: (client: ClientId, operation: Operation) => Promise<unknown>
@@ -94,23 +95,26 @@ function useBreaking(): Pick<Faults, 'canBreak'> & {
   const session = useSession()
   const bench = useBench()
   const replay = useReplay()
+  const { canBranch, keep } = useKeptPast()
   const begun = (action: FaultAction, atMs: number): Fault => ({ ...action, atMs, untilMs: null })
   return {
     canBreak: computed(() =>
-      bench.mode === 'replay'
-        ? replay.timeUs < bench.experiment.durationSeconds * 1_000_000
-        : bench.mode === 'session' && session.acceptsFaults && bench.pastUs === null,
+      bench.isPast
+        ? canBranch.value && bench.nowUs < bench.experiment.durationSeconds * 1_000_000
+        : session.acceptsFaults,
     ),
-    inject(action) {
-      if (bench.mode !== 'replay') return session.inject(begun(action, 0))
-      const atMs = Math.round(replay.timeUs) / 1000
-      // What was planned for later still happens.
-      const later = allFaults(bench.experiment).filter((fault) => fault.atMs >= atMs)
-      return replay.branch({ faults: [...later, begun(action, atMs)] })
+    async inject(action) {
+      if (!bench.isPast) await session.inject(begun(action, 0))
+      else if (await keep()) {
+        const atMs = Math.round(replay.timeUs) / 1000
+        // What was planned for later still happens.
+        const later = allFaults(bench.experiment).filter((fault) => fault.atMs >= atMs)
+        await replay.branch({ faults: [...later, begun(action, atMs)] })
+      }
     },
-    ask: (client, operation) =>
-      bench.mode === 'replay'
-        ? replay.branch({ operations: [{ client, operation }] })
-        : session.act({ kind: 'ask', client, operation }),
+    async ask(client, operation) {
+      if (!bench.isPast) await session.act({ kind: 'ask', client, operation })
+      else if (await keep()) await replay.branch({ operations: [{ client, operation }] })
+    },
   }
 }

@@ -8,6 +8,7 @@ import { useReplay } from './replay.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
 import { useUnderWay } from './under-way.ts'
+import { useKeptPast } from './use-kept-past.ts'
 
 interface ChosenMessage {
   /** With what is known of it by now. */
@@ -19,13 +20,13 @@ interface ChosenMessage {
 export interface MessageHand extends ChosenMessage {
   readonly canAct: ComputedRef<boolean>
   /**
-   * Does that to the message. One of a run that goes on may be gone: then to the next one like it. In a recorded run it is
+   * Does that to the message. One of a run that goes on may be gone: then to the next one like it. In the past it is
    * done while the message is on its way, and the run goes on from there as another one.
    */
   readonly act: (how: Handling) => Promise<void>
 }
 
-function useChosenMessage(): ChosenMessage {
+export function useChosenMessage(): ChosenMessage {
   const bench = useBench()
   const session = useSession()
   const selection = useSelection()
@@ -38,7 +39,7 @@ function useChosenMessage(): ChosenMessage {
   const isUnderWay = computed(() => {
     if (mark.value === null) return false
     const { sentUs, endUs, fate } = mark.value
-    if (bench.mode === 'session') return fate === null
+    if (!bench.isPast) return fate === null
     return sentUs <= bench.nowUs && (endUs === null || endUs > bench.nowUs)
   })
   return { mark, isUnderWay }
@@ -51,7 +52,7 @@ export function useMessageHand(): MessageHand {
   const replay = useReplay()
   const notices = useNotices()
   const underWay = useUnderWay()
-
+  const { canBranch, keep } = useKeptPast()
   const { mark, isUnderWay } = useChosenMessage()
 
   /** When hands reach it in a recorded run: now, else half way. */
@@ -61,10 +62,10 @@ export function useMessageHand(): MessageHand {
   })
   const canAct = computed(() => {
     if (mark.value === null) return false
-    if (bench.mode === 'session') return session.acceptsFaults
+    if (!bench.isPast) return session.acceptsFaults
     // What was cut at once was never on its way.
     const wasOnItsWay = (mark.value.endUs ?? Infinity) - mark.value.sentUs > 1
-    return wasOnItsWay && reachedUs.value < bench.experiment.durationSeconds * 1_000_000
+    return canBranch.value && wasOnItsWay && reachedUs.value < bench.experiment.durationSeconds * 1_000_000
   })
 
   /** Null where not all of them are known. */
@@ -80,7 +81,8 @@ export function useMessageHand(): MessageHand {
   async function act(how: Handling): Promise<void> {
     if (mark.value === null || !canAct.value) return
     try {
-      if (bench.mode === 'replay') {
+      if (bench.isPast) {
+        if (!(await keep())) return
         const message = named(mark.value, await allUnderWay())
         replay.seek(reachedUs.value)
         await replay.branch({ messages: [{ message, how }] })

@@ -26,6 +26,6 @@ export function usePlayhead(): (atUs: number) => Promise<void> {
     }
     if (bench.mode === 'replay') replay.seek(atUs)
     // What is still to come cannot be shown.
-    else selection.pinnedUs = atUs >= bench.ranUs ? null : atUs
+    selection.pinnedUs = bench.mode === 'replay' || atUs >= bench.ranUs ? null : atUs
   }
 }

@@ -6,7 +6,7 @@ import { useRunMoment } from './run-moment.ts'
 import { useNodeMoments } from './use-node-moment.ts'
 
 /**
- * The nodes of the run on the bench for the picture of the cluster. While a recorded run stands still they are known as
+ * The nodes of the run on the bench for the stage. While a recorded run stands still they are known as
  * well as in one that goes on; while it plays the trace tells their roles, except of those that never changed theirs.
  */
 export function useShownNodes(): ComputedRef<readonly NodeFrame[]> {
@@ -16,7 +16,7 @@ export function useShownNodes(): ComputedRef<readonly NodeFrame[]> {
   useNodeMoments(() => !replay.isPlaying)
 
   return computed(() => {
-    if (bench.mode !== 'replay' || known.moment === null) return bench.nodes
+    if (known.moment === null) return bench.nodes
     const held = new Map(known.moment.nodes.map((node) => [node.node, node]))
     return bench.nodes.map((frame) => {
       const moment = held.get(frame.node)

@@ -15,13 +15,16 @@ interface Answer extends MessageSample, Span {
   readonly runId: string
 }
 
-/** The messages of the part of the run that the time axis shows; of a run that goes on, those that were heard of. */
+/** The messages of the part of the run that the time axis shows; of a part that still grows, those that were heard of. */
 export function useSpanMessages(): ComputedRef<MessageSample> {
   const bench = useBench()
   const session = useSession()
   const view = useTimeView()
   const answer = shallowRef<Answer | null>(null)
-  const runId = computed(() => (bench.mode === 'replay' ? bench.runId : null))
+  const runId = computed(() => {
+    const isWritten = bench.phase === 'done' || view.span.untilUs < bench.ranUs
+    return bench.mode === 'replay' || (isWritten && !bench.isLight) ? bench.runId : null
+  })
 
   const ask = newest(async ({ id, span }: { readonly id: string; readonly span: Span }) => {
     if (isKnown(answer.value, id, span)) return
@@ -30,8 +33,9 @@ export function useSpanMessages(): ComputedRef<MessageSample> {
     const fromUs = Math.max(0, Math.round(span.fromUs) - marginUs)
     const untilUs = Math.round(span.untilUs) + marginUs
     const question = { fromUs, untilUs, node: null, countMax: shownMax }
+    const writtenUs = bench.phase === 'done' ? untilUs : Math.min(untilUs, bench.ranUs)
     const found = await lab().request('runs.messages', id, question)
-    if (runId.value === id) answer.value = { ...found, fromUs, untilUs, runId: id }
+    if (runId.value === id) answer.value = { ...found, fromUs, untilUs: writtenUs, runId: id }
   })
   watch(
     [runId, () => view.span],

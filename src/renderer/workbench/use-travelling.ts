@@ -36,7 +36,7 @@ export function useTravelling(): Travelling {
     if (bench.runId === id && !replay.isPlaying) recorded.value = sample
   })
   watch(
-    () => [isReplay.value && !replay.isPlaying ? bench.runId : null, bench.nowUs] as const,
+    () => [replay.isPlaying ? null : bench.pastRunId, bench.nowUs] as const,
     ([id, nowUs], before) => {
       if (id !== before?.[0]) recorded.value = []
       if (id !== null) look({ id, atUs: Math.round(nowUs) }).catch(useNotices().complain)
@@ -46,11 +46,12 @@ export function useTravelling(): Travelling {
 
   const standing = computed(() => {
     const { pastUs } = bench
-    if (pastUs !== null)
+    // A light recording has no messages: of those, what frames told is all that there is.
+    if (pastUs !== null && bench.isLight)
       return session.heard.filter(
         ({ sentUs, endUs }) => sentUs <= pastUs && (endUs === null || endUs > pastUs),
       )
-    if (isReplay.value) return replay.isPlaying ? null : recorded.value
+    if (bench.isPast) return replay.isPlaying ? null : recorded.value
     if (bench.phase !== 'paused') return session.isOn ? null : []
     return session.heard.filter(({ fate }) => fate === null)
   })

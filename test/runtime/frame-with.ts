@@ -1,0 +1,13 @@
+import type { SessionFrame } from '../../src/contract/session.ts'
+import type { Host } from '../../src/host/host.ts'
+
+/** The first frame from now on of which this is true. */
+export function frameWith(host: Host, isIt: (frame: SessionFrame) => boolean): Promise<SessionFrame> {
+  return new Promise((resolve) => {
+    const stop = host.listen('session', (frame) => {
+      if (!isIt(frame)) return
+      stop()
+      resolve(frame)
+    })
+  })
+}

@@ -1,0 +1,38 @@
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { temporaryFolder } from '../../src/ground/node/folders.ts'
+import { createHost } from '../../src/host/host.ts'
+import { frameWith } from './frame-with.ts'
+
+test.each(['live', 'simulated'])(
+  'of a %s run that goes on the past is told as it is of the kept one',
+  async (driver) => {
+    const folder = temporaryFolder()
+    const host = await createHost({ dataFolder: join(folder.path, 'lab'), shell: 'browser' })
+    onTestFinished(async () => {
+      await host.close()
+      folder.remove()
+    })
+    await host.request('session.start', [{ name: 'past', protocol: 'raft', driver, durationSeconds: 600 }])
+    await frameWith(host, ({ nodes }) => nodes.some(({ view }) => view?.leads === true))
+    const down = frameWith(host, ({ events }) => events.some(({ kind }) => kind === 'crashed'))
+    await host.request('session.inject', [{ kind: 'crash', target: 'n2', atMs: 0, untilMs: null }])
+    const { runId, nowUs } = (await down).state
+    await frameWith(host, ({ events }) => events.some(({ timeUs }) => timeUs > nowUs))
+    async function past() {
+      const question = { fromUs: 0, untilUs: nowUs, node: null, countMax: 4_000 }
+      const { sample } = await host.api['runs.messages'](runId, question)
+      const vote = sample.find(({ type }) => type === 'RequestVote')!
+      const { causes } = await host.api['runs.causes'](runId, vote.seq)
+      return { causes, moment: await host.api['runs.moment'](runId, nowUs) }
+    }
+    const soFar = await past()
+    expect(soFar.causes.events).toContainEqual(expect.objectContaining({ kind: 'fired', timer: 'election' }))
+    expect(soFar.moment.nodes.filter(({ up }) => !up)).toMatchObject([{ node: 'n2' }])
+
+    await host.request('session.finish', [])
+    // Also while the file moves into the library.
+    while ((await host.api['session.get']())!.state.phase !== 'done') expect(await past()).toEqual(soFar)
+    expect(await past()).toEqual(soFar)
+  },
+)

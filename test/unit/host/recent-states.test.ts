@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import type { KeptState } from '../../../src/core/restep/restepper.ts'
+import { RecentStates } from '../../../src/host/moments/recent-states.ts'
+
+const stateAt = (seq: number): KeptState => ({ seq, timeUs: seq }) as KeptState
+
+test('of a long run a dozen states stay, and the way to a moment is short where the moment is recent', () => {
+  const states = new RecentStates()
+  const all = Array.from({ length: 400 }, (_, i) => i + 1)
+  for (const seq of all) states.put(stateAt(seq))
+  expect(new Set(all.flatMap((at) => states.before(at)?.seq ?? [])).size).toBe(12)
+  for (const at of all) expect(at - (states.before(at)?.seq ?? 0)).toBeLessThanOrEqual(3 * (400 - at))
+})
+
+test('stepping on changes no state that was kept', () => {
+  const states = new RecentStates()
+  const state = stateAt(1)
+  states.put(state)
+  Object.assign(state, { seq: 2 })
+  Object.assign(states.before(1)!, { seq: 3 })
+  expect(states.before(1)).toEqual(stateAt(1))
+})
