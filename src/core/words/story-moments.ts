@@ -207,10 +207,12 @@ function releaseOf(story: readonly TraceEvent[], noticed: EventOf<'noted'>): Tra
 function frameMoments({ nodes, story, card, endUs: lastUs, contradiction }: Known): StoryMoment[] {
   const first = nextLeader(story, -1)
   const isLed = card.leaderless !== true && card.leadsBriefly !== true
+  // Threads take a moment to start: before it all nodes would be drawn as dead.
+  const up = story.findLast((event) => event.kind === 'started' && event.incarnation === 1)
   return [
     ...(first !== null && isLed ? [told(first, card)] : []),
     ...(contradiction === null ? [plain(lastUs, sentence('story.over'))] : []),
-    plain(0, sentence('told.began', { count: nodes.length })),
+    plain(up?.timeUs ?? 0, sentence('told.began', { count: nodes.length })),
   ]
 }
 

@@ -38,6 +38,15 @@ const moments = ({ moments: told }: Story): string[] =>
   told.map(({ sentence, tag }) => `${tag === null ? '' : `${tag}: `}${sayWhole(sentence, 'en')}`)
 
 describe('A run is told', () => {
+  test('from the moment at which all its nodes are up', () => {
+    const nodes = nodeIds(3)
+    const story = nodes.map(
+      (node, i) => ({ kind: 'started', node, incarnation: 1, seq: i + 1, timeUs: 900 * i }) as const,
+    )
+    const run = { card: cardOf('raft'), nodes, story, endUs: 1e6, measures: null, verdicts: null, proof: [] }
+    expect(storyOf(run).moments[0]).toMatchObject({ atUs: 1800, sentence: { key: 'told.began' } })
+  })
+
   test('when the leader dies: who took over, and how long nobody was served', async () => {
     const story = storyOf(await preset('leader-dies'))
     expect(headline(story)).toMatch(/^n\d died, n\d took over, and nothing was lost\.$/)

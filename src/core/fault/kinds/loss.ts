@@ -17,7 +17,7 @@ export const loss: KindOfFault<'loss'> = {
       about: 'Each message on these links is lost with the given probability.',
       begins: 'Messages get lost on links of {text}',
       ends: 'Messages are no longer lost',
-      had: 'Messages got lost',
+      had: 'The network dropped messages',
     },
     'zh-CN': {
       name: '丢包',
