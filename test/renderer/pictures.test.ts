@@ -138,7 +138,7 @@ describe('The verdict chip', () => {
 describe('Numbers', () => {
   test('are short on an axis and exact on the clock', () => {
     expect([0.125, 3, 35.4, 1234, 56_000].map(numberText)).toEqual(['0.13', '3', '35', '1.2k', '56k'])
-    expect(clockText(62_345_678)).toBe('01:02.345')
+    expect(clockText(62_345_678)).toBe('01:02.346')
   })
 
   test('of a judge are told to the millisecond', () => {

@@ -27,6 +27,12 @@ test('a run that broke off says why', () => {
   expect(mounted(ToldLines).text()).toBe('The run broke offThe disk is full.')
 })
 
+test('a run in which a node stopped by itself has not broken off', () => {
+  onLab()
+  useSession().see(frame({ state: state({ phase: 'running', problem: 'The disk of n2 is full.' }) }))
+  expect(mounted(ToldLines).text()).not.toContain('broke off')
+})
+
 afterEach(() => document.body.replaceChildren())
 
 const leads = (epoch: number) => ({ kind: 'role', role: 'raft.role.leader', leads: true, epoch }) as const

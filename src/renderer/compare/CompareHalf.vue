@@ -32,7 +32,7 @@ const { width, height } = useElementSize(frame)
 /** Less height for each node leaves no room for words beside it. */
 const wordPx = 20
 /** On a large screen the nodes and their words grow with their room. */
-const scale = computed(() => Math.max(1, Math.min(1.5, height.value / 280)))
+const scale = computed(() => Math.max(1, Math.min(1.2, height.value / 280)))
 const ids = computed(() => nodeIds(run.experiment.nodes))
 const about = computed(() => {
   const known = family.tree === null ? null : origin(family.tree, run.runId!)

@@ -7,6 +7,7 @@ import type { Card } from '../../core/protocol/contract.ts'
 import { hasAllWords, presetsFor, questionIds, type Question } from './preset-questions.ts'
 import { useNavigation } from '../shell/navigation.ts'
 import { useSpeech } from '../shell/use-speech.ts'
+import { useSelection } from '../workbench/selection.ts'
 import { useRunControl } from '../workbench/use-run-control.ts'
 import { usePresets } from './presets.ts'
 import Icon from '../kit/Icon.vue'
@@ -75,13 +76,21 @@ function runFirst(): void {
   const [preset] = shown.value
   if (isSeeking.value && preset !== undefined) void run(preset.experiment)
 }
+
+/** The settings come to the front, whatever stands on the bench. */
+async function setUp(): Promise<void> {
+  navigation.go({ view: 'workbench' })
+  // The workbench opens with the events of its run.
+  await nextTick()
+  useSelection().turnTo('experiment')
+}
 </script>
 
 <template>
   <section ref="place">
     <div class="title">
       <h2>{{ t('start.ask') }}</h2>
-      <button class="button quiet" type="button" @click="navigation.go({ view: 'workbench' })">
+      <button class="button quiet" type="button" @click="setUp">
         {{ t('start.own') }}<Icon name="next" />
       </button>
     </div>

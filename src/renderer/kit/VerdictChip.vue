@@ -48,7 +48,7 @@ const text = computed(() => (state.value.tone === 'illegal' ? t('verdict.broken'
     :data-answer="state.tone"
     :data-final="state.isFinal"
     :aria-expanded="selection.storyIsOpen"
-    :title="`${whole} ·${t('verdict.open')}`"
+    :title="`${whole} · ${t('verdict.open')}`"
     @click="selection.storyIsOpen = true"
   >
     <Icon :name="icon[state.tone]" />

@@ -6,7 +6,7 @@ import { useNotices } from '../shell/notices.ts'
 import Icon from '../kit/Icon.vue'
 
 /** Opens the operations of a run of the library on the Analysis screen. */
-const { id, title } = defineProps<{ id: string; title: string }>()
+const { id, title, hasWord = false } = defineProps<{ id: string; title: string; hasWord?: boolean }>()
 const { t } = useI18n()
 const analysis = useAnalysis()
 const navigation = useNavigation()
@@ -20,12 +20,13 @@ async function open(): Promise<void> {
 
 <template>
   <button
-    class="button quiet narrow"
+    class="button narrow"
+    :class="{ quiet: !hasWord }"
     type="button"
     :title="t('analysis.analyse')"
     :aria-label="t('analysis.analyseRun', { name: title })"
     @click="open"
   >
-    <Icon name="target" />
+    <Icon name="target" /><template v-if="hasWord">{{ t('analysis.analyse') }}</template>
   </button>
 </template>

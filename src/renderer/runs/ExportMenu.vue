@@ -10,15 +10,20 @@ import { useI18n } from 'vue-i18n'
 import { exportFormats, useRunExport } from './use-run-export.ts'
 import Icon from '../kit/Icon.vue'
 
-const { id } = defineProps<{ id: string }>()
+const { id, hasWord = false } = defineProps<{ id: string; hasWord?: boolean }>()
 const { t } = useI18n()
 const take = useRunExport()
 </script>
 
 <template>
   <DropdownMenuRoot :modal="false">
-    <DropdownMenuTrigger class="button quiet narrow" :title="t('runs.export')" :aria-label="t('runs.export')">
-      <Icon name="save" />
+    <DropdownMenuTrigger
+      class="button narrow"
+      :class="{ quiet: !hasWord }"
+      :title="t('runs.export')"
+      :aria-label="t('runs.export')"
+    >
+      <Icon name="save" /><template v-if="hasWord">{{ t('runs.export') }}</template>
     </DropdownMenuTrigger>
     <DropdownMenuPortal>
       <DropdownMenuContent class="menu" align="end" :side-offset="4">

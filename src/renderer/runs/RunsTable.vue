@@ -203,17 +203,17 @@ function labelsOf({ labels = [] }: RunSummary): SpokenLabel[] {
   width: 1ch;
 }
 
-.number {
+.number,
+.actions {
   text-align: right;
   white-space: nowrap;
+}
+
+.of-protocol {
+  min-width: 20ch;
 }
 
 .of-recorded {
-  white-space: nowrap;
-}
-
-.actions {
-  text-align: right;
   white-space: nowrap;
 }
 

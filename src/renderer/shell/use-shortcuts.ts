@@ -162,6 +162,8 @@ function search(event: KeyboardEvent): void {
 function isBusy(event: KeyboardEvent): boolean {
   const target = event.target
   if (!(target instanceof HTMLElement)) return false
+  // Nobody types into the time axis: it keeps its arrows, and letters act.
+  if (target.matches('input[type="range"]')) return event.key.length > 1
   if (target.closest('input, textarea, select, [role="menu"], [role="dialog"], [contenteditable]') !== null)
     return true
   return event.key === ' ' && target.closest('button, [role="tab"], summary, a') !== null

@@ -37,7 +37,10 @@ const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.
 <template>
   <div ref="frame" class="stage">
     <header class="head">
-      <StoryHead v-if="stage.face === 'story' && bench.mode !== 'empty'" class="told" />
+      <StoryHead
+        v-if="stage.face === 'story' && bench.mode !== 'empty' && bench.phase !== 'failed'"
+        class="told"
+      />
       <ToldLines v-else class="told" />
       <div v-if="faces.length > 1" class="faces segments" role="radiogroup" :aria-label="t('stage.faces')">
         <button
@@ -71,25 +74,55 @@ const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.
 }
 
 .head {
-  display: flex;
+  display: grid;
   flex: none;
-  align-items: flex-start;
-  height: 68px;
+  grid-template: 42px minmax(26px, auto) / minmax(0, 1fr) auto auto;
 }
 
+/* The first line shares its row with the faces, the second one has the whole width. */
 .told {
-  flex: 1;
-  min-width: 0;
+  display: grid;
+  grid-area: 1 / 1 / -1 / -1;
+  grid-template: subgrid / subgrid;
 }
 
-.faces {
-  flex: none;
-  margin-top: 12px;
+.told > :deep(*) {
+  display: -webkit-box;
+  overflow: hidden;
+  margin: 0 16px;
+  line-height: 18px;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
 }
 
-.take {
-  flex: none;
-  margin: 12px 12px 0 4px;
+.told > :deep(strong) {
+  align-self: center;
+  margin-top: 6px;
+  font-size: var(--size-title);
+  font-weight: 600;
+}
+
+.told > :deep(span) {
+  grid-column: 1 / -1;
+  align-self: start;
+  -webkit-line-clamp: 1;
+}
+
+.told > :deep(span.whole) {
+  overflow-wrap: anywhere;
+  -webkit-line-clamp: 4;
+}
+
+.faces,
+.head > :deep(.take) {
+  grid-area: 1 / 2;
+  align-self: start;
+  margin-top: 10px;
+}
+
+.head > :deep(.take) {
+  grid-column: 3;
+  margin-inline: 4px 12px;
 }
 
 .shown {
@@ -108,19 +141,25 @@ const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.
   border-bottom: 1px solid var(--line);
 }
 
+@container (width < 800px) {
+  .told > :deep(strong) {
+    font-size: var(--size-text);
+  }
+}
+
 /* Beside the faces there is no room for a sentence. */
 @container (width < 620px) {
   .head {
-    flex-wrap: wrap;
-    justify-content: flex-end;
-    height: auto;
+    grid-template-rows: 38px 42px minmax(36px, auto);
   }
 
   .told {
-    flex: none;
-    order: 1;
-    width: 100%;
-    height: 68px;
+    grid-row-start: 2;
+  }
+
+  .told > :deep(:is(strong, span)) {
+    grid-column: 1 / -1;
+    -webkit-line-clamp: 2;
   }
 }
 

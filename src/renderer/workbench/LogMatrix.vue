@@ -206,6 +206,7 @@ watch(
 .id {
   flex: none;
   min-width: 25px;
+  padding-right: 5px;
   color: var(--text);
   font-size: var(--size-text);
   font-weight: 700;

@@ -28,7 +28,7 @@ const example = computed(() => known.value.find((purpose) => purpose !== 'reques
 <template>
   <div class="legend small">
     <span class="about" data-no-picture><slot /></span>
-    <span v-if="isStill">{{ t('topology.perSecond', { count: perSecond }) }}</span>
+    <span v-if="isStill && perSecond > 0">{{ t('topology.perSecond', { count: perSecond }) }}</span>
     <template v-else>
       <span v-if="oneOf > 1" class="soft">{{ t('topology.sampled', { count: oneOf }) }}</span>
       <button

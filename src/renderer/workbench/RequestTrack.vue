@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { refThrottled } from '@vueuse/core'
+import { refThrottled, useMediaQuery } from '@vueuse/core'
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { clientIds } from '../../core/model/identity.ts'
@@ -21,13 +21,15 @@ const nowUs = refThrottled(
   lookMs,
 )
 
-const rowsMax = 9
+/** In a low window the clients leave room for availability and promises below them. */
+const isLow = useMediaQuery('(height < 700px)')
+const rowsMax = computed(() => (isLow.value ? 4 : 9))
 /** Whoever waits longer than this notices. */
 const patienceUs = 200_000
 
 const clients = computed(() => clientIds(run.experiment.workload.clients))
-const isFolded = computed(() => clients.value.length > rowsMax)
-const rowPx = computed(() => (clients.value.length > 5 ? 9 : 11))
+const isFolded = computed(() => clients.value.length > rowsMax.value)
+const rowPx = computed(() => (isLow.value ? 7 : clients.value.length > 5 ? 9 : 11))
 const height = computed(() => (isFolded.value ? 28 : Math.max(18, clients.value.length * rowPx.value + 6)))
 
 /** Where a moment stands in a picture 1000 wide. */
@@ -88,7 +90,6 @@ const sentence = computed(() =>
 }
 
 .late {
-  stroke: var(--state-blocked);
   stroke-dasharray: 2 1.5;
   vector-effect: non-scaling-stroke;
 }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useSettings } from '../shell/settings.ts'
-import type { FaultBand } from './fault-bands.ts'
+import { together, type FaultBand } from './fault-bands.ts'
 import FaultTrack from './FaultTrack.vue'
 import LeaderTrack from './LeaderTrack.vue'
 import LineTrack from './LineTrack.vue'
@@ -44,7 +44,7 @@ const shownTracks = computed(() =>
 const windowUs = computed(() => run.measures?.series.windowUs ?? 1_000_000)
 /** What lasts from the first moment to the last would tint everything and tell nothing. */
 const tints = computed(() =>
-  bands
+  together(bands)
     .map((band) => ({ ...band, toUs: band.toUs ?? run.ranUs }))
     .filter(({ fromUs, toUs }) => toUs - fromUs < run.ranUs * 0.95 || run.phase !== 'done')
     .filter(({ fromUs, toUs }) => toUs > fromUs && view.isShown(fromUs, toUs)),

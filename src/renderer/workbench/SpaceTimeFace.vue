@@ -68,7 +68,7 @@ const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>
         v-for="lane in lanes"
         :key="lane.id"
         class="lane"
-        :class="{ tight: isTight }"
+        :class="{ tight: isTight, roomy: laneHeight(plot) >= 42 }"
         type="button"
         :style="{ ...lane.place, width: `${axisEdgesPx.left - 4}px` }"
         :title="lane.title"
@@ -166,6 +166,11 @@ const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>
 
 .role {
   font-weight: 600;
+}
+
+.roomy .role {
+  max-height: 26px;
+  white-space: normal;
 }
 
 .epoch {

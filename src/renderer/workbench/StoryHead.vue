@@ -15,44 +15,8 @@ const lines = computed(() =>
 </script>
 
 <template>
-  <div class="told" aria-live="polite" data-testid="story-head">
-    <strong class="headline" :title="headline">{{ headline }}</strong>
+  <div aria-live="polite" data-testid="story-head">
+    <strong :title="headline">{{ headline }}</strong>
     <span class="soft" :title="lines">{{ lines }}</span>
   </div>
 </template>
-
-<style scoped>
-.told {
-  display: flex;
-  flex: none;
-  flex-direction: column;
-  justify-content: center;
-  gap: 2px;
-  height: 68px;
-  padding: 0 16px;
-  container-type: inline-size;
-}
-
-.told > * {
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-
-.headline {
-  font-size: var(--size-title);
-  font-weight: 600;
-}
-
-/* The headline is worth two lines before it is cut. */
-@container (width < 360px) {
-  .headline {
-    display: -webkit-box;
-    font-size: var(--size-text);
-    line-height: 18px;
-    white-space: normal;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 2;
-  }
-}
-</style>

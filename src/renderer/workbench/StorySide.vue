@@ -133,8 +133,8 @@ const isRule = (check: string): boolean => bench.protocol !== null && isRuleOf(b
       <section v-if="bench.phase === 'done' && bench.runId !== null">
         <h3 class="part">{{ t('story.kept') }}</h3>
         <div class="acts">
-          <ExportMenu :id="bench.runId" />
-          <AnalyseButton :id="bench.runId" :title="titleOf(bench.experiment.name)" />
+          <ExportMenu :id="bench.runId" has-word />
+          <AnalyseButton :id="bench.runId" has-word :title="titleOf(bench.experiment.name)" />
           <button v-if="isOnWorkbench" class="button narrow" type="button" @click="note">
             {{ t('story.note') }}
           </button>

@@ -20,8 +20,8 @@ const session = useSession()
 /** Nobody can read faster, and what comes meanwhile is in the list of events. What to watch is always true. */
 const restMs = 1_500
 
-/** Why the run broke off. */
-const problem = computed(() => (bench.mode === 'session' ? (session.state?.problem ?? null) : null))
+/** Why the run broke off; a node that stops by itself is news like any other. */
+const problem = computed(() => (bench.phase === 'failed' ? (session.state?.problem ?? null) : null))
 const told = computed(() => {
   if (bench.mode === 'empty' || bench.protocol === null || bench.nodes.length === 0) return null
   const story = bench.story.slice(0, indexAfter(bench.story, bench.nowUs))
@@ -69,44 +69,20 @@ onBeforeUnmount(() => clearTimeout(waiting))
 </script>
 
 <template>
-  <div class="told" aria-live="polite">
+  <div aria-live="polite">
     <template v-if="problem !== null">
-      <strong class="happened">{{ t('told.failed') }}</strong>
-      <span class="soft" :title="problem">{{ problem }}</span>
+      <strong>{{ t('told.failed') }}</strong>
+      <span class="soft whole">{{ problem }}</span>
     </template>
     <template v-else-if="told !== null">
-      <strong class="happened">{{ happened }}</strong>
-      <span class="soft">{{ advice }}</span>
+      <strong>{{ happened }}</strong>
+      <span class="soft" :title="advice">{{ advice }}</span>
     </template>
     <template v-else>
-      <strong class="happened">{{
+      <strong>{{
         t(bench.mode === 'empty' ? 'told.ready' : 'told.starting', { count: bench.ids.length })
       }}</strong>
       <span v-if="bench.mode === 'empty'" class="soft">{{ t('told.press') }}</span>
     </template>
   </div>
 </template>
-
-<style scoped>
-.told {
-  display: flex;
-  flex: none;
-  flex-direction: column;
-  justify-content: center;
-  gap: 2px;
-  height: 68px;
-  padding: 0 16px;
-  background: var(--ground);
-}
-
-.told > * {
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-
-.happened {
-  font-size: var(--size-title);
-  font-weight: 600;
-}
-</style>
