@@ -18,7 +18,7 @@ import type {
   SessionState,
 } from '../../contract/session.ts'
 import { lab } from '../api/lab.ts'
-import { heardAfter } from './heard-messages.ts'
+import { heardAfter, type HeardMark } from './heard-messages.ts'
 import { joined } from './joined-events.ts'
 
 const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'paused', 'finishing']
@@ -43,7 +43,7 @@ export const useSession = defineStore('session', () => {
   /** Messages told before, of whose end more is known now. */
   const retold = shallowRef<readonly MessageMark[]>([])
   /** The newest sampled messages, newest last. */
-  const heard = shallowRef<readonly MessageMark[]>([])
+  const heard = shallowRef<readonly HeardMark[]>([])
   const isOn = computed(() => {
     const phase = state.value?.phase
     return phase !== undefined && phase !== 'done' && phase !== 'failed'

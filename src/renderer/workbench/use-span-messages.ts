@@ -1,10 +1,10 @@
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
-import type { MessageMark, MessageSample } from '../../contract/session.ts'
-import { thinned } from '../../core/base/thinned.ts'
+import type { MessageSample } from '../../contract/session.ts'
 import { lab } from '../api/lab.ts'
 import { newest } from '../kit/newest.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useBench } from './bench.ts'
+import { heardWithin } from './heard-messages.ts'
 import { useSession } from './session.ts'
 import { useTimeView, type Span } from './time-view.ts'
 
@@ -45,7 +45,7 @@ export function useSpanMessages(): ComputedRef<MessageSample> {
     { immediate: true },
   )
   return computed(() => {
-    if (runId.value === null) return heardWithin(session.heard, view.span)
+    if (runId.value === null) return heardWithin(session.heard, view.span, shownMax)
     return answer.value?.runId === runId.value ? answer.value : { sample: [], of: 0 }
   })
 }
@@ -56,9 +56,4 @@ function isKnown(answer: Answer | null, id: string, { fromUs, untilUs }: Span): 
   const isWithin = answer.fromUs <= fromUs && answer.untilUs >= untilUs
   const isClose = untilUs - fromUs > (answer.untilUs - answer.fromUs) / 2
   return isWithin && (answer.of <= answer.sample.length || isClose)
-}
-
-function heardWithin(heard: readonly MessageMark[], { fromUs, untilUs }: Span): MessageSample {
-  const within = heard.filter(({ sentUs, endUs }) => sentUs <= untilUs && (endUs ?? Infinity) >= fromUs)
-  return { sample: thinned(within, shownMax), of: within.length }
 }
