@@ -125,6 +125,8 @@ export interface LabApi {
   'runs.window'(id: string, question: WindowQuestion): Promise<EventWindow>
   /** What the nodes held. The first time it takes a while: a minute of a busy cluster some ten seconds. */
   'runs.moment'(id: string, timeUs: number): Promise<RunMoment>
+  /** For how many keys nodes that are up held different values, at each of these moments. */
+  'runs.copies'(id: string, timesUs: readonly number[]): Promise<readonly number[]>
   /** Back to a request, a timer or a fault, and on. `seq`: of the event; that of a message's sending is in its mark. */
   'runs.causes'(id: string, seq: number): Promise<RunCauses>
   /** Goes on from that moment with something changed, and keeps the new run. `runs.cancel` stops it. */

@@ -25,6 +25,7 @@ const channelTable: { readonly [C in Channel]: true } = {
   'runs.open': true,
   'runs.window': true,
   'runs.moment': true,
+  'runs.copies': true,
   'runs.causes': true,
   'runs.branch': true,
   'runs.shrink': true,

@@ -96,6 +96,8 @@ function runsApi(
     'runs.window': (id, question) => call('window', id, question),
     'runs.moment': async (id, timeUs) =>
       (await bench.soFar(id)?.('moment', timeUs)) ?? call('moment', id, timeUs),
+    'runs.copies': async (id, timesUs) =>
+      (await bench.soFar(id)?.('copies', timesUs)) ?? call('copies', id, timesUs),
     'runs.causes': async (id, seq) => (await bench.soFar(id)?.('causes', seq)) ?? call('causes', id, seq),
     'runs.branch': (id, atUs, change) => call('branch', id, atUs, change),
     'runs.shrink': (id) => call('shrink', id),

@@ -106,6 +106,10 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
     ['id', id],
     ['timeUs', numberWithin(0, Number.MAX_SAFE_INTEGER)],
   ],
+  'runs.copies': [
+    ['id', id],
+    ['timesUs', list(numberWithin(0, Number.MAX_SAFE_INTEGER), 100)],
+  ],
   'runs.causes': [
     ['id', id],
     ['seq', wholeNumber(1, Number.MAX_SAFE_INTEGER)],

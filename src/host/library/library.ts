@@ -153,6 +153,10 @@ export class Library {
     return this.#moments.at(this.#path(id), timeUs)
   }
 
+  copies(id: string, timesUs: readonly number[]): Promise<readonly number[]> {
+    return this.#moments.copies(this.#path(id), timesUs)
+  }
+
   causes(id: string, seq: number): Promise<RunCauses> {
     return this.#moments.causes(this.#path(id), seq)
   }

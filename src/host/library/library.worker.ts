@@ -24,6 +24,7 @@ const calls = {
   open: (id: string) => library.open(id),
   window: (...given: Given<'window'>) => library.window(...given),
   moment: (id: string, timeUs: number) => library.moment(id, timeUs),
+  copies: (id: string, timesUs: readonly number[]) => library.copies(id, timesUs),
   causes: (id: string, seq: number) => library.causes(id, seq),
   branch: (...given: Given<'branch'>) => library.branch(...given),
   turningPoints: (id: string) => library.turningPoints(id),

@@ -1,6 +1,7 @@
 import { Refusal } from '../../contract/refusal.ts'
 import type { MomentNode, RunCauses, RunMoment } from '../../contract/run.ts'
 import type { TablePage } from '../../contract/session.ts'
+import { differingKeys } from '../../core/measure/differing-keys.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { Restepper } from '../../core/restep/restepper.ts'
 import type { SteppedNode } from '../../core/restep/stepped-node.ts'
@@ -40,13 +41,23 @@ export class MomentDesk {
 
   at(path: string, timeUs: number): Promise<RunMoment> {
     return this.#inTurn(path, async (opened) => {
-      const { written, states, stepper: from, giveUp } = opened
-      const stepper = await steppedRun(written(), timeUs, { states, from, signal: giveUp.signal })
-      opened.stepper = stepper
+      const stepper = await stepTo(opened, timeUs)
       return {
         atUs: timeUs,
         nodes: [...stepper.nodes].map(([node, stepped]) => momentNode(node, stepped)),
       }
+    })
+  }
+
+  /** For how many keys the copies differ at each of these moments. */
+  copies(path: string, timesUs: readonly number[]): Promise<readonly number[]> {
+    return this.#inTurn(path, async (opened) => {
+      const counts: number[] = []
+      for (const timeUs of timesUs) {
+        const { nodes } = await stepTo(opened, timeUs)
+        counts.push(differingKeys([...nodes.values()].map((node) => node.view()?.store ?? {})))
+      }
+      return counts
     })
   }
 
@@ -88,6 +99,11 @@ export function fileDesk(labFolder: string): MomentDesk {
     const file = openRunFile(path, 'trusting')
     return { written: () => file, states: new KeptStates(file, path, labFolder), close: () => file.close() }
   })
+}
+
+async function stepTo(opened: Opened, timeUs: number): Promise<Restepper> {
+  const { written, states, stepper: from, giveUp } = opened
+  return (opened.stepper = await steppedRun(written(), timeUs, { states, from, signal: giveUp.signal }))
 }
 
 function momentNode(node: string, stepped: SteppedNode): MomentNode {

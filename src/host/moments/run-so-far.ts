@@ -8,6 +8,7 @@ import type { WrittenRun } from './stepped-run.ts'
 /** What can be asked of the past of a run that goes on. Null: it has ended meanwhile, and the library knows. */
 export type RunSoFar = {
   readonly moment: (timeUs: number) => Promise<RunMoment | null>
+  readonly copies: (timesUs: readonly number[]) => Promise<readonly number[] | null>
   readonly causes: (seq: number) => Promise<RunCauses | null>
   readonly messages: (question: MessageQuestion) => Promise<MessageSample | null>
 }
@@ -32,6 +33,7 @@ export function runSoFar(writer: Writer): RunSoFar {
   }
   return {
     moment: (timeUs) => unlessKept(() => desk.at(writer.path, timeUs)),
+    copies: (timesUs) => unlessKept(() => desk.copies(writer.path, timesUs)),
     causes: (seq) => unlessKept(() => desk.causes(writer.path, seq)),
     messages: (question) => unlessKept(() => messageMarks(writer.written(), question)),
   }

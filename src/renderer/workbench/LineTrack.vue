@@ -42,6 +42,7 @@ const readouts = computed(() =>
       </template>
     </svg>
     <span v-if="drawn.top !== null" class="top mono">{{ drawn.top }}</span>
+    <div class="over"><slot /></div>
   </figure>
 </template>
 
@@ -54,6 +55,11 @@ const readouts = computed(() =>
   fill: none;
   stroke-width: 1.5;
   vector-effect: non-scaling-stroke;
+}
+
+.over {
+  position: absolute;
+  inset: 0 16px 0 104px;
 }
 
 .top {

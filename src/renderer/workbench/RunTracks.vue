@@ -1,6 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { durationText } from '../kit/time-text.ts'
 import { useSettings } from '../shell/settings.ts'
+import CopiesTrack from './CopiesTrack.vue'
 import { together, type FaultBand } from './fault-bands.ts'
 import FaultTrack from './FaultTrack.vue'
 import LeaderTrack from './LeaderTrack.vue'
@@ -28,6 +31,7 @@ const {
 }>()
 /** A promise that broke was pressed. */
 const emit = defineEmits<{ evidence: [atUs: number, check: string] }>()
+const { t } = useI18n()
 const settings = useSettings()
 const view = useTimeView()
 const odds = useOdds()
@@ -42,6 +46,18 @@ const shownTracks = computed(() =>
   tracks.value.filter(({ id }) => id === 'availability' || settings.remembered(`track.${id}`, false)),
 )
 const windowUs = computed(() => run.measures?.series.windowUs ?? 1_000_000)
+/** Of the axis: a shorter time without service has no room for its length. */
+const outageShareMin = 0.03
+const outages = computed(() =>
+  (run.measures?.downtimes ?? [])
+    .filter(({ fromUs, untilUs }) => view.isShown(fromUs, untilUs))
+    .filter(({ fromUs, untilUs }) => view.shareOf(untilUs) - view.shareOf(fromUs) >= outageShareMin)
+    .map(({ fromUs, untilUs }) => ({
+      fromUs,
+      box: view.boxOf(fromUs, untilUs),
+      time: durationText(untilUs - fromUs),
+    })),
+)
 /** What lasts from the first moment to the last would tint everything and tell nothing. */
 const tints = computed(() =>
   together(bands)
@@ -72,8 +88,26 @@ const tints = computed(() =>
       :window-us="windowUs"
       :span="view.span"
       :at-us="readUs"
-    />
+    >
+      <template v-if="track.id === 'availability'">
+        <span
+          v-for="{ fromUs, box, time } in outages"
+          :key="fromUs"
+          class="outage small"
+          :style="box"
+          :title="t('tracks.outage', { time })"
+          >{{ time }}</span
+        >
+      </template>
+    </LineTrack>
     <PromiseTrack :run="run" @open="(atUs, check) => emit('evidence', atUs, check)" />
+    <CopiesTrack
+      v-if="settings.remembered('track.copies', false)"
+      :key="`${run.runId} ${windowUs}`"
+      :run="run"
+      :window-us="windowUs"
+      :at-us="readUs"
+    />
     <OddsTrack v-if="odds.known !== null && odds.known.runId === run.runId" :curve="odds.known.curve" />
   </div>
 </template>
@@ -81,6 +115,14 @@ const tints = computed(() =>
 <style scoped>
 .tracks {
   position: relative;
+}
+
+.outage {
+  position: absolute;
+  display: flex;
+  justify-content: center;
+  line-height: 16px;
+  white-space: nowrap;
 }
 
 .tints {

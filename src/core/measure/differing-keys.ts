@@ -1,0 +1,13 @@
+import { canonicalJson } from '../base/canonical-json.ts'
+import type { NodeView } from '../model/node-view.ts'
+
+/**
+ * How far copies differ: the number of keys for which two nodes hold different values. A node without the key has no say,
+ * for in many systems it is not meant to have it.
+ */
+export function differingKeys(stores: readonly NodeView['store'][]): number {
+  const values = new Map<string, Set<string>>()
+  for (const [key, value] of stores.flatMap((store) => Object.entries(store)))
+    values.set(key, (values.get(key) ?? new Set<string>()).add(canonicalJson(value)))
+  return [...values.values()].filter(({ size }) => size > 1).length
+}

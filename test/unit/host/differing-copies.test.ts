@@ -1,0 +1,22 @@
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { temporaryFolder } from '../../../src/ground/node/folders.ts'
+import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
+import { fileDesk } from '../../../src/host/moments/moment-desk.ts'
+import { writeRunFile } from '../../../src/host/recording/run-file.ts'
+import { parseExperiment } from '../../../src/host/shipped/experiment-text.ts'
+
+test('the copy of a node that is cut off differs, until it has caught up', async () => {
+  const folder = temporaryFolder()
+  const desk = fileDesk(folder.path)
+  onTestFinished(() => {
+    desk.close()
+    folder.remove()
+  })
+  const faults = [{ kind: 'partition', shape: 'isolate', target: 'n3', atMs: 1000, untilMs: 3000 }]
+  const experiment = { protocol: 'raft', nodes: 3, driver: 'simulated', durationSeconds: 4, faults }
+  const run = await runExperiment(parseExperiment(JSON.stringify({ name: 'cut', ...experiment })))
+  const path = join(folder.path, 'run.faultline')
+  writeRunFile(path, run)
+  expect(await desk.copies(path, [0, 2_900_000, run.durationUs])).toEqual([0, 1, 0])
+})
