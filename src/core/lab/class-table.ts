@@ -5,15 +5,14 @@ import type { ClassQuestion, HandInGrade } from './hand-in.ts'
 /** The same hand-ins, each with what only a look at all of them shows: runs that are in several, and people who handed in twice. */
 export function comparedGrades(grades: readonly HandInGrade[]): HandInGrade[] {
   const runs = grouped(grades.flatMap((grade) => runMarks(grade).map((mark) => [mark, grade] as const)))
-  const people = grouped(grades.map((grade) => [nameOf(grade), grade] as const))
+  const newest = newestOfEach(grades)
   return grades.map((grade) => {
     const others = new Set(runMarks(grade).flatMap((mark) => runs.get(mark)!))
     const copied = [...others]
       .filter((other) => nameOf(other) !== nameOf(grade))
       .map((other) => sentence('lab.hand-in.copied', { file: other.file }))
-    const newer = people.get(nameOf(grade))!.find((other) => other.madeAt > grade.madeAt)
-    const replaced: Sentence[] =
-      newer === undefined ? [] : [sentence('lab.hand-in.newer', { file: newer.file })]
+    const newer = newest.get(nameOf(grade))!
+    const replaced: Sentence[] = newer === grade ? [] : [sentence('lab.hand-in.newer', { file: newer.file })]
     return { ...grade, remarks: [...grade.remarks, ...copied, ...replaced] }
   })
 }
@@ -34,6 +33,12 @@ function nameOf({ student, lab }: HandInGrade): string {
   return `${lab} ${student.trim().toLowerCase()}`
 }
 
+/** Of files that were made at the same moment, as two copies of one are, the last counts. */
+function newestOfEach(grades: readonly HandInGrade[]): Map<string, HandInGrade> {
+  const inOrder = grades.toSorted((a, b) => Number(a.madeAt > b.madeAt) - Number(a.madeAt < b.madeAt))
+  return new Map(inOrder.map((grade) => [nameOf(grade), grade]))
+}
+
 function grouped<T>(pairs: readonly (readonly [string, T])[]): Map<string, T[]> {
   const groups = new Map<string, T[]>()
   for (const [name, value] of pairs) groups.set(name, [...(groups.get(name) ?? []), value])
@@ -43,7 +48,7 @@ function grouped<T>(pairs: readonly (readonly [string, T])[]): Map<string, T[]> 
 /** What the class believed before the lab told them anything: the question that most got wrong first. */
 export function classQuestions(grades: readonly HandInGrade[]): ClassQuestion[] {
   const given = grouped(
-    grades.flatMap(({ lab, steps }) =>
+    [...newestOfEach(grades).values()].flatMap(({ lab, steps }) =>
       steps.flatMap((step) => {
         const first = step.answer?.first ?? null
         return first === null ? [] : [[`${lab} ${step.step}`, { lab, step, first }] as const]

@@ -182,6 +182,20 @@ describe('a class hands in', () => {
   })
 })
 
+test('whoever hands in twice has copied from nobody, and is counted once', async () => {
+  const text = await learner('Ida', 1400, right)
+  const { grades, questions } = await gradeClass(
+    ['first', 'second'].map((file) => ({ file, read: () => text })),
+    labs,
+    {},
+  )
+  expect(grades.map(({ remarks }) => remarks.map((one) => speak(one, 'en')))).toEqual([
+    ['The same person handed in again: second.'],
+    [],
+  ])
+  expect(questions).toMatchObject([{ count: 1 }])
+})
+
 test('a run on real threads cannot be carried out again: it comes whole and is marked', async () => {
   const text = await learner('Ida', 1500, right, { driver: 'live' })
   const live = {
