@@ -7,6 +7,7 @@ import type { Card } from '../../core/protocol/contract.ts'
 import { hasAllWords, presetsFor, questionIds, type Question } from './preset-questions.ts'
 import { useNavigation } from '../shell/navigation.ts'
 import { useSpeech } from '../shell/use-speech.ts'
+import { useReplay } from '../workbench/replay.ts'
 import { useSelection } from '../workbench/selection.ts'
 import { useRunControl } from '../workbench/use-run-control.ts'
 import { usePresets } from './presets.ts'
@@ -79,8 +80,9 @@ function runFirst(): void {
 
 /** The settings come to the front, whatever stands on the bench. */
 async function setUp(): Promise<void> {
+  useReplay().close()
   navigation.go({ view: 'workbench' })
-  // The workbench opens with the events of its run.
+  // The workbench opens with the events of a run that goes on.
   await nextTick()
   useSelection().turnTo('experiment')
 }

@@ -40,9 +40,10 @@ const lanes = computed(() =>
   }),
 )
 /** The moment under the pointer, wherever along the axis that is. */
-const cursor = computed(() =>
-  selection.hoverUs === null ? null : { left: `${timeX(plot.value, selection.hoverUs)}px` },
-)
+const cursor = computed(() => {
+  const x = selection.hoverUs === null ? 0 : timeX(plot.value, selection.hoverUs)
+  return x < axisEdgesPx.left ? null : { left: `${x}px` }
+})
 const isLight = computed(() => bench.mode === 'replay' && bench.isLight)
 const isTight = computed(() => laneHeight(plot.value) < 32)
 const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>

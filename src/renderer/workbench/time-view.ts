@@ -29,7 +29,7 @@ export const useTimeView = defineStore('time-view', () => {
     (nowUs, beforeUs) => {
       const { fromUs, untilUs } = span.value
       const wasShown = beforeUs >= fromUs && beforeUs <= untilUs
-      if (axis.isWhole.value || !wasShown || nowUs <= untilUs) return
+      if (axis.isWhole.value || !wasShown || (nowUs >= fromUs && nowUs <= untilUs)) return
       const from = nowUs - lengthUs.value / 2
       axis.show({ from, to: from + lengthUs.value })
     },

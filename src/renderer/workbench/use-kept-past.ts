@@ -4,6 +4,7 @@ import { useNavigation } from '../shell/navigation.ts'
 import { useBench } from './bench.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
+import { useTimeView } from './time-view.ts'
 import { usePlayhead } from './use-playhead.ts'
 
 interface KeptPast {
@@ -18,6 +19,7 @@ export function useKeptPast(): KeptPast {
   const session = useSession()
   const selection = useSelection()
   const navigation = useNavigation()
+  const view = useTimeView()
   const goTo = usePlayhead()
 
   // The end of a lab's run is the learner's answer: nothing gives it on the side.
@@ -27,9 +29,11 @@ export function useKeptPast(): KeptPast {
   async function keep(): Promise<boolean> {
     const { pastUs } = bench
     if (pastUs !== null && canFinish()) {
+      const shown = view.window
       await session.finish()
       await until(() => session.isOn).toBe(false)
       await goTo(pastUs)
+      view.show(shown)
       selection.storyIsOpen = false
     }
     return bench.mode === 'replay'
