@@ -50,7 +50,7 @@ describe('The questions', () => {
     await slow.trigger('click')
     expect(shown(page)).toEqual(['pbft-slow-primary', 'paxos-duel'])
     await page.find('[aria-label="Back to all questions"]').trigger('click')
-    expect(page.findAll('[data-question]')).toHaveLength(8)
+    expect(page.findAll('[data-question]')).toHaveLength(9)
   })
 
   test('give way to a search by system, family or question; Enter runs the first hit', async () => {
@@ -68,6 +68,6 @@ describe('The questions', () => {
       expect.objectContaining({ name: 'leader-dies' }),
     ])
     await field.trigger('keydown', { key: 'Escape' })
-    expect(page.findAll('[data-question]')).toHaveLength(8)
+    expect(page.findAll('[data-question]')).toHaveLength(9)
   })
 })
