@@ -60,7 +60,7 @@ const share = computed(() => (percent.value === null ? '' : t('topology.share', 
 const treason = computed(() => (betrays ? t('topology.byzantine') : ''))
 const hint = computed(() => [treason.value, doubted.value].filter((part) => part !== '').join(', '))
 const label = computed(() =>
-  [id, role.value, epoch.value, treason.value, share.value, doubted.value]
+  [id, role.value, treason.value, fell.value || epoch.value, share.value, doubted.value]
     .filter((part) => part !== '')
     .join(', '),
 )
