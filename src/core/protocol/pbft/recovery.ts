@@ -210,11 +210,13 @@ export function onCheckpoint(state: PbftState, message: Checkpoint, nowUs: numbe
   const mine = volatile.checkpoints.filter((one) => one.from === from)
   const same = mine.find((one) => one.seq === seq)
   if (same !== undefined) {
-    if (same.digest !== digest) refuse(state, effects, message, 'conflict')
-    return
+    if (same.digest === digest) return
+    // A traitor's second word counts if it is the true one: the only proof that there is may rest on it.
+    if (digest !== durable.snapshots.get(seq)?.digest) return refuse(state, effects, message, 'conflict')
   }
   // A sender that claims ever more checkpoints pushes out only its own.
-  if (mine.length >= 4) volatile.checkpoints.splice(volatile.checkpoints.indexOf(mine[0]!), 1)
+  const replaced = same ?? (mine.length >= 4 ? mine[0] : undefined)
+  if (replaced !== undefined) volatile.checkpoints.splice(volatile.checkpoints.indexOf(replaced), 1)
   volatile.checkpoints.push(message)
   stabilise(state, seq, effects)
   orderWaiting(state, nowUs, effects)
