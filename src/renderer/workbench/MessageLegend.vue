@@ -85,4 +85,10 @@ const example = computed(() => known.value.find((purpose) => purpose !== 'reques
   color: var(--text-soft);
   text-overflow: ellipsis;
 }
+
+@media (width < 600px) {
+  .about {
+    flex-basis: 100%;
+  }
+}
 </style>

@@ -83,7 +83,9 @@ function onEllipse(
   const sines = at.map(Math.sin)
   const [up, down] = [Math.max(0.1, -Math.min(...sines)), Math.max(0.1, ...sines)]
   const ry = Math.max(20, (height - top - bottom) / (up + down))
-  const rx = Math.max(20, Math.min((width - 2 * marginPx.x) / 2, ry * (ids.length < crowded ? 2.2 : 4)))
+  // On a phone the words make do with less, or the nodes would touch.
+  const aside = Math.min(marginPx.x, 0.3 * width)
+  const rx = Math.max(20, Math.min(width / 2 - aside, ry * (ids.length < crowded ? 2.2 : 4)))
   const centre = { x: left + width / 2, y: top + ry * up }
   const places = new Map(
     at.map((angle, i): [NodeId, NodePlace] => {
