@@ -52,11 +52,12 @@ export function whatIfs(
     idea('lossy', [...later, { kind: 'loss', links: 'all', probability: 0.1, ...from(atMs) }]),
   ]
   const victim = card.leaderless === true ? nodeIds(experiment.nodes)[0]! : 'leader'
-  if (struck === undefined) {
+  const isAlone = experiment.nodes === 1
+  if (struck === undefined || isAlone) {
     const apart = { kind: 'partition', shape: 'isolate', target: victim, ...from(atMs) } as const
     return [
       idea('dead', [...later, { kind: 'crash', target: victim, ...from(atMs) }], victim),
-      idea('apart', [...later, apart], victim),
+      ...(isAlone ? [] : [idea('apart', [...later, apart], victim)]),
       ...everywhere,
     ]
   }
