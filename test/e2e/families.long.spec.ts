@@ -8,7 +8,7 @@ test('Every question opens on the start view, and its first situation runs witho
 }) => {
   const bench = new Workbench(app)
   const questions = app.locator('[data-question]')
-  await expect(questions).toHaveCount(8)
+  await expect(questions).toHaveCount(9)
   const ids = await questions.evaluateAll((all) => all.map((one) => one.getAttribute('data-question')))
   let lastRun = 'none'
   for (const question of ids) {

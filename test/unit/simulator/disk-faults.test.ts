@@ -123,10 +123,7 @@ describe('damage', () => {
     '%s without checks, with checksums, a ledger, a mirror, and both of these: %s',
     (kind, expected) => {
       const fates = protections.map((disk) => {
-        const [found] = of(
-          run({ kind, target: 'n1', share: 0.5 } as FaultAction, [crash], { disk }).trace,
-          'damaged',
-        )
+        const [found] = of(run({ kind, target: 'n1', share: 0.5 }, [crash], { disk }).trace, 'damaged')
         return (['unnoticed', 'marked', 'mended'] as const).filter((fate) => found![fate] > 0).join('+')
       })
       expect(fates.join(' ')).toBe(expected)
