@@ -25,10 +25,16 @@ export function realSpan({ rate }: ClockSetting, spanUs: number): number {
 
 /** An input with its times, when the monotonic clock shows `nowUs`. */
 export function timed(input: UntimedInput, clock: ClockSetting, nowUs: number): Input {
-  if (clock.wall === undefined) return { ...input, nowUs }
+  if (clock.wall === undefined) return at(input, nowUs)
   const { jumpedUs, offsetUs, strobeUs, flipUs } = clock.wall
   const flippedUs = flipUs > 0 && Math.floor(nowUs / flipUs) % 2 === 1 ? strobeUs : 0
   return { ...input, nowUs, wallUs: nowUs + jumpedUs + offsetUs + drifted(clock, nowUs) + flippedUs }
+}
+
+/** Most inputs are messages, and copying one member by member takes a fraction of the time of a spread. */
+function at(input: UntimedInput, nowUs: number): Input {
+  if (input.kind === 'received') return { kind: input.kind, from: input.from, message: input.message, nowUs }
+  return { ...input, nowUs }
 }
 
 /** The clocks from now on. A wall clock that drifts no more is set right. */
