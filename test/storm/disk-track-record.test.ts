@@ -5,6 +5,8 @@ import { report, runStorm, stormSetup } from './storm.ts'
 /** What storms with disks brought up in systems that do not repair. `faultline storm sharding 16 --disks` replays one. */
 it.each([
   ['sharding', 16, 'H2 compared with a configuration that had never reached the disk'],
+  ['three-phase-commit', 1808, 'T-Conserve took a transfer for the reading whose name it had inherited'],
+  ['three-phase-commit', 3062, 'service was asked for after a total failure that left one dead'],
   ['multi-primary', 4, 'the storm damaged the only copy of an acknowledged element'],
 ])('%s, seed %i: %s', (id, seed) => {
   const setup = stormSetup(protocolOf(id), seed, null, { disks: true })

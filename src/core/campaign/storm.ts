@@ -148,7 +148,8 @@ export function runStorm(setup: SimulationSetup, { whole = false } = {}): StormO
   const operations = { ok: 0, fail: 0, info: 0 }
   const found = (finding: Finding): void => void findings.push(finding)
   const invariants = watchInvariants(check, found)
-  const { waits = [] } = protocol.faultModel
+  const isAnybodyLost = setup.faults.some((fault) => fault.untilMs === null || isDamaging(fault))
+  const waits = isAnybodyLost ? (protocol.faultModel.waits ?? []) : []
   const quietUs = quietAfter(setup)
   let service = quietUs === 0 ? serviceAfter(setup) : null
   const watches = [

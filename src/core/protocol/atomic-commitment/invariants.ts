@@ -19,7 +19,8 @@ export function updates<N extends Note = CommitmentNote>(
   return (event) => {
     if (event.kind !== 'noted') return null
     const note = event.note as CommitmentNote
-    if (note.kind === 'began' && note.readOnly) readings.add(note.txid)
+    // A life that never reached the disk sent nothing, and the next one gives its names again.
+    if (note.kind === 'began') readings[note.readOnly ? 'add' : 'delete'](note.txid)
     return 'txid' in note && readings.has(note.txid) ? null : see(event, event.note as N)
   }
 }

@@ -75,6 +75,8 @@ export const threePhaseCommitCard: Card = {
       Number(config['silenceTimeoutMs']) +
       Number(config['voteTimeoutMs']) +
       2 * Number(config['responseTimeoutMs']),
+    // After a total failure everybody must be back (NBC-10), and until then its locks are held.
+    waits: ['three-phase-commit.trouble.recovering'],
     quorum: 'every site that operates',
     beyond: ['partition', 'pause', 'loss', 'delay', 'reorder', 'wipe', 'clock', 'byzantine'],
   },
