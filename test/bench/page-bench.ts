@@ -13,7 +13,7 @@ type Tell = (figure: Figure) => void
 
 const eventCount = 1_000_000
 const smooth = { is: 'above', value: 30 } as const
-const screens = ['Workbench', 'Runs', 'Analysis', 'Labs', 'Settings']
+const screens = ['Workbench', 'Runs', 'Analysis', 'Course', 'Settings']
 
 /** What the page costs: pictures a second in a long run and a busy one, a bench that is done, and the code of each screen. */
 export async function pageBench(tell: Tell): Promise<void> {
