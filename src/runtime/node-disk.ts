@@ -12,8 +12,11 @@ import type { GatedWrite } from '../core/node/gate.ts'
 /** The table of the lab's own, beside those of the protocol. */
 export const metaTable = 'faultline_meta'
 
-/** What the journal grows by. */
-const room = new Uint8Array(2 ** 20)
+/** The journal grows by 1 MiB, in pieces: Linux caches a large write as one unit, and goes through all of it at each sync. */
+const room = { piece: new Uint8Array(2 ** 14), pieces: 64 }
+
+/** Once a file was asked for its size, Linux (6.13 on) gives the next write an exact time, which its sync must write too. */
+const commitsBetweenLooks = 16
 
 interface TableStatements {
   readonly find: Database.Statement
@@ -38,6 +41,7 @@ export class NodeDisk {
   /** SQLite's write-ahead log. */
   readonly #journal: number
   #journalBytes = 0
+  #commits = 0
 
   /** `pagesMax`: how large the file may become, in pages of 4 KiB, null for no limit. Throws what SQLite throws. */
   constructor(file: string, spec: TableSpec, pagesMax: number | null) {
@@ -110,7 +114,7 @@ export class NodeDisk {
       if (this.#database.inTransaction) this.#database.exec('ROLLBACK')
       throw error
     }
-    this.#makeRoom()
+    if (++this.#commits % commitsBetweenLooks === 0) this.#makeRoom()
     return !this.#database.inTransaction
   }
 
@@ -126,8 +130,9 @@ export class NodeDisk {
   #makeRoom(): void {
     const size = fileBytes(this.#journal)
     if (size === null || size === this.#journalBytes) return
+    this.#journalBytes = size
     try {
-      this.#journalBytes = size + writeSync(this.#journal, room)
+      for (let i = 0; i < room.pieces; i++) this.#journalBytes += writeSync(this.#journal, room.piece)
     } catch {
       // The machine's disk is full: the journal grows by each commit, as long as there is room for one.
     }
