@@ -1,18 +1,19 @@
 import type { Address, NodeId } from '../core/model/identity.ts'
+import type { Message } from '../core/model/message.ts'
 
-/** Messages that leave one thread for another together, over a direct port. */
-export interface Parcel {
-  readonly kind: 'parcel'
-  readonly thread: number
-  /** Which life of the sender posted it. */
-  readonly incarnation: number
-  /** Id of the first message; each further one's is `idStep` higher. */
-  readonly id: number
-  readonly idStep: number
-  /** The client of each message, with commas between, where the threads alone do not say it. */
-  readonly clients: string | null
-  /** The messages' JSON, with commas between: two long texts are much cheaper to post than many objects. */
-  readonly text: string
+/** Messages that leave one thread for another together, over a direct port. One text is much cheaper to post than objects. */
+export type Parcel = string
+
+/** Who posted a parcel in which life, and the client of each message where the threads alone do not say it. */
+type Label = readonly [thread: number, incarnation: number, firstId: number, clients: readonly Address[]]
+
+/** `texts`: the JSON of each message. */
+export function packed(label: Label, texts: readonly string[]): Parcel {
+  return `[${JSON.stringify(label)},[${texts.join()}]]`
+}
+
+export function unpacked(parcel: Parcel): [Label, Message[]] {
+  return JSON.parse(parcel) as [Label, Message[]]
 }
 
 /** One message that travels alone: a fault rule touches its link and it passes the switch, or it is forged. */

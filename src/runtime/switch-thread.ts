@@ -9,7 +9,7 @@ import type { Message } from '../core/model/message.ts'
 import type { MailMoment } from '../core/simulator/moment.ts'
 import type { DropReason } from '../core/trace/event.ts'
 import { AddressBook } from './address-book.ts'
-import type { Letter, Mail } from './parcel.ts'
+import type { Letter, Mail, Parcel } from './parcel.ts'
 import { Recorder } from './recorder.ts'
 import { runClock } from './run-clock.ts'
 import { SharedState } from './shared-state.ts'
@@ -109,7 +109,7 @@ export class SwitchThread {
   #connect(thread: number, port: MessagePort): void {
     this.#ports.get(thread)?.close()
     this.#ports.set(thread, port)
-    port.on('message', (mail: Mail) => {
+    port.on('message', (mail: Exclude<Mail, Parcel>) => {
       if (mail.kind === 'letters') this.#turn(() => mail.letters.forEach((letter) => this.#route(letter)))
     })
   }

@@ -2,7 +2,7 @@ import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads'
 import type { Address, NodeId } from '../core/model/identity.ts'
 import type { Message } from '../core/model/message.ts'
 import type { AddressBook } from './address-book.ts'
-import type { Letter, Mail, Parcel } from './parcel.ts'
+import { packed, unpacked, type Letter, type Mail, type Parcel } from './parcel.ts'
 import type { Recorder } from './recorder.ts'
 import type { SharedState } from './shared-state.ts'
 
@@ -210,15 +210,9 @@ export class Wires {
 
   #parcel(thread: number, id: number, messages: readonly Outgoing[], isClientWire: boolean): Parcel {
     const toClients = thread === this.#setup.book.clientThread
-    return {
-      kind: 'parcel',
-      thread: this.#setup.thread,
-      incarnation: this.#setup.incarnation,
-      id,
-      idStep: this.#idStep,
-      clients: isClientWire ? messages.map(({ from, to }) => (toClients ? to : from)).join() : null,
-      text: messages.map(({ text }) => text).join(','),
-    }
+    const clients = isClientWire ? messages.map(({ from, to }) => (toClients ? to : from)) : []
+    const texts = messages.map(({ text }) => text)
+    return packed([this.#setup.thread, this.#setup.incarnation, id, clients], texts)
   }
 
   #sendToSelf(thread: number, messages: readonly Outgoing[], posts: (() => void)[]): void {
@@ -246,7 +240,7 @@ export class Wires {
   }
 
   #open(mail: Mail, arrivals: Arrival[]): void {
-    if (mail.kind === 'parcel') {
+    if (typeof mail === 'string') {
       this.#unpack(mail, arrivals)
       return
     }
@@ -262,14 +256,13 @@ export class Wires {
 
   #unpack(parcel: Parcel, arrivals: Arrival[]): void {
     const { book, thread } = this.#setup
-    const messages = JSON.parse(`[${parcel.text}]`) as Message[]
+    const [[sender, incarnation, firstId, clients], messages] = unpacked(parcel)
     const here = thread === book.clientThread ? null : book.nodeOf(thread)
-    const there = parcel.thread === book.clientThread ? null : book.nodeOf(parcel.thread)
-    const clients = parcel.clients?.split(',')
-    const fate = there === null ? 'delivered' : this.#fate(there, parcel.incarnation)
+    const there = sender === book.clientThread ? null : book.nodeOf(sender)
+    const fate = there === null ? 'delivered' : this.#fate(there, incarnation)
     for (let i = 0; i < messages.length; i++) {
-      const client = clients?.[i] ?? ''
-      const id = parcel.id + i * parcel.idStep
+      const client = clients[i] ?? ''
+      const id = firstId + i * this.#idStep
       arrivals.push({ id, from: there ?? client, to: here ?? client, message: messages[i]!, fate })
     }
   }

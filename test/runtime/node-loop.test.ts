@@ -7,7 +7,7 @@ import { AddressBook } from '../../src/runtime/address-book.ts'
 import { allocateRing, EventRingReader } from '../../src/runtime/event-ring.ts'
 import type { NodeDisk } from '../../src/runtime/node-disk.ts'
 import { NodeLoop } from '../../src/runtime/node-loop.ts'
-import type { Parcel } from '../../src/runtime/parcel.ts'
+import { packed, unpacked, type Parcel } from '../../src/runtime/parcel.ts'
 import { Recorder } from '../../src/runtime/recorder.ts'
 import { runClock } from '../../src/runtime/run-clock.ts'
 import { SharedState } from '../../src/runtime/shared-state.ts'
@@ -77,16 +77,7 @@ afterEach(() => {
 /** Sends a write to the node and lets it take its turns; gives the texts of its answers. */
 function write(seq = 1): Promise<string[]> {
   const request = { type: 'Request', seq, operation: { f: 'write', key: 'x', value: 1 } }
-  const parcel: Parcel = {
-    kind: 'parcel',
-    thread: 1,
-    incarnation: 1,
-    id: 1,
-    idStep: 4,
-    clients: 'c1',
-    text: JSON.stringify(request),
-  }
-  far.postMessage(parcel)
+  far.postMessage(packed([1, 1, 1, ['c1']], [JSON.stringify(request)]))
   return answers()
 }
 
@@ -94,7 +85,7 @@ async function answers(): Promise<string[]> {
   for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve))
   const texts: string[] = []
   for (let got = receiveMessageOnPort(far); got !== undefined; got = receiveMessageOnPort(far))
-    texts.push((got.message as Parcel).text)
+    texts.push(...unpacked(got.message as Parcel)[1].map((message) => JSON.stringify(message)))
   return texts
 }
 

@@ -99,7 +99,7 @@ test('a message whose link is in trouble goes to the switch, all others directly
   wires.send('c1', 'n1', hello)
   wires.send('c2', 'n1', hello)
   wires.flush()
-  expect(mailIn(far)).toMatchObject([{ kind: 'parcel', clients: 'c1' }])
+  expect(mailIn(far)).toEqual([expect.stringContaining('["c1"]')])
   expect(mailIn(viaSwitch)).toMatchObject([{ kind: 'letters', letters: [{ from: 'c2', to: 'n1' }] }])
   shared.setTroubled(new Set(), book)
   wires.send('c2', 'n1', hello)
