@@ -1,43 +1,62 @@
-import type { Figure } from './figure.ts'
-import { liveDetail, measureLive } from './live-measure.ts'
+import { numberText, quantile, rising, type Figure } from './figure.ts'
+import { liveDetail, measureLive, type LiveResult } from './live-measure.ts'
+import { withPostgres, type PostgresPeer } from './postgres-peer.ts'
+
+const accounts = 10_000
 
 /**
- * What PostgreSQL 15 gave on a quiet machine with two cores: transfers between two databases, PREPARE TRANSACTION in both
- * and then COMMIT PREPARED, by number of clients.
+ * `noted`: the transfers a second of PostgreSQL 15 on a quiet machine with two cores, for where none is installed.
+ * `seconds`: enough for ten thousand transfers; the first few thousand run on code that is not yet optimised.
  */
-const postgresPerSecond: ReadonlyMap<number, number> = new Map([
-  [1, 804],
-  [16, 2_112],
-  [64, 1_940],
-])
+const loads = [
+  { clients: 1, seconds: 15, noted: 804 },
+  { clients: 16, seconds: 4, noted: 2_112 },
+  { clients: 64, seconds: 4, noted: 1_940 },
+] as const
+
+/** Disks and shared machines change their pace by a third within a minute: both take turns, and the medians count. */
+const rounds = 3
+
+const bank = { nodes: 3, accounts, recording: 'light', ratePerSecond: null } as const
 
 /** Transfers a second over 10,000 accounts, where nobody waits for a lock. */
-export async function commitBench(tell: (figure: Figure) => void): Promise<void> {
-  for (const [clients, postgres] of postgresPerSecond) {
-    const wish = {
-      clients,
-      nodes: 3,
-      accounts: 10_000,
-      recording: 'light',
-      ratePerSecond: null,
-      seconds: 5,
-    } as const
-    // Both participants vote on every transfer, as both databases do.
-    const plain = await measureLive({ ...wish, protocol: 'two-phase-commit', config: { enlist: 'all' } })
-    tell({
-      name: `two-phase-commit, 2 participants, ${clients} clients`,
-      value: plain.perSecond,
-      unit: 'transfers/s',
-      limit: { is: 'above', value: postgres },
-      detail: `${liveDetail(plain)}; PostgreSQL 15 over two databases: ${postgres}`,
-    })
-    const sharded = await measureLive({ ...wish, protocol: 'sharded-commit' })
-    tell({
-      name: `sharded-commit, 3 nodes, ${clients} clients`,
-      value: sharded.perSecond,
-      unit: 'transfers/s',
-      limit: null,
-      detail: liveDetail(sharded),
-    })
+export function commitBench(tell: (figure: Figure) => void): Promise<void> {
+  return withPostgres(accounts, async (postgres) => {
+    for (const load of loads) {
+      const { clients } = load
+      tell(await besidePostgres(load, postgres))
+      const sharded = await measureLive({ ...bank, clients, seconds: 5, protocol: 'sharded-commit' })
+      tell({
+        name: `sharded-commit, 3 nodes, ${clients} clients`,
+        value: sharded.perSecond,
+        unit: 'transfers/s',
+        limit: null,
+        detail: liveDetail(sharded),
+      })
+    }
+  })
+}
+
+async function besidePostgres(
+  { clients, seconds, noted }: (typeof loads)[number],
+  postgres: PostgresPeer | null,
+): Promise<Figure> {
+  // Both participants vote on every transfer, as both databases do.
+  const setup = { ...bank, clients, seconds, protocol: 'two-phase-commit', config: { enlist: 'all' } }
+  const ours: LiveResult[] = []
+  const theirs: number[] = []
+  for (let round = 0; round < rounds; round++) {
+    ours.push(await measureLive(setup))
+    theirs.push((await postgres?.transfersPerSecond(clients, seconds)) ?? noted)
+  }
+  const median = ours.toSorted((a, b) => a.perSecond - b.perSecond)[rounds >> 1]!
+  const pairs = ours.map(({ perSecond }, round) => `${numberText(perSecond)}:${numberText(theirs[round]!)}`)
+  const peer = postgres?.name ?? 'a noted figure (no PostgreSQL here)'
+  return {
+    name: `two-phase-commit, 2 participants, ${clients} clients`,
+    value: median.perSecond,
+    unit: 'transfers/s',
+    limit: { is: 'above', value: quantile(rising(theirs), 0.5) },
+    detail: `${liveDetail(median)}; against ${peer}: ${pairs.join(' ')}`,
   }
 }

@@ -12,7 +12,7 @@ export interface LiveResult {
 }
 
 /** The first leader is found and code is compiled in this time; it is not counted. */
-const warmUpUs = 1_000_000
+export const warmUpUs = 1_000_000
 
 /** `p50 0.42 ms, p99 1.90 ms, 120 us CPU each` */
 export function liveDetail({ latenciesMs, cpuUsPerOperation }: LiveResult): string {
