@@ -18,9 +18,15 @@ const room = { piece: new Uint8Array(2 ** 14), pieces: 64 }
 /** Once a file was asked for its size, Linux (6.13 on) gives the next write an exact time, which its sync must write too. */
 const commitsBetweenLooks = 16
 
+/** A statement costs as much as the row that it puts: so many puts in a row into one table share one. */
+const putsTogether = 8
+
+type Put = Extract<DurableWrite, { kind: 'put' }>
+
 interface TableStatements {
   readonly find: Database.Statement
   readonly put: Database.Statement
+  readonly putTogether: Database.Statement
   readonly delete: Database.Statement
   readonly deleteFrom: Database.Statement
   readonly deleteUpTo: Database.Statement
@@ -104,10 +110,11 @@ export class NodeDisk {
    * returned. Throws what SQLite throws (disk full, I/O error); then none of the writes has happened.
    */
   commit(waiting: readonly Pick<GatedWrite, 'writes'>[], version: number): boolean {
+    const writes: DurableWrite[] = []
+    for (const one of waiting) for (const write of one.writes) writes.push(write)
     try {
       if (!happened(this.#begin.run())) return false
-      for (const { writes } of waiting)
-        for (const write of writes) if (!happened(this.#carryOut(write, version))) return false
+      if (!this.#carryOutAll(writes, version)) return false
       if (!happened(this.#setVersion.run(version))) return false
       if (!happened(this.#commit.run())) return false
     } catch (error) {
@@ -138,11 +145,27 @@ export class NodeDisk {
     }
   }
 
-  #carryOut(write: DurableWrite, version: number): unknown {
-    const table = required(this.#tables.get(write.table), `The protocol declares no table ${write.table}.`)
+  #carryOutAll(writes: readonly DurableWrite[], version: number): boolean {
+    for (let at = 0; at < writes.length;) {
+      const first = writes[at]!
+      const table = required(this.#tables.get(first.table), `The protocol declares no table ${first.table}.`)
+      const next = writes.slice(at, at + putsTogether)
+      const isAlike = (write: DurableWrite): write is Put =>
+        write.kind === 'put' && write.table === first.table
+      const areTogether = next.length === putsTogether && next.every(isAlike)
+      const result = areTogether
+        ? putRows(table.putTogether, next, version)
+        : this.#carryOut(table, first, version)
+      if (!happened(result)) return false
+      at += areTogether ? putsTogether : 1
+    }
+    return true
+  }
+
+  #carryOut(table: TableStatements, write: DurableWrite, version: number): unknown {
     switch (write.kind) {
       case 'put':
-        return putRow(table.put, write, version)
+        return putRows(table.put, [write], version)
       case 'delete':
         return table.delete.run(write.key)
       case 'deleteFrom':
@@ -175,9 +198,13 @@ export function checksumOf(place: Row, text: string): number {
   return crc32(`${placeOf(place)} ${text}`)
 }
 
-function putRow(put: Database.Statement, write: DurableWrite & { kind: 'put' }, version: number): unknown {
-  const text = JSON.stringify(write.value)
-  return put.run(write.key, text, checksumOf(write, text), version)
+function putRows(insert: Database.Statement, puts: readonly Put[], version: number): unknown {
+  const values: Key[] = []
+  for (const put of puts) {
+    const text = JSON.stringify(put.value)
+    values.push(put.key, text, checksumOf(put, text), version)
+  }
+  return insert.run(...values)
 }
 
 /** Null in a thread that is being terminated. */
@@ -186,9 +213,12 @@ function fileBytes(file: number): number | null {
 }
 
 function statementsFor(database: Database.Database, table: string): TableStatements {
+  const insert = (rows: number): Database.Statement =>
+    database.prepare(`INSERT OR REPLACE INTO "${table}" VALUES ${Array(rows).fill('(?, ?, ?, ?)').join()}`)
   return {
     find: database.prepare(`SELECT 1 FROM "${table}" WHERE key = ?`),
-    put: database.prepare(`INSERT OR REPLACE INTO "${table}" VALUES (?, ?, ?, ?)`),
+    put: insert(1),
+    putTogether: insert(putsTogether),
     delete: database.prepare(`DELETE FROM "${table}" WHERE key = ?`),
     deleteFrom: database.prepare(`DELETE FROM "${table}" WHERE key >= ?`),
     deleteUpTo: database.prepare(`DELETE FROM "${table}" WHERE key <= ?`),

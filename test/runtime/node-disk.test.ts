@@ -1,0 +1,28 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { prng } from '../../src/core/base/prng.ts'
+import { applyWrite, type DurableWrite } from '../../src/core/model/durable.ts'
+import { NodeDisk } from '../../src/runtime/node-disk.ts'
+
+test('puts that share a statement keep their table and their order among all writes', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
+  const disk = new NodeDisk(join(folder, 'n1.db'), { log: 'index', other: 'index' }, null)
+  onTestFinished(() => {
+    disk.close()
+    rmSync(folder, { recursive: true })
+  })
+  const expected = new Map(['log', 'other'].map((table) => [table, new Map()]))
+  const chance = prng(1, 'writes')
+  for (let version = 1; version <= 60; version++) {
+    const writes = Array.from({ length: version }, (_, place): DurableWrite => {
+      const row = { table: chance.integer(0, 15) === 0 ? 'other' : 'log', key: chance.integer(0, 20) }
+      if (chance.integer(0, 15) === 0) return { kind: 'deleteFrom', ...row }
+      return { kind: 'put', ...row, value: [version, place] }
+    })
+    for (const write of writes) applyWrite(expected, write)
+    expect(disk.commit([{ writes: writes.slice(0, 3) }, { writes: writes.slice(3) }], version)).toBe(true)
+    expect(disk.load()).toEqual(expected)
+  }
+})
