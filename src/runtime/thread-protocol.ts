@@ -1,6 +1,5 @@
 import { assert } from '../core/base/assert.ts'
 import type { Protocol } from '../core/protocol/contract.ts'
-import { protocols } from '../core/protocol/registry.ts'
 import { withDetector } from '../core/protocol/with-detector.ts'
 import type { ProtocolName } from './thread-message.ts'
 
@@ -12,7 +11,9 @@ export async function threadProtocol(name: ProtocolName): Promise<Protocol> {
 
 async function bareProtocol({ id, module }: ProtocolName): Promise<Protocol> {
   if (module !== null) return ((await import(module)) as { protocol: Protocol }).protocol
-  const found = protocols.find((protocol) => protocol.id === id)
+  // Not through the registry: every life of every node would load all other protocols too.
+  const machine = (await import(`../core/protocol/${id}/machine.ts`)) as Record<string, Protocol>
+  const found = Object.values(machine).find((protocol) => protocol.id === id)
   assert(found !== undefined, `There is no protocol ${id}.`)
   return found
 }
