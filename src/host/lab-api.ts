@@ -10,6 +10,7 @@ import type { Histories } from './histories/histories.ts'
 import { modelCards } from './histories/history-result.ts'
 import type { HostOptions } from './host.ts'
 import { labsApi } from './labs/labs-api.ts'
+import { knownLabs } from './labs/labs.ts'
 import type { LibraryThread } from './library/library-thread.ts'
 import { readPresets } from './shipped/presets.ts'
 import { addresses, appVersion } from '#ground/shipped.ts'
@@ -50,7 +51,12 @@ export function labApi(
     ...runsApi(library, bench, uploads, options.pdf),
     ...historiesApi(histories),
     ...campaignsApi(campaigns, library),
-    ...labsApi(folder, warn, library, () => settings.get()),
+    ...labsApi(
+      folder,
+      () => knownLabs(folder.path, warn, presets),
+      library,
+      () => settings.get(),
+    ),
   }
 }
 

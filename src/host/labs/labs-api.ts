@@ -15,7 +15,7 @@ import { explained, withoutSecrets } from './lab-explanation.ts'
 import { isEvidence, judgedHistory } from './lab-history.ts'
 import { handIn } from './hand-in.ts'
 import { LabProgressStore } from './lab-progress.ts'
-import { findLab, isShipped, keepLab, knownLabs, stepOf } from './labs.ts'
+import { findLab, isShipped, keepLab, stepOf } from './labs.ts'
 
 type LabsPart = Pick<LabApi, Extract<keyof LabApi, `labs.${string}`>>
 type Teaching = 'labs.grade' | 'labs.openFile'
@@ -23,11 +23,11 @@ type Teaching = 'labs.grade' | 'labs.openFile'
 /** What the page may ask of the guided labs. */
 export function labsApi(
   { path, labs }: Pick<DataFolder, 'path' | 'labs'>,
-  warn: (sentence: string) => void,
+  read: () => readonly Lab[],
   library: LibraryThread,
   settings: () => Settings,
 ): LabsPart {
-  const shelf = new LabShelf(path, warn, settings)
+  const shelf = new LabShelf(path, read, settings)
   const progress = new LabProgressStore(labs)
   return { ...learnersApi(shelf, progress, library), ...teachersApi(shelf, progress, library) }
 }
@@ -35,15 +35,15 @@ export function labsApi(
 /** The labs that there are, as long as the app runs. */
 class LabShelf {
   readonly #dataFolder: string
-  readonly #warn: (sentence: string) => void
+  readonly #read: () => readonly Lab[]
   readonly #settings: () => Settings
   labs: readonly Lab[]
 
-  constructor(dataFolder: string, warn: (sentence: string) => void, settings: () => Settings) {
+  constructor(dataFolder: string, read: () => readonly Lab[], settings: () => Settings) {
     this.#dataFolder = dataFolder
-    this.#warn = warn
+    this.#read = read
     this.#settings = settings
-    this.labs = knownLabs(dataFolder, warn)
+    this.labs = read()
   }
 
   /** As whoever sits here takes it. */
@@ -61,7 +61,7 @@ class LabShelf {
 
   keep(text: string): Lab {
     const lab = keepLab(text, this.#dataFolder)
-    this.labs = knownLabs(this.#dataFolder, this.#warn)
+    this.labs = this.#read()
     return lab
   }
 }

@@ -26,8 +26,11 @@ const order: readonly string[] = course.flatMap(({ labs }) => labs)
  * The labs of a folder, one folder each, in the order of the course; others follow by name. One that is broken does not hide
  * the others: it goes to `refused` as a sentence.
  */
-export function readLabs(refused: (sentence: string) => void, folder = shippedFolder): Lab[] {
-  const presets = readPresets(refused)
+export function readLabs(
+  refused: (sentence: string) => void,
+  folder = shippedFolder,
+  presets = readPresets(refused),
+): Lab[] {
   return (isFolder(folder) ? namesIn(folder) : [])
     .map((name) => inside(folder, name, labFileName))
     .filter((path) => isThere(path))
@@ -43,9 +46,13 @@ export function readLabs(refused: (sentence: string) => void, folder = shippedFo
 }
 
 /** The labs of the app, and after them those that somebody put into the data folder. */
-export function knownLabs(dataFolder: string, refused: (sentence: string) => void): Lab[] {
-  const shipped = readLabs(refused)
-  const own = readLabs(refused, ownLabsFolder(dataFolder)).filter(({ id }) => {
+export function knownLabs(
+  dataFolder: string,
+  refused: (sentence: string) => void,
+  presets = readPresets(refused),
+): Lab[] {
+  const shipped = readLabs(refused, shippedFolder, presets)
+  const own = readLabs(refused, ownLabsFolder(dataFolder), presets).filter(({ id }) => {
     if (!isShipped(id)) return true
     refused(`${inside(ownLabsFolder(dataFolder), id)}: the app has a lab of that name, expected another id`)
     return false
