@@ -26,6 +26,8 @@ const follows = ref(true)
 /** Lines that were there when the newest one was last in sight. */
 const seenCount = ref(0)
 const rowPx = 24
+/** A hidden list does not scroll, and the virtualizer would try again with every picture for five seconds. */
+let isHidden = false
 
 const events = computed(() => {
   const node = selection.feedNode
@@ -111,6 +113,7 @@ async function showNewest(): Promise<void> {
 }
 
 function keepInSight(): void {
+  if (isHidden) return
   if (current.value >= 0) rows.value.scrollToIndex(current.value, { align: 'auto' })
   else if (follows.value && !bench.isPast) void showNewest()
 }
@@ -121,7 +124,10 @@ watch(
 )
 watch([current, () => (bench.isPast ? null : items.value.length)], keepInSight)
 // What opens above the list takes room from its end.
-useResizeObserver(list, keepInSight)
+useResizeObserver(list, ([seen]) => {
+  isHidden = seen?.contentRect.height === 0
+  keepInSight()
+})
 // Numbers of another run mean other events, and a new run is followed wherever the last one was left.
 watch(
   () => bench.runId,
