@@ -60,7 +60,7 @@ const arrows = computed(() =>
     const [a, b] = [from, to].map((id) => drawn.value.find((one) => one.id === id)?.place)
     if (a === undefined || b === undefined) return []
     const long = Math.hypot(b.x - a.x, b.y - a.y)
-    const { radius } = layout.value
+    const radius = layout.value.radius * layout.value.scale
     const { outline, colour } = messageLooks[purpose]
     const [start, stop] = [between(a, b, (radius + 3) / long), between(a, b, 1 - (radius + 11) / long)]
     return [{ start, stop, outline, colour: `var(--${colour})`, isAnswer }]
@@ -105,7 +105,11 @@ const words = computed(() => {
         :transform="`translate(${stop.x} ${stop.y}) scale(0.9)`"
       />
     </g>
-    <g v-for="{ id, look, colour, place } in drawn" :key="id" :transform="`translate(${place.x} ${place.y})`">
+    <g
+      v-for="{ id, look, colour, place } in drawn"
+      :key="id"
+      :transform="`translate(${place.x} ${place.y}) scale(${layout.scale})`"
+    >
       <circle class="node" :class="look" :r="layout.radius" :stroke="colour" />
       <path v-if="look === 'down'" class="sign" d="M-6-6L6 6M6-6L-6 6" :stroke="colour" />
       <path v-else-if="look === 'paused'" class="sign" d="M-4-6V6M4-6V6" :stroke="colour" />

@@ -11,6 +11,8 @@ export const valueHeight = 18
 export interface MiniLayout {
   readonly places: readonly Point[]
   readonly radius: number
+  /** Below 1 where neighbours would cover each other at their full size. */
+  readonly scale: number
 }
 
 /** So wide a node's role and epoch are, beside it, and so high above the first one. */
@@ -39,7 +41,8 @@ export function miniLayout(
       y: (height + above - below) / 2 + ry * Math.sin(angle),
     }
   })
-  return { places, radius }
+  const gaps = places.slice(1).map(({ x, y }, i) => Math.hypot(x - places[i]!.x, y - places[i]!.y))
+  return { places, radius, scale: Math.min(1, Math.min(...gaps) / (2 * radius + 2)) }
 }
 
 /** The point between two others at that share of the way. */
