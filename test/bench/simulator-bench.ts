@@ -8,28 +8,24 @@ import type { Figure } from './figure.ts'
 import { clientPolicyDefaults } from '../../src/core/workload/policy/client-policy.ts'
 
 const simulatedSeconds = 600
-const seeds = [1, 2, 3]
+const seeds = [1, 2, 3, 1, 2, 3, 1, 2, 3]
+const recordings = ['light', 'full'] as const
+
+type Result = Record<'steps' | 'events' | 'virtualSeconds' | 'cpuSeconds', number>
 
 /**
  * How fast virtual time runs: five Raft nodes under a storm with 20 client operations a second, on one core. Counted
  * by the CPU time of this process, so that neighbours on the machine do not matter.
  */
 export function simulatorBench(tell: (figure: Figure) => void): void {
-  for (const recording of ['light', 'full'] as const) run(recording, 0, simulatedSeconds)
+  for (const recording of recordings) run(recording, 0, simulatedSeconds)
+  // In turns, so that both meet the same moods of the machine.
+  const results = seeds.map((seed) => recordings.map((recording) => run(recording, seed, simulatedSeconds)))
   const rates = { light: 0, full: 0 }
-  for (const recording of ['light', 'full'] as const) {
-    let steps = 0
-    let virtualSeconds = 0
-    let events = 0
-    const from = process.cpuUsage()
-    for (const seed of seeds) {
-      const result = run(recording, seed, simulatedSeconds)
-      steps += result.steps
-      events += result.events
-      virtualSeconds += result.virtualSeconds
-    }
-    const { user, system } = process.cpuUsage(from)
-    const seconds = (user + system) / 1_000_000
+  for (const [place, recording] of recordings.entries()) {
+    const sum = (of: keyof Result): number => results.reduce((whole, pair) => whole + pair[place]![of], 0)
+    const [steps, events] = [sum('steps'), sum('events')]
+    const [virtualSeconds, seconds] = [sum('virtualSeconds'), sum('cpuSeconds')]
     rates[recording] = steps / seconds
     const name = `5-node Raft in a storm, ${recording} recording`
     tell({
@@ -56,11 +52,8 @@ export function simulatorBench(tell: (figure: Figure) => void): void {
   })
 }
 
-function run(
-  recording: Recording,
-  seed: number,
-  seconds: number,
-): { steps: number; virtualSeconds: number; events: number } {
+function run(recording: Recording, seed: number, seconds: number): Result {
+  const from = process.cpuUsage()
   const protocol = required(
     protocols.find(({ id }) => id === 'raft'),
     'There is no protocol raft.',
@@ -97,5 +90,7 @@ function run(
     () => events++,
   )
   simulation.run()
-  return { steps: simulation.stepCount, virtualSeconds: simulation.nowUs / 1_000_000, events }
+  const { user, system } = process.cpuUsage(from)
+  const cpuSeconds = (user + system) / 1_000_000
+  return { steps: simulation.stepCount, virtualSeconds: simulation.nowUs / 1_000_000, events, cpuSeconds }
 }
