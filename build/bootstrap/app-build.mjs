@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { announce, timeSince } from './announcement.mjs'
 import { fromRoot } from './repository.mjs'
 import { runTool } from './tool.mjs'
 
@@ -18,6 +19,16 @@ export async function build() {
   writeFileSync(stampPath, '')
   utimesSync(stampPath, startedAt, startedAt)
   return 0
+}
+
+/** Builds unless out/ is up to date; answers whether it is now. */
+export async function ensureBuilt() {
+  if (isBuilt()) return true
+  const startedAtMs = Date.now()
+  announce('building (once a change) ...')
+  const code = await build()
+  announce(code === 0 ? `built in ${timeSince(startedAtMs)}` : 'the build failed; its message stands above')
+  return code === 0
 }
 
 /** Builds the lab in a page into out/page/, which any web server gives out; answers the exit code. */

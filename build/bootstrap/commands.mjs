@@ -1,5 +1,5 @@
 import { announce } from './announcement.mjs'
-import { build, buildPage, isBuilt } from './app-build.mjs'
+import { build, buildPage, ensureBuilt } from './app-build.mjs'
 import { dev } from './app-dev.mjs'
 import { start } from './app-start.mjs'
 import { format, lint, types } from './source-checks.mjs'
@@ -19,17 +19,21 @@ export const commands = {
   lint,
   format,
   faultline,
-  bench: (args) => runSource('test/bench/index.ts', args),
+  bench,
 }
 
 /** The command line runs from source; only what it serves to a browser has to be built. */
 async function faultline(args) {
-  if (args[0] === 'serve' && !args.includes('--help') && !isBuilt()) {
-    announce('building (once) ...')
-    const built = await build()
-    if (built !== 0) return built
-  }
+  if (args[0] === 'serve' && !args.includes('--help') && !(await ensureBuilt())) return 1
   return runSource('src/cli/index.ts', args)
+}
+
+/** Some benches measure what is built, which must not be what an earlier change left there. */
+async function bench(args) {
+  if (!(await ensureBuilt())) return 1
+  const wantsPage = args.includes('page') || args.every((arg) => arg === '--json')
+  if (wantsPage && (await buildPage()) !== 0) return 1
+  return runSource('test/bench/index.ts', args)
 }
 
 /** Installers are made from a fresh build only. */

@@ -1,14 +1,11 @@
 import { spawn, type ChildProcess } from 'node:child_process'
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { required } from '../../src/core/base/assert.ts'
 
 const built = fileURLToPath(new URL('../../out/main/server.js', import.meta.url))
-/** Null where nobody has built the app. */
-export const builtLab = existsSync(built) ? built : null
-export const labSource = fileURLToPath(new URL('../../src/server/index.ts', import.meta.url))
 
 /** A lab in a process and on a data folder of its own. */
 export interface LabProcess {
@@ -21,11 +18,8 @@ export interface LabProcess {
 }
 
 /** `folder`: what it finds there; without one it finds nothing. */
-export function startLab(
-  entry: string,
-  folder = mkdtempSync(join(tmpdir(), 'faultline-bench-')),
-): LabProcess {
-  const lab = spawn(process.execPath, [entry, '--data', folder], { stdio: ['ignore', 'pipe', 'inherit'] })
+export function startLab(folder = mkdtempSync(join(tmpdir(), 'faultline-bench-'))): LabProcess {
+  const lab = spawn(process.execPath, [built, '--data', folder], { stdio: ['ignore', 'pipe', 'inherit'] })
   return {
     pid: lab.pid ?? 0,
     folder,

@@ -2,11 +2,10 @@ import { mkdirSync, mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium, type Page } from '@playwright/test'
-import { required } from '../../src/core/base/assert.ts'
 import { validExperiment } from '../../src/host/shipped/experiment-text.ts'
 import config from '../playwright.config.ts'
 import type { Figure } from './figure.ts'
-import { ask, builtLab, startLab } from './lab-process.ts'
+import { ask, startLab } from './lab-process.ts'
 import { writeLongRun } from './long-run.ts'
 
 type Tell = (figure: Figure) => void
@@ -17,11 +16,10 @@ const screens = ['Workbench', 'Runs', 'Analysis', 'Course', 'Settings']
 
 /** What the page costs: pictures a second in a long run and a busy one, a bench that is done, and the code of each screen. */
 export async function pageBench(tell: Tell): Promise<void> {
-  const entry = required(builtLab, 'The app is built: npm run build.')
   const folder = mkdtempSync(join(tmpdir(), 'faultline-page-'))
   mkdirSync(join(folder, 'runs'))
   writeLongRun(join(folder, 'begun'), join(folder, 'runs', 'long.faultline'), eventCount)
-  const lab = startLab(entry, folder)
+  const lab = startLab(folder)
   const browser = await chromium.launch(config.use?.launchOptions ?? {})
   try {
     const address = await lab.address

@@ -3,7 +3,7 @@ import { experimentDefaults, type Experiment } from '../../src/core/experiment/e
 import type { SessionFrame } from '../../src/contract/session.ts'
 import { workloadDefaults } from '../../src/core/workload/workload.ts'
 import { quantile, rising, type Figure } from './figure.ts'
-import { ask, builtLab, labSource, startLab } from './lab-process.ts'
+import { ask, startLab } from './lab-process.ts'
 
 const starts = 3
 /** The lab tells about 20 frames a second: some seconds of doing nothing before it is weighed. */
@@ -21,19 +21,17 @@ const experiment: Experiment = {
 
 /** From starting the built lab's process to the first leader of five live nodes, and what it weighs when idle. */
 export async function startBench(tell: (figure: Figure) => void): Promise<void> {
-  const entry = builtLab ?? labSource
-  const kind = entry === builtLab ? 'built' : 'from source'
   const results: StartResult[] = []
-  for (let i = 0; i < starts; i++) results.push(await startOnce(entry))
+  for (let i = 0; i < starts; i++) results.push(await startOnce())
   const median = (of: (result: StartResult) => number): number => quantile(rising(results.map(of)), 0.5)
   const ms = { unit: 'ms', limit: null, detail: '' }
   tell({
-    name: `lab process (${kind}) to address printed, median of ${starts}`,
+    name: `lab process (built) to address printed, median of ${starts}`,
     value: median((r) => r.addressMs),
     ...ms,
   })
   tell({
-    name: `lab process (${kind}) to first leader of 5 nodes`,
+    name: 'lab process (built) to first leader of 5 nodes',
     value: median((r) => r.leaderMs),
     ...ms,
     limit: { is: 'below', value: 3000 },
@@ -51,9 +49,9 @@ interface StartResult {
   readonly megabytes: number
 }
 
-async function startOnce(entry: string): Promise<StartResult> {
+async function startOnce(): Promise<StartResult> {
   const from = performance.now()
-  const lab = startLab(entry)
+  const lab = startLab()
   try {
     const address = await lab.address
     const addressMs = performance.now() - from
