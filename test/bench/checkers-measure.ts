@@ -7,6 +7,7 @@ import { HistoryReader } from '../../src/core/history/history-reader.ts'
 import type { RecordedHistory } from '../../src/core/history/recorded-history.ts'
 import type { Answer } from '../../src/core/model/verdict.ts'
 import { conformanceFiles, conformanceFolder } from '../unit/check/conformance/conformance-history.ts'
+import { takeWhole } from '../unit/sample.ts'
 import { checkerRows } from './checkers-rows.ts'
 import { quantile, rising } from './figure.ts'
 import { generatedHistory } from './generated-history.ts'
@@ -37,6 +38,7 @@ interface Sample {
 /** The first judging of a program that has just started is mostly the compiler's time; the middle one of several counts. */
 const repeats = { min: 3, max: 9, untilMs: 1500 }
 
+takeWhole()
 const row = checkerRows[Number(process.argv[2])]
 assert(row !== undefined, `There is no row ${process.argv[2]}.`)
 const cost = { histories: 0, operations: 0, cpuMs: 0, cpuMsSlowest: 0, ms: 0 }
