@@ -11,7 +11,7 @@ import { clusterAfter, clusterAt } from '../../core/trace/playback.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { injectionOf } from '../../core/trace/injection.ts'
 import type { NodeFrame } from '../../contract/session.ts'
-import { playedFrame } from './played-frame.ts'
+import { playedFrame, playedFrames } from './played-frame.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { useReplay } from './replay.ts'
 import { useSelection } from './selection.ts'
@@ -75,7 +75,7 @@ export const useBench = defineStore('bench', () => {
     return pastUs.value === null ? null : clusterAt(session.story, ids.value, pastUs.value)
   })
   const nodes = computed<readonly NodeFrame[]>(() => {
-    if (played.value !== null) return played.value.nodes.map((node) => playedFrame(node, protocol.value?.id))
+    if (played.value !== null) return playedFrames(played.value.nodes, protocol.value?.id)
     if (session.state === null) return []
     return phase.value === 'done' ? asItEnded() : session.nodes
   })

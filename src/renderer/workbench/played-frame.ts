@@ -18,7 +18,18 @@ export function playedPicture(
   protocol = '',
 ): { readonly nodes: readonly NodeFrame[]; readonly cut: ReadonlySet<Link> } {
   const told = faults.map((event) => ({ kind: event.faultKind, ...injectionOf(event) }))
-  return { nodes: nodes.map((node) => playedFrame(node, protocol)), cut: linkTroubles(told, ids).cut }
+  return { nodes: playedFrames(nodes, protocol), cut: linkTroubles(told, ids).cut }
+}
+
+/** A follower goes into a later epoch without taking another role: once there is one, its own is not known any more. */
+export function playedFrames(nodes: readonly PlayedNode[], protocol = ''): NodeFrame[] {
+  const latest = Math.max(...nodes.map(({ role }) => role?.epoch ?? 0))
+  return nodes.map((node) => {
+    const frame = playedFrame(node, protocol)
+    const { view } = frame
+    const isOutdated = view?.role.endsWith('.follower') === true && view.epoch < latest
+    return isOutdated ? { ...frame, view: { ...view, epochText: null } } : frame
+  })
 }
 
 /**
