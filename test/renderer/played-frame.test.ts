@@ -22,3 +22,7 @@ test('a follower is not shown in a term that it may have left without a word', (
 test('who still leads or stands in an old term is shown in it', () => {
   expect(termsShown(['leader', 3], ['leader', 1], ['candidate', 2])).toEqual([3, 1, 2])
 })
+
+test('an old term does not come back when the leader of the later one is gone', () => {
+  expect(termsShown(['follower', 2], ['follower', 1])).toEqual([null, null])
+})

@@ -21,14 +21,15 @@ export function playedPicture(
   return { nodes: playedFrames(nodes, protocol), cut: linkTroubles(told, ids).cut }
 }
 
-/** A follower goes into a later epoch without taking another role: once there is one, its own is not known any more. */
+/** A follower goes into a later epoch without taking another role: its own is shown only while that is the latest, and led. */
 export function playedFrames(nodes: readonly PlayedNode[], protocol = ''): NodeFrame[] {
   const latest = Math.max(...nodes.map(({ role }) => role?.epoch ?? 0))
+  const isLed = nodes.some(({ role }) => role?.leads === true && role.epoch === latest)
   return nodes.map((node) => {
     const frame = playedFrame(node, protocol)
     const { view } = frame
-    const isOutdated = view?.role.endsWith('.follower') === true && view.epoch < latest
-    return isOutdated ? { ...frame, view: { ...view, epochText: null } } : frame
+    const isUnsure = view?.role.endsWith('.follower') === true && (view.epoch < latest || !isLed)
+    return isUnsure ? { ...frame, view: { ...view, epochText: null } } : frame
   })
 }
 
