@@ -42,11 +42,15 @@ const benches: { readonly [name: string]: Bench } = {
 
 const { values, positionals } = parseArgs({
   options: { json: { type: 'boolean', default: false }, help: { type: 'boolean', default: false } },
-  allowPositionals: true,
+  strict: false,
 })
-const unknown = positionals.filter((name) => !(name in benches))
+const { json, help, ...others } = values
+const unknown = [
+  ...positionals.filter((name) => !(name in benches)),
+  ...Object.keys(others).map((name) => `--${name}`),
+]
 const names = positionals.length > 0 ? positionals : Object.keys(benches)
-if (values.help || unknown.length > 0) {
+if (help === true || unknown.length > 0) {
   if (unknown.length > 0) console.error(`There is no bench ${unknown.join(', ')}.`)
   console.error(`npm run bench -- [${Object.keys(benches).join('] [')}] [--json]`)
   process.exit(unknown.length > 0 ? 1 : 0)
@@ -60,10 +64,10 @@ for (const name of names) {
   console.error(`measuring ${name} ...`)
   await benches[name]?.((figure) => figures.push(figure))
   report.push({ bench: name, figures: figures.map((figure) => ({ ...figure, met: isMet(figure) })) })
-  if (!values.json) console.log(['', ...figureTable(name, figures)].join('\n'))
+  if (json !== true) console.log(['', ...figureTable(name, figures)].join('\n'))
 }
 const machine = { node: process.version, cores: availableParallelism(), load: loadavg()[0] ?? 0 }
 const whole = { machine, benches: report }
-if (values.json) console.log(JSON.stringify(whole, null, 2))
+if (json === true) console.log(JSON.stringify(whole, null, 2))
 else
   console.log(`\nNode.js ${machine.node}, ${machine.cores} cores, load ${machine.load.toFixed(1)} at the end`)
