@@ -59,7 +59,10 @@ export class Screen {
   /** Gives the program's exit code once it has ended. */
   async ended(): Promise<number | null> {
     const code = await this.#program.exitCode
-    if (!this.#page.isClosed()) await this.#page.unrouteAll({ behavior: 'ignoreErrors' })
+    if (this.#page.isClosed()) return code
+    // The page goes with its window: what it still asks for, such as its icon, would be sought in the network.
+    await this.#page.goto('about:blank')
+    await this.#page.unrouteAll({ behavior: 'ignoreErrors' })
     return code
   }
 
