@@ -2,6 +2,7 @@ import { existsSync, globSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'electron-vite'
+import { sourceHash } from './src/ground/node/source-hash.ts'
 
 /** The entries that exist; a part of the app that is not there yet does not stop the others from building. */
 function present(entries: Record<string, string>): Record<string, string> {
@@ -27,9 +28,11 @@ const mainEntries = present({
 const preloadEntries = present({ index: resolve('src/preload/index.ts') })
 const rendererPage = resolve('src/renderer/index.html')
 
-export default defineConfig({
+export default defineConfig(({ command }) => ({
   ...(Object.keys(mainEntries).length > 0 && {
     main: {
+      // The development server reads this file once, so there the app hashes the changing sources itself.
+      define: command === 'build' ? { __BUILD_ID__: JSON.stringify(sourceHash(resolve('src/core'))) } : {},
       build: {
         // In a package the workers lie beside the archive, where only the unpacked SQLite is found: the rest is
         // bundled into them.
@@ -58,4 +61,4 @@ export default defineConfig({
       build: { minify: true, chunkSizeWarningLimit: 3000, rolldownOptions: { input: rendererPage } },
     },
   }),
-})
+}))

@@ -3,6 +3,7 @@ import { basename, resolve } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defaultClientConditions, defineConfig, type Plugin } from 'vite'
 import { pagePolicy } from '../src/contract/page-policy.ts'
+import { sourceHash } from '../src/ground/node/source-hash.ts'
 
 const root = resolve(import.meta.dirname, '..')
 const { version, homepage } = JSON.parse(readFileSync(resolve(root, 'package.json'), 'utf8')) as {
@@ -48,6 +49,7 @@ export default defineConfig({
     __VERSION__: JSON.stringify(version),
     __APP__: JSON.stringify(app),
     __BUILD__: JSON.stringify(build),
+    __BUILD_ID__: JSON.stringify(sourceHash(resolve(root, 'src/core'))),
   },
   build: {
     outDir: resolve(root, 'out/page'),

@@ -153,7 +153,7 @@ function addRecorded({ program, terminal, signal, end }: Bar): void {
     )
     .argument('<run>', runText)
     .option('--times <number>', 'how often', numeric, 1)
-    .option('--anyway', 'also a run of another version of its system')
+    .option('--anyway', 'report a difference even if another build recorded the run')
     .option('--json', 'print one JSON document: equal, fingerprint, times, firstDifference')
     .addOption(languageOption())
     .action(async (run: string, options: ReplayFlags) =>

@@ -1,12 +1,14 @@
 import type { Settings } from '../contract/api.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
 import { usualDataFolder } from '../ground/node/folders.ts'
 import { branchesOf, type BranchNote } from '../host/moments/branch-notes.ts'
-import { replay, versionProblem } from '../host/moments/replay.ts'
+import { replay } from '../host/moments/replay.ts'
 import { compareRuns, type ComparedRun } from '../host/moments/run-comparison.ts'
 import { openRunFile, type RunFile } from '../host/recording/run-file.ts'
 import { momentLines, runMoment } from '../host/moments/run-moment.ts'
+import { otherVersion } from '../host/moments/run-version.ts'
 import { eventProgress } from './event-progress.ts'
 import { exitCodes } from './exit-code.ts'
 import { runPath } from './run-source.ts'
@@ -22,7 +24,7 @@ interface Recorded {
 export interface ReplayCommand extends Recorded {
   readonly run: string
   readonly times: number
-  /** Though it is of another version of its system. */
+  /** Report a difference even if another build recorded the run. */
   readonly anyway?: boolean | undefined
 }
 
@@ -32,14 +34,16 @@ export async function replayCommand(command: ReplayCommand, terminal: Terminal):
   if (!Number.isInteger(times) || times < 1)
     throw new Refusal(phrase`--times: ${times} is out of range, expected a whole number from 1 on.`)
   return withRun(run, async (file) => {
-    const problem = versionProblem(file.record)
-    if (problem !== null && anyway !== true)
-      throw new Refusal(phrase`${problem} --anyway tries it all the same.`)
-    if (problem !== null) terminal.tell(`faultline: ${problem}\n`)
     const result = await replay(file, times, language, {
       onProgress: eventProgress(terminal, 'replaying'),
       signal,
     })
+    const versions = otherVersion(file.record)
+    if (versions !== null && result.firstDifference !== null && anyway !== true)
+      throw new Refusal(
+        phrase`${versions} The replay differs from event ${result.firstDifference.event} on; --anyway shows the difference.`,
+      )
+    if (versions !== null) terminal.tell(`faultline: ${visibleLine(speak(versions, language))}\n`)
     if (command.json === true) printJson(terminal, result)
     else if (result.firstDifference === null)
       terminal.out(`equal: ${times} ${times === 1 ? 'time' : 'times'}, fingerprint ${result.fingerprint}\n`)

@@ -115,7 +115,7 @@ export type SeedViolation = Pick<ViolationGroup, 'check' | 'rule' | 'promised' |
 /** Some runs of a campaign, as they wait in a queue for whoever carries them out. */
 export interface CampaignPortion {
   readonly plan: CampaignPlan
-  /** Which versions of the systems the campaign was begun with. */
+  /** The `buildId` of the program that runs the campaign. */
   readonly versions: string
   readonly places: readonly SeedPlace[]
 }

@@ -5,9 +5,8 @@ import { guarded } from '../contract/guard/guarded.ts'
 import { portionResultGuard } from '../contract/guard/portion-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { appVersion } from '../ground/node/shipped.ts'
+import { appVersion, buildId } from '../ground/node/shipped.ts'
 import type { SeedCrew, SeedWork } from '../host/campaigns/campaign.ts'
-import { versionsOf } from '../host/campaigns/cells.ts'
 import type { RedisLink } from './redis-link.ts'
 
 /** Where campaigns leave their portions in Redis. */
@@ -72,7 +71,6 @@ class Portions {
   readonly #campaign: string
   readonly #queue: Queue<CampaignPortion>
   readonly #work: SeedWork
-  readonly #versions: string
   readonly #left: Iterator<SeedPlace>
   readonly #open = new Map<string, readonly SeedPlace[]>()
   /** Runs in the next portion; how long one takes is known after the first. */
@@ -82,7 +80,6 @@ class Portions {
     this.#campaign = campaign
     this.#queue = queue
     this.#work = work
-    this.#versions = versionsOf(work.cells)
     this.#left = work.places[Symbol.iterator]()
     this.whole = new Promise((resolve, reject) => {
       this.#end = resolve
@@ -162,6 +159,6 @@ class Portions {
   /** Of one that is there already nothing changes. */
   async #put(id: string, places: readonly SeedPlace[]): Promise<void> {
     const { plan } = this.#work
-    await this.#queue.add(appVersion(), { plan, versions: this.#versions, places }, { jobId: id })
+    await this.#queue.add(appVersion(), { plan, versions: buildId(), places }, { jobId: id })
   }
 }

@@ -5,8 +5,8 @@ import { portionGuard } from '../contract/guard/portion-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { appVersion } from '../ground/node/shipped.ts'
-import { cellsOf, planOf, seedExperiment, versionsOf, type Cell } from '../host/campaigns/cells.ts'
+import { appVersion, buildId } from '../ground/node/shipped.ts'
+import { cellsOf, planOf, seedExperiment, type Cell } from '../host/campaigns/cells.ts'
 import { hire } from '../host/campaigns/crew.ts'
 import { queueName } from './queue-crew.ts'
 import { isAnswer, type RedisLink } from './redis-link.ts'
@@ -90,19 +90,19 @@ async function isWaitedFor({ id = '' }: Job, { client }: RedisLink): Promise<boo
 }
 
 /** The plan that was read last: the next portion mostly has the same. */
-let known = { text: '', plan: null as CampaignPlan | null, cells: [] as readonly Cell[], versions: '' }
+let known = { text: '', plan: null as CampaignPlan | null, cells: [] as readonly Cell[] }
 
 /** The experiments of a portion that this program may carry out. */
 function experimentsOf(program: string, portion: unknown): Experiment[] {
   if (program !== appVersion()) throw otherVersion(`Faultline ${program}`, `Faultline ${appVersion()}`)
   const { plan, versions, places } = guarded(portionGuard, portion)
+  if (versions !== buildId()) throw otherVersion(versions, buildId())
   const text = JSON.stringify(plan)
   if (text !== known.text) {
     const read = planOf(plan)
     const cells = cellsOf(read)
-    known = { text, plan: read, cells, versions: versionsOf(cells) }
+    known = { text, plan: read, cells }
   }
-  if (versions !== known.versions) throw otherVersion(versions, known.versions)
   const { swarm } = known.plan!
   return places.map(([cell, seed]) => seedExperiment(known.cells[cell]!, seed, swarm))
 }

@@ -125,7 +125,7 @@ describe.skipIf(program === undefined)('a campaign past one machine', () => {
     await put(version, 'raft 00000000', link.id)
     const other = worker()
     expect(await other.code).toBe(1)
-    expect(other.told).toMatch(/was begun with raft 00000000, this program has raft [0-9a-f]{8}; /)
+    expect(other.told).toMatch(/was begun with raft 00000000, this program has [0-9a-f]{16}; /)
     expect(other.told).not.toContain('    at ')
     await queue.close()
     link.close()

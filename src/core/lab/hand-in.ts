@@ -19,6 +19,7 @@ export interface HandIn {
 export interface HandedRun {
   readonly id: string
   readonly appVersion: string
+  /** The build that recorded the run. A different fingerprint proves tampering only under that same build. */
   readonly protocolVersion: string
   readonly fingerprint: string
   readonly experiment: Experiment
@@ -28,7 +29,7 @@ export interface HandedRun {
 
 /**
  * What became of a run that was handed in. `repeated`: it came out the same again; `changed`: it did not, so somebody changed the
- * file; `live`: that cannot be tried; `other-version`: its system does something else in this version of the app.
+ * file; `live`: that cannot be tried; `other-version`: another build recorded it, and this one produces a different trace.
  */
 export type RunProof = 'repeated' | 'changed' | 'live' | 'other-version'
 

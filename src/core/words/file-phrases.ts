@@ -215,6 +215,5 @@ export const filePhrases = {
     '这就是那次运行本身，因此保持原样；请换一个名称。',
   'no file can be written there, expected a folder that exists and can be written.':
     '那里不能写入文件，应为已存在且可写的文件夹。',
-  '{0} --anyway tries it all the same.': '{0}加上 --anyway 仍会尝试。',
   '{0} The run cannot be judged, nothing was kept.': '{0}这次运行无法判定，没有保留任何内容。',
 }

@@ -2,6 +2,7 @@ import { filePhrases } from './file-phrases.ts'
 import { campaignPhrases } from './campaign-phrases.ts'
 import { experimentPhrases } from './experiment-phrases.ts'
 import { historyPhrases } from './history-phrases.ts'
+import { versionPhrases } from './version-phrases.ts'
 
 /** The Chinese of what is written in English where it is meant (`phrase`): English text → Chinese text, with the same numbered holes. */
 export const phraseWords: { readonly [english: string]: string } = {
@@ -9,4 +10,5 @@ export const phraseWords: { readonly [english: string]: string } = {
   ...experimentPhrases,
   ...filePhrases,
   ...historyPhrases,
+  ...versionPhrases,
 }

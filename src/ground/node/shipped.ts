@@ -1,6 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { sourceHash } from './source-hash.ts'
+
+/** Defined by the bundler, because a packaged app has no sources. */
+declare const __BUILD_ID__: string | undefined
 
 /** The folder of package.json: above the sources as they stand, and above the bundles in out/main too. */
 export const rootFolder = rootAbove(dirname(fileURLToPath(import.meta.url)))
@@ -19,6 +23,13 @@ const manifest = JSON.parse(readFileSync(join(rootFolder, 'package.json'), 'utf8
 
 export function appVersion(): string {
   return manifest.version
+}
+
+let coreHash: string | null = typeof __BUILD_ID__ === 'string' ? __BUILD_ID__ : null
+
+/** The hash of the core's sources. Two programs with the same id produce the same trace from the same experiment and seed. */
+export function buildId(): string {
+  return (coreHash ??= sourceHash(join(rootFolder, 'src', 'core')))
 }
 
 /** Of the lab in a page, and of the app where this is not it. */

@@ -1,12 +1,11 @@
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { protocolVersion } from '../../core/experiment/protocol-version.ts'
 import { fingerprintOf } from '../../core/trace/fingerprint.ts'
 import { breath } from '../../ground/breath.ts'
 import type { RunOptions } from '../../drivers/driver.ts'
 import { judgeRun } from '../recording/judgement.ts'
 import type { RecordedRun } from '../recording/recorded-run.ts'
 import { machineText } from '#ground/machine.ts'
-import { appVersion } from '#ground/shipped.ts'
+import { appVersion, buildId } from '#ground/shipped.ts'
 import { driverOf } from './driver-of.ts'
 import { newRunId } from './run-id.ts'
 
@@ -26,7 +25,7 @@ export async function runExperiment(experiment: Experiment, options: RunOptions 
     experiment,
     appVersion: appVersion(),
     ...(experiment.driver === 'live' && { machine: machineText() }),
-    protocolVersion: protocolVersion(experiment),
+    protocolVersion: buildId(),
     recordedAt,
     notes: experiment.notes,
     ...trace,

@@ -1,4 +1,5 @@
 import { machineText } from '#ground/machine.ts'
+import { buildId } from '#ground/shipped.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { NodeFrame, SessionFrame, SessionState, TablePage, UnderWay } from '../../contract/session.ts'
@@ -60,7 +61,14 @@ export class Session {
       activeFaults: [],
     }
     const machine = experiment.driver === 'live' ? { machine: machineText() } : {}
-    const head = { id: this.#runId, experiment, appVersion, recordedAt, ...machine }
+    const head = {
+      id: this.#runId,
+      experiment,
+      appVersion,
+      protocolVersion: buildId(),
+      recordedAt,
+      ...machine,
+    }
     const { runs, journals } = folder
     this.#recorder = startRecorder(head, { runs, journals }, (told) => this.#onJudge(told))
     const listener = {

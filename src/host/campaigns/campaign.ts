@@ -1,3 +1,4 @@
+import { buildId } from '#ground/shipped.ts'
 import { coreCount } from '#ground/threads.ts'
 import type {
   CampaignPlan,
@@ -12,7 +13,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { CampaignFile } from './campaign-file.ts'
 import { campaignResult } from './campaign-result.ts'
-import { cellsOf, runCountOf, seedExperiment, versionsOf, type Cell } from './cells.ts'
+import { cellsOf, runCountOf, seedExperiment, type Cell } from './cells.ts'
 import { shareOut, type CrewOptions } from './crew.ts'
 import { runSeed } from './seed-run.ts'
 import { settingText } from './setting-text.ts'
@@ -58,22 +59,21 @@ export class Campaign {
   /** `path`: the file in which it can go on after any end; null: it is in memory only. */
   static begin(plan: CampaignPlan, path: string | null): Campaign {
     const cells = cellsOf(plan)
-    // In memory no other version can go on with it.
-    return new Campaign(CampaignFile.begin(path, plan, path === null ? '' : versionsOf(cells)), cells)
+    return new Campaign(CampaignFile.begin(path, plan, buildId()), cells)
   }
 
   /** A new one in the place of what is there; that stays where the plan is refused. */
   static replace(plan: CampaignPlan, path: string): Campaign {
     const cells = cellsOf(plan)
     CampaignFile.remove(path)
-    return new Campaign(CampaignFile.begin(path, plan, versionsOf(cells)), cells)
+    return new Campaign(CampaignFile.begin(path, plan, buildId()), cells)
   }
 
   /** The campaign in that file, which goes on with the seeds that are not in it yet. */
   static resume(path: string): Campaign {
     const file = CampaignFile.resume(path)
     const cells = cellsOf(file.plan)
-    const versions = versionsOf(cells)
+    const versions = buildId()
     if (versions === file.versions) return new Campaign(file, cells)
     file.close()
     throw new Refusal(

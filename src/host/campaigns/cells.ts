@@ -3,7 +3,6 @@ import { campaignGuard } from '../../contract/guard/campaign-guard.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { protocolVersion } from '../../core/experiment/protocol-version.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { validExperiment } from '../shipped/experiment-text.ts'
 import { settingText } from './setting-text.ts'
@@ -73,11 +72,4 @@ function combinations(grid: readonly GridAxis[]): Setting[][] {
 export function seedExperiment({ experiment }: Cell, seed: number, swarm: boolean): Experiment {
   const seeded = { ...experiment, seed }
   return swarm ? withSwarm(seeded) : seeded
-}
-
-/** Each system of the cells with its version. */
-export function versionsOf(cells: readonly Cell[]): string {
-  const firsts = new Map(cells.toReversed().map(({ experiment }) => [experiment.protocol, experiment]))
-  const named = [...firsts].map(([protocol, experiment]) => `${protocol} ${protocolVersion(experiment)}`)
-  return named.sort().join(', ')
 }

@@ -1,12 +1,12 @@
 import { bytesOf } from '#ground/bytes.ts'
 import { inside, writeWhole } from '#ground/files.ts'
 import { temporaryFolder } from '#ground/folders.ts'
+import { buildId } from '#ground/shipped.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
 import { isObject } from '../../contract/guard/field.ts'
 import { handInGuard, handInKind } from '../../contract/guard/hand-in-guard.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { isRepeatable } from '../../core/experiment/branch.ts'
-import { protocolVersion } from '../../core/experiment/protocol-version.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { AskingStep, LabAnswer } from '../../core/lab/answers.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
@@ -196,7 +196,7 @@ class GradedRuns {
       throw error
     })
     const isSame = run.fingerprint === fingerprint
-    const proof = isSame ? 'repeated' : version === protocolVersion(experiment) ? 'changed' : 'other-version'
+    const proof = isSame ? 'repeated' : version === buildId() ? 'changed' : 'other-version'
     return { run, proof } as const
   }
 

@@ -3,7 +3,6 @@ import { inside, readBytes } from '#ground/files.ts'
 import { temporaryFolder } from '#ground/folders.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { isRepeatable } from '../../core/experiment/branch.ts'
-import { protocolVersion } from '../../core/experiment/protocol-version.ts'
 import type { HandedRun } from '../../core/lab/hand-in.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { interrupted } from '../recording/recorded-run.ts'
@@ -19,7 +18,7 @@ export function handedRun(path: string): HandedRun {
     return {
       id,
       appVersion,
-      protocolVersion: run.record.protocolVersion ?? protocolVersion(experiment),
+      protocolVersion: run.record.protocolVersion ?? 'unknown',
       fingerprint,
       experiment,
       file: isRepeatable(run.record) ? null : base64Of(bareFile(run)),

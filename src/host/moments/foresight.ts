@@ -15,7 +15,7 @@ import { speak } from '../../core/words/speak.ts'
 import { breath } from '../../ground/breath.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
 import { repeatable } from './restep-setup.ts'
-import { versionProblem } from './replay.ts'
+import { requireReproducible } from './run-version.ts'
 
 /** Some hundred megabytes. */
 const statesMax = 500_000
@@ -47,6 +47,7 @@ export async function foresightOf(
   refuseMoment(record, experiment, atUs)
   refuseNumber('steps', steps, 1, eventsAheadMax)
   refuseNumber('crashes', crashes, 0, experiment.nodes)
+  await requireReproducible(record, signal)
   const untilMs = performance.now() + seconds * 1000
   const bounds = { events: steps, crashes, states: statesMax }
   const { violation, change, ...sight } = await lookAhead(experiment, atUs, bounds, async (seen) => {
@@ -69,8 +70,6 @@ function refuseMoment(record: RunRecord, experiment: Experiment, atUs: number): 
     throw new Refusal(
       phrase`This run had real threads, which cannot be tried in another order: expected a simulated run.`,
     )
-  const problem = versionProblem(record)
-  if (problem !== null) throw new Refusal(problem)
   const endUs = record.durationUs
   if (!(atUs >= 0 && atUs <= endUs))
     throw new Refusal(

@@ -1,9 +1,8 @@
 import { inside } from '#ground/files.ts'
 import { keeperAt } from '#ground/keeper.ts'
 import { Refusal } from '../../contract/refusal.ts'
-import { protocolVersion } from '../../core/experiment/protocol-version.ts'
 import type { KeptState } from '../../core/restep/restepper.ts'
-import { appVersion } from '#ground/shipped.ts'
+import { appVersion, buildId } from '#ground/shipped.ts'
 import type { Keeper } from '../../ground/keeper.ts'
 import { keepBeside, type RunFile } from '../recording/run-file.ts'
 
@@ -24,10 +23,10 @@ export class KeptStates {
 
   /** `labFolder`: where this lab keeps its key. */
   constructor(file: RunFile, path: string, labFolder: string) {
-    const { id, fingerprint, experiment } = file.record
+    const { id, fingerprint } = file.record
     this.#file = file
     this.#path = path
-    this.#run = `${id} ${fingerprint} ${appVersion()} ${protocolVersion(experiment)}`
+    this.#run = `${id} ${fingerprint} ${appVersion()} ${buildId()}`
     this.#keeper = keeperAt(inside(labFolder, 'kept-states.key'))
   }
 

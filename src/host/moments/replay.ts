@@ -1,5 +1,4 @@
 import { isRepeatable } from '../../core/experiment/branch.ts'
-import { protocolVersion } from '../../core/experiment/protocol-version.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { Language } from '../../core/model/sentence.ts'
 import type { Difference } from '../../core/restep/difference.ts'
@@ -7,8 +6,7 @@ import { TraceComparison } from '../../core/restep/trace-comparison.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import { speak } from '../../core/words/speak.ts'
 import { breath } from '../../ground/breath.ts'
-import { interrupted, type RunHead } from '../recording/recorded-run.ts'
-import { appVersion } from '#ground/shipped.ts'
+import { interrupted } from '../recording/recorded-run.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { repeatable } from './restep-setup.ts'
 import { steppedTo, type SteppingOptions } from './stepped-run.ts'
@@ -54,17 +52,6 @@ export async function replay(
 export function shownDifference(difference: Difference, language: Language): ShownDifference {
   const { seq, timeUs, kind, node, expected, recorded, sentence } = difference
   return { event: seq, atUs: timeUs, kind, node, expected, recorded, sentence: speak(sentence, language) }
-}
-
-/** Why a run may come out otherwise here than where it was recorded, as a sentence; null: its system does the same. */
-export function versionProblem(record: RunHead): string | null {
-  const experiment = repeatable(record)
-  const here = protocolVersion(experiment)
-  const { protocol } = experiment
-  // Labs of before did not write it down, nor all that a node must be told again.
-  const there = record.protocolVersion ?? 'of an unknown version'
-  if (there === here) return null
-  return `This run is of ${protocol} ${there} (Faultline ${record.appVersion}), this lab has ${protocol} ${here} (Faultline ${appVersion()}).`
 }
 
 type Again = Omit<SteppingOptions, 'states'>

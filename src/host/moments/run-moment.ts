@@ -4,7 +4,7 @@ import type { Restepper } from '../../core/restep/restepper.ts'
 import { shownMoment, type ShownMoment } from '../../core/restep/shown-moment.ts'
 import { speak, wordOf } from '../../core/words/speak.ts'
 import { KeptStates } from './kept-states.ts'
-import { versionProblem } from './replay.ts'
+import { otherVersion } from './run-version.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { steppedTo, type SteppingOptions, type WrittenRun } from './stepped-run.ts'
 
@@ -43,8 +43,9 @@ export async function steppedRun(
 export async function provenTo(file: WrittenRun, atUs: number, options: SteppingOptions): Promise<Restepper> {
   const stepper = await steppedTo(file, atUs, options)
   if (stepper.difference === null) return stepper
-  const why = [versionProblem(file.record), speak(stepper.difference.sentence, 'en')]
-  throw new Refusal(['What its nodes held cannot be told.', ...why.filter((one) => one !== null)].join(' '))
+  throw new Refusal(
+    phrase`The nodes' state cannot be reconstructed. ${otherVersion(file.record) ?? ''} ${speak(stepper.difference.sentence, 'en')}`,
+  )
 }
 
 /** The same for people: a few lines a node, with the end of its log. */

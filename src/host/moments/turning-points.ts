@@ -7,8 +7,8 @@ import { cardOf } from '../../core/protocol/cards.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
 import { brokenPromises } from '../../core/words/story-proof.ts'
 import { breath } from '../../ground/breath.ts'
-import type { RecordedRun, RunRecord } from '../recording/recorded-run.ts'
-import { versionProblem } from './replay.ts'
+import type { RunRecord } from '../recording/recorded-run.ts'
+import { requireReproducible } from './run-version.ts'
 import { breakOf } from './shrink-run.ts'
 
 export interface TurningOptions {
@@ -18,7 +18,7 @@ export interface TurningOptions {
 
 /** When it was decided that a run would break its promise. Refuses a run that kept all, and one of real threads. */
 export async function turningPointsOf(
-  run: Pick<RecordedRun, 'experiment' | 'verdicts' | 'parent'>,
+  run: RunRecord,
   { signal, onProgress }: TurningOptions = {},
 ): Promise<TurningPoints> {
   const { check, rule } = breakOf(run)
@@ -26,6 +26,7 @@ export async function turningPointsOf(
     throw new Refusal(
       phrase`This run had real threads, whose luck cannot be drawn anew: find its smallest run first, and ask there.`,
     )
+  await requireReproducible(run, signal)
   const found = await turningPoints(run.experiment, rule === null ? [check] : [check, rule], async (part) => {
     onProgress?.(part)
     await breath(signal)
@@ -53,7 +54,7 @@ export async function toldTurningPoints(
   const isLate = AbortSignal.timeout(secondsMax * 1000)
   const stop = signal === undefined ? isLate : AbortSignal.any([signal, isLate])
   try {
-    if (versionProblem(record) === null) return await turningPointsOf(record, { signal: stop, onProgress })
+    return await turningPointsOf(record, { signal: stop, onProgress })
   } catch (error) {
     if (!(error instanceof Refusal) || signal?.aborted === true) throw error
     if (isLate.aborted) return { why: sentence('report.decidedLate', { seconds: secondsMax }) }

@@ -25,7 +25,7 @@ export interface RunHead {
   readonly appVersion: string
   /** ISO 8601, UTC. */
   readonly recordedAt: string
-  /** Of its system, see `protocolVersion`; absent: the lab that recorded it did not write it down. */
+  /** The `buildId` of the program that recorded it. Older files have eight digits or nothing, which matches no build. */
   readonly protocolVersion?: string
   /** Of a live run: on what it ran; absent: an earlier lab did not write it down. */
   readonly machine?: string

@@ -2,7 +2,6 @@ import { newHash } from '#ground/bytes.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
 import type { Json } from '../../core/base/json.ts'
-import { protocolVersion } from '../../core/experiment/protocol-version.ts'
 import { protocolOf } from '../../core/experiment/run-setup.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { nodeIds, type NodeId } from '../../core/model/identity.ts'
@@ -38,10 +37,11 @@ export interface RunContent {
 export function beginRun(database: Database, head: RunHead): RunDraft {
   database.run('BEGIN')
   for (const table of tables) database.run(table)
-  const { id, appVersion, recordedAt, machine, experiment } = head
+  const { id, appVersion, recordedAt, machine, protocolVersion, experiment } = head
   const about = { id, appVersion, recordedAt, ...(machine === undefined ? {} : { machine }) }
-  const version = protocolVersion(experiment)
-  putMeta(database, { ...about, protocolVersion: version, experiment: textOf(experiment) })
+  // A converted or copied run keeps the build that recorded it, or none.
+  const version = protocolVersion === undefined ? {} : { protocolVersion }
+  putMeta(database, { ...about, ...version, experiment: textOf(experiment) })
   database.run('COMMIT')
   return new RunDraft(database, head)
 }

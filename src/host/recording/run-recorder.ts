@@ -2,7 +2,6 @@ import { inside } from '#ground/files.ts'
 import { nextMessage } from '#ground/threads.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { protocolVersion } from '../../core/experiment/protocol-version.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { createFingerprint } from '../../core/trace/fingerprint.ts'
@@ -90,7 +89,7 @@ export class RunRecorder {
     const { head } = this.#setup
     const store = this.#file.store()
     return {
-      record: { ...head, protocolVersion: protocolVersion(head.experiment) },
+      record: head,
       trace: store.trace,
       after: (seq) => store.after(seq),
       events: (after, limit) => store.events(after, limit),

@@ -84,16 +84,16 @@ describe('replay', () => {
     expect(firstDifference?.sentence).toContain(`Event ${changed.seq}`)
   })
 
-  test('refuses a run of another version and names both, unless it is asked to try', async () => {
-    writeRunFile(file('older'), {
-      ...readRunFile(file('run')),
-      protocolVersion: '0000abcd',
-      appVersion: '0.0.1',
-    })
+  test('names both builds for a run of another one, and refuses it only if the replay differs', async () => {
+    const older = { ...readRunFile(file('run')), protocolVersion: '0000abcd', appVersion: '0.0.1' }
+    const builds = /Faultline 0\.0\.1 \(build 0000abcd\); this is Faultline \S+ \(build [0-9a-f]{16}\)/
+    writeRunFile(file('older'), older)
+    expect(await faultline('replay', file('older'))).toBe(0)
+    expect(printed.err).toMatch(builds)
+    writeRunFile(file('older'), { ...older, experiment: { ...older.experiment, seed: 4711 } })
     expect(await faultline('replay', file('older'))).toBe(1)
-    expect(printed.err).toMatch(/raft 0000abcd \(Faultline 0\.0\.1\), this lab has raft [0-9a-f]{8} /)
-    expect(await faultline('replay', file('older'), '--anyway')).toBe(0)
-    expect(printed.err).toContain('0000abcd')
+    expect(printed.err).toMatch(builds)
+    expect(await faultline('replay', file('older'), '--anyway')).toBe(2)
   })
 })
 

@@ -18,7 +18,7 @@ import { handIn } from '../../../src/host/labs/hand-in.ts'
 import { labOf } from '../../../src/host/labs/lab-file.ts'
 import { stepOf } from '../../../src/host/labs/labs.ts'
 import type { LibraryThread } from '../../../src/host/library/library-thread.ts'
-import { writeRunFile } from '../../../src/host/recording/run-file.ts'
+import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 
 const said = (en: string) => ({ en })
 const lab = labOf(
@@ -130,6 +130,26 @@ describe('a class hands in', () => {
       'The run of step 2 (crash) does not come out as it was handed in: somebody changed the file.',
     )
   })
+
+  test.each(['33e79742', '0123456789abcdef', undefined])(
+    'a run of build %s whose trace differs here passes with a remark',
+    async (build) => {
+      const text = await learner('Ida', 1503.217, right)
+      const path = join(folder.path, 'Ida.faultline')
+      const { protocolVersion: _, ...run } = readRunFile(path)
+      writeRunFile(path, {
+        ...run,
+        fingerprint: 'another',
+        ...(build !== undefined && { protocolVersion: build }),
+      })
+      const grade = await gradeHandIn(
+        'ida',
+        changed(text, () => ({ runs: { crash: handedRun(path) } })),
+        labs,
+      )
+      expect(grade).toMatchObject({ passed: true, remarks: [{ key: 'lab.hand-in.other-version' }] })
+    },
+  )
 
   test('a run that was copied is found with both who have it, whatever it is called', () => {
     expect(remarksOn('Ada')).toEqual(['A run of it is also in cleo.'])

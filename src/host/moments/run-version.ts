@@ -1,0 +1,33 @@
+import { appVersion, buildId } from '#ground/shipped.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import { runSetup } from '../../core/experiment/run-setup.ts'
+import { phrase, type Sentence } from '../../core/model/sentence.ts'
+import { Simulation } from '../../core/simulator/simulation.ts'
+import { breath } from '../../ground/breath.ts'
+import type { RunHead, RunRecord } from '../recording/recorded-run.ts'
+import { repeatable } from './restep-setup.ts'
+
+/** Simulation steps between two checks for cancellation. */
+const stepsPerSlice = 5_000
+
+/** Names both builds if another one recorded the run, and is null otherwise. Such a run may still replay exactly. */
+export function otherVersion(record: RunHead): Sentence | null {
+  const { protocolVersion: recorded = '?' } = record
+  if (recorded === buildId()) return null
+  return phrase`This run was recorded by Faultline ${record.appVersion} (build ${recorded}); this is Faultline ${appVersion()} (build ${buildId()}).`
+}
+
+/** Refuses a simulated run that this build does not reproduce: an analysis that simulates it again would describe another run. */
+export async function requireReproducible(record: RunRecord, signal: AbortSignal | undefined): Promise<void> {
+  const versions = otherVersion(record)
+  if (versions === null) return
+  const simulation = new Simulation(runSetup(repeatable(record)), () => undefined)
+  while (!simulation.isFinished) {
+    for (let i = 0; i < stepsPerSlice && simulation.step(); i++);
+    await breath(signal)
+  }
+  if (simulation.fingerprint === record.fingerprint) return
+  throw new Refusal(
+    phrase`${versions} This build produces a different trace. Run the experiment again and use the new run.`,
+  )
+}
