@@ -95,6 +95,8 @@ export interface Client {
   misses: number
   /** Nodes that were down or silent, and have not been heard since. */
   readonly lost: Set<NodeId>
+  /** Nodes that did not serve the current operation, in this pass over the cluster. */
+  readonly tried: Set<NodeId>
   /** Whose turn it is when hints lead nowhere. */
   turn: number
   pending: Pending | null
@@ -123,6 +125,7 @@ export function createClient(
     target: settings.home,
     misses: 0,
     lost: new Set(),
+    tried: new Set(),
     turn: 0,
     pending: null,
     prompts: [],
@@ -187,6 +190,7 @@ function ask(client: Client, nowUs: number): ClientEffect[] {
     client.remaining === null ? (client.prompts.shift() ?? client.next()) : client.remaining.shift()
   if (operation === undefined) return []
   client.seq++
+  client.tried.clear()
   const { balance } = client.pool.policy
   if (balance !== 'leader' && client.remaining === null && client.settings.targeting === 'any')
     client.target = chooseNode(client.pool)
@@ -353,14 +357,17 @@ function afterBackOff(client: Client, pending: Pending, nowUs: number): ClientEf
  */
 function turnTo(client: Client, hint: NodeId | null): void {
   client.misses++
+  client.tried.add(client.target)
+  if (client.tried.size === client.settings.nodes.length) client.tried.clear()
   const isVain = hint !== null && client.lost.has(hint) && client.misses > client.settings.nodes.length
   if (client.settings.targeting !== 'home')
     client.target = isVain ? nodeInTurn(client) : (hint ?? otherNode(client))
 }
 
-/** The next node in line, or the one that the balancing chooses. */
-function otherNode({ pool, settings: { nodes }, target }: Client): NodeId {
-  if (pool.policy.balance !== 'leader') return chooseNode(pool, target)
+/** The next node in line, or the balancer's choice among those not yet tried: a dead node always looks least loaded. */
+function otherNode({ pool, settings: { nodes }, target, tried }: Client): NodeId {
+  const { balance } = pool.policy
+  if (balance === 'least-loaded' || balance === 'power-of-two') return chooseNode(pool, [target, ...tried])
   return nodes[(nodes.indexOf(target) + 1) % nodes.length]!
 }
 

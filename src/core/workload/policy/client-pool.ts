@@ -82,9 +82,9 @@ export function attemptUs({ policy, dealings }: ClientPool, node: NodeId): numbe
   return timeoutUs(estimate, { firstUs, minUs: 5_000, maxUs: policy.giveUpMs * 1000 })
 }
 
-/** The node for a new request, under the balancing of the policy; `other`: not this one, if there is any other. */
-export function chooseNode(pool: ClientPool, other: NodeId | null = null): NodeId {
-  const possible = pool.nodes.filter((node) => node !== other)
+/** The node for a request, under the balancing of the policy; none of `excluded`, if there is any other. */
+export function chooseNode(pool: ClientPool, excluded: readonly NodeId[] = []): NodeId {
+  const possible = pool.nodes.filter((node) => !excluded.includes(node))
   const nodes = possible.length === 0 ? pool.nodes : possible
   const load = (node: NodeId): number => dealingsWith(pool, node).underWay
   const lighter = (a: NodeId, b: NodeId): NodeId => (load(b) < load(a) ? b : a)
