@@ -13,6 +13,8 @@ import { writeWhole } from '../ground/node/files.ts'
 import { exitCodes } from './exit-code.ts'
 import { printJson, type Terminal } from './terminal.ts'
 
+type StormResult = Awaited<ReturnType<typeof stormCampaign>>[number]
+
 interface Common {
   readonly protocols: readonly string[]
   readonly seeds: number
@@ -21,7 +23,7 @@ interface Common {
 }
 
 /** What clients ask for in storms, and whether disks are hurt, where somebody wishes it. */
-export type StormWish = Pick<StormCampaign, 'workload' | 'disks'>
+export type StormWish = Pick<StormCampaign, 'workload' | 'disks' | 'generator'>
 
 /** Random storms over the right protocols: none of them may raise an alarm. */
 export async function stormsCommand(
@@ -33,13 +35,26 @@ export async function stormsCommand(
   const findings = results.flatMap((result) => result.findings)
   if (command.json === true) printJson(terminal, results)
   else {
-    for (const { protocol, storms, succeeded, findings: own } of results)
-      terminal.out(
-        `${protocol}: ${storms} storms, ${succeeded} operations succeeded, ${own.length} with an alarm\n`,
-      )
+    for (const result of results) terminal.out(summaryOf(result))
     for (const line of findings) terminal.out(`${line}\n`)
   }
   return findings.length === 0 ? exitCodes.ok : exitCodes.illegal
+}
+
+const seedsListedMax = 5
+
+function summaryOf({ protocol, storms, succeeded, findings, serviceRequired, unknown }: StormResult): string {
+  const undecided = new Set(unknown.map(({ seed }) => seed)).size
+  const byCheck = [...new Set(unknown.map(({ check }) => check))].map((name) => {
+    const seeds = unknown.filter(({ check }) => check === name).map(({ seed }) => seed)
+    const listed = [...seeds.slice(0, seedsListedMax), ...(seeds.length > seedsListedMax ? ['…'] : [])]
+    return `  ${name} unknown in ${seeds.length}: seed ${listed.join(', ')}\n`
+  })
+  return [
+    `${protocol}: ${storms} storms, ${succeeded} operations succeeded, ${findings.length} with an alarm\n`,
+    `  service required in ${serviceRequired}, an unknown verdict in ${undecided}\n`,
+    ...byCheck,
+  ].join('')
 }
 
 /** One storm again. */
@@ -57,6 +72,7 @@ export function stormCommand(
     terminal.out(`${nodes} nodes, config ${JSON.stringify(config)}, workload ${JSON.stringify(workload)}\n`)
     for (const fault of faults) terminal.out(`  ${JSON.stringify(fault)}\n`)
     terminal.out(`operations ${JSON.stringify(operations)}, fingerprint ${fingerprint}\n`)
+    for (const { check, text } of replay.unknown) terminal.out(`undecided: ${check}: ${text}\n`)
     terminal.out(findings.length === 0 ? 'no alarm\n' : `${findings.join('\n')}\n`)
   }
   return replay.findings.length === 0 ? exitCodes.ok : exitCodes.illegal

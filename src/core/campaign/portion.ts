@@ -2,7 +2,7 @@ import { required } from '../base/assert.ts'
 import type { Protocol, StormHint } from '../protocol/contract.ts'
 import { protocols } from '../protocol/registry.ts'
 import { detect, type Detection } from './detection.ts'
-import { report, runStorm, stormSetup } from './storm.ts'
+import { report, runStorm, stormSetup, type Finding } from './storm.ts'
 
 /** A piece of a campaign that one thread does in one go. */
 export type Portion =
@@ -27,20 +27,37 @@ export interface StormsDone {
   readonly succeeded: number
   /** A line for each storm with a finding: what was found and how to see it again. */
   readonly findings: readonly string[]
+  readonly generator: number
+  /** In how many storms the cluster was required to serve. */
+  readonly serviceRequired: number
+  /** Every verdict that was neither a pass nor a violation. */
+  readonly unknown: readonly (Finding & { readonly seed: number })[]
 }
 
 export function runStorms({ protocol: id, from, upTo, hint }: Portion & { kind: 'storms' }): StormsDone {
   const protocol = protocolNamed(id)
   let succeeded = 0
+  let serviceRequired = 0
+  const unknown: StormsDone['unknown'][number][] = []
   const findings: string[] = []
   for (let seed = from; seed <= upTo; seed++) {
     const setup = stormSetup(protocol, seed, null, hint)
-    const outcome = runStorm(setup)
+    const outcome = runStorm({ ...setup, fingerprinted: false })
+    if (outcome.isServiceRequired) serviceRequired++
+    unknown.push(...outcome.unknown.map((verdict) => ({ seed, ...verdict })))
     succeeded += outcome.operations.ok
     const [first] = outcome.findings
     if (first !== undefined) findings.push(report(setup, first))
   }
-  return { protocol: id, storms: upTo - from + 1, succeeded, findings }
+  return {
+    protocol: id,
+    storms: upTo - from + 1,
+    succeeded,
+    findings,
+    generator: hint.generator ?? 1,
+    serviceRequired,
+    unknown,
+  }
 }
 
 export function runDetection({

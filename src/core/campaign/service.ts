@@ -3,7 +3,7 @@ import { isRepairNote } from '../model/note.ts'
 import { isReadOnly, type Operation } from '../model/operation.ts'
 import type { TraceEvent } from '../trace/event.ts'
 
-/** What is demanded of a cluster whose faults are over, but for the nodes that stay dead. */
+/** What is demanded of a cluster whose faults are over, but for the nodes that stay dead or partitioned. */
 export interface ServiceTerms {
   /** When the last fault ended. */
   readonly wholeUs: number
@@ -13,6 +13,10 @@ export interface ServiceTerms {
   readonly patienceUs: number
   /** The dead took some of the objects along: it is enough that changes succeed again and again. */
   readonly isPartial: boolean
+  /** Nodes that clients reach but the quorum does not. An operation that reaches only these need not succeed. */
+  readonly partitioned?: readonly NodeId[]
+  /** Operations queue for locks: one that is slow while others succeed shows contention, not a stall. */
+  readonly isContended?: boolean
   readonly clients: readonly ClientId[]
   /** Whether the living can do that at all. */
   canServe(operation: Operation): boolean
@@ -30,6 +34,8 @@ const repairUs = 5_000_000
 interface Asked {
   readonly operation: Operation
   readonly atUs: number
+  /** Whether a node outside of `partitioned` was asked. */
+  reachedQuorum: boolean
 }
 
 /**
@@ -42,10 +48,13 @@ export class Service {
   readonly #open = new Map<ClientId, Asked>()
   /** Clients whose new operations succeed. */
   readonly #served = new Set<ClientId>()
+  /** Clients whose latest operation reached only partitioned nodes. */
+  readonly #stranded = new Set<ClientId>()
   /** For whom and for what nothing new has succeeded since, and how often that was asked for after the stated time. */
   readonly #refusals = new Map<string, number>()
   /** Nodes that are up and not whole. */
   readonly #repairing = new Set<NodeId>()
+  #lastSuccessUs = 0
   #problem: string | null = null
 
   constructor(terms: ServiceTerms) {
@@ -63,40 +72,66 @@ export class Service {
     return wholeUs + recoveryUs + refusalsMax * 1_000_000
   }
 
-  /** There is a breach, or every client has been served, nobody waits since the storm, what was refused succeeded, and all are whole. */
+  /** There is a breach, service is restored, or the time is up. */
   isOver(nowUs: number): boolean {
     for (const [client, asked] of this.#open) this.#complain(client, asked, nowUs)
-    const { clients, wholeUs, recoveryUs, isPartial } = this.#terms
+    const { wholeUs, recoveryUs } = this.#terms
     if (this.#repairing.size > 0 && nowUs > wholeUs + recoveryUs + repairUs)
       this.#problem ??= `${this.#since()} at ${seconds(nowUs)} these have not repaired their disks: ${[...this.#repairing].join(', ')}.`
-    if (this.#problem !== null) return true
+    // Clients that give up slowly may not collect enough refusals in time.
+    if (
+      nowUs >= this.endUs &&
+      this.#served.size === 0 &&
+      [...this.#refusals.values()].some((count) => count > 1)
+    )
+      this.#problem ??= `${this.#since()} no change had succeeded at ${seconds(nowUs)}.`
+    return this.#problem !== null || this.isRestored || nowUs >= this.endUs
+  }
+
+  /** Every client has been served, nobody waits since the storm, what was refused succeeded, and all disks are repaired. */
+  get isRestored(): boolean {
+    const { clients, wholeUs, isPartial } = this.#terms
     return (
+      this.#problem === null &&
       this.#repairing.size === 0 &&
       this.#refusals.size === 0 &&
-      (isPartial ? this.#served.size > 0 : clients.every((client) => this.#served.has(client))) &&
+      this.#served.size > 0 &&
+      (isPartial || clients.every((client) => this.#served.has(client) || this.#stranded.has(client))) &&
       [...this.#open.values()].every(({ atUs }) => atUs >= wholeUs)
     )
   }
 
   see(event: TraceEvent): void {
+    const { partitioned = [] } = this.#terms
     if (event.kind === 'crashed') this.#repairing.delete(event.node)
     if (event.kind === 'noted' && isRepairNote(event.note))
       this.#repairing[event.note.kind === 'whole' ? 'delete' : 'add'](event.node)
     if (event.kind === 'invoked' && this.#terms.canServe(event.operation))
-      this.#open.set(event.client, { operation: event.operation, atUs: event.timeUs })
+      this.#open.set(event.client, {
+        operation: event.operation,
+        atUs: event.timeUs,
+        reachedQuorum: partitioned.length === 0,
+      })
+    if (event.kind === 'sent' && partitioned.length > 0 && !partitioned.includes(event.to)) {
+      const sender = this.#open.get(event.from)
+      if (sender !== undefined) sender.reachedQuorum = true
+    }
     if (event.kind !== 'completed') return
     const asked = this.#open.get(event.client)
     if (asked === undefined) return
     this.#complain(event.client, asked, event.timeUs)
     this.#open.delete(event.client)
+    if (event.outcome === 'ok') this.#lastSuccessUs = event.timeUs
     if (asked.atUs < this.#terms.wholeUs) return
+    this.#stranded[asked.reachedQuorum ? 'delete' : 'add'](event.client)
     if (event.outcome === 'ok') this.#onSuccess(event.client, asked.operation)
-    else this.#onRefusal(event.client, asked, event.reason ?? event.outcome)
+    else if (asked.reachedQuorum) this.#onRefusal(event.client, asked, event.reason ?? event.outcome)
   }
 
-  #complain(client: ClientId, { operation, atUs }: Asked, nowUs: number): void {
-    const { wholeUs, recoveryUs, patienceUs, isPartial } = this.#terms
-    if (isPartial || nowUs - Math.max(atUs, wholeUs + recoveryUs) < patienceUs) return
+  #complain(client: ClientId, { operation, atUs, reachedQuorum }: Asked, nowUs: number): void {
+    const { wholeUs, recoveryUs, patienceUs, isPartial, isContended } = this.#terms
+    const sinceUs = Math.max(atUs, wholeUs + recoveryUs, isContended === true ? this.#lastSuccessUs : 0)
+    if (isPartial || !reachedQuorum || nowUs - sinceUs < patienceUs) return
     this.#problem ??= `${this.#since()} ${client} asked at ${seconds(atUs)} to ${operation.f} and had no answer at ${seconds(nowUs)}.`
   }
 
@@ -126,7 +161,7 @@ export class Service {
 
   #since(): string {
     const { wholeUs, recoveryUs } = this.#terms
-    return `All faults but the deaths ended at ${seconds(wholeUs)}, and clients are to be served from ${seconds(wholeUs + recoveryUs)} on, but`
+    return `All faults but the permanent ones ended at ${seconds(wholeUs)}, and clients are to be served from ${seconds(wholeUs + recoveryUs)} on, but`
   }
 }
 

@@ -1,23 +1,21 @@
-import { prng, type Prng } from '../base/prng.ts'
+import { prng } from '../base/prng.ts'
 import type { CheckSetup } from '../check/check-setup.ts'
 import { checkNames } from '../check/check-names.ts'
 import { judge } from '../check/judge.ts'
 import { ShadowDisk } from '../check/shadow-disk.ts'
 import { beyondOf } from '../fault/beyond.ts'
-import { diskFaults, isDamaging } from '../fault/kinds/index.ts'
+import { isDamaging } from '../fault/kinds/index.ts'
 import type { Fault, FaultKind } from '../model/fault.ts'
 import { diskStops } from '../disk/ailment.ts'
 import { isSelector } from '../fault/selector.ts'
 import { drawDeaths, stormFaults, traitorsOf } from '../fault/storm.ts'
 import { clientIds, nodeIds, type NodeId } from '../model/identity.ts'
-import type { Violation } from '../model/verdict.ts'
+import type { Verdict, Violation } from '../model/verdict.ts'
 import { isTransactional, type Outcome } from '../model/operation.ts'
 import {
   completeConfig,
   type Cluster,
   type Config,
-  type ConfigField,
-  type ConfigValue,
   type Protocol,
   type StormHint,
 } from '../protocol/contract.ts'
@@ -26,6 +24,9 @@ import type { TraceEvent } from '../trace/event.ts'
 import { Traitors } from '../trace/traitors.ts'
 import { workloadDefaults } from '../workload/workload.ts'
 import { diskStorm, targetsOf } from './disk-storm.ts'
+import { asPartitions, longOneWayPartition, quickRestarts } from './fault-patterns.ts'
+import { drawNarrowConfig, drawWideConfig } from './random-config.ts'
+import { drawPolicy, failsFast } from './random-policy.ts'
 import { Service } from './service.ts'
 import { drawSwarm } from './swarm.ts'
 
@@ -35,8 +36,17 @@ export interface Finding {
   readonly text: string
 }
 
+export interface StormSetup extends SimulationSetup {
+  /** What was fixed instead of drawn; the replay command repeats it. */
+  readonly hint?: StormHint
+}
+
 export interface StormOutcome {
   readonly findings: readonly Finding[]
+  /** Checks that could not decide, each with its reason. */
+  readonly unknown: readonly Finding[]
+  /** Whether the schedule, the settings and the client policy oblige the cluster to serve. */
+  readonly isServiceRequired: boolean
   readonly operations: { readonly [outcome in Outcome]: number }
   readonly fingerprint: string
 }
@@ -54,12 +64,13 @@ export function stormSetup(
   seed: number,
   mutant: string | null = null,
   hint: StormHint = {},
-): SimulationSetup {
+): StormSetup {
+  const isWide = hint.generator === 2
   const chance = prng(seed, 'storm set-up')
   const { min, max, default: usual } = protocol.nodeCount
   const counts = [usual, usual, usual, 1, 3, 4, 5, 5].filter((count) => count >= min && count <= max)
   const nodes = chance.pick(counts)
-  const config = drawConfig(protocol.configFields, chance)
+  const config = drawNarrowConfig(protocol.configFields, chance)
   const kind = chance.pick(protocol.workloads.filter((one) => !isTransactional(one)))
   const count = hint.nodes ?? nodes
   const swarm = drawSwarm(protocol, count, chance)
@@ -69,15 +80,20 @@ export function stormSetup(
     clients: chance.integer(2, 6),
     ratePerSecond: chance.pick([20, 40, 80]),
     targeting: chance.chance(0.1) ? 'home' : 'any',
+    ...(isWide && { clients: chance.integer(1, 8), policy: drawPolicy(chance) }),
   } as const
-  const wanted = { ...config, ...hint.config }
+  const wanted = isWide
+    ? drawWideConfig(protocol, count, hint.config ?? {}, chance)
+    : { ...config, ...hint.config }
   const tolerated = protocol.faultModel.toleratedFailures(count)
   const kinds = (hint.faults as readonly FaultKind[] | undefined) ?? swarm.kinds
   const storm = { ...swarm, kinds, traitors: traitorsOf(nodeIds(count), tolerated, seed) }
   const isPossible = protocol.configProblem(completeConfig(protocol.configFields, wanted), count) === null
   const chosen = isPossible ? wanted : (hint.config ?? {})
   const deaths = hint.faults === undefined ? deathsOf(protocol, chosen, storm, count, seed) : []
+  const lasting = hint.disks === true ? diskStorm(protocol, deaths, durationMs, seed) : deaths
   return {
+    hint,
     protocol,
     config: chosen,
     mutant,
@@ -85,13 +101,33 @@ export function stormSetup(
     workload,
     faults: [
       ...stormFaults(storm, durationMs, prng(seed, 'storm')),
-      ...(hint.disks === true ? diskStorm(protocol, deaths, durationMs, seed) : deaths),
+      ...(isWide ? withPatterns(protocol, clusterOf(protocol, count, chosen), lasting, hint, seed) : lasting),
     ],
     durationUs: durationMs * 1000,
     settleUs,
     seed,
     recording: 'full',
   }
+}
+
+/** Adds the fault patterns of generator 2, as far as the hint allows their kinds. */
+function withPatterns(
+  protocol: Protocol,
+  { nodes, config }: Cluster,
+  lasting: readonly Fault[],
+  hint: StormHint,
+  seed: number,
+): Fault[] {
+  const random = prng(seed, 'fault patterns')
+  const isDrawn = (kind: FaultKind, probability: number): boolean =>
+    random.chance(probability) && (hint.faults?.includes(kind) ?? true)
+  return [
+    ...(isDrawn('crash', 0.4) ? quickRestarts(protocol, nodes, durationMs, random) : []),
+    ...(isDrawn('partition', 0.15) ? longOneWayPartition(protocol, durationMs, random) : []),
+    ...(isDrawn('partition', 0.5) && hint.disks !== true
+      ? asPartitions(protocol, config, lasting, random)
+      : lasting),
+  ]
 }
 
 function clusterOf({ configFields }: Protocol, nodes: number, config: Config): Cluster {
@@ -128,30 +164,18 @@ function servesWithout({ faultModel }: Protocol, dead: readonly NodeId[], cluste
  * Runs to the end or to the first finding (`whole`: always to the end). The trace is judged as it comes; only the
  * history is kept.
  */
-export function runStorm(setup: SimulationSetup, { whole = false } = {}): StormOutcome {
+export function runStorm(setup: StormSetup, { whole = false } = {}): StormOutcome {
   const { protocol } = setup
-  const check: CheckSetup = {
-    nodes: nodeIds(setup.nodes),
-    config: completeConfig(protocol.configFields, setup.config),
-    workload: setup.workload.kind,
-    accounts: setup.workload.accounts,
-    tables: protocol.tables,
-    invariants: protocol.invariants,
-    durability: protocol.durability,
-    checks: null,
-    copies: protocol.restMs !== undefined,
-  }
-  const promises =
-    protocol.promises?.(completeConfig(protocol.configFields, setup.config), check.workload) ?? null
+  const check = checkSetupOf(setup)
+  const unknown: Finding[] = []
   const findings: Finding[] = []
   const history: TraceEvent[] = []
   const operations = { ok: 0, fail: 0, info: 0 }
   const found = (finding: Finding): void => void findings.push(finding)
   const invariants = watchInvariants(check, found)
-  const isAnybodyLost = setup.faults.some((fault) => fault.untilMs === null || isDamaging(fault))
-  const waits = isAnybodyLost ? (protocol.faultModel.waits ?? []) : []
   const quietUs = quietAfter(setup)
-  let service = quietUs === 0 ? serviceAfter(setup) : null
+  let service = quietUs === 0 || setup.hint?.generator === 2 ? serviceAfter(setup) : null
+  const isServiceRequired = service !== null
   const watches = [
     invariants.see,
     watchDurability(check, found),
@@ -171,8 +195,13 @@ export function runStorm(setup: SimulationSetup, { whole = false } = {}): StormO
       simulation.advance(simulation.nowUs + 20_000)
       if (service === null || simulation.nowUs < setup.durationUs || !service.isOver(simulation.nowUs))
         continue
-      const mayWait = simulation.view().some(({ view }) => waits.includes(view?.trouble?.key ?? ''))
-      if (service.problem !== null && !mayWait) found({ check: 'liveness', text: service.problem })
+      const wait = documentedWait(simulation)
+      if (service.problem !== null && wait === null) found({ check: 'liveness', text: service.problem })
+      else if (!service.isRestored)
+        unknown.push({
+          check: 'liveness',
+          text: wait ?? 'The run ended before service was shown to be restored or stalled.',
+        })
       simulation.finish()
       service = null
     }
@@ -182,8 +211,47 @@ export function runStorm(setup: SimulationSetup, { whole = false } = {}): StormO
     findings.push({ check: 'assertion', text: String(failure instanceof Error ? failure.stack : failure) })
   }
   if (whole || findings.length === 0) invariants.end()
-  if (whole || findings.length === 0) findings.push(...judgeHistory({ ...check, promises }, history))
-  return { findings, operations, fingerprint: simulation.fingerprint }
+  for (const { check: name, answer, sentence, promised } of whole || findings.length === 0
+    ? judgeHistory(check, history)
+    : []) {
+    const finding = { check: name, text: `${answer}: ${JSON.stringify(sentence)}` }
+    // These histories are short, so a checker that exhausts its budget on one is defective.
+    if ((answer === 'illegal' && promised !== false) || sentence.key === 'check.bound') found(finding)
+    else if (answer === 'unknown') unknown.push(finding)
+  }
+  return { findings, unknown, isServiceRequired, operations, fingerprint: simulation.fingerprint }
+}
+
+function checkSetupOf({ protocol, nodes, config, workload }: SimulationSetup): CheckSetup {
+  const cluster = clusterOf(protocol, nodes, config)
+  return {
+    ...cluster,
+    workload: workload.kind,
+    accounts: workload.accounts,
+    tables: protocol.tables,
+    invariants: protocol.invariants,
+    durability: protocol.durability,
+    checks: null,
+    copies: protocol.restMs !== undefined,
+    promises: protocol.promises?.(cluster.config, workload.kind) ?? null,
+  }
+}
+
+/** Names a node that is blocked on a lost peer in a state that the protocol's card allows; null: there is none. */
+function documentedWait(simulation: Simulation): string | null {
+  const { protocol, faults } = simulation.setup
+  if (!faults.some((fault) => fault.untilMs === null || isDamaging(fault))) return null
+  const partitioned = partitionedBy(faults)
+  for (const { node, view } of simulation.view()) {
+    const key = view?.trouble?.key ?? ''
+    if (protocol.faultModel.waits?.includes(key) && !partitioned.includes(node))
+      return `${node} waits for a lost node, as the protocol requires (${key}).`
+  }
+  return null
+}
+
+function partitionedBy(faults: readonly Fault[]): NodeId[] {
+  return targetsOf(faults.filter(({ kind, untilMs }) => kind === 'partition' && untilMs === null))
 }
 
 /** How long a cluster is left alone that must become level by itself. The first write of a client would help it on. */
@@ -218,7 +286,8 @@ function serviceAfter({
   faults,
   workload,
   durationUs,
-}: SimulationSetup): Service | null {
+  hint,
+}: StormSetup): Service | null {
   const beyond = beyondOf(protocol)
   const { faultModel } = protocol
   const cluster = clusterOf(protocol, nodes, config)
@@ -226,6 +295,7 @@ function serviceAfter({
   if (
     recoveryMs === null ||
     workload.targeting === 'home' ||
+    failsFast(workload.policy) ||
     faults.some(({ kind }) => beyond.includes(kind))
   )
     return null
@@ -235,11 +305,17 @@ function serviceAfter({
   if (faults.some(isDamaging) && (hurt.some(isSelector) || !servesWithout(protocol, hurt, cluster)))
     return null
   const dead = faultModel.repairs === true ? targetsOf(killed) : hurt
+  const partitioned = partitionedBy(faults)
+  const { timeoutMs, backOff } = workload.policy
+  // Where answers must agree, only the second attempt goes to everybody. Each partitioned node may swallow one more.
+  const attempts = (protocol.replyQuorum === undefined ? 1 : 2) + partitioned.length
+  const backOffMs = backOff.kind === 'none' ? 0 : nodes * backOff.maxMs
   return new Service({
+    partitioned,
+    isContended: hint?.generator === 2 && ['atomic-commitment', 'locks'].includes(protocol.family),
     wholeUs: durationUs,
     recoveryUs: recoveryMs * 1000,
-    // Where answers must agree, only the second attempt goes to everybody.
-    patienceUs: workload.policy.timeoutMs * 1000 * (protocol.replyQuorum === undefined ? 1 : 2),
+    patienceUs: (attempts * timeoutMs + backOffMs) * 1000,
     isPartial: dead.length > 0 && faultModel.canServe !== undefined,
     clients: clientIds(workload.clients),
     canServe: (operation) => faultModel.canServe?.(operation, dead, cluster) ?? true,
@@ -247,12 +323,13 @@ function serviceAfter({
 }
 
 /** One line for a failure: what was found, and the command that runs the same storm again. */
-export function report(setup: SimulationSetup, finding: Finding): string {
-  const { protocol, seed, mutant, workload, faults } = setup
+export function report(setup: StormSetup, finding: Finding): string {
+  const { protocol, seed, mutant, hint = {} } = setup
   const planted = mutant === null ? '' : ` --mutant ${mutant}`
-  const asked = isTransactional(workload.kind) ? ` --workload ${workload.kind}` : ''
-  const hurt = faults.some(({ kind }) => diskFaults.includes(kind)) ? ' --disks' : ''
-  const replay = `npm run -s faultline -- storm ${protocol.id} ${seed}${planted}${asked}${hurt}`
+  const implied = protocol.mutants.find(({ name }) => name === mutant)?.storm?.workload
+  const asked = hint.workload === undefined || hint.workload === implied ? '' : ` --workload ${hint.workload}`
+  const hurt = hint.disks === true ? ' --disks' : ''
+  const replay = `npm run -s faultline -- storm ${protocol.id} ${seed}${planted}${asked}${hurt} --generator ${hint.generator ?? 1}`
   return `${protocol.id}${mutant === null ? '' : ` ${mutant}`}, seed ${seed}: ${finding.check}: ${finding.text}\n  replay: ${replay}`
 }
 
@@ -306,29 +383,9 @@ function watchDurability(check: CheckSetup, found: (finding: Finding) => void): 
   }
 }
 
-/** The checks that look at the clients' side only. One that runs out of its bound is a finding too: a storm is small. */
-function judgeHistory(check: CheckSetup, history: readonly TraceEvent[]): Finding[] {
+/** The checks that look at the clients' side only. */
+function judgeHistory(check: CheckSetup, history: readonly TraceEvent[]): Verdict[] {
   const folded = ['durable-before-send', ...check.invariants.map(({ id }) => id)]
   const checks = checkNames(check).filter((name) => !folded.includes(name))
-  return judge({ ...check, checks }, history).flatMap(({ check: name, answer, sentence, promised }) =>
-    (answer === 'illegal' && promised !== false) || sentence.key === 'check.bound'
-      ? [{ check: name, text: `${answer}: ${JSON.stringify(sentence)}` }]
-      : [],
-  )
-}
-
-/** Half of the fields keep their default; numbers go down, evenly over the orders of magnitude, towards their bound. */
-function drawConfig(fields: readonly ConfigField[], chance: Prng): Config {
-  const drawn = fields.flatMap((field): [string, ConfigValue][] =>
-    chance.chance(0.5) ? [] : [[field.name, drawValue(field, chance)]],
-  )
-  return Object.fromEntries(drawn)
-}
-
-function drawValue(field: ConfigField, chance: Prng): ConfigValue {
-  if (field.kind === 'flag') return chance.chance(0.25) ? !field.default : field.default
-  if (field.kind === 'choice') return chance.pick(field.choices)
-  const low = Math.max(field.min, 1)
-  const value = Math.round(low * (Math.max(field.default, low) / low) ** chance.unit())
-  return Math.min(field.max, Math.max(field.min, value))
+  return judge({ ...check, checks }, history)
 }

@@ -56,6 +56,8 @@ export interface FaultModel {
   toleratedFailures(nodes: number): number
   /** Whether the others serve clients while these are down; absent: as long as they are no more than tolerated. */
   servesWithout?(dead: readonly NodeId[], cluster: Cluster): boolean
+  /** Whether the others also serve while such nodes can send but not receive; absent: only while they are down or isolated. */
+  toleratesOneWayPartition?(config: Config): boolean
   /** Troubles (keys of a node's view) in which it waits for a dead node by its own rules, though others could serve. */
   readonly waits?: readonly string[]
   /** Which operations can be served without them; absent: all. */
@@ -95,6 +97,8 @@ export interface Mutant {
 
 /** What a storm must contain to bring a mutant to light; merged over the protocol's default. */
 export interface StormHint {
+  /** Which generator draws the schedule from the seed (docs/random-schedules.md); absent: 1. */
+  readonly generator?: 1 | 2
   readonly nodes?: number
   readonly workload?: WorkloadId
   readonly faults?: readonly string[]

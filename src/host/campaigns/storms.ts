@@ -1,7 +1,7 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { detectionMarkdown, type Detection } from '../../core/campaign/detection.ts'
 import type { StormsDone } from '../../core/campaign/portion.ts'
-import { report, runStorm, stormSetup } from '../../core/campaign/storm.ts'
+import { report, runStorm, stormSetup, type Finding } from '../../core/campaign/storm.ts'
 import type { WorkloadId } from '../../core/model/operation.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { Mutant, Protocol, StormHint } from '../../core/protocol/contract.ts'
@@ -9,6 +9,7 @@ import { protocols } from '../../core/protocol/registry.ts'
 import { allOf, type WatchedOptions } from './crew.ts'
 
 const seedsPerPortion = 50
+const latestGenerator = 2
 
 interface StormOptions extends WatchedOptions {
   /** Ids; empty: all protocols. */
@@ -22,18 +23,26 @@ export interface StormCampaign extends StormOptions {
   readonly workload?: WorkloadId | undefined
   /** Disks are hurt too. */
   readonly disks?: boolean | undefined
+  /** Absent: the latest, or with a mutant the one that the detection table uses for it. */
+  readonly generator?: StormHint['generator']
 }
 
 /** Random storms over the right protocols, on all cores: one result a protocol, in the order of the registry. */
 export async function stormCampaign(campaign: StormCampaign): Promise<StormsDone[]> {
-  const { workload } = campaign
+  const { workload, generator = latestGenerator } = campaign
   const chosen = serving(chosenProtocols(campaign.protocols), workload)
   const upTo = campaign.from + campaign.seeds - 1
   const portions = chosen.flatMap(({ id }) =>
     Array.from({ length: Math.ceil(campaign.seeds / seedsPerPortion) }, (_, i) => {
       const from = campaign.from + i * seedsPerPortion
       const last = Math.min(upTo, from + seedsPerPortion - 1)
-      return { kind: 'storms' as const, protocol: id, from, upTo: last, hint: hintOf(campaign) }
+      return {
+        kind: 'storms' as const,
+        protocol: id,
+        from,
+        upTo: last,
+        hint: { ...hintOf(campaign), generator },
+      }
     }),
   )
   const done = await allOf(portions, (call, portion) => call('storms', portion), campaign)
@@ -44,6 +53,9 @@ export async function stormCampaign(campaign: StormCampaign): Promise<StormsDone
       storms: own.reduce((sum, { storms }) => sum + storms, 0),
       succeeded: own.reduce((sum, { succeeded }) => sum + succeeded, 0),
       findings: own.flatMap(({ findings }) => findings),
+      generator,
+      serviceRequired: own.reduce((sum, { serviceRequired }) => sum + serviceRequired, 0),
+      unknown: own.flatMap(({ unknown }) => unknown),
     }
   })
 }
@@ -83,18 +95,21 @@ export interface StormReplay {
   readonly operations: { readonly [outcome: string]: number }
   readonly fingerprint: string
   readonly findings: readonly string[]
+  readonly generator: number
+  readonly unknown: readonly Finding[]
 }
 
 export function replayStorm(
   id: string,
   seed: number,
   mutantName: string | null,
-  wish: Pick<StormCampaign, 'workload' | 'disks'> = {},
+  wish: Pick<StormCampaign, 'workload' | 'disks' | 'generator'> = {},
 ): StormReplay {
   const [protocol] = serving(chosenProtocols([id]), wish.workload)
   const mutant = mutantName === null ? null : mutantNamed(protocol!, mutantName)
-  const setup = stormSetup(protocol!, seed, mutantName, { ...mutant?.storm, ...hintOf(wish) })
-  const { findings, operations, fingerprint } = runStorm(setup)
+  const generator = wish.generator ?? (mutant === null ? latestGenerator : (mutant.storm?.generator ?? 1))
+  const setup = stormSetup(protocol!, seed, mutantName, { ...mutant?.storm, ...hintOf(wish), generator })
+  const { findings, unknown, operations, fingerprint } = runStorm(setup)
   const { nodes, config, workload, faults } = setup
   return {
     protocol: id,
@@ -107,6 +122,8 @@ export function replayStorm(
     operations,
     fingerprint,
     findings: findings.map((finding) => report(setup, finding)),
+    generator,
+    unknown,
   }
 }
 

@@ -64,6 +64,7 @@ export const dynamoCard: Card = {
     // With W = 1 one disk may take an acknowledged write along (DYN-15).
     waits: ['dynamo.trouble.lost'],
     repairs: true,
+    toleratesOneWayPartition: () => true,
     quorum: 'R and W of the N copies of a key, or of their substitutes',
     beyond: ['wipe'],
   },

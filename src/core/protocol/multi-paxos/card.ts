@@ -44,6 +44,7 @@ export const multiPaxosCard: Card = {
     toleratedFailures: (nodes) => Math.ceil(nodes / 2) - 1,
     // Late messages, then a suspicion and a few duels of proposers.
     recoveryMs: (config) => 600 + 6 * Number(config['suspectMs']),
+    toleratesOneWayPartition: () => true,
     quorum: 'majority of n',
     repairs: true,
     beyond: ['wipe'],

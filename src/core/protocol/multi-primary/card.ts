@@ -31,6 +31,7 @@ export const multiPrimaryCard: Card = {
     // Every node answers by itself.
     recoveryMs: () => 500,
     answersAlone: true,
+    toleratesOneWayPartition: () => true,
     quorum: 'any one node',
     beyond: ['wipe'],
   },

@@ -55,6 +55,7 @@ export const paxosCard: Card = {
       config['backOff'] === 'none'
         ? null
         : 600 + 5 * Number(config['retryMs']) + 2 * Number(config['catchUpMs']),
+    toleratesOneWayPartition: () => true,
     quorum: 'majority of the acceptors',
     beyond: ['wipe'],
   },

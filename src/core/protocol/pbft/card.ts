@@ -44,6 +44,7 @@ export const pbftCard: Card = {
       dead.length <= faultsOf(nodes.length, settingsOf(config).tolerated),
     // Late messages, then view changes whose time-outs double: one to each dead primary, one to agree on the number.
     recoveryMs: (config) => 600 + 8 * Number(config['viewChangeMs']),
+    toleratesOneWayPartition: () => true,
     quorum: '⌈(n + f + 1) / 2⌉ of n',
     repairs: true,
     beyond: ['wipe'],

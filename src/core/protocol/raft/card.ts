@@ -62,6 +62,7 @@ export const raftCard: Card = {
     recoveryMs: (config) => (config['noop'] === false ? null : 200 + 4 * Number(config['electionTimeoutMs'])),
     isLevelAtRest: true,
     repairs: true,
+    toleratesOneWayPartition: (config) => config['preVote'] === true && config['checkQuorum'] === true,
     quorum: 'majority of n',
     // A clock that nobody bounded breaks reads by lease: `clockDriftPercent` is all that they allow for.
     beyond: ['wipe', 'clock'],

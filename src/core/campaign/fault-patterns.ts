@@ -1,0 +1,51 @@
+/** Combinations of faults that generator 2 adds, because independent draws almost never produce them. */
+import type { Prng } from '../base/prng.ts'
+import { beyondOf } from '../fault/beyond.ts'
+import type { Fault } from '../model/fault.ts'
+import type { NodeId } from '../model/identity.ts'
+import type { Card, Config } from '../protocol/contract.ts'
+import { defaultEnvironment } from '../simulator/environment.ts'
+
+/**
+ * One node restarts several times, each time in less than a message delay, so that responses to one incarnation reach
+ * the next. Its links are slowed down meanwhile, if the fault model allows that.
+ */
+export function quickRestarts(
+  card: Card,
+  nodes: readonly NodeId[],
+  durationMs: number,
+  random: Prng,
+): Fault[] {
+  const target = random.pick(nodes)
+  const meanMs = random.integer(20, 150)
+  const isDelayed = !beyondOf(card).includes('delay')
+  const fromMs = random.integer(durationMs / 10, durationMs / 2)
+  const faults: Fault[] = []
+  let atMs = fromMs + meanMs
+  for (let left = random.integer(2, 8); left > 0 && atMs + meanMs < durationMs; left--) {
+    const downMs = isDelayed ? random.integer(1, 10) : defaultEnvironment.hopUs.from / 2_000
+    faults.push({ kind: 'crash', target, atMs, untilMs: atMs + downMs })
+    atMs += random.integer(meanMs, 3 * meanMs)
+  }
+  if (!isDelayed) return faults
+  const untilMs = Math.min(durationMs, atMs)
+  return [{ kind: 'delay', links: target, meanMs, jitterMs: 0, atMs: fromMs, untilMs }, ...faults]
+}
+
+/** A node can send but not receive for at least half of the schedule. */
+export function longOneWayPartition(card: Card, durationMs: number, random: Prng): Fault[] {
+  if (beyondOf(card).includes('partition')) return []
+  const target = card.leaderless === true ? 'random' : random.pick(['leader', 'random'])
+  const atMs = random.integer(durationMs / 10, durationMs / 2)
+  return [{ kind: 'partition', shape: 'one-way', target, clients: 'everywhere', atMs, untilMs: durationMs }]
+}
+
+/** Turns permanent crashes into permanent partitions of the same nodes. The other nodes remain a connected quorum. */
+export function asPartitions(card: Card, config: Config, crashes: readonly Fault[], random: Prng): Fault[] {
+  if (beyondOf(card).includes('partition')) return [...crashes]
+  const isOneWay = card.faultModel.toleratesOneWayPartition?.(config) === true && random.chance(0.7)
+  const shape = isOneWay ? 'one-way' : 'isolate'
+  return crashes.map((fault) =>
+    fault.kind === 'crash' ? { ...fault, kind: 'partition', shape, clients: 'everywhere' } : fault,
+  )
+}

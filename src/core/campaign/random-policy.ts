@@ -1,0 +1,44 @@
+import type { Prng } from '../base/prng.ts'
+import { clientPolicyDefaults, type ClientPolicy } from '../workload/policy/client-policy.ts'
+
+/** A fifth of the policies are the default, a fifth fail fast, and the rest vary but keep retrying. */
+export function drawPolicy(random: Prng): ClientPolicy {
+  const share = random.unit()
+  if (share < 0.2) return clientPolicyDefaults
+  const persistent: ClientPolicy = {
+    ...clientPolicyDefaults,
+    balance: random.pick(['leader', 'round-robin', 'round-robin', 'least-loaded', 'power-of-two']),
+    timeoutMs: random.pick([500, 500, 750]),
+    giveUpMs: random.pick([1_000, 2_000, 3_000]),
+    hedgeAfterMs: random.chance(0.25) ? random.integer(1, 100) : null,
+    backOff: {
+      kind: random.pick(['none', 'none', 'fixed', 'exponential']),
+      baseMs: random.integer(5, 30),
+      maxMs: random.integer(30, 80),
+      jitter: random.pick(['none', 'full']),
+    },
+  }
+  if (share < 0.8) return persistent
+  return {
+    ...persistent,
+    timeout: random.pick(['fixed', 'adaptive']),
+    timeoutMs: random.integer(20, 300),
+    giveUpMs: random.integer(100, 1_000),
+    retries: random.pick([0, 2, 10, 1_000]),
+    bulkhead: random.chance(0.3) ? random.integer(1, 3) : null,
+    breaker: random.chance(0.3)
+      ? { failures: random.integer(1, 5), openMs: random.integer(50, 500), probes: random.integer(1, 2) }
+      : null,
+  }
+}
+
+/** Whether clients may abandon an operation that a healthy cluster would serve. Their failures prove no stall. */
+export function failsFast({ timeout, timeoutMs, retries, breaker, bulkhead }: ClientPolicy): boolean {
+  return (
+    timeout === 'adaptive' ||
+    timeoutMs < clientPolicyDefaults.timeoutMs ||
+    retries < clientPolicyDefaults.retries ||
+    breaker !== null ||
+    bulkhead !== null
+  )
+}
