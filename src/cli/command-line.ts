@@ -1,4 +1,4 @@
-import { Command, CommanderError, Option } from 'commander'
+import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import type { Settings } from '../contract/api.ts'
 import { driverKinds, workloadKinds } from '../contract/guard/experiment-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
@@ -220,6 +220,7 @@ function addStorms({ program, terminal, signal, end }: Bar): void {
     .argument('[protocols...]', 'ids; without: all')
     .option('--seeds <number>', 'how many storms each', numeric, 1000)
     .option('--from <number>', 'the first seed', numeric, 1)
+    .addOption(generatorOption('2'))
     .addOption(workloadOption())
     .option('--disks', 'disks fail, lie and are damaged, too')
     .option('--json', 'print one JSON document')
@@ -232,6 +233,7 @@ function addStorms({ program, terminal, signal, end }: Bar): void {
     .argument('<protocol>', 'its id')
     .argument('<seed>', 'the seed', numeric)
     .option('--mutant <name>', 'with this mistake planted')
+    .addOption(generatorOption('2, or with --mutant the one that `detection` uses'))
     .addOption(workloadOption())
     .option('--disks', 'disks fail, lie and are damaged, too')
     .option('--json', 'print one JSON document')
@@ -250,6 +252,16 @@ function addStorms({ program, terminal, signal, end }: Bar): void {
     .action(async (protocols: string[], options: DetectionFlags) =>
       end(await detectionCommand({ protocols, ...options, signal }, terminal)),
     )
+}
+
+function generatorOption(byDefault: string): Option {
+  return new Option(
+    '--generator <number>',
+    `1: settings up to their defaults; 2: also larger settings, client policies, quick restarts and lasting partitions (default: ${byDefault})`,
+  ).argParser((text) => {
+    if (text !== '1' && text !== '2') throw new InvalidArgumentError('Allowed choices are 1, 2.')
+    return Number(text)
+  })
 }
 
 function workloadOption(): Option {
