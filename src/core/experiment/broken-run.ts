@@ -1,9 +1,12 @@
 import { InvariantFolds } from '../check/invariant.ts'
 import { judge } from '../check/judge.ts'
+import { measure } from '../measure/measures.ts'
+import { meterOptions } from '../measure/meter.ts'
 import { Simulation } from '../simulator/simulation.ts'
 import type { TraceEvent } from '../trace/event.ts'
-import { writtenOut } from './all-faults.ts'
+import { budgetOf, writtenOut } from './all-faults.ts'
 import type { Experiment } from './experiment.ts'
+import { checkLiveness } from './liveness.ts'
 import { checkSetup, runSetup } from './run-setup.ts'
 
 /** The same with all that happens to it written down, whatever carried it out. */
@@ -37,7 +40,10 @@ export function brokenUs(
   checks: readonly string[],
   trace: readonly TraceEvent[],
 ): number | null {
-  const verdicts = judge({ ...checkSetup(experiment), checks }, trace)
+  const safety = checks.filter((check) => check !== 'liveness')
+  const verdicts = judge({ ...checkSetup(experiment), checks: safety }, trace)
+  if (checks.includes('liveness'))
+    verdicts.push(checkLiveness(budgetOf(experiment), measure(trace, meterOptions(experiment))))
   if (verdicts.some(({ answer }) => answer !== 'illegal')) return null
   return Math.max(...verdicts.map(({ atUs }) => atUs ?? experiment.durationSeconds * 1_000_000))
 }

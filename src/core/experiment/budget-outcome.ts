@@ -2,6 +2,7 @@ import type { Measures } from '../measure/measures.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { FaultBudget } from './fault-budget.ts'
+import { checkLiveness, isNeverServed } from './liveness.ts'
 
 /** A run held against what its schedule was said to cost at most. */
 export interface BudgetOutcome {
@@ -11,30 +12,23 @@ export interface BudgetOutcome {
 }
 
 export function budgetOutcome(
-  { kind, pauseMsMax = Infinity }: FaultBudget,
+  budget: FaultBudget,
   measures: Measures,
   verdicts: readonly Verdict[],
 ): BudgetOutcome {
-  const answers = verdicts.flatMap(({ answer, promised }) => (promised === false ? [] : [answer]))
+  const liveness = verdicts.find(({ check }) => check === 'liveness') ?? checkLiveness(budget, measures)
+  const answers = verdicts.flatMap((one) => (one.promised === false || one === liveness ? [] : [one.answer]))
   const longestUs = Math.max(0, ...measures.downtimes.map(({ fromUs, untilUs }) => untilUs - fromUs))
   const outcome = (isKept: boolean | null, key: string): BudgetOutcome => ({
     isKept,
     sentence: sentence(`budget.outcome.${key}`, { seconds: (longestUs / 1_000_000).toFixed(1) }),
   })
-  const isBeyond = kind === 'beyond-fault-model'
+  const isBeyond = budget.kind === 'beyond-fault-model'
   if (answers.includes('illegal')) return isBeyond ? outcome(null, 'broke') : outcome(false, 'broken')
-  if (unexcusedUs(measures) > pauseMsMax * 1000)
-    return measures.processorWaitMs === undefined ? outcome(false, 'stopped') : outcome(null, 'busy')
+  if (liveness.answer === 'illegal') return outcome(false, 'stopped')
+  if (liveness.sentence.key === 'liveness.busy') return outcome(null, 'busy')
+  if (longestUs === 0 && isNeverServed(measures)) return outcome(null, 'unserved')
+  if (budget.pauseMsMax !== undefined && liveness.answer === 'unknown') return outcome(null, 'unserved')
   if (verdicts.length === 0 || answers.includes('unknown')) return outcome(null, 'unknown')
   return isBeyond ? outcome(null, 'lucky') : outcome(true, longestUs === 0 ? 'steady' : 'paused')
-}
-
-/** The longest time without service in which no fault began or ended: each of these may make a recovery begin anew. */
-function unexcusedUs({ downtimes, faults }: Measures): number {
-  const changes = faults.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs ?? Infinity]).sort((a, b) => a - b)
-  const spans = downtimes.flatMap(({ fromUs, untilUs }) => {
-    const ends = [...changes.filter((atUs) => atUs > fromUs && atUs < untilUs), untilUs]
-    return ends.map((endUs, i) => endUs - (ends[i - 1] ?? fromUs))
-  })
-  return Math.max(0, ...spans)
 }

@@ -10,6 +10,7 @@ import { beyondReasons } from './beyond-reasons.ts'
 import { brokenRule } from './config-problem.ts'
 import type { Experiment } from './experiment.ts'
 import { changesMembers, driftIn, goneIn, moments, tollsOf, type Toll } from './fault-toll.ts'
+import { recoveryBoundMs } from './recovery-bound.ts'
 
 /** What a schedule may cost, known before it runs. */
 export interface FaultBudget {
@@ -84,6 +85,8 @@ function serviceBudget(bearer: Bearer): FaultBudget {
   if (recoveryMs === null) return waits(sentence('budget.unsure', values))
   const linger = lingerMs(planned, card)
   let most = 0
+  let lateMs = 0
+  let lostShare = 0
   let strain: Sentence | null = null
   for (const { atMs, lasting } of moments(planned.faults.flatMap((fault) => tollsOf(fault, nodes, linger)))) {
     const gone = goneIn(lasting)
@@ -94,14 +97,13 @@ function serviceBudget(bearer: Bearer): FaultBudget {
     if (absence !== null) return waits(absence)
     strain ??= dated(strainProblem(lasting, bearer))
     most = Math.max(most, gone.length)
+    lateMs = Math.max(lateMs, onOneLink(lasting, 'lateMs'))
+    lostShare = Math.max(lostShare, onOneLink(lasting, 'lostShare'))
   }
   if (strain !== null) return waits(strain)
   if (planned.deeds?.some(({ kind }) => kind !== 'ask' && kind !== 'configure'))
     return waits(sentence('budget.hands'))
-  // A client may ask each of those that are gone before it finds one that serves.
-  const { timeoutMs, backOff, breaker } = planned.workload.policy
-  const attemptMs = timeoutMs + (backOff.kind === 'none' ? 0 : backOff.maxMs)
-  const pauseMsMax = recoveryMs + (most + 1) * attemptMs + (breaker?.openMs ?? 0)
+  const pauseMsMax = recoveryBoundMs(recoveryMs, planned.workload, { failedNodes: most, lateMs, lostShare })
   const said = { ...values, count: most, seconds: (pauseMsMax / 1000).toFixed(1) }
   return {
     kind: 'must-survive',
@@ -154,7 +156,8 @@ function strainProblem(lasting: readonly Toll[], { card, planned, config }: Bear
   const lost = onOneLink(lasting, 'lostShare')
   if (lost > borne.lostShare) return sentence('budget.loss', { percent: Math.round(100 * Math.min(1, lost)) })
   const timeouts = (card.faultModel.timeouts ?? []).map((name) => Number(config[name]))
-  const timeout = Math.min(planned.workload.policy.timeoutMs, ...timeouts)
+  const { timeoutMs, giveUpMs } = planned.workload.policy
+  const timeout = Math.min(timeoutMs, giveUpMs, ...timeouts)
   const late = onOneLink(lasting, 'lateMs')
   if (late > borne.lateShare * timeout) return sentence('budget.late', { late: Math.round(late), timeout })
   return driftIn(lasting) > borne.driftPercent ? sentence('budget.clocks') : null

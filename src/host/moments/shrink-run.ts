@@ -25,7 +25,12 @@ export function breakOf({ experiment, verdicts }: Pick<RecordedRun, 'experiment'
   readonly check: string
   readonly rule: string | null
 } {
-  const broken = brokenPromises(cardOf(experiment.protocol), verdicts)
+  const violated = verdicts.filter(({ answer }) => answer === 'illegal')
+  const safety = violated.filter(({ check }) => check !== 'liveness')
+  // A violated safety guarantee is the more specific lead; liveness comes before anomalies that the configuration allows.
+  if (safety.length < violated.length && safety.every(({ promised }) => promised === false))
+    return { check: 'liveness', rule: null }
+  const broken = brokenPromises(cardOf(experiment.protocol), safety)
   const check = noticedOf(broken)?.check ?? broken.at(-1)?.verdict.check
   if (check === undefined)
     throw new Refusal(phrase`This run broke no promise, so nothing can be found out about that.`)
@@ -47,7 +52,9 @@ export async function shrinkRun(
     throw new Refusal(
       phrase`${check} does not break in virtual time, with none of the seeds that were tried: real threads had a part in it.`,
     )
-  const run = await runExperiment(smallest, signal === undefined ? {} : { signal })
+  // Shrinking drops the budget, without which liveness is not enforced.
+  const budget = check === 'liveness' ? ({ budget: 'must-survive' } as const) : {}
+  const run = await runExperiment({ ...smallest, ...budget }, signal === undefined ? {} : { signal })
   const before = sizeOf({ ...experiment, faults: allFaults(experiment) }, operationsOf(measures))
   const shrunk = { check, rule, before }
   return { ...shrunk, after: sizeOf(smallest, operationsOf(run.measures)), run: { ...run, shrunk } }

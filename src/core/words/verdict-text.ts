@@ -1,0 +1,88 @@
+import { propertyKeys } from '../model/property-words.ts'
+import { sentence, type Sentence } from '../model/sentence.ts'
+import type { Verdict } from '../model/verdict.ts'
+import type { Card } from '../protocol/contract.ts'
+import { wordsOf } from './catalogue.ts'
+
+/** The protocol whose invariants a check id may refer to; null for an imported history. */
+type Owner = Pick<Card, 'id'> | null
+
+interface Property {
+  readonly name: Sentence
+  readonly holds: Sentence
+  readonly fails: Sentence
+}
+
+/** "Election Safety (R1)". A check without wording, such as one of a user's model, is named by its id. */
+export function checkName(check: string, card: Owner): Sentence {
+  return propertyOf(check, card)?.name ?? sentence('{0}', { 0: check })
+}
+
+/** "Definition: at most one leader per term." */
+export function checkDefinition(check: string, card: Owner): Sentence | null {
+  const property = propertyOf(check, card)
+  return property && sentence('result.definition', { clause: property.holds })
+}
+
+/** "Election Safety (R1) violated", for chips and headings. */
+export function verdictLabel(verdict: Verdict, card: Owner): Sentence {
+  const text = outcomeOf(verdict, card)
+  if (verdict.answer !== 'illegal' || verdict.promised !== false) return text
+  const remark = sentence(verdict.check === 'liveness' ? 'result.advisoryShort' : 'result.allowedShort')
+  return sentence('result.remarked', { text, remark })
+}
+
+/** "Election Safety (R1) held: at most one leader per term." Derived from id and answer, so it fits stored verdicts too. */
+export function verdictStatement(verdict: Verdict, card: Owner): Sentence {
+  const label = outcomeOf(verdict, card)
+  const clause = clauseOf(verdict, card)
+  const text = clause === null ? label : sentence('result.explained', { label, clause })
+  const remark = remarkOf(verdict)
+  return sentence('result.sentence', { text: remark === null ? text : sentence('result.remarked', { text, remark }) })
+}
+
+/** Whether this is the liveness verdict of an experiment in which outages of any length are allowed. */
+export function isNotRequired({ sentence: { key } }: Verdict): boolean {
+  return key.startsWith('liveness.unbounded.')
+}
+
+function outcomeOf(verdict: Verdict, card: Owner): Sentence {
+  const outcome = isNotRequired(verdict) ? 'notRequired' : verdict.answer
+  return sentence(`result.${outcome}`, { name: checkName(verdict.check, card) })
+}
+
+function clauseOf(verdict: Verdict, card: Owner): Sentence | null {
+  const property = propertyOf(verdict.check, card)
+  if (property === null || verdict.answer === 'unknown') return null
+  return verdict.answer === 'ok' ? property.holds : (lossOf(verdict) ?? property.fails)
+}
+
+function remarkOf({ check, answer, promised }: Verdict): Sentence | null {
+  if (promised !== false) return null
+  if (check === 'liveness') return answer === 'illegal' ? sentence('result.advisory') : null
+  return sentence(answer === 'illegal' ? 'result.allowed' : 'result.notGuaranteed')
+}
+
+/** Lost writes, with their amount where the checker determined it. */
+function lossOf({ check, sentence: { key, values }, witness: { data } }: Verdict): Sentence | null {
+  if (key !== `${check}.lost`) return null
+  if (check === 'counter') return sentence('result.lost.counter', values)
+  if (check === 'log' || check === 'or-set') return sentence('result.lost.some')
+  if (check !== 'set' && check !== 'siblings') return null
+  const lost = typeof data === 'object' && data !== null && 'lost' in data ? data['lost'] : null
+  const count = Array.isArray(lost) ? lost.length : lost
+  return typeof count === 'number' ? sentence(`result.lost.${check}`, { count }) : sentence('result.lost.some')
+}
+
+function propertyOf(check: string, card: Owner): Property | null {
+  for (const protocol of card === null ? [null] : [card.id, null]) {
+    const [name, holds, fails] = propertyKeys(protocol, check)
+    if (!(name in wordsOf('en'))) continue
+    return {
+      name: protocol === null ? sentence(name) : sentence('result.invariant', { name: sentence(name), id: check }),
+      holds: sentence(holds),
+      fails: sentence(fails),
+    }
+  }
+  return null
+}
