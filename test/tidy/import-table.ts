@@ -58,7 +58,7 @@ export const notForThePage: readonly RegExp[] = [
   /^src\/core\/check\/(?!.*(words|check-names|anomaly|isolation-level|linearization-points)\.ts$)/,
   /^src\/core\/protocol\/registry\.ts$/,
   /^src\/core\/protocol\/[^/]+\/(machine|step|normal|read|change|recovery|durability|invariants|describe|mutants)\.ts$/,
-  /^src\/core\/protocol\/atomic-commitment\/(?!(membership|words)\.ts$)/,
+  /^src\/core\/protocol\/atomic-commitment\/(?!(membership|words|invariant-words)\.ts$)/,
 ]
 
 /**

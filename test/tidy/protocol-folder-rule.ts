@@ -15,6 +15,7 @@ export const protocolFiles = [
   'recovery.ts',
   'durability.ts',
   'invariants.ts',
+  'invariant-words.ts',
   'describe.ts',
   'words.ts',
   'mutants.ts',

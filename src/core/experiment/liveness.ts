@@ -63,7 +63,9 @@ export function checkLiveness({ pauseMsMax }: FaultBudget, measures: Measures): 
   const { ok, fail, info } = measures.operations
   if (ok + fail + info === 0) return verdict('unknown', 'noRequests')
   if (isNeverServed(measures))
-    return pauseMsMax === undefined ? verdict('unknown', 'unbounded.never') : verdict('unknown', 'never', { bound })
+    return pauseMsMax === undefined
+      ? verdict('unknown', 'unbounded.never')
+      : verdict('unknown', 'never', { bound })
   if (stalls.length === 0) return verdict('ok', 'steady')
   const seconds = secondsOf(longestUs)
   const ending = measures.downtimes.at(-1)?.isOpen === true ? 'open' : 'resumed'

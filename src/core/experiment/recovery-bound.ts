@@ -28,7 +28,9 @@ export function recoveryBoundMs(protocolMs: number, workload: WorkloadSettings, 
   const waitMs = Math.max(backOffMs, thinkingTime(workload).to / 1000)
   const attemptMs = (timeout === 'adaptive' ? Math.max(timeoutMs, giveUpMs) : timeoutMs) + waitMs
   const attempts = worst.failedNodes + 1 + lostAttempts(worst.lostShare)
-  return Math.ceil(protocolMs + delaysPerRecovery * worst.lateMs + attempts * attemptMs + (breaker?.openMs ?? 0))
+  return Math.ceil(
+    protocolMs + delaysPerRecovery * worst.lateMs + attempts * attemptMs + (breaker?.openMs ?? 0),
+  )
 }
 
 function lostAttempts(lostShare: number): number {

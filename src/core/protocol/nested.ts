@@ -143,7 +143,7 @@ export class Nested<P extends string, S, M extends Message> {
 }
 
 /**
- * What an outer protocol says of the inner one, under its own id: the messages, and the titles of the invariants with
+ * What an outer protocol says of the inner one, under its own id: the messages, and the wording of the invariants with
  * `where` they hold. What broke one keeps its key.
  */
 export function innerWords(
@@ -155,7 +155,8 @@ export function innerWords(
     Object.entries(inner.words[language]).flatMap(([key, text]) => {
       const [, part, ...name] = key.split('.')
       if (part === 'message') return [[`${outer}.message.${prefix}.${name.join('.')}`, text]]
-      if (part === 'invariant') return [[`${outer}.invariant.${name.join('.')}`, where + text]]
+      if (part?.startsWith('invariant') === true)
+        return [[`${outer}.${part}.${name.join('.')}`, part === 'invariant' ? where + text : text]]
       return part === 'broken' ? [[key, text]] : []
     }),
   )

@@ -47,15 +47,21 @@ export const budgetWords: Words = {
     'budget.outcome.broke': 'A guarantee was violated, which is possible beyond the fault model.',
     'budget.outcome.lucky': 'No guarantee was violated this time, which proves nothing.',
     'liveness.steady': 'There was no outage.',
-    'liveness.resumed': 'The longest stall lasted {seconds} s; the recovery bound is {bound} s after each fault.',
-    'liveness.open': 'The longest stall lasted {seconds} s. The run ended during an outage, before the recovery bound of {bound} s had passed.',
-    'liveness.stalled': 'No client was served for {seconds} s, starting at {from} s; the recovery bound is {bound} s.',
+    'liveness.resumed':
+      'The longest stall lasted {seconds} s; the recovery bound is {bound} s after each fault.',
+    'liveness.open':
+      'The longest stall lasted {seconds} s. The run ended during an outage, before the recovery bound of {bound} s had passed.',
+    'liveness.stalled':
+      'No client was served for {seconds} s, starting at {from} s; the recovery bound is {bound} s.',
     'liveness.busy': 'No client was served for {seconds} s, but the machine was overloaded.',
     'liveness.noRequests': 'The clients sent no requests.',
-    'liveness.never': 'No request was served, but the run ended before the recovery bound of {bound} s had passed.',
+    'liveness.never':
+      'No request was served, but the run ended before the recovery bound of {bound} s had passed.',
     'liveness.unbounded.never': 'No request was served. This experiment has no recovery bound.',
-    'liveness.unbounded.open': 'The longest stall lasted {seconds} s, and the run ended during an outage. This experiment has no recovery bound.',
-    'liveness.unbounded.resumed': 'The longest stall lasted {seconds} s, and service resumed. This experiment has no recovery bound.',
+    'liveness.unbounded.open':
+      'The longest stall lasted {seconds} s, and the run ended during an outage. This experiment has no recovery bound.',
+    'liveness.unbounded.resumed':
+      'The longest stall lasted {seconds} s, and service resumed. This experiment has no recovery bound.',
   },
   'zh-CN': {
     'budget.title': '故障预算',

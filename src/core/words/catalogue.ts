@@ -7,13 +7,14 @@ import { cards } from '../protocol/cards.ts'
 import { restepWords } from '../restep/words.ts'
 import { budgetWords } from './budget-words.ts'
 import { deedWords } from './deed-words.ts'
-import { meaningWords } from './meaning-words.ts'
 import { diskWords } from './disk-words.ts'
 import { phraseWords } from './phrase-words.ts'
 import { reportWords } from './report-words.ts'
 import { storyWords } from './story-words.ts'
 import { toldWords } from './told-words.ts'
 import { traceWords } from './trace-words.ts'
+import { verdictWords } from './verdict-words.ts'
+import { workloadNames } from './workload-names.ts'
 
 /** Every source of words, one line each. Keys of two sources never meet. */
 function sources(): readonly Words[] {
@@ -24,7 +25,8 @@ function sources(): readonly Words[] {
     deedWords,
     checkWords,
     labWords,
-    meaningWords,
+    verdictWords,
+    workloadNames,
     reportWords,
     budgetWords,
     toldWords,

@@ -38,7 +38,9 @@ export function verdictStatement(verdict: Verdict, card: Owner): Sentence {
   const clause = clauseOf(verdict, card)
   const text = clause === null ? label : sentence('result.explained', { label, clause })
   const remark = remarkOf(verdict)
-  return sentence('result.sentence', { text: remark === null ? text : sentence('result.remarked', { text, remark }) })
+  return sentence('result.sentence', {
+    text: remark === null ? text : sentence('result.remarked', { text, remark }),
+  })
 }
 
 /** Whether this is the liveness verdict of an experiment in which outages of any length are allowed. */
@@ -71,7 +73,9 @@ function lossOf({ check, sentence: { key, values }, witness: { data } }: Verdict
   if (check !== 'set' && check !== 'siblings') return null
   const lost = typeof data === 'object' && data !== null && 'lost' in data ? data['lost'] : null
   const count = Array.isArray(lost) ? lost.length : lost
-  return typeof count === 'number' ? sentence(`result.lost.${check}`, { count }) : sentence('result.lost.some')
+  return typeof count === 'number'
+    ? sentence(`result.lost.${check}`, { count })
+    : sentence('result.lost.some')
 }
 
 function propertyOf(check: string, card: Owner): Property | null {
@@ -79,7 +83,10 @@ function propertyOf(check: string, card: Owner): Property | null {
     const [name, holds, fails] = propertyKeys(protocol, check)
     if (!(name in wordsOf('en'))) continue
     return {
-      name: protocol === null ? sentence(name) : sentence('result.invariant', { name: sentence(name), id: check }),
+      name:
+        protocol === null
+          ? sentence(name)
+          : sentence('result.invariant', { name: sentence(name), id: check }),
       holds: sentence(holds),
       fails: sentence(fails),
     }

@@ -1,9 +1,11 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, type Sentence, type Words } from '../../model/sentence.ts'
 import { innerWords } from '../nested.ts'
 import { raftCard } from '../raft/card.ts'
+import { invariantWords } from './invariant-words.ts'
 import type { LockNote } from './messages.ts'
 
 /** The event feed's sentence for a note; null for what happens with every increment. */
@@ -41,11 +43,11 @@ export function explain(told: Note, node: NodeId): Sentence | null {
   }
 }
 
-export const words: Words = {
+export const words: Words = withProperties('consensus-lock', invariantWords, {
   en: {
     ...innerWords(
       raftCard,
-      { outer: 'consensus-lock', prefix: 'Raft', where: 'In the lock service: ' },
+      { outer: 'consensus-lock', prefix: 'Raft', where: 'in the lock service, ' },
       'en',
     ),
     'consensus-lock.title': 'Consensus lock',
@@ -98,12 +100,6 @@ export const words: Words = {
     'consensus-lock.note.fenced': '{node} refuses token {token} for {key}: it has seen {highest}',
     'consensus-lock.note.sessionLost': '{node} hears that its session {session} has ended',
     'consensus-lock.note.abandoned': '{node} gives up an increment of {key} for {client}',
-    'consensus-lock.invariant.L2': 'A release by somebody else never ends a tenure',
-    'consensus-lock.invariant.L3': 'Tokens are given once, and the resource never goes back to a lower one',
-    'consensus-lock.invariant.L4': 'A session that is silent ends in time',
-    'consensus-lock.invariant.L5': 'A worker that watches its lease stops when it ends',
-    'consensus-lock.invariant.CL-Expiry': 'No session ends before its time',
-    'consensus-lock.invariant.CL-Log': 'A grant is told only when the log has it',
     'consensus-lock.broken.L2': '{node}: {by} released {lock}, which {holder} held.',
     'consensus-lock.broken.L3.token': '{node} gave token {token} a second time, for {lock} to {session}.',
     'consensus-lock.broken.L3.resource': '{node} accepted token {token} for {key} after {highest}.',
@@ -127,7 +123,7 @@ export const words: Words = {
     'consensus-lock.mutant.works-past-lease': 'A worker goes on after its lease has ended.',
   },
   'zh-CN': {
-    ...innerWords(raftCard, { outer: 'consensus-lock', prefix: 'Raft', where: '在锁服务中：' }, 'zh-CN'),
+    ...innerWords(raftCard, { outer: 'consensus-lock', prefix: 'Raft', where: '在锁服务中，' }, 'zh-CN'),
     'consensus-lock.title': '共识锁',
     'consensus-lock.summary': '由 Raft 复制的锁服务，带有会话和防护令牌；被保护的资源检查令牌。',
     'consensus-lock.role.resource': '受保护的资源',
@@ -174,12 +170,6 @@ export const words: Words = {
     'consensus-lock.note.fenced': '{node} 拒绝 {key} 的令牌 {token}：已见过 {highest}',
     'consensus-lock.note.sessionLost': '{node} 得知会话 {session} 已结束',
     'consensus-lock.note.abandoned': '{node} 放弃为 {client} 增加 {key}',
-    'consensus-lock.invariant.L2': '他人的释放不会结束持有',
-    'consensus-lock.invariant.L3': '令牌只给一次，资源从不退回更低的令牌',
-    'consensus-lock.invariant.L4': '静默的会话按时结束',
-    'consensus-lock.invariant.L5': '关注租约的工作者在租约结束时停手',
-    'consensus-lock.invariant.CL-Expiry': '没有会话提前结束',
-    'consensus-lock.invariant.CL-Log': '日志中已有授予才告知',
     'consensus-lock.broken.L2': '{node}：{by} 释放了 {holder} 持有的 {lock}。',
     'consensus-lock.broken.L3.token': '{node} 第二次发出令牌 {token}，把 {lock} 给了 {session}。',
     'consensus-lock.broken.L3.resource': '{node} 在令牌 {highest} 之后仍接受 {key} 的令牌 {token}。',
@@ -197,4 +187,4 @@ export const words: Words = {
     'consensus-lock.mutant.grants-before-committed': '日志还在提交时就告知授予。',
     'consensus-lock.mutant.works-past-lease': '工作者在租约结束后继续工作。',
   },
-}
+})

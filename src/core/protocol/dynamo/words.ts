@@ -1,7 +1,9 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, wordsUnder, type Sentence } from '../../model/sentence.ts'
+import { invariantWords } from './invariant-words.ts'
 import type { DynamoNote } from './messages.ts'
 
 /** The event feed tells what is out of the ordinary: substitutes, hints, repairs, differences. */
@@ -88,13 +90,6 @@ const english: { readonly [key: string]: string } = {
   'message.Tree': 'compares hashes',
   'message.Leaves': 'tells the keys that may differ',
   'message.Exchange': 'exchanges versions that differ',
-  'invariant.D1': 'Strict quorums meet',
-  'invariant.D2': 'A copy never goes back',
-  'invariant.D3': 'A hint stays until its owner has it',
-  'invariant.D4': 'Equal trees mean equal copies',
-  'invariant.D6': 'Copies are on N different machines',
-  'invariant.D-Dot': 'No two writes have the same name',
-  'invariant.D-Repair': 'A repair hides no loss',
   'broken.D-Repair': '{node} gave up the version {dot} of {key} as never acknowledged, but it was.',
   'broken.D-Repair.needless': '{node} calls a version of {key} lost, although no other disk was damaged.',
   'broken.D1': 'The read of {key} at {readers} did not meet the write that {writers} acknowledged.',
@@ -167,13 +162,6 @@ const chinese: { readonly [key: string]: string } = {
   'message.Tree': '比较哈希',
   'message.Leaves': '告知可能不同的键',
   'message.Exchange': '交换不同的版本',
-  'invariant.D1': '严格的法定人数必然相交',
-  'invariant.D2': '副本从不倒退',
-  'invariant.D3': '主人收到之前提示一直保留',
-  'invariant.D4': '树相同则副本相同',
-  'invariant.D6': '副本位于 N 台不同的机器上',
-  'invariant.D-Dot': '任何两次写入的名字都不同',
-  'invariant.D-Repair': '修复不隐瞒数据丢失',
   'broken.D-Repair': '{node} 以为 {key} 的版本 {dot} 从未被确认而将其放弃，其实它已被确认。',
   'broken.D-Repair.needless': '{node} 宣布 {key} 的一个版本已丢失，但其他磁盘都没有损坏。',
   'broken.D1': '在 {readers} 上读取 {key} 时没有碰到 {writers} 已确认的写入。',
@@ -196,4 +184,4 @@ const chinese: { readonly [key: string]: string } = {
   'mutant.repairs-from-a-damaged-copy': '修复时相信了同样已损坏的副本。',
 }
 
-export const words = wordsUnder('dynamo', english, chinese)
+export const words = withProperties('dynamo', invariantWords, wordsUnder('dynamo', english, chinese))

@@ -1,7 +1,9 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, wordsUnder, type Sentence } from '../../model/sentence.ts'
+import { invariantWords } from './invariant-words.ts'
 import type { LeaseLockNote } from './messages.ts'
 
 /** The event feed tells what goes wrong with locks; every grant would drown it. */
@@ -112,11 +114,6 @@ const english: { readonly [key: string]: string } = {
   'message.Put': 'writes',
   'message.Stored': 'has stored the value',
   'message.Fenced': 'turns an old token away',
-  'invariant.L1': 'A store grants one lease at a time',
-  'invariant.L2': 'Only its owner gives a lock back',
-  'invariant.L3': 'Tokens rise, and the resource never goes back to a lower one',
-  'invariant.L4': 'An ended lease keeps nobody out',
-  'invariant.L5': 'A holder that checks its lease stops in time',
   'broken.L1': '{owner} got {lock} while the lease of {holder} had {ms} ms left.',
   'broken.L2': '{by} gave back {lock}, which belonged to {holder}.',
   'broken.L3.granted': '{owner} got {lock} with token {token} after token {before} had been given out.',
@@ -208,11 +205,6 @@ const chinese: { readonly [key: string]: string } = {
   'message.Put': '写入',
   'message.Stored': '已存好数值',
   'message.Fenced': '拒绝旧令牌',
-  'invariant.L1': '锁服务一次只授予一个租约',
-  'invariant.L2': '只有持有者释放锁',
-  'invariant.L3': '令牌递增，资源从不退回更低的令牌',
-  'invariant.L4': '结束的租约不会挡住别人',
-  'invariant.L5': '检查租约的持有者及时停手',
   'broken.L1': '{owner} 得到 {lock} 时，{holder} 的租约还剩 {ms} 毫秒。',
   'broken.L2': '{by} 释放了属于 {holder} 的 {lock}。',
   'broken.L3.granted': '{owner} 以令牌 {token} 得到 {lock}，而令牌 {before} 早已发出。',
@@ -229,4 +221,4 @@ const chinese: { readonly [key: string]: string } = {
   'mutant.works-past-its-lease': '本应检查租约的持有者不看就写。',
 }
 
-export const words = wordsUnder('lease-lock', english, chinese)
+export const words = withProperties('lease-lock', invariantWords, wordsUnder('lease-lock', english, chinese))

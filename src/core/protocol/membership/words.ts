@@ -1,7 +1,9 @@
 import { detectorWords, explainDetector, isDetectorNote } from '../../detect/words.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import type { Sentence, Words } from '../../model/sentence.ts'
+import { invariantWords } from './invariant-words.ts'
 
 /** The event feed's sentence for a note; null for one that people need not see. */
 export function explain(fact: Note, node: NodeId): Sentence | null {
@@ -44,11 +46,6 @@ const english = {
   'membership.message.Ping': 'probes',
   'membership.message.Ack': 'answers a probe',
   'membership.message.PingReq': 'asks a helper to probe',
-  'membership.invariant.F1': 'Who stays crashed becomes suspect to everybody in time',
-  'membership.invariant.F2': 'Nobody is suspected against the evidence',
-  'membership.invariant.F3': 'Phi is what its formula says',
-  'membership.invariant.F4': 'News follows incarnations, which only the node itself raises',
-  'membership.invariant.F5': 'In quiet times everybody who is up is trusted',
   'membership.broken.F1': '{node} did not suspect {peer} within {ms} ms, although it stayed crashed.',
   'membership.broken.F2.early':
     '{node} suspected {peer} {ms} ms after its last heartbeat, earlier than {least} ms.',
@@ -116,11 +113,6 @@ const chinese: { readonly [key in keyof typeof english]: string } = {
   'membership.message.Ping': '探测',
   'membership.message.Ack': '应答探测',
   'membership.message.PingReq': '请协助者探测',
-  'membership.invariant.F1': '一直崩溃的节点会及时被所有节点怀疑',
-  'membership.invariant.F2': '没有节点会在证据相反时被怀疑',
-  'membership.invariant.F3': 'phi 与公式一致',
-  'membership.invariant.F4': '消息按化身号排序，且只有节点自己能提高化身号',
-  'membership.invariant.F5': '无故障时，运行中的节点都被信任',
   'membership.broken.F1': '{peer} 一直处于崩溃状态，{node} 却没有在 {ms} 毫秒内怀疑它。',
   'membership.broken.F2.early': '{node} 在 {peer} 最后一次心跳后 {ms} 毫秒就怀疑它，早于 {least} 毫秒。',
   'membership.broken.F2.helpers': '{node} 没有请任何协助者探测就怀疑了 {peer}。',
@@ -148,7 +140,7 @@ const chinese: { readonly [key in keyof typeof english]: string } = {
   'membership.mutant.speaks-before-disk': '化身号尚未落盘，节点就以它的名义发言。',
 }
 
-export const words: Words = {
+export const words: Words = withProperties('membership', invariantWords, {
   en: { ...detectorWords.en, ...english },
   'zh-CN': { ...detectorWords['zh-CN'], ...chinese },
-}
+})

@@ -2,7 +2,9 @@ import { canonicalJson } from '../../base/canonical-json.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, wordsUnder, type Sentence } from '../../model/sentence.ts'
+import { invariantWords } from './invariant-words.ts'
 import { nodeOf } from './membership.ts'
 import { dotText, type Intent, type MultiPrimaryNote } from './messages.ts'
 
@@ -90,10 +92,6 @@ const english: { readonly [key: string]: string } = {
   'message.Update': 'tells an update',
   'message.Digest': 'says what it has',
   'message.State': 'sends what the other lacks',
-  'invariant.C1': 'The same updates make the same copy',
-  'invariant.C2': 'Only what was seen is replaced',
-  'invariant.C3': 'Every update is there, replaced, or announced as lost',
-  'invariant.C4': 'Merging only adds',
   'broken.C1': '{node} and {other} have the same updates of {key} but not the same copy.',
   'broken.C2': '{node} dropped {value} ({update}) of {key}, and no update that it got had seen it.',
   'broken.C2.stamp': '{node} put {value} in place of {old} at {key}, though its stamp is lower.',
@@ -158,10 +156,6 @@ const chinese: { readonly [key: string]: string } = {
   'message.Update': '告知一个更新',
   'message.Digest': '说明自己已有什么',
   'message.State': '发送对方缺少的内容',
-  'invariant.C1': '更新相同，副本就相同',
-  'invariant.C2': '只有被看到过的才可被取代',
-  'invariant.C3': '每个更新都在、被取代，或被声明丢失',
-  'invariant.C4': '合并只增不减',
   'broken.C1': '{node} 与 {other} 拥有 {key} 的相同更新，副本却不同。',
   'broken.C2': '{node} 丢弃了 {key} 的 {value}（{update}），而它收到的更新都没有看到过它。',
   'broken.C2.stamp': '{node} 在 {key} 上用 {value} 取代了 {old}，尽管前者的时间戳更低。',
@@ -188,4 +182,8 @@ const chinese: { readonly [key: string]: string } = {
   'mutant.loses-silently': '输给并发写入的写入无声无息地消失。',
 }
 
-export const words = wordsUnder('multi-primary', english, chinese)
+export const words = withProperties(
+  'multi-primary',
+  invariantWords,
+  wordsUnder('multi-primary', english, chinese),
+)

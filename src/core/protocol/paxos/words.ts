@@ -2,7 +2,9 @@ import { canonicalJson } from '../../base/canonical-json.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, type Sentence, type Words } from '../../model/sentence.ts'
+import { invariantWords } from './invariant-words.ts'
 import { ballotText, type PaxosNote } from './messages.ts'
 
 /** The event feed's sentence for a note; null for what happens with every decree. */
@@ -33,7 +35,7 @@ export function explain(fact: Note, node: NodeId): Sentence | null {
   }
 }
 
-export const words: Words = {
+export const words: Words = withProperties('paxos', invariantWords, {
   en: {
     'paxos.title': 'Paxos',
     'paxos.summary':
@@ -94,15 +96,6 @@ export const words: Words = {
       'Acceptors are {count}, but must be a whole number of the {nodes} nodes (0: all): a value is chosen by a majority of them',
     'paxos.problem.learners':
       'Learners are {count}, but must be a whole number of the {nodes} nodes (0: all): clients are answered from what was learned',
-    'paxos.invariant.P1': 'At most one value is chosen for a decree',
-    'paxos.invariant.P2': 'What is chosen was proposed by a client',
-    'paxos.invariant.P3': 'One ballot carries one value',
-    'paxos.invariant.P4': 'No acceptor goes back behind its promise, across restarts',
-    'paxos.invariant.P5': 'A promise reports the highest vote so far',
-    'paxos.invariant.P6': 'What is proposed is safe at its ballot',
-    'paxos.invariant.P7': 'What is learned is chosen, and never changes',
-    'paxos.invariant.P8': 'A ballot belongs to one life of one proposer',
-    'paxos.invariant.P9': 'Promises of a majority are enough',
     'paxos.violation.P1': '{first} was chosen for {key}, and then {second}',
     'paxos.violation.P2': '{value} was chosen for {key}, but nobody had proposed it',
     'paxos.violation.P3': 'Ballot {ballot} carries two values for {key}: {first} and {second}',
@@ -195,15 +188,6 @@ export const words: Words = {
       '接受者数是 {count}，但必须是 {nodes} 个节点以内的整数（0 表示全部）：值由多数接受者选定',
     'paxos.problem.learners':
       '学习者数是 {count}，但必须是 {nodes} 个节点以内的整数（0 表示全部）：客户端的答复来自学到的值',
-    'paxos.invariant.P1': '一条法令至多选定一个值',
-    'paxos.invariant.P2': '被选定的值是某个客户端提议过的',
-    'paxos.invariant.P3': '一个提案编号只带一个值',
-    'paxos.invariant.P4': '接受者从不违背自己的承诺，重启之后也是如此',
-    'paxos.invariant.P5': '承诺会报告迄今编号最高的投票',
-    'paxos.invariant.P6': '所提议的值在其提案编号上是安全的',
-    'paxos.invariant.P7': '学到的值就是选定的值，并且永不改变',
-    'paxos.invariant.P8': '一个提案编号只属于一个提议者的一次生命',
-    'paxos.invariant.P9': '多数接受者的承诺就已足够',
     'paxos.violation.P1': '{key} 先选定了 {first}，后来又选定了 {second}',
     'paxos.violation.P2': '{key} 选定了 {value}，但没有人提议过它',
     'paxos.violation.P3': '提案编号 {ballot} 为 {key} 带了两个值：{first} 和 {second}',
@@ -229,4 +213,4 @@ export const words: Words = {
     'paxos.mutant.larger-number-wins': '没有第一阶段：接受者直接接受编号更大的值。',
     'paxos.mutant.waits-for-all-acceptors': '提议者等待所有接受者的承诺。',
   },
-}
+})

@@ -1,7 +1,9 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, type Sentence, type Words } from '../../model/sentence.ts'
+import { invariantWords } from './invariant-words.ts'
 import type { PbftNote } from './messages.ts'
 
 /** The event feed's sentence for a note; null for what happens with every request. */
@@ -54,7 +56,7 @@ export function explain(note: Note, node: NodeId): Sentence | null {
   }
 }
 
-export const words: Words = {
+export const words: Words = withProperties('pbft', invariantWords, {
   en: {
     'pbft.title': 'PBFT',
     'pbft.summary':
@@ -128,20 +130,6 @@ export const words: Words = {
     'pbft.trouble.noNewView': 'A quorum asks for view {view}; waits for the new-view of {primary}',
     'pbft.trouble.windowFull':
       'The window is full up to {high}: nothing more is ordered until a checkpoint after {stable} is stable',
-    'pbft.invariant.B1': 'Correct replicas never execute different requests at one sequence number',
-    'pbft.invariant.B2': 'One request at most is prepared at a place of a view',
-    'pbft.invariant.B3': 'What has committed stays in all later views',
-    'pbft.invariant.B4': 'Requests are executed in order without a gap, each at most once',
-    'pbft.invariant.B5':
-      'A pre-prepare is accepted from the primary only, within the window, once for a place, and for a request that a client made',
-    'pbft.invariant.B6':
-      'A checkpoint is stable with a quorum of equal digests, and only what lies below is garbage',
-    'pbft.invariant.B7':
-      'A new view rests on a quorum of view-changes, and everybody computes the same orders',
-    'pbft.invariant.B8': 'A client believes what f + 1 replicas answer alike',
-    'pbft.invariant.B9': 'A replica joins a view change only on f + 1 complaints',
-    'pbft.invariant.B10': 'A certificate holds prepares of a quorum of different replicas for its digest',
-    'pbft.invariant.B11': 'A damaged disk takes back no vote and no certificate',
     'pbft.violation.B1': 'At {seq} {a} executed {first}, {b} executed {second}',
     'pbft.violation.B2': 'In view {view} at {seq} {a} prepared {first}, {b} prepared {second}',
     'pbft.violation.B3':
@@ -256,17 +244,6 @@ export const words: Words = {
       '要求进入视图 {view}：目前有 {found} 条视图更换消息，需要 {quorum} 条；其间不排序任何请求',
     'pbft.trouble.noNewView': '法定人数要求进入视图 {view}，正等待 {primary} 的新视图消息',
     'pbft.trouble.windowFull': '窗口到 {high} 已满：{stable} 之后的检查点稳定之前不再排序',
-    'pbft.invariant.B1': '正确的副本绝不会在同一序号上执行不同的请求',
-    'pbft.invariant.B2': '在一个视图的一个位置上至多有一个请求完成准备',
-    'pbft.invariant.B3': '已提交的请求在之后所有视图中保持不变',
-    'pbft.invariant.B4': '请求按序号执行，不留空洞，每个至多一次',
-    'pbft.invariant.B5': '只接受主副本的、窗口之内的、同一位置唯一的、客户端确实提出过的预准备',
-    'pbft.invariant.B6': '法定人数的摘要相同，检查点才算稳定；只有它以下的日志可以丢弃',
-    'pbft.invariant.B7': '新视图以法定人数的视图更换消息为据，人人算出的排序相同',
-    'pbft.invariant.B8': '客户端相信的是 f + 1 个副本给出的相同答复',
-    'pbft.invariant.B9': '副本只在有 f + 1 个投诉时才加入视图更换',
-    'pbft.invariant.B10': '准备证书含有法定人数的不同副本对其摘要的准备票',
-    'pbft.invariant.B11': '磁盘损坏不会收回任何投票或证书',
     'pbft.violation.B1': '在序号 {seq} 上，{a} 执行了 {first}，{b} 却执行了 {second}',
     'pbft.violation.B2': '在视图 {view} 的序号 {seq} 上，{a} 准备了 {first}，{b} 却准备了 {second}',
     'pbft.violation.B3': '序号 {seq} 上的 {first} 已在视图 {view} 提交，视图 {later} 却准备了 {second}',
@@ -304,4 +281,4 @@ export const words: Words = {
     'pbft.mutant.repairs-without-certificate': '用缺少准备证书的拷贝修复损坏的记录',
     'pbft.mutant.joins-a-single-complaint': '仅一个投诉就让副本加入视图更换',
   },
-}
+})

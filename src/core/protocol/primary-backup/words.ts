@@ -1,7 +1,9 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, wordsUnder, type Sentence } from '../../model/sentence.ts'
+import { invariantWords } from './invariant-words.ts'
 import type { PrimaryBackupNote } from './messages.ts'
 
 /** The event feed tells of views, take-overs and losses. */
@@ -122,13 +124,6 @@ const english: { readonly [key: string]: string } = {
   'message.Collected': 'leaves the old view',
   'message.Fetch': 'asks for what its disk has lost',
   'message.Fetched': 'sends its state for the repair',
-  'invariant.PB1': 'Synchronous: what is acknowledged is on every member of the view',
-  'invariant.PB2': 'What is acknowledged is on enough backups and survives a promotion',
-  'invariant.PB3': 'Only what was not replicated can be lost',
-  'invariant.PB4': 'One primary an epoch; older epochs are refused',
-  'invariant.PB5': 'Views follow the rules',
-  'invariant.PB6': 'Backups follow the order of the primary, after a full transfer',
-  'invariant.PB-Repair': 'A damaged disk shortens no log',
   'broken.PB-Repair': '{node} had reported record {index} in view {view}, and goes on without it.',
   'broken.PB1': '{node} acknowledged record {index}, but only {have} of {wanted} backups had it.',
   'broken.PB2.copies': '{node} acknowledged record {index}, but only {have} of {wanted} backups had it.',
@@ -227,13 +222,6 @@ const chinese: { readonly [key: string]: string } = {
   'message.Collected': '离开旧视图',
   'message.Fetch': '索取磁盘丢失的内容',
   'message.Fetched': '发送自己的状态以供修复',
-  'invariant.PB1': '同步：已确认的写操作存于视图的每个成员',
-  'invariant.PB2': '已确认的写操作存于足够多的备节点，并在提升之后仍然存在',
-  'invariant.PB3': '只有未复制的写操作才可能丢失',
-  'invariant.PB4': '每个纪元一个主节点，旧纪元被拒绝',
-  'invariant.PB5': '视图遵守规则',
-  'invariant.PB6': '备节点在完整移交之后遵循主节点的顺序',
-  'invariant.PB-Repair': '磁盘损坏不会使日志变短',
   'broken.PB-Repair': '{node} 曾在视图 {view} 报告持有记录 {index}，现在却在缺少它的情况下继续运行。',
   'broken.PB1': '{node} 确认了记录 {index}，但 {wanted} 个备节点中只有 {have} 个持有它。',
   'broken.PB2.copies': '{node} 确认了记录 {index}，但 {wanted} 个备节点中只有 {have} 个持有它。',
@@ -261,4 +249,8 @@ const chinese: { readonly [key: string]: string } = {
   'mutant.repairs-from-a-damaged-copy': '用同样已损坏的服务器来修复。',
 }
 
-export const words = wordsUnder('primary-backup', english, chinese)
+export const words = withProperties(
+  'primary-backup',
+  invariantWords,
+  wordsUnder('primary-backup', english, chinese),
+)

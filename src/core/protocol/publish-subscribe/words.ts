@@ -1,7 +1,9 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, wordsUnder, type Sentence } from '../../model/sentence.ts'
+import { invariantWords } from './invariant-words.ts'
 import type { PubSubNote } from './messages.ts'
 
 /** The event feed's sentence for a note; null for one that people need not see. */
@@ -79,10 +81,6 @@ const english: { readonly [key: string]: string } = {
   'message.Fetch': 'asks for missing entries',
   'message.Batch': 'sends missing entries',
   'message.Snapshot': 'sends the whole topic',
-  'invariant.S1': 'Copies agree on every entry',
-  'invariant.S2': 'No entry takes effect twice',
-  'invariant.S3': 'No entry is left out',
-  'invariant.S4': 'An answer means that enough subscribers have stored the entry',
   'broken.S1': 'Entry {seq} of {topic} is {value} at {first} and {value2} at {node}.',
   'broken.S2': '{node} applied entry {seq} of {topic} although it already had everything up to {last}.',
   'broken.S3': '{node} applied entry {seq} of {topic} although the one before it that it has is {last}.',
@@ -139,10 +137,6 @@ const chinese: { readonly [key: string]: string } = {
   'message.Fetch': '补取缺失的条目',
   'message.Batch': '发送缺失的条目',
   'message.Snapshot': '发送整个主题',
-  'invariant.S1': '各副本的同一条目相同',
-  'invariant.S2': '没有条目生效两次',
-  'invariant.S3': '没有条目被跳过',
-  'invariant.S4': '答复意味着足够多的订阅者已存好条目',
   'broken.S1': '{topic} 的条目 {seq} 在 {first} 是 {value}，在 {node} 却是 {value2}。',
   'broken.S2': '{node} 应用了 {topic} 的条目 {seq}，而它早已有 {last} 及之前的全部条目。',
   'broken.S3': '{node} 应用了 {topic} 的条目 {seq}，而它此前的最新条目是 {last}。',
@@ -157,4 +151,8 @@ const chinese: { readonly [key: string]: string } = {
   'mutant.bare-publish-sold-as-replication': '教科书式的“裸”发布/订阅复制：不再通告，也不发现缺号。',
 }
 
-export const words = wordsUnder('publish-subscribe', english, chinese)
+export const words = withProperties(
+  'publish-subscribe',
+  invariantWords,
+  wordsUnder('publish-subscribe', english, chinese),
+)

@@ -1,9 +1,11 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, type Sentence, type Words } from '../../model/sentence.ts'
 import { innerWords } from '../nested.ts'
 import { raftCard } from '../raft/card.ts'
+import { invariantWords } from './invariant-words.ts'
 import type { ShardedNote } from './messages.ts'
 
 /** The event feed's sentence for a note; null for what happens with every transaction. */
@@ -49,9 +51,9 @@ export function explain(fact: Note, node: NodeId): Sentence | null {
   }
 }
 
-export const words: Words = {
+export const words: Words = withProperties('sharded-commit', invariantWords, {
   en: {
-    ...innerWords(raftCard, { outer: 'sharded-commit', prefix: 'Raft', where: 'In every group: ' }, 'en'),
+    ...innerWords(raftCard, { outer: 'sharded-commit', prefix: 'Raft', where: 'in every group, ' }, 'en'),
     'sharded-commit.title': 'Sharded commit (2PC over Raft)',
     'sharded-commit.summary':
       'Two-phase commit whose coordinator and participants are Raft groups: no single crash leaves a transaction in doubt.',
@@ -104,14 +106,6 @@ export const words: Words = {
     'sharded-commit.note.blocked':
       'Shard {group} is in doubt about {txid} and keeps {accounts} locked; it asks the coordinator group',
     'sharded-commit.note.unblocked': 'Shard {group} heard {decision} for {txid} after {ms} ms of doubt',
-    'sharded-commit.invariant.AC1': 'No two replicas of any group decide differently',
-    'sharded-commit.invariant.AC2': 'A commit has the committed yes of every shard behind it',
-    'sharded-commit.invariant.AC3': 'An abort has a reason: a no, a time-out, a crash or a new leader',
-    'sharded-commit.invariant.AC4': 'No replica takes a decision back',
-    'sharded-commit.invariant.SC1': 'A shard votes yes only when its group has committed the record',
-    'sharded-commit.invariant.SC2': 'Commit is told only when the coordinator group has committed it',
-    'sharded-commit.invariant.SC3': 'A commit is neither denied nor forgotten before every shard has it',
-    'sharded-commit.invariant.SC4': 'Accounts are locked from the yes to the decision, and money is kept',
     'sharded-commit.broken.AC1':
       '{first} decided {firstDecision} for {txid}, but {second} decided {secondDecision}.',
     'sharded-commit.broken.AC2': '{node} committed {txid} without the committed yes of {missing}.',
@@ -141,7 +135,7 @@ export const words: Words = {
     'sharded-commit.mutant.aborts-in-doubt': 'A shard in doubt aborts by itself.',
   },
   'zh-CN': {
-    ...innerWords(raftCard, { outer: 'sharded-commit', prefix: 'Raft', where: '在每个组里：' }, 'zh-CN'),
+    ...innerWords(raftCard, { outer: 'sharded-commit', prefix: 'Raft', where: '在每个组里，' }, 'zh-CN'),
     'sharded-commit.title': '分片提交（基于 Raft 的两阶段提交）',
     'sharded-commit.summary':
       '协调者和每个参与者都是一个 Raft 组的两阶段提交：任何单个节点宕机都不会让事务悬而不决。',
@@ -192,14 +186,6 @@ export const words: Words = {
     'sharded-commit.note.gaveUp': '放弃事务 {txid}：{reason}',
     'sharded-commit.note.blocked': '分片 {group} 的 {txid} 处于未决状态，保持锁定 {accounts}；它询问协调者组',
     'sharded-commit.note.unblocked': '分片 {group} 的 {txid} 未决 {ms} 毫秒后得知决定：{decision}',
-    'sharded-commit.invariant.AC1': '任何组的任何两个副本的决定都不会不同',
-    'sharded-commit.invariant.AC2': '提交之前，每个分片都已提交赞成票',
-    'sharded-commit.invariant.AC3': '中止必有原因：反对票、超时、宕机或新领导者',
-    'sharded-commit.invariant.AC4': '没有副本会收回决定',
-    'sharded-commit.invariant.SC1': '只有组内已提交记录，分片才投赞成票',
-    'sharded-commit.invariant.SC2': '只有协调者组已提交决定，才通知提交',
-    'sharded-commit.invariant.SC3': '在每个分片都提交之前，不否认也不忘记提交',
-    'sharded-commit.invariant.SC4': '从赞成票到决定，账户一直锁定，金额守恒',
     'sharded-commit.broken.AC1':
       '{first} 对 {txid} 决定 {firstDecision}，而 {second} 决定 {secondDecision}。',
     'sharded-commit.broken.AC2': '{node} 提交了 {txid}，但 {missing} 没有已提交的赞成票。',
@@ -221,4 +207,4 @@ export const words: Words = {
     'sharded-commit.mutant.commits-on-vote-timeout': '没有到达的投票被当作赞成票。',
     'sharded-commit.mutant.aborts-in-doubt': '未决的分片自行中止。',
   },
-}
+})

@@ -1,7 +1,9 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, wordsUnder, type Sentence } from '../../model/sentence.ts'
+import { invariantWords } from './invariant-words.ts'
 import type { ShardingNote } from './messages.ts'
 
 /** The event feed tells of configurations and of what moves. */
@@ -83,10 +85,6 @@ const english: { readonly [key: string]: string } = {
   'message.Configured': 'tells a configuration',
   'message.Handover': 'hands keys over',
   'message.Stored': 'confirms the keys',
-  'invariant.H1': 'Every key has an owner, the same one at every node',
-  'invariant.H2': 'A change moves no more keys than the placement says',
-  'invariant.H3': 'One owner serves a key; a hand-over loses and repeats nothing',
-  'invariant.H4': 'Slots are spread evenly',
   'broken.H1.total': 'In configuration {number} {lost} of {keys} sampled keys have no owner.',
   'broken.H1.same': '{node} finds other owners in configuration {number} than the controller.',
   'broken.H2.mod': 'Configuration {number} moves {percent}% of the sampled keys; hash mod n moves {due}%.',
@@ -160,10 +158,6 @@ const chinese: { readonly [key: string]: string } = {
   'message.Configured': '告知配置',
   'message.Handover': '移交键',
   'message.Stored': '确认收到键',
-  'invariant.H1': '每个键都有所有者，且各节点看法一致',
-  'invariant.H2': '变更搬动的键不多于放置方式所规定的',
-  'invariant.H3': '每个键由一个所有者服务；移交不丢失也不重复',
-  'invariant.H4': '槽位分布均匀',
   'broken.H1.total': '在配置 {number} 中，{keys} 个抽样键里有 {lost} 个没有所有者。',
   'broken.H1.same': '{node} 在配置 {number} 中查到的所有者与控制器不同。',
   'broken.H2.mod': '配置 {number} 搬动了 {percent}% 的抽样键；哈希取模应搬动 {due}%。',
@@ -189,4 +183,4 @@ const chinese: { readonly [key: string]: string } = {
   'mutant.robs-the-first-owner': '新来者的槽位全部取自第一个所有者。',
 }
 
-export const words = wordsUnder('sharding', english, chinese)
+export const words = withProperties('sharding', invariantWords, wordsUnder('sharding', english, chinese))

@@ -1,7 +1,9 @@
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, wordsUnder, type Sentence } from '../../model/sentence.ts'
 import { commitmentWords, explainNote } from '../atomic-commitment/words.ts'
+import { invariantWords } from './invariant-words.ts'
 import type { NoteOf, ThreePhaseNote } from './messages.ts'
 
 export function explain(given: Note, node: NodeId): Sentence | null {
@@ -83,9 +85,6 @@ const english: { readonly [key: string]: string } = {
   'message.PreAbortAck': 'is prepared to abort',
   'message.StateRequest': 'asks where it stands',
   'message.StateReport': 'tells where it stands',
-  'invariant.3N2': 'Nobody commits before all that operate are pre-committed',
-  'invariant.3N3': 'A terminator follows the termination rule',
-  'invariant.3N4': 'After total failure all sites are waited for',
   'violation.AC1':
     '{txid} is split: {committed} committed, {aborted} aborted, and no assumption was broken: this is a mistake of the protocol.',
   'violation.AC1.suspected':
@@ -147,9 +146,6 @@ const chinese: { readonly [key: string]: string } = {
   'message.PreAbortAck': '确认预中止',
   'message.StateRequest': '询问状态',
   'message.StateReport': '告知状态',
-  'invariant.3N2': '所有运行中的节点都预提交之后才可提交',
-  'invariant.3N3': '终止者遵守终止规则',
-  'invariant.3N4': '全体宕机之后须等待所有节点',
   'violation.AC1': '{txid} 分裂：{committed} 提交，{aborted} 中止，而没有任何假设被打破：这是协议的错误。',
   'violation.AC1.suspected':
     '{txid} 分裂：{committed} 提交，{aborted} 中止。被误认为已宕机而实际在运行（{suspicions}）。被打破的假设：{assumption}。',
@@ -168,4 +164,8 @@ const chinese: { readonly [key: string]: string } = {
   'mutant.commits-on-any-yes': '只要有一个参与者赞成，协调者就继续。',
 }
 
-export const words = wordsUnder('three-phase-commit', english, chinese)
+export const words = withProperties(
+  'three-phase-commit',
+  invariantWords,
+  wordsUnder('three-phase-commit', english, chinese),
+)

@@ -1,7 +1,9 @@
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { wordsUnder, type Sentence } from '../../model/sentence.ts'
 import { commitmentWords, explainNote } from '../atomic-commitment/words.ts'
+import { invariantWords } from './invariant-words.ts'
 import type { TwoPhaseNote } from './messages.ts'
 
 export function explain(note: Note, node: NodeId): Sentence | null {
@@ -27,7 +29,6 @@ const english: { readonly [key: string]: string } = {
   'message.Commit': 'commit',
   'message.Inquiry': 'asks for the outcome',
   'message.Outcome': 'tells the outcome',
-  'invariant.T-Presume': 'Only what has ended may be forgotten',
   'violation.AC1': '{txid}: {first} decided {firstDecision}, {second} decided {secondDecision}.',
   'violation.T-Presume.answer': '{node} told {to} to commit {txid}, which it had never committed.',
   'violation.T-Presume.forgotten': '{node} forgot the committed {txid} before {missing} acknowledged it.',
@@ -61,7 +62,6 @@ const chinese: { readonly [key: string]: string } = {
   'message.Commit': '提交',
   'message.Inquiry': '询问结果',
   'message.Outcome': '告知结果',
-  'invariant.T-Presume': '只有已结束的事务才可遗忘',
   'violation.AC1': '{txid}：{first} 决定{firstDecision}，{second} 却决定{secondDecision}。',
   'violation.T-Presume.answer': '{node} 让 {to} 提交 {txid}，但它从未提交过该事务。',
   'violation.T-Presume.forgotten': '{node} 在 {missing} 确认之前就遗忘了已提交的 {txid}。',
@@ -76,4 +76,8 @@ const chinese: { readonly [key: string]: string } = {
   'mutant.commits-on-vote-timeout': '投票没有及时到齐时协调者仍然提交。',
 }
 
-export const words = wordsUnder('two-phase-commit', english, chinese)
+export const words = withProperties(
+  'two-phase-commit',
+  invariantWords,
+  wordsUnder('two-phase-commit', english, chinese),
+)
