@@ -130,7 +130,11 @@ function rowsOf(run: ComparedRun): (readonly [string, string])[] {
     ['operations failed', String(operations.fail)],
     ['operations unknown', String(operations.info)],
     ['throughput', `${run.throughputPerSecond.toFixed(1)}/s`],
-    ['availability', `${(run.availability * 100).toFixed(1)} %`],
+    [
+      'availability',
+      run.availability === null ? 'not measurable' : `${(run.availability * 100).toFixed(1)} %`,
+    ],
+    ['deadline', `${run.deadlineMs} ms`],
     ['latency p50', latencyMs === null ? '-' : `${latencyMs.p50.toFixed(2)} ms`],
     ['latency p99', latencyMs === null ? '-' : `${latencyMs.p99.toFixed(2)} ms`],
     ['messages per operation', run.messagesPerOperation?.toFixed(1) ?? '-'],

@@ -1,6 +1,7 @@
 import type { BranchChange } from '../core/experiment/branch.ts'
 import type { TurningPoints } from '../core/experiment/odds.ts'
 import type { DriverKind, Experiment } from '../core/experiment/experiment.ts'
+import type { Measures } from '../core/measure/measures.ts'
 import type { Fault } from '../core/model/fault.ts'
 import type { Language } from '../core/model/sentence.ts'
 import type { RunAbout } from '../core/report/run-about.ts'
@@ -145,6 +146,8 @@ export interface LabApi {
   /** The first difference between two runs; null: there is none. */
   'runs.parting'(first: string, second: string): Promise<RunParting | null>
   'runs.messages'(id: string, question: MessageQuestion): Promise<MessageSample>
+  /** The run's measures, with availability measured against another deadline. The run file is not changed. */
+  'runs.measures'(id: string, deadlineMs: number): Promise<Measures>
   /** What the verdict of that name rests on, at most some hundred of each. */
   'runs.witness'(id: string, check: string): Promise<RunWitness>
   /**

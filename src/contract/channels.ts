@@ -34,6 +34,7 @@ const channelTable: { readonly [C in Channel]: true } = {
   'runs.family': true,
   'runs.parting': true,
   'runs.messages': true,
+  'runs.measures': true,
   'runs.witness': true,
   'runs.carryOut': true,
   'runs.delete': true,

@@ -113,6 +113,7 @@ function runsApi(
     'runs.parting': (first, second) => call('parting', first, second),
     'runs.messages': async (id, question) =>
       (await bench.soFar(id)?.('messages', question)) ?? call('messages', id, question),
+    'runs.measures': (id, deadlineMs) => call('measures', id, deadlineMs),
     'runs.witness': (id, check) => call('witness', id, check),
     'runs.carryOut': (experiment, known) => call('carryOut', validExperiment(experiment), known ?? undefined),
     'runs.delete': (id) => call('delete', id),

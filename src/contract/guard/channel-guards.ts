@@ -7,7 +7,7 @@ import { branchGuard } from './branch-guard.ts'
 import { campaignGuard, settingGuard } from './campaign-guard.ts'
 import { deedActionGuard } from './deed-guard.ts'
 import { eventKinds } from './event-guard.ts'
-import { experimentGuard } from './experiment-guard.ts'
+import { deadlineGuard, experimentGuard } from './experiment-guard.ts'
 import { faultGuard } from './fault-guard.ts'
 import { choice, id, list, numberWithin, problem, record, shown, text, wholeNumber } from './field.ts'
 import { guarded } from './guarded.ts'
@@ -134,6 +134,10 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
   'runs.messages': [
     ['id', id],
     ['question', messageQuestion],
+  ],
+  'runs.measures': [
+    ['id', id],
+    ['deadlineMs', deadlineGuard],
   ],
   'runs.witness': [
     ['id', id],

@@ -82,6 +82,9 @@ const workload = record({
   policy: v.exactOptional(policy),
 })
 
+/** The availability deadline, in milliseconds. */
+export const deadlineGuard = numberWithin(1, 3_600_000)
+
 const storm = record({
   kinds: list(choice(faultKinds), 100),
   meanIntervalMs: numberWithin(1, 3_600_000),
@@ -150,6 +153,7 @@ export const experimentGuard = record({
   deeds: v.exactOptional(list(deedGuard, 10_000)),
   storm: v.exactOptional(v.nullable(storm)),
   budget: v.exactOptional(choice(budgets)),
+  deadlineMs: v.exactOptional(deadlineGuard),
   durationSeconds: v.exactOptional(numberWithin(0.1, 3_600)),
   driver: v.exactOptional(choice(driverKinds)),
   seed: v.exactOptional(wholeNumber(0, Number.MAX_SAFE_INTEGER)),

@@ -67,14 +67,21 @@ const effect = mapOf(amount) as unknown as v.GenericSchema<unknown, FaultEffect>
 const fault = { fault: text(100), kind: text(100) }
 const series = v.array(v.nullable(amount), (issue) => problem`${shown(issue.input)} is not a list`)
 
-const measures = record({
+const downtimes = v.array(record({ fromUs: amount, untilUs: amount, isOpen: flag() }))
+
+export const measuresGuard = record({
   operations: record({ ok: count, fail: count, info: count }),
   throughputPerSecond: amount,
   latencyMs: v.nullable(record({ p50: amount, p95: amount, p99: amount, mean: amount, max: amount })),
-  availability: share,
-  served: share,
-  uptime: share,
-  downtimes: v.array(record({ fromUs: amount, untilUs: amount, isOpen: flag() })),
+  availability: v.nullable(share),
+  notMeasurable: v.nullable(choice(['no-requests', 'too-short'])),
+  deadlineMs: amount,
+  startupMs: v.nullable(amount),
+  served: v.nullable(share),
+  uptime: v.nullable(share),
+  downtimes,
+  longestOutageMs: amount,
+  stalls: downtimes,
   recoveries: v.array(
     record({ ...fault, injectedUs: amount, interrupted: flag(), recoveryMs: v.nullable(amount) }),
   ),
@@ -83,8 +90,7 @@ const measures = record({
   ),
   processorWaitMs: v.exactOptional(amount),
   messagesPerOperation: v.nullable(amount),
-  // Earlier versions did not count them.
-  attemptsPerOperation: v.optional(v.nullable(amount), null),
+  attemptsPerOperation: v.nullable(amount),
   leaders: v.array(record({ timeUs: amount, node: text(40), epoch: v.number() })),
   leaderChanges: count,
   faults: v.array(
@@ -100,6 +106,7 @@ const measures = record({
     windowUs: numberWithin(1, Number.MAX_SAFE_INTEGER),
     throughput: v.array(amount),
     latencyP50Ms: series,
+    latencyP95Ms: series,
     latencyP99Ms: series,
     availability: series,
     bands: v.array(record({ ...fault, fromUs: amount, untilUs: amount })),
@@ -127,7 +134,7 @@ const shrunkGuard = record({
   }),
 }) satisfies v.GenericSchema<unknown, ShrunkFrom>
 
-/** What a run file says of its run, but the experiment, which has a guard of its own, and the events. */
+/** What a run file says of its run, except the experiment, measures and events, which have their own guards. */
 export const runRecordGuard = record({
   id,
   fingerprint: text(200, 1),
@@ -143,7 +150,6 @@ export const runRecordGuard = record({
   machine: v.exactOptional(text(300, 1)),
   durationUs: amount,
   verdicts: list(verdict, 1_000),
-  measures,
   notes: text(1_000_000),
   about: v.exactOptional(aboutGuard),
   parent: v.exactOptional(parentGuard),

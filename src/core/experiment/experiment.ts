@@ -47,6 +47,8 @@ export interface Experiment {
   readonly storm: Storm | null
   /** What the faults may cost at most: a schedule beyond it is refused, and the storm keeps within it. Absent: anything. */
   readonly budget?: Budget
+  /** A request that takes longer counts against availability. Absent: the default, see `deadlineMsOf`. */
+  readonly deadlineMs?: number
   readonly durationSeconds: number
   readonly driver: DriverKind
   readonly seed: number

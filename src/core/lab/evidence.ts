@@ -2,7 +2,6 @@ import type { Experiment } from '../experiment/experiment.ts'
 import type { NodeId } from '../model/identity.ts'
 import { isRoleNote } from '../model/note.ts'
 import type { Verdict } from '../model/verdict.ts'
-import { createMeter, meterOptions } from '../measure/meter.ts'
 import type { Measures } from '../measure/measures.ts'
 import type { Response } from '../model/envelope.ts'
 import { blockagesOf, type Blockage } from '../trace/blockages.ts'
@@ -14,6 +13,7 @@ import { laneOf } from '../trace/lane.ts'
 /** A recorded run as a lab reads it. */
 export interface LabRun {
   readonly experiment: Experiment
+  readonly measures: Measures
   readonly events: Iterable<TraceEvent>
   readonly verdicts: readonly Verdict[]
 }
@@ -56,7 +56,6 @@ export interface Evidence {
 /** Goes through the trace once: it may come from a disk. `wanted`: the kinds of notes that will be asked for. */
 export function gather(run: LabRun, wanted: ReadonlySet<string> = new Set()): Evidence {
   const history = new HistoryFold()
-  const meter = createMeter(meterOptions(run.experiment))
   const answers: { readonly node: NodeId; readonly completed: EventOf<'completed'> }[] = []
   const lastAnswer = new Map<string, NodeId>()
   const story: TraceEvent[] = []
@@ -65,7 +64,6 @@ export function gather(run: LabRun, wanted: ReadonlySet<string> = new Set()): Ev
   for (const event of run.events) {
     endUs = event.timeUs
     history.see(event)
-    meter.see(event)
     if (event.kind === 'noted' && wanted.has(event.note.kind)) notes.push(event)
     if (laneOf(event, () => false) === 'story') story.push(event)
     else if (event.kind === 'sent' && event.message.type === 'Response') {
@@ -88,7 +86,7 @@ export function gather(run: LabRun, wanted: ReadonlySet<string> = new Set()): Ev
     blockages: blockagesOf(story, endUs),
     endUs,
     notes,
-    measures: meter.snapshot(),
+    measures: run.measures,
   }
 }
 

@@ -10,9 +10,9 @@ import { mainFault } from './main-fault.ts'
 
 /** The numbers that reports give of every run, by the names that labs call them. Null: this run has none. */
 const readers = {
-  availabilityPercent: ({ availability }) => availability * 100,
-  servedPercent: ({ served }) => served * 100,
-  uptimePercent: ({ uptime }) => uptime * 100,
+  availabilityPercent: ({ availability }) => percent(availability),
+  servedPercent: ({ served }) => percent(served),
+  uptimePercent: ({ uptime }) => percent(uptime),
   operations: ({ operations: { ok, fail, info } }) => ok + fail + info,
   acknowledgedOperations: ({ operations }) => operations.ok,
   refusedOperations: ({ operations }) => operations.fail,
@@ -27,9 +27,12 @@ const readers = {
   /** From a mirror or from other nodes. */
   repairedRows: ({ damage }) => (damage === undefined ? 0 : damage.mirrored + damage.repaired),
   /** The longest time in which nobody was served although somebody waited. */
-  outageMs: ({ downtimes }) =>
-    Math.max(0, ...downtimes.map(({ fromUs, untilUs }) => (untilUs - fromUs) / 1000)),
+  outageMs: ({ longestOutageMs }) => longestOutageMs,
 } satisfies { readonly [name: string]: (measures: Measures) => number | null }
+
+function percent(share: number | null): number | null {
+  return share === null ? null : share * 100
+}
 
 export type MeasureName = keyof typeof readers
 export const measureNames = Object.keys(readers) as readonly MeasureName[]
@@ -78,7 +81,11 @@ function measured({ measure, during }: MeasureQuantity, evidence: Evidence): num
 
 /** All numbers as if the run were only what was asked while the fault lasted. */
 function measuresDuring({ fromUs, untilUs }: FaultSpan, { run }: Evidence): Measures {
-  const meter = createMeter({ ...meterOptions(run.experiment), workUntilUs: untilUs })
+  const meter = createMeter({
+    ...meterOptions(run.experiment, run.baseline),
+    startupMsMax: null,
+    workUntilUs: untilUs,
+  })
   let leader: EventOf<'noted'> | null = null
   let hasBegun = false
   for (const event of run.events) {

@@ -1,16 +1,29 @@
+import { isLinkConditionKind } from '../model/link-condition.ts'
 import type { EventOf } from '../trace/event.ts'
 import { isInert } from '../trace/fault-effect.ts'
 import { injectionOf } from '../trace/injection.ts'
-import type { Gap } from './gaps.ts'
-import type { FaultBand, FaultReport, Recovery } from './measures.ts'
+import type { Downtime, FaultBand, FaultReport, Recovery } from './measures.ts'
 
 /** The faults of a run in order of injection. */
 export class FaultLog {
   readonly #faults: FaultReport[] = []
   readonly #placeOf = new Map<string, number>()
+  readonly #linkConditions = new Set<string>()
+  readonly #linkConditionCount: number
+
+  /** Link conditions begin at time 0, so they are the first `linkConditionCount` injections of their kinds. */
+  constructor(linkConditionCount: number) {
+    this.#linkConditionCount = linkConditionCount
+  }
+
+  isLinkCondition(fault: string): boolean {
+    return this.#linkConditions.has(fault)
+  }
 
   injected(event: EventOf<'injected'>): void {
     const { fault, faultKind, timeUs } = event
+    if (isLinkConditionKind(faultKind) && this.#linkConditions.size < this.#linkConditionCount)
+      this.#linkConditions.add(fault)
     this.#placeOf.set(fault, this.#faults.length)
     this.#faults.push({
       fault,
@@ -44,21 +57,24 @@ export class FaultLog {
   }
 
   /**
-   * A downtime belongs to the faults that were injected during it; where there is none, to the last fault injected before
-   * it that still lasted. A delay that was there all the time did not do what a crash did.
+   * An outage is attributed to the faults injected during it. If there are none, it goes to the latest earlier fault that
+   * was still active. Link conditions cause no outages.
    */
-  recoveries(downtimes: readonly Gap[]): Recovery[] {
-    const hit = (gap: Gap, injectedUs: number): boolean =>
-      gap.fromUs <= injectedUs && gap.untilUs > injectedUs
-    const ownerless = downtimes.filter((gap) => !this.#faults.some(({ fromUs }) => hit(gap, fromUs)))
-    return this.#faults.map(({ fault, kind, fromUs: injectedUs, untilUs }, place) => {
-      const nextUs = this.#faults[place + 1]?.fromUs ?? Infinity
-      const isLater = ({ fromUs }: Gap): boolean =>
-        fromUs > injectedUs && fromUs < Math.min(nextUs, untilUs ?? Infinity)
-      const gap = downtimes.find((one) => hit(one, injectedUs)) ?? ownerless.find(isLater)
-      const first = gap?.after.find((one) => one.invokedUs >= injectedUs)
-      const recoveryMs = first === undefined ? null : (first.servedUs - injectedUs) / 1000
-      return { fault, kind, injectedUs, interrupted: gap !== undefined, recoveryMs }
+  recoveries(outages: readonly Downtime[]): Recovery[] {
+    const candidates = this.#faults.filter(({ fault }) => !this.isLinkCondition(fault))
+    const outageOf = new Map<string, Downtime>()
+    for (const outage of outages) {
+      const during = candidates.filter(({ fromUs }) => fromUs >= outage.fromUs && fromUs < outage.untilUs)
+      const active = candidates.filter(
+        ({ fromUs, untilUs }) => fromUs < outage.fromUs && (untilUs ?? Infinity) > outage.fromUs,
+      )
+      for (const { fault } of during.length > 0 ? during : active.slice(-1))
+        if (!outageOf.has(fault)) outageOf.set(fault, outage)
+    }
+    return this.#faults.map(({ fault, kind, fromUs: injectedUs }) => {
+      const outage = outageOf.get(fault)
+      const recoveryMs = outage === undefined || outage.isOpen ? null : (outage.untilUs - injectedUs) / 1000
+      return { fault, kind, injectedUs, interrupted: outage !== undefined, recoveryMs }
     })
   }
 }

@@ -2,6 +2,7 @@ import type { NodeId } from '../model/identity.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { FaultEffect } from '../trace/fault-effect.ts'
 import type { Injection } from '../trace/injection.ts'
+import type { NotMeasurable } from './availability/service-log.ts'
 import type { DamageCount } from './damage-count.ts'
 import { createMeter, type MeterOptions } from './meter.ts'
 
@@ -13,16 +14,23 @@ export interface Measures {
   readonly throughputPerSecond: number
   /** Of acknowledged operations, at most 0.4 % above the true value; null when there are none. */
   readonly latencyMs: Latency | null
-  /**
-   * Share of operations served in a window, averaged over the windows in which somebody asked; 1 when nobody did.
-   * So a second of silence costs the same whether ten clients wait or a thousand.
-   */
-  readonly availability: number
-  /** Operations that were served in the end among all that were invoked. See `isServed`. */
-  readonly served: number
-  /** Share of the working time outside of downtimes. */
-  readonly uptime: number
+  /** The time in which a client was served over the total time, averaged over the clients; see docs/metrics.md. */
+  readonly availability: number | null
+  /** Why `availability` is null. */
+  readonly notMeasurable: NotMeasurable | null
+  /** A request that takes longer counts against availability. */
+  readonly deadlineMs: number
+  /** When start-up ended and the measurement of availability began; null with `availability`. */
+  readonly startupMs: number | null
+  /** Request success rate: the share of requests that were answered, however late; null when none has an outcome. */
+  readonly served: number | null
+  /** The share of the measured time outside of outages; null with `availability`. */
+  readonly uptime: number | null
+  /** Outages: no client was served within the deadline. */
   readonly downtimes: readonly Downtime[]
+  readonly longestOutageMs: number
+  /** The parts of outages in which no client got even a late answer. Liveness is checked against these. */
+  readonly stalls: readonly Downtime[]
   /** One for each fault, in order of injection. */
   readonly recoveries: readonly Recovery[]
   /** Messages between nodes for each operation that ended; null in a light recording or without operations. */
@@ -66,7 +74,7 @@ export interface Recovery {
   readonly injectedUs: number
   /** Whether service was interrupted by it. */
   readonly interrupted: boolean
-  /** From the injection to the next operation that was invoked after it and served; null: not needed, or it never came. */
+  /** From the injection to the end of the outage; null: there was none, or it never ended. */
   readonly recoveryMs: number | null
 }
 
@@ -93,6 +101,7 @@ export interface Series {
   /** Acknowledged operations a second. */
   readonly throughput: readonly number[]
   readonly latencyP50Ms: readonly (number | null)[]
+  readonly latencyP95Ms: readonly (number | null)[]
   readonly latencyP99Ms: readonly (number | null)[]
   /** 0 to 1. */
   readonly availability: readonly (number | null)[]

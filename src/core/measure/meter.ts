@@ -1,15 +1,28 @@
+import type { Fault } from '../model/fault.ts'
 import { isClient } from '../model/identity.ts'
+import { linkConditions } from '../model/link-condition.ts'
 import { isRoleNote } from '../model/note.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
+import { isAnswer } from './availability/answer.ts'
+import { availabilityFigures, availabilitySeries } from './availability/availability.ts'
+import { ServiceLog } from './availability/service-log.ts'
 import { DamageCounter } from './damage-count.ts'
 import { FaultLog } from './fault-log.ts'
-import { Gaps, shortestDowntimeUs } from './gaps.ts'
 import { Histogram } from './histogram.ts'
 import type { Latency, Leadership, Measures } from './measures.ts'
-import { OpenOperations } from './open-operations.ts'
 import { Windows } from './windows.ts'
 
-export interface MeterOptions {
+/** No default deadline is shorter: below it, a live run would measure the machine's scheduling. */
+export const shortestDefaultDeadlineMs = 100
+
+/** What to expect of the cluster without faults; see `baselineOf`. */
+export interface Baseline {
+  readonly deadlineMs: number
+  /** How long start-up may take; null: the cluster is running when the trace begins. */
+  readonly startupMsMax: number | null
+}
+
+export interface MeterOptions extends Partial<Baseline> {
   /** Width of the windows of the series; default 100 ms. */
   readonly windowUs?: number
   /**
@@ -17,18 +30,19 @@ export interface MeterOptions {
    * not measured. Default: the last completion.
    */
   readonly workUntilUs?: number
-  /** How long a client waits for an operation at most; default 2 s. */
-  readonly patienceUs?: number
+  /** How many of the injected faults are link conditions. */
+  readonly linkConditionCount?: number
 }
 
 /** The options for a run of that experiment. */
-export function meterOptions(experiment: {
-  readonly durationSeconds: number
-  readonly workload: { readonly policy: { readonly giveUpMs: number } }
-}): MeterOptions {
+export function meterOptions(
+  experiment: { readonly durationSeconds: number; readonly faults: readonly Fault[] },
+  baseline: Baseline,
+): MeterOptions {
   return {
+    ...baseline,
     workUntilUs: Math.round(experiment.durationSeconds * 1_000_000),
-    patienceUs: Math.round(experiment.workload.policy.giveUpMs * 1000),
+    linkConditionCount: linkConditions(experiment).length,
   }
 }
 
@@ -42,29 +56,19 @@ export interface Meter {
   snapshot(): Measures
 }
 
-/** A client that was sent away by everybody gives up after this long, unless its policy says otherwise. */
-const usualPatienceUs = 2_000_000
-
-/**
- * Whether the system gave an answer: acknowledged, or refused by decision (an overdrawn account). A definite failure
- * that took as long as the client's patience means that nobody was there to decide.
- */
-export function isServed(outcome: string, latencyUs: number, patienceUs: number = usualPatienceUs): boolean {
-  return outcome === 'ok' || (outcome === 'fail' && latencyUs < patienceUs)
-}
-
 export function createMeter(options: MeterOptions = {}): Meter {
   return new RunMeter(options)
 }
 
 class RunMeter implements Meter {
   #workUntilUs: number
-  readonly #patienceUs: number
+  readonly #deadlineMs: number
   readonly #windows: Windows
-  readonly #gaps = new Gaps()
-  readonly #faults = new FaultLog()
+  readonly #service: ServiceLog
+  readonly #faults: FaultLog
   readonly #latency = new Histogram()
-  readonly #open = new OpenOperations()
+  /** Invocation times of the operations in flight. */
+  readonly #open = new Map<string, number>()
   readonly #leaders: Leadership[] = []
   #nowUs = 0
   #firstInvokedUs: number | null = null
@@ -76,39 +80,50 @@ class RunMeter implements Meter {
   #attempts = 0
   #processorWaitMs = 0
   readonly #damage = new DamageCounter()
-  /** How it stood when the working time was over: invocations under way, and whether somebody waited. */
-  #atEnd: { readonly open: readonly number[]; readonly anyWaiting: boolean } | null = null
+  #isWorkOver = false
 
-  constructor({ windowUs = 100_000, workUntilUs = Infinity, patienceUs = usualPatienceUs }: MeterOptions) {
+  constructor(options: MeterOptions) {
+    const { windowUs = 100_000, workUntilUs = Infinity, linkConditionCount = 0 } = options
+    const { deadlineMs = shortestDefaultDeadlineMs, startupMsMax = 0 } = options
     this.#windows = new Windows(windowUs)
     this.#workUntilUs = workUntilUs
-    this.#patienceUs = patienceUs
+    this.#deadlineMs = deadlineMs
+    this.#faults = new FaultLog(linkConditionCount)
+    this.#service = new ServiceLog({
+      deadlineUs: deadlineMs * 1000,
+      startupUsMax: startupMsMax === null ? null : startupMsMax * 1000,
+    })
   }
 
   see(event: TraceEvent): void {
     this.#nowUs = Math.min(event.timeUs, this.#workUntilUs)
-    this.#windows.advance(this.#nowUs, () => this.#atEnd?.open ?? this.#open.times())
+    this.#windows.advance(this.#nowUs)
     // What ends at the last moment was done in time, what begins then was not.
     if (
       event.timeUs > this.#workUntilUs ||
       (event.timeUs === this.#workUntilUs && event.kind !== 'completed')
     )
-      this.#atEnd ??= { open: [...this.#open.times()], anyWaiting: this.#open.anyWaiting }
+      this.#isWorkOver = true
     switch (event.kind) {
       case 'invoked':
-        if (this.#atEnd !== null) return
+        if (this.#isWorkOver) return
         this.#firstInvokedUs ??= event.timeUs
-        this.#open.begin(`${event.client}/${event.op}`, event.timeUs)
-        return this.#gaps.invoked(event.timeUs)
+        this.#open.set(`${event.client}/${event.op}`, event.timeUs)
+        return this.#service.sent(event.client, event.timeUs)
       case 'completed':
         return this.#onCompleted(event)
       case 'injected':
-        return this.#faults.injected(event)
+        this.#faults.injected(event)
+        if (!this.#faults.isLinkCondition(event.fault)) this.#service.faultInjected(event.timeUs)
+        return
+      case 'intervened':
+        if (event.deed.kind !== 'ask') this.#service.faultInjected(event.timeUs)
+        return
       case 'healed':
         return this.#faults.healed(event)
       case 'sent':
         this.#messages ??= 0
-        if (this.#atEnd !== null) return
+        if (this.#isWorkOver) return
         if (!isClient(event.from) && !isClient(event.to)) this.#messages++
         if (isClient(event.from)) this.#attempts++
         return
@@ -125,34 +140,32 @@ class RunMeter implements Meter {
   }
 
   workUntil(timeUs: number): boolean {
-    if (this.#atEnd !== null || this.#nowUs >= timeUs) return false
+    if (this.#isWorkOver || this.#nowUs >= timeUs) return false
     this.#workUntilUs = timeUs
     return true
   }
 
   snapshot(): Measures {
     const { ok, fail, info } = this.#operations
-    const { open, anyWaiting } = this.#atEnd ?? {
-      open: [...this.#open.times()],
-      anyWaiting: this.#open.anyWaiting,
-    }
     const damage = this.#damage.count
     const ended = ok + fail + info
-    const asked = ended + this.#open.size
-    const series = this.#windows.series(this.#nowUs, open)
-    const downtimes = this.#gaps.downtimes(this.#nowUs, anyWaiting, this.#latency.percentile(0.5) ?? 0)
-    const isWorking = this.#atEnd !== null || open.length > 0
+    const overdue = [...this.#open.values()].filter(
+      (sentUs) => this.#nowUs - sentUs > this.#deadlineMs * 1000,
+    )
+    const decided = ended + overdue.length
+    const series = this.#windows.series(this.#nowUs)
+    const service = this.#service.service(this.#nowUs, this.#isWorkOver)
+    const figures = availabilityFigures(service)
+    const isWorking = this.#isWorkOver || this.#open.size > 0
     const workedUs = (isWorking ? this.#nowUs : this.#lastCompletedUs) - (this.#firstInvokedUs ?? 0)
-    const downUs = downtimes.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0)
     return {
       operations: { ok, fail, info: info + this.#open.size },
       throughputPerSecond: workedUs > 0 ? (this.#okInTime * 1_000_000) / workedUs : 0,
       latencyMs: this.#latencyMs(),
-      availability: meanOf(series.availability),
-      served: asked === 0 ? 1 : this.#servedCount / asked,
-      uptime: workedUs > 0 ? Math.max(0, 1 - downUs / workedUs) : 1,
-      downtimes: downtimes.map(({ fromUs, untilUs, isOpen }) => ({ fromUs, untilUs, isOpen })),
-      recoveries: this.#faults.recoveries(downtimes),
+      ...figures,
+      deadlineMs: this.#deadlineMs,
+      served: decided === 0 ? null : this.#servedCount / decided,
+      recoveries: this.#faults.recoveries(figures.downtimes),
       messagesPerOperation: this.#messages === null || ended === 0 ? null : this.#messages / ended,
       attemptsPerOperation: this.#messages === null || ended === 0 ? null : this.#attempts / ended,
       leaders: [...this.#leaders],
@@ -160,25 +173,31 @@ class RunMeter implements Meter {
       faults: this.#faults.reports(),
       ...(this.#processorWaitMs > 0 && { processorWaitMs: this.#processorWaitMs }),
       ...(damage !== null && { damage }),
-      series: { ...series, bands: this.#faults.bands(this.#nowUs) },
+      series: {
+        ...series,
+        availability: availabilitySeries(service, series.windowUs, series.throughput.length),
+        bands: this.#faults.bands(this.#nowUs),
+      },
     }
   }
 
-  #onCompleted({ client, op, outcome, timeUs }: EventOf<'completed'>): void {
-    const invokedUs = this.#open.end(`${client}/${op}`)
-    if (invokedUs === null) return
+  #onCompleted(event: EventOf<'completed'>): void {
+    const { client, op, outcome, timeUs } = event
+    const name = `${client}/${op}`
+    const invokedUs = this.#open.get(name)
+    if (invokedUs === undefined) return
+    this.#open.delete(name)
     const latencyUs = timeUs - invokedUs
-    const served = isServed(outcome, latencyUs, this.#patienceUs)
+    const served = isAnswer(event)
     this.#operations[outcome]++
     if (outcome === 'ok') this.#latency.add(latencyUs)
     if (served) this.#servedCount++
-    if (this.#atEnd !== null) return
+    if (this.#isWorkOver) return
     this.#lastCompletedUs = timeUs
-    if (outcome === 'ok') this.#okInTime++
-    this.#windows.ended(latencyUs, outcome === 'ok', served)
-    if (!served) return
-    this.#open.overtake(invokedUs, timeUs, shortestDowntimeUs)
-    this.#gaps.served(timeUs, invokedUs, this.#open.anyWaiting)
+    this.#service.completed(client, { fromUs: invokedUs, untilUs: timeUs }, served)
+    if (outcome !== 'ok') return
+    this.#okInTime++
+    this.#windows.acknowledged(latencyUs)
   }
 
   #onNoted({ node, note, timeUs }: EventOf<'noted'>): void {
@@ -200,10 +219,4 @@ class RunMeter implements Meter {
       max: this.#latency.max / 1000,
     }
   }
-}
-
-/** Mean of what there is; 1 when there is nothing. */
-function meanOf(values: readonly (number | null)[]): number {
-  const known = values.filter((value) => value !== null)
-  return known.length === 0 ? 1 : known.reduce((sum, value) => sum + value, 0) / known.length
 }

@@ -1,79 +1,59 @@
 import type { Series } from './measures.ts'
 
-/**
- * The series of the charts, window by window. Availability of a window: of the operations that ended in it, and those
- * that have waited for a whole window and still wait at its end, the share that was served. So it falls to 0 while
- * everybody waits, and is null while nobody asks.
- */
+type LoadSeries = Pick<Series, 'windowUs' | 'throughput' | 'latencyP50Ms' | 'latencyP95Ms' | 'latencyP99Ms'>
+
+interface WindowFigures {
+  readonly throughput: number
+  readonly p50: number | null
+  readonly p95: number | null
+  readonly p99: number | null
+}
+
+/** Throughput and latency percentiles of the operations acknowledged in each window. */
 export class Windows {
   readonly #windowUs: number
-  readonly #throughput: number[] = []
-  readonly #latencyP50Ms: (number | null)[] = []
-  readonly #latencyP99Ms: (number | null)[] = []
-  readonly #availability: (number | null)[] = []
+  readonly #closed: WindowFigures[] = []
   #latenciesUs: number[] = []
-  #ended = 0
-  #served = 0
 
   constructor(windowUs: number) {
     this.#windowUs = windowUs
   }
 
-  /** Closes every window that ends by then. `open`: times of invocation of all operations under way. */
-  advance(nowUs: number, open: () => Iterable<number>): void {
-    while ((this.#throughput.length + 1) * this.#windowUs <= nowUs) this.#close(open())
+  /** Closes every window that ends by then. */
+  advance(nowUs: number): void {
+    while ((this.#closed.length + 1) * this.#windowUs <= nowUs) {
+      this.#closed.push(this.#current(this.#windowUs))
+      this.#latenciesUs = []
+    }
   }
 
-  ended(latencyUs: number, isOk: boolean, isServed: boolean): void {
-    this.#ended++
-    if (isServed) this.#served++
-    if (isOk) this.#latenciesUs.push(latencyUs)
+  acknowledged(latencyUs: number): void {
+    this.#latenciesUs.push(latencyUs)
   }
 
-  /** All closed windows, and the one at hand once it is a quarter over: a shorter one would only show noise. */
-  series(nowUs: number, open: Iterable<number>): Omit<Series, 'bands'> {
-    const current = this.#measure(open, nowUs)
-    const isShown = nowUs - this.#throughput.length * this.#windowUs >= this.#windowUs / 4
-    const withCurrent = <T>(closed: readonly T[], last: T): T[] => (isShown ? [...closed, last] : [...closed])
+  /** All closed windows, and the current one once it is a quarter over: a shorter one would only show noise. */
+  series(nowUs: number): LoadSeries {
+    const elapsedUs = nowUs - this.#closed.length * this.#windowUs
+    const windows =
+      elapsedUs >= this.#windowUs / 4 ? [...this.#closed, this.#current(elapsedUs)] : this.#closed
     return {
       windowUs: this.#windowUs,
-      throughput: withCurrent(this.#throughput, current.throughput),
-      latencyP50Ms: withCurrent(this.#latencyP50Ms, current.p50),
-      latencyP99Ms: withCurrent(this.#latencyP99Ms, current.p99),
-      availability: withCurrent(this.#availability, current.availability),
+      throughput: windows.map(({ throughput }) => throughput),
+      latencyP50Ms: windows.map(({ p50 }) => p50),
+      latencyP95Ms: windows.map(({ p95 }) => p95),
+      latencyP99Ms: windows.map(({ p99 }) => p99),
     }
   }
 
-  #close(open: Iterable<number>): void {
-    const endUs = (this.#throughput.length + 1) * this.#windowUs
-    const { throughput, p50, p99, availability } = this.#measure(open, endUs)
-    this.#throughput.push(throughput)
-    this.#latencyP50Ms.push(p50)
-    this.#latencyP99Ms.push(p99)
-    this.#availability.push(availability)
-    this.#latenciesUs = []
-    this.#ended = 0
-    this.#served = 0
-  }
-
-  #measure(
-    open: Iterable<number>,
-    endUs: number,
-  ): { throughput: number; p50: number | null; p99: number | null; availability: number | null } {
-    let waiting = 0
-    for (const invokedUs of open) if (invokedUs <= endUs - this.#windowUs) waiting++
-    const sorted = [...this.#latenciesUs].sort((a, b) => a - b)
-    const percentile = (share: number): number | null => {
-      const latencyUs = sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)]
-      return latencyUs === undefined ? null : latencyUs / 1000
-    }
-    const asked = this.#ended + waiting
-    const lengthUs = Math.max(1, Math.min(this.#windowUs, endUs - this.#throughput.length * this.#windowUs))
+  #current(lengthUs: number): WindowFigures {
+    const sorted = this.#latenciesUs.sort((a, b) => a - b)
+    const percentile = (share: number): number | null =>
+      sorted.length === 0 ? null : sorted[Math.ceil(share * sorted.length) - 1]! / 1000
     return {
       throughput: (sorted.length * 1_000_000) / lengthUs,
       p50: percentile(0.5),
+      p95: percentile(0.95),
       p99: percentile(0.99),
-      availability: asked === 0 ? null : this.#served / asked,
     }
   }
 }

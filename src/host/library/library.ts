@@ -41,11 +41,13 @@ import type { ExperimentStep, Lab, LabCheckResult } from '../../core/lab/lab.ts'
 import type { HandedRun, HandInGrade } from '../../core/lab/hand-in.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import { factsOf, type Facts } from '../../core/lab/facts.ts'
+import type { Measures } from '../../core/measure/measures.ts'
 import { noWitness } from '../../core/model/verdict.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
 import { renderReport, reportPieces } from '../../core/report/report.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
 import { summaryOf } from '../recording/recorded-run.ts'
+import { withDeadline } from '../recording/remeasure.ts'
 import { convertJournal } from '../recording/first-journal.ts'
 import { messageMarks } from '../moments/message-marks.ts'
 import { noteBranch } from '../moments/branch-notes.ts'
@@ -142,6 +144,10 @@ export class Library {
       ...(about && { about }),
       ...(parent && { parent }),
     }
+  }
+
+  measures(id: string, deadlineMs: number): Measures {
+    return withDeadline(this.#opened(id), deadlineMs).record.measures
   }
 
   window(id: string, question: WindowQuestion): EventWindow {

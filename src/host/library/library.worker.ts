@@ -33,6 +33,7 @@ const calls = {
   family: (id: string) => library.family(id),
   parting: (first: string, second: string) => library.parting(first, second),
   messages: (...given: Given<'messages'>) => library.messages(...given),
+  measures: (id: string, deadlineMs: number) => library.measures(id, deadlineMs),
   witness: (id: string, check: string) => library.witness(id, check),
   history: (id: string) => library.history(id),
   delete: (id: string) => library.delete(id),

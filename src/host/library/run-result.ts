@@ -61,7 +61,7 @@ export function runResult(run: RecordedRun, language: Language) {
 export function runLines(run: RecordedRun, language: Language): string[] {
   const result = runResult(run, language)
   const { operations, latencyMs, availability } = result
-  const percent = `${(availability * 100).toFixed(1)} %`
+  const percent = availability === null ? 'not measurable' : `${(availability * 100).toFixed(1)} %`
   const latency =
     latencyMs === null
       ? '-'

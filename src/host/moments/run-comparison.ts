@@ -6,6 +6,7 @@ import { TraceComparison } from '../../core/restep/trace-comparison.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { breath } from '../../ground/breath.ts'
 import { shownDifference, type ShownDifference } from './replay.ts'
+import { withDeadline } from '../recording/remeasure.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import type { SteppingOptions } from './stepped-run.ts'
 
@@ -16,6 +17,7 @@ export type ComparedMeasures = Pick<
   | 'throughputPerSecond'
   | 'latencyMs'
   | 'availability'
+  | 'deadlineMs'
   | 'uptime'
   | 'messagesPerOperation'
   | 'leaderChanges'
@@ -47,10 +49,12 @@ export async function compareRuns(
   options: Options = {},
 ): Promise<RunComparison> {
   const difference = await firstDifference(first, second, options)
+  // The longer deadline is the one that both clusters meet when they are healthy.
+  const deadlineMs = Math.max(first.record.measures.deadlineMs, second.record.measures.deadlineMs)
   return {
     equal: difference === null,
     firstDifference: difference === null ? null : shownDifference(difference, language),
-    runs: [comparedRun(first), comparedRun(second)],
+    runs: [comparedRun(withDeadline(first, deadlineMs)), comparedRun(withDeadline(second, deadlineMs))],
   }
 }
 
@@ -83,7 +87,7 @@ async function firstDifference(
 function comparedRun({ record }: RunFile): ComparedRun {
   const { id, experiment, fingerprint, verdicts, measures } = record
   const { operations, throughputPerSecond, latencyMs, availability } = measures
-  const { uptime, messagesPerOperation, leaderChanges } = measures
+  const { deadlineMs, uptime, messagesPerOperation, leaderChanges } = measures
   return {
     id,
     name: experiment.name,
@@ -93,6 +97,7 @@ function comparedRun({ record }: RunFile): ComparedRun {
     throughputPerSecond,
     latencyMs,
     availability,
+    deadlineMs,
     uptime,
     messagesPerOperation,
     leaderChanges,

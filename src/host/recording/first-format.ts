@@ -1,8 +1,7 @@
 import { newHash } from '#ground/bytes.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Database } from '../../ground/database.ts'
-import { EventGuard, recordedRun } from './recording-guard.ts'
-import type { RunRecord } from './recorded-run.ts'
+import { EventGuard, recordedRun, type StoredRecord } from './recording-guard.ts'
 import {
   beginRun,
   changedContent,
@@ -30,7 +29,7 @@ const pageLength = 5_000
 
 /** An open run of the first format. */
 export class FirstFormat implements RunContent {
-  readonly record: RunRecord
+  readonly record: StoredRecord
   readonly eventCount: number
   readonly #database: Database
   readonly #inMemory: () => Database
@@ -52,7 +51,6 @@ export class FirstFormat implements RunContent {
     this.record = recordedRun({
       ...recordTexts(this.#meta),
       verdicts: this.#verdicts.map(([, text]) => JSON.parse(text) as unknown),
-      measures: Object.fromEntries(this.#measures.map(([name, text]) => [name, JSON.parse(text) as unknown])),
       ...notesOf(database),
     })
   }

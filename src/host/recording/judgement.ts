@@ -1,12 +1,14 @@
 import { judge, type JudgeOptions } from '../../core/check/judge.ts'
 import { TraceWatch } from '../../core/check/trace-watch.ts'
+import { baselineOf } from '../../core/experiment/deadline.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { checkSetup } from '../../core/experiment/run-setup.ts'
-import { measure, type Measures } from '../../core/measure/measures.ts'
+import type { Measures } from '../../core/measure/measures.ts'
 import { createMeter, meterOptions, type Meter } from '../../core/measure/meter.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Trace } from '../../core/trace/trace.ts'
+import { measureRun } from './remeasure.ts'
 
 export interface Judgement {
   readonly verdicts: readonly Verdict[]
@@ -16,7 +18,7 @@ export interface Judgement {
 /** Everything that is concluded from a trace. */
 export function judgeRun(experiment: Experiment, events: Trace, options: JudgeOptions = {}): Judgement {
   const verdicts = judge(checkSetup(experiment), events, options)
-  return { verdicts, measures: measure(events, meterOptions(experiment)) }
+  return { verdicts, measures: measureRun(experiment, events) }
 }
 
 /** The same for a trace that grows, or is too long to be held: each event is seen once. */
@@ -29,7 +31,7 @@ export class RunningJudge {
   constructor(experiment: Experiment) {
     this.#experiment = experiment
     this.#watch = new TraceWatch(checkSetup(experiment))
-    this.#meter = createMeter(meterOptions(experiment))
+    this.#meter = createMeter(meterOptions(experiment, baselineOf(experiment)))
   }
 
   see(event: TraceEvent): void {
@@ -53,7 +55,7 @@ export class RunningJudge {
    * was measured as such, everything seen so far is read again and measured anew.
    */
   amend(experiment: Experiment, trace: () => Iterable<TraceEvent>): void {
-    const options = meterOptions(experiment)
+    const options = meterOptions(experiment, baselineOf(experiment))
     const isAsPlanned = experiment.durationSeconds === this.#experiment.durationSeconds
     this.#experiment = experiment
     if (isAsPlanned || this.#meter.workUntil(options.workUntilUs ?? Infinity)) return

@@ -35,8 +35,10 @@ export function recordedExperiment(value: unknown): Experiment {
   return experiment
 }
 
-/** Everything of a run but its events. */
-export function recordedRun(value: { readonly [member in keyof RunRecord]: unknown }): RunRecord {
+/** A record without its measures, which depend on the file's format. */
+export type StoredRecord = Omit<RunRecord, 'measures'>
+
+export function recordedRun(value: { readonly [member in keyof StoredRecord]: unknown }): StoredRecord {
   const { experiment, ...rest } = value
   return { experiment: recordedExperiment(experiment), ...guarded(runRecordGuard, rest) }
 }

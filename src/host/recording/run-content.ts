@@ -11,7 +11,7 @@ import { aboutFields, nothingAbout, type RunAbout } from '../../core/report/run-
 import { narrate, type Explain } from '../../core/words/narration.ts'
 import type { Database } from '../../ground/database.ts'
 import type { RunHead, RunRecord } from './recorded-run.ts'
-import { recordedExperiment, recordedRun } from './recording-guard.ts'
+import { recordedExperiment, recordedRun, type StoredRecord } from './recording-guard.ts'
 import { partsTable, TraceStore } from './trace-store.ts'
 import { TraceWriter } from './trace-writer.ts'
 
@@ -25,7 +25,7 @@ const tables = [
 
 /** What an open run file holds. Its refusals name the place; whoever opened the file knows its name. */
 export interface RunContent {
-  readonly record: RunRecord
+  readonly record: StoredRecord
   readonly eventCount: number
   /** The trace; looked for when somebody wants it, because lists of many runs do without. */
   store(): TraceStore
@@ -122,7 +122,6 @@ export function openRun(database: Database): RunContent {
   const record = recordedRun({
     ...recordTexts(meta),
     verdicts: JSON.parse(meta('verdicts')),
-    measures: JSON.parse(meta('measures')),
     ...notesOf(database),
   })
   const eventCount = Number(meta('eventCount'))

@@ -26,13 +26,14 @@ import {
   type Kept,
   type RunContent,
 } from './run-content.ts'
+import { storedMeasures } from './stored-measures.ts'
 import type { TraceStore } from './trace-store.ts'
 import type { Database } from '../../ground/database.ts'
 import { diskProblem, onDisk } from '../../ground/disk-problem.ts'
 
 /** "FLTL" in ASCII: what tools like file(1) and we ourselves know the format by. */
 export const applicationId = 0x464c544c
-export const formatVersion = 2
+export const formatVersion = 3
 
 /** The file of a run without an end. A disk that does not take it is one sentence; what was flushed before stays readable. */
 export class RunFileWriter {
@@ -105,6 +106,8 @@ export class RunFileWriter {
   end(run: RunRecord, path: string): number {
     const { length } = this.trace()
     onDisk(this.#path, () => {
+      // An interrupted run of an earlier format is finished with measures of this one.
+      this.#database.run(`PRAGMA user_version = ${formatVersion}`)
       this.#draft.end(run)
       this.close()
       move(this.#path, path)
@@ -182,7 +185,10 @@ export function openRunFile(path: string, trusting?: 'trusting'): RunFile {
   try {
     const content = told(() => contentOf(database, version))
     const file: RunFile = {
-      record: content.record,
+      record: {
+        ...content.record,
+        measures: told(() => storedMeasures({ path, version, database, content })),
+      },
       trace: {
         length: content.eventCount,
         [Symbol.iterator]: () => toldEach(() => content.store().trace, path),

@@ -31,7 +31,7 @@ export function comparedMeasures(
     return { ...about, difference: `${more > 0 ? '+' : ''}${text(more)}` }
   }
   return [
-    row(t('runs.availability'), (m) => m.availability * 100, 1, '%'),
+    row(t('runs.availability'), (m) => (m.availability === null ? null : m.availability * 100), 1, '%'),
     row(t('compare.outage'), longestOutageSeconds, 2, 's'),
     row(t('compare.recovery'), slowestRecoverySeconds, 2, 's'),
     row(t('compare.leaderChanges'), (m) => m.leaderChanges),

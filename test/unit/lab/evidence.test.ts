@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest'
 import { gather } from '../../../src/core/lab/evidence.ts'
+import { measureRun } from '../../../src/host/recording/remeasure.ts'
 import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
 
 test('an answer in a forged run that says nothing acknowledges nothing', () => {
   const experiment = validExperiment({ name: 'forged', protocol: 'raft' })
   const message = { type: 'Response' }
   const events = [{ kind: 'sent', id: 1, from: 'n1', to: 'c1', message, seq: 1, timeUs: 0 }] as const
-  expect(gather({ experiment, events, verdicts: [] }).acknowledgements).toEqual([])
+  expect(
+    gather({ experiment, events, verdicts: [], measures: measureRun(experiment, events) }).acknowledgements,
+  ).toEqual([])
 })

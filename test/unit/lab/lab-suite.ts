@@ -8,6 +8,7 @@ import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { speak } from '../../../src/core/words/speak.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
+import { measureRun } from '../../../src/host/recording/remeasure.ts'
 import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
 import { learners, type Try } from './learners.ts'
 
@@ -31,7 +32,12 @@ function handIn({ experiment }: ExperimentStep, { set, hands }: Try, seed: numbe
     simulation.finish()
   }
   simulation.run()
-  return { experiment: chosen, events, verdicts: judge(checkSetup(chosen), events) }
+  return {
+    experiment: chosen,
+    events,
+    measures: measureRun(chosen, events),
+    verdicts: judge(checkSetup(chosen), events),
+  }
 }
 
 const rightRuns = new Map<string, LabRun>()

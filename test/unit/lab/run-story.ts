@@ -5,6 +5,7 @@ import { noWitness, type Verdict } from '../../../src/core/model/verdict.ts'
 import { sentence } from '../../../src/core/model/sentence.ts'
 import type { Note } from '../../../src/core/model/effect.ts'
 import type { Happening, TraceEvent } from '../../../src/core/trace/event.ts'
+import { measureRun } from '../../../src/host/recording/remeasure.ts'
 import { noEffect, type FaultEffect } from '../../../src/core/trace/fault-effect.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
 import { injected } from '../../injected.ts'
@@ -62,7 +63,7 @@ export class RunStory {
       workload: workloadDefaults,
       ...change,
     }
-    return { experiment, events: this.events, verdicts }
+    return { experiment, events: this.events, verdicts, measures: measureRun(experiment, this.events) }
   }
 }
 

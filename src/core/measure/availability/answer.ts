@@ -1,0 +1,17 @@
+import type { EventOf } from '../../trace/event.ts'
+
+/** Rejections that a working system returns: the application's rules, and aborts by concurrency control. */
+const decisions: ReadonlySet<string | null> = new Set([
+  'insufficient funds',
+  'no such account',
+  'locked',
+  'late',
+])
+
+/**
+ * Whether the system answered a request. Every other failure (no leader, connection refused, an open circuit breaker,
+ * a missing vote) and every unknown outcome is a failed request, however quickly it was reported.
+ */
+export function isAnswer({ outcome, reason }: Pick<EventOf<'completed'>, 'outcome' | 'reason'>): boolean {
+  return outcome === 'ok' || (outcome === 'fail' && decisions.has(reason))
+}

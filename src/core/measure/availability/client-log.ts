@@ -1,0 +1,59 @@
+import type { Span } from './spans.ts'
+
+/** From the start of a request that failed or missed the deadline until the client's next answer. */
+export interface Wait extends Span {
+  /** When its last request failed, if the client then sent nothing until the wait ended. */
+  readonly idleFromUs: number | null
+  /** No request met the deadline between the previous wait and this one. */
+  readonly continues: boolean
+}
+
+/** The waits of one client, which has at most one request in flight. Timely requests take no memory. */
+export class ClientLog {
+  /** When the request in flight was sent. */
+  pendingSinceUs: number | null = null
+  #waits: Wait[] = []
+  /** From the start of the first to the end of the last of the requests that failed since the last answer. */
+  #failures: Span | null = null
+  #wasLate = false
+
+  failed(sentUs: number, nowUs: number): void {
+    this.#failures = { fromUs: this.#failures?.fromUs ?? sentUs, untilUs: nowUs }
+  }
+
+  answered(sentUs: number, nowUs: number, isLate: boolean): void {
+    const wait = isLate ? this.#lateWait(sentUs, nowUs) : this.#failedWait(sentUs)
+    if (wait !== null) this.#waits.push(wait)
+    this.#failures = null
+    this.#wasLate = isLate
+  }
+
+  /** Forgets what happened during start-up. */
+  clear(): void {
+    this.#waits = []
+    this.#failures = null
+    this.#wasLate = false
+  }
+
+  /** All waits within the measured period, including one that has not ended. */
+  waits({ fromUs: startUs, untilUs: endUs }: Span, deadlineUs: number): Wait[] {
+    const sentUs = Math.max(startUs, this.pendingSinceUs ?? endUs)
+    const open = endUs - sentUs > deadlineUs ? this.#lateWait(sentUs, endUs) : this.#failedWait(endUs)
+    // A client whose last two answers were late stays unserved until a request meets the deadline.
+    const isStillSlow = this.#wasLate && this.#waits.at(-1)!.continues
+    const last = open ?? (isStillSlow ? this.#lateWait(endUs, endUs) : null)
+    return [...this.#waits, ...(last === null ? [] : [last])].map((wait) =>
+      wait.fromUs < startUs ? { ...wait, fromUs: startUs } : wait,
+    )
+  }
+
+  #lateWait(sentUs: number, untilUs: number): Wait {
+    return { fromUs: this.#failures?.fromUs ?? sentUs, untilUs, idleFromUs: null, continues: this.#wasLate }
+  }
+
+  #failedWait(untilUs: number): Wait | null {
+    if (this.#failures === null) return null
+    const { fromUs, untilUs: idleFromUs } = this.#failures
+    return { fromUs, untilUs, idleFromUs, continues: this.#wasLate }
+  }
+}

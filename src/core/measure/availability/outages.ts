@@ -1,0 +1,55 @@
+import type { Wait } from './client-log.ts'
+import { countBefore, lengthUs, union, type Span } from './spans.ts'
+
+/** A shorter interruption lowers availability but is not listed as an outage. */
+export const shortestOutageUs = 100_000
+
+/** So many clients that fail in a row, with no answer to anyone in between, stand for the idle clients too. */
+const witnessCount = 3
+
+/** The time between two consecutive answers of the whole cluster. */
+export interface Silence extends Span {
+  /** It ended with the answer to a request that had missed the deadline. */
+  readonly endsLate: boolean
+}
+
+/**
+ * The silences in which the cluster could answer nobody. Clients that are merely idle while a few others are stranded
+ * also make a silence, so it needs evidence: every client was waiting, or several began to wait, or one began to wait and
+ * the silence ended with a late answer.
+ */
+export function stallsOf(
+  silences: readonly Silence[],
+  waitsByClient: readonly (readonly Wait[])[],
+  deadlineUs: number,
+): Span[] {
+  const waits = waitsByClient.flat()
+  const starts = Float64Array.from(waits, ({ fromUs }) => fromUs).sort()
+  const ends = Float64Array.from(waits, ({ untilUs }) => untilUs).sort()
+  return silences.flatMap(({ fromUs, untilUs, endsLate }) => {
+    const begun = countBefore(starts, untilUs)
+    const waiting = begun - countBefore(ends, untilUs)
+    const first = countBefore(starts, fromUs)
+    const witnesses = begun - first
+    const stall = { fromUs: witnesses > 0 ? starts[first]! : fromUs, untilUs }
+    const isWitnessed = witnesses >= (endsLate ? 1 : witnessCount) && lengthUs(stall) > deadlineUs
+    return (waiting === waitsByClient.length || isWitnessed) && lengthUs(stall) > shortestOutageUs
+      ? [stall]
+      : []
+  })
+}
+
+/** When one client was unserved: its own waits, the idle time between consecutive ones, and the cluster's stalls. */
+export function unservedSpans(waits: readonly Wait[], stalls: readonly Span[]): Span[] {
+  const stallEnds = stalls.map(({ untilUs }) => untilUs)
+  const own = waits.map(({ fromUs, untilUs, idleFromUs, continues }, i) => {
+    // A client that gave up during a stall is served again when the stall ends, not when it next happens to ask.
+    const stall = idleFromUs === null ? undefined : stalls[countBefore(stallEnds, idleFromUs)]
+    const gaveUpInStall = stall !== undefined && stall.fromUs <= idleFromUs!
+    return {
+      fromUs: continues ? waits[i - 1]!.untilUs : fromUs,
+      untilUs: gaveUpInStall ? Math.min(untilUs, stall.untilUs) : untilUs,
+    }
+  })
+  return union([...own, ...stalls])
+}

@@ -1,0 +1,114 @@
+import type { ClientId } from '../../model/identity.ts'
+import { ClientLog } from './client-log.ts'
+import { shortestOutageUs, stallsOf, unservedSpans, type Silence } from './outages.ts'
+import { coveredBy, lengthUs, type Span } from './spans.ts'
+
+/** Why a run has no availability: no client sent a request, or it ended before two were answered or one was missed. */
+export type NotMeasurable = 'no-requests' | 'too-short'
+
+/** When clients were served and when they were not. docs/metrics.md has the definition. */
+export interface Service {
+  /** From the end of start-up to the end of the workload. */
+  readonly period: Span
+  /** One list of disjoint spans for each client. */
+  readonly unserved: readonly (readonly Span[])[]
+  /** No client was served within the deadline. */
+  readonly outages: readonly Span[]
+  /** No client got any answer, timely or late. */
+  readonly stalls: readonly Span[]
+}
+
+export interface ServiceTerms {
+  readonly deadlineUs: number
+  /** How long start-up may take without faults; null: the cluster is running when the trace begins. */
+  readonly startupUsMax: number | null
+}
+
+/** Folds the clients' requests into a `Service`. Memory grows with misses and silences, not with requests. */
+export class ServiceLog {
+  readonly #terms: ServiceTerms
+  readonly #clients = new Map<ClientId, ClientLog>()
+  #silences: Silence[] = []
+  #firstRequestUs = Infinity
+  #firstFaultUs = Infinity
+  #firstAnswerUs = Infinity
+  #lastAnswerUs = 0
+  #answerCount = 0
+  /** The end of start-up; null until the first answer. */
+  #startUs: number | null = null
+
+  constructor(terms: ServiceTerms) {
+    this.#terms = terms
+  }
+
+  faultInjected(timeUs: number): void {
+    this.#firstFaultUs = Math.min(this.#firstFaultUs, timeUs)
+  }
+
+  sent(client: ClientId, timeUs: number): void {
+    this.#firstRequestUs = Math.min(this.#firstRequestUs, timeUs)
+    if (!this.#clients.has(client)) this.#clients.set(client, new ClientLog())
+    this.#clients.get(client)!.pendingSinceUs = timeUs
+  }
+
+  completed(client: ClientId, { fromUs, untilUs: nowUs }: Span, isAnswered: boolean): void {
+    const log = this.#clients.get(client)!
+    const { deadlineUs } = this.#terms
+    log.pendingSinceUs = null
+    if (isAnswered) this.#answerCount++
+    const isTimely = isAnswered && nowUs - fromUs <= deadlineUs
+    if (isAnswered && this.#startUs === null) this.#onFirstAnswer(nowUs, isTimely ? fromUs : nowUs)
+    else if (!isTimely && this.#isPartOfStartup(fromUs, nowUs)) return this.#startAt(nowUs)
+    const sentUs = Math.max(fromUs, this.#startUs ?? 0)
+    if (!isAnswered) return log.failed(sentUs, nowUs)
+    const isLate = nowUs - sentUs > deadlineUs
+    log.answered(sentUs, nowUs, isLate)
+    const untilUs = isLate ? nowUs : sentUs
+    if (untilUs - this.#lastAnswerUs > shortestOutageUs)
+      this.#silences.push({ fromUs: this.#lastAnswerUs, untilUs, endsLate: isLate })
+    this.#lastAnswerUs = nowUs
+  }
+
+  /** `isOver`: the workload has ended, so a cluster that has not served yet never will. */
+  service(nowUs: number, isOver: boolean): Service | NotMeasurable {
+    if (this.#clients.size === 0) return 'no-requests'
+    const { deadlineUs, startupUsMax } = this.#terms
+    const period = { fromUs: this.#startUs ?? this.#firstRequestUs, untilUs: nowUs }
+    const waits = [...this.#clients.values()].map((log) => log.waits(period, deadlineUs))
+    const hasMisses = waits.some(({ length }) => length > 0)
+    if (lengthUs(period) <= 0 || (!hasMisses && this.#answerCount < 2)) return 'too-short'
+    if (this.#startUs === null) {
+      if (!isOver && nowUs <= (startupUsMax ?? 0)) return 'too-short'
+      return { period, unserved: waits.map(() => [period]), outages: [period], stalls: [period] }
+    }
+    const current = { fromUs: this.#lastAnswerUs, untilUs: nowUs, endsLate: false }
+    const stalls = stallsOf([...this.#silences, current], waits, deadlineUs)
+    const unserved = waits.map((own) => unservedSpans(own, stalls))
+    const outages = coveredBy(unserved.flat(), waits.length).filter(
+      (span) => lengthUs(span) > shortestOutageUs,
+    )
+    return { period, unserved, outages, stalls }
+  }
+
+  #onFirstAnswer(nowUs: number, servedFromUs: number): void {
+    const { startupUsMax } = this.#terms
+    this.#firstAnswerUs = nowUs
+    if (startupUsMax === null) this.#startUs = this.#lastAnswerUs = this.#firstRequestUs
+    else if (servedFromUs <= Math.max(this.#firstFaultUs, startupUsMax)) this.#startAt(servedFromUs)
+    // A fault kept the cluster from starting.
+    else this.#startUs = this.#lastAnswerUs = Math.max(this.#firstRequestUs, this.#firstFaultUs)
+  }
+
+  /** Clients find the first leader one by one, and shards elect theirs at different times. */
+  #isPartOfStartup(sentUs: number, nowUs: number): boolean {
+    const { startupUsMax } = this.#terms
+    if (this.#startUs === null || startupUsMax === null || nowUs >= this.#firstFaultUs) return false
+    return sentUs < this.#firstAnswerUs || nowUs <= startupUsMax
+  }
+
+  #startAt(timeUs: number): void {
+    this.#startUs = this.#lastAnswerUs = timeUs
+    this.#silences = []
+    for (const log of this.#clients.values()) log.clear()
+  }
+}

@@ -1,0 +1,44 @@
+/** The half-open time interval [fromUs, untilUs). */
+export interface Span {
+  readonly fromUs: number
+  readonly untilUs: number
+}
+
+export function lengthUs({ fromUs, untilUs }: Span): number {
+  return untilUs - fromUs
+}
+
+export function totalUs(spans: readonly Span[]): number {
+  return spans.reduce((sum, span) => sum + lengthUs(span), 0)
+}
+
+/** The same points in time as sorted, disjoint, non-empty spans. */
+export function union(spans: readonly Span[]): Span[] {
+  return coveredBy(spans, 1)
+}
+
+/** The times that at least `count` of the spans cover, sorted and disjoint. */
+export function coveredBy(spans: readonly Span[], count: number): Span[] {
+  const proper = spans.filter((span) => lengthUs(span) > 0)
+  const starts = Float64Array.from(proper, ({ fromUs }) => fromUs).sort()
+  const ends = Float64Array.from(proper, ({ untilUs }) => untilUs).sort()
+  const covered: Span[] = []
+  let [next, depth, fromUs] = [0, 0, 0]
+  for (const untilUs of ends) {
+    for (; next < starts.length && starts[next]! <= untilUs; next++)
+      if (++depth === count) fromUs = starts[next]!
+    if (depth-- === count && untilUs > fromUs) covered.push({ fromUs, untilUs })
+  }
+  return covered
+}
+
+/** How many of the sorted times are less than `timeUs`. */
+export function countBefore(timesUs: ArrayLike<number>, timeUs: number): number {
+  let [low, high] = [0, timesUs.length]
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (timesUs[middle]! < timeUs) low = middle + 1
+    else high = middle
+  }
+  return low
+}

@@ -1,0 +1,18 @@
+import { baselineOf } from '../../core/experiment/deadline.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { measure, type Measures } from '../../core/measure/measures.ts'
+import { meterOptions } from '../../core/measure/meter.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
+import type { RunFile } from './run-file.ts'
+
+/** The measures of a run, computed from its trace. */
+export function measureRun(experiment: Experiment, events: Iterable<TraceEvent>): Measures {
+  return measure(events, meterOptions(experiment, baselineOf(experiment)))
+}
+
+/** A view of the run in which availability is measured against another deadline. The file is not changed. */
+export function withDeadline(file: RunFile, deadlineMs: number | undefined): RunFile {
+  if (deadlineMs === undefined || deadlineMs === file.record.measures.deadlineMs) return file
+  const experiment = { ...file.record.experiment, deadlineMs }
+  return { ...file, record: { ...file.record, experiment, measures: measureRun(experiment, file.trace) } }
+}
