@@ -16,6 +16,7 @@ import { startLibrary, type LibraryThread } from './library/library-thread.ts'
 import { leftRuns } from './recording/left-runs.ts'
 import { Uploads } from './library/uploads.ts'
 import { SettingsStore } from './settings.ts'
+import { Shutdown } from './shutdown.ts'
 
 export interface HostOptions {
   readonly dataFolder: string
@@ -38,6 +39,7 @@ export interface Host {
   openRun(path: string): Promise<void>
   /** A run file, or a report that was made of it, for a shell to hand out at the address that the page was given. */
   runFile(id: string, format: RunFileFormat): Promise<NamedFile>
+  /** A `request` or `runFile` that this interrupts never settles: see `Shutdown`. */
   close(): Promise<void>
 }
 
@@ -63,11 +65,11 @@ export async function createHost(options: HostOptions): Promise<Host> {
       for (const heard of listeners[stream]) heard(frame)
     }
   const library = startLibrary(folder, tell('library'))
-  let isClosing = false
+  const shutdown = new Shutdown()
   try {
-    clearUp(library, folder).catch((error: Error) => {
-      if (!isClosing) console.warn(`faultline: ${error.message}`)
-    })
+    shutdown
+      .guard(clearUp(library, folder))
+      .catch((error: Error) => console.warn(`faultline: ${error.message}`))
     const bench = new Bench(folder, tell('session'))
     const warn = (sentence: string): void => console.warn(`faultline: left out: ${sentence}`)
     const histories = new Histories(folder, (id) => library.call('history', id), tell('history'), warn)
@@ -81,7 +83,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
     }
     return {
       api,
-      request: (channel, parameters) => carriedOut(api, channel, parameters).catch(said),
+      request: (channel, parameters) => shutdown.guard(carriedOut(api, channel, parameters)).catch(said),
       listen(stream, heard) {
         listeners[stream].add(heard)
         return () => listeners[stream].delete(heard)
@@ -92,9 +94,9 @@ export async function createHost(options: HostOptions): Promise<Host> {
           .copy(path)
           .then((upload) => library.call('take', upload))
           .then(({ id }) => tell('library')({ kind: 'arrived', id }), said),
-      runFile: (id, format) => library.call('file', id, format),
+      runFile: (id, format) => shutdown.guard(library.call('file', id, format)),
       async close() {
-        isClosing = true
+        shutdown.begin()
         await campaigns.stop()
         await bench.leave()
         await histories.close()

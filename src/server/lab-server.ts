@@ -53,6 +53,7 @@ export async function startLabServer(
     token,
     invitation,
     pages: options.pages,
+    pending: new Set(),
     known: new RequestLimit(limits.known),
     strangers: new RequestLimit(limits.strangers),
   }
@@ -70,6 +71,9 @@ export async function startLabServer(
     invitation: `http://127.0.0.1:${port}/?invitation=${invitation.key}`,
     async close() {
       sockets.close()
+      // A browser outlives the server, and would report each broken connection as an error.
+      for (const response of door.pending)
+        reply(response, 200, { error: 'Faultline is shutting down.', closing: true })
       server.closeAllConnections()
       await new Promise<void>((resolve) => server.close(() => resolve()))
     },
@@ -82,6 +86,8 @@ interface Door {
   readonly token: string
   readonly invitation: Invitation
   readonly pages: string
+  /** The API requests that have no answer yet. */
+  readonly pending: Set<ServerResponse>
   readonly known: RequestLimit
   readonly strangers: RequestLimit
 }
@@ -192,6 +198,8 @@ async function answerRequest(
       error: 'The token of this start is missing or wrong: open the printed address again.',
     })
   const channel = url.pathname.slice('/api/'.length)
+  door.pending.add(response)
+  response.once('close', () => door.pending.delete(response))
   const text = await bodyOf(request, bodyBytesMax)
   if (text === null) return reply(response, 413, { error: 'The request is too long.' })
   try {
@@ -255,6 +263,8 @@ function streamSockets(host: Pick<Host, 'listen'>) {
 }
 
 function reply(response: ServerResponse, status: number, body: unknown): void {
+  // A shutdown has answered already.
+  if (response.writableEnded) return
   const text = JSON.stringify(body)
   response.statusCode = status
   response.setHeader('Content-Type', 'application/json; charset=utf-8')

@@ -45,6 +45,15 @@ describe('The lab behind a server', () => {
     expect(init.headers).toMatchObject({ 'x-faultline-token': 'secret' })
   })
 
+  test('leaves a request unanswered that its shutdown interrupts', async () => {
+    const body = { error: 'Faultline is shutting down.', closing: true }
+    vi.stubGlobal('fetch', () => Promise.resolve({ json: () => Promise.resolve(body) }))
+    const settled = vi.fn()
+    httpClient('secret').request('runs.list').then(settled, settled)
+    await vi.runAllTimersAsync()
+    expect(settled).not.toHaveBeenCalled()
+  })
+
   test('leaves no key in the address bar, and the page where it was', () => {
     history.replaceState(null, '', '/?token=secret#runs')
     hideKey()

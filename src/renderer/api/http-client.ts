@@ -31,7 +31,9 @@ async function post(token: string, channel: string, parameters: readonly unknown
     headers: { 'content-type': 'application/json', 'x-faultline-token': token },
     body: JSON.stringify(parameters),
   })
-  const body = (await answer.json()) as { value?: unknown; error?: string }
+  const body = (await answer.json()) as { value?: unknown; error?: string; closing?: true }
+  // As in the desktop app, a request that a shutdown interrupts stays unanswered.
+  if (body.closing === true) return new Promise<never>(() => undefined)
   if (body.error !== undefined) throw new Error(body.error)
   return body.value
 }

@@ -1,0 +1,32 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { expect, test, vi } from 'vitest'
+import { createHost } from '../../../src/host/host.ts'
+import { startLabServer } from '../../../src/server/lab-server.ts'
+import { scratchFolder } from './scratch-folder.ts'
+
+test('closing the host fails no pending request, and none that arrives later', async () => {
+  const host = await createHost({ dataFolder: scratchFolder(), shell: 'window' })
+  await expect(host.request('no.such.channel', [])).rejects.toThrow('There is no channel')
+  const failed = vi.fn()
+  // The library's thread cannot answer before `close` is called in the same turn.
+  host.request('runs.list', []).catch(failed)
+  host.request('runs.moment', ['some-run', 0]).catch(failed)
+  host.runFile('some-run', 'html').catch(failed)
+  await host.close()
+  host.request('runs.list', []).catch(failed)
+  await nextTurn()
+  expect(failed).not.toHaveBeenCalled()
+})
+
+test('closing the server answers a pending request instead of breaking its connection', async () => {
+  let arrived = (): void => undefined
+  const arrival = new Promise<void>((resolve) => (arrived = resolve))
+  const pending = (): Promise<never> => new Promise(() => arrived())
+  const host = { request: pending, runFile: pending, listen: () => () => undefined }
+  const server = await startLabServer(host, { port: 0, pages: scratchFolder() })
+  const headers = { 'x-faultline-token': new URL(server.address).searchParams.get('token')! }
+  const answer = fetch(new URL('/api/runs.list', server.address), { method: 'POST', headers, body: '[]' })
+  await arrival
+  await server.close()
+  expect(await (await answer).json()).toEqual({ error: 'Faultline is shutting down.', closing: true })
+})
