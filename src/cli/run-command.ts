@@ -8,6 +8,7 @@ import { runExperiment } from '../host/bench/run-experiment.ts'
 import { budgetLine, runLines, runResult } from '../host/library/run-result.ts'
 import { exitCodes } from './exit-code.ts'
 import { chosenExperiment, type ExperimentChoices } from './experiment-source.ts'
+import { warnOfDifferentRun } from './link-warning.ts'
 import { checkRunOut } from './out-file.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
@@ -37,6 +38,7 @@ export async function runCommand(
     ...(signal === undefined ? {} : { signal }),
   })
   if (terminal.isInteractive) terminal.tell('\n')
+  warnOfDifferentRun(command, run, terminal)
   const result = runResult(run, command.language)
   if (stopped !== null) tellStopped(stopped, result.answer, terminal)
   if (command.out !== undefined) {

@@ -6,6 +6,7 @@ import type { Sentence } from '../core/model/sentence.ts'
 import type { Verdict } from '../core/model/verdict.ts'
 import type { RunAbout } from '../core/report/run-about.ts'
 import type { Followed } from '../core/restep/causality.ts'
+import type { Divergence } from '../core/restep/divergence.ts'
 import type { EventKind, TraceEvent } from '../core/trace/event.ts'
 import type { HistoryOperation } from '../core/trace/history.ts'
 import type { Lane } from '../core/trace/lane.ts'
@@ -82,6 +83,8 @@ export interface MessageQuestion {
 export interface RunMoment {
   readonly atUs: number
   readonly nodes: readonly MomentNode[]
+  /** These nodes have tables but no view. */
+  readonly divergence?: Divergence
 }
 
 export interface MomentNode extends NodeFrame {
@@ -94,6 +97,8 @@ export interface RunCauses {
   readonly event: TraceEvent
   readonly causes: Followed
   readonly consequences: Followed
+  /** Causes within these nodes are approximate. */
+  readonly divergence?: Divergence
   /** The kinds of the messages that these events are about, by their numbers. */
   readonly types: { readonly [id: number]: string }
 }

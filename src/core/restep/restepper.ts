@@ -41,6 +41,7 @@ export interface KeptState {
   readonly underWay: ReadonlyMap<number, SentMail>
   readonly standing: KeptStanding
   readonly hands: KeptHands
+  readonly difference: Difference | null
 }
 
 /**
@@ -55,7 +56,7 @@ export class Restepper {
   readonly #hands: HandsStanding
   #seq: number
   #timeUs: number
-  #difference: Difference | null = null
+  #difference: Difference | null
 
   constructor(setup: RestepSetup, kept: KeptState | null = null) {
     const { protocol, mutant, workload, seed, driver } = setup
@@ -78,6 +79,7 @@ export class Restepper {
     this.#hands = new HandsStanding(kept?.hands)
     this.#seq = kept?.seq ?? 0
     this.#timeUs = kept?.timeUs ?? 0
+    this.#difference = kept?.difference ?? null
   }
 
   /** `seq` and time of the last event seen. */
@@ -88,7 +90,7 @@ export class Restepper {
     return this.#timeUs
   }
 
-  /** The first difference so far. Nothing after it can be trusted: what comes then is not looked at. */
+  /** The first difference so far. A node that diverges follows the trace alone; the others are still stepped and verified. */
   get difference(): Difference | null {
     return this.#difference
   }
@@ -106,7 +108,15 @@ export class Restepper {
     const nodes = new Map([...this.#nodes].map(([id, node]) => [id, node.kept]))
     const { now: standing } = this.#standing
     const { now: hands } = this.#hands
-    return { seq: this.#seq, timeUs: this.#timeUs, nodes, underWay: this.#mail.all, standing, hands }
+    return {
+      seq: this.#seq,
+      timeUs: this.#timeUs,
+      nodes,
+      underWay: this.#mail.all,
+      standing,
+      hands,
+      difference: this.#difference,
+    }
   }
 
   /** Everything from which virtual time can go on. Shares its data with the nodes. */
@@ -126,11 +136,10 @@ export class Restepper {
   }
 
   see(event: TraceEvent): void {
-    if (this.#difference !== null) return
     // Whoever wrote the trace may have named a node that never was.
     const isForeign = 'node' in event && !this.#nodes.has(event.node)
     const mismatch = isForeign ? ({ reason: 'down' } as const) : this.#onEvent(event)
-    if (mismatch !== null) this.#difference = differenceAt(event, mismatch)
+    if (mismatch !== null) this.#diverge(event, mismatch)
     this.#mail.see(event)
     this.#hands.see(event, () => this.underWay)
     this.#standing.see(event)
@@ -145,6 +154,15 @@ export class Restepper {
       ['sent', 'wrote', 'noted'].includes(event.kind) ||
       (event.kind === 'crashed' && event.reason !== undefined)
     return isMade ? (this.#nodes.get(nodeOf(event))?.now.causes ?? []) : []
+  }
+
+  #diverge(event: TraceEvent, mismatch: Mismatch): void {
+    this.#difference ??= differenceAt(event, mismatch)
+    const node = this.#nodes.get(nodeOf(event))
+    if (node === undefined) return
+    node.diverge()
+    // The node rejected the event, which may be a sync that its disk must not miss.
+    this.#onEvent(event)
   }
 
   #onEvent(event: TraceEvent): Mismatch | null {

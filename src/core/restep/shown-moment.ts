@@ -4,6 +4,7 @@ import type { DiskImage } from '../model/durable.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { LogRow } from '../model/node-view.ts'
 import type { SentMail } from '../trace/mail-under-way.ts'
+import { divergenceOf, type Divergence } from './divergence.ts'
 import type { Restepper } from './restepper.ts'
 import type { SteppedNode } from './stepped-node.ts'
 
@@ -30,12 +31,16 @@ export interface ShownMoment {
   readonly underWay: readonly SentMail[]
   /** When they fire if nothing happens before, by the run's time; the next one first. */
   readonly timers: readonly { readonly node: NodeId; readonly timer: string; readonly dueUs: number }[]
+  /** These nodes have no `state`, `log` or timers. */
+  readonly divergence?: Divergence
 }
 
 /** The run as it stands after the events that the stepper has seen, none of which is later than `atUs`. */
-export function shownMoment({ nodes, underWay }: Restepper, atUs: number): ShownMoment {
+export function shownMoment(stepper: Restepper, atUs: number): ShownMoment {
+  const { nodes, underWay } = stepper
   return {
     atUs,
+    ...divergenceOf(stepper),
     nodes: [...nodes].map(([node, stepped]) => shownNode(node, stepped)),
     underWay,
     timers: [...nodes]
@@ -51,7 +56,7 @@ function shownNode(node: NodeId, stepped: SteppedNode): ShownNode {
     node,
     up,
     paused,
-    role: view?.role ?? null,
+    role: view?.role ?? stepped.role(),
     state: readable(stepped.memory),
     log: view?.log ?? [],
     tables: shownTables(disk),

@@ -11,6 +11,7 @@ import type { Address } from '../model/identity.ts'
 import type { UntimedInput } from '../model/input.ts'
 import type { Message } from '../model/message.ts'
 import type { NodeView } from '../model/node-view.ts'
+import { isRoleNote } from '../model/note.ts'
 import { Gate, type GateMoment, type NodeDriver } from '../node/gate.ts'
 import { nodeSight } from '../node/node-sight.ts'
 import type { Config, NodeContext, Protocol } from '../protocol/contract.ts'
@@ -55,6 +56,10 @@ interface Standing {
   isPaused: boolean
   /** It has betrayed: what it sends is no longer what it stepped. */
   isTraitor: boolean
+  /** Its steps did not reproduce the trace. From then on it has no memory and no timers, and follows the trace alone. */
+  hasDiverged: boolean
+  /** The last role that the trace records for this incarnation. */
+  notedRole: string | null
   incarnation: number
   /** The settings and the planted mistake in force: somebody may have changed them on the way. */
   config: Config
@@ -64,9 +69,9 @@ interface Standing {
   clock: ClockSetting
   /** What is safe. */
   disk: DiskImage
-  /** The last write that the trace has told of, and where it did of those that are not safe. */
+  /** The last recorded write, and the recorded writes that are not durable yet, by version. */
   told: number
-  toldAt: Map<number, number>
+  unsynced: Map<number, Pick<EventOf<'wrote'>, 'seq' | 'writes'>>
   /** When each timer is due, by its own clock. */
   timers: Map<string, number>
   facts: (Made<Fact> & { readonly place: Told })[]
@@ -156,6 +161,27 @@ export class SteppedNode {
     })
   }
 
+  /** Null while it is down. A diverged node has its last recorded role, or else the role with which such a node starts. */
+  role(): string | null {
+    const { hasDiverged, isUp, notedRole, disk } = this.#now
+    if (!hasDiverged || !isUp) return this.view()?.role ?? null
+    if (notedRole !== null) return notedRole
+    try {
+      return this.#setup.protocol.describe(this.#fresh(readBack(disk, this.#setup.driver))).role
+    } catch {
+      // This build cannot read the rows that the recording build wrote.
+      return null
+    }
+  }
+
+  /** Stops stepping this node and drops everything that the trace does not record. */
+  diverge(): void {
+    const { told, unsynced, notedRole } = this.#now
+    this.#state = null
+    this.#gate.close(told)
+    Object.assign(this.#now, { ...idle(), unsynced, notedRole, hasDiverged: true })
+  }
+
   start(incarnation: number, at: Place): void {
     Object.assign(this.#now, { isUp: true, incarnation, nowUs: 0 })
     // A live node takes its first step later than the cluster says that it starts, and tells when.
@@ -188,10 +214,10 @@ export class SteppedNode {
   }
 
   crash(lost: readonly number[]): void {
-    const { disk, told } = this.#now
+    const { disk, told, unsynced } = this.#now
     const gone = new Set(lost)
-    for (const { version, writes } of this.#gate.writes)
-      if (version <= told && !gone.has(version)) for (const write of writes) applyWrite(disk, write)
+    for (const [version, { writes }] of unsynced)
+      if (!gone.has(version)) for (const write of writes) applyWrite(disk, write)
     this.#state = null
     // What it did last and nobody heard of has never happened: its next life counts on from what was told.
     this.#gate.close(told)
@@ -211,8 +237,9 @@ export class SteppedNode {
   take(input: UntimedInput, at: Place): Mismatch | null {
     const untold = this.#untold()
     if (untold !== null) return untold
-    if (this.#state === null) return { reason: 'down' }
     this.#look(at)
+    if (this.#now.hasDiverged) return null
+    if (this.#state === null) return { reason: 'down' }
     if (input.kind === 'fired' && !this.#takeDue(input.timer)) return { reason: 'timer', what: input.timer }
     this.#step(input)
     return null
@@ -222,12 +249,16 @@ export class SteppedNode {
   sync(upTo: number, at: Place): Mismatch | null {
     const untold = this.#untold()
     if (untold !== null) return untold
-    const { disk, toldAt } = this.#now
+    const { disk, unsynced, hasDiverged } = this.#now
     this.#look(at)
+    if (hasDiverged) {
+      this.#syncRecorded(upTo)
+      return null
+    }
     for (const { version, writes, done } of this.#gate.open(upTo)) {
       for (const write of writes) applyWrite(disk, write)
-      const seq = toldAt.get(version) ?? 0
-      toldAt.delete(version)
+      const seq = unsynced.get(version)?.seq ?? 0
+      unsynced.delete(version)
       if (done === undefined) continue
       this.#now.causes = [at.seq, seq]
       this.#step({ kind: 'persisted', done })
@@ -237,11 +268,12 @@ export class SteppedNode {
 
   wrote({ version, writes, seq }: EventOf<'wrote'>): Mismatch | null {
     this.#now.told = version
-    this.#now.toldAt.set(version, seq)
+    this.#now.unsynced.set(version, { seq, writes })
     return this.#tell({ kind: 'wrote', version, writes }, seq)
   }
 
   noted({ note, seq }: EventOf<'noted'>): Mismatch | null {
+    if (isRoleNote(note)) this.#now.notedRole = note.role
     return this.#tell({ kind: 'noted', note }, seq)
   }
 
@@ -256,6 +288,16 @@ export class SteppedNode {
     return null
   }
 
+  #syncRecorded(upTo: number): void {
+    const { disk, unsynced, causes } = this.#now
+    const synced = [...unsynced].filter(([version]) => version <= upTo)
+    for (const [version, { writes }] of synced) {
+      for (const write of writes) applyWrite(disk, write)
+      unsynced.delete(version)
+    }
+    this.#now.causes = [...causes, ...synced.map(([, { seq }]) => seq)]
+  }
+
   #tell(recorded: Fact, seq: number): Mismatch | null {
     const made = this.#now.facts.shift()
     if (made !== undefined) made.place.seq = seq
@@ -263,10 +305,12 @@ export class SteppedNode {
   }
 
   #compare(recorded: unknown, made: Made<unknown> | undefined): Mismatch | null {
+    if (this.#now.hasDiverged) return null
     if (made === undefined) return { reason: 'surplus' }
-    this.#now.causes = causesOf(made)
     const found = jsonDifference(made.what, recorded)
-    return found === null ? null : { reason: 'other', ...found }
+    if (found !== null) return { reason: 'other', ...found }
+    this.#now.causes = causesOf(made)
+    return null
   }
 
   /** What its last steps brought out and the trace passes over in silence. */
@@ -292,6 +336,7 @@ export class SteppedNode {
     if (driver === 'live') this.#chance = prng(seed, `timers ${context.self} ${incarnation}`)
     else this.#chance ??= prng(seed, `timers ${context.self}`)
     this.#look(at)
+    if (this.#now.hasDiverged) return
     try {
       this.#state = this.#fresh(readBack(disk, driver))
     } catch (failure) {
@@ -377,6 +422,7 @@ function unborn({ protocol, context: { config, mutant } }: SteppedNodeSetup): St
     isUp: false,
     isPaused: false,
     isTraitor: false,
+    hasDiverged: false,
     incarnation: 0,
     nowUs: 0,
     clock: trueClock,
@@ -388,8 +434,15 @@ function unborn({ protocol, context: { config, mutant } }: SteppedNodeSetup): St
 }
 
 /** What the end of a life leaves of its work. */
-function idle(): Pick<Standing, 'toldAt' | 'timers' | 'facts' | 'leaving' | 'tripped'> {
-  return { toldAt: new Map(), timers: new Map(), facts: [], leaving: new Map(), tripped: null }
+function idle(): Pick<Standing, 'unsynced' | 'notedRole' | 'timers' | 'facts' | 'leaving' | 'tripped'> {
+  return {
+    unsynced: new Map(),
+    notedRole: null,
+    timers: new Map(),
+    facts: [],
+    leaving: new Map(),
+    tripped: null,
+  }
 }
 
 /** The disk as that driver gives it to a new life: SQLite reads in order of key, virtual time in order of writing. */

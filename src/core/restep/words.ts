@@ -16,6 +16,10 @@ export const restepWords: Words = {
       'Event {seq}, {kind} of {node}: its steps fail before it ({expected}), the recorded node went on',
     'restep.down': 'Event {seq}, {kind} of {node}: the node is down',
     'restep.unsent': 'Event {seq}, {kind} of {node}: nobody sent this message',
+    'restep.diverged.state':
+      'Another build recorded this run, and the replay differs from event {event} on. For {nodes}, roles, durable tables and messages are shown; memory, the log view and timers are not available.',
+    'restep.diverged.causes':
+      'Another build recorded this run, and the replay differs from event {event} on. For {nodes}, later outputs are attributed to the latest recorded input, so causes are approximate.',
     'restep.causes': 'It followed from:',
     'restep.causeless': 'It followed from nothing before it.',
     'restep.consequences': 'From it followed:',
@@ -34,6 +38,10 @@ export const restepWords: Words = {
       '事件 {seq}（{node} 的 {kind}）：在它之前重新执行出错（{expected}），而记录中的节点继续运行',
     'restep.down': '事件 {seq}（{node} 的 {kind}）：该节点已停机',
     'restep.unsent': '事件 {seq}（{node} 的 {kind}）：没有任何节点发送过这条消息',
+    'restep.diverged.state':
+      '这次运行由另一个构建记录，重放从事件 {event} 起与记录不同。{nodes} 仅显示角色、已持久化的表和消息；内存状态、日志视图和定时器不可用。',
+    'restep.diverged.causes':
+      '这次运行由另一个构建记录，重放从事件 {event} 起与记录不同。{nodes} 此后的输出归因于最近记录的输入，因此因果关系是近似的。',
     'restep.causes': '它的起因：',
     'restep.causeless': '在它之前没有起因。',
     'restep.consequences': '由它引起：',

@@ -100,8 +100,6 @@ export const filePhrases = {
   // Runs that are carried out again.
   '{0} s is no moment to branch at, expected one from 0 s to before {1} s, when the working time of this run is over.':
     '不能在 {0} 秒处分支，应为 0 秒到 {1} 秒之前，那时这次运行的工作时间结束。',
-  'This lab carries the run out otherwise from event {0} on, before the branch begins. {1}':
-    '本软件从事件 {0} 起就与这次运行不同，而分支在此之后才开始。{1}',
   'At {0} s there is nothing to which this can be done: {1}.': '在 {0} 秒处没有对象可以这样做：{1}。',
   'This lab cannot carry this run out again: experiment.{0}.': '本软件无法重新执行这次运行：experiment.{0}。',
 

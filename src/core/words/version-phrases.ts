@@ -6,5 +6,9 @@ export const versionPhrases: { readonly [english: string]: string } = {
     '{0}当前构建产生的轨迹与之不同。请重新运行该实验，并使用新的运行。',
   '{0} The replay differs from event {1} on; --anyway shows the difference.':
     '{0}重放从事件 {1} 起与记录不同；加上 --anyway 可查看差异。',
-  "The nodes' state cannot be reconstructed. {0} {1}": '无法重建节点的状态。{0} {1}',
+  "The nodes' state cannot be reconstructed from {0} s on. {1}.": '从 {0} 秒起无法重建节点的状态。{1}。',
+  '{0} {1} Choose an earlier moment, or run the experiment again and use the new run.':
+    '{0}{1}请选择更早的时刻，或重新运行该实验并使用新的运行。',
+  'The link names a run with fingerprint {0}, but this build produces {1}: events and results may differ from the shared run.':
+    '链接指向指纹为 {0} 的运行，而当前构建产生的是 {1}：事件和结果可能与分享的运行不同。',
 }

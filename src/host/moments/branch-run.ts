@@ -6,13 +6,13 @@ import type { Deed } from '../../core/model/deed.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { TraceComparison } from '../../core/restep/trace-comparison.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import { speak } from '../../core/words/speak.ts'
 import type { Beginning, RunOptions } from '../../drivers/driver.ts'
 import type { RecordedRun } from '../recording/recorded-run.ts'
 import { repeatable, restepSetups } from './restep-setup.ts'
 import { runExperiment } from '../bench/run-experiment.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { provenTo } from './run-moment.ts'
+import { divergenceRefusal } from './run-version.ts'
 
 /**
  * Goes on from a moment of a recorded run with something changed: a whole run of its own. The parent stays as it is. Refuses
@@ -76,11 +76,7 @@ function checkBeginning(file: RunFile, events: readonly TraceEvent[], atUs: numb
     if (event.timeUs >= atUs || comparison.difference !== null) break
     comparison.see(event)
   }
-  if (comparison.difference === null) return
-  const { seq, sentence } = comparison.difference
-  throw new Refusal(
-    phrase`This lab carries the run out otherwise from event ${seq} on, before the branch begins. ${speak(sentence, 'en')}`,
-  )
+  if (comparison.difference !== null) throw divergenceRefusal(file.record, comparison.difference)
 }
 
 /** Whether there is such a message, and whether nodes can change that setting while they run, shows only then. */

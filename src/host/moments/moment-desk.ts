@@ -3,12 +3,14 @@ import type { MomentNode, RunCauses, RunMoment } from '../../contract/run.ts'
 import type { TablePage } from '../../contract/session.ts'
 import { differingKeys } from '../../core/measure/differing-keys.ts'
 import { phrase } from '../../core/model/sentence.ts'
+import { divergenceOf } from '../../core/restep/divergence.ts'
 import type { Restepper } from '../../core/restep/restepper.ts'
 import type { SteppedNode } from '../../core/restep/stepped-node.ts'
 import { openRunFile } from '../recording/run-file.ts'
 import { KeptStates } from './kept-states.ts'
 import { runCauses } from './run-causes.ts'
 import { steppedRun } from './run-moment.ts'
+import { divergenceRefusal } from './run-version.ts'
 import type { States, WrittenRun } from './stepped-run.ts'
 
 /** Rows of a table that are shown; of a log the last ones are looked for. */
@@ -44,6 +46,7 @@ export class MomentDesk {
       const stepper = await stepTo(opened, timeUs)
       return {
         atUs: timeUs,
+        ...divergenceOf(stepper),
         nodes: [...stepper.nodes].map(([node, stepped]) => momentNode(node, stepped)),
       }
     })
@@ -54,7 +57,8 @@ export class MomentDesk {
     return this.#inTurn(path, async (opened) => {
       const counts: number[] = []
       for (const timeUs of timesUs) {
-        const { nodes } = await stepTo(opened, timeUs)
+        const { nodes, difference } = await stepTo(opened, timeUs)
+        if (difference !== null) throw divergenceRefusal(opened.written().record, difference)
         counts.push(differingKeys([...nodes.values()].map((node) => node.view()?.store ?? {})))
       }
       return counts

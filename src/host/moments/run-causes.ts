@@ -4,11 +4,12 @@ import { protocolOf } from '../../core/experiment/run-setup.ts'
 import { nodeIds, type NodeId } from '../../core/model/identity.ts'
 import { type Language, phrase } from '../../core/model/sentence.ts'
 import { Causality, type Followed } from '../../core/restep/causality.ts'
+import { divergenceNotice, divergenceOf } from '../../core/restep/divergence.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { eventSentences } from '../../core/words/event-sentences.ts'
 import { speak, wordOf } from '../../core/words/speak.ts'
 import type { RunFile } from '../recording/run-file.ts'
-import { provenTo } from './run-moment.ts'
+import { inspectedTo } from './run-moment.ts'
 import type { SteppingOptions, WrittenRun } from './stepped-run.ts'
 
 /** So many events before the one that is asked for are looked at, and as many after it: some tenths of a second of work. */
@@ -29,15 +30,15 @@ export async function runCauses(
   const causality = new Causality(nodeIds(file.record.experiment.nodes))
   const beside: SteppingOptions['beside'] = {
     fromUs: eventAt(Math.max(1, seq - reach)).timeUs,
-    see: (event, stepper) => causality.see(event, stepper.causesOf(event)),
+    see: (event, current) => causality.see(event, current.causesOf(event)),
   }
-  await provenTo(file, eventAt(last).timeUs, { ...options, beside })
+  const stepper = await inspectedTo(file, eventAt(last).timeUs, { ...options, beside })
   if (last === length && file.record.durationUs !== undefined) causality.end()
   const event = eventAt(seq)
   const causes = causality.causesOf(seq, shownMax)
   const consequences = causality.consequencesOf(seq, shownMax)
   const types = causality.typesIn([...causes.events, event, ...consequences.events])
-  return { event, causes, consequences, types }
+  return { event, causes, consequences, types, ...divergenceOf(stepper) }
 }
 
 /** The last decision of a node, or of any (null), up to a moment: a change of role, a commit, whatever people are told. */
@@ -58,7 +59,7 @@ export function lastDecision(file: RunFile, atUs: number, node: NodeId | null): 
 
 /** The same for people: a line an event, with its number. */
 export function causeLines(
-  { event, causes, consequences, types }: RunCauses,
+  { event, causes, consequences, types, divergence }: RunCauses,
   protocol: string,
   language: Language,
 ): string[] {
@@ -73,6 +74,7 @@ export function causeLines(
     ...(isCut ? [`  ${wordOf('restep.cut', language)}`] : []),
   ]
   return [
+    ...(divergence === undefined ? [] : [speak(divergenceNotice(divergence, 'causes'), language)]),
     lineOf(event),
     ...part(causes, 'restep.causes', 'restep.causeless'),
     ...part(consequences, 'restep.consequences', 'restep.inconsequential'),

@@ -1,10 +1,11 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { type Language, phrase } from '../../core/model/sentence.ts'
+import { divergenceNotice } from '../../core/restep/divergence.ts'
 import type { Restepper } from '../../core/restep/restepper.ts'
 import { shownMoment, type ShownMoment } from '../../core/restep/shown-moment.ts'
 import { speak, wordOf } from '../../core/words/speak.ts'
 import { KeptStates } from './kept-states.ts'
-import { otherVersion } from './run-version.ts'
+import { divergenceRefusal, otherVersion } from './run-version.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { steppedTo, type SteppingOptions, type WrittenRun } from './stepped-run.ts'
 
@@ -25,7 +26,7 @@ export async function runMoment(
   return shownMoment(await steppedRun(file, atUs, { ...options, states }), atUs)
 }
 
-/** The run stepped up to a moment. Refuses what cannot be told: a moment that there is not, nodes that come out otherwise. */
+/** The run stepped up to a moment. Refuses a moment outside the run. */
 export async function steppedRun(
   file: WrittenRun,
   atUs: number,
@@ -36,22 +37,30 @@ export async function steppedRun(
     throw new Refusal(
       phrase`There is no moment ${atUs / 1_000_000} s in this run, expected 0 to ${durationUs / 1_000_000}.`,
     )
-  return provenTo(file, atUs, options)
+  return inspectedTo(file, atUs, options)
+}
+
+/** Replays a run for display. Nodes may diverge if another build recorded it; under this build that means a corrupt trace. */
+export function inspectedTo(file: WrittenRun, atUs: number, options: SteppingOptions): Promise<Restepper> {
+  if (otherVersion(file.record) === null) return provenTo(file, atUs, options)
+  return steppedTo(file, atUs, { ...options, toleratesDivergence: true })
 }
 
 /** Steps a recorded run again up to and with that moment; refuses one that comes out otherwise. */
 export async function provenTo(file: WrittenRun, atUs: number, options: SteppingOptions): Promise<Restepper> {
   const stepper = await steppedTo(file, atUs, options)
   if (stepper.difference === null) return stepper
-  throw new Refusal(
-    phrase`The nodes' state cannot be reconstructed. ${otherVersion(file.record) ?? ''} ${speak(stepper.difference.sentence, 'en')}`,
-  )
+  throw divergenceRefusal(file.record, stepper.difference)
 }
 
 /** The same for people: a few lines a node, with the end of its log. */
-export function momentLines({ atUs, nodes, timers, underWay }: ShownMoment, language: Language): string[] {
+export function momentLines(
+  { atUs, nodes, timers, underWay, divergence }: ShownMoment,
+  language: Language,
+): string[] {
   const inMs = (dueUs: number): string => ((dueUs - atUs) / 1000).toFixed(1)
   return [
+    ...(divergence === undefined ? [] : [speak(divergenceNotice(divergence, 'state'), language)]),
     ...nodes.flatMap(({ node, up, paused, role, log, tables }) => [
       [node, up ? wordOf(role ?? '', language) : 'down', ...(paused ? ['paused'] : [])].join(' '),
       ...log

@@ -2,7 +2,9 @@ import { appVersion, buildId } from '#ground/shipped.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { phrase, type Sentence } from '../../core/model/sentence.ts'
+import type { Difference } from '../../core/restep/difference.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
+import { speak } from '../../core/words/speak.ts'
 import { breath } from '../../ground/breath.ts'
 import type { RunHead, RunRecord } from '../recording/recorded-run.ts'
 import { repeatable } from './restep-setup.ts'
@@ -30,4 +32,15 @@ export async function requireReproducible(record: RunRecord, signal: AbortSignal
   throw new Refusal(
     phrase`${versions} This build produces a different trace. Run the experiment again and use the new run.`,
   )
+}
+
+/** The error for work that needs the nodes' exact state after the point where the replay differs. */
+export function divergenceRefusal(record: RunHead, { timeUs, sentence }: Difference): Refusal {
+  const versions = otherVersion(record)
+  const problem = phrase`The nodes' state cannot be reconstructed from ${timeUs / 1_000_000} s on. ${sentence}.`
+  const whole =
+    versions === null
+      ? problem
+      : phrase`${problem} ${versions} Choose an earlier moment, or run the experiment again and use the new run.`
+  return new Refusal(whole, speak(whole, 'en'))
 }

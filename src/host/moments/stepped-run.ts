@@ -30,6 +30,8 @@ export interface SteppingOptions {
     readonly fromUs: number
     readonly see: (event: TraceEvent, stepper: Restepper) => void
   }
+  /** Continue past the first difference, with what the trace records of the diverged nodes. */
+  readonly toleratesDivergence?: boolean
   /** Events seen so far, and how many there are. */
   readonly onProgress?: (seen: number, of: number) => void
   readonly signal?: AbortSignal | undefined
@@ -46,7 +48,7 @@ const nearUs = 2_000_000
 export async function steppedTo(
   file: WrittenRun,
   untilUs: number,
-  { states, from = null, beside, onProgress, signal }: SteppingOptions = {},
+  { states, from = null, beside, toleratesDivergence = false, onProgress, signal }: SteppingOptions = {},
 ): Promise<Restepper> {
   const { experiment } = file.record
   if (experiment.recording === 'light')
@@ -61,7 +63,7 @@ export async function steppedTo(
     from !== null && isNear ? from : new Restepper((kept?.timeUs ?? 0) < liveUs ? before : after, kept)
   try {
     for (const event of file.after(stepper.seq)) {
-      if (event.timeUs > untilUs || stepper.difference !== null) break
+      if (event.timeUs > untilUs || (stepper.difference !== null && !toleratesDivergence)) break
       // From here on it went on in virtual time.
       if (event.timeUs >= liveUs && stepper.timeUs < liveUs) stepper = new Restepper(after, stepper.kept)
       stepper.see(event)

@@ -19,8 +19,7 @@ export function linkOf(experiment: Experiment): string {
 
 /** The text of the experiment that an address carries; null: it carries none. It is as foreign as that of any file. */
 export function linkedText(address: string): string | null {
-  const [, names] = /^[^\s{#]{0,500}#(\S+)$/.exec(address.trim()) ?? []
-  const link = new URLSearchParams(names).get('x')
+  const link = parametersOf(address).get('x')
   if (link === null) return null
   if (link.length > lengthMax)
     throw new Refusal(
@@ -37,4 +36,15 @@ export function linkedText(address: string): string | null {
   } catch {
     throw new Refusal(phrase`This link was cut off or changed: copy all of it once more.`)
   }
+}
+
+/** The beginning of the fingerprint of the run that a link was made from; null if the link names none. */
+export function linkedFingerprint(address: string): string | null {
+  const parameters = parametersOf(address)
+  return parameters.has('x') ? parameters.get('print') : null
+}
+
+function parametersOf(address: string): URLSearchParams {
+  const [, names] = /^[^\s{#]{0,500}#(\S+)$/.exec(address.trim()) ?? []
+  return new URLSearchParams(names)
 }

@@ -78,7 +78,7 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <p v-if="unknown" class="empty" role="status">{{ unknown }}</p>
+  <p v-if="unknown && recorded === null" class="empty" role="status">{{ unknown }}</p>
   <p v-else-if="bench.mode === 'empty'" class="empty">{{ t('inspector.databaseAbout') }}</p>
   <p v-else-if="problem" class="empty">{{ problem }}</p>
   <template v-else>

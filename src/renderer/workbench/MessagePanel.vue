@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Followed } from '../../core/restep/causality.ts'
+import { divergenceNotice } from '../../core/restep/divergence.ts'
 import { purposeOf } from '../../core/model/purpose.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
@@ -73,6 +74,7 @@ const leadsTo = computed(() => {
 const directIn = (followed: Followed | undefined): readonly TraceEvent[] =>
   followed?.events.filter(({ seq }) => followed.direct.includes(seq)) ?? []
 const unknown = computed(() => {
+  if (causes.known?.divergence !== undefined) return say(divergenceNotice(causes.known.divergence, 'causes'))
   if (causes.known !== null) return ''
   if (causes.problem !== '') return causes.problem
   if (causes.question !== null) return t('message.stepping')

@@ -21,7 +21,9 @@ const tab = ref('state')
 
 const node = computed(() => selection.node)
 const { held, unknown } = useNodeMoment(node)
-const frame = computed(() => held.value ?? bench.nodes.find((one) => one.node === node.value))
+const frame = computed(
+  () => (unknown.value === '' ? held.value : null) ?? bench.nodes.find((one) => one.node === node.value),
+)
 const look = computed(() => nodeLook(frame.value))
 const role = computed(() => {
   if (look.value === 'idle') return t('inspector.notStarted')

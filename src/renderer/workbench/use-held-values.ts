@@ -34,8 +34,8 @@ export function useHeldValues(): {
 
   const ask = newest(async ({ id, key: wanted, times }: NonNullable<typeof question.value>) => {
     for (const atUs of times) {
-      const { nodes } = await lab().request('runs.moment', id, atUs)
-      if (question.value?.id !== id) return
+      const { nodes, divergence } = await lab().request('runs.moment', id, atUs)
+      if (question.value?.id !== id || divergence !== undefined) return
       const up = nodes.filter((frame) => frame.up)
       const values = up.map(({ node, view }) => [node, textOf(view?.store[wanted])] as const)
       held.value = new Map([...held.value, [atUs, new Map(values)]])

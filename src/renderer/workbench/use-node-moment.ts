@@ -2,6 +2,8 @@ import { computed, watch, type ComputedRef, type Ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { MomentNode } from '../../contract/run.ts'
 import type { NodeId } from '../../core/model/identity.ts'
+import { divergenceNotice } from '../../core/restep/divergence.ts'
+import { useSpeech } from '../shell/use-speech.ts'
 import { useBench } from './bench.ts'
 import { useRunMoment } from './run-moment.ts'
 
@@ -11,6 +13,7 @@ export function useNodeMoments(isWanted: () => boolean): {
   readonly unknown: ComputedRef<string>
 } {
   const { t } = useI18n()
+  const { say } = useSpeech()
   const bench = useBench()
   const known = useRunMoment()
   watch(
@@ -22,7 +25,11 @@ export function useNodeMoments(isWanted: () => boolean): {
   )
   const held = computed(() => (known.isNear ? known.moment!.nodes : null))
   const unknown = computed(() => {
-    if (!bench.isPast || held.value !== null) return ''
+    if (!bench.isPast) return ''
+    if (held.value !== null) {
+      const { divergence } = known.moment!
+      return divergence === undefined ? '' : say(divergenceNotice(divergence, 'state'))
+    }
     if (bench.isLight) return t('inspector.lightAbout')
     return known.problem === '' ? t('inspector.stepping') : known.problem
   })
@@ -35,5 +42,7 @@ export function useNodeMoment(node: Ref<NodeId | null>): {
   readonly unknown: ComputedRef<string>
 } {
   const { held, unknown } = useNodeMoments(() => node.value !== null)
-  return { held: computed(() => held.value?.find((one) => one.node === node.value) ?? null), unknown }
+  const own = computed(() => held.value?.find((one) => one.node === node.value) ?? null)
+  const isKnown = computed(() => own.value !== null && (!own.value.up || own.value.view !== null))
+  return { held: own, unknown: computed(() => (isKnown.value ? '' : unknown.value)) }
 }

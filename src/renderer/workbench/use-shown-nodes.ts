@@ -20,7 +20,7 @@ export function useShownNodes(): ComputedRef<readonly NodeFrame[]> {
     const held = new Map(known.moment.nodes.map((node) => [node.node, node]))
     return bench.nodes.map((frame) => {
       const moment = held.get(frame.node)
-      if (moment === undefined || !frame.up || !moment.up) return frame
+      if (moment === undefined || !frame.up || !moment.up || moment.view === null) return frame
       const isSure = known.isNear && !replay.isPlaying
       return isSure || frame.view?.role === '' ? { ...frame, view: moment.view } : frame
     })
