@@ -2,7 +2,7 @@ import type { Json } from '../../base/json.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { repairNotes, roleNotes, type NoteTableOf, type RepairNote, type RoleNote } from '../../model/note.ts'
 import type { Configuration } from './membership.ts'
-import type { Entry, Position, Snapshot } from './state.ts'
+import type { Entry, Position, ReadId, Snapshot } from './state.ts'
 
 /**
  * What Raft nodes say to each other. `term` is the sender's current term, with one exception that etcd made common:
@@ -35,11 +35,11 @@ export type RaftMessage =
   /** A follower passes an operator's request on to its leader. */
   | { readonly type: 'TransferRequest'; readonly term: number; readonly to: NodeId }
   /** A follower asks up to where it must have applied before it may answer a read. */
-  | { readonly type: 'ReadIndex'; readonly term: number; readonly id: number }
+  | { readonly type: 'ReadIndex'; readonly term: number; readonly id: ReadId }
   | {
       readonly type: 'ReadIndexResponse'
       readonly term: number
-      readonly id: number
+      readonly id: ReadId
       readonly index: number
     }
   /** The sender's disk has lost these entries, and (unless null) the state machine as it was at `stateAt`. */

@@ -5,7 +5,7 @@ import { applyOnce, type Sessions } from '../../model/session.ts'
 import type { Store } from '../../model/store.ts'
 import type { StormHint } from '../contract.ts'
 import { ruleTable, type Mistake } from '../rule-table.ts'
-import type { Entry, Position } from './state.ts'
+import type { Entry, Position, ReadId } from './state.ts'
 
 /**
  * The small decisions on which Raft's safety rests. The steps ask this table and never a mutant's name: the right
@@ -35,6 +35,8 @@ export interface Rules {
     operation: Operation,
     run: (store: Store, operation: Operation) => Reply,
   ): Reply
+  /** The id of a follower's ReadIndex request; `count` numbers the reads since its last restart. */
+  readId(client: ClientId, seq: number, count: number): ReadId
   mayRead(hasCommittedInTerm: boolean): boolean
   mayChangeMembership(hasCommittedInTerm: boolean): boolean
   keepsOnDisk(index: number): boolean
@@ -64,6 +66,7 @@ export const rightRules: Rules = {
   heartbeatCommit: (commit, match) => Math.min(commit, match),
   appliesUpTo: (commit) => commit,
   execute: applyOnce,
+  readId: (client, seq) => `${client}#${seq}`,
   mayRead: (hasCommittedInTerm) => hasCommittedInTerm,
   mayChangeMembership: (hasCommittedInTerm) => hasCommittedInTerm,
   keepsOnDisk: () => true,
@@ -257,6 +260,14 @@ const mistakes: readonly Mistake<Rules>[] = [
     caughtBy: ['R3'],
     storm: { nodes: 3, faults: ['truncation', 'crash'] },
     changes: { offered: (entry) => (entry.kind === 'damaged' ? { term: entry.term, kind: 'noop' } : entry) },
+  },
+  {
+    name: 'reuses-read-ids',
+    id: null,
+    breaks: ['RAFT-16'],
+    caughtBy: ['R13', 'linearizable'],
+    storm: { nodes: 3, faults: ['crash', 'delay'], config: { followerReads: true, read: 'readIndex' } },
+    changes: { readId: (_client, _seq, count) => count },
   },
 ]
 

@@ -21,7 +21,7 @@ export function onRead(node: RaftNode, reader: ClientReader): void {
   if (node.rules.readsLocally) return answer(node, reader, node.applied, 'nobody asked')
   if (node.leadership !== null) return registerRead(node, node.leadership, reader)
   if (!node.settings.followerReads || node.leader === null) return redirect(node, reader.client, reader.seq)
-  const id = ++node.readCount
+  const id = node.rules.readId(reader.client, reader.seq, ++node.readCount)
   // A client waits for one answer: what it asked before it has given up.
   node.followerReads = node.followerReads.filter((one) => one.reader.client !== reader.client)
   node.followerReads.push({ id, reader, index: null })

@@ -104,6 +104,9 @@ export interface Progress {
   ackedRound: number
 }
 
+/** Matches a ReadIndexResponse to its request. Invariant: never reused for another operation, even after a restart. */
+export type ReadId = string | number
+
 /** Somebody who waits for a read: a client here, or a follower on behalf of one. */
 export type Reader =
   | {
@@ -112,7 +115,7 @@ export type Reader =
       readonly seq: number
       readonly operation: Operation
     }
-  | { readonly kind: 'follower'; readonly node: NodeId; readonly id: number }
+  | { readonly kind: 'follower'; readonly node: NodeId; readonly id: ReadId }
 
 export interface PendingRead {
   readonly reader: Reader
@@ -142,7 +145,7 @@ export interface Leadership {
 
 /** A read that a follower serves once it has caught up with the leader's answer. */
 export interface FollowerRead {
-  readonly id: number
+  readonly id: ReadId
   readonly reader: Reader & { readonly kind: 'client' }
   index: number | null
 }

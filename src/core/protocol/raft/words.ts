@@ -201,6 +201,8 @@ export const words: Words = {
       'A node whose vote is damaged takes itself for one that has not voted.',
     'raft.mutant.repairs-from-damaged-copy':
       'A node helps another with an entry that is damaged on its own disk too.',
+    'raft.mutant.reuses-read-ids':
+      'A follower numbers its ReadIndex requests from 1 after every restart, so a late response matches a new read.',
     'raft.mutant.keeps-log-in-memory':
       'Acknowledges entries that it keeps only in memory: a crash loses them.',
     'raft.mutant.acknowledges-before-fsync': 'A follower acknowledges entries before they are on its disk.',
@@ -351,6 +353,8 @@ export const words: Words = {
     'raft.mutant.trusts-old-disk': '磁盘回到了过去，却因为校验和都正确而被信任。',
     'raft.mutant.votes-again-after-damage': '选票记录损坏的节点以为自己还没有投票。',
     'raft.mutant.repairs-from-damaged-copy': '节点用自己磁盘上同样损坏的条目去帮别人修复。',
+    'raft.mutant.reuses-read-ids':
+      '跟随者每次重启后都从 1 开始给 ReadIndex 请求编号，迟到的响应会被匹配到新的读请求。',
     'raft.mutant.keeps-log-in-memory': '日志只放在内存里就确认：一崩溃就丢失。',
     'raft.mutant.acknowledges-before-fsync': '跟随者在条目落盘之前就确认。',
     'raft.mutant.forgets-vote-on-restart': '选票只记在内存里，重启的节点会再投一次。',
