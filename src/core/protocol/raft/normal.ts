@@ -251,6 +251,8 @@ export function onHeartbeatResponse(node: RaftNode, from: NodeId, { round }: Hea
   if (progress.inFlight.length > 0 && round > progress.sentRound)
     resume(progress, 'probe', progress.mode === 'replicate' ? progress.match + 1 : progress.next)
   replicateTo(node, from)
+  // The target still answers in our term, so the TimeoutNow may have been lost.
+  if (node.leadership?.transferTo === from) continueTransfer(node)
   confirmRounds(node)
 }
 
