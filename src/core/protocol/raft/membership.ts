@@ -235,6 +235,7 @@ function unknownProgress(node: RaftNode, next: number): Progress {
     sentRound: 0,
     heardUs: nowUs,
     ackedRound: 0,
+    verifiesMatch: false,
   }
 }
 

@@ -64,12 +64,20 @@ export interface AppendEntries {
   readonly prevTerm: number
   readonly entries: readonly Entry[]
   readonly commit: number
+  /** The receiver had acknowledged `prevIndex` before this was sent. */
+  readonly acknowledged?: true
 }
 
 /** `match`: the log equals the leader's up to there. Refused: `prevIndex` did not fit, `hint` is where it may. */
 export type AppendResponse = { readonly type: 'AppendResponse'; readonly term: number } & (
   | { readonly success: true; readonly match: number }
-  | { readonly success: false; readonly prevIndex: number; readonly hint: Position }
+  | {
+      readonly success: false
+      readonly prevIndex: number
+      readonly hint: Position
+      /** The sender no longer has an entry that it acknowledged. */
+      readonly lost?: true
+    }
 )
 
 /** `commit` never exceeds what the receiver is known to hold. `round` counts the leader's heartbeats. */

@@ -83,14 +83,10 @@ export function replicateTo(node: RaftNode, member: NodeId): void {
   inFlight.push(prevIndex + entries.length)
   // While probing, `next` waits for the answer; afterwards the answers follow the messages.
   if (mode === 'replicate') progress.next += entries.length
-  sendEarly(node, member, {
-    type: 'AppendEntries',
-    term: node.term,
-    prevIndex,
-    prevTerm,
-    entries,
-    commit: node.commit,
-  })
+  const { term, commit } = node
+  const message: AppendEntries = { type: 'AppendEntries', term, prevIndex, prevTerm, entries, commit }
+  const verifies = progress.verifiesMatch && prevIndex === progress.match
+  sendEarly(node, member, verifies ? { ...message, acknowledged: true } : message)
 }
 
 /** Entries from the leader: refuse what does not fit, delete what conflicts, keep what matches (figure 2). */
@@ -108,6 +104,7 @@ export function onAppendEntries(node: RaftNode, from: NodeId, message: AppendEnt
       success: false,
       prevIndex: message.prevIndex,
       hint,
+      ...(message.acknowledged && { lost: true }),
     })
   }
   const entries = covered === 0 ? message.entries : message.entries.slice(covered)
@@ -132,6 +129,7 @@ export function onAppendResponse(node: RaftNode, from: NodeId, message: AppendRe
 export function onMatch(node: RaftNode, from: NodeId, progress: Progress, match: number): void {
   // An answer to what was sent before the snapshot: that one is still on its way.
   if (progress.mode === 'snapshot' && match < progress.next - 1) return
+  progress.verifiesMatch = false
   progress.match = Math.max(progress.match, node.rules.matchAfter(match, lastIndex(node)))
   if (progress.mode === 'replicate') {
     while (progress.inFlight.length > 0 && progress.inFlight[0]! <= match) progress.inFlight.shift()
@@ -147,7 +145,7 @@ function onMismatch(
   node: RaftNode,
   from: NodeId,
   progress: Progress,
-  { prevIndex, hint }: AppendResponse & { success: false },
+  { prevIndex, hint, lost }: AppendResponse & { success: false },
 ): void {
   // Only the answer to the latest probe counts, or one to what was sent after the last match; others are stale.
   if (progress.mode === 'snapshot') return
@@ -155,9 +153,10 @@ function onMismatch(
   const limit = Math.min(hint.index, prevIndex - 1)
   // Below our base there is nothing to compare with: the snapshot comes next.
   const agreed = limit < node.base.index ? limit : agreementBelow(node, limit, hint.term).index
-  // Below the match index only if the follower lost what it had acknowledged.
-  progress.match = Math.min(progress.match, agreed)
-  resume(progress, 'probe', agreed + 1)
+  // A rejection may be older than the acknowledgement that set `match`: only proof of a loss lowers it.
+  if (lost) progress.match = Math.min(progress.match, agreed)
+  progress.verifiesMatch = agreed < progress.match
+  resume(progress, 'probe', Math.max(agreed, progress.match) + 1)
   replicateTo(node, from)
 }
 
@@ -235,7 +234,7 @@ export function onHeartbeat(node: RaftNode, from: NodeId, { commit, round }: Hea
   commitTo(node, Math.min(commit, last.index), false)
   // A leader announces no more than we acknowledged: what is missing was lost with our disk.
   if (commit > last.index) {
-    const refusal = { success: false, prevIndex: commit, hint: last } as const
+    const refusal = { success: false, prevIndex: commit, hint: last, lost: true } as const
     send(node, from, { type: 'AppendResponse', term: node.term, ...refusal })
   }
   send(node, from, { type: 'HeartbeatResponse', term: node.term, round })

@@ -102,6 +102,8 @@ export interface Progress {
   /** When it last answered. */
   heardUs: number
   ackedRound: number
+  /** A rejection contradicted `match`: either it is stale or the follower lost entries. The next probe finds out. */
+  verifiesMatch: boolean
 }
 
 /** Matches a ReadIndexResponse to its request. Invariant: never reused for another operation, even after a restart. */
