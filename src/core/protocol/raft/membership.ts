@@ -236,6 +236,7 @@ function unknownProgress(node: RaftNode, next: number): Progress {
     heardUs: nowUs,
     ackedRound: 0,
     verifiesMatch: false,
+    snapshotSent: null,
   }
 }
 

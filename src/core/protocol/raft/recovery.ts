@@ -35,6 +35,9 @@ import {
 /** The row of the `snapshot` table: the state machine at `index`, and where the log begins. */
 export type SnapshotRow = Snapshot & { readonly base: Position }
 
+/** A follower that lags by more entries than this no longer holds back compaction. */
+const retainedEntriesMax = 50_000
+
 /** A node with that disk: in a first life empty, later what was safe at the crash. */
 export function create(context: NodeContext, disk: DiskImage, machine: StateMachine<Store>): RaftNode {
   const { self, nodes, config, mutant } = context
@@ -105,7 +108,20 @@ export function snapshotIfDue(node: RaftNode): void {
   const { snapshotEvery } = node.settings
   const last = node.snapshot?.index ?? 0
   if (snapshotEvery === 0 || node.applied - last < snapshotEvery) return
-  takeSnapshot(node, node.snapshot ?? noPosition)
+  const index = Math.min(last, compactionLimit(node))
+  takeSnapshot(node, index < last ? { index, term: termAt(node, index)! } : (node.snapshot ?? noPosition))
+}
+
+/** Compacting past a responsive follower that catches up from a snapshot would make it need the next snapshot too. */
+function compactionLimit(node: RaftNode): number {
+  const oldest = Math.max(node.base.index, node.applied - retainedEntriesMax)
+  let limit = Infinity
+  for (const { snapshotSent, match, heardUs } of node.leadership?.progress.values() ?? []) {
+    if (snapshotSent === null || node.nowUs - heardUs > node.settings.electionUs) continue
+    const reached = Math.max(snapshotSent, match)
+    if (reached >= oldest) limit = Math.min(limit, reached)
+  }
+  return limit
 }
 
 /** An operator wants a snapshot now, and all that it covers out of the log. */
@@ -139,6 +155,7 @@ export function sendSnapshot(node: RaftNode, member: NodeId, progress: Progress)
   if (node.snapshot === null) return
   const { index, term, configuration, store, sessions } = node.snapshot
   progress.mode = 'snapshot'
+  progress.snapshotSent = index
   progress.next = index + 1
   progress.inFlight = [index]
   sendEarly(node, member, {

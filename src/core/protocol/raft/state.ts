@@ -104,6 +104,8 @@ export interface Progress {
   ackedRound: number
   /** A rejection contradicted `match`: either it is stale or the follower lost entries. The next probe finds out. */
   verifiesMatch: boolean
+  /** Index of the last snapshot sent to it; null: none in this term. */
+  snapshotSent: number | null
 }
 
 /** Matches a ReadIndexResponse to its request. Invariant: never reused for another operation, even after a restart. */
