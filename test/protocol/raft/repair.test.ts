@@ -81,3 +81,76 @@ describe('damaged disks', () => {
     expectWhole(cluster, 3)
   })
 })
+
+describe('damaged entries without an intact copy', () => {
+  /** The value 1 is committed at index 2; the value 2 is appended at index 3 and in flight from n1. */
+  function appending(nodes: number): RaftCluster {
+    const cluster = new RaftCluster({ nodes, config: { preVote: true } })
+    cluster.elect('n1')
+    write(cluster, 1)
+    cluster.write('n1', 2)
+    return cluster
+  }
+
+  function damagedOn(nodes: number, holders: number): RaftCluster {
+    const cluster = appending(nodes)
+    const damaged = cluster.nodes.slice(0, holders)
+    cluster.settle(damaged)
+    cluster.drop()
+    for (const node of damaged) cluster.damage(node, { log: [3] })
+    return cluster
+  }
+
+  it.each([
+    [2, 1],
+    [4, 2],
+    [6, 3],
+  ])('RAFT-22 are discarded when of %i nodes only %i had them', (nodes, holders) => {
+    const cluster = damagedOn(nodes, holders)
+    cluster.awaitLeader()
+    for (const node of cluster.nodes) expect(cluster.values(node)).toEqual([1])
+    expect([cluster.damaged(), cluster.violations()]).toEqual([[], []])
+  })
+
+  it.each([
+    [3, 2],
+    [4, 3],
+  ])('RAFT-22 are kept when of %i nodes %i had them', (nodes, holders) => {
+    const cluster = damagedOn(nodes, holders)
+    cluster.advance(10 * electionUs)
+    expect(cluster.leaders()).toEqual([])
+    expect(cluster.damaged()).toHaveLength(holders)
+  })
+
+  it('RAFT-22 a delayed append cannot commit an entry with the acknowledgement of a discarded copy', () => {
+    const cluster = appending(4)
+    const [delayed] = cluster.drop({ type: 'AppendEntries', to: 'n3' })
+    cluster.drop({ type: 'AppendEntries', to: 'n4' })
+    cluster.settle()
+    cluster.isolate('n1')
+    cluster.damage('n2', { log: [3] })
+    cluster.fire('n2', 'repair')
+    cluster.settle()
+    expect(cluster.last('n2')).toBe(2)
+    cluster.heal()
+    cluster.duplicate(delayed!)
+    cluster.settle()
+    expect(cluster.state('n1').commit).toBe(2)
+    expect(cluster.violations()).toEqual([])
+  })
+
+  it('RAFT-22 a smaller configuration that the follower does not know cannot commit the entry', () => {
+    const cluster = appending(4)
+    const [append] = cluster.drop({ type: 'AppendEntries', to: 'n2' })
+    cluster.administer('n1', { kind: 'removeMember', node: 'n4' })
+    cluster.drop()
+    cluster.duplicate(append!)
+    cluster.deliver({ type: 'AppendResponse' })
+    expect(cluster.state('n1').commit).toBe(2)
+    cluster.crash('n1')
+    cluster.drop()
+    cluster.damage('n2', { log: [3] })
+    cluster.awaitLeader()
+    expect(cluster.violations()).toEqual([])
+  })
+})

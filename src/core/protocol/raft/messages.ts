@@ -48,6 +48,8 @@ export type RaftMessage =
       readonly term: number
       readonly wanted: readonly Position[]
       readonly stateAt: number | null
+      /** The sender knows no leader: the receiver adopts `term` and also reports what it does not have. */
+      readonly leaderless?: true
     }
   /** Those of them that the sender has; its state where that stands for others. */
   | {
@@ -55,6 +57,8 @@ export type RaftMessage =
       readonly term: number
       readonly found: readonly { readonly index: number; readonly entry: Entry }[]
       readonly snapshot: Snapshot | null
+      /** The first wanted entry that the sender's log does not contain, not even damaged. */
+      readonly absent?: Position
     }
 
 export interface AppendEntries {
@@ -96,8 +100,8 @@ export interface HeartbeatResponse {
 
 export type MessageOf<T extends RaftMessage['type']> = RaftMessage & { readonly type: T }
 
-/** Why a node's term rose: it campaigned, or a message of that type carried the higher term. */
-export type TermReason = 'campaign' | RaftMessage['type']
+/** Why a node's term rose: it campaigned, a repair fenced earlier leaders, or a message of that type carried the higher term. */
+export type TermReason = 'campaign' | 'repair' | RaftMessage['type']
 
 /** Why a command of the operator was not carried out. */
 export type RefusalReason =
@@ -131,7 +135,8 @@ export type RaftNote =
       readonly candidateLast: Position
     }
   | { readonly kind: 'appended'; readonly from: number; readonly entries: readonly Entry[] }
-  | { readonly kind: 'truncated'; readonly from: number }
+  /** `damaged`: discarded by a repair, not overwritten by a leader. */
+  | { readonly kind: 'truncated'; readonly from: number; readonly damaged?: true }
   /** `counted`: a leader counted replicas; else a leader told us. */
   | {
       readonly kind: 'committed'
@@ -177,7 +182,7 @@ export const notes = {
   termRaised: { term: 'number', because: 'text' },
   voted: { term: 'number', candidate: 'text' },
   appended: { from: 'number' },
-  truncated: { from: 'number' },
+  truncated: { from: 'number', damaged: 'flag' },
   committed: { index: 'number', term: 'number', counted: 'flag' },
   applied: { from: 'number', to: 'number' },
   snapshotTaken: { index: 'number', term: 'number' },

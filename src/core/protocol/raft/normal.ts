@@ -4,6 +4,7 @@ import { isReadOnly, type Operation } from '../../model/operation.ts'
 import { continueTransfer } from './change.ts'
 import {
   adoptConfiguration,
+  configurationAt,
   configurationOf,
   hasLeft,
   onConfigurationCommitted,
@@ -173,7 +174,11 @@ export function advanceCommit(node: RaftNode): void {
   if (leadership === null) return
   const matchOf = (member: NodeId): number =>
     member === node.self ? leadership.selfMatch : (leadership.progress.get(member)?.match ?? 0)
-  const reached = quorumValue(configurationOf(node), node.rules.quorumSize, matchOf)
+  const { quorumSize } = node.rules
+  let reached = quorumValue(configurationOf(node), quorumSize, matchOf)
+  // RAFT-22: the followers counted may not know the newest configuration, so the one that they know must agree.
+  if (reached < node.configurations.at(-1)!.index)
+    reached = Math.min(reached, quorumValue(configurationAt(node, reached), quorumSize, matchOf))
   if (reached <= node.commit || !node.rules.mayCommit(termAt(node, reached) ?? 0, node.term)) return
   commitTo(node, reached, true)
 }
@@ -298,13 +303,13 @@ function matchingCount(node: RaftNode, prevIndex: number, entries: readonly Entr
   return conflict === -1 ? entries.length : conflict
 }
 
-function truncate(node: RaftNode, from: number): void {
+export function truncate(node: RaftNode, from: number, cause: { damaged?: true } = {}): void {
   persist(node, [{ kind: 'deleteFrom', table: 'log', key: from }])
-  cut(node, from)
+  cut(node, from, cause)
 }
 
-function cut(node: RaftNode, from: number): void {
+function cut(node: RaftNode, from: number, cause: { damaged?: true } = {}): void {
   node.log.length = Math.max(0, from - node.base.index - 1)
-  note(node, { kind: 'truncated', from })
+  note(node, { kind: 'truncated', from, ...cause })
   revertConfigurations(node, from)
 }

@@ -7,10 +7,10 @@ import type { StateMachine } from '../../model/state-machine.ts'
 import type { Store } from '../../model/store.ts'
 import type { Config, NodeContext } from '../contract.ts'
 import { armElectionTimer, becomeFollower } from './change.ts'
-import { configurationAt, initialConfiguration } from './membership.ts'
+import { configurationAt, hasQuorum, initialConfiguration } from './membership.ts'
 import type { MessageOf } from './messages.ts'
 import { rulesOf, type Rules } from './mutants.ts'
-import { commitTo, entriesPerMessageMax, onMatch } from './normal.ts'
+import { commitTo, entriesPerMessageMax, onMatch, truncate } from './normal.ts'
 import { releaseFollowerReads } from './read.ts'
 import {
   cancelTimer,
@@ -286,7 +286,9 @@ function read(disk: DiskImage, rules: Rules, peers: readonly NodeId[]): Found {
   }
   const rows = damagedRows(disk).length
   const lacksState = isSnapshotDamaged && saved !== null
-  return { hardState, saved, log, repair: rows === 0 ? null : { rows, peers, writes, lacksState } }
+  const startTerm = hardState?.term ?? 0
+  const repair = rows === 0 ? null : { rows, peers, writes, lacksState, startTerm, absent: new Map() }
+  return { hardState, saved, log, repair }
 }
 
 function beginRepair(node: RaftNode, { rows, writes, lacksState }: Repair): void {
@@ -299,8 +301,13 @@ function beginRepair(node: RaftNode, { rows, writes, lacksState }: Repair): void
   continueRepair(node)
 }
 
+/** No copy has arrived for an election timeout. Without a leader nobody will overwrite the damaged entries either. */
+export function onRepairTimer(node: RaftNode): void {
+  continueRepair(node, node.leader === null ? { leaderless: true } : {})
+}
+
 /** Asks everybody for what is still lacking, again and again. A leader may have overwritten it meanwhile: then it was never committed. */
-export function continueRepair(node: RaftNode): void {
+function continueRepair(node: RaftNode, mode: { leaderless?: true } = {}): void {
   const { repair, term } = node
   if (repair === null) return
   const wanted = damagedEntries(node).slice(0, entriesPerMessageMax)
@@ -311,16 +318,14 @@ export function continueRepair(node: RaftNode): void {
     return note(node, { kind: 'whole' })
   }
   const stateAt = repair.lacksState ? node.applied : null
-  for (const peer of repair.peers) send(node, peer, { type: 'RepairRequest', term, wanted, stateAt })
+  for (const peer of repair.peers) send(node, peer, { type: 'RepairRequest', term, wanted, stateAt, ...mode })
   setTimer(node, 'repair', node.settings.electionUs)
 }
 
 /** Index and term name one entry wherever it is (RAFT-6), so anybody may help, also one who is damaged elsewhere (RAFT-21). */
-export function onRepairRequest(
-  node: RaftNode,
-  from: NodeId,
-  { wanted, stateAt }: MessageOf<'RepairRequest'>,
-): void {
+export function onRepairRequest(node: RaftNode, from: NodeId, request: MessageOf<'RepairRequest'>): void {
+  const { wanted, stateAt, leaderless } = request
+  if (leaderless && request.term > node.term) becomeFollower(node, request.term, null, 'RepairRequest')
   const found: { index: number; entry: Entry }[] = []
   let needsState = stateAt !== null
   for (const { index, term } of wanted) {
@@ -331,13 +336,17 @@ export function onRepairRequest(
   }
   const hasState = node.repair?.lacksState !== true && node.applied >= (stateAt ?? 0)
   const snapshot = needsState && hasState ? presentState(node) : null
-  if (found.length > 0 || snapshot !== null)
-    send(node, from, { type: 'RepairResponse', term: node.term, found, snapshot })
+  // A compacted entry may be the wanted one.
+  const absent =
+    leaderless && wanted.find(({ index, term }) => index >= node.base.index && termAt(node, index) !== term)
+  if (found.length > 0 || snapshot !== null || absent !== undefined)
+    send(node, from, { type: 'RepairResponse', term: node.term, found, snapshot, ...(absent && { absent }) })
 }
 
 export function onRepairResponse(
   node: RaftNode,
-  { term, found, snapshot }: MessageOf<'RepairResponse'>,
+  from: NodeId,
+  { term, found, snapshot, absent }: MessageOf<'RepairResponse'>,
 ): void {
   const { repair } = node
   if (repair === null) return
@@ -359,7 +368,39 @@ export function onRepairResponse(
     repair.lacksState = false
     mendState(node, snapshot)
   }
+  if (absent !== undefined) repair.absent.set(from, { entry: absent, term })
   if (helps || writes.length > 0) continueRepair(node)
+  else if (absent !== undefined) discardUncommitted(node, repair)
+}
+
+/** RAFT-22: a peer's report is final only in a term above `startTerm`, when it rejects every leader that we acknowledged. */
+function discardUncommitted(node: RaftNode, repair: Repair): void {
+  const from = firstWithoutQuorum(node, repair, repair.startTerm + 1)
+  if (from !== null) {
+    truncate(node, from, { damaged: true })
+    continueRepair(node)
+  } else if (node.term === repair.startTerm && firstWithoutQuorum(node, repair, 0) !== null) {
+    becomeFollower(node, node.term + 1, null, 'repair')
+    continueRepair(node, { leaderless: true })
+  }
+}
+
+/** The index of the first damaged entry that no quorum can hold, according to the reports made in `termMin` or later. */
+function firstWithoutQuorum(node: RaftNode, { absent }: Repair, termMin: number): number | null {
+  // By Log Matching, a peer that lacks an entry of our log lacks all later ones too.
+  const lacksFrom = new Map<NodeId, number>()
+  for (const [peer, { entry, term }] of absent)
+    if (term >= termMin && termAt(node, entry.index) === entry.term) lacksFrom.set(peer, entry.index)
+  const mayBeCommitted = (index: number): boolean => {
+    const later = node.configurations.filter((one) => one.index > index).map((one) => one.configuration)
+    const mayHold = (voter: NodeId): boolean => index < (lacksFrom.get(voter) ?? Infinity)
+    return [configurationAt(node, index), ...later].some((one) =>
+      hasQuorum(one, node.rules.quorumSize, mayHold),
+    )
+  }
+  return (
+    damagedEntries(node).find(({ index }) => index > node.commit && !mayBeCommitted(index))?.index ?? null
+  )
 }
 
 /** Entries after a snapshot that the log matches may have been acknowledged: they stay. */

@@ -164,6 +164,10 @@ export interface Repair {
   readonly writes: readonly DurableWrite[]
   /** Of its snapshot only index, term and configuration are left. */
   lacksState: boolean
+  /** Its term at the restart. Invariant: it has acknowledged no entry in a later term. */
+  readonly startTerm: number
+  /** For each peer, the first damaged entry that it reported missing from its log, and its term at that time. */
+  readonly absent: Map<NodeId, { readonly entry: Position; readonly term: number }>
 }
 
 /** What a crash erases. */

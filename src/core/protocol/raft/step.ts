@@ -28,11 +28,11 @@ import {
 } from './normal.ts'
 import { onReadIndex, onReadIndexResponse } from './read.ts'
 import {
-  continueRepair,
   onInstallResponse,
   onInstallSnapshot,
   onRepairRequest,
   onRepairResponse,
+  onRepairTimer,
   onSnapshotCommand,
   onStarted,
 } from './recovery.ts'
@@ -76,7 +76,7 @@ function receive(node: RaftNode, from: NodeId, message: RaftMessage): void {
   if (message.type === 'RequestVote') return onRequestVote(node, from, message)
   // An entry is the same in whatever term its holder is.
   if (message.type === 'RepairRequest') return onRepairRequest(node, from, message)
-  if (message.type === 'RepairResponse') return onRepairResponse(node, message)
+  if (message.type === 'RepairResponse') return onRepairResponse(node, from, message)
   if (!admits(node, from, message)) return
   switch (message.type) {
     case 'PreVoteResponse':
@@ -112,7 +112,7 @@ function fire(node: RaftNode, timer: string): void {
   if (timer === 'election') onElectionTimer(node)
   else if (timer === 'heartbeat') onHeartbeatTimer(node)
   else if (timer === 'quorum') onQuorumTimer(node)
-  else if (timer === 'repair') continueRepair(node)
+  else if (timer === 'repair') onRepairTimer(node)
   else onTransferTimer(node)
 }
 

@@ -31,7 +31,7 @@ export function explain(fact: Note, node: NodeId): Sentence | null {
       if (note.candidate === node) return null
       return sentence('raft.note.voted', { node, candidate: note.candidate, term: note.term })
     case 'truncated':
-      return sentence('raft.note.truncated', { node, from: note.from })
+      return sentence(`raft.note.${note.damaged ? 'discarded' : 'truncated'}`, { node, from: note.from })
     case 'snapshotTaken':
       return sentence('raft.note.snapshotTaken', { node, index: note.index })
     case 'snapshotInstalled':
@@ -134,6 +134,7 @@ export const words: Words = {
     'raft.note.voted': '{node} voted for {candidate} in term {term}',
     'raft.note.truncated':
       '{node} deleted uncommitted entries from index {from} on: they conflict with the leader',
+    'raft.note.discarded': '{node} discarded its damaged log from index {from} on: no quorum has that entry',
     'raft.note.snapshotTaken': '{node} took a snapshot up to index {index}',
     'raft.note.snapshotInstalled': '{node} was brought up to index {index} by a snapshot',
     'raft.note.configured': '{node} now counts {configuration}',
@@ -303,6 +304,7 @@ export const words: Words = {
     'raft.note.transferStarted': '{node} 正在把领导权移交给 {to}',
     'raft.note.transferDone': '{node} 已交出领导权，由 {to} 发起选举',
     'raft.note.transferAborted': '{node} 放弃向 {to} 移交领导权',
+    'raft.note.discarded': '{node} 丢弃了从索引 {from} 起的受损日志：该条目未被多数派持有',
     'raft.note.quorumLost': '{node} 联系不到多数派，退出任期 {term} 的领导',
     'raft.refusal.notLeader': '它不是领导者',
     'raft.refusal.noCommitInTerm': '它还没有提交过本任期的条目',
