@@ -239,6 +239,8 @@ describe('single-decree Paxos, one slot at a time', () => {
       const [node, other] = i % 2 === 0 ? ['n1', 'n2'] : ['n2', 'n1']
       // The Prepare of one proposer overtakes the Accepts of the other, every time.
       cluster.campaign(node)
+      cluster.deliver({ type: 'PreVote' })
+      cluster.deliver({ type: 'PreVoteGranted' })
       cluster.deliver({ type: 'Prepare' })
       cluster.deliver({ type: 'Promise' })
       expect(cluster.role(node)).toBe('leader')
@@ -268,6 +270,8 @@ describe('single-decree Paxos, one slot at a time', () => {
       const { fromUs, toUs } = cluster.timers('n1').get('suspect')!
       cluster.nowUs += fromUs
       cluster.fire('n1', 'suspect')
+      cluster.deliver({ type: 'PreVote' })
+      cluster.deliver({ type: 'PreVoteGranted' })
       expect(cluster.role('n1')).toBe('candidate')
       return [fromUs, toUs]
     })

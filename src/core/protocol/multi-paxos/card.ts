@@ -18,6 +18,8 @@ const configFields: readonly ConfigField[] = [
 const messages = {
   Prepare: 'vote',
   Promise: 'vote answer',
+  PreVote: 'vote',
+  PreVoteGranted: 'vote answer',
   Accept: 'copy',
   Accepted: 'copy answer',
   Nack: 'copy answer',

@@ -18,6 +18,7 @@ import {
   isAlone,
   note,
   sendEarly,
+  suspicionTicks,
   type Candidacy,
   type Effects,
   type Leadership,
@@ -36,6 +37,7 @@ export function onSuspectTimer(state: PaxosState, nowUs: number, effects: Effect
     askForRepair(state, effects)
     return armSuspicion(state, 0, effects)
   }
+  if (state.volatile.preVotes !== null) return requestPreVotes(state, effects)
   if (role.kind === 'candidate') state.volatile.attempts++
   else {
     const silentUs = nowUs - heardUs
@@ -46,7 +48,37 @@ export function onSuspectTimer(state: PaxosState, nowUs: number, effects: Effect
       ballot: state.durable.promised ?? { round: 0, node: state.self },
     })
   }
-  becomeCandidate(state, effects)
+  if (state.settings.backOff && state.volatile.attempts > 0 && state.quorum > 1)
+    requestPreVotes(state, effects)
+  else becomeCandidate(state, effects)
+}
+
+/** MPAXOS-19: a node that cannot receive would otherwise pre-empt every leader with ever higher ballots. */
+function requestPreVotes(state: PaxosState, effects: Effects): void {
+  const { suspectUs } = state.settings
+  state.volatile.preVotes = { voters: bitOf(state, state.self), count: 1 }
+  for (const to of state.peers) sendEarly(effects, to, { type: 'PreVote' })
+  effects.push({ kind: 'setTimer', timer: 'suspect', fromUs: suspectUs, toUs: 2 * suspectUs })
+}
+
+export function onPreVote(state: PaxosState, from: NodeId, nowUs: number, effects: Effects): void {
+  const { role, heardUs, repair } = state.volatile
+  if (repair !== null || role.kind === 'leader' || nowUs - heardUs < state.settings.suspectUs) return
+  sendEarly(effects, from, { type: 'PreVoteGranted', promised: state.durable.promised })
+}
+
+/** A late grant of an earlier pre-vote counts too: at worst it starts a campaign, which is always safe. */
+export function onPreVoteGranted(
+  state: PaxosState,
+  from: NodeId,
+  { promised }: MessageOf<'PreVoteGranted'>,
+  effects: Effects,
+): void {
+  const { volatile } = state
+  if (volatile.preVotes === null) return
+  volatile.seenRound = Math.max(volatile.seenRound, promised?.round ?? 0)
+  count(state, volatile.preVotes, bitOf(state, from))
+  if (volatile.preVotes.count >= state.quorum) becomeCandidate(state, effects)
 }
 
 /** The next time-out, counted from when a proposer was last heard of; randomised and, after failures, wider (MPAXOS-13). */
@@ -67,6 +99,7 @@ function becomeCandidate(state: PaxosState, effects: Effects): void {
   const fromSlot = volatile.executed + 1
   volatile.role = { kind: 'candidate', ballot, fromSlot, promises: [], answers: { voters: 0, count: 0 } }
   volatile.leader = null
+  volatile.preVotes = null
   const done: DoneTag = { kind: 'promised', round }
   const write = { kind: 'put', table: 'acceptor', key: 'self', value: acceptorRow(state) } as const
   effects.push({ kind: 'persist', writes: [write], done })
@@ -90,6 +123,7 @@ export function onPrepare(
   // MPAXOS-16: it could not tell all its votes.
   if (volatile.repair !== null) return
   volatile.heardUs = nowUs
+  volatile.preVotes = null
   if (order > 0) {
     durable.promised = ballot
     volatile.leader = null
@@ -165,6 +199,7 @@ function becomeLeader(state: PaxosState, candidacy: Candidacy, nowUs: number, ef
   }
   volatile.role = lead
   volatile.leader = self
+  volatile.preVotes = null
   volatile.attempts = 0
   keepWaiting(state, commands)
   tellRole(state, effects)
@@ -211,7 +246,16 @@ function takeOver(
 }
 
 function newPeer(state: PaxosState, node: NodeId, next: number): Peer {
-  return { bit: bitOf(state, node), next, unanswered: [], lastAcceptUs: 0, round: 0, executed: 0 }
+  return {
+    bit: bitOf(state, node),
+    next,
+    unanswered: [],
+    lastAcceptUs: 0,
+    round: 0,
+    executed: 0,
+    ticksSilent: 0,
+    snapshotSent: null,
+  }
 }
 
 /** Of the clients of an earlier leadership only those wait on whose command was taken over. */
@@ -240,6 +284,7 @@ export function followBallot(
   volatile.heardUs = nowUs
   if (volatile.role.kind !== 'follower') return true
   volatile.leader = from
+  volatile.preVotes = null
   volatile.attempts = 0
   return true
 }
@@ -273,6 +318,7 @@ function becomeFollower(state: PaxosState, nowUs: number, effects: Effects): voi
   volatile.role = { kind: 'follower' }
   volatile.leader = null
   volatile.heardUs = nowUs
+  volatile.preVotes = null
   volatile.attempts++
   tellRole(state, effects)
   if (role.kind === 'leader') {
@@ -288,6 +334,11 @@ export function onHeartbeatTimer(state: PaxosState, nowUs: number, effects: Effe
   const { role } = volatile
   if (role.kind !== 'leader') return
   role.ticksAlone++
+  if (hasLostQuorum(state, role)) {
+    note(effects, { kind: 'quorumLost', ballot: role.ballot })
+    return becomeFollower(state, nowUs, effects)
+  }
+  for (const peer of role.peers.values()) peer.ticksSilent++
   if (isAlone(state, role)) sendReadersAway(role, 'no quorum answers', silentPeer(role), effects)
   const executed = [...role.peers.values()].map((peer) => peer.executed)
   volatile.executedByAll = Math.max(volatile.executedByAll, Math.min(volatile.executed, ...executed))
@@ -300,6 +351,11 @@ export function onHeartbeatTimer(state: PaxosState, nowUs: number, effects: Effe
     fromUs: settings.heartbeatUs,
     toUs: settings.heartbeatUs,
   })
+}
+
+/** Check-quorum (MPAXOS-18). The first acknowledgement takes a whole round trip, so it gets twice as long. */
+function hasLostQuorum({ settings }: PaxosState, lead: Leadership): boolean {
+  return lead.ticksAlone >= suspicionTicks(settings) * (lead.confirmedRound === 0 ? 4 : 2)
 }
 
 export function onHeartbeat(

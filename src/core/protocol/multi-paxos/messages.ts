@@ -44,6 +44,9 @@ export type VoteId = { readonly ballot: Ballot | null; readonly command: Command
  * In Accept and Heartbeat it leaves out what the receiver cannot have yet. `commands[i]` is for slot `fromSlot + i`.
  */
 export type PaxosMessage =
+  /** Asks whether the receiver has lost its leader too. It changes no ballot, and only a yes is sent back. */
+  | { readonly type: 'PreVote' }
+  | { readonly type: 'PreVoteGranted'; readonly promised: Ballot | null }
   | { readonly type: 'Prepare'; readonly ballot: Ballot; readonly fromSlot: number }
   | {
       readonly type: 'Promise'
@@ -111,6 +114,7 @@ export type PaxosNote =
   | { readonly kind: 'restored'; readonly executed: number; readonly votes: number }
   | { readonly kind: 'suspected'; readonly leader: NodeId | null; readonly ballot: Ballot }
   | { readonly kind: 'preempted'; readonly ballot: Ballot; readonly by: Ballot }
+  | { readonly kind: 'quorumLost'; readonly ballot: Ballot }
   | { readonly kind: 'adopted'; readonly ballot: Ballot; readonly slots: readonly number[] }
   | { readonly kind: 'filled'; readonly ballot: Ballot; readonly slots: readonly number[] }
   | { readonly kind: 'executed'; readonly slots: readonly number[]; readonly commands: readonly Command[] }
@@ -130,6 +134,7 @@ export const notes = {
   restored: { executed: 'number', votes: 'number' },
   suspected: { leader: 'text' },
   preempted: {},
+  quorumLost: {},
   adopted: {},
   filled: {},
   executed: {},

@@ -55,6 +55,7 @@ export function onHeartbeatAck(
   const { role } = state.volatile
   if (role.kind !== 'leader' || compareBallots(role.ballot, ack.ballot) !== 0) return
   const peer = required(role.peers.get(from), `${from} is no acceptor of this cluster.`)
+  peer.ticksSilent = 0
   peer.round = Math.max(peer.round, ack.round)
   peer.executed = Math.max(peer.executed, ack.chosenUpTo)
   confirm(state, role)

@@ -1,3 +1,4 @@
+import { required } from '../../base/assert.ts'
 import type { Json } from '../../base/json.ts'
 import { damagedRows, damageOf, doubledRow } from '../../model/damage.ts'
 import type { DiskImage, DurableWrite, Key } from '../../model/durable.ts'
@@ -17,6 +18,7 @@ import {
   note,
   sendEarly,
   settingsOf,
+  suspicionTicks,
   type Durable,
   type Effects,
   type PaxosState,
@@ -26,6 +28,9 @@ import {
 
 /** Values in one answer to Learn or RepairRequest at most. */
 const chosenSlotsMax = 512
+
+/** A replica that lags by more slots than this no longer holds back compaction. */
+const retainedSlotsMax = 50_000
 
 /** MPAXOS-16: the ledger has the promise a second time, which command each vote was for, and how far the snapshot reached. */
 export function identifierOf(table: string, _key: Key, value: Json): Json {
@@ -54,6 +59,7 @@ export function create(context: NodeContext, disk: DiskImage): PaxosState {
       leader: null,
       heardUs: 0,
       attempts: 0,
+      preVotes: null,
       seenRound: 0,
       executed: snapshot?.slot ?? 0,
       chosen: new Set([...durable.slots].filter(([, vote]) => vote.ballot === null).map(([slot]) => slot)),
@@ -227,6 +233,13 @@ export function onLearn(state: PaxosState, from: NodeId, fromSlot: number, effec
   if (commands.length > 0) return sendEarly(effects, from, { type: 'Chosen', fromSlot, commands, chosenUpTo })
   const { snapshot } = durable
   if (snapshot === null || snapshot.slot < fromSlot) return
+  const { role } = volatile
+  if (role.kind === 'leader') {
+    const peer = required(role.peers.get(from), `${from} is no acceptor of this cluster.`)
+    // The last snapshot may be in flight until the peer answers a heartbeat that was sent after it.
+    if (peer.snapshotSent !== null && peer.round <= peer.snapshotSent.round) return
+    peer.snapshotSent = { slot: snapshot.slot, round: role.round }
+  }
   sendEarly(effects, from, { type: 'Snapshot', ...snapshot, chosenUpTo })
 }
 
@@ -335,7 +348,20 @@ export function clearLog(state: PaxosState, effects: Effects): void {
     settings.slotsKept,
     volatile.executed,
   )
-  clearUpTo(state, upTo, effects)
+  clearUpTo(state, Math.min(upTo, compactionLimit(state)), effects)
+}
+
+/** Compacting past a responsive replica that catches up from a snapshot would make it need the next snapshot too. */
+function compactionLimit({ durable, volatile, settings }: PaxosState): number {
+  if (volatile.role.kind !== 'leader') return Infinity
+  const oldest = Math.max(durable.clearedUpTo, volatile.executed - retainedSlotsMax)
+  let limit = Infinity
+  for (const { snapshotSent, executed, ticksSilent } of volatile.role.peers.values()) {
+    if (snapshotSent === null || ticksSilent > suspicionTicks(settings)) continue
+    const reached = Math.max(snapshotSent.slot, executed)
+    if (reached >= oldest) limit = Math.min(limit, reached)
+  }
+  return limit
 }
 
 function clearUpTo({ durable }: PaxosState, upTo: number, effects: Effects): void {

@@ -65,6 +65,8 @@ export interface Volatile {
   heardUs: number
   /** Campaigns since then that came to nothing. */
   attempts: number
+  /** Grants of the pre-vote in progress; null: none is. */
+  preVotes: Tally | null
   /** Highest round that a Nack told of: the next campaign goes above it. */
   seenRound: number
   /** Slots 1 to here are chosen and executed. */
@@ -143,6 +145,10 @@ export interface Peer {
   /** Highest round of heartbeats that it has answered. */
   round: number
   executed: number
+  /** Heartbeat ticks since it last answered one. */
+  ticksSilent: number
+  /** The last snapshot sent to it, and the heartbeat round at that time. */
+  snapshotSent: { readonly slot: number; readonly round: number } | null
 }
 
 export interface WaitingRead {
@@ -190,8 +196,12 @@ export function bitOf(state: PaxosState, node: NodeId): number {
 
 /** True when no quorum has answered this proposer for a suspicion time-out: it can do nothing for a client. */
 export function isAlone(state: PaxosState, lead: Leadership): boolean {
-  const { heartbeatUs, suspectUs } = state.settings
-  return state.quorum > 1 && lead.ticksAlone >= Math.max(2, Math.ceil(suspectUs / heartbeatUs))
+  return state.quorum > 1 && lead.ticksAlone >= suspicionTicks(state.settings)
+}
+
+/** The suspicion timeout in heartbeat ticks; at least two, because one tick passes between any two rounds. */
+export function suspicionTicks({ heartbeatUs, suspectUs }: Settings): number {
+  return Math.max(2, Math.ceil(suspectUs / heartbeatUs))
 }
 
 /** Counts an answer, once for each acceptor. */

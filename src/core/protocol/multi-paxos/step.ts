@@ -7,6 +7,8 @@ import {
   onNack,
   onPersistedPromise,
   onPrepare,
+  onPreVote,
+  onPreVoteGranted,
   onPromise,
   onSuspectTimer,
 } from './change.ts'
@@ -62,6 +64,10 @@ function onMessage(
   effects: Effects,
 ): void {
   switch (message.type) {
+    case 'PreVote':
+      return onPreVote(state, from, nowUs, effects)
+    case 'PreVoteGranted':
+      return onPreVoteGranted(state, from, message, effects)
     case 'Prepare':
       return onPrepare(state, from, message, nowUs, effects)
     case 'Promise':

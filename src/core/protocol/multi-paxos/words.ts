@@ -17,6 +17,8 @@ export function explain(note: Note, node: NodeId): Sentence | null {
       return sentence('multi-paxos.note.suspected', { node, leader: fact.leader })
     case 'preempted':
       return sentence('multi-paxos.note.preempted', { node, ballot: text(fact.ballot), by: text(fact.by) })
+    case 'quorumLost':
+      return sentence('multi-paxos.note.quorumLost', { node, ballot: text(fact.ballot) })
     case 'adopted':
     case 'filled': {
       const slots = slotsText(fact.slots)
@@ -75,6 +77,8 @@ export const words: Words = {
     'multi-paxos.config.acceptsInFlight': 'Accept messages in flight per acceptor',
     'multi-paxos.config.snapshotEvery': 'Slots between snapshots',
     'multi-paxos.config.slotsKept': 'Slots kept for those who lag behind',
+    'multi-paxos.message.PreVote': 'pre-vote request',
+    'multi-paxos.message.PreVoteGranted': 'pre-vote granted',
     'multi-paxos.message.Prepare': 'prepare (phase 1a)',
     'multi-paxos.message.Promise': 'promise (phase 1b)',
     'multi-paxos.message.Accept': 'accept (phase 2a)',
@@ -93,6 +97,7 @@ export const words: Words = {
       '{node} restored its snapshot up to slot {executed} and {votes} votes from disk',
     'multi-paxos.note.suspected': '{node} suspects {leader} and starts phase 1 with a higher ballot',
     'multi-paxos.note.missed': '{node} hears of no proposer and starts phase 1',
+    'multi-paxos.note.quorumLost': '{node} has not heard from a quorum and steps down from ballot {ballot}',
     'multi-paxos.note.preempted': '{node} with ballot {ballot} is pre-empted by ballot {by}',
     'multi-paxos.note.adopted':
       '{node} proposes the reported values of slots {slots} again in ballot {ballot}',
@@ -200,6 +205,8 @@ export const words: Words = {
     'multi-paxos.config.acceptsInFlight': '每个接受者在途的接受请求数',
     'multi-paxos.config.snapshotEvery': '两次快照之间的槽位数',
     'multi-paxos.config.slotsKept': '为落后者保留的槽位数',
+    'multi-paxos.message.PreVote': '预投票请求',
+    'multi-paxos.message.PreVoteGranted': '同意预投票',
     'multi-paxos.message.Prepare': '准备请求（阶段 1a）',
     'multi-paxos.message.Promise': '承诺（阶段 1b）',
     'multi-paxos.message.Accept': '接受请求（阶段 2a）',
@@ -217,6 +224,7 @@ export const words: Words = {
     'multi-paxos.note.restored': '{node} 从磁盘恢复了到槽位 {executed} 为止的快照和 {votes} 张投票',
     'multi-paxos.note.suspected': '{node} 怀疑 {leader} 已失效，用更大的提案编号开始第一阶段',
     'multi-paxos.note.missed': '{node} 没有收到任何提议者的消息，开始第一阶段',
+    'multi-paxos.note.quorumLost': '{node} 未收到多数派的响应，放弃提案编号 {ballot} 并退位',
     'multi-paxos.note.preempted': '{node} 的提案编号 {ballot} 被更大的 {by} 抢占',
     'multi-paxos.note.adopted': '{node} 以提案编号 {ballot} 重新提议槽位 {slots} 中被报告的值',
     'multi-paxos.note.filled': '{node} 以提案编号 {ballot} 用空操作填补槽位 {slots} 的空洞',
