@@ -5,6 +5,7 @@ import { meterOptions } from '../measure/meter.ts'
 import { Simulation } from '../simulator/simulation.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import { budgetOf, writtenOut } from './all-faults.ts'
+import { baselineOf } from './deadline.ts'
 import type { Experiment } from './experiment.ts'
 import { checkLiveness } from './liveness.ts'
 import { checkSetup, runSetup } from './run-setup.ts'
@@ -43,7 +44,9 @@ export function brokenUs(
   const safety = checks.filter((check) => check !== 'liveness')
   const verdicts = judge({ ...checkSetup(experiment), checks: safety }, trace)
   if (checks.includes('liveness'))
-    verdicts.push(checkLiveness(budgetOf(experiment), measure(trace, meterOptions(experiment))))
+    verdicts.push(
+      checkLiveness(budgetOf(experiment), measure(trace, meterOptions(experiment, baselineOf(experiment)))),
+    )
   if (verdicts.some(({ answer }) => answer !== 'illegal')) return null
   return Math.max(...verdicts.map(({ atUs }) => atUs ?? experiment.durationSeconds * 1_000_000))
 }

@@ -43,7 +43,7 @@ export function reportedVerdicts(run: CheckedRun): Verdict[] {
  * begins or ends, because either can restart a recovery.
  */
 export function checkLiveness({ pauseMsMax }: FaultBudget, measures: Measures): Verdict {
-  const stalls = stallsOf(measures)
+  const { stalls } = measures
   const longestUs = stalls.reduce((max, { fromUs, untilUs }) => Math.max(max, untilUs - fromUs), 0)
   const boundUs = (pauseMsMax ?? Infinity) * 1000
   const verdict = (answer: Answer, key: string, values: Sentence['values'] = {}): Verdict => ({
@@ -68,30 +68,16 @@ export function checkLiveness({ pauseMsMax }: FaultBudget, measures: Measures): 
       : verdict('unknown', 'never', { bound })
   if (stalls.length === 0) return verdict('ok', 'steady')
   const seconds = secondsOf(longestUs)
-  const ending = measures.downtimes.at(-1)?.isOpen === true ? 'open' : 'resumed'
+  const ending = stalls.at(-1)?.isOpen === true ? 'open' : 'resumed'
   return pauseMsMax === undefined
     ? verdict('unknown', `unbounded.${ending}`, { seconds })
     : verdict('ok', ending, { seconds, bound })
 }
 
 /** Whether no request succeeded while the workload ran. */
-export function isNeverServed({ operations, availability, throughputPerSecond }: Measures): boolean {
-  return operations.ok === 0 || (availability === 0 && throughputPerSecond === 0)
-}
-
-/** Outages without the windows in which a request succeeded: a response that misses the deadline is still progress. */
-function stallsOf({ downtimes, series: { throughput, windowUs } }: Measures): Stall[] {
-  const stalls: Stall[] = []
-  for (const outage of downtimes) {
-    let fromUs = outage.fromUs
-    for (let i = Math.floor(fromUs / windowUs) + 1; (i + 1) * windowUs <= outage.untilUs; i++) {
-      if ((throughput[i] ?? 0) === 0) continue
-      stalls.push({ fromUs, untilUs: i * windowUs })
-      fromUs = (i + 1) * windowUs
-    }
-    stalls.push({ fromUs, untilUs: outage.untilUs })
-  }
-  return stalls
+export function isNeverServed({ served, stalls, startupMs, availability }: Measures): boolean {
+  const isStalledThroughout = stalls[0]?.isOpen === true && stalls[0].fromUs <= (startupMs ?? 0) * 1000
+  return (served ?? 0) === 0 || (availability === 0 && isStalledThroughout)
 }
 
 function splitAtFaults({ fromUs, untilUs }: Stall, { faults }: Measures): Stall[] {
