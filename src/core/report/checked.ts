@@ -1,9 +1,8 @@
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { cardOf } from '../protocol/cards.ts'
-import { speak, wordOf } from '../words/speak.ts'
-import { sayWhole } from '../words/story.ts'
-import { promiseKey } from '../words/story-proof.ts'
+import { speak } from '../words/speak.ts'
+import { checkMeaning, verdictStatement } from '../words/verdict-text.ts'
 import type { ReportDocument } from './document.ts'
 
 /** What was checked, in plain words. */
@@ -21,7 +20,7 @@ export interface Checked {
 }
 
 /** So many fit into a few lines. */
-const toldMax = 4
+const toldMax = 3
 
 export function checkedOf(document: ReportDocument, language: Language): Checked {
   const { verdicts, experiment } = document
@@ -30,30 +29,27 @@ export function checkedOf(document: ReportDocument, language: Language): Checked
   const rest = verdicts.filter((verdict) => verdict.answer !== 'illegal' && !held.includes(verdict))
   const say = (key: string, values: Sentence['values'] = {}): string =>
     speak(sentence(`report.${key}`, values), language)
+  const stated = (verdict: Verdict): string =>
+    speak(verdictStatement(verdict, cardOf(experiment.protocol)), language)
   const more = held.length - toldMax
   return {
     title: say('checked', { held: held.length, count: promised.length }),
-    held: [
-      ...held.slice(0, toldMax).map((verdict) => promiseText(document, verdict, language)),
-      ...(more > 0 ? [say('moreHold', { count: more })] : []),
-    ],
-    rest: rest.map((verdict) => {
-      const shade = wordOf(`report.short.${verdict.answer === 'ok' ? 'unasked' : 'unknown'}`, language)
-      return say('rest', { shade, promise: promiseText(document, verdict, language) })
-    }),
+    held: [...held.slice(0, toldMax).map(stated), ...(more > 0 ? [say('moreHold', { count: more })] : [])],
+    rest: rest.map(stated),
     promised: toleranceText(document, language),
     limits: [say('limit.one'), say(`limit.${experiment.driver}`)],
   }
 }
 
-/** What a check promises, as a sentence. */
+/** A check's definition as a sentence of its own. */
 export function promiseText(
   { experiment }: ReportDocument,
   { check }: Pick<Verdict, 'check'>,
   language: Language,
 ): string {
-  const key = promiseKey(cardOf(experiment.protocol), check)
-  return key === null ? check : sayWhole(sentence(key), language)
+  const text = checkMeaning(check, cardOf(experiment.protocol))
+  if (text === null) return check
+  return speak(sentence('result.sentence', { text }), language).replace(/^./, (first) => first.toUpperCase())
 }
 
 function toleranceText({ experiment }: ReportDocument, language: Language): string {

@@ -6,10 +6,9 @@ import { eventSentences } from '../words/event-sentences.ts'
 import { narrate, type Explain } from '../words/narration.ts'
 import { shortTimes, speak } from '../words/speak.ts'
 import { brokenPromises } from '../words/story-proof.ts'
+import { checkDefinition, verdictStatement } from '../words/verdict-text.ts'
 import { together } from './account.ts'
-import { promiseText } from './checked.ts'
 import { tone, witnessOperations, type ReportDocument } from './document.ts'
-import { notPromised } from './table.ts'
 
 /** Why one check is violated. */
 export interface Evidence {
@@ -19,7 +18,10 @@ export interface Evidence {
   /** When it could be known; null: a run of an earlier lab does not say it. */
   readonly atUs: number | null
   readonly tone: Answer | 'unpromised'
-  readonly promise: string
+  /** Which property was violated, and how. */
+  readonly statement: string
+  /** Labelled as a definition; empty for a check without one. */
+  readonly definition: string
   readonly finding: string
   readonly reasons: readonly string[]
   /** What clients asked and heard that cannot all be true. */
@@ -38,6 +40,7 @@ export function evidenceOf(document: ReportDocument, language: Language): readon
   const explain: Explain = (note, node) => card.explain(note, node)
   return brokenPromises(card, verdicts).map(({ verdict, isRule }) => {
     const { check, witness, sentence: finding, atUs = null } = verdict
+    const definition = checkDefinition(check, card)
     const alike = moreAlike(finding, witness.reasons)
     const events = proof.filter(
       (event) =>
@@ -50,13 +53,11 @@ export function evidenceOf(document: ReportDocument, language: Language): readon
       isRule,
       atUs,
       tone: tone(verdict),
-      promise: promiseText(document, verdict, language),
+      statement: speak(verdictStatement(verdict, card), language),
+      definition: definition === null ? '' : speak(definition, language),
       finding: shortTimes(
         together(
-          [
-            ...[finding, ...alike].map((one) => speak(one, language)),
-            ...notPromised(verdict, card.id, language),
-          ],
+          [finding, ...alike].map((one) => speak(one, language)),
           language,
         ),
       ),

@@ -2,6 +2,7 @@ import type { RecordedHistory } from '../history/recorded-history.ts'
 import type { Language } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { speak, wordOf } from '../words/speak.ts'
+import { verdictStatement } from '../words/verdict-text.ts'
 
 /** A judged history from anywhere, as it goes into a report. */
 export interface HistoryReportMatter extends Pick<RecordedHistory, 'operations' | 'clock'> {
@@ -24,6 +25,7 @@ export function historyReport(
 function jsonOf({ operations, ...matter }: HistoryReportMatter, language: Language): string {
   const verdicts = matter.verdicts.map((verdict) => ({
     ...verdict,
+    statement: speak(verdictStatement(verdict, null), language),
     text: speak(verdict.sentence, language),
     reasons: verdict.witness.reasons.map((reason) => speak(reason, language)),
     evidence: verdict.witness.operations.flatMap((index) => operations[index] ?? []),
@@ -37,9 +39,11 @@ function markdownOf(
 ): string {
   const word = (key: string): string => wordOf(`report.history.${key}`, language)
   const head = [`# ${name}`, '', `${format} · ${model ?? '–'} · ${operationCount} ${word('operations')}`]
-  const parts = verdicts.flatMap(({ check, answer, sentence, witness }) => [
+  const parts = verdicts.flatMap(({ check, answer, sentence, witness }, place) => [
     '',
     `## ${check}: ${wordOf(`report.short.${answer}`, language)}`,
+    '',
+    speak(verdictStatement(verdicts[place]!, null), language),
     '',
     speak(sentence, language),
     ...(witness.reasons.length > 0 ? [''] : []),

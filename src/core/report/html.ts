@@ -1,9 +1,8 @@
 import { sentence, type Language } from '../model/sentence.ts'
-import type { Verdict } from '../model/verdict.ts'
 import { speak } from '../words/speak.ts'
 import { accountOf, together, type Account } from './account.ts'
 import { renderChart, windowed, type ChartPoint } from './chart.ts'
-import { checkedOf, promiseText } from './checked.ts'
+import { checkedOf } from './checked.ts'
 import { toldDecision } from './decision.ts'
 import { overallTone, reproduceCommand, tone, workUntilUs, type ReportDocument } from './document.ts'
 import { evidenceOf, type Evidence } from './evidence.ts'
@@ -20,12 +19,12 @@ import {
   secondsText,
   setupLine,
   setupTable,
-  verdictsTable,
   type Table,
 } from './table.ts'
 import { longWaitUs, renderTimeline } from './timeline.ts'
 import { toldBudget } from './told-budget.ts'
 import { renderTopology } from './topology.ts'
+import { verdictsBySeverity, verdictsTable, verdictSummary } from './verdict-summary.ts'
 
 /**
  * The report as one HTML file: no scripts, no links to other files, pictures as inline SVG. Its first page is for somebody who
@@ -40,6 +39,7 @@ export function renderHtml(document: ReportDocument, language: Language): string
     `<meta name="viewport" content="width=device-width"><title>${title}</title><style>${reportStyle}</style></head><body><main>`,
     byline(document, language),
     `<h1>${title}</h1><p class="lead ${overallTone(document.verdicts)}">${text(account.lead)}</p>`,
+    `<p class="verdict ${overallTone(document.verdicts)}">${text(verdictSummary(document, language))}</p>`,
     labelLines(document, language)
       .map((said) => `<p class="label">${text(said)}</p>`)
       .join(''),
@@ -123,18 +123,18 @@ function evidence(document: ReportDocument, language: Language): string {
   return all.length === 0 ? '' : section('evidence', seen.join('') + list, language)
 }
 
-function ruleOf({ check, promise, finding, events, atUs }: Evidence): string {
-  const said = `<b>${text(promise)}</b> <span class="mono">${text(check)}</span> ${text(finding)}`
+function ruleOf({ statement, finding, events, atUs }: Evidence): string {
+  const said = `<b>${text(statement)}</b> ${text(finding)}`
   return moment(atUs, said) + events.map((event) => moment(event.atUs, text(event.text))).join('')
 }
 
 function proofOf(evidence: Evidence, language: Language): string {
-  const { check, promise, finding, reasons, events } = evidence
+  const { statement, definition, finding, reasons, events } = evidence
   const steps = reasons.map((reason) => `<li>${text(reason)}</li>`).join('')
   const told = events.map(({ atUs, text: said }) => moment(atUs, text(said)))
   return (
-    `<div class="evidence ${evidence.tone}"><h3>${text(promise)} <span class="mono">${text(check)}</span></h3>` +
-    `<p>${text(finding)}</p>` +
+    `<div class="evidence ${evidence.tone}"><h3>${text(statement)}</h3>` +
+    `<p class="definition">${text(definition)}</p><p>${text(finding)}</p>` +
     proofBars(evidence, language) +
     (steps === '' ? '' : `<ol>${steps}</ol>`) +
     (told.length === 0 ? '' : `<ol class="story">${told.join('')}</ol>`) +
@@ -201,21 +201,19 @@ function details(document: ReportDocument, { troubles }: Account, language: Lang
   ].join('')
 }
 
-/** What is not violated, which has its evidence: first what judges found, then rules, which say no more than their own words. */
+/** Every check, violations first. Invariants that held have no finding, so they form a compact list. */
 function verdictList(document: ReportDocument, language: Language): string {
-  const isHeldRule = ({ answer, sentence: { key } }: Verdict): boolean =>
-    answer === 'ok' && key === 'invariant.ok'
-  const verdicts = document.verdicts.filter((verdict) => verdict.answer !== 'illegal' && !isHeldRule(verdict))
-  const rows = verdictsTable({ ...document, verdicts }, language).map(([check, answer, finding], i) => {
-    const shade = tone(verdicts[i]!)
-    return `<tr><td class="mono">${text(check!)}</td><td class="word ${shade}">${text(answer!)}</td><td>${text(finding!)}</td></tr>`
-  })
-  const held = document.verdicts
-    .filter(isHeldRule)
-    .map(
-      (rule) =>
-        `<li>${text(promiseText(document, rule, language))} <span class="mono">${text(rule.check)}</span></li>`,
-    )
+  const verdicts = verdictsBySeverity(document)
+  const rows: string[] = []
+  const held: string[] = []
+  for (const [i, [check, answer, finding]] of verdictsTable(document, language).entries()) {
+    const verdict = verdicts[i]!
+    if (verdict.sentence.key === 'invariant.ok') held.push(`<li>${text(finding)}</li>`)
+    else
+      rows.push(
+        `<tr><td class="mono">${text(check)}</td><td class="word ${tone(verdict)}">${text(answer)}</td><td>${text(finding)}</td></tr>`,
+      )
+  }
   return (
     `<table class="checks"><tbody>${rows.join('')}</tbody></table>` +
     (held.length === 0

@@ -1,5 +1,9 @@
+import { livenessOf } from '../experiment/liveness.ts'
 import type { Language } from '../model/sentence.ts'
+import type { Verdict } from '../model/verdict.ts'
+import { cardOf } from '../protocol/cards.ts'
 import { speak } from '../words/speak.ts'
+import { verdictStatement } from '../words/verdict-text.ts'
 import { accountOf } from './account.ts'
 import { promiseText } from './checked.ts'
 import { documentLabels, type ReportDocument } from './document.ts'
@@ -12,12 +16,13 @@ import { toldBudget } from './told-budget.ts'
 export function* renderJson(document: ReportDocument, language: Language): Generator<string> {
   const { title, lead, course, moments } = accountOf(document, language)
   const { story: _told, proof: _shown, verdicts, history, ...rest } = document
-  const said = verdicts.map((verdict) => ({
+  const withText = (verdict: Verdict): object => ({
     ...verdict,
     promise: promiseText(document, verdict, language),
+    statement: speak(verdictStatement(verdict, cardOf(document.experiment.protocol)), language),
     text: speak(verdict.sentence, language),
     reasons: verdict.witness.reasons.map((reason) => speak(reason, language)),
-  }))
+  })
   const text = { language, title, lead, course, moments }
   const whole = {
     format: 1,
@@ -25,7 +30,8 @@ export function* renderJson(document: ReportDocument, language: Language): Gener
     budget: toldBudget(document, language),
     text,
     ...rest,
-    verdicts: said,
+    verdicts: verdicts.map(withText),
+    liveness: withText(livenessOf(document)),
   }
   yield `${JSON.stringify(whole, null, 2).slice(0, -2)},\n  "history": [`
   for (const [i, operation] of history.entries())

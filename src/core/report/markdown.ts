@@ -15,10 +15,10 @@ import {
   operationsTable,
   secondsText,
   setupTable,
-  verdictsTable,
   type Table,
 } from './table.ts'
 import { toldBudget } from './told-budget.ts'
+import { verdictsTable, verdictSummary } from './verdict-summary.ts'
 
 /** The report as Markdown (CommonMark with tables): what the HTML says, in the same order, without pictures. */
 export function renderMarkdown(document: ReportDocument, language: Language): string {
@@ -31,6 +31,7 @@ export function renderMarkdown(document: ReportDocument, language: Language): st
   const isNeeded = document.situation?.isUnchanged !== true
   return [
     `# ${escaped(title)}\n\n**${escaped(lead)}**\n`,
+    `\n${escaped(verdictSummary(document, language))}\n`,
     ...labelLines(document, language).map((line) => `\n> ${escaped(line)}\n`),
     about(document, language),
     heading('happened'),
@@ -89,7 +90,7 @@ function checked(document: ReportDocument, language: Language): string {
 }
 
 function evidence(
-  { check, promise, finding, reasons, operations, events }: Evidence,
+  { statement, definition, finding, reasons, operations, events }: Evidence,
   language: Language,
 ): string {
   const steps = [
@@ -98,7 +99,7 @@ function evidence(
   ]
   const columns = operationColumns.map((name) => (name === '' ? '' : label(name, language)))
   return [
-    `\n### ${label('evidence', language)}: ${escaped(promise)} (${check})\n\n${escaped(finding)}\n`,
+    `\n### ${label('evidence', language)}: ${escaped(statement)}\n\n${escaped(definition)}\n\n${escaped(finding)}\n`,
     steps.length === 0 ? '' : `\n${steps.join('')}`,
     operations.length === 0 ? '' : `\n${table(columns, operationsTable(operations))}`,
   ].join('')

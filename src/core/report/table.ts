@@ -2,19 +2,16 @@ import { mistakeIn } from '../model/deed.ts'
 import { targetText } from '../fault/target-text.ts'
 import { unreachedFaults } from '../fault/unreached-faults.ts'
 import { struckText } from '../trace/injection.ts'
-import { wordsOf } from '../words/catalogue.ts'
 import { speak, wordOf } from '../words/speak.ts'
-import { sayWhole } from '../words/story.ts'
 import { targetWords } from '../words/target-words.ts'
 import { operationText } from '../model/operation-text.ts'
 import { effectSentences, struckAlike } from '../words/narration.ts'
 import { sentence, type Language } from '../model/sentence.ts'
-import type { Verdict } from '../model/verdict.ts'
 import { protocolOf } from '../experiment/run-setup.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import { protectionOf } from '../disk/protection.ts'
 import { protectionSentences } from '../words/disk-words.ts'
-import { documentLabels, tone, type ReportDocument } from './document.ts'
+import { documentLabels, type ReportDocument } from './document.ts'
 import type { NamedTrouble } from './troubles.ts'
 
 /** Rows of text, ready for Markdown or HTML. */
@@ -80,30 +77,6 @@ export function numbersTable({ measures }: ReportDocument, language: Language): 
     [label('messages', language), messagesPerOperation?.toFixed(1) ?? '–'],
     [label('attempts', language), attemptsPerOperation?.toFixed(2) ?? '–'],
   ]
-}
-
-export function verdictsTable({ verdicts, experiment }: ReportDocument, language: Language): Table {
-  return verdicts.map((verdict) => [
-    verdict.check,
-    wordOf(`report.short.${tone(verdict)}`, language),
-    [
-      ...ruleTitle(verdict, experiment.protocol, language),
-      speak(verdict.sentence, language),
-      ...notPromised(verdict, experiment.protocol, language),
-    ].join(' '),
-  ])
-}
-
-/** A rule of the protocol is a number to most people: its words come first. */
-function ruleTitle({ check }: Verdict, protocol: string, language: Language): string[] {
-  const key = `${protocol}.invariant.${check}`
-  return key in wordsOf(language) ? [sayWhole(sentence(key), language)] : []
-}
-
-/** Said of every verdict on what the system does not claim. */
-export function notPromised({ promised }: Verdict, protocol: string, language: Language): string[] {
-  if (promised !== false) return []
-  return [speak(sentence('report.notPromised', { protocol: protocolOf(protocol).title }), language)]
 }
 
 /** One line for each label of the run. */

@@ -18,10 +18,15 @@ export function checkName(check: string, card: Owner): Sentence {
   return propertyOf(check, card)?.name ?? sentence('{0}', { 0: check })
 }
 
+/** "at most one leader per term" */
+export function checkMeaning(check: string, card: Owner): Sentence | null {
+  return propertyOf(check, card)?.holds ?? null
+}
+
 /** "Definition: at most one leader per term." */
 export function checkDefinition(check: string, card: Owner): Sentence | null {
-  const property = propertyOf(check, card)
-  return property && sentence('result.definition', { clause: property.holds })
+  const clause = checkMeaning(check, card)
+  return clause && sentence('result.definition', { clause })
 }
 
 /** "Election Safety (R1) violated", for chips and headings. */

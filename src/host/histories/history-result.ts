@@ -4,6 +4,7 @@ import type { Json } from '../../core/base/json.ts'
 import type { Language, Sentence } from '../../core/model/sentence.ts'
 import type { Answer, Verdict } from '../../core/model/verdict.ts'
 import { speak } from '../../core/words/speak.ts'
+import { verdictStatement } from '../../core/words/verdict-text.ts'
 import type { HistoryJudgement, OpenedSummary, PlacedOperation } from './history-check.ts'
 
 export type { Language }
@@ -31,10 +32,12 @@ export function checkResult(
   }
 }
 
-function told({ check, answer, sentence, witness }: Verdict, language: Language) {
+function told(verdict: Verdict, language: Language) {
+  const { check, answer, sentence, witness } = verdict
   return {
     check,
     answer,
+    statement: speak(verdictStatement(verdict, null), language),
     sentence: speak(sentence, language),
     witness: {
       ...witness,
@@ -53,11 +56,12 @@ export function checkLines(
   return [
     ...(summary === null ? [] : summaryLines(summary, model)),
     ...verdicts.flatMap((verdict) => {
-      const { check, answer, sentence, witness } = told(verdict, language)
+      const { check, answer, statement, sentence, witness } = told(verdict, language)
       // A judge may tell the edges among its reasons.
       const reasons = new Set([...witness.reasons, ...witness.cycle.map((edge) => edge.sentence)])
       return [
         `${answer.padEnd(8)}${check}: ${sentence}`,
+        ...(answer === 'illegal' ? [`        ${statement}`] : []),
         ...(answer === 'ok'
           ? []
           : [...reasons].map((reason, i) => `${String(i + 1).padStart(10)}. ${reason}`)),

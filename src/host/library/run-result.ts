@@ -4,8 +4,9 @@ import { targetText } from '../../core/fault/target-text.ts'
 import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import type { Language, Sentence } from '../../core/model/sentence.ts'
 import { documentLabels, overallAnswer } from '../../core/report/document.ts'
-import { labelLines, notPromised } from '../../core/report/table.ts'
+import { labelLines } from '../../core/report/table.ts'
 import { budgetText, toldBudget } from '../../core/report/told-budget.ts'
+import { verdictSentences } from '../../core/report/verdict-summary.ts'
 import { struckText } from '../../core/trace/injection.ts'
 import { speak, wordOf } from '../../core/words/speak.ts'
 import { targetWords } from '../../core/words/target-words.ts'
@@ -80,7 +81,9 @@ export function runLines(run: RecordedRun, language: Language): string[] {
         `fault: ${wordOf(`fault.kind.${kind}`, language)} ${targetWords(target, language)} at ${(atMs / 1000).toFixed(1)} s (${wordOf('fault.unreached', language)})`,
     ),
     ...result.verdicts.flatMap((verdict, i) => [
-      `${verdict.answer.padEnd(8)}${[`${verdict.check}: ${verdict.sentence}`, ...notPromised(run.verdicts[i]!, result.protocol, language)].join(' ')}`,
+      `${verdict.answer.padEnd(8)}${verdictSentences(run.verdicts[i]!, result.protocol)
+        .map((one) => speak(one, language))
+        .join(' ')}`,
       ...(verdict.answer === 'ok' ? [] : verdict.witness.reasons.map((reason) => `          ${reason}`)),
     ]),
     `budget: ${result.budget.text}`,

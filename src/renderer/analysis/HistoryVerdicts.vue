@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
+import { verdictStatement } from '../../core/words/verdict-text.ts'
 import { useCheckTitle } from '../kit/use-check-title.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { toneOf } from '../kit/verdict-state.ts'
@@ -46,6 +47,9 @@ const icons = { ok: 'check', illegal: 'cross', unpromised: 'cross', unknown: 'qu
         <span class="title">{{ checkTitle(view.verdict.check, null) }}</span>
       </h2>
       <p class="sentence">{{ speech.say(view.verdict.sentence) }}</p>
+      <p v-if="view.verdict.answer !== 'unknown'" class="small soft">
+        {{ speech.say(verdictStatement(view.verdict, null)) }}
+      </p>
       <HistoryEvidence :verdict="view.verdict" />
     </article>
   </section>

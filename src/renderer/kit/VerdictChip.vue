@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { verdictLabel, verdictStatement } from '../../core/words/verdict-text.ts'
+import { useSpeech } from '../shell/use-speech.ts'
 import { useCheckTitle } from './use-check-title.ts'
 import { verdictState } from './verdict-state.ts'
 import { useBench } from '../workbench/bench.ts'
@@ -9,6 +11,7 @@ import Icon from './Icon.vue'
 
 const { t } = useI18n()
 const checkTitle = useCheckTitle()
+const { say } = useSpeech()
 const bench = useBench()
 const selection = useSelection()
 
@@ -25,17 +28,17 @@ const icon = computed(
 )
 /** More letters than these are set smaller in a narrow window, so that two lines hold them. */
 const longLetters = 28
-/** What was checked, too, for whoever points at it: a first look at a broken promise needs no term. */
-const whole = computed(() => {
+const texts = computed(() => {
   const { tone, check, isFinal } = state.value
-  const name = check === null ? '' : checkTitle(check, bench.protocol)
-  if (tone === 'waiting') return t('verdict.checking')
-  if (tone === 'illegal') return t('verdict.violated', { check: name })
-  if (tone === 'unpromised') return t('verdict.unpromised', { check: name })
-  if (tone === 'unknown') return t('verdict.unknown', { check: name })
-  return t(isFinal ? 'verdict.holds' : 'verdict.holdsSoFar', { check: name })
+  const verdict = bench.verdicts?.find((one) => one.check === check)
+  if (verdict === undefined) return { label: t('verdict.checking') }
+  if (tone === 'ok' && !isFinal)
+    return { label: t('verdict.holdsSoFar', { check: checkTitle(verdict.check, bench.protocol) }) }
+  return {
+    label: say(verdictLabel(verdict, bench.protocol)),
+    statement: say(verdictStatement(verdict, bench.protocol)),
+  }
 })
-const text = computed(() => (state.value.tone === 'illegal' ? t('verdict.broken') : whole.value))
 </script>
 
 <template>
@@ -48,11 +51,11 @@ const text = computed(() => (state.value.tone === 'illegal' ? t('verdict.broken'
     :data-answer="state.tone"
     :data-final="state.isFinal"
     :aria-expanded="selection.storyIsOpen"
-    :title="`${whole} · ${t('verdict.open')}`"
+    :title="`${texts.statement ?? texts.label} · ${t('verdict.open')}`"
     @click="selection.storyIsOpen = true"
   >
     <Icon :name="icon[state.tone]" />
-    <span class="text" :class="{ long: text.length > longLetters }">{{ text }}</span>
+    <span class="text" :class="{ long: texts.label.length > longLetters }">{{ texts.label }}</span>
   </button>
 </template>
 

@@ -2,13 +2,12 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Verdict } from '../../core/model/verdict.ts'
-import { wordsOf } from '../../core/words/catalogue.ts'
-import { answeredSentence, endUs, isRuleOf } from '../../core/words/story-proof.ts'
+import { answeredSentence, endUs } from '../../core/words/story-proof.ts'
 import { narrate } from '../../core/words/narration.ts'
 import { witnessChart } from '../../core/report/witness-chart.ts'
 import { shortTimes } from '../../core/words/speak.ts'
+import { checkDefinition, verdictStatement } from '../../core/words/verdict-text.ts'
 import { secondsText } from '../kit/time-text.ts'
-import { useCheckTitle } from '../kit/use-check-title.ts'
 import { toneOf } from '../kit/verdict-state.ts'
 import { useWitness } from '../runs/use-witness.ts'
 import { useSpeech } from '../shell/use-speech.ts'
@@ -22,7 +21,6 @@ const factsMax = 3
 const { verdict } = defineProps<{ verdict: Verdict }>()
 const { t } = useI18n()
 const speech = useSpeech()
-const checkTitle = useCheckTitle()
 const bench = useBench()
 const goTo = usePlayhead()
 
@@ -36,18 +34,16 @@ const told = computed(() =>
 )
 /** Events of the proof that can be told. */
 const proof = computed(() => witness.value.events.filter((event) => narrate(event, bench.explain).length > 0))
-const isRule = computed(() => bench.protocol !== null && isRuleOf(bench.protocol, verdict.check))
-const meaning = computed(() => {
-  const key = `check.meaning.${verdict.check}`
-  return key in wordsOf('en') ? speech.word(key) : ''
-})
+/** The statement of a check that held is its definition already. */
+const definition = computed(() =>
+  verdict.answer === 'ok' ? null : checkDefinition(verdict.check, bench.protocol),
+)
 </script>
 
 <template>
   <section class="shown" :class="toneOf(verdict)">
     <h3 class="answer" :class="toneOf(verdict)">
-      {{ checkTitle(verdict.check, bench.protocol) }} · {{ t(`answer.${toneOf(verdict)}`) }}
-      <span v-if="isRule" class="mono soft">{{ verdict.check }}</span>
+      {{ speech.say(verdictStatement(verdict, bench.protocol)) }}
     </h3>
     <ul v-if="told.length > 0" class="told">
       <li v-for="operation in told" :key="operation.index">
@@ -57,10 +53,7 @@ const meaning = computed(() => {
         </button>
       </li>
     </ul>
-    <p v-if="meaning">{{ meaning }}</p>
-    <p v-if="verdict.promised === false" class="soft" data-testid="not-promised">
-      {{ t('verdict.notPromised', { protocol: bench.protocol && speech.word(bench.protocol.title) }) }}
-    </p>
+    <p v-if="definition" class="soft">{{ speech.say(definition) }}</p>
     <details :open="told.length === 0 && verdict.answer !== 'ok'">
       <summary class="soft">{{ t('story.argument') }}</summary>
       <p>{{ shortTimes(speech.say(verdict.sentence)) }}</p>

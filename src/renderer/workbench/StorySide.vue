@@ -2,12 +2,13 @@
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Verdict } from '../../core/model/verdict.ts'
-import { isRuleOf } from '../../core/words/story-proof.ts'
+import { verdictLabel } from '../../core/words/verdict-text.ts'
 import { secondsText } from '../kit/time-text.ts'
 import { useCheckTitle } from '../kit/use-check-title.ts'
 import { byAnswer, toneOf, verdictState } from '../kit/verdict-state.ts'
 import { useRunTitle } from '../runs/use-run-title.ts'
 import { useNavigation } from '../shell/navigation.ts'
+import { useSpeech } from '../shell/use-speech.ts'
 import { useBench } from './bench.ts'
 import { useSelection } from './selection.ts'
 import { useStory } from './story.ts'
@@ -16,11 +17,13 @@ import AnalyseButton from '../runs/AnalyseButton.vue'
 import ExportMenu from '../runs/ExportMenu.vue'
 import Icon from '../kit/Icon.vue'
 import CheckEvidence from './CheckEvidence.vue'
+import LivenessVerdict from './LivenessVerdict.vue'
 import OtherCourses from './OtherCourses.vue'
 
 /** Beside the story: why it is impossible, or what was checked, and what to try next. */
 const { t } = useI18n()
 const checkTitle = useCheckTitle()
+const { say } = useSpeech()
 const titleOf = useRunTitle()
 const bench = useBench()
 const navigation = useNavigation()
@@ -65,8 +68,6 @@ async function note(): Promise<void> {
   if (bench.mode === 'session') await goTo(bench.nowUs)
   selection.turnTo('notes')
 }
-
-const isRule = (check: string): boolean => bench.protocol !== null && isRuleOf(bench.protocol, check)
 </script>
 
 <template>
@@ -94,7 +95,7 @@ const isRule = (check: string): boolean => bench.protocol !== null && isRuleOf(b
               <span class="mono soft at">{{
                 verdict.atUs === undefined ? '' : secondsText(verdict.atUs)
               }}</span>
-              {{ checkTitle(verdict.check, bench.protocol) }}
+              {{ say(verdictLabel(verdict, bench.protocol)) }}
             </button>
           </li>
           <li v-if="broken.length > 1 && !restIsShown">
@@ -104,6 +105,7 @@ const isRule = (check: string): boolean => bench.protocol !== null && isRuleOf(b
           </li>
         </ul>
       </section>
+      <LivenessVerdict v-if="shown?.check !== 'liveness'" />
       <OtherCourses />
       <details v-if="verdicts.length > 1" class="checks">
         <summary class="part">
@@ -124,7 +126,6 @@ const isRule = (check: string): boolean => bench.protocol !== null && isRuleOf(b
               <span class="answer" :class="toneOf(verdict)">
                 <Icon :name="icons[toneOf(verdict)]" />{{ t(`answer.${toneOf(verdict)}`) }}
               </span>
-              <span v-if="isRule(verdict.check)" class="mono soft">{{ verdict.check }}</span>
               <span class="name">{{ checkTitle(verdict.check, bench.protocol) }}</span>
             </button>
           </li>

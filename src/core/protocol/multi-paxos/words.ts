@@ -1,7 +1,9 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, type Sentence, type Words } from '../../model/sentence.ts'
+import { invariantWords } from './invariant-words.ts'
 import { ballotText, type Ballot, type PaxosNote } from './messages.ts'
 
 /** The event feed's sentence for a note; null for what happens with every command. */
@@ -49,7 +51,7 @@ function slotsText(slots: readonly number[]): string {
   return last - first + 1 === slots.length ? `${first}–${last}` : slots.join(', ')
 }
 
-export const words: Words = {
+export const words: Words = withProperties('multi-paxos', invariantWords, {
   en: {
     'multi-paxos.title': 'Multi-Paxos',
     'multi-paxos.summary':
@@ -114,19 +116,6 @@ export const words: Words = {
     'multi-paxos.trouble.noPromises': 'Campaign {attempts}: not enough promises for a quorum of {quorum} yet',
     'multi-paxos.trouble.config':
       'With back-off the suspicion time-out ({suspectMs} ms) must be longer than the heartbeat interval ({heartbeatMs} ms)',
-    'multi-paxos.invariant.P3': 'One ballot proposes at most one value for a slot',
-    'multi-paxos.invariant.P4': 'No acceptor votes below its promise, across restarts',
-    'multi-paxos.invariant.P5': 'A promise reports the highest vote for every open slot',
-    'multi-paxos.invariant.P6': 'What is proposed is safe at its ballot',
-    'multi-paxos.invariant.P8': 'A ballot belongs to one campaign of one node',
-    'multi-paxos.invariant.MP1': 'One slot, one chosen command',
-    'multi-paxos.invariant.MP2': 'Commands are executed in slot order without a gap',
-    'multi-paxos.invariant.MP3': 'No slot is executed before it is chosen',
-    'multi-paxos.invariant.MP4': 'Phase 1 comes before phase 2, reported values before new ones',
-    'multi-paxos.invariant.MP5': 'A no-op only where the quorum reported no vote',
-    'multi-paxos.invariant.MP6': 'A command takes effect at most once, and every answer is the one result',
-    'multi-paxos.invariant.MP7': 'A cleared slot is chosen, covered by a snapshot and held by a majority',
-    'multi-paxos.invariant.MP8': 'A damaged disk takes back no vote and changes none',
     'multi-paxos.violation.P3': 'Slot {slot} got two values in ballot {ballot}: {first} and {second}',
     'multi-paxos.violation.P4': '{node} had promised ballot {promised} and went back to {ballot}',
     'multi-paxos.violation.P5':
@@ -236,19 +225,6 @@ export const words: Words = {
     'multi-paxos.trouble.noPromises': '第 {attempts} 次竞选：承诺数还不够 {quorum} 个的法定人数',
     'multi-paxos.trouble.config':
       '启用退避时，怀疑超时（{suspectMs} 毫秒）必须长于心跳间隔（{heartbeatMs} 毫秒）',
-    'multi-paxos.invariant.P3': '同一提案编号在一个槽位上至多提议一个值',
-    'multi-paxos.invariant.P4': '接受者从不为低于其承诺的提案编号投票，重启之后也是如此',
-    'multi-paxos.invariant.P5': '承诺会报告每个未选定槽位上编号最高的投票',
-    'multi-paxos.invariant.P6': '所提议的值在其提案编号上是安全的',
-    'multi-paxos.invariant.P8': '一个提案编号只属于一个节点的一次竞选',
-    'multi-paxos.invariant.MP1': '一个槽位只会选定一条命令',
-    'multi-paxos.invariant.MP2': '命令按槽位顺序执行，不留空洞',
-    'multi-paxos.invariant.MP3': '槽位在选定之前不会被执行',
-    'multi-paxos.invariant.MP4': '先第一阶段后第二阶段，先重提被报告的值再提新值',
-    'multi-paxos.invariant.MP5': '只有法定人数没有报告任何投票的槽位才填空操作',
-    'multi-paxos.invariant.MP6': '一条命令至多生效一次，所有应答都是同一个结果',
-    'multi-paxos.invariant.MP7': '被清理的槽位已经选定、被快照覆盖，并由多数节点持有',
-    'multi-paxos.invariant.MP8': '磁盘损坏不会收回或改变任何投票',
     'multi-paxos.violation.P3': '槽位 {slot} 在提案编号 {ballot} 中得到两个值：{first} 和 {second}',
     'multi-paxos.violation.P4': '{node} 已承诺提案编号 {promised}，却退回到 {ballot}',
     'multi-paxos.violation.P5':
@@ -286,4 +262,4 @@ export const words: Words = {
     'multi-paxos.mutant.repairs-from-any-vote': '不加核对，就用其他节点在该槽位上的内容替换损坏的投票',
     'multi-paxos.mutant.clears-what-it-executed': '副本没有快照、也不等其他副本执行，就清理了日志',
   },
-}
+})

@@ -1,7 +1,9 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
+import { withProperties } from '../../model/property-words.ts'
 import { sentence, type Sentence, type Words } from '../../model/sentence.ts'
+import { invariantWords } from './invariant-words.ts'
 import type { Configuration } from './membership.ts'
 import type { RaftNote } from './messages.ts'
 import { isJoint } from './state.ts'
@@ -61,7 +63,7 @@ export function explain(fact: Note, node: NodeId): Sentence | null {
   }
 }
 
-export const words: Words = {
+export const words: Words = withProperties('raft', invariantWords, {
   en: {
     'raft.title': 'Raft',
     'raft.summary':
@@ -150,25 +152,6 @@ export const words: Words = {
     'raft.refusal.notVoter': 'the node is not a voter',
     'raft.refusal.noChange': 'nothing would change',
     'raft.refusal.noVotersLeft': 'no voter would be left',
-    'raft.invariant.R1': 'Election safety: at most one leader in a term',
-    'raft.invariant.R2': 'A leader never deletes entries of its own log',
-    'raft.invariant.R3': 'Log matching: same index and term, same log up to there',
-    'raft.invariant.R4': 'Leader completeness: a leader holds every committed entry',
-    'raft.invariant.R5':
-      'State machine safety: one value per index, applied in order and only when committed',
-    'raft.invariant.R6': 'The commit index never goes back, and nothing committed is deleted',
-    'raft.invariant.R7': 'One vote per voter and term',
-    'raft.invariant.R8': 'Terms never go back, not even over a restart',
-    'raft.invariant.R9': 'A leader commits only entries of its own term that a majority has on disk',
-    'raft.invariant.R10': 'Entries are on disk before they are acknowledged',
-    'raft.invariant.R11': 'Votes go only to candidates whose log is up to date',
-    'raft.invariant.R12': 'Membership changes one at a time, by one voter or through a joint configuration',
-    'raft.invariant.R13': 'A read reflects everything acknowledged before it began',
-    'raft.invariant.R14': 'No lease read after a newer leader has committed',
-    'raft.invariant.R15': 'Pre-votes change no term',
-    'raft.invariant.R16': 'A snapshot equals the committed entries that it replaces',
-    'raft.invariant.R17': 'A repeated command takes effect once',
-    'raft.invariant.R18': 'A damaged disk takes back no entry and no vote',
     'raft.broken.R1': '{node} became leader of term {term}, which {other} already led.',
     'raft.broken.R2': '{node} deleted its log from index {index} on while it led term {term}.',
     'raft.broken.R3': '{node} has another log than others below index {index} of term {term}.',
@@ -312,24 +295,6 @@ export const words: Words = {
     'raft.refusal.notVoter': '该节点不是投票成员',
     'raft.refusal.noChange': '不会有任何变化',
     'raft.refusal.noVotersLeft': '将没有任何投票成员',
-    'raft.invariant.R1': '选举安全：一个任期至多一个领导者',
-    'raft.invariant.R2': '领导者从不删除自己的日志',
-    'raft.invariant.R3': '日志匹配：索引和任期相同，则此前的日志都相同',
-    'raft.invariant.R4': '领导者完备：领导者拥有所有已提交的条目',
-    'raft.invariant.R5': '状态机安全：每个索引只有一个值，提交后才按顺序应用',
-    'raft.invariant.R6': '提交索引不后退，已提交的条目不被删除',
-    'raft.invariant.R7': '每个投票者在每个任期只投一票',
-    'raft.invariant.R8': '任期从不后退，重启后也一样',
-    'raft.invariant.R9': '领导者只提交本任期内、已在多数派磁盘上的条目',
-    'raft.invariant.R10': '条目先落盘，再确认',
-    'raft.invariant.R11': '只投票给日志足够新的候选人',
-    'raft.invariant.R12': '成员变更一次一个：只差一个投票者，或经过联合配置',
-    'raft.invariant.R13': '读到的内容包含读开始前已确认的一切',
-    'raft.invariant.R14': '更新的领导者提交之后，不再有租约读',
-    'raft.invariant.R15': '预投票不改变任期',
-    'raft.invariant.R16': '快照等于它所取代的已提交条目',
-    'raft.invariant.R17': '重复的命令只生效一次',
-    'raft.invariant.R18': '磁盘损坏不会收回任何条目或选票',
     'raft.broken.R1': '{node} 成为任期 {term} 的领导者，而 {other} 已经领导过该任期。',
     'raft.broken.R2': '{node} 在领导任期 {term} 时删除了从索引 {index} 开始的日志。',
     'raft.broken.R3': '{node} 在任期 {term} 的索引 {index} 之前的日志与其他节点不同。',
@@ -375,4 +340,4 @@ export const words: Words = {
     'raft.mutant.forgets-term-on-restart': '当前任期只记在内存里。',
     'raft.mutant.applies-before-commit': '条目一进日志就被应用。',
   },
-}
+})

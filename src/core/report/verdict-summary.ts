@@ -1,0 +1,55 @@
+import { livenessOf, reportedVerdicts } from '../experiment/liveness.ts'
+import { sentence, type Language, type Sentence } from '../model/sentence.ts'
+import type { Verdict } from '../model/verdict.ts'
+import { cardOf } from '../protocol/cards.ts'
+import { shortTimes, speak, wordOf } from '../words/speak.ts'
+import { isNotRequired, verdictLabel, verdictStatement } from '../words/verdict-text.ts'
+import { together } from './account.ts'
+import { tone, type ReportDocument } from './document.ts'
+
+type CheckedRun = Pick<ReportDocument, 'experiment' | 'measures' | 'verdicts'>
+
+const tonesBySeverity: readonly ReturnType<typeof tone>[] = ['illegal', 'unpromised', 'unknown', 'ok']
+
+/** Every verdict of a run, liveness included: violations first, then undecided checks, then those that held. */
+export function verdictsBySeverity(run: CheckedRun): Verdict[] {
+  const rank = (verdict: Verdict): number => tonesBySeverity.indexOf(tone(verdict))
+  return reportedVerdicts(run).sort((a, b) => rank(a) - rank(b))
+}
+
+/** The verdict that opens a report: the violated checks by name, counts of the others, and liveness. */
+export function verdictSummary(run: CheckedRun, language: Language): string {
+  const card = cardOf(run.experiment.protocol)
+  const liveness = livenessOf(run)
+  const all = verdictsBySeverity(run)
+  const counted = (answer: 'ok' | 'unknown'): Sentence[] => {
+    const count = all.filter((one) => one.answer === answer && one.check !== 'liveness').length
+    return count === 0 ? [] : [sentence(`result.count.${answer}`, { count })]
+  }
+  const parts = [
+    ...all.filter(({ answer }) => answer === 'illegal').map((one) => verdictLabel(one, card)),
+    ...counted('unknown'),
+    ...counted('ok'),
+    ...(liveness.answer === 'illegal' ? [] : [verdictLabel(liveness, card)]),
+  ]
+  const text = parts.map((part) => speak(part, language)).join(wordOf('result.separator', language))
+  return speak(sentence('result.verdict', { text }), language)
+}
+
+/** One row for each of `verdictsBySeverity`. */
+export function verdictsTable(
+  run: CheckedRun,
+  language: Language,
+): [check: string, answer: string, finding: string][] {
+  return verdictsBySeverity(run).map((verdict) => {
+    const texts = verdictSentences(verdict, run.experiment.protocol).map((one) => speak(one, language))
+    const answer = wordOf(`report.short.${isNotRequired(verdict) ? 'notRequired' : verdict.answer}`, language)
+    return [verdict.check, answer, shortTimes(together(texts, language))]
+  })
+}
+
+/** A verdict's statement, followed by the checker's own finding unless that only repeats it. */
+export function verdictSentences(verdict: Verdict, protocol: string): Sentence[] {
+  const statement = verdictStatement(verdict, cardOf(protocol))
+  return verdict.sentence.key === 'invariant.ok' ? [statement] : [statement, verdict.sentence]
+}
