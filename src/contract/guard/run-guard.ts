@@ -7,6 +7,7 @@ import type { Verdict } from '../../core/model/verdict.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
 import type { FaultEffect } from '../../core/trace/fault-effect.ts'
 import { parentGuard } from './branch-guard.ts'
+import { consistencyGuard, consistencySeries } from './consistency-guard.ts'
 import { injected } from './injection-guard.ts'
 import {
   choice,
@@ -102,6 +103,7 @@ export const measuresGuard = record({
       inert: v.nullable(flag()),
     }),
   ),
+  consistency: consistencyGuard,
   series: record({
     windowUs: numberWithin(1, Number.MAX_SAFE_INTEGER),
     throughput: v.array(amount),
@@ -109,6 +111,7 @@ export const measuresGuard = record({
     latencyP95Ms: series,
     latencyP99Ms: series,
     availability: series,
+    ...consistencySeries,
     bands: v.array(record({ ...fault, fromUs: amount, untilUs: amount })),
   }),
 }) satisfies v.GenericSchema<unknown, Measures>

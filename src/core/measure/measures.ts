@@ -3,6 +3,7 @@ import type { TraceEvent } from '../trace/event.ts'
 import type { FaultEffect } from '../trace/fault-effect.ts'
 import type { Injection } from '../trace/injection.ts'
 import type { NotMeasurable } from './availability/service-log.ts'
+import type { Consistency, ConsistencySeries } from './consistency/consistency.ts'
 import type { DamageCount } from './damage-count.ts'
 import { createMeter, type MeterOptions } from './meter.ts'
 
@@ -48,6 +49,7 @@ export interface Measures {
   readonly processorWaitMs?: number
   /** Absent: no node has read a damaged disk. */
   readonly damage?: DamageCount
+  readonly consistency: Consistency
   readonly series: Series
 }
 
@@ -96,7 +98,7 @@ export type FaultReport = Injection & {
 }
 
 /** For charts: one number a window from time 0, null where there is nothing to show. */
-export interface Series {
+export interface Series extends ConsistencySeries {
   readonly windowUs: number
   /** Acknowledged operations a second. */
   readonly throughput: readonly number[]

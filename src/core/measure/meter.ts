@@ -6,6 +6,7 @@ import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { isAnswer } from './availability/answer.ts'
 import { availabilityFigures, availabilitySeries } from './availability/availability.ts'
 import { ServiceLog } from './availability/service-log.ts'
+import { ConsistencyMeter, type ConsistencyOptions } from './consistency/consistency-meter.ts'
 import { DamageCounter } from './damage-count.ts'
 import { FaultLog } from './fault-log.ts'
 import { Histogram } from './histogram.ts'
@@ -32,6 +33,8 @@ export interface MeterOptions extends Partial<Baseline> {
   readonly workUntilUs?: number
   /** How many of the injected faults are link conditions. */
   readonly linkConditionCount?: number
+  /** Absent: consistency is not measured. */
+  readonly consistency?: ConsistencyOptions
 }
 
 /** The options for a run of that experiment. */
@@ -54,6 +57,8 @@ export interface Meter {
   workUntil(timeUs: number): boolean
   /** All numbers as of the last event. */
   snapshot(): Measures
+  /** The lost writes, as `seq` of their `invoked` events. */
+  lostWrites(): ReadonlySet<number>
 }
 
 export function createMeter(options: MeterOptions = {}): Meter {
@@ -66,6 +71,7 @@ class RunMeter implements Meter {
   readonly #windows: Windows
   readonly #service: ServiceLog
   readonly #faults: FaultLog
+  readonly #consistency: ConsistencyMeter
   readonly #latency = new Histogram()
   /** Invocation times of the operations in flight. */
   readonly #open = new Map<string, number>()
@@ -86,6 +92,7 @@ class RunMeter implements Meter {
     const { windowUs = 100_000, workUntilUs = Infinity, linkConditionCount = 0 } = options
     const { deadlineMs = shortestDefaultDeadlineMs, startupMsMax = 0 } = options
     this.#windows = new Windows(windowUs)
+    this.#consistency = new ConsistencyMeter(options.consistency ?? {}, windowUs)
     this.#workUntilUs = workUntilUs
     this.#deadlineMs = deadlineMs
     this.#faults = new FaultLog(linkConditionCount)
@@ -96,6 +103,7 @@ class RunMeter implements Meter {
   }
 
   see(event: TraceEvent): void {
+    this.#consistency.see(event)
     this.#nowUs = Math.min(event.timeUs, this.#workUntilUs)
     this.#windows.advance(this.#nowUs)
     // What ends at the last moment was done in time, what begins then was not.
@@ -156,6 +164,7 @@ class RunMeter implements Meter {
     const series = this.#windows.series(this.#nowUs)
     const service = this.#service.service(this.#nowUs, this.#isWorkOver)
     const figures = availabilityFigures(service)
+    const consistency = this.#consistency.snapshot(this.#workUntilUs)
     const isWorking = this.#isWorkOver || this.#open.size > 0
     const workedUs = (isWorking ? this.#nowUs : this.#lastCompletedUs) - (this.#firstInvokedUs ?? 0)
     return {
@@ -173,12 +182,19 @@ class RunMeter implements Meter {
       faults: this.#faults.reports(),
       ...(this.#processorWaitMs > 0 && { processorWaitMs: this.#processorWaitMs }),
       ...(damage !== null && { damage }),
+      consistency: consistency.totals,
       series: {
         ...series,
+        ...consistency.series,
         availability: availabilitySeries(service, series.windowUs, series.throughput.length),
         bands: this.#faults.bands(this.#nowUs),
       },
     }
+  }
+
+  lostWrites(): ReadonlySet<number> {
+    const losses = this.#consistency.losses(this.#workUntilUs)
+    return new Set(losses.flatMap(({ calls }) => calls.map(({ seq }) => seq)))
   }
 
   #onCompleted(event: EventOf<'completed'>): void {

@@ -15,6 +15,7 @@ import type { Operation, WorkloadId } from '../model/operation.ts'
 import type { Sentence, Words } from '../model/sentence.ts'
 import type { DurabilityRule } from '../trace/durability-rule.ts'
 import type { Invariant } from '../trace/invariant.ts'
+import type { ReplicaListener, ReplicaModel } from '../trace/replica-model.ts'
 
 /** One setting of a protocol. Numbers carry their unit in the name (`electionTimeoutMs`). */
 export type ConfigField =
@@ -40,6 +41,11 @@ export type Config = { readonly [name: string]: ConfigValue }
 export interface Cluster {
   readonly nodes: readonly NodeId[]
   readonly config: Config
+}
+
+export interface ReplicaSetup extends Cluster {
+  /** Size of the bank; undefined: the default. */
+  readonly accounts: number | undefined
 }
 
 /** The failures that a protocol is built for, in the words of the literature. */
@@ -217,6 +223,8 @@ export interface Protocol<S = unknown, M extends Message = Message> extends Card
   readonly notes: NoteTable
   readonly durability: readonly DurabilityRule[]
   readonly invariants: readonly Invariant[]
+  /** Reconstructs the replicas' state from a trace. Absent: divergent keys are not measurable. */
+  readonly replicas?: (setup: ReplicaSetup, listener: ReplicaListener) => ReplicaModel
   /**
    * What the ledger keeps of a row, apart from the disk: the few numbers without which a node could not keep its word or ask others for
    * that row, and nothing that clients wrote. Absent: a node with a damaged row refuses to serve. (Alagappan and others, Protocol-Aware

@@ -1,14 +1,14 @@
 import { judge, type JudgeOptions } from '../../core/check/judge.ts'
+import { withLostWrite } from '../../core/check/lost-write-verdict.ts'
 import { TraceWatch } from '../../core/check/trace-watch.ts'
-import { baselineOf } from '../../core/experiment/deadline.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { checkSetup } from '../../core/experiment/run-setup.ts'
 import type { Measures } from '../../core/measure/measures.ts'
-import { createMeter, meterOptions, type Meter } from '../../core/measure/meter.ts'
+import { createMeter, type Meter } from '../../core/measure/meter.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Trace } from '../../core/trace/trace.ts'
-import { measureRun } from './remeasure.ts'
+import { runMeterOptions } from './remeasure.ts'
 
 export interface Judgement {
   readonly verdicts: readonly Verdict[]
@@ -17,8 +17,16 @@ export interface Judgement {
 
 /** Everything that is concluded from a trace. */
 export function judgeRun(experiment: Experiment, events: Trace, options: JudgeOptions = {}): Judgement {
-  const verdicts = judge(checkSetup(experiment), events, options)
-  return { verdicts, measures: measureRun(experiment, events) }
+  const meter = createMeter(runMeterOptions(experiment))
+  for (const event of events) meter.see(event)
+  return judgementOf(judge(checkSetup(experiment), events, options), meter)
+}
+
+function judgementOf(verdicts: readonly Verdict[], meter: Meter): Judgement {
+  return {
+    verdicts: verdicts.map((verdict) => withLostWrite(verdict, () => meter.lostWrites())),
+    measures: meter.snapshot(),
+  }
 }
 
 /** The same for a trace that grows, or is too long to be held: each event is seen once. */
@@ -31,7 +39,7 @@ export class RunningJudge {
   constructor(experiment: Experiment) {
     this.#experiment = experiment
     this.#watch = new TraceWatch(checkSetup(experiment))
-    this.#meter = createMeter(meterOptions(experiment, baselineOf(experiment)))
+    this.#meter = createMeter(runMeterOptions(experiment))
   }
 
   see(event: TraceEvent): void {
@@ -55,7 +63,7 @@ export class RunningJudge {
    * was measured as such, everything seen so far is read again and measured anew.
    */
   amend(experiment: Experiment, trace: () => Iterable<TraceEvent>): void {
-    const options = meterOptions(experiment, baselineOf(experiment))
+    const options = runMeterOptions(experiment)
     const isAsPlanned = experiment.durationSeconds === this.#experiment.durationSeconds
     this.#experiment = experiment
     if (isAsPlanned || this.#meter.workUntil(options.workUntilUs ?? Infinity)) return
@@ -72,9 +80,6 @@ export class RunningJudge {
   }
 
   judgement(options: JudgeOptions = {}): Judgement {
-    return {
-      verdicts: judge(checkSetup(this.#experiment), this.#watch, options),
-      measures: this.measures,
-    }
+    return judgementOf(judge(checkSetup(this.#experiment), this.#watch, options), this.#meter)
   }
 }

@@ -1,13 +1,19 @@
+import { consistencyOptions } from '../../core/experiment/consistency-options.ts'
 import { baselineOf } from '../../core/experiment/deadline.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { measure, type Measures } from '../../core/measure/measures.ts'
-import { meterOptions } from '../../core/measure/meter.ts'
+import { meterOptions, type MeterOptions } from '../../core/measure/meter.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { RunFile } from './run-file.ts'
 
+/** The options for all measures of a run. */
+export function runMeterOptions(experiment: Experiment): MeterOptions {
+  return { ...meterOptions(experiment, baselineOf(experiment)), consistency: consistencyOptions(experiment) }
+}
+
 /** The measures of a run, computed from its trace. */
 export function measureRun(experiment: Experiment, events: Iterable<TraceEvent>): Measures {
-  return measure(events, meterOptions(experiment, baselineOf(experiment)))
+  return measure(events, runMeterOptions(experiment))
 }
 
 /** A view of the run in which availability is measured against another deadline. The file is not changed. */

@@ -1,3 +1,4 @@
+import { countWhile } from '../../base/count-while.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import { noWitness } from '../../model/verdict.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
@@ -6,7 +7,6 @@ import type { Budget } from '../budget.ts'
 import { firstUnreached, move, type BankReading, type BankTransfer } from './bank-ledger.ts'
 import { orderOf } from './bank-order.ts'
 import { isSheet, sheetFault, type BankSheet } from './bank-sheets.ts'
-import { countWhile } from './count-while.ts'
 import type { Judgement } from './finding-list.ts'
 import { undecided, type WorkloadMatter } from './workload-check.ts'
 

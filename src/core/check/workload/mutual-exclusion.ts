@@ -1,6 +1,6 @@
+import { countWhile } from '../../base/count-while.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { sentence } from '../../model/sentence.ts'
-import { countWhile } from './count-while.ts'
 import { FindingList, type Finding } from './finding-list.ts'
 import { workloadCheck, type WorkloadMatter } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'

@@ -6,6 +6,7 @@ import { invariants } from './invariants.ts'
 import { notes, type DynamoMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create, identifierOf } from './recovery.ts'
+import { replicas } from './replicas.ts'
 import type { DynamoNode } from './state.ts'
 import { step } from './step.ts'
 
@@ -15,6 +16,7 @@ export const dynamo: Protocol<DynamoNode, DynamoMessage> = {
   notes,
   durability,
   invariants,
+  replicas,
   identifierOf,
   create,
   step,

@@ -7,6 +7,7 @@ import { invariants } from './invariants.ts'
 import { notes, type Command, type PaxosMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create, identifierOf } from './recovery.ts'
+import { replicas } from './replicas.ts'
 import type { PaxosState } from './state.ts'
 import { step } from './step.ts'
 
@@ -16,6 +17,7 @@ export const multiPaxos: Protocol<PaxosState, PaxosMessage> = {
   notes,
   durability,
   invariants,
+  replicas,
   twist,
   identifierOf,
   create,

@@ -6,6 +6,7 @@ import { invariants } from './invariants.ts'
 import { notes, type MultiPrimaryMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
+import { replicas } from './replicas.ts'
 import type { MultiPrimaryNode } from './state.ts'
 import { step } from './step.ts'
 
@@ -15,6 +16,7 @@ export const multiPrimary: Protocol<MultiPrimaryNode, MultiPrimaryMessage> = {
   notes,
   durability,
   invariants,
+  replicas,
   create,
   step,
   describe,

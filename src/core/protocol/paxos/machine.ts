@@ -6,6 +6,7 @@ import { invariants } from './invariants.ts'
 import { notes, type PaxosMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create } from './recovery.ts'
+import { replicas } from './replicas.ts'
 import type { PaxosNode } from './state.ts'
 import { step } from './step.ts'
 
@@ -15,6 +16,7 @@ export const paxos: Protocol<PaxosNode, PaxosMessage> = {
   notes,
   durability,
   invariants,
+  replicas,
   create,
   step,
   describe,

@@ -6,6 +6,7 @@ import { invariants } from './invariants.ts'
 import { notes, twist, type PbftMessage } from './messages.ts'
 import { mutants, rulesOf } from './mutants.ts'
 import { create } from './recovery.ts'
+import { replicas } from './replicas.ts'
 import { faultsOf, settingsOf, type PbftState } from './state.ts'
 import { step } from './step.ts'
 
@@ -20,6 +21,7 @@ export const pbft: Protocol<PbftState, PbftMessage> = {
   notes,
   durability,
   invariants,
+  replicas,
   identifierOf,
   create,
   step,

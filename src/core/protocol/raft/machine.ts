@@ -9,6 +9,7 @@ import { invariants, snapshotsOver } from './invariants.ts'
 import { notes, type RaftMessage } from './messages.ts'
 import { mutants } from './mutants.ts'
 import { create, identifierOf } from './recovery.ts'
+import { replicas } from './replicas.ts'
 import { hasCommittedInTerm, type Entry, type RaftNode } from './state.ts'
 import { step } from './step.ts'
 
@@ -20,6 +21,7 @@ export const raft: Protocol<RaftNode, RaftMessage> = {
   notes,
   durability,
   invariants,
+  replicas,
   twist,
   identifierOf,
   create: (context, disk) => create(context, disk, storeMachine(context.workload, context.accounts)),

@@ -1,0 +1,37 @@
+import * as v from 'valibot'
+import type { Consistency } from '../../core/measure/consistency/consistency.ts'
+import { choice, numberWithin, record } from './field.ts'
+
+const amount = numberWithin(0, Number.MAX_VALUE)
+const figure = v.nullable(amount)
+const counts = v.nullable(v.array(amount))
+
+export const consistencyGuard = record({
+  reads: figure,
+  staleReads: figure,
+  staleReadAgeMsMax: figure,
+  staleReadAgeMsMean: figure,
+  lostWrites: figure,
+  lostAmount: figure,
+  divergentKeysMax: figure,
+  divergentKeysAtEnd: figure,
+  convergenceMs: figure,
+  inDoubtMax: figure,
+  inDoubtAtEnd: figure,
+  inDoubtMsMax: figure,
+  notMeasurable: record({
+    staleReads: v.nullable(choice(['workload', 'no-reads'])),
+    lostWrites: v.nullable(choice(['workload', 'no-final-reads'])),
+    divergentKeys: v.nullable(choice(['protocol', 'light-recording'])),
+    inDoubt: v.nullable(choice(['protocol'])),
+  }),
+}) satisfies v.GenericSchema<unknown, Consistency>
+
+/** The members of `ConsistencySeries`. */
+export const consistencySeries = {
+  staleReads: counts,
+  staleReadAgeMs: v.nullable(v.array(figure)),
+  lostWrites: counts,
+  divergentKeys: counts,
+  inDoubt: counts,
+}

@@ -1,0 +1,27 @@
+import type { ConsistencyOptions } from '../measure/consistency/consistency-meter.ts'
+import { nodeIds } from '../model/identity.ts'
+import { completeConfig } from '../protocol/contract.ts'
+import type { Experiment } from './experiment.ts'
+import { protocolOf } from './run-setup.ts'
+
+/** The options with which the consistency of a run of the experiment is measured. */
+export function consistencyOptions({
+  protocol,
+  nodes,
+  config,
+  workload,
+  recording,
+}: Experiment): ConsistencyOptions {
+  const { replicas, configFields, notes } = protocolOf(protocol)
+  const setup = {
+    nodes: nodeIds(nodes),
+    config: completeConfig(configFields, config),
+    accounts: workload.accounts,
+  }
+  return {
+    workload: workload.kind,
+    recording,
+    hasAtomicCommit: 'blocked' in notes,
+    ...(replicas !== undefined && { replicas: (listener) => replicas(setup, listener) }),
+  }
+}

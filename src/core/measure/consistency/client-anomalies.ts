@@ -1,0 +1,114 @@
+import type { Json } from '../../base/json.ts'
+import type { ClientId } from '../../model/identity.ts'
+import type { Operation, Step, WorkloadId } from '../../model/operation.ts'
+import type { EventOf } from '../../trace/event.ts'
+import { CollectionHistory } from './collection-history.ts'
+import { CounterHistory } from './counter-history.ts'
+import type { RollbackTest } from '../../trace/replica-model.ts'
+import type { Access, Call, KeyHistory, Loss, Observation } from './key-history.ts'
+import { RegisterHistory } from './register-history.ts'
+
+/** The data type of each workload's keys; null where a read does not identify the writes that it reflects. */
+export const dataTypes: { readonly [W in WorkloadId]: (() => KeyHistory) | null } = {
+  register: () => new RegisterHistory(),
+  kv: () => new RegisterHistory(),
+  'rw-register': () => new RegisterHistory(),
+  counter: () => new CounterHistory(),
+  // As in Jepsen's set-full.
+  set: () => new CollectionHistory('last'),
+  'list-append': () => new CollectionHistory('every'),
+  'or-set': () => new CollectionHistory('every'),
+  siblings: () => new CollectionHistory('every'),
+  // A published entry is owed to every subscriber.
+  log: () => new CollectionHistory('any'),
+  bank: null,
+  decree: null,
+  members: null,
+}
+
+interface KeyState {
+  /** Null after an operation of another data type (sent by hand): from then on the key proves nothing. */
+  history: KeyHistory | null
+  /** The last operation of each client on the key, if it was a successful read. */
+  readonly lastReads: Map<ClientId, Observation>
+}
+
+/** `step`: its index in a transaction, else null. */
+interface Part {
+  readonly access: Access
+  readonly step: number | null
+}
+
+/** Finds stale reads and lost writes in the clients' history, key by key. */
+export class ClientAnomalies {
+  readonly #create: () => KeyHistory
+  readonly #keys = new Map<string, KeyState>()
+  readonly #open = new Map<string, { readonly call: Call; readonly parts: readonly Part[] }>()
+
+  constructor(create: () => KeyHistory) {
+    this.#create = create
+  }
+
+  invoked({ client, op, operation, seq, timeUs }: EventOf<'invoked'>): void {
+    const call: Call = { client, op, seq, callUs: timeUs, returnUs: Infinity, hasFailed: false }
+    const parts = partsOf(operation)
+    this.#open.set(`${client}/${op}`, { call, parts })
+    for (const { access } of parts) {
+      let state = this.#keys.get(access.key)
+      if (state === undefined)
+        this.#keys.set(access.key, (state = { history: this.#create(), lastReads: new Map() }))
+      state.lastReads.delete(client)
+      if (state.history?.invoke(access, call) === false) state.history = null
+    }
+  }
+
+  /** Returns the stalest observation of the operation, or null if it read nothing. */
+  completed({ client, op, outcome, value, timeUs }: EventOf<'completed'>): Observation | null {
+    const id = `${client}/${op}`
+    const open = this.#open.get(id)
+    this.#open.delete(id)
+    if (open === undefined || outcome === 'info') return null
+    const { call, parts } = open
+    const f = parts[0]?.access.f
+    call.hasFailed = outcome === 'fail' || ((f === 'cas' || f === 'remove') && value !== true)
+    if (!call.hasFailed) call.returnUs = timeUs
+    let stalest: Observation | null = null
+    for (const { access, step } of parts) {
+      const { history, lastReads } = this.#keys.get(access.key)!
+      const result: Json | undefined = step === null ? value : (value as readonly Step[] | null)?.[step]?.[2]
+      const seen = result === undefined ? null : (history?.complete(access, call, result) ?? null)
+      if (seen === null) continue
+      lastReads.set(client, seen)
+      if ((seen.staleSinceUs ?? Infinity) <= (stalest?.staleSinceUs ?? Infinity)) stalest = seen
+    }
+    return stalest
+  }
+
+  /** The losses of the keys for which there is evidence either way. Final reads are invoked at `workUntilUs` or later. */
+  losses(workUntilUs: number, isRolledBack: RollbackTest): Loss[] {
+    const losses: Loss[] = []
+    for (const { history, lastReads } of this.#keys.values()) {
+      if (history === null) continue
+      const finalReads = [...lastReads.values()]
+        .filter(({ read }) => read.callUs >= workUntilUs)
+        .sort((a, b) => a.read.seq - b.read.seq)
+      const loss = history.loss(finalReads, isRolledBack)
+      if (finalReads.length > 0 || loss.calls.length > 0) losses.push(loss)
+    }
+    return losses
+  }
+}
+
+/** Of a transaction, the steps that concern others: not a read of its own write, nor a write that it overwrites. */
+function partsOf(operation: Operation): Part[] {
+  if (operation.f !== 'txn') return 'key' in operation ? [{ access: operation, step: null }] : []
+  const parts: Part[] = []
+  for (const [step, [f, key, value]] of operation.steps.entries()) {
+    const isInternal = operation.steps.some(
+      (other, at) => other[0] === 'w' && other[1] === key && (f === 'r' ? at < step : at > step),
+    )
+    if (isInternal) continue
+    parts.push({ step, access: f === 'r' ? { f: 'read', key } : { f: f === 'w' ? 'write' : f, key, value } })
+  }
+  return parts
+}

@@ -1,0 +1,147 @@
+import type { WorkloadId } from '../../model/operation.ts'
+import type { EventOf, TraceEvent } from '../../trace/event.ts'
+import type { Recording } from '../../trace/recording.ts'
+import type { ReplicaListener, ReplicaModel } from '../../trace/replica-model.ts'
+import { ClientAnomalies, dataTypes } from './client-anomalies.ts'
+import type { Consistency, ConsistencySeries, NotMeasurable } from './consistency.ts'
+import { Divergence } from './divergence.ts'
+import { InDoubt } from './in-doubt.ts'
+import type { Loss } from './key-history.ts'
+
+/** What the meter must know of an experiment. A quantity whose option is absent is not measurable. */
+export interface ConsistencyOptions {
+  readonly workload?: WorkloadId
+  readonly recording?: Recording
+  readonly replicas?: (listener: ReplicaListener) => ReplicaModel
+  readonly hasAtomicCommit?: boolean
+}
+
+/** Folds a trace into the consistency measures. Taking a snapshot does not change later ones. */
+export class ConsistencyMeter {
+  readonly #windowUs: number
+  readonly #clients: ClientAnomalies | null
+  readonly #divergence: Divergence | null
+  readonly #inDoubt: InDoubt | null
+  readonly #isReplicaStateOmitted: boolean
+  /** The last item of each series is the current window. */
+  readonly #staleReads: number[] = [0]
+  readonly #ageMs: (number | null)[] = [null]
+  readonly #inDoubtMax: number[] = [0]
+  /** Closed windows only. */
+  readonly #divergentKeys: number[] = []
+  #window = 0
+  #nowUs = 0
+  #reads = 0
+  #ageMsSum = 0
+
+  constructor({ workload, recording, replicas, hasAtomicCommit }: ConsistencyOptions, windowUs: number) {
+    const dataType = workload === undefined ? null : dataTypes[workload]
+    this.#windowUs = windowUs
+    this.#clients = dataType === null ? null : new ClientAnomalies(dataType)
+    this.#isReplicaStateOmitted = replicas !== undefined && recording === 'light'
+    this.#divergence = replicas === undefined || recording === 'light' ? null : new Divergence(replicas)
+    this.#inDoubt = hasAtomicCommit === true ? new InDoubt() : null
+  }
+
+  see(event: TraceEvent): void {
+    const { kind, timeUs } = event
+    this.#nowUs = timeUs
+    while (timeUs >= (this.#window + 1) * this.#windowUs) this.#closeWindow()
+    if (kind === 'sent' || kind === 'delivered' || kind === 'fired') return
+    if (kind === 'invoked') return this.#clients?.invoked(event)
+    if (kind === 'completed') return this.#onCompleted(event)
+    this.#divergence?.see(event)
+    if (this.#inDoubt === null) return
+    if (kind === 'noted') this.#inDoubt.noted(event)
+    else if (kind === 'crashed') this.#inDoubt.crashed(event)
+    this.#inDoubtMax[this.#window] = Math.max(this.#inDoubtMax[this.#window]!, this.#inDoubt.count)
+  }
+
+  /** The measures as of the last event. Reads invoked at `workUntilUs` or later are final reads. */
+  snapshot(workUntilUs: number): { totals: Consistency; series: ConsistencySeries } {
+    const losses = this.losses(workUntilUs)
+    const divergence = this.#reliableDivergence()
+    const series: ConsistencySeries = {
+      staleReads: this.#reads === 0 ? null : [...this.#staleReads],
+      staleReadAgeMs: this.#reads === 0 ? null : [...this.#ageMs],
+      lostWrites: losses.length === 0 ? null : this.#lostPerWindow(losses),
+      divergentKeys: divergence && [...this.#divergentKeys, divergence.peak],
+      inDoubt: this.#inDoubt && [...this.#inDoubtMax],
+    }
+    const staleReads = sumOf(this.#staleReads)
+    const amounts = losses.flatMap(({ amount }) => amount ?? [])
+    const convergenceUs = divergence?.convergenceUs ?? null
+    const totals: Consistency = {
+      reads: this.#clients && this.#reads,
+      staleReads: series.staleReads && staleReads,
+      staleReadAgeMsMax: staleReads === 0 ? null : maxOf(this.#ageMs),
+      staleReadAgeMsMean: staleReads === 0 ? null : this.#ageMsSum / staleReads,
+      lostWrites: series.lostWrites && sumOf(series.lostWrites),
+      lostAmount: amounts.length === 0 ? null : sumOf(amounts),
+      divergentKeysMax: series.divergentKeys && maxOf(series.divergentKeys),
+      divergentKeysAtEnd: divergence && divergence.count,
+      convergenceMs: convergenceUs === null ? null : convergenceUs / 1000,
+      inDoubtMax: series.inDoubt && maxOf(series.inDoubt),
+      inDoubtAtEnd: this.#inDoubt && this.#inDoubt.count,
+      inDoubtMsMax: this.#inDoubt && this.#inDoubt.longestUs(this.#nowUs) / 1000,
+      notMeasurable: this.#reasons(series),
+    }
+    return { totals, series }
+  }
+
+  /** The lost writes, key by key; empty while there is no evidence either way. */
+  losses(workUntilUs: number): Loss[] {
+    const isRolledBack = this.#reliableDivergence()?.model.rollbackTest?.() ?? null
+    if (this.#clients === null || (this.#nowUs < workUntilUs && isRolledBack === null)) return []
+    return this.#clients.losses(workUntilUs, isRolledBack)
+  }
+
+  #reliableDivergence(): Divergence | null {
+    return this.#divergence?.model.isReliable?.() === false ? null : this.#divergence
+  }
+
+  #closeWindow(): void {
+    this.#divergentKeys.push(this.#divergence?.closeWindow(this.#window * this.#windowUs) ?? 0)
+    this.#window++
+    this.#staleReads.push(0)
+    this.#ageMs.push(null)
+    this.#inDoubtMax.push(this.#inDoubt?.count ?? 0)
+  }
+
+  #onCompleted(event: EventOf<'completed'>): void {
+    const seen = this.#clients?.completed(event) ?? null
+    if (seen === null) return
+    this.#reads++
+    if (seen.staleSinceUs === null) return
+    const ageMs = (seen.read.callUs - seen.staleSinceUs) / 1000
+    this.#staleReads[this.#window]!++
+    this.#ageMs[this.#window] = Math.max(this.#ageMs[this.#window] ?? 0, ageMs)
+    this.#ageMsSum += ageMs
+  }
+
+  #lostPerWindow(losses: readonly Loss[]): number[] {
+    const counts = this.#staleReads.map(() => 0)
+    for (const { calls } of losses)
+      for (const { returnUs } of calls) counts[Math.floor(returnUs / this.#windowUs)]!++
+    return counts
+  }
+
+  #reasons({ staleReads, lostWrites, divergentKeys, inDoubt }: ConsistencySeries): NotMeasurable {
+    const workload = this.#clients === null ? 'workload' : null
+    const replicas = this.#isReplicaStateOmitted ? 'light-recording' : 'protocol'
+    return {
+      staleReads: staleReads === null ? (workload ?? 'no-reads') : null,
+      lostWrites: lostWrites === null ? (workload ?? 'no-final-reads') : null,
+      divergentKeys: divergentKeys === null ? replicas : null,
+      inDoubt: inDoubt === null ? 'protocol' : null,
+    }
+  }
+}
+
+function sumOf(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0)
+}
+
+function maxOf(values: readonly (number | null)[]): number {
+  return values.reduce<number>((max, value) => Math.max(max, value ?? 0), 0)
+}

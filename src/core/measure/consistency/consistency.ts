@@ -1,0 +1,59 @@
+/**
+ * Consistency anomalies of a run, counted whether or not the system guarantees their absence. Counts and ages are lower
+ * bounds: an operation of unknown outcome is given the benefit of the doubt. See docs/metrics.md.
+ */
+export interface Consistency {
+  /** Successful operations whose result was checked for staleness, final reads included. */
+  readonly reads: number | null
+  /** Reads that miss a write acknowledged before they were invoked. */
+  readonly staleReads: number | null
+  /** Time from the acknowledgement of the oldest missed write to the invocation of the read; null without stale reads. */
+  readonly staleReadAgeMsMax: number | null
+  readonly staleReadAgeMsMean: number | null
+  /**
+   * Acknowledged writes that the final reads miss, or that a read missed and every replica has rolled back.
+   * For counters: the fewest increments that account for `lostAmount`.
+   */
+  readonly lostWrites: number | null
+  /** Counters only: the distance of the final values from the acknowledged sums. */
+  readonly lostAmount: number | null
+  /** Keys of which the running replicas held no common version for a whole window, or on which one restarted behind. */
+  readonly divergentKeysMax: number | null
+  readonly divergentKeysAtEnd: number | null
+  /**
+   * The longest time that a divergent key took to converge after the latest heal or restart. 0 if no key diverged;
+   * null if one still differs (`divergentKeysAtEnd` > 0) or divergence is not measurable.
+   */
+  readonly convergenceMs: number | null
+  /** Prepared transactions on which a running participant is blocked: it timed out and cannot decide. */
+  readonly inDoubtMax: number | null
+  readonly inDoubtAtEnd: number | null
+  /** The longest time that a participant was in doubt about such a transaction. */
+  readonly inDoubtMsMax: number | null
+  readonly notMeasurable: NotMeasurable
+}
+
+/** For each quantity, why it is null; null if it was measured. */
+export interface NotMeasurable {
+  /** `workload`: its reads do not identify writes (bank, decree, members). */
+  readonly staleReads: 'workload' | 'no-reads' | null
+  /** `no-final-reads`: the run is still going, was interrupted, or no final read succeeded. */
+  readonly lostWrites: 'workload' | 'no-final-reads' | null
+  /** `protocol`: it does not replicate keys, or its trace does not show the state of the replicas. */
+  readonly divergentKeys: 'protocol' | 'light-recording' | null
+  /** `protocol`: it has no atomic commit. */
+  readonly inDoubt: 'protocol' | null
+}
+
+/** One value per window from time 0 to the last event, so past the working time. Null where the total is null. */
+export interface ConsistencySeries {
+  /** Count, by the time at which the read returned. */
+  readonly staleReads: readonly number[] | null
+  /** The greatest age in the window. */
+  readonly staleReadAgeMs: readonly (number | null)[] | null
+  /** Count, by the time of the acknowledgement; for counters, by the time of the final read. */
+  readonly lostWrites: readonly number[] | null
+  /** Like `inDoubt`, the most at any instant of the window. */
+  readonly divergentKeys: readonly number[] | null
+  readonly inDoubt: readonly number[] | null
+}

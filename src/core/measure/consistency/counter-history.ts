@@ -1,0 +1,85 @@
+import { countWhile } from '../../base/count-while.ts'
+import type { Json } from '../../base/json.ts'
+import type { Access, Call, KeyHistory, Loss, Observation } from './key-history.ts'
+
+/** The increments of one sign, as positive amounts. */
+interface Direction {
+  /** Sum of those that were invoked and have not failed. */
+  possible: number
+  /** In order of acknowledgement, each with the sum up to and including it. */
+  readonly acknowledged: { readonly returnUs: number; readonly amount: number; readonly sum: number }[]
+}
+
+interface CounterRead extends Observation {
+  /** The read misses at least `amount` of the first `count` acknowledged increments of a direction. */
+  readonly deficit: { readonly amount: number; readonly of: Direction; readonly count: number } | null
+}
+
+/**
+ * A counter, on the assumption that an increment takes effect at most once. A read below the bounds of Jepsen's counter
+ * checker misses increments, one above them misses decrements. A sum does not say which, so the age assumes the most
+ * recent ones and the number of lost writes the largest ones.
+ */
+export class CounterHistory implements KeyHistory<CounterRead> {
+  readonly #up: Direction = { possible: 0, acknowledged: [] }
+  readonly #down: Direction = { possible: 0, acknowledged: [] }
+
+  invoke(access: Access): boolean {
+    if (access.f !== 'increment') return access.f === 'read'
+    this.#directionOf(access.by).possible += Math.abs(access.by)
+    return Number.isInteger(access.by) && Number.isSafeInteger(this.#up.possible + this.#down.possible)
+  }
+
+  complete(access: Access, call: Call, result: Json): CounterRead | null {
+    if (access.f === 'increment') {
+      const direction = this.#directionOf(access.by)
+      const amount = Math.abs(access.by)
+      const sum = amount + (direction.acknowledged.at(-1)?.sum ?? 0)
+      if (call.hasFailed) direction.possible -= amount
+      else direction.acknowledged.push({ returnUs: call.returnUs, amount, sum })
+      return null
+    }
+    const value = result ?? 0
+    if (call.hasFailed || typeof value !== 'number') return null
+    return (
+      staleRead(call, this.#up, this.#down.possible + value) ??
+      staleRead(call, this.#down, this.#up.possible - value) ?? {
+        read: call,
+        staleSinceUs: null,
+        deficit: null,
+      }
+    )
+  }
+
+  loss(finalReads: readonly CounterRead[]): Loss {
+    // Without a rest, some final reads overlap the last increments; those that follow all of them prove more.
+    const lastUs = Math.max(
+      ...[this.#up, this.#down].map(({ acknowledged }) => acknowledged.at(-1)?.returnUs ?? 0),
+    )
+    const settled = finalReads.filter(({ read }) => read.callUs >= lastUs)
+    const [best] = (settled.length > 0 ? settled : finalReads).toSorted(
+      (a, b) => (a.deficit?.amount ?? 0) - (b.deficit?.amount ?? 0),
+    )
+    if (best === undefined || best.deficit === null) return { calls: [], amount: 0 }
+    const { amount, of, count } = best.deficit
+    const largestFirst = of.acknowledged.slice(0, count).sort((a, b) => b.amount - a.amount)
+    const calls: Call[] = []
+    for (let left = amount; left > 0; calls.push(best.read)) left -= largestFirst[calls.length]!.amount
+    return { calls, amount }
+  }
+
+  #directionOf(by: number): Direction {
+    return by < 0 ? this.#down : this.#up
+  }
+}
+
+/** Null unless the read misses increments of that direction, of which its value includes at most `includedMax`. */
+function staleRead(read: Call, of: Direction, includedMax: number): CounterRead | null {
+  const { acknowledged } = of
+  const count = countWhile(acknowledged, ({ returnUs }) => returnUs < read.callUs)
+  const amount = (acknowledged[count - 1]?.sum ?? 0) - includedMax
+  // Below 0, not even the absence of every increment explains the value: it is corrupt, not stale.
+  if (amount <= 0 || includedMax < 0) return null
+  const oldest = acknowledged[countWhile(acknowledged, ({ sum }) => sum <= includedMax)]!
+  return { read, staleSinceUs: oldest.returnUs, deficit: { amount, of, count } }
+}

@@ -1,0 +1,121 @@
+import type { NodeId } from '../../model/identity.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+import type { ReplicaListener, ReplicaModel, ReplicaVersion } from '../../trace/replica-model.ts'
+import { Traitors } from '../../trace/traitors.ts'
+
+interface KeyState {
+  readonly key: string
+  /** The versions that each node has held during the current window, the present one last. */
+  readonly held: Map<NodeId, ReplicaVersion[]>
+}
+
+const absent: readonly ReplicaVersion[] = [null]
+
+/**
+ * Tracks the keys on which running, honest replicas differ. A key is divergent in a window if no version of it was held
+ * by all of them during that window, so replication lag shorter than a window does not count.
+ */
+export class Divergence implements ReplicaListener {
+  readonly model: ReplicaModel
+  readonly #keys = new Map<string, KeyState>()
+  /** Keys that have changed since their replicas last held the same version at the end of a window. */
+  readonly #unsettled = new Set<KeyState>()
+  /** Keys that have yet to converge, with the time since which they are known to differ. */
+  readonly #divergent = new Map<KeyState, number>()
+  readonly #running = new Set<NodeId>()
+  readonly #traitors = new Traitors()
+  #peak = 0
+  #nowUs = 0
+  #repairedUs = 0
+  #convergenceUs = 0
+
+  constructor(createModel: (listener: ReplicaListener) => ReplicaModel) {
+    this.model = createModel(this)
+  }
+
+  /** Keys that have yet to converge. */
+  get count(): number {
+    return this.#divergent.size
+  }
+
+  /** The highest count during the current window. */
+  get peak(): number {
+    return this.#peak
+  }
+
+  get convergenceUs(): number | null {
+    return this.count > 0 ? null : this.#convergenceUs
+  }
+
+  see(event: TraceEvent): void {
+    this.#nowUs = event.timeUs
+    this.model.see(event)
+    if (event.kind === 'healed') this.#repairedUs = event.timeUs
+    else if (event.kind === 'started') this.#onStarted(event.node)
+    else if (event.kind === 'crashed' || event.kind === 'injected') {
+      this.#traitors.see(event)
+      if (event.kind === 'crashed') this.#running.delete(event.node)
+      this.membersChanged()
+    }
+  }
+
+  versionChanged(node: NodeId, key: string, version: ReplicaVersion): void {
+    let state = this.#keys.get(key)
+    if (state === undefined) this.#keys.set(key, (state = { key, held: new Map() }))
+    const held = state.held.get(node)
+    if (held === undefined) state.held.set(node, [null, version])
+    else held.push(version)
+    this.#unsettled.add(state)
+    const sinceUs = this.#divergent.get(state)
+    if (sinceUs === undefined || !this.#heldByReplicas(state).every((other) => other.includes(version)))
+      return
+    this.#divergent.delete(state)
+    this.#convergenceUs = Math.max(this.#convergenceUs, this.#nowUs - Math.max(sinceUs, this.#repairedUs))
+  }
+
+  membersChanged(): void {
+    for (const state of this.#keys.values()) this.#unsettled.add(state)
+    // The departure of the replica that differed ends a divergence, but is no convergence to be timed.
+    for (const state of this.#divergent.keys())
+      if (haveCommon(this.#heldByReplicas(state))) this.#divergent.delete(state)
+  }
+
+  /** Ends the window that began at `fromUs` and returns its peak. */
+  closeWindow(fromUs: number): number {
+    for (const state of this.#unsettled) {
+      const held = this.#heldByReplicas(state)
+      const isDivergent = !haveCommon(held)
+      if (isDivergent && !this.#divergent.has(state)) this.#divergent.set(state, fromUs)
+      for (const versions of state.held.values()) {
+        versions[0] = versions.at(-1)!
+        versions.length = 1
+      }
+      if (!isDivergent && haveCommon(held)) this.#unsettled.delete(state)
+    }
+    const peak = Math.max(this.#peak, this.count)
+    this.#peak = this.count
+    return peak
+  }
+
+  /** A replica that restarts behind the others is divergent at once, so that even a quick catch-up is timed. */
+  #onStarted(node: NodeId): void {
+    const agreed = [...this.#keys.values()].filter((state) => haveCommon(this.#heldByReplicas(state)))
+    this.#running.add(node)
+    this.#repairedUs = this.#nowUs
+    this.membersChanged()
+    for (const state of agreed)
+      if (!haveCommon(this.#heldByReplicas(state))) this.#divergent.set(state, this.#nowUs)
+    this.#peak = Math.max(this.#peak, this.count)
+  }
+
+  #heldByReplicas({ key, held }: KeyState): (readonly ReplicaVersion[])[] {
+    const versions: (readonly ReplicaVersion[])[] = []
+    for (const node of this.model.replicasOf(key))
+      if (this.#running.has(node) && !this.#traitors.has(node)) versions.push(held.get(node) ?? absent)
+    return versions
+  }
+}
+
+function haveCommon(held: readonly (readonly ReplicaVersion[])[]): boolean {
+  return held[0]?.some((version) => held.every((other) => other.includes(version))) ?? true
+}

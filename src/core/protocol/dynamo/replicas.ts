@@ -1,0 +1,22 @@
+import { siblingsText, type Siblings } from '../../model/dotted-versions.ts'
+import { distinctOwners, placeOf, ringOf } from '../../model/hash-ring.ts'
+import type { NodeId } from '../../model/identity.ts'
+import { durableRows } from '../../trace/durable-rows.ts'
+import type { ReplicaListener, ReplicaModel } from '../../trace/replica-model.ts'
+import type { ReplicaSetup } from '../contract.ts'
+
+/** The replicas of a key are its preference list; their state is the durable siblings. Hints do not count. */
+export function replicas({ nodes, config }: ReplicaSetup, listener: ReplicaListener): ReplicaModel {
+  const ring = ringOf(nodes, Number(config['virtualNodes']))
+  const lists = new Map<string, readonly NodeId[]>()
+  return {
+    see: durableRows('versions', (node, key, row) => {
+      const siblings = (row ?? []) as unknown as Siblings
+      listener.versionChanged(node, String(key), siblings.length === 0 ? null : siblingsText(siblings))
+    }),
+    replicasOf(key) {
+      if (!lists.has(key)) lists.set(key, distinctOwners(ring, placeOf(key), Number(config['N'])))
+      return lists.get(key)!
+    },
+  }
+}
