@@ -22,7 +22,7 @@ export function quickRestarts(
   const fromMs = random.integer(durationMs / 10, durationMs / 2)
   const faults: Fault[] = []
   let atMs = fromMs + meanMs
-  for (let left = random.integer(2, 8); left > 0 && atMs + meanMs < durationMs; left--) {
+  for (let left = random.integer(2, 16); left > 0 && atMs + meanMs < durationMs; left--) {
     const downMs = isDelayed ? random.integer(1, 10) : defaultEnvironment.hopUs.from / 2_000
     faults.push({ kind: 'crash', target, atMs, untilMs: atMs + downMs })
     atMs += random.integer(meanMs, 3 * meanMs)

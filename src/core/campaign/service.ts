@@ -54,11 +54,13 @@ export class Service {
   readonly #refusals = new Map<string, number>()
   /** Nodes that are up and not whole. */
   readonly #repairing = new Set<NodeId>()
+  #partitioned: readonly NodeId[]
   #lastSuccessUs = 0
   #problem: string | null = null
 
   constructor(terms: ServiceTerms) {
     this.#terms = terms
+    this.#partitioned = terms.partitioned ?? []
   }
 
   /** The first breach, as a sentence. */
@@ -102,7 +104,10 @@ export class Service {
   }
 
   see(event: TraceEvent): void {
-    const { partitioned = [] } = this.#terms
+    // A selector is resolved only when its partition begins.
+    if (event.kind === 'injected' && event.faultKind === 'partition' && event.timeUs >= this.#terms.wholeUs)
+      this.#partitioned = event.targets
+    const partitioned = this.#partitioned
     if (event.kind === 'crashed') this.#repairing.delete(event.node)
     if (event.kind === 'noted' && isRepairNote(event.note))
       this.#repairing[event.note.kind === 'whole' ? 'delete' : 'add'](event.node)

@@ -52,6 +52,8 @@ export interface StormOutcome {
 }
 
 const durationMs = 4_000
+/** After the other faults, so that there usually is a leader and nothing else deposes it. */
+const leaderLossMs = durationMs + 500
 const settleUs = 4_000_000
 
 /**
@@ -91,8 +93,7 @@ export function stormSetup(
   const isPossible = protocol.configProblem(completeConfig(protocol.configFields, wanted), count) === null
   const chosen = isPossible ? wanted : (hint.config ?? {})
   const deaths = hint.faults === undefined ? deathsOf(protocol, chosen, storm, count, seed) : []
-  const lasting = hint.disks === true ? diskStorm(protocol, deaths, durationMs, seed) : deaths
-  return {
+  const setup: StormSetup = {
     hint,
     protocol,
     config: chosen,
@@ -101,33 +102,52 @@ export function stormSetup(
     workload,
     faults: [
       ...stormFaults(storm, durationMs, prng(seed, 'storm')),
-      ...(isWide ? withPatterns(protocol, clusterOf(protocol, count, chosen), lasting, hint, seed) : lasting),
+      ...(hint.disks === true ? diskStorm(protocol, deaths, durationMs, seed) : deaths),
     ],
     durationUs: durationMs * 1000,
     settleUs,
     seed,
     recording: 'full',
   }
+  return isWide ? withPatterns(setup, hint) : setup
 }
 
 /** Adds the fault patterns of generator 2, as far as the hint allows their kinds. */
-function withPatterns(
-  protocol: Protocol,
-  { nodes, config }: Cluster,
-  lasting: readonly Fault[],
-  hint: StormHint,
-  seed: number,
-): Fault[] {
+function withPatterns(setup: StormSetup, hint: StormHint): StormSetup {
+  const { protocol, seed, workload } = setup
+  const cluster = clusterOf(protocol, setup.nodes, setup.config)
   const random = prng(seed, 'fault patterns')
   const isDrawn = (kind: FaultKind, probability: number): boolean =>
     random.chance(probability) && (hint.faults?.includes(kind) ?? true)
-  return [
-    ...(isDrawn('crash', 0.4) ? quickRestarts(protocol, nodes, durationMs, random) : []),
-    ...(isDrawn('partition', 0.15) ? longOneWayPartition(protocol, durationMs, random) : []),
-    ...(isDrawn('partition', 0.5) && hint.disks !== true
-      ? asPartitions(protocol, config, lasting, random)
-      : lasting),
-  ]
+  const restarts = isDrawn('crash', 0.4) ? quickRestarts(protocol, cluster.nodes, durationMs, random) : []
+  const oneWay = isDrawn('partition', 0.15) ? longOneWayPartition(protocol, durationMs, random) : []
+  if (hint.disks === true) return { ...setup, faults: [...setup.faults, ...restarts, ...oneWay] }
+  // A stale response does harm only in a cluster that is serving, and busy enough to have a new request waiting.
+  if (restarts.length > 0 && random.chance(0.35) && setup.nodes > 1) {
+    const policy = { ...workload.policy, balance: 'round-robin' } as const
+    return { ...setup, faults: restarts, workload: { ...workload, clients: 8, ratePerSecond: 160, policy } }
+  }
+  const transient = setup.faults.filter(({ untilMs }) => untilMs !== null)
+  const deaths = setup.faults.filter(({ untilMs }) => untilMs === null)
+  const losesLeader = deaths.length > 0 && mayLoseLeader(setup, cluster) && random.chance(0.5)
+  const crashes: Fault[] = losesLeader
+    ? [{ kind: 'crash', target: 'leader', atMs: leaderLossMs, untilMs: null }]
+    : deaths
+  const lasting = random.chance(0.5) ? asPartitions(protocol, cluster.config, crashes, random) : crashes
+  return {
+    ...setup,
+    faults: [...transient, ...restarts, ...oneWay, ...lasting],
+    durationUs: losesLeader ? leaderLossMs * 1000 : setup.durationUs,
+  }
+}
+
+function mayLoseLeader({ protocol, faults }: StormSetup, cluster: Cluster): boolean {
+  if (protocol.leaderless === true || protocol.leadsBriefly === true) return false
+  const candidates = protocol.faultModel.mayLead?.(cluster) ?? cluster.nodes
+  return (
+    faults.every(({ kind }) => kind !== 'byzantine') &&
+    candidates.every((node) => servesWithout(protocol, [node], cluster))
+  )
 }
 
 function clusterOf({ configFields }: Protocol, nodes: number, config: Config): Cluster {
@@ -241,17 +261,12 @@ function checkSetupOf({ protocol, nodes, config, workload }: SimulationSetup): C
 function documentedWait(simulation: Simulation): string | null {
   const { protocol, faults } = simulation.setup
   if (!faults.some((fault) => fault.untilMs === null || isDamaging(fault))) return null
-  const partitioned = partitionedBy(faults)
   for (const { node, view } of simulation.view()) {
     const key = view?.trouble?.key ?? ''
-    if (protocol.faultModel.waits?.includes(key) && !partitioned.includes(node))
+    if (protocol.faultModel.waits?.includes(key))
       return `${node} waits for a lost node, as the protocol requires (${key}).`
   }
   return null
-}
-
-function partitionedBy(faults: readonly Fault[]): NodeId[] {
-  return targetsOf(faults.filter(({ kind, untilMs }) => kind === 'partition' && untilMs === null))
 }
 
 /** How long a cluster is left alone that must become level by itself. The first write of a client would help it on. */
@@ -305,7 +320,7 @@ function serviceAfter({
   if (faults.some(isDamaging) && (hurt.some(isSelector) || !servesWithout(protocol, hurt, cluster)))
     return null
   const dead = faultModel.repairs === true ? targetsOf(killed) : hurt
-  const partitioned = partitionedBy(faults)
+  const partitioned = targetsOf(killed.filter(({ kind }) => kind === 'partition'))
   const { timeoutMs, backOff } = workload.policy
   // Where answers must agree, only the second attempt goes to everybody. Each partitioned node may swallow one more.
   const attempts = (protocol.replyQuorum === undefined ? 1 : 2) + partitioned.length
