@@ -14,7 +14,7 @@ import { protocolOf, runSetup } from './run-setup.ts'
 /** The fault-free run is one sample; other seeds may take this many times as long. */
 const margin = 2
 const probeSeconds = 120
-const probeStepsMax = 150_000
+const probeStepsMax = 60_000
 const probeRatePerSecondMin = 5
 const cachedMax = 2_000
 
@@ -87,6 +87,7 @@ class LatencySample {
   isEnough = false
   readonly #sentUs = new Map<ClientId, number>()
   readonly #batchSize: number
+  #unknownCount = 0
 
   constructor(clients: number) {
     this.#batchSize = Math.max(50, 3 * clients)
@@ -94,7 +95,12 @@ class LatencySample {
 
   see(event: TraceEvent): void {
     if (event.kind === 'invoked') this.#sentUs.set(event.client, event.timeUs)
-    if (event.kind !== 'completed' || !isAnswer(event)) return
+    if (event.kind !== 'completed') return
+    if (!isAnswer(event)) {
+      // Timeouts without any fault: the cluster is overloaded or misconfigured, and more samples will not help.
+      if (event.outcome === 'info' && ++this.#unknownCount === this.#batchSize) this.isEnough = true
+      return
+    }
     this.firstAnswerUs ??= event.timeUs
     const sentUs = this.#sentUs.get(event.client)!
     if (sentUs < this.firstAnswerUs) return

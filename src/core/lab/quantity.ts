@@ -82,8 +82,7 @@ function measured({ measure, during }: MeasureQuantity, evidence: Evidence): num
 /** All numbers as if the run were only what was asked while the fault lasted. */
 function measuresDuring({ fromUs, untilUs }: FaultSpan, { run }: Evidence): Measures {
   const meter = createMeter({
-    ...meterOptions(run.experiment, run.baseline),
-    startupMsMax: null,
+    ...meterOptions(run.experiment, { deadlineMs: run.measures.deadlineMs, startupMsMax: null }),
     workUntilUs: untilUs,
   })
   let leader: EventOf<'noted'> | null = null

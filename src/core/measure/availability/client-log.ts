@@ -2,7 +2,7 @@ import type { Span } from './spans.ts'
 
 /** From the start of a request that failed or missed the deadline until the client's next answer. */
 export interface Wait extends Span {
-  /** When its last request failed, if the client then sent nothing until the wait ended. */
+  /** When its last request failed, unless a later request missed the deadline. */
   readonly idleFromUs: number | null
   /** No request met the deadline between the previous wait and this one. */
   readonly continues: boolean
@@ -22,7 +22,7 @@ export class ClientLog {
   }
 
   answered(sentUs: number, nowUs: number, isLate: boolean): void {
-    const wait = isLate ? this.#lateWait(sentUs, nowUs) : this.#failedWait(sentUs)
+    const wait = isLate ? this.#lateWait(sentUs, nowUs) : this.#failedWait(nowUs)
     if (wait !== null) this.#waits.push(wait)
     this.#failures = null
     this.#wasLate = isLate

@@ -63,9 +63,8 @@ export class ServiceLog {
     if (!isAnswered) return log.failed(sentUs, nowUs)
     const isLate = nowUs - sentUs > deadlineUs
     log.answered(sentUs, nowUs, isLate)
-    const untilUs = isLate ? nowUs : sentUs
-    if (untilUs - this.#lastAnswerUs > shortestOutageUs)
-      this.#silences.push({ fromUs: this.#lastAnswerUs, untilUs, endsLate: isLate })
+    if (nowUs - this.#lastAnswerUs > shortestOutageUs)
+      this.#silences.push({ fromUs: this.#lastAnswerUs, untilUs: nowUs, endsLate: isLate })
     this.#lastAnswerUs = nowUs
   }
 
