@@ -42,8 +42,7 @@ export const pbftCard: Card = {
     toleratedFailures: (nodes) => faultsOf(nodes),
     servesWithout: (dead, { nodes, config }) =>
       dead.length <= faultsOf(nodes.length, settingsOf(config).tolerated),
-    // Late messages, then view changes whose time-outs double: one to each dead primary, one to agree on the number.
-    recoveryMs: (config) => 600 + 8 * Number(config['viewChangeMs']),
+    recoveryMs,
     toleratesOneWayPartition: () => true,
     quorum: '⌈(n + f + 1) / 2⌉ of n',
     repairs: true,
@@ -59,6 +58,17 @@ export const pbftCard: Card = {
   log: { holds: 'entries', epoch: 'v', tables: ['log'] },
   configProblem,
   explain,
+}
+
+/**
+ * After late messages have arrived, the longer of two paths. Either view changes are under way, with timeouts that have grown.
+ * Or two request timeouts pass (one replica complains, then the rest), up to four dead primaries are skipped, and three status
+ * rounds retransmit view, state and votes. Timers have up to 10 % of jitter, the status timer 20 %.
+ */
+function recoveryMs(config: Config): number {
+  const { requestUs, viewChangeUs, statusUs } = settingsOf(config)
+  const failoverUs = 1.1 * (2 * requestUs + 4 * viewChangeUs) + 1.2 * 3 * statusUs
+  return 600 + Math.ceil(Math.max(8 * viewChangeUs, failoverUs) / 1000)
 }
 
 function configProblem(config: Config, nodes: number): Sentence | null {

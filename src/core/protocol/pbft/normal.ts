@@ -315,7 +315,9 @@ export function forgetExecuted(state: PbftState, effects: Effects): void {
 export function armRequestTimer(state: PbftState, effects: Effects): void {
   const { volatile, durable, settings } = state
   const [oldest] = durable.active ? volatile.waiting.values() : []
-  const isTimed = [...volatile.waiting.values()].some(({ digest }) => digest === volatile.timed)
+  // Only execution restarts the timer. A client that gives up and sends its next request is not progress.
+  const { timed, sessions } = volatile
+  const isTimed = timed !== null && (sessions.get(timed.client)?.seq ?? 0) < timed.seq
   if (oldest !== undefined && isTimed) return
   if (oldest === undefined) {
     if (volatile.timed !== null) effects.push({ kind: 'cancelTimer', timer: 'request' })
@@ -323,7 +325,7 @@ export function armRequestTimer(state: PbftState, effects: Effects): void {
     return
   }
   const us = patience(state, settings.requestUs)
-  volatile.timed = oldest.digest
+  volatile.timed = oldest.request
   effects.push({ kind: 'setTimer', timer: 'request', fromUs: us, toUs: Math.round(us * 1.1) })
 }
 

@@ -125,7 +125,7 @@ export interface Volatile {
   /** Authentic requests that are not executed, oldest first; one for each client, which asks for one thing at a time. */
   readonly waiting: Map<ClientId, Known>
   /** The request whose execution the running view-change timer waits for. */
-  timed: string | null
+  timed: ClientRequest | null
   /** Sequence number that the current view gives to a digest. */
   readonly ordered: Map<string, number>
   /** The last sequence number that the primary has given away. */
@@ -239,7 +239,10 @@ export function inWindow(state: PbftState, seq: number): boolean {
   return state.rules.inWindow(seq, stable.seq, state.settings.window)
 }
 
-/** A time-out: it grows by its first length with every view that failed after the first one was given up (PBFT-13). */
+/**
+ * A timeout grows with every view that failed after the first one was given up (PBFT-13). The step is its first length but at
+ * most the view-change timeout, so that a burst of quick view changes does not multiply a long request timeout.
+ */
 export function patience(state: PbftState, us: number): number {
-  return us * Math.max(1, state.volatile.failed)
+  return us + Math.min(us, state.settings.viewChangeUs) * Math.max(0, state.volatile.failed - 1)
 }
