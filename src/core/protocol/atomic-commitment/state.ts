@@ -1,6 +1,7 @@
 /** What the nodes of both protocols know. Each protocol adds what its own phases need. */
 import { assert, required } from '../../base/assert.ts'
 import type { Json } from '../../base/json.ts'
+import type { QueuedRequest } from '../../model/admission-queue.ts'
 import type { Write } from '../../model/bank.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { Effect } from '../../model/effect.ts'
@@ -80,9 +81,7 @@ export interface Recent {
 export const recentMax = 50
 
 /** A client's wish, and how often it has been tried. */
-export interface Order {
-  readonly client: ClientId
-  readonly seq: number
+export interface Order extends QueuedRequest {
   readonly operation: Operation
   readonly attempt: number
 }

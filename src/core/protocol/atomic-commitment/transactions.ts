@@ -1,4 +1,5 @@
 /** The coordinator's half but for the decision: wishes are let in, become transactions, collect votes, and end. */
+import { dequeue, enqueue, shedExpired } from '../../model/admission-queue.ts'
 import { changesOf, type Change } from '../../model/bank.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
@@ -23,8 +24,8 @@ import {
 
 type Request = Input & { readonly kind: 'requested' }
 
-export function takeOrder({ volatile }: AnyCoordinator, { client, seq, operation }: Request): void {
-  volatile.orders.push({ client, seq, operation, attempt: 1 })
+export function takeOrder({ volatile }: AnyCoordinator, { client, seq, operation, nowUs }: Request): void {
+  enqueue(volatile.orders, { client, seq, operation, attempt: 1, sinceUs: nowUs })
 }
 
 export function redirect({ nodes, out }: AnyParticipant, { client, seq }: Request): void {
@@ -32,9 +33,19 @@ export function redirect({ nodes, out }: AnyParticipant, { client, seq }: Reques
   out.push({ kind: 'reply', client, seq, reply: answer, early: true })
 }
 
-/** The next wish while there is room. More transactions at the locks would only wait there, holding other locks. */
-export function nextOrder({ volatile, settings }: AnyCoordinator): Order | null {
-  return volatile.underWay.size < settings.inFlightMax ? (volatile.orders.shift() ?? null) : null
+/**
+ * Begins queued requests while there is room: more transactions would only wait for locks while holding others. A request
+ * that still has no room after the vote timeout is rejected.
+ */
+export function admitOrders<C extends AnyCoordinator>(node: C, begin: (node: C, order: Order) => void): void {
+  const { volatile, settings, nowUs } = node
+  while (volatile.underWay.size < settings.inFlightMax) {
+    const order = dequeue(volatile.orders, nowUs, settings.voteTimeoutUs)
+    if (order === undefined) return
+    begin(node, order)
+  }
+  for (const order of shedExpired(volatile.orders, nowUs, settings.voteTimeoutUs))
+    reply(node, order, { kind: 'rejected', reason: 'overloaded' })
 }
 
 /** Who takes part, and what each has to change: nothing in a reading of all accounts. */

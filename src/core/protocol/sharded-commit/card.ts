@@ -47,12 +47,14 @@ export const shardedCommitCard: Card = {
     toleratedFailures: (nodes) => (nodes >= 3 ? 1 : 0),
     servesWithout: (dead, { nodes, config }) =>
       groupsOf(nodes, config).every(({ members }) => 2 * without(members, dead).length > members.length),
-    // Every group elects a leader; then those in doubt ask the coordinator's group.
+    // Every group elects a leader; then those in doubt ask the coordinator's group, one member per retry interval.
     recoveryMs: (config) =>
       600 +
       6 * Number(config['electionTimeoutMs']) +
       Number(config['voteTimeoutMs']) +
-      Number(config['inquiryTimeoutMs']),
+      Number(config['inquiryTimeoutMs']) +
+      Number(config['groupSize']) * Number(config['retryMs']),
+    toleratesOneWayPartition: () => true,
     quorum: 'a majority of every group that takes part',
     beyond: ['wipe'],
   },

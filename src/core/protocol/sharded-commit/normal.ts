@@ -3,6 +3,7 @@
  * every replica; then what the coordinator's leader does, then what a shard's leader does.
  */
 import { assert } from '../../base/assert.ts'
+import { isCongested, shedExpired } from '../../model/admission-queue.ts'
 import { changesOf, type Change } from '../../model/bank.ts'
 import { compareTxids, type Txid } from '../../model/transaction-name.ts'
 import { commandOperation } from '../nested.ts'
@@ -137,7 +138,10 @@ export function isProposed(part: Part, kind: string, txid: Txid): boolean {
 
 // The coordinator's leader.
 
-/** Lets in what touches no account of a transaction under way, in the order of asking. */
+/** A queue this short is ordinary contention for accounts, or a failover that will pass, and not overload. */
+const shortQueueMax = 6
+
+/** Lets in what touches no account of a transaction under way: in the order of asking, or newest first under overload. */
 export function beginOrders(node: ShardedNode): void {
   const part = node.parts.get(coordinatorName)
   const { coordination } = node
@@ -151,7 +155,10 @@ export function beginOrders(node: ShardedNode): void {
     for (const { account } of changes) taken.add(account)
   }
   const waiting: Order[] = []
-  for (const order of coordination.orders) {
+  const { orders } = coordination
+  const { voteTimeoutUs } = node.settings
+  const isOverloaded = orders.length > shortQueueMax && isCongested(orders, node.nowUs, voteTimeoutUs)
+  for (const order of isOverloaded ? orders.toReversed() : orders) {
     const { operation } = order
     const accounts = operation.f === 'transfer' ? [operation.from, operation.to] : null
     if (isAllTaken || (accounts?.some((account) => taken.has(account)) ?? taken.size > 0)) waiting.push(order)
@@ -159,7 +166,11 @@ export function beginOrders(node: ShardedNode): void {
     if (accounts === null) isAllTaken = true
     else for (const account of accounts) taken.add(account)
   }
-  coordination.orders = waiting
+  coordination.orders = isOverloaded ? waiting.toReversed() : waiting
+  if (!isOverloaded) return
+  // Not a rejection, which would have to be logged (SC-12): another leader may have committed an earlier attempt.
+  for (const order of shedExpired(coordination.orders, node.nowUs, voteTimeoutUs))
+    reply(node, order, { kind: 'redirected', reason: 'overloaded', to: null })
 }
 
 function begin(node: ShardedNode, coordination: Coordination, order: Order): void {

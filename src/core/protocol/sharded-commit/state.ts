@@ -1,5 +1,6 @@
 import { required } from '../../base/assert.ts'
 import type { Json } from '../../base/json.ts'
+import type { QueuedRequest } from '../../model/admission-queue.ts'
 import type { Change, Write } from '../../model/bank.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
@@ -116,9 +117,7 @@ export type GroupData = ShardData | CoordinatorData
 // What a node remembers as long as it leads.
 
 /** A client's wish. */
-export interface Order {
-  readonly client: ClientId
-  readonly seq: number
+export interface Order extends QueuedRequest {
   readonly operation: Operation
   readonly attempt: number
 }

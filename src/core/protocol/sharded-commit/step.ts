@@ -1,5 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { unreachable } from '../../base/unreachable.ts'
+import { enqueue } from '../../model/admission-queue.ts'
 import { accountIndex } from '../../model/bank.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { Input } from '../../model/input.ts'
@@ -193,7 +194,8 @@ function onRequested(node: ShardedNode, { client, seq, operation }: In & { kind:
   const isLogged = [...part.proposals.values()].some(
     (one) => one.kind === 'decide' && one.client === client && one.seq === seq,
   )
-  if (!isUnderWay && !isLogged) coordination.orders.push({ client, seq, operation, attempt: 1 })
+  if (!isUnderWay && !isLogged)
+    enqueue(coordination.orders, { client, seq, operation, attempt: 1, sinceUs: node.nowUs })
 }
 
 /** A transfer as the bank accepts it: whole and positive, between two accounts that exist. */

@@ -150,8 +150,25 @@ function awaitAnswers(state: Participant, txid: Txid): void {
   setTimer(state, `answers ${txid}`, state.settings.responseTimeoutUs)
 }
 
+/**
+ * NBC-8: whether a message makes this site leave the transaction to its sender. Under the majority rule a repeated one does
+ * not: a sender that cannot receive repeats itself for ever, and would keep a connected majority from terminating.
+ */
+function defersTo({ settings }: Participant, { isRepeated }: { readonly isRepeated: boolean }): boolean {
+  return settings.termination === 'skeen' || !isRepeated
+}
+
+/** Follows another site's PreCommit or PreAbort. */
+export function followToStage(state: Participant, txid: Txid, doubt: Doubt, stage: Stage): void {
+  if (defersTo(state, { isRepeated: doubt.stage === stage })) {
+    stepDown(state, txid, doubt)
+    awaitWord(state, txid)
+  }
+  if (doubt.stage === 'uncertain') enterStage(state, txid, doubt, stage)
+}
+
 /** Somebody else brings the transaction to its end. */
-export function stepDown(state: Participant, txid: Txid, doubt: Doubt): void {
+function stepDown(state: Participant, txid: Txid, doubt: Doubt): void {
   if (doubt.termination === null) return
   doubt.termination = null
   cancelTimer(state, `answers ${txid}`)
@@ -278,7 +295,7 @@ function moveTheUncertain(
   if (uncertain.length === 0) carryOn(state, txid, doubt, termination)
 }
 
-export function enterStage(state: Participant, txid: Txid, doubt: Doubt, stage: Stage): void {
+function enterStage(state: Participant, txid: Txid, doubt: Doubt, stage: Stage): void {
   doubt.stage = stage
   state.durable.stages.set(txid, stage)
   const put: DurableWrite = { kind: 'put', table: 'stages', key: txid, value: stage }
@@ -342,9 +359,7 @@ export function onPreAbort(state: Participant, from: NodeId, txid: Txid): void {
   const doubt = state.volatile.doubts.get(txid)
   const mayMove = doubt !== undefined && doubt.stage !== 'pre-committed' && !isRecovering(state, doubt)
   if (!mayMove || state.volatile.deciding.has(txid)) return reportTo(state, from, txid)
-  stepDown(state, txid, doubt)
-  awaitWord(state, txid)
-  if (doubt.stage === 'uncertain') enterStage(state, txid, doubt, 'pre-aborted')
+  followToStage(state, txid, doubt, 'pre-aborted')
   state.out.push({ kind: 'send', to: from, message: { type: 'PreAbortAck', txid } })
 }
 
@@ -356,7 +371,8 @@ export function onStateRequest(
 ): void {
   const doubt = state.volatile.doubts.get(txid)
   const isOpen = doubt !== undefined && !isRecovering(state, doubt) && !state.volatile.deciding.has(txid)
-  if (isOpen && asker === 'terminator') {
+  if (isOpen && asker === 'terminator' && defersTo(state, { isRepeated: doubt.terminators.has(from) })) {
+    doubt.terminators.add(from)
     const { participants } = recordOf(state, txid)
     // NBC-6: of two terminators the earlier participant goes on; the other one will hear from it.
     const isMine = participants.indexOf(state.self) < participants.indexOf(from)

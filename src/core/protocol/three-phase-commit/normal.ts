@@ -26,7 +26,7 @@ import {
   type Verdict,
 } from '../atomic-commitment/transactions.ts'
 import { close, drop, settle, voteYes } from '../atomic-commitment/votes.ts'
-import { awaitWord, enterStage, isRecovering, reportTo, stepDown, tell } from './change.ts'
+import { awaitWord, followToStage, isRecovering, reportTo, tell } from './change.ts'
 import { recordOf } from './membership.ts'
 import type { Grounds, MessageOf, SiteState } from './messages.ts'
 import { majorityOf } from './mutants.ts'
@@ -202,9 +202,7 @@ export function onPreCommit(state: Participant, from: NodeId, txid: Txid): void 
   const doubt = state.volatile.doubts.get(txid)
   const mayMove = doubt !== undefined && doubt.stage !== 'pre-aborted' && !isRecovering(state, doubt)
   if (!mayMove || state.volatile.deciding.has(txid)) return reportTo(state, from, txid)
-  stepDown(state, txid, doubt)
-  awaitWord(state, txid)
-  if (doubt.stage === 'uncertain') enterStage(state, txid, doubt, 'pre-committed')
+  followToStage(state, txid, doubt, 'pre-committed')
   if (state.settings.termination === 'skeen')
     sendNow(state, from, { type: 'PreCommitAck', txid, logged: false })
   else state.out.push({ kind: 'send', to: from, message: { type: 'PreCommitAck', txid, logged: true } })

@@ -79,11 +79,22 @@ export interface Doubt extends AnyDoubt {
   termination: Termination | null
   /** What the others answered a recovered site. */
   readonly reports: Map<NodeId, SiteState>
+  /** Terminators whose StateRequest this site has answered. */
+  readonly terminators: Set<NodeId>
 }
 
 export function doubtOf(sinceUs: number, stage: Stage, restored: boolean): Doubt {
   const isLogged = restored && stage !== 'uncertain'
-  return { sinceUs, restored, stage, isLogged, isNoted: false, termination: null, reports: new Map() }
+  return {
+    sinceUs,
+    restored,
+    stage,
+    isLogged,
+    isNoted: false,
+    termination: null,
+    reports: new Map(),
+    terminators: new Set(),
+  }
 }
 
 /** The termination protocol as its terminator sees it. */

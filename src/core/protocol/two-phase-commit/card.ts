@@ -54,13 +54,16 @@ export const twoPhaseCommitCard: Card = {
     network: 'asynchronous',
     timeouts: ['voteTimeoutMs', 'lockTimeoutMs'],
     toleratedFailures: () => 0,
-    // Who is in doubt asks, and what waited for those locks gets them.
+    // Who is in doubt asks, and what waited for those locks gets them. Inquiries are up to two timeouts apart.
     recoveryMs: (config) =>
       500 +
-      Number(config['inquiryTimeoutMs']) +
-      Number(config['voteTimeoutMs']) +
-      Number(config['lockTimeoutMs']) +
-      Number(config['ackTimeoutMs']),
+      Math.max(
+        2 * Number(config['inquiryTimeoutMs']),
+        Number(config['inquiryTimeoutMs']) +
+          Number(config['voteTimeoutMs']) +
+          Number(config['lockTimeoutMs']) +
+          Number(config['ackTimeoutMs']),
+      ),
     quorum: 'every participant of the transaction',
     beyond: ['wipe'],
   },

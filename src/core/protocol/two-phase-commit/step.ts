@@ -4,7 +4,13 @@ import type { Input } from '../../model/input.ts'
 import { coordinatorOf, onHello } from '../atomic-commitment/membership.ts'
 import { endReading, onReadingLate } from '../atomic-commitment/readings.ts'
 import { timerOf } from '../atomic-commitment/state.ts'
-import { isReading, nextOrder, redirect, takeOrder, type Verdict } from '../atomic-commitment/transactions.ts'
+import {
+  admitOrders,
+  isReading,
+  redirect,
+  takeOrder,
+  type Verdict,
+} from '../atomic-commitment/transactions.ts'
 import { refuseWaiting } from '../atomic-commitment/votes.ts'
 import { doGranted, onAsked } from '../atomic-commitment/work.ts'
 import {
@@ -33,7 +39,7 @@ export function step(state: TwoPhaseState, input: In): Effect<TwoPhaseMessage>[]
   state.nowUs = input.nowUs
   if (state.role === 'coordinator') {
     coordinate(state, input)
-    for (let order = nextOrder(state); order !== null; order = nextOrder(state)) begin(state, order)
+    admitOrders(state, begin)
   } else {
     participate(state, input)
     doGranted(state)
