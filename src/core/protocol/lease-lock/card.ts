@@ -55,11 +55,16 @@ export const leaseLockCard: Card = {
       return dead.length < workers.length && dead.every((node) => workers.includes(node))
     },
     // The leases of the dead end, one after the other who waited, and workers may turn to the copy of the store. Its
-    // tokens may be far behind: the fence turns them away for as long as that takes.
+    // tokens may be far behind: the fence turns them away for as long as that takes. The turn in progress ends
+    // its work, and two retransmissions wait up to 1.5 poll intervals each.
     recoveryMs: (config) =>
       config['replicatedStore'] === true && config['variant'] === 'fencing'
         ? null
-        : 500 + 2 * Number(config['ttlMs']) + Number(config['failoverMs']),
+        : 500 +
+          2 * Number(config['ttlMs']) +
+          Number(config['failoverMs']) +
+          Number(config['workMs']) +
+          3 * Number(config['pollMs']),
     quorum: 'the lock store and the resource',
     beyond: ['wipe'],
   },

@@ -1,10 +1,13 @@
 /** A worker: takes the lock, reads, works, writes, gives the lock back. */
 import { assert } from '../../base/assert.ts'
+import { dequeue, enqueue, shedExpired } from '../../model/admission-queue.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
 import type { MessageOf, Owner } from './messages.ts'
 import { workerFor } from './membership.ts'
 import { note, send, type LeaseLockNode, type Return, type Turn, type Worker } from './state.ts'
+
+const idsPerIncarnation = 1_000_000_000
 
 export function onRequested(node: LeaseLockNode, client: ClientId, op: number, operation: Operation): void {
   if (node.role !== 'worker') {
@@ -15,7 +18,7 @@ export function onRequested(node: LeaseLockNode, client: ClientId, op: number, o
   if (operation.f === 'read') return look(node, client, op, operation.key)
   if (operation.f !== 'increment')
     return answer(node, client, op, { kind: 'rejected', reason: `workers do not serve ${operation.f}` })
-  node.jobs.push({ client, op, key: operation.key, by: operation.by, sinceUs: node.nowUs })
+  enqueue(node.jobs, { client, seq: op, key: operation.key, by: operation.by, sinceUs: node.nowUs })
   begin(node)
 }
 
@@ -23,9 +26,14 @@ function answer(worker: Worker, client: ClientId, op: number, reply: Reply): voi
   worker.effects.push({ kind: 'reply', client, seq: op, reply })
 }
 
+/** LL-9: unique across restarts, so that a late response cannot match a request of a later incarnation. */
+function nextId(worker: Worker): number {
+  return (worker.life - 1) * idsPerIncarnation + ++worker.number
+}
+
 /** Reading needs no lock: it is one access to the resource. */
 function look(worker: Worker, client: ClientId, op: number, key: string): void {
-  const id = ++worker.number
+  const id = nextId(worker)
   worker.looks.set(id, { client, op, key, sinceUs: worker.nowUs })
   send(worker, worker.layout.resource, { type: 'Get', key, owner: null, token: 0, id })
   poll(worker)
@@ -34,13 +42,13 @@ function look(worker: Worker, client: ClientId, op: number, key: string): void {
 /** The next job, if none is at work. */
 function begin(worker: Worker): void {
   if (worker.turn !== null) return
-  const job = worker.jobs.shift()
+  const job = dequeue(worker.jobs, worker.nowUs, worker.settings.giveUpUs)
   if (job === undefined) return
-  const id = ++worker.number
+  const id = nextId(worker)
   worker.turn = {
     job,
     id,
-    owner: `${worker.self}.${worker.life}.${id}`,
+    owner: `${worker.self}.${worker.life}.${worker.number}`,
     phase: 'acquiring',
     askedUs: worker.nowUs,
     heardUs: worker.nowUs,
@@ -70,8 +78,10 @@ function ask(worker: Worker, turn: Turn): void {
   }
 }
 
+/** Restarts the one retransmission timer, unless a request is overdue: other traffic must not postpone it for ever. */
 function poll(worker: Worker): void {
   const { pollUs } = worker.settings
+  if (worker.nowUs - Math.max(worker.polledUs, oldestRequestUs(worker)) > pollUs * 1.5) return
   worker.effects.push({
     kind: 'setTimer',
     timer: 'poll',
@@ -80,9 +90,23 @@ function poll(worker: Worker): void {
   })
 }
 
+/** When the oldest open exchange with the store or the resource began. The timer has been running since. */
+function oldestRequestUs({ turn, looks, returns, settings }: Worker): number {
+  const [oldestLook] = looks.values()
+  const [oldestReturn] = returns.values()
+  return Math.min(
+    turn?.askedUs ?? Infinity,
+    oldestLook?.sinceUs ?? Infinity,
+    (oldestReturn?.untilUs ?? Infinity) - settings.ttlUs,
+  )
+}
+
 /** No answer, or the lock was taken: asks again, gives up, or turns to the replica of a store that is silent. */
 export function onPoll(worker: Worker): void {
   const { giveUpUs, failoverUs, queues, ttlUs } = worker.settings
+  worker.polledUs = worker.nowUs
+  for (const { client, seq } of shedExpired(worker.jobs, worker.nowUs, giveUpUs))
+    answer(worker, client, seq, { kind: 'rejected', reason: 'no lock in time' })
   for (const [id, { key, sinceUs }] of worker.looks) {
     if (worker.nowUs - sinceUs > giveUpUs) worker.looks.delete(id)
     else send(worker, worker.layout.resource, { type: 'Get', key, owner: null, token: 0, id })
@@ -135,7 +159,7 @@ function sayUntilHeard(worker: Worker, to: NodeId, message: Return): void {
 function end(worker: Worker, reply: Reply): void {
   const { turn } = worker
   assert(turn !== null, `${worker.self} ends a turn that it has not begun.`)
-  answer(worker, turn.job.client, turn.job.op, reply)
+  answer(worker, turn.job.client, turn.job.seq, reply)
   worker.turn = null
   worker.effects.push({ kind: 'cancelTimer', timer: 'work' })
   begin(worker)

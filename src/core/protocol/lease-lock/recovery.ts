@@ -33,6 +33,7 @@ export function create({ self, nodes, config, mutant }: NodeContext, disk: DiskI
     role: 'worker',
     life: Number(row(disk, 'lives', 'life') ?? 0),
     number: 0,
+    polledUs: 0,
     store: layout.store,
     jobs: [],
     turn: null,

@@ -1,3 +1,4 @@
+import type { QueuedRequest } from '../../model/admission-queue.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Config } from '../contract.ts'
@@ -66,12 +67,9 @@ export interface Resource extends Common {
 export type Phase = 'acquiring' | 'reading' | 'working' | 'writing'
 
 /** One increment on its way. */
-export interface Job {
-  readonly client: ClientId
-  readonly op: number
+export interface Job extends QueuedRequest {
   readonly key: string
   readonly by: number
-  readonly sinceUs: number
 }
 
 /** The job at work. */
@@ -96,6 +94,8 @@ export interface Worker extends Common {
   readonly role: 'worker'
   life: number
   number: number
+  /** When the poll timer last fired. */
+  polledUs: number
   /** The store that it asks. */
   store: NodeId
   readonly jobs: Job[]
