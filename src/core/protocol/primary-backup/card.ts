@@ -61,7 +61,10 @@ export const primaryBackupCard: Card = {
     ],
     repairs: true,
     // Two missed checks make a dead server, its successor collects what others have, and brings them up to date.
-    recoveryMs: (config) => 500 + 4 * Number(config['checkMs']) + 2 * Number(config['retryMs']),
+    // A server that cannot receive takes two more checks to notice it. Retransmissions go out with the next heartbeat.
+    recoveryMs: (config) =>
+      500 + 4 * Number(config['checkMs']) + 2 * (Number(config['retryMs']) + Number(config['heartbeatMs'])),
+    toleratesOneWayPartition: () => true,
     quorum: 'the primary and the backups of its view that the mode asks for',
     // The view service is one node: without its disk views would begin anew.
     beyond: ['wipe'],

@@ -17,6 +17,9 @@ import {
 
 /** The view service's word. The same view again matters only to a primary that has just started. */
 export function onView(node: Server, view: View | null): void {
+  const wasUnanswered = isUnanswered(node)
+  node.volatile.unansweredPings = 0
+  if (wasUnanswered) ping(node)
   const own = node.durable.view
   if (view === null || (own !== null && view.number < own.number)) return
   if (view.number !== own?.number) return enterView(node, view)
@@ -151,7 +154,12 @@ export function ping(node: Server): void {
     position,
     wantsPromotion,
     ...(node.repair === null ? {} : { damagedIn: durable.view?.number ?? 0 }),
+    ...(isUnanswered(node) ? { isUnanswered: true } : {}),
   })
+}
+
+function isUnanswered({ volatile, settings }: Server): boolean {
+  return volatile.unansweredPings * settings.pingUs > 2 * settings.checkUs
 }
 
 /** An operator wants this node to be the primary: the view service decides (PB-10). */

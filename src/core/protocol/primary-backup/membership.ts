@@ -13,6 +13,8 @@ export function isViewService({ self, nodes }: Pick<PrimaryBackupState, 'self' |
 
 /** A server says that it lives, and in which view it has the data. */
 export function onPing(service: ViewService, from: NodeId, ping: MessageOf<'Ping'>): void {
+  // PB-1: a server that cannot receive blocks its view, so it counts as alive only once it hears an answer.
+  if (ping.isUnanswered === true) return send(service, from, { type: 'View', view: service.view })
   const { position, wantsPromotion, damagedIn = null } = ping
   // An older ping may arrive late; only a server without any state says 0 (PB-2).
   const view = ping.view === 0 ? 0 : Math.max(ping.view, service.sightings.get(from)?.view ?? 0)

@@ -55,6 +55,8 @@ export type PrimaryBackupMessage =
       readonly wantsPromotion: boolean
       /** Its disk has lost some of that: the view in which it waits for a copy. */
       readonly damagedIn?: number
+      /** Its pings have gone unanswered for two check intervals: it may be able to send but not to receive. */
+      readonly isUnanswered?: true
     }
   /** The view service's word; null: there is no view yet. */
   | { readonly type: 'View'; readonly view: View | null }

@@ -2,7 +2,7 @@ import type { ClientId } from '../../model/identity.ts'
 import type { Operation } from '../../model/operation.ts'
 import { execute } from '../../model/store.ts'
 import { awaitBackups, sendRecords } from './normal.ts'
-import type { Server } from './state.ts'
+import { roundsPerLife, type Server } from './state.ts'
 
 /**
  * A read is evaluated when it arrives and answered when the backups have confirmed, in a round that began afterwards,
@@ -11,10 +11,20 @@ import type { Server } from './state.ts'
  */
 export function onRead(node: Server, client: ClientId, seq: number, operation: Operation): void {
   const reply = execute(node.durable.store, operation)
-  const round = ++node.volatile.round
+  const round = nextRound(node)
   if (node.rules.readQuorum(node.settings, node.volatile.progress.size) > 0) {
     for (const [backup, progress] of node.volatile.progress)
       if (progress.stage === 'stream') sendRecords(node, backup, progress)
   }
   awaitBackups(node, { client, seq, reply, round })
+}
+
+/** PB-15: a server that has used up its range of rounds reserves the next one on disk first. */
+function nextRound({ durable, volatile, effects }: Server): number {
+  if (++volatile.round % roundsPerLife === 0)
+    effects.push({
+      kind: 'persist',
+      writes: [{ kind: 'put', table: 'node', key: 'life', value: ++durable.life }],
+    })
+  return volatile.round
 }

@@ -16,6 +16,7 @@ import {
   lengthOf,
   note,
   positionOf,
+  roundsPerLife,
   send,
   setTimer,
   settingsOf,
@@ -31,8 +32,8 @@ import {
 
 /** Discarded records that are told one by one. */
 const shownMax = 20
-/** Rounds of different lives of a server never meet. */
-const roundsPerLife = 2 ** 20
+/** During a state transfer the primary keeps this many times `recordsKept`. */
+const transferRetentionFactor = 10
 
 /** PB-16: of a record the ledger keeps the epoch, of a checkpoint which records made it; all else is its own identifier. */
 export function identifierOf(table: string, key: Key, value: Json): Json {
@@ -76,6 +77,7 @@ export function create(
     volatile: {
       standing: 'idle',
       wishUntilUs: 0,
+      unansweredPings: 0,
       progress: new Map(),
       collected: new Set(),
       commit: 0,
@@ -344,7 +346,12 @@ export function checkpointIfDue(node: Server): void {
   const length = lengthOf(log)
   if (length - durable.checkpoint < settings.recordsKept) return
   durable.checkpoint = length
-  const cut = Math.max(log.base, length - settings.recordsKept)
+  // Compacting past a transfer in flight would make that backup need another one, and so on.
+  const isTransferring = [...node.volatile.progress.values()].some(({ stage }) => stage === 'transfer')
+  const cut = Math.max(
+    log.base,
+    length - settings.recordsKept * (isTransferring ? transferRetentionFactor : 1),
+  )
   log.records = log.records.slice(cut - log.base)
   log.base = cut
   node.effects.push({

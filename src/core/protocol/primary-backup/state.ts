@@ -23,6 +23,9 @@ import type { Rules } from './mutants.ts'
  */
 export const tables: TableSpec = { records: 'index', node: 'name' }
 
+/** Each value of `life` has its own range of rounds, so that rounds are not reused after a restart (PB-15). */
+export const roundsPerLife = 2 ** 20
+
 export const modes = ['asynchronous', 'semi-synchronous', 'synchronous'] as const
 
 export type Mode = (typeof modes)[number]
@@ -117,7 +120,7 @@ export interface DurableState {
   view: View | null
   initialised: number
   isEstablished: boolean
-  readonly life: number
+  life: number
   readonly log: Log
   store: Store
   sessions: Sessions
@@ -166,6 +169,8 @@ export interface Server extends Common {
     standing: Standing
     /** An operator asked this node to become primary; the view service is told until then. */
     wishUntilUs: number
+    /** Periodic pings since the view service was last heard. */
+    unansweredPings: number
     progress: Map<NodeId, Progress>
     /** Members of the view before that have left it for ours. */
     collected: Set<NodeId>

@@ -78,6 +78,7 @@ function serve(node: Server, input: In): void {
 function onFired(node: Server, timer: string): void {
   if (timer === 'ping') {
     setTimer(node, 'ping', node.settings.pingUs)
+    node.volatile.unansweredPings++
     return ping(node)
   }
   if (timer === 'fetch') return fetchState(node)
