@@ -14,7 +14,7 @@ interface Carrier {
   readonly news: readonly News[]
 }
 
-/** What detectors say to each other. `sentUs` is the sender's own clock, which means nothing to anybody else. */
+/** What detectors say to each other. `sentUs` is the sender's wall clock, which means nothing to anybody else. */
 export type DetectorMessage =
   | { readonly type: 'Heartbeat'; readonly sentUs: number }
   | (Carrier & { readonly type: 'Ping'; readonly probe: number })

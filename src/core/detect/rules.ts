@@ -7,7 +7,7 @@ import { phiOf, type PhiTail } from './phi.ts'
 export interface DetectorRules {
   /** Heartbeat: silence that makes suspect. */
   timeoutMs(settings: DetectorSettings): number
-  /** When a heartbeat counts as heard. */
+  /** When a heartbeat counts as heard. Both times are on the receiver's monotonic clock, `sentUs` if wall clocks agree. */
   heardUs(arrivedUs: number, sentUs: number): number
   /** Whether a peer of whom nothing was ever heard can be suspected. */
   readonly watchesUnheard: boolean

@@ -4,6 +4,7 @@
  */
 import { unreachable } from '../base/unreachable.ts'
 import type { NodeId } from '../model/identity.ts'
+import { wallTime } from '../model/input.ts'
 import type { DetectorContext, DetectorEffect, DetectorInput } from './detector.ts'
 import type { DetectorNote, PhiBasis } from './note.ts'
 import type { Opinion } from './opinion.ts'
@@ -71,18 +72,20 @@ export function createListener(context: DetectorContext): Listener {
 export function stepListener(state: Listener, input: DetectorInput): DetectorEffect[] {
   const out: DetectorEffect[] = []
   state.nowUs = input.nowUs
+  const wallUs = wallTime(input)
   switch (input.kind) {
     case 'started':
       state.startedUs = input.nowUs
       for (const watch of state.watches.values()) listenFrom(state, watch, input.nowUs)
-      beatAll(state, out)
+      beatAll(state, wallUs, out)
       setCheck(state, out)
       return out
     case 'received':
-      if (input.message.type === 'Heartbeat') onHeartbeat(state, input.from, input.message.sentUs, out)
+      if (input.message.type === 'Heartbeat')
+        onHeartbeat(state, input.from, wallUs - input.message.sentUs, out)
       return out
     case 'fired':
-      if (input.timer === 'beat') beatAll(state, out)
+      if (input.timer === 'beat') beatAll(state, wallUs, out)
       if (input.timer === 'check') onCheck(state, out)
       return out
     default:
@@ -99,16 +102,17 @@ export function opinionsOfListener(state: Listener): Opinion[] {
   }))
 }
 
-function beatAll(state: Listener, out: DetectorEffect[]): void {
+function beatAll(state: Listener, wallUs: number, out: DetectorEffect[]): void {
   const { settings, peers } = state.context
   for (const to of peers)
-    out.push({ kind: 'send', to, message: { type: 'Heartbeat', sentUs: state.nowUs }, early: true })
+    out.push({ kind: 'send', to, message: { type: 'Heartbeat', sentUs: wallUs }, early: true })
   state.sent += peers.length
   const intervalUs = Math.round(settings.intervalMs * 1000)
   out.push({ kind: 'setTimer', timer: 'beat', fromUs: intervalUs, toUs: intervalUs })
 }
 
-function onHeartbeat(state: Listener, from: NodeId, sentUs: number, out: DetectorEffect[]): void {
+/** `ageUs`: the receiver's wall clock minus the sender's timestamp, so transit time plus clock skew. */
+function onHeartbeat(state: Listener, from: NodeId, ageUs: number, out: DetectorEffect[]): void {
   const watch = state.watches.get(from)
   if (watch === undefined) return
   state.received++
@@ -121,7 +125,7 @@ function onHeartbeat(state: Listener, from: NodeId, sentUs: number, out: Detecto
     watch.mistakes++
     note(out, { kind: 'detector-trusted', peer: from, was: 'suspect', incarnation: null, by: from })
   }
-  listenFrom(state, watch, rules.heardUs(state.nowUs, sentUs))
+  listenFrom(state, watch, rules.heardUs(state.nowUs, state.nowUs - ageUs))
   if (wasSuspect) setCheck(state, out)
 }
 

@@ -46,6 +46,9 @@ export interface Swim {
   out: DetectorEffect[]
 }
 
+/** Each start has its own range of probe numbers, so that a late Ack cannot match a probe made after a restart. */
+const probesPerIncarnation = 1_000_000_000
+
 export function createSwim(context: DetectorContext): Swim {
   return {
     kind: 'swim',
@@ -59,7 +62,7 @@ export function createSwim(context: DetectorContext): Swim {
     round: [],
     deadRound: [],
     probe: null,
-    probeCount: 0,
+    probeCount: context.incarnation * probesPerIncarnation,
     relays: new Map(),
     nowUs: 0,
     startedUs: 0,

@@ -40,6 +40,19 @@ describe('SWIM', () => {
     ])
   })
 
+  it('MEM-8: an Ack for a probe of an earlier incarnation does not answer a new probe', () => {
+    const group = cluster(2, config)
+    probe(group, 'n1', 'n2')
+    group.deliver({ type: 'Ping' })
+    const [stale] = group.drop({ type: 'Ack' })
+    for (const node of ['n1', 'n2']) group.crash(node)
+    group.restart('n1')
+    probe(group, 'n1', 'n2')
+    group.inject('n2', 'n1', stale!.message)
+    group.advance(110 * ms)
+    expect(opinion(group, 'n1', 'n2')).toBe('suspect')
+  })
+
   it('SW-002: old news is ignored, and the mutant that believes it is caught by F4', () => {
     const hear = (mutant: string | null): Cluster => {
       const group = cluster(3, config, mutant)
