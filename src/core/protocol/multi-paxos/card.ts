@@ -44,9 +44,10 @@ export const multiPaxosCard: Card = {
     network: 'asynchronous',
     timeouts: ['suspectMs'],
     toleratedFailures: (nodes) => Math.ceil(nodes / 2) - 1,
-    // Late messages, then a suspicion and a few duels of proposers.
-    recoveryMs: (config) => 600 + 6 * Number(config['suspectMs']),
-    toleratesOneWayPartition: () => true,
+    // Late messages, then a suspicion and a few duels of proposers; or the longest back-off, nine timeouts.
+    recoveryMs: (config) => Math.max(600 + 6 * Number(config['suspectMs']), 10 * Number(config['suspectMs'])),
+    // Without back-off there is no pre-vote (MPAXOS-19).
+    toleratesOneWayPartition: (config) => config['backOff'] === true,
     quorum: 'majority of n',
     repairs: true,
     beyond: ['wipe'],

@@ -4,7 +4,7 @@ import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
 import { majorityOf, rolesOf } from './membership.ts'
 import type { PaxosMessage } from './messages.ts'
-import { tables } from './state.ts'
+import { doublingsMax, tables } from './state.ts'
 import { explain, words } from './words.ts'
 
 const configFields: readonly ConfigField[] = [
@@ -50,11 +50,7 @@ export const paxosCard: Card = {
         without(needed, dead).length > 0
       )
     },
-    // Without back-off two proposers may duel for ever (PAXOS-10).
-    recoveryMs: (config) =>
-      config['backOff'] === 'none'
-        ? null
-        : 600 + 5 * Number(config['retryMs']) + 2 * Number(config['catchUpMs']),
+    recoveryMs,
     toleratesOneWayPartition: () => true,
     quorum: 'majority of the acceptors',
     beyond: ['wipe'],
@@ -70,6 +66,16 @@ export const paxosCard: Card = {
   log: { holds: 'entries', tables: ['acceptor'], isKeptWhileOpen: true },
   configProblem,
   explain,
+}
+
+function recoveryMs(config: Config): number | null {
+  // Without back-off two proposers may duel for ever (PAXOS-10).
+  if (config['backOff'] === 'none') return null
+  const retryMs = Number(config['retryMs'])
+  const lostMessagesMs = 600 + 5 * retryMs + 2 * Number(config['catchUpMs'])
+  // The longest back-off, a retry of each phase, and one for each learner that a proposer asks in turn.
+  const backOffMs = Number(config['backOffMs']) * 2 ** doublingsMax
+  return Math.max(lostMessagesMs, backOffMs + 1.5 * retryMs * (2 + Number(config['learners'])))
 }
 
 /** Roles are counts of nodes; 0 stands for all of them (PAXOS-1). */

@@ -4,6 +4,7 @@ import { compareBallots, type Ballot, type MessageOf } from './messages.ts'
 import { onAccept, onPrepare } from './normal.ts'
 import {
   ballotNumber,
+  doublingsMax,
   keyOfTimer,
   note,
   persist,
@@ -13,9 +14,6 @@ import {
   type Decree,
   type PaxosNode,
 } from './state.ts'
-
-/** At most this many doublings of the back-off. */
-const doublingsMax = 6
 
 export function becomeProposer(
   node: PaxosNode,

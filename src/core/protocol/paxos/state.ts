@@ -11,6 +11,9 @@ import type { Rules } from './mutants.ts'
 /** `acceptor`: {promised, vote} of each decree; `proposer`: {maxRound} of each; `learned`: {key, value} in order of learning. */
 export const tables: TableSpec = { acceptor: 'name', proposer: 'name', learned: 'index' }
 
+/** At most this many doublings of the back-off. */
+export const doublingsMax = 6
+
 /** The configuration as the protocol uses it. Times in whole microseconds. */
 export interface Settings {
   readonly isDistinguished: boolean
