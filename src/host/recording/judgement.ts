@@ -2,6 +2,7 @@ import { judge, type JudgeOptions } from '../../core/check/judge.ts'
 import { withLostWrite } from '../../core/check/lost-write-verdict.ts'
 import { TraceWatch } from '../../core/check/trace-watch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { enforcedLiveness } from '../../core/experiment/liveness.ts'
 import { checkSetup } from '../../core/experiment/run-setup.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { createMeter, type Meter } from '../../core/measure/meter.ts'
@@ -19,14 +20,13 @@ export interface Judgement {
 export function judgeRun(experiment: Experiment, events: Trace, options: JudgeOptions = {}): Judgement {
   const meter = createMeter(runMeterOptions(experiment))
   for (const event of events) meter.see(event)
-  return judgementOf(judge(checkSetup(experiment), events, options), meter)
+  return judgementOf(experiment, judge(checkSetup(experiment), events, options), meter)
 }
 
-function judgementOf(verdicts: readonly Verdict[], meter: Meter): Judgement {
-  return {
-    verdicts: verdicts.map((verdict) => withLostWrite(verdict, () => meter.lostWrites())),
-    measures: meter.snapshot(),
-  }
+function judgementOf(experiment: Experiment, safety: readonly Verdict[], meter: Meter): Judgement {
+  const measures = meter.snapshot()
+  const verdicts = safety.map((verdict) => withLostWrite(verdict, () => meter.lostWrites()))
+  return { verdicts: [...verdicts, ...enforcedLiveness(experiment, measures)], measures }
 }
 
 /** The same for a trace that grows, or is too long to be held: each event is seen once. */
@@ -80,6 +80,10 @@ export class RunningJudge {
   }
 
   judgement(options: JudgeOptions = {}): Judgement {
-    return judgementOf(judge(checkSetup(this.#experiment), this.#watch, options), this.#meter)
+    return judgementOf(
+      this.#experiment,
+      judge(checkSetup(this.#experiment), this.#watch, options),
+      this.#meter,
+    )
   }
 }
