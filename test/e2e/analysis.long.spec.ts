@@ -125,7 +125,7 @@ test('A check that takes too long is cancelled and says so.', async ({ app: page
   await analysis.show()
   await analysis.drop('hard.jsonl', hardHistory())
   const cancel = page.getByTestId('history-work').getByRole('button', { name: t('analysis.cancel') })
-  await expect(page.getByTestId('history-work')).toContainText(t('checks.linearizable'))
+  await expect(page.getByTestId('history-work')).toContainText('Linearizability')
   await cancel.click()
   await expect(analysis.answer).toHaveAttribute('data-answer', 'unknown')
 })

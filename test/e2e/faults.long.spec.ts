@@ -22,7 +22,7 @@ test('A line drawn through the topology parts the cluster; each side is named, a
   await bench.side('faults.title')
   await expect(app.getByRole('button', { name: `Partition ${sides}` })).toContainText(/\d+ messages cut/)
   await bench.finish()
-  await expect(bench.verdict).toHaveText(t('checks.linearizable'))
+  await expect(bench.verdict).toHaveText('Linearizability held')
 })
 
 test('What was done by hand is in the schedule of the saved experiment', async ({ app }) => {
@@ -72,12 +72,10 @@ test('A planted bug is convicted, and the evidence opens with the sentence, the 
   await bench.runPreset('lost-write')
   await expect(bench.verdict).toHaveAttribute('data-answer', 'illegal')
   await bench.untilKept()
-  await expect(bench.verdict).toHaveText(t('verdict.broken'))
+  await expect(bench.verdict).toHaveText(/ violated$/)
   await bench.verdict.click()
   const shown = bench.evidence.locator('.shown.illegal')
-  await bench.evidence
-    .getByRole('button', { name: new RegExp(`${t('checks.durable-before-send')}$`) })
-    .click()
+  await bench.evidence.getByRole('button', { name: /Write-ahead rule( violated)?$/ }).click()
   await expect(shown).toContainText(/\bn[123]\b.* was safe on its disk/)
   await bench.evidence.getByText(/^All \d+ checks$/).click()
   const rule = bench.evidence.getByRole('button', { name: /violated.*R\d+/ })
@@ -98,7 +96,7 @@ test('A schedule is labelled before it runs, and the run is held against the lab
   await bench.button('bench.run').click()
   await bench.untilKept()
   await bench.side('faults.title')
-  await expect(label).toContainText('Kept: no promise broke')
+  await expect(label).toContainText('Kept: no guarantee was violated')
   await expect(app.locator('.schedule')).toContainText('0.4 s of node time lost')
   await app.getByRole('radio', { name: 'Network', exact: true }).click()
   await app.getByRole('radio', { name: 'Corrupt' }).click()

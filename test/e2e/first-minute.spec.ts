@@ -13,7 +13,7 @@ test('One press starts a cluster whose leader dies; another takes over, and the 
   await expect(app.getByTestId('story-head')).toContainText(/n\d died, n\d took over, and nothing was lost\./)
   await bench.side('faults.title')
   await expect(app.getByRole('button', { name: /Crash n\d/ })).toContainText(/down for \d/)
-  await expect(bench.verdict).toHaveText(t('checks.linearizable'))
+  await expect(bench.verdict).toHaveText('Linearizability held')
   await bench.verdict.click()
   const moments = app.getByRole('list', { name: t('story.moments') }).getByRole('button')
   await expect(moments.first()).toContainText(/n\d, the leader, crashes\./)

@@ -37,7 +37,7 @@ test('Virtual time stops, goes on one event at a time, and runs again to the end
   await bench.button('bench.resume').click()
   await bench.untilKept()
   expect(await bench.seconds()).toBeGreaterThanOrEqual(20)
-  await expect(bench.verdict).toHaveText(t('checks.linearizable'))
+  await expect(bench.verdict).toHaveText('Linearizability held')
 })
 
 test('While time stands still a message is taken in the hand, held and let go', async ({ app }) => {

@@ -237,11 +237,13 @@ describe('The title row', () => {
     const session = useSession()
     session.see(frame({ verdicts: [verdict('linearizable', 'ok')] }))
     const page = mounted(RunTitle)
-    expect(page.find('[data-testid=verdict]').text()).toBe('linearizable so far')
+    expect(page.find('[data-testid=verdict]').text()).toBe('Linearizability holds so far')
     session.see(frame({ state: state({ phase: 'done' }), verdicts: [verdict('linearizable', 'illegal')] }))
     await flushPromises()
-    expect(page.find('[data-testid=verdict]').text()).toBe('a promise was broken')
-    expect(page.find('[data-testid=verdict]').attributes('title')).toContain('linearizable: violated')
+    expect(page.find('[data-testid=verdict]').text()).toBe('Linearizability violated')
+    expect(page.find('[data-testid=verdict]').attributes('title')).toContain(
+      'Linearizability violated: no order',
+    )
   })
 })
 

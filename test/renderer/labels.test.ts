@@ -72,7 +72,7 @@ describe('A label', () => {
     await flushPromises()
     expect(page.find('[data-label=unsafe]').text()).toBe('不安全的设置')
     expect(page.find('[data-label=unsafe]').attributes('title')).toBe('规则')
-    expect(page.find('.answer').text()).toBe('未承诺')
+    expect(page.find('.answer').text()).toBe('被违反（配置允许）')
   })
 })
 
@@ -83,10 +83,10 @@ describe('A violated check that nobody promised', () => {
     useSession().see(frame({ state: state({ phase: 'done' }), verdicts: [bad] }))
     const chip = mounted(RunTitle).find('[data-testid=verdict]')
     expect(chip.attributes('data-answer')).toBe('unpromised')
-    expect(chip.text()).toBe('linearizable: not promised')
+    expect(chip.text()).toBe('Linearizability violated (allowed)')
     useSelection().storyIsOpen = true
     const page = mounted(StorySide)
-    expect(page.find('[data-testid=not-promised]').text()).toBe('Not promised by Raft with these settings.')
+    expect(page.find('h3.answer').text()).toContain('(allowed by this configuration)')
   })
 
   test('stands behind one that was promised', () => {
