@@ -101,6 +101,7 @@ export const measuresGuard = record({
       untilUs: v.nullable(amount),
       effect: v.nullable(effect),
       inert: v.nullable(flag()),
+      refusals: v.exactOptional(v.array(record({ node: text(40), reason: text(100) }))),
     }),
   ),
   consistency: consistencyGuard,

@@ -2,10 +2,12 @@ import { isLinkConditionKind } from '../model/link-condition.ts'
 import type { EventOf } from '../trace/event.ts'
 import { isInert } from '../trace/fault-effect.ts'
 import { injectionOf } from '../trace/injection.ts'
+import { CommandLog } from './command-log.ts'
 import type { Downtime, FaultBand, FaultReport, Recovery } from './measures.ts'
 
 /** The faults of a run in order of injection. */
 export class FaultLog {
+  readonly commands = new CommandLog()
   readonly #faults: FaultReport[] = []
   readonly #placeOf = new Map<string, number>()
   readonly #linkConditions = new Set<string>()
@@ -24,6 +26,7 @@ export class FaultLog {
     const { fault, faultKind, timeUs } = event
     if (isLinkConditionKind(faultKind) && this.#linkConditions.size < this.#linkConditionCount)
       this.#linkConditions.add(fault)
+    this.commands.injected(event)
     this.#placeOf.set(fault, this.#faults.length)
     this.#faults.push({
       fault,
@@ -36,7 +39,9 @@ export class FaultLog {
     })
   }
 
-  healed({ fault, effect, timeUs }: EventOf<'healed'>): void {
+  healed(event: EventOf<'healed'>): void {
+    const { fault, effect, timeUs } = event
+    this.commands.healed(event)
     const place = this.#placeOf.get(fault)
     const begun = place === undefined ? undefined : this.#faults[place]
     if (begun === undefined) return
@@ -44,7 +49,12 @@ export class FaultLog {
   }
 
   reports(): FaultReport[] {
-    return [...this.#faults]
+    const refused = this.commands.refusals()
+    return this.#faults.map((report) => {
+      const refusals = refused.get(report.fault)
+      if (refusals === undefined) return report
+      return { ...report, refusals, inert: refusals.length === report.targets.length || report.inert }
+    })
   }
 
   bands(nowUs: number): FaultBand[] {

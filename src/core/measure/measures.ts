@@ -4,6 +4,7 @@ import type { FaultEffect } from '../trace/fault-effect.ts'
 import type { Injection } from '../trace/injection.ts'
 import type { NotMeasurable } from './availability/service-log.ts'
 import type { Consistency, ConsistencySeries } from './consistency/consistency.ts'
+import type { CommandRefusal } from './command-log.ts'
 import type { DamageCount } from './damage-count.ts'
 import { createMeter, type MeterOptions } from './meter.ts'
 
@@ -95,6 +96,8 @@ export type FaultReport = Injection & {
   readonly effect: FaultEffect | null
   /** It changed nothing, so it proved nothing. Null while it lasts. */
   readonly inert: boolean | null
+  /** Operator commands that were not carried out; the fault is inert if none was. Absent: none. */
+  readonly refusals?: readonly CommandRefusal[]
 }
 
 /** For charts: one number a window from time 0, null where there is nothing to show. */

@@ -1,7 +1,7 @@
 import type { Fault } from '../model/fault.ts'
 import { isClient } from '../model/identity.ts'
 import { linkConditions } from '../model/link-condition.ts'
-import { isRoleNote } from '../model/note.ts'
+import { isRefusalNote, isRoleNote } from '../model/note.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { isAnswer } from './availability/answer.ts'
 import { availabilityFigures, availabilitySeries } from './availability/availability.ts'
@@ -127,6 +127,8 @@ class RunMeter implements Meter {
       case 'intervened':
         if (event.deed.kind !== 'ask') this.#service.faultInjected(event.timeUs)
         return
+      case 'administered':
+        return this.#faults.commands.administered(event)
       case 'healed':
         return this.#faults.healed(event)
       case 'sent':
@@ -217,6 +219,7 @@ class RunMeter implements Meter {
   }
 
   #onNoted({ node, note, timeUs }: EventOf<'noted'>): void {
+    if (isRefusalNote(note)) this.#faults.commands.refused(note)
     if (note.kind === 'whole') this.#damage.whole(node)
     if (!isRoleNote(note) || !note.leads) return
     const last = this.#leaders.at(-1)

@@ -1,4 +1,5 @@
 import type { Note } from './effect.ts'
+import type { NodeId } from './identity.ts'
 
 /** The one fact that every protocol tells in the same shape: a node took a role. Light recordings keep it. */
 export interface RoleNote extends Note {
@@ -29,6 +30,23 @@ export interface BlockedNote extends Note {
 
 export function isBlockedNote(note: Note): note is BlockedNote {
   return note.kind === 'blocked' || note.kind === 'unblocked'
+}
+
+/** A node refused an operator command about `node`. Light recordings keep it. */
+export interface RefusalNote extends Note {
+  readonly kind: 'changeRefused' | 'refused'
+  readonly node: NodeId
+  readonly reason: string
+}
+
+export function isRefusalNote(note: Note): note is RefusalNote {
+  return (
+    (note.kind === 'changeRefused' || note.kind === 'refused') &&
+    'node' in note &&
+    typeof note.node === 'string' &&
+    'reason' in note &&
+    typeof note.reason === 'string'
+  )
 }
 
 /** The plain fields of every kind of note that a system writes: whoever asks a trace for notes is held against them. */

@@ -2,6 +2,7 @@ import { mistakeIn } from '../model/deed.ts'
 import { targetText } from '../fault/target-text.ts'
 import { unreachedFaults } from '../fault/unreached-faults.ts'
 import { struckText } from '../trace/injection.ts'
+import { refusalSentences } from '../words/refusal-text.ts'
 import { speak, wordOf } from '../words/speak.ts'
 import { targetWords } from '../words/target-words.ts'
 import { operationText } from '../model/operation-text.ts'
@@ -123,7 +124,9 @@ export function faultsTable(
       targetWords(struckText(fault.kind, fault), language),
       secondsText(fault.fromUs),
       fault.untilUs === null ? '–' : secondsText(fault.untilUs),
-      effect,
+      refusalSentences(fault)
+        .map((one) => speak(one, language))
+        .join('; ') || effect,
       recovery === undefined || recovery === null ? '–' : recovery.toFixed(0),
     ]
   })

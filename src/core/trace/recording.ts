@@ -1,7 +1,7 @@
-import { isBlockedNote, isRepairNote, isRoleNote } from '../model/note.ts'
+import { isBlockedNote, isRefusalNote, isRepairNote, isRoleNote } from '../model/note.ts'
 import type { Happening } from './event.ts'
 
-/** `full`: every message, timer and write. `light`: history, roles, who is blocked or repairs, faults and lives only. */
+/** `full`: every message, timer and write. `light`: history, roles, who is blocked or repairs, refused commands, faults and lives only. */
 export type Recording = 'full' | 'light'
 
 /** Whether a recording of that fullness keeps a happening. Every driver asks this, so that their traces agree. */
@@ -21,7 +21,12 @@ function isLight(happening: Happening): boolean {
     case 'synced':
       return false
     case 'noted':
-      return isRoleNote(happening.note) || isBlockedNote(happening.note) || isRepairNote(happening.note)
+      return (
+        isRoleNote(happening.note) ||
+        isBlockedNote(happening.note) ||
+        isRepairNote(happening.note) ||
+        isRefusalNote(happening.note)
+      )
     default:
       return true
   }

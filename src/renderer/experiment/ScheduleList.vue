@@ -4,6 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { budgetOf } from '../../core/experiment/all-faults.ts'
 import { budgets, type Budget } from '../../core/model/budget.ts'
 import { effectSentences, struckAlike } from '../../core/words/narration.ts'
+import { refusalSentences } from '../../core/words/refusal-text.ts'
 import { targetText } from '../../core/fault/target-text.ts'
 import { isAfterEnd, unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import { sentence } from '../../core/model/sentence.ts'
@@ -27,7 +28,7 @@ const draft = useDraft()
 const session = useSession()
 const goTo = usePlayhead()
 
-const bands = computed(() => faultBands(bench.faultEvents))
+const bands = computed(() => faultBands(bench.faultEvents, bench.measures?.faults))
 const over = computed(() => bands.value.filter((band) => band.toUs !== null).reverse())
 /** What each fault that is over did, in words. */
 const effects = computed(() => {
@@ -38,6 +39,8 @@ const effects = computed(() => {
     else if (event.kind === 'healed')
       known.set(event.fault, sayAll(effectSentences(event.effect, nodes.get(event.fault))))
   }
+  for (const report of bench.measures?.faults ?? [])
+    if (report.refusals !== undefined) known.set(report.fault, sayAll(refusalSentences(report)))
   return known
 })
 /** What the next run will do; what the run that goes on will do yet. */

@@ -1,4 +1,5 @@
 import { kindNamed } from '../../core/fault/kinds/index.ts'
+import type { FaultReport } from '../../core/measure/measures.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { targetText } from '../../core/fault/target-text.ts'
 import { isInert } from '../../core/trace/fault-effect.ts'
@@ -19,8 +20,8 @@ export interface FaultBand {
   readonly isInert: boolean | null
 }
 
-/** The faults that began, in order of their beginning. */
-export function faultBands(story: readonly TraceEvent[]): FaultBand[] {
+/** The faults that began, in order of their beginning. Only `reports` tell whether an operator command was refused. */
+export function faultBands(story: readonly TraceEvent[], reports: readonly FaultReport[] = []): FaultBand[] {
   const bands = new Map<string, FaultBand>()
   for (const event of story) {
     if (event.kind === 'injected') {
@@ -46,7 +47,8 @@ export function faultBands(story: readonly TraceEvent[]): FaultBand[] {
         })
     }
   }
-  return [...bands.values()]
+  const inert = new Set(reports.flatMap((report) => (report.inert === true ? [report.fault] : [])))
+  return [...bands.values()].map((band) => (inert.has(band.id) ? { ...band, isInert: true } : band))
 }
 
 /** Faults of one kind that begin and end together are one band: a schedule cuts or slows link by link. */

@@ -61,7 +61,7 @@ export function happenings(
 
 /** Its faults on the time axis: those that began, and while it goes on those that are still to come. */
 export function bandsOf(run: TimedRun): readonly FaultBand[] {
-  const begun = faultBands(run.faultEvents)
+  const begun = faultBands(run.faultEvents, run.measures?.faults)
   if (run.mode === 'replay' || run.phase === 'done') return begun
   const planned = run.experiment.faults.filter((fault) => !isDistance(fault))
   return [...begun, ...plannedBands(planned, run.ranUs, run.endUs)]

@@ -226,7 +226,7 @@ export function onTransferCommand(node: RaftNode, to: NodeId): void {
     if (node.leader === null) return refuse(node, 'notLeader', to)
     return sendEarly(node, node.leader, { type: 'TransferRequest', term: node.term, to })
   }
-  if (leadership.transferTo === to) return
+  if ((leadership.transferTo ?? node.self) === to) return refuse(node, 'noChange', to)
   if (leadership.transferTo !== null) abortTransfer(node)
   if (to === node.self) return
   if (!isVoter(configurationOf(node), to)) return refuse(node, 'notVoter', to)

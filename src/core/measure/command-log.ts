@@ -1,0 +1,75 @@
+import type { NodeId } from '../model/identity.ts'
+import type { AdminCommand } from '../model/input.ts'
+import type { RefusalNote } from '../model/note.ts'
+import type { EventOf } from '../trace/event.ts'
+
+/** An operator command about `node` that was not carried out. `fault.refusal.<reason>` is the reason in words. */
+export interface CommandRefusal {
+  readonly node: NodeId
+  readonly reason: string
+}
+
+interface Command {
+  readonly fault: string
+  readonly kind: AdminCommand['kind']
+  readonly node: NodeId
+  isDelivered: boolean
+  refusal: string | null
+}
+
+const commandOfFault = new Map<string, AdminCommand['kind']>([
+  ['transfer-leadership', 'transferLeadership'],
+  ['add-member', 'addMember'],
+  ['add-learner', 'addLearner'],
+  ['remove-member', 'removeMember'],
+  ['promote', 'promote'],
+])
+
+/**
+ * Matches the nodes' refusals with the faults that issued the commands. A refusal answers the latest command about its
+ * node: the one delivered last or, in a light recording, which omits deliveries, the one issued last.
+ */
+export class CommandLog {
+  readonly #commands: Command[] = []
+  readonly #latestAbout = new Map<NodeId, Command | undefined>()
+
+  injected({ fault, faultKind, targets }: EventOf<'injected'>): void {
+    const kind = commandOfFault.get(faultKind)
+    if (kind === undefined) return
+    for (const node of targets) {
+      const command: Command = { fault, kind, node, isDelivered: false, refusal: null }
+      this.#commands.push(command)
+      this.#latestAbout.set(node, command)
+    }
+  }
+
+  administered({ node: receiver, command }: EventOf<'administered'>): void {
+    if (command.kind === 'snapshot') return
+    const node = 'to' in command ? command.to : 'node' in command ? command.node : receiver
+    // None matches if an intervention gave the command.
+    const issued = this.#commands.findLast(
+      (one) => !one.isDelivered && one.kind === command.kind && one.node === node,
+    )
+    if (issued !== undefined) issued.isDelivered = true
+    this.#latestAbout.set(node, issued)
+  }
+
+  refused({ node, reason }: RefusalNote): void {
+    const command = this.#latestAbout.get(node)
+    if (command !== undefined) command.refusal ??= reason
+  }
+
+  healed({ fault, effect }: EventOf<'healed'>): void {
+    if (effect.commandsGiven > 0) return
+    for (const command of this.#commands)
+      if (command.fault === fault) command.refusal = command.kind === 'promote' ? 'nodeDown' : 'noLeader'
+  }
+
+  /** By fault id. */
+  refusals(): ReadonlyMap<string, readonly CommandRefusal[]> {
+    const refusals = new Map<string, CommandRefusal[]>()
+    for (const { fault, node, refusal: reason } of this.#commands)
+      if (reason !== null) refusals.set(fault, [...(refusals.get(fault) ?? []), { node, reason }])
+    return refusals
+  }
+}
