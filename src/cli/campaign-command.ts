@@ -6,6 +6,8 @@ import {
   type CampaignProgress,
   type CampaignResult,
 } from '../contract/campaign.ts'
+import { deadlineGuard } from '../contract/guard/experiment-guard.ts'
+import { guarded } from '../contract/guard/guarded.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { coreCount } from '../ground/node/threads.ts'
@@ -36,6 +38,7 @@ interface CampaignFlags {
   readonly systems?: string
   readonly swarm?: boolean
   readonly budget?: string
+  readonly deadline?: number
   readonly workers?: number
   readonly queue?: string
   readonly out?: string
@@ -67,13 +70,18 @@ export function addCampaign({ program, terminal, signal, end }: Bar): void {
     .option('--systems <ids>', 'the same clients and faults against each of these systems')
     .option('--swarm', 'each seed also draws which random faults are on and how dense they come')
     .addOption(budgetOption())
+    .option(
+      '--deadline <ms>',
+      "availability deadline of all cells; default: the experiment's, else the largest default among the cells",
+      numeric,
+    )
     .option('--workers <number>', 'threads that work at the same time; without: one a core', numeric)
     .option(
       '--queue <address>',
       'have the runs carried out by the campaign-workers of this Redis, like redis://host:6379/0',
     )
     .option('--out <file>', 'keep what is done in this file, so that the campaign can go on after any end')
-    .option('--resume <file>', 'go on with the campaign in this file')
+    .option('--resume <file>', 'show the campaign in this file, and add its missing runs')
     .option('--yes', `also more than ${runsUnasked} runs`)
     .addOption(
       new Option('--plot <measure>', 'what is drawn over the settings')
@@ -82,7 +90,7 @@ export function addCampaign({ program, terminal, signal, end }: Bar): void {
     )
     .option(
       '--json',
-      'print one JSON document: seeds, passed, failed, unknown, groups, measures, cells, seconds, workers',
+      'print one JSON document: seeds, passed, failed, unknown, deadlineMs, earlierDefinition, otherBuild, groups, measures, cells, seconds, workers',
     )
     .addOption(languageOption())
     .addHelpText('after', gridHelp)
@@ -148,7 +156,7 @@ function tellResult(
   if (flags.json === true) printJson(terminal, { ...report, seconds, workers })
   else for (const line of campaignLines(report, flags.plot)) terminal.out(`${visibleLine(line)}\n`)
   if (result.runs < result.of) {
-    tellStopped(result, flags, terminal)
+    if (!result.otherBuild) tellStopped(result, flags, terminal)
     return exitCodes.stopped
   }
   return result.failed > 0 ? exitCodes.illegal : result.unknown > 0 ? exitCodes.unknown : exitCodes.ok
@@ -158,7 +166,7 @@ function tellResult(
 const runsUnasked = 100_000
 
 function begun(source: string | undefined, flags: CampaignFlags, terminal: Terminal): Campaign {
-  const { systems, seeds, grid, budget, swarm = false, workers, out = null, yes } = flags
+  const { systems, seeds, grid, budget, deadline, swarm = false, workers, out = null, yes } = flags
   const named = source ?? (systems === undefined ? undefined : 'same-storm')
   if (named === undefined)
     throw new Refusal(phrase`experiment: missing, expected a file, a preset or --systems`)
@@ -166,8 +174,13 @@ function begun(source: string | undefined, flags: CampaignFlags, terminal: Termi
   // As a setting it stands in the table, and in the command that shows a run.
   const within = budget === undefined ? [] : [`budget=${budget}`]
   const axes = [...(systems === undefined ? [] : [`protocol=${systems}`]), ...within, ...grid].map(axisOf)
+  if (deadline !== undefined && axes.some(({ path }) => path === 'deadlineMs'))
+    throw new Refusal(phrase`--deadline: the grid varies deadlineMs, expected only one of the two`)
   const plan = {
-    experiment: namedExperiment(named, presets),
+    experiment: {
+      ...namedExperiment(named, presets),
+      ...(deadline !== undefined && { deadlineMs: guarded(deadlineGuard, deadline, '--deadline') }),
+    },
     source: named,
     grid: axes,
     seeds: rangeOf(seeds),
@@ -186,10 +199,10 @@ function begun(source: string | undefined, flags: CampaignFlags, terminal: Termi
 function resumed(
   path: string,
   source: string | undefined,
-  { seeds, systems, grid, swarm, budget, out }: CampaignFlags,
+  { seeds, systems, grid, swarm, budget, deadline, out }: CampaignFlags,
 ) {
   const isOther =
-    [source, seeds, systems, swarm, budget, out].some((one) => one !== undefined) || grid.length > 0
+    [source, seeds, systems, swarm, budget, deadline, out].some((one) => one !== undefined) || grid.length > 0
   if (isOther)
     throw new Refusal(
       phrase`--resume: the file has its experiment, seeds and settings, expected no others beside it.`,

@@ -1,4 +1,10 @@
-import { campaignMeasures, type CampaignCell, type CampaignMeasure } from '../contract/campaign.ts'
+import {
+  measureTables,
+  shareMeasures,
+  type CampaignCell,
+  type CampaignMeasure,
+  type MeasureTable,
+} from '../contract/campaign.ts'
 import type { CampaignReport } from '../host/campaigns/campaign-text.ts'
 import { textTable } from './text-table.ts'
 
@@ -11,37 +17,89 @@ const titles: { readonly [name in CampaignMeasure]: { readonly title: string; re
   messagesPerOperation: { title: 'messages/op', digits: 1 },
   bytesPerOperation: { title: 'bytes/op', digits: 0 },
   recoveryMs: { title: 'recovery ms', digits: 0 },
+  successRate: { title: 'success rate %', digits: 1 },
+  outages: { title: 'outages', digits: 1 },
+  longestOutageMs: { title: 'longest outage ms', digits: 0 },
+  staleReads: { title: 'stale reads', digits: 1 },
+  staleReadAgeMsMax: { title: 'max staleness ms', digits: 0 },
+  lostWrites: { title: 'lost writes', digits: 1 },
+  divergentKeysMax: { title: 'max divergent keys', digits: 1 },
+  divergentKeysAtEnd: { title: 'divergent at end', digits: 1 },
+  convergenceMs: { title: 'convergence ms', digits: 0 },
+  inDoubtMax: { title: 'max in doubt', digits: 1 },
+  inDoubtAtEnd: { title: 'in doubt at end', digits: 1 },
 }
 
-/** A table with a row a cell, a plot of one measure, then each kind of violation with the command that shows it. */
+/** Tables with a row per cell, a plot of one measure, then each kind of violation with the command that shows it. */
 export function campaignLines(report: CampaignReport, plotted: CampaignMeasure): string[] {
   const { cells, groups, runs, passed, failed, unknown } = report
-  const names = Object.keys(cells[0]!.settings)
-  const rows = cells.map(({ settings, runs: own, failed: broken, measures }) => [
-    ...names.map((name) => String(settings[name])),
-    String(own),
-    String(broken),
-    ...campaignMeasures.map((name) => intervalText(measures[name], name)),
-  ])
-  const head = [...names, 'runs', 'failed', ...campaignMeasures.map((name) => titles[name].title)]
   return [
-    ...textTable([head, ...rows]),
+    ...measureTables(cells).flatMap((table) => [...tableLines(report, table), '']),
     `${runs} runs: ${passed} passed, ${failed} failed, ${unknown} unknown. Means with their 95 % intervals.`,
+    ...noteLines(report),
     ...plotLines(report, plotted),
     ...groups.flatMap(({ check, rule, promised, sentence, runs: own, seeds, open }) => [
       '',
-      `${check} (${rule}), ${own === 1 ? '1 run, seed' : `${own} runs, seeds`} ${seeds.join(', ')}${promised ? '' : '; never promised'}`,
+      `${check} (${rule}), ${own === 1 ? '1 run, seed' : `${own} runs, seeds`} ${seeds.join(', ')}${promised ? '' : advisoryText(check)}`,
       `  ${sentence}`,
       `  ${open}`,
     ]),
   ]
 }
 
+function advisoryText(check: string): string {
+  return check === 'liveness' ? '; fails a run only with --budget' : '; never promised'
+}
+
+type Column = readonly [title: string, text: (cell: CampaignReport['cells'][number]) => string]
+
+function tableLines(report: CampaignReport, { topic, measures }: MeasureTable): string[] {
+  const { cells } = report
+  const settings = Object.keys(cells[0]!.settings).map((name): Column => [
+    name,
+    (cell) => String(cell.settings[name]),
+  ])
+  const means = measures.map((name): Column => [
+    titleOf(name, report),
+    (cell) => intervalText(cell.measures[name], name, cell.runs),
+  ])
+  const columns: Column[] =
+    topic === 'availability'
+      ? [
+          ...settings,
+          ['runs', ({ runs }) => String(runs)],
+          ['failed', ({ failed }) => String(failed)],
+          ...means,
+          ['never recovered', ({ neverRecovered }) => String(neverRecovered ?? '-')],
+        ]
+      : [...settings, ...means]
+  return textTable([
+    columns.map(([title]) => title),
+    ...cells.map((cell) => columns.map(([, text]) => text(cell))),
+  ])
+}
+
+function titleOf(name: CampaignMeasure, { earlierDefinition }: CampaignReport): string {
+  return titles[name].title + (earlierDefinition.includes(name) ? ' *' : '')
+}
+
+function noteLines({ deadlineMs, earlierDefinition, otherBuild }: CampaignReport): string[] {
+  const lines: string[] = []
+  if (deadlineMs !== null) lines.push(`Availability deadline: ${deadlineMs} ms in every cell.`)
+  if (earlierDefinition.length > 0)
+    lines.push(
+      '* Stored under an earlier definition and not comparable with current figures. Run the campaign again to get those.',
+    )
+  if (otherBuild) lines.push('Another build produced these runs; replaying one may give a different result.')
+  return lines
+}
+
 const plotWidth = 48
 
 /** A line a cell: its mean between the ends of its interval, all on one scale. */
-function plotLines({ measures }: CampaignReport, name: CampaignMeasure): string[] {
-  const points = measures.filter(({ measure }) => measure === name)
+function plotLines(report: CampaignReport, name: CampaignMeasure): string[] {
+  const points = report.measures.filter(({ measure }) => measure === name)
+  if (points.length === 0) return ['', `${titles[name].title}: not measured in any run, so there is no plot.`]
   if (points.length < 2) return []
   const min = Math.min(...points.map(({ mean, low }) => low ?? mean))
   const max = Math.max(...points.map(({ mean, high }) => high ?? mean))
@@ -53,16 +111,17 @@ function plotLines({ measures }: CampaignReport, name: CampaignMeasure): string[
   })
   const [left, right] = [valueText(min, name), valueText(max, name)]
   const scale = left + right.padStart(plotWidth + 2 - left.length)
-  return ['', titles[name].title, ...textTable([[...Object.keys(points[0]!.settings), scale], ...rows])]
+  return ['', titleOf(name, report), ...textTable([[...Object.keys(points[0]!.settings), scale], ...rows])]
 }
 
-function intervalText(interval: Interval | null, name: CampaignMeasure): string {
+/** Names the sample size if the measure is missing from some of the cell's runs. */
+function intervalText(interval: Interval | null, name: CampaignMeasure, runs: number): string {
   if (interval === null) return '-'
   const { mean, low, high } = interval
   const range = low === null || high === null ? '' : ` (${valueText(low, name)}-${valueText(high, name)})`
-  return valueText(mean, name) + range
+  return valueText(mean, name) + range + (interval.runs < runs ? ` n=${interval.runs}` : '')
 }
 
 function valueText(value: number, name: CampaignMeasure): string {
-  return (name === 'availability' ? 100 * value : value).toFixed(titles[name].digits)
+  return (shareMeasures.includes(name) ? 100 * value : value).toFixed(titles[name].digits)
 }

@@ -1,6 +1,7 @@
 import type { Experiment } from '../core/experiment/experiment.ts'
 import type { SettingValue } from '../core/experiment/setting-value.ts'
 import type { Interval } from '../core/measure/interval.ts'
+import type { Baseline } from '../core/measure/meter.ts'
 import type { Sentence } from '../core/model/sentence.ts'
 import type { Answer } from '../core/model/verdict.ts'
 
@@ -59,6 +60,12 @@ export interface CampaignResult {
   readonly failed: number
   /** Runs that a check could not decide. */
   readonly unknown: number
+  /** The availability deadline of all cells; null before the first run, if the grid varies it, and in files of format 1. */
+  readonly deadlineMs: number | null
+  /** Measures that were stored under an earlier definition. They cannot be recomputed, because a campaign keeps no traces. */
+  readonly earlierDefinition: readonly CampaignMeasure[]
+  /** Another build produced these runs: none can be added, and replaying one may give a different result. */
+  readonly otherBuild: boolean
   readonly groups: readonly ViolationGroup[]
   readonly cells: readonly CampaignCell[]
 }
@@ -67,6 +74,8 @@ export interface CampaignCell {
   readonly settings: readonly Setting[]
   readonly runs: number
   readonly failed: number
+  /** Runs that ended during an outage caused by a fault, which `recoveryMs` cannot include; null in files of format 1. */
+  readonly neverRecovered: number | null
   readonly violations: readonly ViolationGroup[]
   readonly measures: { readonly [name in CampaignMeasure]: Interval | null }
 }
@@ -75,7 +84,7 @@ export interface CampaignCell {
 export interface ViolationGroup {
   readonly check: string
   readonly rule: string
-  /** False: the system never promised it with these settings, so that the run counts as passed. */
+  /** False: not guaranteed with these settings, or liveness without a fault budget. The run counts as passed. */
   readonly promised: boolean
   /** What the check says of the first of these runs. */
   readonly sentence: Sentence
@@ -85,6 +94,18 @@ export interface ViolationGroup {
   /** Their first seeds. */
   readonly seeds: readonly number[]
 }
+
+/** The members of a run's `Measures.consistency` that campaigns keep. */
+export const consistencyMeasures = [
+  'staleReads',
+  'staleReadAgeMsMax',
+  'lostWrites',
+  'divergentKeysMax',
+  'divergentKeysAtEnd',
+  'convergenceMs',
+  'inDoubtMax',
+  'inDoubtAtEnd',
+] as const
 
 /**
  * What is measured of every run. Messages and bytes are those between nodes; a recovery is the mean over those faults that interrupted its
@@ -97,8 +118,41 @@ export const campaignMeasures = [
   'messagesPerOperation',
   'bytesPerOperation',
   'recoveryMs',
+  'successRate',
+  'outages',
+  'longestOutageMs',
+  ...consistencyMeasures,
 ] as const
 export type CampaignMeasure = (typeof campaignMeasures)[number]
+
+/** The measures that range from 0 to 1 and are displayed as percentages. */
+export const shareMeasures: readonly CampaignMeasure[] = ['availability', 'successRate']
+
+export interface MeasureTable {
+  readonly topic: 'availability' | 'consistency' | 'performance'
+  readonly measures: readonly CampaignMeasure[]
+}
+
+const tables: readonly MeasureTable[] = [
+  {
+    topic: 'availability',
+    measures: ['availability', 'successRate', 'outages', 'longestOutageMs', 'recoveryMs'],
+  },
+  { topic: 'consistency', measures: consistencyMeasures },
+  {
+    topic: 'performance',
+    measures: ['latencyP50Ms', 'latencyP99Ms', 'messagesPerOperation', 'bytesPerOperation'],
+  },
+]
+
+/** The tables in which results are displayed. Apart from availability and recovery time, a measure that no cell has is left out. */
+export function measureTables(cells: readonly Pick<CampaignCell, 'measures'>[]): MeasureTable[] {
+  const isShown = (name: CampaignMeasure): boolean =>
+    name === 'availability' || name === 'recoveryMs' || cells.some(({ measures }) => measures[name] !== null)
+  return tables
+    .map(({ topic, measures }) => ({ topic, measures: measures.filter(isShown) }))
+    .filter(({ measures }) => measures.length > 0)
+}
 
 /** One run of a campaign: the number of its cell, and its seed. */
 export type SeedPlace = readonly [cell: number, seed: number]
@@ -107,6 +161,7 @@ export type SeedPlace = readonly [cell: number, seed: number]
 export interface SeedResult {
   readonly answer: Answer
   readonly violations: readonly SeedViolation[]
+  readonly neverRecovered: boolean
   readonly measures: { readonly [name in CampaignMeasure]: number | null }
 }
 
@@ -118,6 +173,8 @@ export interface CampaignPortion {
   /** The `buildId` of the program that runs the campaign. */
   readonly versions: string
   readonly places: readonly SeedPlace[]
+  /** For each place, its cell's baseline with the campaign's deadline. */
+  readonly baselines: readonly Baseline[]
 }
 
 export interface PortionResult {

@@ -4,9 +4,11 @@ import type { CampaignPortion, SeedPlace } from '../contract/campaign.ts'
 import { guarded } from '../contract/guard/guarded.ts'
 import { portionResultGuard } from '../contract/guard/portion-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
+import type { Baseline } from '../core/measure/meter.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { appVersion, buildId } from '../ground/node/shipped.ts'
 import type { SeedCrew, SeedWork } from '../host/campaigns/campaign.ts'
+import { allOf } from '../host/campaigns/crew.ts'
 import type { RedisLink } from './redis-link.ts'
 
 /** Where campaigns leave their portions in Redis. */
@@ -23,6 +25,7 @@ const keptSeconds = 3_600
 /** Whoever works for the queue, on however many machines. */
 export function queueCrew(link: RedisLink, tell: (sentence: string) => void): SeedCrew {
   return async (work, { signal }) => {
+    const [baselines = []] = await allOf(work.cells, work.baselines, { signal })
     const kept = { age: keptSeconds }
     const queue = new Queue<CampaignPortion>(queueName, {
       connection: link.client,
@@ -37,7 +40,7 @@ export function queueCrew(link: RedisLink, tell: (sentence: string) => void): Se
     // The link tells what goes wrong on a connection.
     queue.on('error', () => undefined)
     events.on('error', () => undefined)
-    const portions = new Portions(link.id, queue, work)
+    const portions = new Portions(link.id, queue, work, baselines)
     events.on('completed', ({ jobId, returnvalue }) => portions.onResult(jobId, returnvalue))
     events.on('failed', ({ jobId, failedReason }) => portions.onFailure(jobId, failedReason))
     const look = setInterval(() => portions.lookAfter(), lookMs)
@@ -71,15 +74,22 @@ class Portions {
   readonly #campaign: string
   readonly #queue: Queue<CampaignPortion>
   readonly #work: SeedWork
+  readonly #baselines: readonly Baseline[]
   readonly #left: Iterator<SeedPlace>
   readonly #open = new Map<string, readonly SeedPlace[]>()
   /** Runs in the next portion; how long one takes is known after the first. */
   #size = 1
 
-  constructor(campaign: string, queue: Queue<CampaignPortion>, work: SeedWork) {
+  constructor(
+    campaign: string,
+    queue: Queue<CampaignPortion>,
+    work: SeedWork,
+    baselines: readonly Baseline[],
+  ) {
     this.#campaign = campaign
     this.#queue = queue
     this.#work = work
+    this.#baselines = baselines
     this.#left = work.places[Symbol.iterator]()
     this.whole = new Promise((resolve, reject) => {
       this.#end = resolve
@@ -159,6 +169,7 @@ class Portions {
   /** Of one that is there already nothing changes. */
   async #put(id: string, places: readonly SeedPlace[]): Promise<void> {
     const { plan } = this.#work
-    await this.#queue.add(appVersion(), { plan, versions: buildId(), places }, { jobId: id })
+    const baselines = places.map(([cell]) => this.#baselines[cell]!)
+    await this.#queue.add(appVersion(), { plan, versions: buildId(), places, baselines }, { jobId: id })
   }
 }

@@ -4,6 +4,7 @@ import { guarded } from '../contract/guard/guarded.ts'
 import { portionGuard } from '../contract/guard/portion-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
+import type { Baseline } from '../core/measure/meter.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { appVersion, buildId } from '../ground/node/shipped.ts'
 import { cellsOf, planOf, seedExperiment, type Cell } from '../host/campaigns/cells.ts'
@@ -75,10 +76,10 @@ async function resultOf(
   call: ReturnType<typeof hire>['call'],
   { onRuns }: WorkOptions,
 ): Promise<PortionResult> {
-  const experiments = experimentsOf(program, portion)
+  const runs = runsOf(program, portion)
   const begunMs = performance.now()
   // All at once: the thread has the next one when it is done with one.
-  const results = await Promise.all(experiments.map((experiment) => call('seed', experiment)))
+  const results = await Promise.all(runs.map((run) => call('seed', ...run)))
   onRuns(results.length)
   return { results, ms: performance.now() - begunMs }
 }
@@ -92,11 +93,15 @@ async function isWaitedFor({ id = '' }: Job, { client }: RedisLink): Promise<boo
 /** The plan that was read last: the next portion mostly has the same. */
 let known = { text: '', plan: null as CampaignPlan | null, cells: [] as readonly Cell[] }
 
-/** The experiments of a portion that this program may carry out. */
-function experimentsOf(program: string, portion: unknown): Experiment[] {
+/** The runs of a portion that this program may carry out. */
+function runsOf(program: string, portion: unknown): [Experiment, Baseline][] {
   if (program !== appVersion()) throw otherVersion(`Faultline ${program}`, `Faultline ${appVersion()}`)
-  const { plan, versions, places } = guarded(portionGuard, portion)
+  const { plan, versions, places, baselines } = guarded(portionGuard, portion)
   if (versions !== buildId()) throw otherVersion(versions, buildId())
+  if (baselines.length !== places.length)
+    throw new Refusal(
+      phrase`baselines: has ${baselines.length} entries, expected one for each of the ${places.length} runs`,
+    )
   const text = JSON.stringify(plan)
   if (text !== known.text) {
     const read = planOf(plan)
@@ -104,7 +109,7 @@ function experimentsOf(program: string, portion: unknown): Experiment[] {
     known = { text, plan: read, cells }
   }
   const { swarm } = known.plan!
-  return places.map(([cell, seed]) => seedExperiment(known.cells[cell]!, seed, swarm))
+  return places.map(([cell, seed], i) => [seedExperiment(known.cells[cell]!, seed, swarm), baselines[i]!])
 }
 
 function otherVersion(theirs: string, own: string): Refusal {

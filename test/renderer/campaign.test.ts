@@ -1,6 +1,11 @@
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, expect, test } from 'vitest'
-import type { CampaignState, ViolationGroup } from '../../src/contract/campaign.ts'
+import {
+  campaignMeasures,
+  type CampaignCell,
+  type CampaignState,
+  type ViolationGroup,
+} from '../../src/contract/campaign.ts'
 import { cardOf } from '../../src/core/protocol/cards.ts'
 import CampaignView from '../../src/renderer/campaigns/CampaignView.vue'
 import { offeredSettings } from '../../src/renderer/campaigns/offered-settings.ts'
@@ -25,12 +30,11 @@ const group: ViolationGroup = {
 }
 const interval = { mean: 0.9, low: 0.8, high: 1, runs: 9 }
 const measures = {
+  ...(Object.fromEntries(campaignMeasures.map((name) => [name, null])) as CampaignCell['measures']),
   availability: interval,
   latencyP50Ms: interval,
   latencyP99Ms: interval,
-  messagesPerOperation: null,
-  bytesPerOperation: null,
-  recoveryMs: null,
+  staleReads: interval,
 }
 const state: CampaignState = {
   plan: {
@@ -49,11 +53,15 @@ const state: CampaignState = {
     passed: 16,
     failed: 2,
     unknown: 0,
+    deadlineMs: 250,
+    earlierDefinition: [],
+    otherBuild: false,
     groups: [group],
     cells: [0, 5].map((value) => ({
       settings: [{ path: 'loss', value }],
       runs: 9,
       failed: value === 0 ? 0 : 2,
+      neverRecovered: value,
       violations: [],
       measures,
     })),
@@ -97,6 +105,36 @@ test('A campaign is begun with what was chosen, tells how it goes, and opens a r
   await flushPromises()
   expect(lab.asked).toContainEqual({ channel: 'runs.open', parameters: ['kept-run'] })
   expect(useReplay().timeUs, 'the moment in which it broke').toBe(2_500_000)
+})
+
+test('A campaign shows its deadline, the runs that never recovered and the measures that it has.', async () => {
+  onLab(fakeLab({ 'campaigns.get': async () => state }))
+  const page = mounted(CampaignView)
+  await flushPromises()
+  expect(page.text()).toContain('Availability deadline: 250 ms')
+  expect(
+    page
+      .find('table')
+      .findAll('td:last-child')
+      .map((cell) => cell.text()),
+  ).toEqual(['0', '5'])
+  expect(page.find('svg[aria-label="Stale reads"]').exists()).toBe(true)
+  expect(page.text()).not.toMatch(/Lost writes|earlier definition/)
+})
+
+test('A campaign of an earlier release is shown with marks and cannot be resumed.', async () => {
+  const result = {
+    ...state.result,
+    deadlineMs: null,
+    earlierDefinition: ['availability'] as const,
+    otherBuild: true,
+  }
+  onLab(fakeLab({ 'campaigns.get': async () => ({ ...state, isRunning: false, result }) }))
+  const page = mounted(CampaignView)
+  await flushPromises()
+  expect(page.find('thead').text()).toContain('Availability, % (earlier definition)')
+  expect(page.find('svg[aria-label="Availability, % (earlier definition)"]').exists()).toBe(true)
+  expect(page.find('.progress').text()).toBe('Stopped after 18 of 20 runs.')
 })
 
 test('Only values are offered that the system takes.', () => {

@@ -6,7 +6,8 @@ import { sentenceGuard } from './run-guard.ts'
 /** More runs than any portion has. */
 const runsMax = 10_000
 const count = wholeNumber(0, Number.MAX_SAFE_INTEGER)
-const measure = v.nullable(numberWithin(0, Number.MAX_VALUE))
+const amount = numberWithin(0, Number.MAX_VALUE)
+const measure = v.nullable(amount)
 
 /** The plan is read by whoever has found that its versions are the same. */
 export const portionGuard = record({
@@ -19,6 +20,8 @@ export const portionGuard = record({
     ),
     runsMax,
   ) satisfies v.GenericSchema<unknown, readonly SeedPlace[]>,
+  // Optional, so that a portion of an earlier release is refused for its version and not for its shape.
+  baselines: v.optional(list(record({ deadlineMs: amount, startupMsMax: measure }), runsMax), []),
 })
 
 const seedResult = record({
@@ -27,6 +30,7 @@ const seedResult = record({
     record({ check: text(100), rule: text(10_000), promised: flag(), sentence: sentenceGuard }),
     10_000,
   ),
+  neverRecovered: flag(),
   measures: record(
     Object.fromEntries(campaignMeasures.map((name) => [name, measure])) as {
       [name in keyof SeedResult['measures']]: typeof measure
@@ -36,5 +40,5 @@ const seedResult = record({
 
 export const portionResultGuard = record({
   results: list(seedResult, runsMax),
-  ms: numberWithin(0, Number.MAX_VALUE),
+  ms: amount,
 }) satisfies v.GenericSchema<unknown, PortionResult>

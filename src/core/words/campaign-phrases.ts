@@ -25,8 +25,8 @@ export const campaignPhrases = {
   'There is no campaign: start one first.': '没有批量运行：请先启动一个。',
   'this file exists and stays as it is; a campaign in it goes on with --resume.':
     '这个文件已存在，因此保持原样；其中的批量运行可用 --resume 继续。',
-  'was begun with {0}, this program has {1}; their runs cannot be counted together, expected a new campaign.':
-    '开始时的版本是 {0}，本程序是 {1}；它们的运行不能一起统计，应开始新的批量运行。',
+  'has {0} entries, expected one for each of the {1} runs': '有 {0} 项，应与 {1} 次运行一一对应',
+  'the grid varies deadlineMs, expected only one of the two': '网格已在改变 deadlineMs，两者只能选其一',
   '"{0}" is no cell of the campaign': '“{0}”不是这次批量运行中的一格',
   'has {0} cells, expected at most {1}': '有 {0} 格，最多应为 {1} 格',
   '{0} (with {1})': '{0}（使用 {1}）',

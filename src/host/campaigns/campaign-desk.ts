@@ -26,7 +26,7 @@ export class CampaignDesk {
     this.#tell = tell
   }
 
-  /** Refuses what an earlier lab left and this one cannot go on with. */
+  /** The current campaign, or else the stored one, whichever build wrote it. */
   state(): Promise<CampaignState | null> {
     return this.#inTurn(async () => {
       if (this.#state !== null || !isThere(this.#path)) return this.#state

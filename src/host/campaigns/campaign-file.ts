@@ -1,14 +1,29 @@
 import { foundBySqlite, memoryDatabase, openDatabase } from '#ground/database.ts'
 import { isThere, remove } from '#ground/files.ts'
-import { campaignMeasures, type CampaignPlan, type SeedResult } from '../../contract/campaign.ts'
+import { buildId } from '#ground/shipped.ts'
+import {
+  campaignMeasures,
+  type CampaignMeasure,
+  type CampaignPlan,
+  type SeedResult,
+} from '../../contract/campaign.ts'
+import { campaignGuard } from '../../contract/guard/campaign-guard.ts'
+import { guarded } from '../../contract/guard/guarded.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { Cell, Database } from '../../ground/database.ts'
 import { onDisk } from '../../ground/disk-problem.ts'
-import { planOf } from './cells.ts'
+import { recordedExperiment } from '../recording/recording-guard.ts'
 
 /** "FLTC" in ASCII. */
 const applicationId = 0x464c5443
+/**
+ * SQLite's `user_version`, which format 1 left at 0. Raise it when a column changes its meaning. A new measure needs no new
+ * format: columns are read by name, and a missing one reads as null.
+ */
+const format = 2
+const redefinedInFormat2: readonly CampaignMeasure[] = ['availability', 'recoveryMs']
+const numberColumns = ['neverRecovered', ...campaignMeasures]
 
 export interface KeptSeed extends SeedResult {
   readonly seed: number
@@ -20,9 +35,11 @@ export interface KeptSeed extends SeedResult {
  */
 export class CampaignFile {
   readonly plan: CampaignPlan
-  /** Which versions of the systems its runs are of. */
+  /** The `buildId` of the program that produced its runs. */
   readonly versions: string
+  readonly format: number
   readonly #database: Database
+  readonly #columns: ReadonlySet<Cell | undefined>
 
   private constructor(database: Database, plan: CampaignPlan, versions: string) {
     // A row survives the end of this process at once; that of the machine may cost the last few.
@@ -31,6 +48,32 @@ export class CampaignFile {
     this.#database = database
     this.plan = plan
     this.versions = versions
+    this.format = formatOf(database)
+    this.#columns = new Set(database.rows('PRAGMA table_info(seeds)').map(([, name]) => name))
+  }
+
+  /** Whether runs of this program may be added. */
+  get isOfThisBuild(): boolean {
+    return (
+      this.versions === buildId() &&
+      this.format === format &&
+      numberColumns.every((name) => this.#columns.has(name))
+    )
+  }
+
+  /** The measures that this file holds under an earlier definition. */
+  get earlierDefinition(): readonly CampaignMeasure[] {
+    return this.format === 1 ? redefinedInFormat2 : []
+  }
+
+  /** The availability deadline that all cells share, if there is one. */
+  get deadlineMs(): number | null {
+    if (this.format === 1) return null
+    return this.#database.rows('SELECT deadlineMs FROM campaign')[0]![0] as number | null
+  }
+
+  saveDeadline(deadlineMs: number | null): void {
+    this.#database.run('UPDATE campaign SET deadlineMs = ?', deadlineMs)
   }
 
   /** A new one; without a path it is gone when it is closed. */
@@ -44,30 +87,40 @@ export class CampaignFile {
   }
 
   static #begin(database: Database, plan: CampaignPlan, versions: string): CampaignFile {
-    const columns = campaignMeasures.map((name) => `${name} REAL`).join(', ')
+    const columns = numberColumns.map((name) => `${name} REAL`).join(', ')
     database.run('BEGIN')
     database.run(`PRAGMA application_id = ${applicationId}`)
-    database.run('CREATE TABLE campaign (plan TEXT NOT NULL, versions TEXT NOT NULL)')
+    database.run(`PRAGMA user_version = ${format}`)
+    database.run('CREATE TABLE campaign (plan TEXT NOT NULL, versions TEXT NOT NULL, deadlineMs REAL)')
     database.run(
       `CREATE TABLE seeds (cell INTEGER, seed INTEGER, answer TEXT, violations TEXT, ${columns}, PRIMARY KEY (cell, seed)) WITHOUT ROWID`,
     )
-    database.run('INSERT INTO campaign VALUES (?, ?)', JSON.stringify(plan), versions)
+    database.run('INSERT INTO campaign VALUES (?, ?, NULL)', JSON.stringify(plan), versions)
     database.run('COMMIT')
     return new CampaignFile(database, plan, versions)
   }
 
-  /** One that was stopped or killed, or is done. */
+  /** One that was stopped or killed, or is done, whichever build wrote it. */
   static resume(path: string): CampaignFile {
     const problem = phrase`${path}: is no campaign, expected a file that was written with campaign --out`
     const database = onDisk(path, () => openDatabase(path, { mode: 'change' }))
     try {
       const [id] = database.rows('PRAGMA application_id')
       if (id?.[0] !== applicationId) throw new Refusal(problem)
+      if (formatOf(database) > format)
+        throw new Refusal(
+          phrase`${path}: this campaign has format ${formatOf(database)}, expected at most ${format}; open it with a newer Faultline.`,
+        )
       const [row] = database.rows('SELECT plan, versions FROM campaign')
-      return new CampaignFile(database, planOf(JSON.parse(String(row?.[0]))), String(row?.[1]))
+      const plan = guarded(campaignGuard, JSON.parse(String(row?.[0])))
+      return new CampaignFile(
+        database,
+        { ...plan, experiment: recordedExperiment(plan.experiment) },
+        String(row?.[1]),
+      )
     } catch (error) {
       database.close()
-      throw foundBySqlite(error) === null ? error : new Refusal(problem)
+      throw foundBySqlite(error) === null && !(error instanceof SyntaxError) ? error : new Refusal(problem)
     }
   }
 
@@ -81,11 +134,19 @@ export class CampaignFile {
   }
 
   /** Of one that is there already nothing changes. */
-  add(cell: number, seed: number, { answer, violations, measures }: SeedResult): void {
-    const values: Cell[] = campaignMeasures.map((name) => measures[name])
+  add(cell: number, seed: number, { answer, violations, neverRecovered, measures }: SeedResult): void {
+    const values: Cell[] = [Number(neverRecovered), ...campaignMeasures.map((name) => measures[name])]
     const places = Array.from({ length: 4 + values.length }, () => '?').join(', ')
     const said = violations.length === 0 ? null : JSON.stringify(violations)
-    this.#database.run(`INSERT OR IGNORE INTO seeds VALUES (${places})`, cell, seed, answer, said, ...values)
+    const columns = `cell, seed, answer, violations, ${numberColumns.join(', ')}`
+    this.#database.run(
+      `INSERT OR IGNORE INTO seeds (${columns}) VALUES (${places})`,
+      cell,
+      seed,
+      answer,
+      said,
+      ...values,
+    )
   }
 
   /** How many runs are done, and how many of them broke a promise. */
@@ -98,12 +159,14 @@ export class CampaignFile {
 
   /** The runs of a cell, by seed. */
   seedsOf(cell: number): KeptSeed[] {
-    const columns = `seed, answer, violations, ${campaignMeasures.join(', ')}`
+    const numbers = numberColumns.map((name) => (this.#columns.has(name) ? name : 'NULL'))
+    const columns = `seed, answer, violations, ${numbers.join(', ')}`
     const rows = this.#database.rows(`SELECT ${columns} FROM seeds WHERE cell = ? ORDER BY seed`, cell)
-    return rows.map(([seed, answer, violations, ...values]) => ({
+    return rows.map(([seed, answer, violations, neverRecovered, ...values]) => ({
       seed: Number(seed),
       answer: answer as SeedResult['answer'],
       violations: violations === null ? [] : (JSON.parse(String(violations)) as SeedResult['violations']),
+      neverRecovered: neverRecovered === 1,
       measures: Object.fromEntries(
         campaignMeasures.map((name, i) => [name, values[i] as number | null]),
       ) as SeedResult['measures'],
@@ -117,4 +180,8 @@ export class CampaignFile {
   close(): void {
     this.#database.close()
   }
+}
+
+function formatOf(database: Database): number {
+  return Math.max(1, Number(database.rows('PRAGMA user_version')[0]?.[0]))
 }

@@ -1,5 +1,6 @@
 import {
   campaignMeasures,
+  shareMeasures,
   type CampaignCell,
   type CampaignMeasure,
   type CampaignResult,
@@ -9,16 +10,16 @@ import {
 } from '../../contract/campaign.ts'
 import { intervalOf } from '../../core/measure/interval.ts'
 import type { CampaignFile, KeptSeed } from './campaign-file.ts'
-import { runCountOf, type Cell } from './cells.ts'
+import { cellSettingsOf, runCountOf } from './cells.ts'
 
 /** So many seeds of a group are named. */
 const seedsNamed = 20
 
 /** What the runs in the file come to, cell by cell. */
-export function campaignResult(file: CampaignFile, cells: readonly Cell[]): CampaignResult {
+export function campaignResult(file: CampaignFile): CampaignResult {
   const all = new Groups()
   const count = { ok: 0, illegal: 0, unknown: 0 }
-  const results = cells.map(({ settings }, place): CampaignCell => {
+  const results = cellSettingsOf(file.plan).map((settings, place): CampaignCell => {
     const runs = file.seedsOf(place)
     const own = new Groups()
     for (const { seed, answer, violations } of runs) {
@@ -29,6 +30,7 @@ export function campaignResult(file: CampaignFile, cells: readonly Cell[]): Camp
       settings,
       runs: runs.length,
       failed: runs.filter(({ answer }) => answer === 'illegal').length,
+      neverRecovered: file.format === 1 ? null : runs.filter(({ neverRecovered }) => neverRecovered).length,
       violations: own.list(),
       measures: measuresOf(runs),
     }
@@ -39,6 +41,9 @@ export function campaignResult(file: CampaignFile, cells: readonly Cell[]): Camp
     passed: count.ok,
     failed: count.illegal,
     unknown: count.unknown,
+    deadlineMs: file.deadlineMs,
+    earlierDefinition: file.earlierDefinition,
+    otherBuild: !file.isOfThisBuild,
     groups: all.list(),
     cells: results,
   }
@@ -48,7 +53,7 @@ function measuresOf(runs: readonly KeptSeed[]): CampaignCell['measures'] {
   const interval = (name: CampaignMeasure) =>
     intervalOf(
       runs.flatMap(({ measures }) => measures[name] ?? []),
-      name === 'availability' ? [0, 1] : undefined,
+      shareMeasures.includes(name) ? [0, 1] : undefined,
     )
   return Object.fromEntries(
     campaignMeasures.map((name) => [name, interval(name)]),

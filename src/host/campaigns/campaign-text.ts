@@ -18,12 +18,13 @@ export function campaignReport(plan: CampaignPlan, result: CampaignResult, langu
     sentence: speak(sentence, language),
     runs,
     seeds,
-    open: openCommand(plan, first.settings, first.seed),
+    open: openCommand(plan, withDeadline(first.settings, result), first.seed),
   })
   const cells = result.cells.map(({ settings, violations, ...cell }) => ({
     ...cell,
     settings: Object.fromEntries(settings.map(({ path, value }) => [path, value])),
     violations: violations.map(told),
+    open: openCommand(plan, withDeadline(settings, result), plan.seeds.from),
   }))
   // A row a point, as programs that plot want it.
   const measures = campaignMeasures.flatMap((measure) =>
@@ -32,6 +33,12 @@ export function campaignReport(plan: CampaignPlan, result: CampaignResult, langu
     ),
   )
   return { seeds: result.runs, ...result, groups: result.groups.map(told), measures, cells }
+}
+
+/** On its own a run would take its default deadline, which may be shorter than the campaign's. */
+function withDeadline(settings: readonly Setting[], { deadlineMs }: CampaignResult): readonly Setting[] {
+  if (deadlineMs === null || settings.some(({ path }) => path === 'deadlineMs')) return settings
+  return [...settings, { path: 'deadlineMs', value: deadlineMs }]
 }
 
 /** Carries out that very run: the same experiment, settings and seed. */

@@ -13,6 +13,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { CampaignFile } from './campaign-file.ts'
 import { campaignResult } from './campaign-result.ts'
+import { cellBaselines, type CellBaselines } from './cell-baselines.ts'
 import { cellsOf, runCountOf, seedExperiment, type Cell } from './cells.ts'
 import { shareOut, type CrewOptions } from './crew.ts'
 import { runSeed } from './seed-run.ts'
@@ -22,6 +23,7 @@ import { settingText } from './setting-text.ts'
 export interface SeedWork {
   readonly plan: CampaignPlan
   readonly cells: readonly Cell[]
+  readonly baselines: CellBaselines
   readonly places: Iterable<SeedPlace>
   /** Wants the result of every place; of one that is taken again nothing changes. */
   readonly take: (result: SeedResult, place: SeedPlace) => void
@@ -31,10 +33,11 @@ export interface SeedWork {
 export type SeedCrew = (work: SeedWork, options: CrewOptions) => Promise<void>
 
 /** The threads of this machine. */
-const threads: SeedCrew = ({ plan, cells, places, take }, options) =>
+const threads: SeedCrew = ({ plan, cells, baselines, places, take }, options) =>
   shareOut(
     places,
-    (call, [cell, seed]) => call('seed', seedExperiment(cells[cell]!, seed, plan.swarm)),
+    async (call, [cell, seed]) =>
+      call('seed', seedExperiment(cells[cell]!, seed, plan.swarm), (await baselines(call))[cell]),
     take,
     options,
   )
@@ -48,12 +51,15 @@ export interface CampaignOptions extends CrewOptions {
 export class Campaign {
   readonly plan: CampaignPlan
   readonly #file: CampaignFile
-  readonly #cells: readonly Cell[]
+  /** Null until they are needed: stored results can be read even if this build cannot run their experiment. */
+  #knownCells: readonly Cell[] | null
+  #deadlineMs: number | null
 
-  private constructor(file: CampaignFile, cells: readonly Cell[]) {
+  private constructor(file: CampaignFile, cells: readonly Cell[] | null) {
     this.plan = file.plan
     this.#file = file
-    this.#cells = cells
+    this.#knownCells = cells
+    this.#deadlineMs = file.deadlineMs
   }
 
   /** `path`: the file in which it can go on after any end; null: it is in memory only. */
@@ -69,27 +75,25 @@ export class Campaign {
     return new Campaign(CampaignFile.begin(path, plan, buildId()), cells)
   }
 
-  /** The campaign in that file, which goes on with the seeds that are not in it yet. */
+  /** The campaign in that file. Its results can always be read; only the build that began it can add the missing runs. */
   static resume(path: string): Campaign {
-    const file = CampaignFile.resume(path)
-    const cells = cellsOf(file.plan)
-    const versions = buildId()
-    if (versions === file.versions) return new Campaign(file, cells)
-    file.close()
-    throw new Refusal(
-      phrase`${path}: was begun with ${file.versions}, this program has ${versions}; their runs cannot be counted together, expected a new campaign.`,
-    )
+    return new Campaign(CampaignFile.resume(path), null)
   }
 
   /** What it has come to so far. */
   get result(): CampaignResult {
-    return campaignResult(this.#file, this.#cells)
+    return campaignResult(this.#file)
   }
 
   /** Does what is left. A signal ends it early; what was done by then counts. */
   async run({ crew = threads, onProgress, ...options }: CampaignOptions): Promise<void> {
     const of = runCountOf(this.plan)
     let { done, failed } = this.#file.count()
+    if (done >= of) return
+    if (!this.#file.isOfThisBuild)
+      throw new Refusal(
+        phrase`This campaign was begun with ${this.#file.versions}, this program has ${buildId()}; runs of two builds cannot be combined, so start a new campaign.`,
+      )
     // Threads take a while to begin: the rate counts from the first run that is over.
     let first: { readonly done: number; readonly atMs: number } | null = null
     const take: SeedWork['take'] = (result, [cell, seed]) => {
@@ -101,7 +105,11 @@ export class Campaign {
       const perSecond = done === first.done ? null : (1000 * (done - first.done)) / (nowMs - first.atMs)
       onProgress?.({ done, of, failed, perSecond })
     }
-    const work = { plan: this.plan, cells: this.#cells, places: this.#missing(), take }
+    const baselines = cellBaselines(this.#cells, (deadlineMs) => {
+      this.#deadlineMs = deadlineMs
+      this.#file.saveDeadline(deadlineMs)
+    })
+    const work = { plan: this.plan, cells: this.#cells, baselines, places: this.#missing(), take }
     await crew(work, options).catch((error: unknown) => {
       if (options.signal?.aborted !== true) throw error
     })
@@ -112,7 +120,8 @@ export class Campaign {
     const wanted = settings.map(settingText).join()
     const cell = this.#cells.find((one) => one.settings.map(settingText).join() === wanted)
     if (cell === undefined) throw new Refusal(phrase`settings: "${wanted}" is no cell of the campaign`)
-    return seedExperiment(cell, seed, this.plan.swarm)
+    const experiment = seedExperiment(cell, seed, this.plan.swarm)
+    return this.#deadlineMs === null ? experiment : { ...experiment, deadlineMs: this.#deadlineMs }
   }
 
   /** What is done so far outlives a page that is closed, too. */
@@ -122,6 +131,10 @@ export class Campaign {
 
   close(): void {
     this.#file.close()
+  }
+
+  get #cells(): readonly Cell[] {
+    return (this.#knownCells ??= cellsOf(this.plan))
   }
 
   /** Seed by seed over all cells, so that a campaign that was stopped early has something of each. */

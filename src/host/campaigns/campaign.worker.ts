@@ -2,9 +2,16 @@
 import { thisThread } from '#ground/threads.ts'
 import { runTrial } from '../../core/campaign/detectors.ts'
 import { runDetection, runStorms } from '../../core/campaign/portion.ts'
+import { baselineOf } from '../../core/experiment/deadline.ts'
 import { answerCalls } from '../../ground/worker-call.ts'
 import { runSeed } from './seed-run.ts'
 
-const calls = { seed: runSeed, storms: runStorms, detection: runDetection, detector: runTrial }
+const calls = {
+  baseline: baselineOf,
+  seed: runSeed,
+  storms: runStorms,
+  detection: runDetection,
+  detector: runTrial,
+}
 export type CampaignCalls = typeof calls
 answerCalls(thisThread().port, calls)

@@ -31,8 +31,8 @@ export function cellCountOf({ grid }: Pick<CampaignPlan, 'grid'>): number {
   return grid.reduce((count, { values }) => count * values.length, 1)
 }
 
-/** The cells of the grid, the last setting changing fastest; each is possible, or the whole is refused. */
-export function cellsOf({ experiment, grid, seeds }: CampaignPlan): Cell[] {
+/** The settings of each cell, the last setting changing fastest. Does not check whether this build can run them. */
+export function cellSettingsOf({ grid, seeds }: CampaignPlan): Setting[][] {
   const { from, upTo } = seeds
   if (!Number.isSafeInteger(from) || !Number.isSafeInteger(upTo) || from < 0 || upTo < from)
     throw new Refusal(
@@ -41,8 +41,13 @@ export function cellsOf({ experiment, grid, seeds }: CampaignPlan): Cell[] {
   const count = cellCountOf({ grid })
   if (count > cellsMax) throw new Refusal(phrase`grid: has ${count} cells, expected at most ${cellsMax}`)
   for (const [place, axis] of grid.entries()) refuseAxis(axis, grid.slice(0, place))
-  const simulated = { ...experiment, driver: 'simulated' } as const
-  return combinations(grid).map((settings) => {
+  return combinations(grid)
+}
+
+/** The cells of the grid; each is possible, or the whole is refused. */
+export function cellsOf(plan: CampaignPlan): Cell[] {
+  const simulated = { ...plan.experiment, driver: 'simulated' } as const
+  return cellSettingsOf(plan).map((settings) => {
     try {
       return { settings, experiment: withSettings(simulated, settings) }
     } catch (error) {

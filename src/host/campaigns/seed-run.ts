@@ -1,16 +1,18 @@
 import type { SeedResult, SeedViolation } from '../../contract/campaign.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { reportedVerdicts } from '../../core/experiment/liveness.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { MessageWeight } from '../../core/measure/message-weight.ts'
+import type { Baseline } from '../../core/measure/meter.ts'
 import { sentence } from '../../core/model/sentence.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import { RunningJudge } from '../recording/judgement.ts'
 
-/** One seed of a campaign, carried out and judged; nobody holds its trace. */
-export function runSeed(experiment: Experiment): SeedResult {
-  const judge = new RunningJudge(experiment)
+/** One seed of a campaign, carried out and judged; nobody holds its trace. `baseline` defaults to the experiment's own. */
+export function runSeed(experiment: Experiment, baseline?: Baseline): SeedResult {
+  const judge = new RunningJudge(experiment, baseline)
   const setup = { ...runSetup(experiment), fingerprinted: false }
   const weight = new MessageWeight()
   const simulation = new Simulation(setup, (event) => {
@@ -19,12 +21,18 @@ export function runSeed(experiment: Experiment): SeedResult {
   })
   const mistake = mistakeIn(() => simulation.run())
   const { verdicts, measures } = judge.judgement()
-  const violations = [...mistake, ...verdicts.flatMap(violationOf)]
+  const violations = [
+    ...mistake,
+    ...reportedVerdicts({ experiment, measures, verdicts }).flatMap(violationOf),
+  ]
   const isBroken = violations.some(({ promised }) => promised)
   const isOpen = verdicts.some(({ answer, promised }) => answer === 'unknown' && promised !== false)
   return {
     answer: isBroken ? 'illegal' : isOpen ? 'unknown' : 'ok',
     violations,
+    neverRecovered: measures.recoveries.some(
+      ({ interrupted, recoveryMs }) => interrupted && recoveryMs === null,
+    ),
     measures: measuresOf(measures, weight.bytes),
   }
 }
@@ -50,7 +58,8 @@ function violationOf({ check, answer, sentence: said, witness, promised }: Verdi
 }
 
 function measuresOf(measures: Measures, messageBytes: number | null): SeedResult['measures'] {
-  const { messagesPerOperation } = measures
+  const { messagesPerOperation, consistency } = measures
+  const isMeasurable = measures.availability !== null
   const recoveries = measures.recoveries.flatMap(({ interrupted, recoveryMs }) =>
     interrupted && recoveryMs !== null ? [recoveryMs] : [],
   )
@@ -63,5 +72,16 @@ function measuresOf(measures: Measures, messageBytes: number | null): SeedResult
     bytesPerOperation:
       messagesPerOperation === null || messageBytes === null ? null : messagesPerOperation * messageBytes,
     recoveryMs: recoveries.length === 0 ? null : sum / recoveries.length,
+    successRate: measures.served,
+    outages: isMeasurable ? measures.downtimes.length : null,
+    longestOutageMs: isMeasurable ? measures.longestOutageMs : null,
+    staleReads: consistency.staleReads,
+    staleReadAgeMsMax: consistency.staleReadAgeMsMax,
+    lostWrites: consistency.lostWrites,
+    divergentKeysMax: consistency.divergentKeysMax,
+    divergentKeysAtEnd: consistency.divergentKeysAtEnd,
+    convergenceMs: consistency.convergenceMs,
+    inDoubtMax: consistency.inDoubtMax,
+    inDoubtAtEnd: consistency.inDoubtAtEnd,
   }
 }

@@ -5,7 +5,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { enforcedLiveness } from '../../core/experiment/liveness.ts'
 import { checkSetup } from '../../core/experiment/run-setup.ts'
 import type { Measures } from '../../core/measure/measures.ts'
-import { createMeter, type Meter } from '../../core/measure/meter.ts'
+import { createMeter, type Baseline, type Meter } from '../../core/measure/meter.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Trace } from '../../core/trace/trace.ts'
@@ -36,10 +36,11 @@ export class RunningJudge {
   #meter: Meter
   #seenUs = 0
 
-  constructor(experiment: Experiment) {
+  /** A caller that knows the experiment's `baseline` saves the fault-free simulation. */
+  constructor(experiment: Experiment, baseline?: Baseline) {
     this.#experiment = experiment
     this.#watch = new TraceWatch(checkSetup(experiment))
-    this.#meter = createMeter(runMeterOptions(experiment))
+    this.#meter = createMeter(runMeterOptions(experiment, baseline))
   }
 
   see(event: TraceEvent): void {

@@ -2,7 +2,8 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import {
-  campaignMeasures,
+  measureTables,
+  shareMeasures,
   type CampaignCell,
   type CampaignMeasure,
   type CampaignState,
@@ -33,15 +34,29 @@ const series = computed(() => {
   return [...cells].map(([name, own]) => ({ name, cells: own }))
 })
 const labels = computed(() => series.value[0]!.cells.map(({ settings }) => labelOf(settings.slice(0, 1))))
+const tables = computed(() => measureTables(state.result.cells))
+/** A count that is zero everywhere appears in its table only. */
 const plots = computed(() =>
   [
-    ...(state.result.failed > 0 ? [plotOf('failedShare', failedShare)] : []),
-    ...campaignMeasures.map((name) => plotOf(name, (cell) => shownInterval(cell, name))),
-  ].filter(({ intervals }) => intervals.flat().some((interval) => interval !== null)),
+    plotOf('failedShare', failedShare),
+    ...tables.value.flatMap(({ measures }) =>
+      measures.map((name) => plotOf(name, (cell) => shownInterval(cell, name))),
+    ),
+  ].filter(({ name, intervals }) =>
+    intervals.flat().some((interval) => interval !== null && (interval.mean > 0 || name === 'availability')),
+  ),
 )
 
 function plotOf(name: string, intervalOf: (cell: CampaignCell) => Interval | null) {
   return { name, intervals: series.value.map(({ cells }) => cells.map(intervalOf)) }
+}
+
+/** The mark is part of the title, so that an exported plot carries it. */
+function measureTitle(name: string): string {
+  const title = t(`campaign.${name}`)
+  return state.result.earlierDefinition.some((one) => one === name)
+    ? t('campaign.earlierTitle', { title })
+    : title
 }
 
 function failedShare({ failed, runs }: CampaignCell): Interval | null {
@@ -53,7 +68,7 @@ function failedShare({ failed, runs }: CampaignCell): Interval | null {
 /** Shares are shown in percent. */
 function shownInterval({ measures }: CampaignCell, name: CampaignMeasure): Interval | null {
   const interval = measures[name]
-  if (interval === null || name !== 'availability') return interval
+  if (interval === null || !shareMeasures.includes(name)) return interval
   const percent = (share: number | null): number | null => (share === null ? null : 100 * share)
   return {
     ...interval,
@@ -69,7 +84,7 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
   const { mean, low, high } = interval
   const digits = mean >= 100 ? 0 : 1
   const range = low === null || high === null ? '' : ` (${low.toFixed(digits)}–${high.toFixed(digits)})`
-  return mean.toFixed(digits) + range
+  return mean.toFixed(digits) + range + (interval.runs < cell.runs ? ` n=${interval.runs}` : '')
 }
 </script>
 
@@ -89,7 +104,7 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
         <CampaignPlot
           v-for="{ name, intervals } in plots"
           :key="name"
-          :title="t(`campaign.${name}`)"
+          :title="measureTitle(name)"
           :setting="titles[0]!"
           :labels="labels"
           :series="intervals"
@@ -97,22 +112,34 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
         />
       </div>
     </template>
-    <div class="scroll" tabindex="0" role="group" :aria-label="t('campaign.title')">
+    <div
+      v-for="{ topic, measures } in tables"
+      :key="topic"
+      class="scroll"
+      tabindex="0"
+      role="group"
+      :aria-label="t(`campaign.table-${topic}`)"
+    >
       <table class="grid-table">
+        <caption>
+          {{ t(`campaign.table-${topic}`) }}
+        </caption>
         <thead>
           <tr>
             <th v-for="title in titles" :key="title" scope="col">{{ title }}</th>
-            <th scope="col">{{ t('campaign.runs') }}</th>
-            <th scope="col">{{ t('campaign.failed') }}</th>
-            <th v-for="name in campaignMeasures" :key="name" scope="col">{{ t(`campaign.${name}`) }}</th>
+            <th v-if="topic === 'availability'" scope="col">{{ t('campaign.runs') }}</th>
+            <th v-if="topic === 'availability'" scope="col">{{ t('campaign.failed') }}</th>
+            <th v-for="name in measures" :key="name" scope="col">{{ measureTitle(name) }}</th>
+            <th v-if="topic === 'availability'" scope="col">{{ t('campaign.neverRecovered') }}</th>
           </tr>
         </thead>
         <tbody>
           <tr v-for="cell in state.result.cells" :key="labelOf(cell.settings)">
             <th v-for="setting in cell.settings" :key="setting.path" scope="row">{{ labelOf([setting]) }}</th>
-            <td class="mono">{{ cell.runs }}</td>
-            <td class="mono">{{ cell.failed }}</td>
-            <td v-for="name in campaignMeasures" :key="name" class="mono">{{ rangeText(cell, name) }}</td>
+            <td v-if="topic === 'availability'" class="mono">{{ cell.runs }}</td>
+            <td v-if="topic === 'availability'" class="mono">{{ cell.failed }}</td>
+            <td v-for="name in measures" :key="name" class="mono">{{ rangeText(cell, name) }}</td>
+            <td v-if="topic === 'availability'" class="mono">{{ cell.neverRecovered ?? '–' }}</td>
           </tr>
         </tbody>
       </table>
@@ -137,7 +164,14 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
 }
 
 .scroll {
+  margin-bottom: 16px;
   overflow-x: auto;
+}
+
+caption {
+  padding-bottom: 4px;
+  font-weight: 600;
+  text-align: start;
 }
 
 table {

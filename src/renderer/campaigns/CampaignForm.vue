@@ -31,6 +31,7 @@ const runs = ref(20)
 const axes = ref([{ path: 'loss', values: '' }])
 const axesMax = 2
 const swarm = ref(false)
+const deadlineMs = ref<number | null>(null)
 
 const experiment = computed(
   () => presets.presets.find(({ id }) => id === source.value)?.experiment ?? draft.experiment,
@@ -65,7 +66,7 @@ function choicesFor(row: number): { value: string; label: string }[] {
 
 function start(): void {
   emit('start', {
-    experiment: experiment.value,
+    experiment: { ...experiment.value, ...(deadlineMs.value !== null && { deadlineMs: deadlineMs.value }) },
     source: source.value === '' ? 'experiment.json' : source.value,
     grid: axes.value.map(({ path, values }) => ({ path, values: settingValues(values) })),
     seeds: { from: 1, upTo: runs.value },
@@ -106,6 +107,17 @@ function start(): void {
         <input v-model="axis.values" class="mono" autocomplete="off" :disabled="isRunning" />
       </label>
     </template>
+    <NumberField
+      class="first"
+      :label="t('campaign.deadline')"
+      :value="deadlineMs"
+      :min="1"
+      :max="3_600_000"
+      :placeholder="String(experiment.deadlineMs ?? t('campaign.automatic'))"
+      :disabled="isRunning"
+      optional
+      @change="(ms) => (deadlineMs = ms)"
+    />
     <label class="swarm first">
       <input v-model="swarm" type="checkbox" :disabled="isRunning" />{{ t('campaign.swarm') }}
     </label>

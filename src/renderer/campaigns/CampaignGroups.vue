@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { CampaignState, ViolationGroup } from '../../contract/campaign.ts'
+import { reportedVerdicts } from '../../core/experiment/liveness.ts'
 import { cards } from '../../core/protocol/cards.ts'
 import { shortTimes } from '../../core/words/speak.ts'
 import Icon from '../kit/Icon.vue'
@@ -23,7 +24,9 @@ const notices = useNotices()
 const replay = useReplay()
 const openRun = useOpenRun()
 const labelOf = useCellLabel()
-const isBroken = computed(() => state.result.groups.some(({ promised }) => promised))
+const isBroken = computed(() =>
+  state.result.groups.some(({ check, promised }) => promised || check === 'liveness'),
+)
 const opening = ref<ViolationGroup | null>(null)
 
 /** The system may be what the campaign varies. */
@@ -33,10 +36,10 @@ function titleOf({ check, first }: ViolationGroup): string {
   return titleOfCheck(check, cards.find((card) => card.id === id) ?? null)
 }
 
-function aboutOf({ runs, promised, first }: ViolationGroup): string {
+function aboutOf({ check, runs, promised, first }: ViolationGroup): string {
   return [
     t('campaign.count', { count: runs, of: state.result.runs }),
-    ...(promised ? [] : [t('campaign.never')]),
+    ...(promised ? [] : [t(check === 'liveness' ? 'campaign.advisory' : 'campaign.never')]),
     ...(first.settings.length === 0 ? [] : [t('campaign.first', { cell: labelOf(first.settings) })]),
   ].join(' · ')
 }
@@ -45,7 +48,8 @@ async function show(group: ViolationGroup): Promise<void> {
   opening.value = group
   try {
     await openRun(await campaigns.keep(group))
-    const atUs = replay.detail?.verdicts.find(({ check }) => check === group.check)?.atUs
+    const verdicts = replay.detail === null ? [] : reportedVerdicts(replay.detail)
+    const atUs = verdicts.find(({ check }) => check === group.check)?.atUs
     if (atUs !== undefined) replay.seek(atUs)
   } catch (problem) {
     notices.complain(problem)

@@ -39,6 +39,7 @@ const isClean = computed(
     state.value !== null &&
     !state.value.isRunning &&
     state.value.result.runs > 0 &&
+    state.value.result.groups.every(({ check }) => check !== 'liveness') &&
     state.value.result.passed === state.value.result.runs,
 )
 
@@ -80,7 +81,7 @@ onBeforeUnmount(() => stopListening())
           />
           {{ progress }}
           <button
-            v-if="!state.isRunning"
+            v-if="!state.isRunning && !state.result.otherBuild"
             class="button"
             type="button"
             @click="campaigns.resume().catch(notices.complain)"
@@ -89,6 +90,11 @@ onBeforeUnmount(() => stopListening())
           </button>
         </div>
         <p v-if="state.problem !== null" class="wrong" role="alert">{{ state.problem }}</p>
+        <p v-if="state.result.otherBuild" class="soft">{{ t('campaign.otherBuild') }}</p>
+        <p v-if="state.result.earlierDefinition.length > 0" class="soft">{{ t('campaign.earlier') }}</p>
+        <p v-if="state.result.deadlineMs !== null" class="soft">
+          {{ t('campaign.sharedDeadline', { ms: state.result.deadlineMs }) }}
+        </p>
         <p v-if="isClean" class="answer ok">
           <Icon name="check" />{{ t('campaign.clean', { count: state.result.runs }) }}
         </p>

@@ -1,0 +1,38 @@
+import type { Baseline } from '../../core/measure/meter.ts'
+import type { Caller } from '../../ground/worker-call.ts'
+import type { CampaignCalls } from './campaign.worker.ts'
+import type { Cell } from './cells.ts'
+
+/** Gives each cell's baseline. `call` is a thread that helps to compute the ones that are still missing. */
+export type CellBaselines = (call: Caller<CampaignCalls>) => Promise<readonly Baseline[]>
+
+/**
+ * Simulates each cell without faults, once, however many threads ask. Availability is comparable only under one deadline, so
+ * every cell that sets none gets the largest default. `onDeadline` receives it, or null if the cells set different ones.
+ */
+export function cellBaselines(
+  cells: readonly Cell[],
+  onDeadline: (deadlineMs: number | null) => void,
+): CellBaselines {
+  const probes: Promise<Baseline>[] = []
+  let all: Promise<readonly Baseline[]> | null = null
+
+  function withSharedDeadline(own: readonly Baseline[]): Baseline[] {
+    const largestMs = Math.max(...own.map(({ deadlineMs }) => deadlineMs))
+    const shared = cells.map(({ experiment }, i) => ({
+      ...own[i]!,
+      deadlineMs: experiment.deadlineMs ?? largestMs,
+    }))
+    onDeadline(shared.every(({ deadlineMs }) => deadlineMs === largestMs) ? largestMs : null)
+    return shared
+  }
+
+  return async (call) => {
+    while (probes.length < cells.length) {
+      const probe = call('baseline', cells[probes.length]!.experiment)
+      probes.push(probe)
+      await probe
+    }
+    return (all ??= Promise.all(probes).then(withSharedDeadline))
+  }
+}
