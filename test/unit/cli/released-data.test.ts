@@ -1,0 +1,175 @@
+import { createHash } from 'node:crypto'
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { gunzipSync } from 'node:zlib'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
+import type { Json } from '../../../src/core/base/json.ts'
+import type { ReportDocument } from '../../../src/core/report/document.ts'
+import type { ShownMoment } from '../../../src/core/restep/shown-moment.ts'
+import { temporaryFolder } from '../../../src/ground/node/folders.ts'
+import { createHost } from '../../../src/host/host.ts'
+import { startLabServer } from '../../../src/server/lab-server.ts'
+import { faultline, faultlineJson } from './printed-command.ts'
+
+/** The answers of the release that wrote the data. */
+interface Expected {
+  readonly runs: Record<
+    string,
+    { readonly report: object; readonly moment: object; readonly branches?: object[] }
+  >
+  readonly experiments: Record<string, 'ok' | 'illegal'>
+  readonly handIns: readonly string[]
+  readonly labs: readonly string[]
+  readonly data: {
+    readonly settings: object
+    readonly runs: Record<string, object>
+    readonly progress: object
+    readonly campaign: object
+  }
+  readonly campaign: object
+  readonly link: object
+}
+
+/** Data that a release wrote through its command line and its server. It is not part of the repository. */
+const released = fileURLToPath(new URL('../../../../shared/released/6c409736', import.meta.url))
+const earlierDefinition = ['availability', 'recoveryMs']
+
+if (existsSync(released)) describe('the data of release 6c409736', releasedDataTests)
+else test.skip(`the data of release 6c409736: ${released} is absent`, () => undefined)
+
+function releasedDataTests(): void {
+  const expected = JSON.parse(readFileSync(join(released, 'expected.json'), 'utf8')) as Expected
+  let copy: ReturnType<typeof temporaryFolder>
+  const at = (...names: string[]): string => join(copy.path, ...names)
+
+  beforeAll(() => {
+    copy = temporaryFolder()
+    unpack(released, copy.path)
+    vi.stubEnv('FAULTLINE_DATA', at('data'))
+  })
+  afterAll(() => {
+    vi.unstubAllEnvs()
+    copy.remove()
+  })
+
+  test.each(Object.entries(expected.runs))(
+    '%s has its report, moment and branches',
+    async (name, { report, moment, branches = [] }) => {
+      const run = at('runs', name)
+      expect(await reportOf(run)).toEqual(report)
+      expect(await momentOf(run)).toEqual(moment)
+      expect(await faultlineJson('branches', run, '--json')).toMatchObject({ branches })
+      expect(await faultline('causes', run, '500')).toMatchObject({ code: 0 })
+    },
+  )
+
+  test('the data folder is served whole', () => checkServed(at('data'), expected.data))
+
+  test.each(Object.entries(expected.experiments))('%s runs and is %s', async (name, answer) => {
+    const { code, out, err } = await faultline('run', at('experiments', name), '--driver', 'simulated')
+    expect(code, out + err).toBe({ ok: 0, illegal: 2 }[answer])
+  })
+
+  test.each(expected.handIns)('%s passes', async (name) => {
+    const { code, out, err } = await faultline('labs', 'check', at('hand-ins', name))
+    expect(code, out + err).toBe(0)
+  })
+
+  test.each(expected.labs)('the lab %s is valid', async (name) => {
+    const { code, out, err } = await faultline('labs', 'check-file', at('labs', name))
+    expect(code, out + err).toBe(0)
+  })
+
+  test('the custom model finds its violation', async () => {
+    const model = ['--model', at('model', 'bounded-counter.mjs')]
+    expect(await faultline('check', at('model', 'history.jsonl'), ...model)).toMatchObject({ code: 2 })
+  })
+
+  test('the campaign shows its stored means, marked as of the earlier definition', async () => {
+    const command = ['campaign', '--resume', at('campaigns', 'finished.campaign')]
+    expect(await faultlineJson(...command, '--json')).toMatchObject({
+      ...expected.campaign,
+      earlierDefinition,
+    })
+    expect(await faultline(...command)).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('availability % *'),
+    })
+  })
+
+  test('the link runs', async () => {
+    const link = readFileSync(at('link.txt'), 'utf8').trim()
+    expect(await faultlineJson('run', link, '--json')).toMatchObject(expected.link)
+  })
+}
+
+/** Writes new files, because a copy would inherit read-only permissions. */
+function unpack(from: string, to: string): void {
+  for (const name of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
+    if (!statSync(join(from, name)).isFile()) continue
+    const bytes = readFileSync(join(from, name))
+    mkdirSync(dirname(join(to, name)), { recursive: true })
+    writeFileSync(join(to, name.replace(/\.gz$/, '')), name.endsWith('.gz') ? gunzipSync(bytes) : bytes)
+  }
+}
+
+function digestOf(value: unknown): string {
+  return createHash('sha256')
+    .update(canonicalJson(value as Json))
+    .digest('hex')
+    .slice(0, 16)
+}
+
+async function reportOf(run: string): Promise<object> {
+  const { name, fingerprint, durationUs, measures, verdicts, history } = await faultlineJson<ReportDocument>(
+    'report',
+    run,
+    '--format',
+    'json',
+  )
+  return {
+    name,
+    fingerprint,
+    durationUs,
+    operations: measures.operations,
+    verdicts: Object.fromEntries(verdicts.map(({ check, answer }) => [check, answer])),
+    history: digestOf(
+      history.map((one) => [one.client, one.operation, one.callUs, one.returnUs, one.outcome, one.value]),
+    ),
+  }
+}
+
+async function momentOf(run: string): Promise<object> {
+  const { nodes } = await faultlineJson<ShownMoment>('moment', run, '--at', '2.5', '--json')
+  const digests = (tables: object): object =>
+    Object.fromEntries(Object.entries(tables).map(([table, rows]) => [table, digestOf(rows)]))
+  return Object.fromEntries(
+    nodes.map(({ node, up, role, tables }) => [node, { up, role, tables: digests(tables) }]),
+  )
+}
+
+async function checkServed(
+  dataFolder: string,
+  { settings, runs, progress, campaign }: Expected['data'],
+): Promise<void> {
+  const host = await createHost({ dataFolder, shell: 'browser' })
+  const server = await startLabServer(host, { port: 0, pages: dataFolder })
+  onTestFinished(() => server.close().then(() => host.close()))
+  const headers = { 'x-faultline-token': new URL(server.address).searchParams.get('token')! }
+  async function ask(channel: string, ...parameters: unknown[]): Promise<unknown> {
+    const request = { method: 'POST', headers, body: JSON.stringify(parameters) }
+    const answer = await fetch(new URL(`/api/${channel}`, server.address), request)
+    const { value, error } = (await answer.json()) as { value?: unknown; error?: string }
+    expect(error, channel).toBeUndefined()
+    return value
+  }
+  expect(await ask('settings.get')).toMatchObject(settings)
+  expect(await ask('runs.list')).toMatchObject(Object.keys(runs).map((id) => ({ id })))
+  expect(await ask('runs.unreadable')).toEqual([])
+  for (const [id, run] of Object.entries(runs)) expect(await ask('runs.open', id), id).toMatchObject(run)
+  const labs = (await ask('labs.list')) as { id: string; progress: object }[]
+  expect(Object.fromEntries(labs.map((lab) => [lab.id, lab.progress]))).toMatchObject(progress)
+  expect(await ask('campaigns.get')).toMatchObject({ result: { ...campaign, earlierDefinition } })
+}
