@@ -14,6 +14,7 @@ import { checkDurableBeforeSend } from './durable-before-send.ts'
 import { checkInvariants } from './invariant.ts'
 import { checkLinearizable } from './linearizable/linearizable.ts'
 import { checkLog } from './log.ts'
+import { withMissingWrite } from './missing-write.ts'
 import { unlessNothingSucceeded } from './nothing-succeeded.ts'
 import { checkOrSet } from './or-set.ts'
 import { checkSet } from './set.ts'
@@ -69,7 +70,9 @@ export function judge(setup: CheckSetup, trace: Trace | TraceWatch, options: Jud
       (isCancelled()
         ? cancelled(name)
         : checkNamed(name, setup, { trace: events, history, budget, progress }))
-    const told = ofClients.includes(name) ? timed(unlessNothingSucceeded(verdict, history), history) : verdict
+    const told = ofClients.includes(name)
+      ? timed(unlessNothingSucceeded(withMissingWrite(verdict, history), history), history)
+      : verdict
     verdicts.push(isPromised(name, setup) ? told : { ...told, promised: false })
   }
   return verdicts

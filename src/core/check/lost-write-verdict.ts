@@ -1,15 +1,18 @@
 import type { Verdict } from '../model/verdict.ts'
 
+const stale = 'linearizable.stale-read'
+const lost = 'linearizable.lost-write'
+
 /**
- * Renames a stale read of a register to a lost write if the run proves that the missed write is lost. The history
- * alone cannot tell the two apart once the register has been overwritten.
+ * Names the anomaly of a register, stale read or lost write, as the measures of the run count it. They know more than
+ * the history: which reads are final, and whether the replicas rolled back a write that was later overwritten.
  * `lostWrites` gives the `seq` of their invocations.
  */
 export function withLostWrite(verdict: Verdict, lostWrites: () => ReadonlySet<number>): Verdict {
   const { sentence, witness } = verdict
-  if (sentence.key !== 'linearizable.stale-read') return verdict
+  if (sentence.key !== stale && sentence.key !== lost) return verdict
   // The operations of this counterexample do not overlap, and the last two are the missed write and the read.
   const write = witness.events.toSorted((a, b) => a - b).at(-4)
-  if (write === undefined || !lostWrites().has(write)) return verdict
-  return { ...verdict, sentence: { ...sentence, key: 'linearizable.lost-write' } }
+  if (write === undefined) return verdict
+  return { ...verdict, sentence: { ...sentence, key: lostWrites().has(write) ? lost : stale } }
 }

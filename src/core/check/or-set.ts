@@ -20,7 +20,10 @@ export function checkOrSet(history: readonly HistoryOperation[], budget: Budget)
     const reads = lastReads(history)
     if (reads.length === 0) return null
     const fates = new Map([...byKey(history)].map(([key, group]) => [key, fatesOf(group)]))
-    const findings = reads.flatMap((read) => misread(read, fates))
+    const surviving = new Map(
+      [...byKey(reads)].map(([key, group]) => [key, new Set(group.flatMap(({ value }) => value))]),
+    )
+    const findings = reads.flatMap((read) => misread(read, fates, surviving))
     const additions = history.filter((one) => one.operation.f === 'add' && one.outcome === 'ok').length
     const removals = history.filter((one) => one.operation.f === 'remove' && one.value === true).length
     const data = { additions, removals, reads: reads.length, findings: findings.length }
@@ -44,7 +47,12 @@ function fatesOf(group: readonly HistoryOperation[]): Map<number, Fate> {
   return fates
 }
 
-function misread(read: HistoryOperation, fates: ReadonlyMap<string, ReadonlyMap<number, Fate>>): Finding[] {
+/** `surviving`: by key, the elements that some last read shows. A read that misses one of them is stale. */
+function misread(
+  read: HistoryOperation,
+  fates: ReadonlyMap<string, ReadonlyMap<number, Fate>>,
+  surviving: ReadonlyMap<string, ReadonlySet<Json>>,
+): Finding[] {
   if (read.operation.f !== 'read-set') return []
   const { key } = read.operation
   const known = fates.get(key) ?? new Map<number, Fate>()
@@ -56,7 +64,9 @@ function misread(read: HistoryOperation, fates: ReadonlyMap<string, ReadonlyMap<
   const missing = [...known].filter(([element, { present }]) => present === true && !found.has(element))
   const back = [...known].filter(([element, { present }]) => present === false && found.has(element))
   return [
-    ...missing.map(([element, { operations }]) => said('lost', element, operations)),
+    ...missing.map(([element, { operations }]) =>
+      said(surviving.get(key)!.has(element) ? 'stale' : 'lost', element, operations),
+    ),
     ...back.map(([element, { operations }]) => said('resurrected', element, operations)),
     ...[...found].filter((element) => !known.has(element)).map((element) => said('unexpected', element, [])),
   ]

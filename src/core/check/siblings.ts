@@ -43,17 +43,25 @@ function ofKey(group: readonly HistoryOperation[], last: ReadonlySet<HistoryOper
       replacedBy.set(text, [...(replacedBy.get(text) ?? []), put])
     }
   }
-  return group.filter((one) => last.has(one)).flatMap((read) => misread(read, puts, replacedBy))
+  const reads = group.filter((one) => last.has(one))
+  const surviving = new Set(reads.flatMap(valuesOf))
+  return reads.flatMap((read) => misread(read, puts, replacedBy, surviving))
 }
 
+function valuesOf({ operation, value }: HistoryOperation): string[] {
+  if (operation.f !== 'read-siblings') return []
+  return (value as unknown as { values: readonly Json[] }).values.map((one) => canonicalJson(one))
+}
+
+/** `surviving`: the values that some last read shows. A read that misses one of them is stale. */
 function misread(
   read: HistoryOperation,
   puts: ReadonlyMap<string, Put>,
   replacedBy: ReadonlyMap<string, readonly Put[]>,
+  surviving: ReadonlySet<string>,
 ): Finding[] {
   if (read.operation.f !== 'read-siblings') return []
-  const { values } = read.value as unknown as { values: readonly Json[] }
-  const found = new Set(values.map((value) => canonicalJson(value)))
+  const found = new Set(valuesOf(read))
   const { key } = read.operation
   const said = (name: string, value: string, others: readonly HistoryOperation[]): Finding => ({
     sentence: sentence(`siblings.${name}`, {
@@ -64,10 +72,10 @@ function misread(
     }),
     operations: [...others, read],
   })
-  const lost = [...puts].filter(
+  const missing = [...puts].filter(
     ([value, put]) => put.outcome === 'ok' && !found.has(value) && !replacedBy.has(value),
   )
-  const findings = lost.map(([value, put]) => said('lost', value, [put]))
+  const findings = missing.map(([value, put]) => said(surviving.has(value) ? 'stale' : 'lost', value, [put]))
   for (const value of found) {
     const over = replacedBy.get(value)?.find((put) => put.outcome === 'ok')
     if (!puts.has(value)) findings.push(said('unexpected', value, []))

@@ -1,4 +1,5 @@
-import { answeredText, operationText } from '../model/operation-text.ts'
+import { briefAnswerText, resultOf } from '../model/brief-answer.ts'
+import { operationText } from '../model/operation-text.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import { line, picture, pictureWidth, rectangle, secondsOnAxis, widthOf, words } from './svg.ts'
 import { witnessChart } from './witness-chart.ts'
@@ -21,8 +22,7 @@ export function renderProofBars(title: string, operations: readonly HistoryOpera
   const drawn = rows.flatMap(({ client, bars }) => {
     const name = words('strong', 0, y + 13, client)
     const each = bars.map((bar) => {
-      const said =
-        bar.outcome === 'ok' ? answeredText(bar.operation, bar.value) : operationText(bar.operation)
+      const said = labelOf(bar, operations)
       const top = y
       y += stepHeight
       return drawBar(bar, said, x(bar.callUs), x(bar.returnUs ?? untilUs), top)
@@ -37,6 +37,22 @@ export function renderProofBars(title: string, operations: readonly HistoryOpera
   })
   const axis = line('axis', left, bottom, pictureWidth, bottom)
   return picture(title, bottom + 20, [...drawn, axis, ...ticks].join(''))
+}
+
+/** A long result is abbreviated, so the label names the elements of the counterexample that it lacks: `[1,2,…] ∌ 7`. */
+function labelOf({ operation, outcome, value }: HistoryOperation, all: readonly HistoryOperation[]): string {
+  if (outcome !== 'ok') return operationText(operation)
+  const text = briefAnswerText(operation, value)
+  const result = resultOf(operation, value)
+  if (!Array.isArray(result)) return text
+  const shown = new Set(result.map((element) => JSON.stringify(element)))
+  const missing = all
+    .flatMap(({ operation: write }) =>
+      write.f === 'add' ? [write.element] : 'value' in write ? [write.value] : [],
+    )
+    .map((element) => JSON.stringify(element))
+    .filter((element) => !shown.has(element))
+  return missing.length === 0 ? text : `${text} ∌ ${missing.join(', ')}`
 }
 
 /** Words that do not fit into their bar stand beside it, on the side that has room. */

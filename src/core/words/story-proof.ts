@@ -1,5 +1,7 @@
 import type { HistoryOperation } from '../trace/history.ts'
 import type { Verdict } from '../model/verdict.ts'
+import { briefAnswerText, itemsShownMax, resultOf } from '../model/brief-answer.ts'
+import { isReadOnly } from '../model/operation.ts'
 import { operationText } from '../model/operation-text.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import { namedOn, type Card } from '../protocol/contract.ts'
@@ -56,15 +58,17 @@ export function contradictionOf(
   broken: readonly BrokenPromise[],
   operations: readonly HistoryOperation[],
 ): Contradiction {
-  const [seen = null] = [...operations].sort((a, b) => endUs(b) - endUs(a))
-  const before = seen === null ? null : lastWordBefore(seen, operations)
-  const line = before === null || seen?.operation.f !== 'read' ? verdict.sentence : missed(before, seen)
-  const unpromised = sentence('story.unpromised', { protocol: card.title })
+  const anomaly = anomalyOf(verdict, broken)
+  const ordered = operations.toSorted((a, b) => endUs(a) - endUs(b))
+  const seen = ordered.findLast(hasResult) ?? ordered.at(-1) ?? null
   return {
-    headline: headlineOf(verdict.sentence.key, broken),
-    lines: verdict.promised === false ? [line, unpromised] : [line],
+    headline: sentence(`story.headline.${anomaly}`),
+    lines: [
+      verdict.witness.reasons.find(({ key }) => key === 'check.missing-write') ?? verdict.sentence,
+      ...(verdict.promised === false ? [sentence('story.unpromised', { protocol: card.title })] : []),
+    ],
     seen,
-    before,
+    before: seen === null || !ofMissedWrites.has(anomaly) ? null : contradictedBy(seen, ordered),
   }
 }
 
@@ -72,65 +76,61 @@ export function endUs({ returnUs, callUs }: HistoryOperation): number {
   return returnUs ?? callUs
 }
 
-/** The sentence of a moment at which a client was answered. */
-export function answeredSentence({ client, operation, value }: HistoryOperation): Sentence {
-  if (operation.f === 'read')
-    return value === null
-      ? sentence('story.readNothing', { client, key: operation.key })
-      : sentence('story.read', { client, key: operation.key, value: JSON.stringify(value) })
-  if (operation.f === 'write')
-    return sentence('story.wrote', { client, key: operation.key, value: JSON.stringify(operation.value) })
-  return sentence('story.impossible', { client, text: operationText(operation) })
+/** States how an operation ended. It passes no judgement: most operations of a counterexample are correct. */
+export function answeredSentence(one: HistoryOperation): Sentence {
+  const { client, operation, outcome, value } = one
+  const text = operationText(operation)
+  if (outcome !== 'ok')
+    return sentence(outcome === 'fail' ? 'story.failed' : 'story.unknown', { client, text })
+  if (!hasResult(one)) return sentence('story.wrote', { client, text })
+  if (!isReadOnly(operation) || !('key' in operation))
+    return sentence('story.answered', { client, text: briefAnswerText(operation, value) })
+  const { key } = operation
+  const result = resultOf(operation, value)
+  if (result === null) return sentence('story.readNothing', { client, key })
+  return Array.isArray(result) && result.length > itemsShownMax
+    ? sentence('story.readMany', { client, key, count: result.length })
+    : sentence('story.read', { client, key, value: JSON.stringify(result) })
 }
 
-/** The last that anybody was told of that key before it was read: by writing or by reading it. */
-function lastWordBefore(
-  { callUs, operation, value }: HistoryOperation,
-  operations: readonly HistoryOperation[],
+function hasResult({ operation, outcome, value }: HistoryOperation): boolean {
+  return outcome === 'ok' && (value !== null || isReadOnly(operation))
+}
+
+/** The last effective operation that ended before the read. None for a counter: a sum does not say which increment it lacks. */
+function contradictedBy(
+  read: HistoryOperation,
+  ordered: readonly HistoryOperation[],
 ): HistoryOperation | null {
-  const known = operations.filter(
-    (one) =>
-      one.outcome === 'ok' &&
-      endUs(one) < callUs &&
-      (one.operation.f === 'write' || one.operation.f === 'read') &&
-      'key' in operation &&
-      one.operation.key === operation.key &&
-      wordOf(one) !== JSON.stringify(value),
+  const before = ordered.findLast(
+    (one) => one !== read && one.outcome === 'ok' && one.value !== false && endUs(one) <= read.callUs,
   )
-  return known.sort((a, b) => endUs(b) - endUs(a))[0] ?? null
+  return before === undefined || before.operation.f === 'increment' ? null : before
 }
 
-function wordOf({ operation, value }: HistoryOperation): string {
-  return JSON.stringify(operation.f === 'write' ? operation.value : value)
-}
-
-function missed(before: HistoryOperation, { client, operation, value }: HistoryOperation): Sentence {
-  const values = {
-    first: before.client,
-    key: 'key' in operation ? operation.key : '',
-    value: wordOf(before),
-    reader: client,
-  }
-  const kind = before.operation.f === 'write' ? 'missed' : 'wentBack'
-  return value === null
-    ? sentence(`story.${kind}.nothing`, values)
-    : sentence(`story.${kind}`, { ...values, seen: JSON.stringify(value) })
-}
-
-/** What the judges' sentences come to; whatever is not named here contradicts itself in some other way. */
-const headlines: readonly (readonly [key: RegExp, headline: string])[] = [
-  [/^(linearizable|set|log|siblings|or-set|bank|objects\.queue|counter)\.lost|lost-update/, 'lost'],
-  [/stale|went-back|not-since|missing|\.gone|flickered|shrunk/, 'stale'],
-  [/never-written|unexpected|before-write|early|nobody|from-nowhere|G1a|resurrected/, 'unheardOf'],
-  [/duplicate|twice|counter\.extra/, 'twice'],
+/** The anomaly that a checker's sentence describes; the first match wins. */
+const anomalies: readonly (readonly [key: RegExp, anomaly: string])[] = [
+  [/lost-update/, 'lostUpdate'],
+  [/^(linearizable|set|log|siblings|or-set|objects\.queue|counter)\.lost/, 'lost'],
+  [/stale|not-since|missing/, 'stale'],
+  [/went-back|\.gone|flickered|shrunk/, 'nonMonotonic'],
+  [/resurrected/, 'resurrected'],
+  [/never-written|unexpected|before-write|early|nobody|from-nowhere|G1a/, 'unheardOf'],
+  [/duplicate|twice/, 'twice'],
   [/^agreement\.two/, 'twoValues'],
   [/^converged/, 'apart'],
+  [/^counter/, 'counter'],
+  [/^bank\.lost/, 'transfer'],
   [/^bank/, 'money'],
 ]
 
-function headlineOf(key: string, broken: readonly BrokenPromise[]): Sentence {
-  const [, found = 'contradiction'] = headlines.find(([pattern]) => pattern.test(key)) ?? []
-  // A node said yes before its disk had it: so what a read misses is not late, it is gone.
-  const isGone = found === 'stale' && broken.some(({ verdict }) => verdict.check === 'durable-before-send')
-  return sentence(`story.headline.${isGone ? 'lost' : found}`)
+/** Anomalies in which a read contradicts one earlier operation. */
+const ofMissedWrites: ReadonlySet<string> = new Set(['lost', 'stale', 'nonMonotonic', 'resurrected'])
+
+function anomalyOf(verdict: Verdict, broken: readonly BrokenPromise[]): string {
+  // Linearizability shows only that a read lacks an element; the set checker knows whether it ever returned.
+  const isOfSet = /^linearizable\.set\.(missing|gone)$/.test(verdict.sentence.key)
+  const bySet = isOfSet ? broken.find((other) => other.verdict.check === 'set')?.verdict : undefined
+  const { key } = (bySet ?? verdict).sentence
+  return anomalies.find(([pattern]) => pattern.test(key))?.[1] ?? 'contradiction'
 }

@@ -26,11 +26,11 @@ const goTo = usePlayhead()
 
 const witness = useWitness(() => verdict)
 const chart = computed(() => witnessChart(witness.value.operations))
-/** What clients were told and cannot all be true; a long argument stands as a whole below. */
+/** What clients were told and cannot all be true; of a long counterexample only the last result, as all of it stands below. */
 const told = computed(() =>
   [...witness.value.operations]
     .sort((a, b) => endUs(a) - endUs(b))
-    .filter((_, i, all) => all.length <= factsMax || i === 0 || i === all.length - 1),
+    .filter((_, i, all) => all.length <= factsMax || i === all.length - 1),
 )
 /** Events of the proof that can be told. */
 const proof = computed(() => witness.value.events.filter((event) => narrate(event, bench.explain).length > 0))

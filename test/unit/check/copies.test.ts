@@ -144,6 +144,15 @@ describe('the judge of removable sets', () => {
       ],
     ],
     [
+      'calls it a stale read when another last read has the element',
+      'illegal or-set.stale',
+      [
+        ['c1', add(1), 'ok'],
+        ['c1', readSet, 'ok', [1]],
+        ['c2', readSet, 'ok', []],
+      ],
+    ],
+    [
       'refuses a lost element',
       'illegal or-set.lost',
       [
@@ -267,6 +276,15 @@ describe('the judge of versions side by side', () => {
         ['c2', put(2, 1), 'info'],
         ['c1', readSiblings, 'ok', versions(2)],
         ['c3', readSiblings, 'ok', versions(1)],
+      ],
+    ],
+    [
+      'calls it a stale read when another last read has the value',
+      'illegal siblings.stale',
+      [
+        ['c1', put(1), 'ok'],
+        ['c1', readSiblings, 'ok', versions(1)],
+        ['c2', readSiblings, 'ok', versions()],
       ],
     ],
     [

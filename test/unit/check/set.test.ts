@@ -35,7 +35,7 @@ describe('acknowledged additions are never lost', () => {
     )
     expect(verdict.answer).toBe('illegal')
     expect(english(verdict.sentence)).toBe(
-      '1 is lost from s: c1 had its addition acknowledged at 0.010 s, and from the read by c2 at 0.020 s on nobody saw it.',
+      'Lost write: the addition of 1 to s was acknowledged to c1 at 0.010 s, but is missing from the read by c2 at 0.020 s and from every later read.',
     )
     expect(verdict.witness.operations).toEqual([0, 2])
     expect(verdict.witness.data).toMatchObject({ lost: 1, stale: 0 })
@@ -46,7 +46,7 @@ describe('acknowledged additions are never lost', () => {
       new HistoryScript().add('c1', 1, 0, 10).readSet('c2', [], 20, 30).readSet('c2', [1], 40, 50),
     )
     expect(english(verdict.sentence)).toBe(
-      'A stale read: c2 read s at 0.020 s without 1, which had been acknowledged to c1 at 0.010 s.',
+      'Stale read: c2 read s at 0.020 s without 1, which had been acknowledged to c1 at 0.010 s.',
     )
     expect(verdict.witness.data).toMatchObject({ lost: 0, stale: 1 })
   })

@@ -1,5 +1,6 @@
 import type { Budget } from '../budget.ts'
 import type { Decision } from './decision.ts'
+import { withMissedWrite } from './explain-register.ts'
 import { firstImpossible, type FirstImpossible } from './first-impossible.ts'
 import { decide, type SequentialObject } from './sequential-object.ts'
 import { shrinkRegister } from './shrink-register.ts'
@@ -33,7 +34,10 @@ export function evidenceOf(
   // The evidence often ends with the return that is looked for.
   const found = firstImpossible(object, operations, decision.blocked ?? lastOf(core.operations), budget)
   const first = core.operations.includes(found.blocked!) ? core : coreAt(object, operations, found, budget)
-  return { ...(first ?? core), blocked: found.blocked, order: found.order }
+  const shown = first ?? core
+  const plainest =
+    object.kind === 'register' ? withMissedWrite(shown.operations, operations) : shown.operations
+  return { ...shown, operations: plainest, blocked: found.blocked, order: found.order }
 }
 
 /** The contradiction that the first impossible return makes with what was known by then, or null. */

@@ -42,6 +42,27 @@ export function explainSince({ key, moment }: Scene, core: readonly TimedOperati
   })
 }
 
+/**
+ * Where a read of a newer value contradicts a later read of an older one, shows the write of the newer value instead if
+ * that proves as much. A read that misses an acknowledged write is then named alike whether or not others saw the write.
+ */
+export function withMissedWrite(
+  core: readonly TimedOperation[],
+  all: readonly TimedOperation[],
+): readonly TimedOperation[] {
+  const [reader, newer, older, ...more] = core.toSorted((a, b) => b.call - a.call)
+  if (reader === undefined || newer?.f !== 'read' || more.length > 0 || !precedes(newer, reader)) return core
+  const old = seenBy(reader)
+  const value = seenBy(newer)
+  const [write, ...again] = all.filter((one) => writtenBy(one) === value)
+  if (old === null || write?.f !== 'write' || again.length > 0 || !write.certain || !precedes(write, reader))
+    return core
+  const sources = all.filter((one) => writtenBy(one) === old).length
+  const isNewer =
+    older === undefined ? sources === 0 : sources === 1 && shows(older) === old && precedes(older, write)
+  return isNewer ? core.map((one) => (one === newer ? write : one)) : core
+}
+
 function ofOne({ key, moment }: Scene, one: TimedOperation): Sentence | null {
   const seen = seenBy(one)
   if (seen === null) return null
@@ -118,13 +139,28 @@ function cameBack({ key, operations, moment }: Scene, core: readonly TimedOperat
       time2: moment(newer.return),
     }
     if (writtenBy(newer) === null) return sentence('linearizable.went-back', { ...values, other: newer.who })
-    const isSeen = operations.some((one) => seenBy(one) === writtenBy(newer))
-    return sentence(isSeen ? 'linearizable.stale-read' : 'linearizable.lost-write', {
-      ...values,
-      writer: newer.who,
-    })
+    return sentence(
+      staysToTheEnd(operations, reader) ? 'linearizable.lost-write' : 'linearizable.stale-read',
+      {
+        ...values,
+        writer: newer.who,
+      },
+    )
   }
   return null
+}
+
+/**
+ * Whether the old value that `reader` saw is the final one: every read from then on returns it, and one of them follows
+ * every write. Only then does the history show a loss; a write that was overwritten unread may well have been committed.
+ */
+function staysToTheEnd(operations: readonly TimedOperation[], reader: TimedOperation): boolean {
+  const reads = operations.filter((one) => seenBy(one) !== null && !precedes(one, reader))
+  const last = reads.reduce((latest, one) => (one.call > latest.call ? one : latest), reader)
+  return (
+    reads.every((one) => seenBy(one) === seenBy(reader)) &&
+    operations.every((one) => writtenBy(one) === null || one.call <= last.call)
+  )
 }
 
 /** The value that the operation shows to have stood in the register when it ended. */

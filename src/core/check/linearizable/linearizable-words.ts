@@ -12,11 +12,11 @@ export const linearizableWords: Words = {
     'linearizable.taken-twice':
       '{first} and {second} both found {value} in {key} and replaced it, though it stood there only once.',
     'linearizable.stale-read':
-      '{reader} read {value} from {key} at {time}, after {newer} had been acknowledged at {time2}: a stale read.',
+      'Stale read: the write of {newer} to {key} was acknowledged at {time2}, but {reader} read the older {value} at {time}.',
     'linearizable.lost-write':
-      'An acknowledged write is lost: {newer} was acknowledged to {writer} at {time2}, but {reader} read the older {value} from {key} at {time}, and nobody ever saw {newer}.',
+      'Lost write: the write of {newer} to {key} was acknowledged to {writer} at {time2}, but is missing from the read by {reader} at {time}, which returned the older {value}.',
     'linearizable.went-back':
-      '{key} went back in time: {reader} saw {value} at {time}, after {other} had already seen the newer {newer} by {time2}.',
+      'Non-monotonic read: {reader} read {value} from {key} at {time}, after {other} had read the newer {newer} by {time2}.',
     'linearizable.refused-wrongly':
       '{who} asked from {time} to {time2} to replace {value} in {key} and was told that another value stood there, though {value} stood there all that time.',
     'linearizable.not-since':
@@ -76,11 +76,11 @@ export const linearizableWords: Words = {
     'linearizable.taken-twice':
       '{first} 和 {second} 都在 {key} 中找到 {value} 并把它替换掉，但这个值只出现过一次。',
     'linearizable.stale-read':
-      '{reader} 在 {time} 从 {key} 读到 {value}，而更新的 {newer} 在 {time2} 已被确认：这是陈旧读取。',
+      '陈旧读：对 {key} 写入 {newer} 已在 {time2} 确认，但 {reader} 在 {time} 读到了旧值 {value}。',
     'linearizable.lost-write':
-      '一次已确认的写入丢失了：{newer} 在 {time2} 已向 {writer} 确认，但 {reader} 在 {time} 从 {key} 读到的仍是旧值 {value}，而且从未有人看到过 {newer}。',
+      '写入丢失：对 {key} 写入 {newer} 已在 {time2} 向 {writer} 确认，但 {reader} 在 {time} 的读取中没有它，读到的是旧值 {value}。',
     'linearizable.went-back':
-      '{key} 的值倒退了：{reader} 在 {time} 看到 {value}，而 {other} 在 {time2} 之前已经看到更新的 {newer}。',
+      '非单调读：{reader} 在 {time} 从 {key} 读到 {value}，而 {other} 在 {time2} 之前已经读到更新的 {newer}。',
     'linearizable.refused-wrongly':
       '{who} 在 {time} 到 {time2} 之间请求替换 {key} 中的 {value}，得到的答复是那里是别的值，但这段时间里一直是 {value}。',
     'linearizable.not-since':

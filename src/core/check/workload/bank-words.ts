@@ -17,7 +17,7 @@ export const bankWords: Words = {
     'bank.range':
       '{reader} read {balance} on {account} at {time}, but the transfers leave only {least} to {most} there.',
     'bank.lost':
-      'An acknowledged transfer is lost: {client} moved {transfer} by {transferTime}, but {reader} read {balance} on {account} at {time} as if it had not happened.',
+      'The transfer {transfer} was acknowledged to {client} at {transferTime}, but is missing from the read by {reader} at {time}, which returned {balance} for {account}.',
     'bank.failed-visible':
       'A failed transfer is visible: {client} was told at {transferTime} that {transfer} failed, but {reader} read {balance} on {account} at {time} as if it had happened.',
     'bank.order':
@@ -45,7 +45,7 @@ export const bankWords: Words = {
     'bank.range':
       '{reader} 在 {time} 读到 {account} 为 {balance}，但按各笔转账只可能在 {least} 到 {most} 之间。',
     'bank.lost':
-      '一笔已确认的转账丢失了：{client} 的 {transfer} 在 {transferTime} 已确认，但 {reader} 在 {time} 读到 {account} 为 {balance}，仿佛它从未发生。',
+      '转账 {transfer} 已在 {transferTime} 向 {client} 确认，但 {reader} 在 {time} 的读取中没有它：{account} 的余额为 {balance}。',
     'bank.failed-visible':
       '一笔失败的转账留下了痕迹：{client} 在 {transferTime} 得知 {transfer} 失败，但 {reader} 在 {time} 读到 {account} 为 {balance}，仿佛它发生过。',
     'bank.order': '没有任何符合真实时间的转账顺序能同时解释这 {count} 次读取。',

@@ -32,10 +32,13 @@ export function judgeCounter(
     const mine = own.filter((one) => isAnswered(one) && isHeld(one))
     judged += mine.length
     const final = new Set(lastReads(own))
+    // Increments are lost only if they are still missing at the end; otherwise a low read was stale.
+    const last = mine.filter((read, at) => final.has(read) || at === mine.length - 1)
+    const isLost = last.every((read) => shownBy(read) < ledger.bounds(read).low)
     let sums: ReadonlySet<number> | null | undefined
     for (const read of mine) {
       if (!budget.spend()) return null
-      const isOut = outside(list, name, read, ledger, moment)
+      const isOut = outside(list, { key: name, isLost }, read, ledger, moment)
       if (isOut || !final.has(read)) continue
       if (sums === undefined) sums = ledger.sums(budget)
       if (sums !== null && !sums.has(shownBy(read)))
@@ -63,7 +66,7 @@ function amountOf(operation: RecordedOperation): number {
 /** Notes a read that is out of bounds. */
 function outside(
   list: FindingList<Kind>,
-  key: string,
+  { key, isLost }: { key: string; isLost: boolean },
   read: RecordedOperation,
   ledger: Ledger,
   moment: WorkloadMatter['moment'],
@@ -82,7 +85,7 @@ function outside(
     time: moment(found < low ? read.call : read.return),
   }
   list.note(kind, () => ({
-    sentence: sentence(kind === 'low' ? 'counter.lost' : 'counter.extra', values),
+    sentence: sentence(kind === 'high' ? 'counter.extra' : isLost ? 'counter.lost' : 'counter.stale', values),
     operations: kind === 'low' ? [read, ...ledger.mustShow(read)] : [read, ...ledger.mustHide(read)],
   }))
   return true

@@ -16,20 +16,22 @@ export const workloadWords: Words = {
       'No acknowledged addition was lost: {acknowledged} acknowledged, {neverRead} of them never read afterwards; {stale} were missing from a read that began later and then there again.',
     'set.unread': 'Not decided: nobody read the set.',
     'set.lost':
-      '{element} is lost from {key}: {writer} had its addition acknowledged at {time2}, and from the read by {reader} at {time} on nobody saw it.',
+      'Lost write: the addition of {element} to {key} was acknowledged to {writer} at {time2}, but is missing from the read by {reader} at {time} and from every later read.',
     'set.stale':
-      'A stale read: {reader} read {key} at {time} without {element}, which had been acknowledged to {writer} at {time2}.',
+      'Stale read: {reader} read {key} at {time} without {element}, which had been acknowledged to {writer} at {time2}.',
     'set.flickered':
-      'A stale read: {reader} read {key} at {time} without {element}, which {other} had already read by {time2}.',
+      'Non-monotonic read: {reader} read {key} at {time} without {element}, which {other} had already read by {time2}.',
     'set.gone':
       '{element} vanished from {key}: {other} had read it by {time2}, but {reader} no longer found it at {time}.',
     'set.unexpected': '{reader} found {element} in {key} at {time}, which nobody had added by then.',
     'set.duplicate': '{reader} found {element} {count} times in {key} at {time}.',
     'counter.ok': 'No increment was lost: acknowledged {acknowledged}, reads within bounds {reads}.',
     'counter.lost':
-      'Increments are lost from {key}: {reader} read {found} at {time}, {off} less than the acknowledged ones allow ({low} to {high}).',
+      'Lost write: given the increments acknowledged by {time}, {key} is at least {low}, but {reader} read {found}: {off} is missing.',
+    'counter.stale':
+      'Stale read: given the increments acknowledged by {time}, {key} is at least {low}, but {reader} read {found}: {off} is missing.',
     'counter.extra':
-      'Incremented too often: {reader} read {found} from {key} at {time}, {off} more than was asked for by then ({low} to {high}).',
+      '{reader} read {found} from {key} at {time}, {off} above the possible range ({low} to {high}): a decrement is missing or an increment was applied too often.',
     'counter.apart':
       '{reader} read {found} from {key} at {time}, after every change: the acknowledged ones make {sum}, and no choice of the {count} of unknown outcome leads from there to {found}.',
     'counter.too-large':
@@ -97,20 +99,22 @@ export const workloadWords: Words = {
       '没有丢失任何已确认的添加：共确认 {acknowledged} 个，其中 {neverRead} 个此后从未被读取；有 {stale} 个曾在较晚开始的读取中缺失，之后又出现。',
     'set.unread': '未能判定：没有人读取过该集合。',
     'set.lost':
-      '{key} 丢失了 {element}：{writer} 的添加在 {time2} 已被确认，但从 {reader} 在 {time} 的读取起再也没有人看到它。',
+      '写入丢失：向 {key} 添加 {element} 已在 {time2} 向 {writer} 确认，但 {reader} 在 {time} 的读取以及之后的所有读取中都没有它。',
     'set.stale':
-      '陈旧读取：{reader} 在 {time} 读取 {key} 时没有看到 {element}，而它在 {time2} 已向 {writer} 确认。',
+      '陈旧读：{reader} 在 {time} 读取 {key} 时没有看到 {element}，而它在 {time2} 已向 {writer} 确认。',
     'set.flickered':
-      '陈旧读取：{reader} 在 {time} 读取 {key} 时没有看到 {element}，而 {other} 在 {time2} 之前已读到它。',
+      '非单调读：{reader} 在 {time} 读取 {key} 时没有看到 {element}，而 {other} 在 {time2} 之前已读到它。',
     'set.gone':
       '{element} 从 {key} 中消失了：{other} 在 {time2} 之前已读到它，{reader} 在 {time} 却找不到它。',
     'set.unexpected': '{reader} 在 {time} 从 {key} 中读到 {element}，但此前没有人添加过它。',
     'set.duplicate': '{reader} 在 {time} 从 {key} 中读到 {element} 共 {count} 次。',
     'counter.ok': '没有丢失任何增量：共确认 {acknowledged} 次，{reads} 次读取都在界限之内。',
     'counter.lost':
-      '{key} 丢失了增量：{reader} 在 {time} 读到 {found}，比已确认增量所允许的少 {off}（应在 {low} 到 {high} 之间）。',
+      '写入丢失：根据截至 {time} 已确认的增量，{key} 至少为 {low}，但 {reader} 读到 {found}，少了 {off}。',
+    'counter.stale':
+      '陈旧读：根据截至 {time} 已确认的增量，{key} 至少为 {low}，但 {reader} 读到 {found}，少了 {off}。',
     'counter.extra':
-      '{key} 被增加的次数过多：{reader} 在 {time} 读到 {found}，比此前所有请求之和多 {off}（应在 {low} 到 {high} 之间）。',
+      '{reader} 在 {time} 从 {key} 读到 {found}，比可能的范围（{low} 到 {high}）多 {off}：缺少了某次递减，或某次递增被多次应用。',
     'counter.apart':
       '{reader} 在所有修改之后于 {time} 从 {key} 读到 {found}：已确认的修改合计为 {sum}，而在 {count} 个结果未知的修改中无论怎样取舍都得不到 {found}。',
     'counter.too-large': '未能判定：各数额合计达 {sizes}，过大而无法精确计数。',

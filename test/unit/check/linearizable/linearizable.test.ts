@@ -81,7 +81,7 @@ describe('contradictions and their sentences', () => {
     )
     expect(verdict.answer).toBe('illegal')
     expect(english(verdict.sentence)).toBe(
-      'c3 read 1 from x at 0.040 s, after 2 had been acknowledged at 0.030 s: a stale read.',
+      'Stale read: the write of 2 to x was acknowledged at 0.030 s, but c3 read the older 1 at 0.040 s.',
     )
     expect(verdict.witness.operations).toEqual([0, 1, 3])
     expect(verdict.witness.events).toHaveLength(6)
@@ -96,13 +96,23 @@ describe('contradictions and their sentences', () => {
     expect(verdict.witness.data).toEqual({ key: 'x', keysRefuted: ['x'], isMinimal: true })
   })
 
+  it('a stale read, not a lost write, when the missed value is overwritten unread', () => {
+    const script = new HistoryScript().write('c1', 1, 0, 10).read('c2', null, 20, 30).write('c1', 2, 40, 50)
+    expect(verdictOf(script.read('c2', 2, 60, 70)).sentence.key).toBe('linearizable.stale-read')
+  })
+
+  it('a lost write, although it was read before it disappeared', () => {
+    const script = new HistoryScript().write('c1', 1, 0, 10).read('c2', 1, 20, 30).read('c2', null, 40, 50)
+    expect(verdictOf(script).sentence.key).toBe('linearizable.lost-write')
+  })
+
   it('a lost acknowledged write', () => {
     const { answer, sentence, witness } = verdictOf(
       new HistoryScript().write('c1', 1, 0, 10).read('c2', null, 20, 30),
     )
     expect(answer).toBe('illegal')
     expect(english(sentence)).toBe(
-      'An acknowledged write is lost: 1 was acknowledged to c1 at 0.010 s, but c2 read the older null from x at 0.020 s, and nobody ever saw 1.',
+      'Lost write: the write of 1 to x was acknowledged to c1 at 0.010 s, but is missing from the read by c2 at 0.020 s, which returned the older null.',
     )
     expect(witness.operations).toEqual([0, 1])
     expect(english(witness.reasons.at(-2)!)).toBe('Once 1 stood in x, nobody wrote null again.')
@@ -131,7 +141,7 @@ describe('contradictions and their sentences', () => {
       new HistoryScript().write('c1', 1, 0, 100).read('c2', 1, 10, 20).read('c3', null, 30, 40),
     )
     expect(english(sentence)).toBe(
-      'x went back in time: c3 saw null at 0.030 s, after c2 had already seen the newer 1 by 0.020 s.',
+      'Non-monotonic read: c3 read null from x at 0.030 s, after c2 had read the newer 1 by 0.020 s.',
     )
   })
 
@@ -154,7 +164,7 @@ describe('contradictions and their sentences', () => {
         .read('c4', 1, 30, 40),
     )
     expect(english(sentence)).toBe(
-      'x went back in time: c4 saw 1 at 0.030 s, after c3 had already seen the newer 2 by 0.020 s.',
+      'Non-monotonic read: c4 read 1 from x at 0.030 s, after c3 had read the newer 2 by 0.020 s.',
     )
     expect(witness.operations).toEqual([2, 3])
   })
@@ -257,7 +267,7 @@ describe('contradictions and their sentences', () => {
       .write('c1', 3, 60, 70)
       .read('c3', 9, 80, 90)
     const { sentence, witness } = verdictOf(script)
-    expect(english(sentence)).toContain('c3 read the older 1 from x at 0.040 s')
+    expect(english(sentence)).toContain('c3 read the older 1 at 0.040 s')
     expect(witness).toMatchObject({ operations: [0, 1, 2], blocked: 2 })
   })
 

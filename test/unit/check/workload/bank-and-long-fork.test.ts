@@ -155,7 +155,7 @@ describe('the order of a bank, where it is asked for', () => {
 
   it('finds an acknowledged transfer that a later reading does not show', () => {
     expect(order(moved().ok('p1', 'read', null, { a: 5, b: 5 }, 4, 5), { a: 5, b: 5 })).toBe(
-      'illegal [0 1]: An acknowledged transfer is lost: p0 moved a→b 3 by entry 3, but p1 read 5 on a at entry 5 as if it had not happened. a was opened with 5. Between the two, 1 transfer on a must have happened and 0 others may have. Without a→b 3, acknowledged to p0 at entry 3, the reading would fit.',
+      'illegal [0 1]: The transfer a→b 3 was acknowledged to p0 at entry 3, but is missing from the read by p1 at entry 5, which returned 5 for a. a was opened with 5. Between the two, 1 transfer on a must have happened and 0 others may have. Without a→b 3, acknowledged to p0 at entry 3, the reading would fit.',
     )
     expect(order(moved().ok('p1', 'read', null, { a: 2, b: 8 }, 4, 5), { a: 5, b: 5 })).toMatch(/^ok/)
   })

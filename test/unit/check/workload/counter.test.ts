@@ -15,8 +15,9 @@ describe('a counter shows what was added', () => {
       .ok('p0', 'add', 5, null, 2, 3)
       .ok('p1', 'read', null, 1, 4, 5)
     expect(bounds(script)).toBe(
-      'illegal [1 2]: Increments are lost from the counter: p1 read 1 at entry 4, 5 less than the acknowledged ones allow (6 to 6).',
+      'illegal [1 2]: Lost write: given the increments acknowledged by entry 4, the counter is at least 6, but p1 read 1: 5 is missing.',
     )
+    expect(bounds(script.ok('p1', 'read', null, 6, 6, 7))).toMatch(/^illegal \[1 2\]: Stale read: /)
   })
 
   it('refuses a read above what was asked for by its end', () => {
@@ -25,8 +26,8 @@ describe('a counter shows what was added', () => {
       .ok('p0', 'add', 3, null, 2, 3)
       .ok('p1', 'read', null, 4, 4, 5)
     expect(bounds(script)).toBe(
-      'illegal [0]: Incremented too often: p1 read 3 from the counter at entry 1, 3 more than was asked for by then (0 to 0). ' +
-        'Incremented too often: p1 read 4 from the counter at entry 5, 1 more than was asked for by then (3 to 3).',
+      'illegal [0]: p1 read 3 from the counter at entry 1, 3 above the possible range (0 to 0): a decrement is missing or an increment was applied too often. ' +
+        'p1 read 4 from the counter at entry 5, 1 above the possible range (3 to 3): a decrement is missing or an increment was applied too often.',
     )
   })
 
@@ -103,7 +104,7 @@ it('agrees with the definition, read by read, and what it names is proof by itse
       expect(verdict.witness.data).toMatchObject({ outOfBounds: wrong.length })
       const operations = verdict.witness.operations.map((index) => history.operations[index]!)
       // A read that is too high is so for want of others; the low ones stand by themselves.
-      if (verdict.sentence.key === 'counter.lost')
+      if (['counter.lost', 'counter.stale'].includes(verdict.sentence.key))
         expect(told(ask('counter', 'counter', { ...history, operations }))).toMatch(/^illegal/)
     }),
     { numRuns: sampled(500) },

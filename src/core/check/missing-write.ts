@@ -1,0 +1,24 @@
+import { operationText } from '../model/operation-text.ts'
+import { sentence } from '../model/sentence.ts'
+import type { Verdict } from '../model/verdict.ts'
+import type { HistoryOperation } from '../trace/history.ts'
+import { timeText } from './time-text.ts'
+
+/** Findings about final reads whose counterexample is a write and a read, and whose sentence gives no times. */
+const untimed = /^(log|or-set|siblings)\.(lost|stale)$/
+
+/** Adds, as the first reason, when the missing write was acknowledged and when the read missed it. */
+export function withMissingWrite(verdict: Verdict, history: readonly HistoryOperation[]): Verdict {
+  if (!untimed.test(verdict.sentence.key)) return verdict
+  const { witness } = verdict
+  const write = history[witness.operations[0]!]!
+  const read = history[witness.operations.at(-1)!]!
+  const reason = sentence('check.missing-write', {
+    write: operationText(write.operation),
+    writer: write.client,
+    reader: read.client,
+    time: timeText(read.callUs),
+    time2: timeText(write.returnUs ?? Infinity),
+  })
+  return { ...verdict, witness: { ...witness, reasons: [reason, ...witness.reasons] } }
+}
