@@ -1,12 +1,9 @@
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
-import { isAnswer } from '../measure/availability/answer.ts'
-import { Histogram } from '../measure/histogram.ts'
+import { LatencySample } from '../measure/availability/latency-sample.ts'
 import { shortestDefaultDeadlineMs, type Baseline } from '../measure/meter.ts'
-import type { ClientId } from '../model/identity.ts'
 import { linkConditions } from '../model/link-condition.ts'
 import { Simulation } from '../simulator/simulation.ts'
-import type { TraceEvent } from '../trace/event.ts'
 import { experimentProblem } from './experiment-problem.ts'
 import { experimentDefaults, type Experiment } from './experiment.ts'
 import { protocolOf, runSetup } from './run-setup.ts'
@@ -55,7 +52,7 @@ function withoutFaults(experiment: Experiment): Experiment {
 }
 
 function probe(healthy: Experiment): Baseline {
-  const sample = new LatencySample(healthy.workload.clients)
+  const sample = new LatencySample(healthy.workload.clients, (shortestDefaultDeadlineMs * 1000) / 10)
   // A run file from elsewhere may hold settings that this version cannot run.
   if (experimentProblem(healthy, protocolOf(healthy.protocol)) === null) {
     const setup = { ...runSetup(healthy), settleUs: 0, fingerprinted: false }
@@ -67,52 +64,14 @@ function probe(healthy: Experiment): Baseline {
       if (healthy.unsafe !== true) throw error
     }
   }
-  const { latencies, firstAnswerUs } = sample
-  const deadlineMs =
-    latencies.count === 0
-      ? healthy.workload.policy.giveUpMs
-      : Math.max(shortestDefaultDeadlineMs, roundedUp((margin * latencies.max) / 1000))
-  return { deadlineMs, startupMsMax: (margin * (firstAnswerUs ?? 0)) / 1000 + deadlineMs }
+  const steady = sample.steadyState()
+  const { giveUpMs } = healthy.workload.policy
+  if (steady === null) return { deadlineMs: giveUpMs, startupMsMax: giveUpMs }
+  const deadlineMs = Math.max(shortestDefaultDeadlineMs, roundedUp((margin * steady.latencyUsMax) / 1000))
+  return { deadlineMs, startupMsMax: (margin * sample.startupUs(deadlineMs * 1000)) / 1000 + deadlineMs }
 }
 
 function roundedUp(ms: number): number {
   const step = ms <= 1_000 ? 50 : 500
   return Math.ceil(ms / step) * step
-}
-
-/** Latencies of the requests that were sent after start-up and answered. */
-class LatencySample {
-  readonly latencies = new Histogram()
-  firstAnswerUs: number | null = null
-  isEnough = false
-  readonly #sentUs = new Map<ClientId, number>()
-  readonly #batchSize: number
-  #unknownCount = 0
-
-  constructor(clients: number) {
-    this.#batchSize = Math.max(50, 3 * clients)
-  }
-
-  see(event: TraceEvent): void {
-    if (event.kind === 'invoked') this.#sentUs.set(event.client, event.timeUs)
-    if (event.kind !== 'completed') return
-    if (!isAnswer(event)) {
-      // Timeouts without any fault: the cluster is overloaded or misconfigured, and more samples will not help.
-      if (event.outcome === 'info' && ++this.#unknownCount === this.#batchSize) this.isEnough = true
-      return
-    }
-    this.firstAnswerUs ??= event.timeUs
-    const sentUs = this.#sentUs.get(event.client)!
-    if (sentUs < this.firstAnswerUs) return
-    this.latencies.add(event.timeUs - sentUs)
-    if (this.latencies.count % this.#batchSize === 0)
-      this.isEnough = this.latencies.count >= this.#countNeeded()
-  }
-
-  /** Few samples do when latency is far below the shortest deadline; a long tail needs many. */
-  #countNeeded(): number {
-    const { max } = this.latencies
-    if (max < (shortestDefaultDeadlineMs * 1000) / 10) return 0
-    return max <= 2 * this.latencies.percentile(0.5)! ? 150 : 1_000
-  }
 }
