@@ -113,9 +113,9 @@ describe('a run file that cannot be trusted is refused in one sentence', () => {
 
   test('one of a newer version', () => {
     writeRunFile(path, run)
-    change('PRAGMA user_version = 3')
+    change('PRAGMA user_version = 4')
     expect(() => readRunFile(path)).toThrow(
-      `${path}: this run file has format 3, newer than this lab, which reads up to 2.`,
+      `${path}: this run file has format 4, newer than this lab, which reads up to 3.`,
     )
   })
 

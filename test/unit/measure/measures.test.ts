@@ -66,8 +66,10 @@ describe('operations and latency', () => {
       operations: { ok: 0, fail: 0, info: 0 },
       throughputPerSecond: 0,
       latencyMs: null,
-      availability: 1,
-      uptime: 1,
+      availability: null,
+      notMeasurable: 'no-requests',
+      served: null,
+      uptime: null,
       downtimes: [],
       recoveries: [],
       messagesPerOperation: null,
@@ -77,38 +79,7 @@ describe('operations and latency', () => {
   })
 })
 
-describe('availability', () => {
-  it('counts a refusal by decision as served, and giving up as not', () => {
-    const trace = new TraceScript()
-      .operation('c1', 0, 1)
-      .operation('c1', 1, 2, 'fail')
-      .operation('c2', 0, 2_500, 'fail')
-      .operation('c3', 0, 2_000, 'info')
-      .trace()
-    expect(measure(trace).served).toBe(0.5)
-  })
-
-  it('is zero in windows in which everybody waits and nothing where nobody asks', () => {
-    const trace = new TraceScript()
-      .steady('c1', 0, 90, 10)
-      .operation('c1', 100, 450)
-      .operation('c1', 710, 760)
-      .trace()
-    const { availability } = measure(trace).series
-    expect(availability).toEqual([1, 0, 0, 0, 1, null, null, 1])
-  })
-
-  it('averages over the windows in which somebody asked, whatever the number of operations', () => {
-    const trace = new TraceScript()
-      .steady('c1', 0, 290, 1)
-      .operation('c1', 300, 650)
-      .steady('c1', 1_000, 1_050, 50)
-    const measures = measure(trace.at(1_100, { kind: 'resumed', node: 'n1' }).trace())
-    expect(measures.series.availability).toEqual([1, 1, 1, 0, 0, 0, 1, null, null, null, 1])
-    expect(measures.availability).toBe(5 / 8)
-    expect(measures.served).toBe(1)
-  })
-
+describe('series', () => {
   it('keeps all series of one run equally long', () => {
     const { series } = measure(new TraceScript().steady('c1', 0, 1_234, 7).trace())
     const lengths = [series.throughput, series.latencyP50Ms, series.latencyP99Ms, series.availability].map(
@@ -133,10 +104,10 @@ describe('downtime and recovery', () => {
     ])
   })
 
-  it('recovers with the first served operation that was invoked after the injection', () => {
+  it('measures recovery from the injection to the end of the outage', () => {
     const { recoveries } = measure(leaderDies().trace())
     expect(recoveries).toEqual([
-      { fault: 'f1', kind: 'crash', injectedUs: 1_001_000, interrupted: true, recoveryMs: 409 },
+      { fault: 'f1', kind: 'crash', injectedUs: 1_001_000, interrupted: true, recoveryMs: 399 },
     ])
   })
 
@@ -191,14 +162,12 @@ describe('downtime and recovery', () => {
     const script = new TraceScript().operation('c9', 0, null)
     for (let at = 0; at < 3_000; at += 300) script.operation('c1', at, at + 5)
     const measures = measure(script.trace())
-    expect(measures.downtimes.length).toBeLessThanOrEqual(1)
-    expect(measures.uptime).toBeGreaterThan(0.85)
-    expect(measures.availability).toBeLessThan(0.5)
+    expect(measures).toMatchObject({ downtimes: [], uptime: 1, availability: 0.5 })
   })
 
   it('does not take a slow network for downtime', () => {
     const trace = new TraceScript().steady('c1', 0, 5_000, 250).trace()
-    expect(measure(trace).downtimes).toEqual([])
+    expect(measure(trace, { deadlineMs: 500 }).downtimes).toEqual([])
   })
 })
 

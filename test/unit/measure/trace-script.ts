@@ -9,11 +9,17 @@ export class TraceScript {
   #op = 0
 
   /** An operation of that client; `endMs` null: still open at the end. */
-  operation(client: string, fromMs: number, endMs: number | null, outcome: Outcome = 'ok'): this {
+  operation(
+    client: string,
+    fromMs: number,
+    endMs: number | null,
+    outcome: Outcome = 'ok',
+    reason: string | null = null,
+  ): this {
     const op = ++this.#op
     this.at(fromMs, { kind: 'invoked', client, process: 0, op, operation: { f: 'read', key: 'x' } })
     if (endMs === null) return this
-    return this.at(endMs, { kind: 'completed', client, process: 0, op, outcome, value: null, reason: null })
+    return this.at(endMs, { kind: 'completed', client, process: 0, op, outcome, value: null, reason })
   }
 
   /** One operation after the other, each as long as `everyMs`, from `fromMs` on. */

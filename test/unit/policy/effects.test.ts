@@ -80,5 +80,6 @@ test('A supervisor keeps a cluster serving whose nodes die and are not healed', 
   const alone = measured({ faults })
   const supervised = measured({ faults, supervisor: {} })
   expect(alone.availability).toBeLessThan(0.5)
-  expect(supervised.availability).toBeGreaterThan(0.95)
+  // Two failovers in 8 s, each within the longest election timeout of 300 ms.
+  expect(supervised.availability).toBeGreaterThan(1 - (2 * 0.3) / 8)
 })

@@ -1,0 +1,93 @@
+import { expect, it } from 'vitest'
+import { prng } from '../../../src/core/base/prng.ts'
+import { measure } from '../../../src/core/measure/measures.ts'
+import { TraceScript } from './trace-script.ts'
+
+const endMs = 4_000
+const deadlineMs = 150
+
+interface Request {
+  from: number
+  until: number
+  result: 'timely' | 'late' | 'failed'
+}
+
+/** Each client begins and ends with a timely request. No two events share a millisecond. */
+function randomHistory(seed: number): Request[][] {
+  const random = prng(seed, 'history')
+  const clients = random.integer(1, 5)
+  const missShare = random.unit()
+  return Array.from({ length: clients }, (_, client) => {
+    const requests: Request[] = [{ from: client, until: client + 10, result: 'timely' }]
+    for (let isLast = false; !isLast;) {
+      const from = requests.at(-1)!.until + 10 * random.integer(1, 20)
+      isLast = from > endMs - 1_000
+      const result = isLast || !random.chance(missShare) ? 'timely' : random.pick(['late', 'failed'] as const)
+      const tens = random.integer(result === 'late' ? 16 : 1, result === 'timely' ? 15 : 60)
+      requests.push({ from, until: from + 10 * tens, result })
+    }
+    return requests
+  })
+}
+
+/** The definition in docs/metrics.md, evaluated for every client and millisecond. */
+function unservedCounts(history: Request[][]): number[] {
+  const isWaiting = (own: Request[], at: number) => {
+    const lastAnswer = own.findLast(({ until, result }) => result !== 'failed' && until <= at)?.until ?? 0
+    return own.some(({ from, result }) => result !== 'timely' && from >= lastAnswer && from <= at)
+  }
+  const answers = history
+    .flat()
+    .filter(({ result }) => result !== 'failed')
+    .sort((a, b) => a.until - b.until)
+  const stalls = answers.slice(1).flatMap(({ until, result }, i) => {
+    const previous = answers[i]!.until
+    const waiting = history.filter((own) => isWaiting(own, until - 1))
+    const witnesses = waiting.filter((own) => !isWaiting(own, previous))
+    let from = previous
+    while (witnesses.length > 0 && !witnesses.some((own) => isWaiting(own, from))) from++
+    const isWitnessed = witnesses.length >= (result === 'late' ? 1 : 3) && until - from > deadlineMs
+    return (waiting.length === history.length || isWitnessed) && until - from > 100 ? [{ from, until }] : []
+  })
+  const isUnserved = (own: Request[], at: number) => {
+    if (stalls.some(({ from, until }) => from <= at && at < until)) return true
+    const before = own.findLast(({ until }) => until <= at)
+    const next = own.find(({ until }) => until > at)
+    if (before?.result === 'late' && next?.result !== 'timely') return true
+    const gaveUp = before?.result === 'failed' && next?.result === 'timely'
+    if (gaveUp && stalls.some(({ from, until }) => from <= before.until && before.until <= until))
+      return false
+    return isWaiting(own, at)
+  }
+  return Array.from({ length: endMs }, (_, at) => history.filter((own) => isUnserved(own, at)).length)
+}
+
+const sum = (values: number[]) => values.reduce((a, b) => a + b, 0)
+
+it('availability, its series, outages and success rate agree with a naive reference', () => {
+  let outageCount = 0
+  for (let seed = 1; seed <= 150; seed++) {
+    const history = randomHistory(seed)
+    const script = new TraceScript().at(endMs, { kind: 'resumed', node: 'n1' })
+    for (const [client, own] of history.entries())
+      for (const { from, until, result } of own)
+        script.operation(`c${client + 1}`, from, until, result === 'failed' ? 'info' : 'ok')
+    const measures = measure(script.trace(), { deadlineMs, workUntilUs: endMs * 1000 })
+
+    const counts = unservedCounts(history)
+    const share = (part: number[]) => 1 - sum(part) / (part.length * history.length)
+    expect(measures.availability, `seed ${seed}`).toBeCloseTo(share(counts), 9)
+    expect(measures.series.availability).toHaveLength(endMs / 100)
+    for (const [i, value] of measures.series.availability.entries())
+      expect(value, `seed ${seed}`).toBeCloseTo(share(counts.slice(100 * i, 100 * i + 100)), 9)
+    const marks = counts.map((count) => (count === history.length ? 'x' : ' ')).join('')
+    const outages = [...marks.matchAll(/x{101,}/g)].map(({ index, 0: run }) => [index, index + run.length])
+    expect(measures.downtimes.map(({ fromUs, untilUs }) => [fromUs / 1000, untilUs / 1000])).toEqual(outages)
+    const requests = history.flat()
+    expect(measures.served).toBe(
+      requests.filter(({ result }) => result !== 'failed').length / requests.length,
+    )
+    outageCount += outages.length
+  }
+  expect(outageCount).toBeGreaterThan(100)
+})
