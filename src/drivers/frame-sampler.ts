@@ -9,8 +9,10 @@ import { messageMark } from './message-mark.ts'
 
 /** More moving marks than this nobody can follow, and every one of them crosses a process. */
 const marksMax = 48
-/** A busy cluster has thousands of operations in a frame; more than this no feed can show and no process should copy. */
+/** A busy cluster has thousands of details in a frame; more than this no feed can show and no process should copy. */
 const detailsMax = 600
+/** Operations have their own limit per frame, so that timers and writes cannot crowd them out. */
+const invocationsMax = 600
 /** Of so many marks on their way the end is waited for. */
 const underWayMax = 1_000
 
@@ -21,7 +23,8 @@ type Mark = { -readonly [K in keyof MessageMark]: MessageMark[K] }
 /**
  * Gathers what happened since the last frame: every event but messages, and of the messages an even sample.
  * When the sample is full every second mark goes and from then on only every second message comes in. Faults, lives and
- * roles are never left out; of operations, notes, timers and writes the first `detailsMax` of a frame are enough.
+ * roles are never left out; of notes, timers and writes the first `detailsMax` of a frame are enough. An operation is kept
+ * or dropped whole: without its completion it would appear to wait forever.
  * A mark that was told while it was on its way is told once more when it has arrived or was lost.
  */
 export class FrameSampler {
@@ -34,6 +37,9 @@ export class FrameSampler {
   #count = 0
   #stride = 1
   #details = 0
+  #invocations = 0
+  /** Pending operations whose invocation was dropped. */
+  readonly #droppedOperations = new Set<string>()
 
   constructor(driver: DriverKind) {
     this.#isLive = driver === 'live'
@@ -52,9 +58,14 @@ export class FrameSampler {
       case 'woke':
       case 'wrote':
       case 'synced':
-      case 'invoked':
-      case 'completed':
         if (++this.#details <= detailsMax) this.#events.push(event)
+        return
+      case 'invoked':
+        if (++this.#invocations <= invocationsMax) this.#events.push(event)
+        else this.#droppedOperations.add(`${event.client}/${event.op}`)
+        return
+      case 'completed':
+        if (!this.#droppedOperations.delete(`${event.client}/${event.op}`)) this.#events.push(event)
         return
       case 'noted':
         if (isRoleNote(event.note) || ++this.#details <= detailsMax) this.#events.push(event)
@@ -99,6 +110,7 @@ export class FrameSampler {
     this.#count = 0
     this.#stride = 1
     this.#details = 0
+    this.#invocations = 0
     return frame
   }
 

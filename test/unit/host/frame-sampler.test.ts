@@ -60,16 +60,65 @@ test('of very many messages an even sample is shown, and their number is told', 
   expect(sampler.drain().messages).toEqual({ sample: [], of: 0 })
 })
 
-test('a flood of operations is cut, and the faults and roles in it are not', () => {
+test('a flood of operations and notes is cut, and the faults and roles in it are not', () => {
   const sampler = new FrameSampler('simulated')
   const operation = { f: 'read', key: 'x' } as const
   for (let seq = 1; seq <= 5_000; seq++)
     sampler.add({ seq, timeUs: seq, kind: 'invoked', client: 'c1', process: 0, op: seq, operation })
+  for (let seq = 1; seq <= 5_000; seq++)
+    sampler.add({ seq, timeUs: 1, kind: 'noted', node: 'n1', note: { kind: 'committed' } })
   sampler.add({ seq: 5_001, timeUs: 1, ...injected({ kind: 'crash', target: 'leader' }) })
   const role = { kind: 'role', role: 'raft.role.leader', leads: true, epoch: 2 }
   sampler.add({ seq: 5_002, timeUs: 1, kind: 'noted', node: 'n1', note: role })
   sampler.add({ seq: 5_003, timeUs: 1, kind: 'noted', node: 'n1', note: { kind: 'committed' } })
   const { events } = sampler.drain()
-  expect(events).toHaveLength(602)
+  expect(events).toHaveLength(600 + 600 + 2)
   expect(events.slice(-2).map((event) => event.seq)).toEqual([5_001, 5_002])
+})
+
+function invoked(op: number): TraceEvent {
+  return {
+    seq: op,
+    timeUs: op,
+    kind: 'invoked',
+    client: 'c1',
+    process: 0,
+    op,
+    operation: { f: 'read', key: 'x' },
+  }
+}
+
+function completed(op: number): TraceEvent {
+  return {
+    seq: op,
+    timeUs: op,
+    kind: 'completed',
+    client: 'c1',
+    process: 0,
+    op,
+    outcome: 'ok',
+    value: null,
+    reason: null,
+  }
+}
+
+test('a busy frame keeps the completion of every invocation that was passed on', () => {
+  const sampler = new FrameSampler('simulated')
+  sampler.add(invoked(0))
+  const first = sampler.drain().events
+  for (let op = 1; op <= 5_000; op++) for (const event of [invoked(op), completed(op)]) sampler.add(event)
+  sampler.add(completed(0))
+  const events = [...first, ...sampler.drain().events]
+  const ops = (kind: string): Set<number> =>
+    new Set(events.filter((event) => event.kind === kind).map(({ seq }) => seq))
+  expect(ops('completed')).toEqual(ops('invoked'))
+  expect(events.length).toBeLessThan(2_000)
+})
+
+test('other details do not crowd operations out of a frame', () => {
+  const sampler = new FrameSampler('simulated')
+  for (let seq = 0; seq < 5_000; seq++)
+    sampler.add({ seq, timeUs: 0, kind: 'noted', node: 'n1', note: { kind: 'tick' } })
+  sampler.add(invoked(1))
+  expect(sampler.drain().events.at(-1)).toEqual(invoked(1))
 })
