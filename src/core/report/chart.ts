@@ -1,11 +1,15 @@
-import { line, picture, pictureWidth, rectangle, round, secondsOnAxis, text, words } from './svg.ts'
+import { heightOn, tickLabel, type ValueAxis } from './chart-axis.ts'
+import type { LineStyle } from './metric-charts.ts'
+import { polylines, type Polyline } from './polylines.ts'
+import { line, picture, pictureWidth, rectangle, round, secondsOnAxis, text, widthOf, words } from './svg.ts'
 
 /** Charts as inline SVG, drawn from series. */
 
 export interface ChartLine {
-  /** CSS class that draws it: `line-1`, `line-2`. */
-  readonly look: string
-  /** Its name in the legend; empty: the chart's title says it. */
+  readonly style: LineStyle
+  /** Index into the chart's axes. */
+  readonly axis: number
+  /** Its name in the legend; empty: the chart's caption says it. */
   readonly name: string
   readonly points: readonly ChartPoint[]
 }
@@ -22,145 +26,96 @@ export interface ChartBand {
   readonly fromUs: number
   readonly untilUs: number
   readonly letter: string
-}
-
-/** One value for each window of time, in its middle. */
-export function windowed(values: readonly (number | null)[], windowUs: number): ChartPoint[] {
-  return values.map((value, i) => ({ atUs: (i + 0.5) * windowUs, value }))
+  readonly title: string
 }
 
 export interface ChartSetup {
-  readonly title: string
+  readonly caption: string
+  /** The text alternative. */
+  readonly description: string
   readonly endUs: number
+  /** The left axis and an optional right one. */
+  readonly axes: readonly (ValueAxis & { readonly unit: string })[]
   readonly lines: readonly ChartLine[]
   readonly bands: readonly ChartBand[]
-  readonly scale: 'linear' | 'log'
-  /** Upper end of a linear scale; null: the largest value. */
-  readonly max: number | null
 }
 
-const height = 120
-const letterWidth = 12
-const margin = { left: 40, right: 10, top: 6, bottom: 20 }
-const plot = {
-  width: pictureWidth - margin.left - margin.right,
-  height: height - margin.top - margin.bottom,
+type TimeScale = (timeUs: number) => number
+
+const height = 150
+const plot = { left: 40, right: pictureWidth - 40, top: 22, bottom: height - 20 }
+
+/** One chart: axes with units, labelled fault bands, a line for each series with gaps where nothing was measured, a legend. */
+export function renderChart({ caption, description, endUs, axes, lines, bands }: ChartSetup): string {
+  const x: TimeScale = (timeUs) =>
+    plot.left + Math.min(1, timeUs / Math.max(1, endUs)) * (plot.right - plot.left)
+  const content = [
+    ...bands.map(({ fromUs, untilUs }) =>
+      rectangle('band', x(fromUs), 0, Math.max(1, x(untilUs) - x(fromUs)), plot.bottom),
+    ),
+    ...bandLabels(bands, x),
+    ...axes.map((axis, i) => valueAxis(axis, i === 0 ? 'left' : 'right')),
+    ...secondsOnAxis(0, endUs).map((seconds) =>
+      words('tick', x(seconds * 1_000_000), height - 5, `${seconds} s`, 'middle'),
+    ),
+    ...lines.map((one) => renderLine(one, x, axes[one.axis]!)),
+  ]
+  return `<figure class="wide" tabindex="0">${picture(description, height, content.join(''))}<figcaption>${text(caption)}${legend(lines)}</figcaption></figure>`
 }
 
-/** One chart: title, axes with labels, lettered troubles behind, a line for each series with gaps where nothing was measured. */
-export function renderChart(setup: ChartSetup): string {
-  const scale = yScale(setup)
-  const x = (timeUs: number): number => margin.left + (timeUs / Math.max(1, setup.endUs)) * plot.width
-  const grid = scale.ticks.map(
-    (tick) =>
-      line('grid', margin.left, scale.y(tick), pictureWidth - margin.right, scale.y(tick)) +
-      words('tick', margin.left - 6, scale.y(tick) + 4, number(tick), 'end'),
-  )
-  const lines = setup.lines.map(({ look, points }) => {
-    const shown = points.filter(({ atUs }) => atUs <= setup.endUs)
-    const ranges = shown.flatMap(({ atUs, range }) =>
-      range === undefined ? [] : [line('lane', x(atUs), scale.y(range[0]), x(atUs), scale.y(range[1]))],
-    )
-    return `${ranges.join('')}<path class="${look}" d="${path(shown, x, scale.y)}"/>`
+function yOf(axis: ValueAxis, value: number): number {
+  return plot.bottom - heightOn(axis, value) * (plot.bottom - plot.top)
+}
+
+function valueAxis(axis: ChartSetup['axes'][number], side: 'left' | 'right'): string {
+  const label = (y: number, said: string): string =>
+    side === 'left' ? words('tick', plot.left - 6, y, said, 'end') : words('tick', plot.right + 6, y, said)
+  const ticks = axis.ticks.map((tick) => {
+    const y = yOf(axis, tick)
+    return (side === 'left' ? line('grid', plot.left, y, plot.right, y) : '') + label(y + 4, tickLabel(tick))
   })
-  const bands = setup.bands.map((band, i) => {
-    // Letters of what began together stand beside each other.
-    const before = setup.bands.slice(0, i).filter((one) => x(band.fromUs) - x(one.fromUs) < letterWidth)
-    return renderBand(band, setup.endUs, x, before.length * letterWidth)
+  return label(11, axis.unit) + ticks.join('')
+}
+
+/** Each band's letter, with its title if that fits before the next band. Letters that would overlap stand side by side. */
+function bandLabels(bands: readonly ChartBand[], x: TimeScale): string[] {
+  let free = 0
+  return bands.map(({ fromUs, letter, title }, i) => {
+    const from = Math.max(free, x(fromUs) + 3)
+    const whole = `${letter} · ${title}`
+    const said = from + widthOf(whole) < x(bands[i + 1]?.fromUs ?? Infinity) ? whole : letter
+    free = from + widthOf(said) + 4
+    return words('strong', from, 12, said)
   })
-  const content = [...bands, ...grid, timeAxis(setup, x), ...lines].join('')
-  return `<figure class="wide" tabindex="0"><figcaption>${text(setup.title)}${legend(setup.lines)}</figcaption>${picture(setup.title, height, content)}</figure>`
 }
 
-function renderBand(
-  { fromUs, untilUs, letter }: ChartBand,
-  endUs: number,
-  x: (us: number) => number,
-  besides: number,
-): string {
-  const from = x(fromUs)
-  const width = Math.max(1, x(Math.min(untilUs, endUs)) - from)
-  return (
-    rectangle('band', from, margin.top, width, plot.height) +
-    words('strong', from + 3 + besides, margin.top + 11, letter)
+function renderLine({ points, style }: ChartLine, x: TimeScale, axis: ValueAxis): string {
+  const ranges = points.flatMap(({ atUs, range }) =>
+    range === undefined ? [] : line('lane', x(atUs), yOf(axis, range[0]), x(atUs), yOf(axis, range[1])),
   )
+  const placed = points.map(({ atUs, value }) =>
+    value === null ? null : { x: x(atUs), y: yOf(axis, value) },
+  )
+  return ranges.join('') + marks(polylines(placed), style, plot.bottom)
 }
 
-/** Lines that are told apart by their strokes, not by their colours. */
+function marks(parts: readonly Polyline[], { colour, dash, mark }: LineStyle, bottom: number): string {
+  const drawn = parts.map((part) => {
+    const first = part[0]!
+    if (part.length === 1) return `<circle cx="${round(first.x)}" cy="${round(first.y)}" r="1.6"/>`
+    const path = `M${part.map(({ x, y }) => `${round(x)} ${round(y)}`).join('L')}`
+    const area = mark === 'area' ? `<path class="area" d="${path}V${bottom}H${round(first.x)}Z"/>` : ''
+    return `${area}<path class="line" d="${path}"/>`
+  })
+  return `<g class="series" style="color:var(--${colour})" stroke-dasharray="${dash.join(' ') || 'none'}">${drawn.join('')}</g>`
+}
+
 function legend(lines: readonly ChartLine[]): string {
   return lines
     .filter(({ name }) => name !== '')
-    .map(
-      ({ look, name }) =>
-        ` <span class="key"><svg viewBox="0 0 24 8" width="24" height="8" aria-hidden="true"><path class="${look}" d="M0 4L24 4"/></svg>${text(name)}</span>`,
-    )
-    .join('')
-}
-
-interface Scale {
-  readonly ticks: readonly number[]
-  readonly y: (value: number) => number
-}
-
-function yScale({ lines, scale, max }: ChartSetup): Scale {
-  const values = lines.flatMap(({ points }) => points.flatMap(({ value }) => value ?? []))
-  if (scale === 'linear') {
-    const top = max ?? niceCeiling(Math.max(1, ...sample(values)))
-    return {
-      ticks: [0, top / 2, top],
-      y: (value) => margin.top + plot.height * (1 - Math.min(value, top) / top),
-    }
-  }
-  const positive = values.filter((value) => value > 0)
-  const low = Math.floor(Math.log10(Math.min(...sample(positive), 1)))
-  const high = Math.max(low + 1, Math.ceil(Math.log10(Math.max(...sample(positive), 1))))
-  const place = (value: number): number => (Math.log10(Math.max(value, 10 ** low)) - low) / (high - low)
-  const ticks = Array.from({ length: high - low + 1 }, (_, i) => 10 ** (low + i))
-  return { ticks, y: (value) => margin.top + plot.height * (1 - place(value)) }
-}
-
-/** `Math.max` takes its values as arguments; a long run has more windows than arguments are allowed. */
-function sample(values: readonly number[]): number[] {
-  const result: number[] = []
-  for (let i = 0; i < values.length; i += 1000)
-    result.push(Math.max(...values.slice(i, i + 1000)), Math.min(...values.slice(i, i + 1000)))
-  return result
-}
-
-function niceCeiling(value: number): number {
-  const magnitude = 10 ** Math.floor(Math.log10(value))
-  const step = [1, 2, 5, 10].find((factor) => factor * magnitude >= value) ?? 10
-  return step * magnitude
-}
-
-function timeAxis({ endUs }: ChartSetup, x: (timeUs: number) => number): string {
-  return secondsOnAxis(0, endUs)
-    .map((seconds) => {
-      const at = x(seconds * 1_000_000)
-      const anchor = at > pictureWidth - margin.right - 8 ? 'end' : 'middle'
-      return words('tick', at, height - 5, `${seconds} s`, anchor)
+    .map(({ style, name }) => {
+      const sample = (style.mark === 'dots' ? [12] : [0, 24]).map((x) => ({ x, y: 3 }))
+      return ` <span class="key"><svg class="mark" viewBox="0 0 24 8" width="24" height="8" aria-hidden="true">${marks([sample], style, 8)}</svg>${text(name)}</span>`
     })
     .join('')
-}
-
-function path(
-  points: readonly ChartPoint[],
-  x: (timeUs: number) => number,
-  y: (value: number) => number,
-): string {
-  let pen = 'M'
-  const parts: string[] = []
-  for (const { atUs, value } of points) {
-    if (value === null) {
-      pen = 'M'
-      continue
-    }
-    parts.push(`${pen}${round(x(atUs))} ${round(y(value))}`)
-    pen = 'L'
-  }
-  return parts.join('')
-}
-
-function number(value: number): string {
-  return String(Number(value.toPrecision(3)))
 }

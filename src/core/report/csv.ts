@@ -1,5 +1,6 @@
 import type { Measures } from '../measure/measures.ts'
 import type { HistoryOperation } from '../trace/history.ts'
+import { seriesColumns, windowStarts } from './series-columns.ts'
 
 const columns = [
   'index',
@@ -37,15 +38,12 @@ export function* renderCsv(history: readonly HistoryOperation[]): Generator<stri
 
 /** What the charts show, a line for each window; empty where nothing was measured. */
 export function seriesText({ series }: Measures): string {
-  const { windowUs, throughput, latencyP50Ms, latencyP99Ms, availability } = series
-  const rows = throughput.map((rate, i) => [
-    Number(((i * windowUs) / 1_000_000).toFixed(3)),
-    rate,
-    latencyP50Ms[i] ?? '',
-    latencyP99Ms[i] ?? '',
-    availability[i] ?? '',
+  const measured = seriesColumns(series)
+  const rows = windowStarts(series).map((seconds, i) => [
+    seconds,
+    ...measured.map(({ values }) => values?.[i] ?? ''),
   ])
-  return csvText([['from_s', 'answers_per_second', 'p50_ms', 'p99_ms', 'availability'], ...rows])
+  return csvText([['from_s', ...measured.map(({ key }) => key)], ...rows])
 }
 
 export function csvText(rows: readonly (readonly (string | number)[])[]): string {

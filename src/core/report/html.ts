@@ -1,12 +1,14 @@
 import { sentence, type Language } from '../model/sentence.ts'
 import { speak } from '../words/speak.ts'
 import { accountOf, together, type Account } from './account.ts'
-import { renderChart, windowed, type ChartPoint } from './chart.ts'
+import { percentAxis } from './chart-axis.ts'
+import { renderChart } from './chart.ts'
 import { checkedOf } from './checked.ts'
 import { toldDecision } from './decision.ts'
 import { overallTone, reproduceCommand, tone, workUntilUs, type ReportDocument } from './document.ts'
 import { evidenceOf, type Evidence } from './evidence.ts'
 import { barsMax, renderProofBars } from './proof-bars.ts'
+import { renderMetrics } from './metrics-section.ts'
 import { aboutFields } from './run-about.ts'
 import { reportStyle } from './style.ts'
 import { text } from './svg.ts'
@@ -15,7 +17,7 @@ import {
   faultsTable,
   label,
   labelLines,
-  numbersTable,
+  overheadTable,
   secondsText,
   setupLine,
   setupTable,
@@ -72,10 +74,7 @@ function asked({ about }: ReportDocument, language: Language): string {
 
 function happened(document: ReportDocument, account: Account, language: Language): string {
   const { course, moments, troubles, change } = account
-  const key = speak(
-    sentence('report.hatched', { seconds: Number((longWaitUs(document) / 1_000_000).toPrecision(2)) }),
-    language,
-  )
+  const key = speak(sentence('report.hatched', { seconds: longWaitUs(document) / 1_000_000 }), language)
   const told = moments.map(({ atUs, text: said, tag }) => {
     const mark = tag === null ? '' : ` <b class="tag">${text(label(`tag.${tag}`, language))}</b>`
     return moment(atUs, text(said) + mark)
@@ -101,15 +100,18 @@ function decided(document: ReportDocument, language: Language): string {
   const told = toldDecision(document, language)
   if (told === null) return ''
   const { lines, curve } = told
-  const chart = {
-    title: label('decidedCurve', language),
-    endUs: workUntilUs(document),
-    bands: [],
-    scale: 'linear',
-    max: 100,
-  } as const
+  const caption = label('decidedCurve', language)
   const drawn =
-    curve.length === 0 ? '' : renderChart({ ...chart, lines: [{ look: 'line-1', name: '', points: curve }] })
+    curve.length === 0
+      ? ''
+      : renderChart({
+          caption,
+          description: caption,
+          endUs: workUntilUs(document),
+          axes: [{ ...percentAxis, unit: '%' }],
+          bands: [],
+          lines: [{ name: '', style: { colour: 'ink', dash: [], mark: 'line' }, axis: 0, points: curve }],
+        })
   const said = lines.map(({ atUs, text: one }) => moment(atUs, text(one))).join('')
   return section('decided', `<ol class="story">${said}</ol>${drawn}`, language)
 }
@@ -174,7 +176,7 @@ function details(document: ReportDocument, { troubles }: Account, language: Lang
     document.notes === '' ? '' : section('notes', `<p class="notes">${text(document.notes)}</p>`, language),
     section(
       'numbers',
-      table([], numbersTable(document, language), 'facts') + charts(document, troubles, language),
+      renderMetrics(document, troubles, language) + table([], overheadTable(document, language), 'facts'),
       language,
     ),
     section(
@@ -220,43 +222,6 @@ function verdictList(document: ReportDocument, language: Language): string {
       ? ''
       : `<h3>${text(label('rulesHold', language))}</h3><ul class="rules">${held.join('')}</ul>`)
   )
-}
-
-function charts(document: ReportDocument, troubles: Account['troubles'], language: Language): string {
-  const { series } = document.measures
-  const endUs = workUntilUs(document)
-  const bands = troubles.flatMap(({ letter, atUs, untilUs }) =>
-    letter === null ? [] : [{ letter, fromUs: atUs, untilUs: untilUs ?? endUs }],
-  )
-  const shared = { endUs, bands }
-  const over = (values: readonly (number | null)[]): ChartPoint[] => windowed(values, series.windowUs)
-  const percent = series.availability.map((share) => (share === null ? null : share * 100))
-  return [
-    renderChart({
-      ...shared,
-      title: label('chart.throughput', language),
-      lines: [{ look: 'line-1', name: '', points: over(series.throughput) }],
-      scale: 'linear',
-      max: null,
-    }),
-    renderChart({
-      ...shared,
-      title: label('chart.latency', language),
-      lines: [
-        { look: 'line-1', name: 'p50', points: over(series.latencyP50Ms) },
-        { look: 'line-2', name: 'p99', points: over(series.latencyP99Ms) },
-      ],
-      scale: 'log',
-      max: null,
-    }),
-    renderChart({
-      ...shared,
-      title: label('chart.availability', language),
-      lines: [{ look: 'line-1', name: '', points: over(percent) }],
-      scale: 'linear',
-      max: 100,
-    }),
-  ].join('')
 }
 
 function section(name: string, body: string, language: Language): string {

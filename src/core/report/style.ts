@@ -1,7 +1,8 @@
 /** The report's style sheet: readable on a screen, on a phone and on paper, where colour may be missing. */
 export const reportStyle = `
-:root { color-scheme: light dark; --ink: #161c22; --dim: #4f5b67; --paper: #fff; --line: #d5dbe1; --strong: #98a5b3; --band: #eceff2; --accent: #0a5dc2; --second: #8a4600; --ok: #116329; --bad: #b3261e; --unknown: #6b5900; }
-@media (prefers-color-scheme: dark) { :root { --ink: #e6edf3; --dim: #a3aeb9; --paper: #0f1419; --line: #30363d; --strong: #5c6875; --band: #1d242c; --accent: #6cb0ff; --second: #f0a45d; --ok: #56d364; --bad: #ff8078; --unknown: #e3b341; } }
+:root { color-scheme: light dark; --ink: #161c22; --dim: #4f5b67; --paper: #fff; --line: #d5dbe1; --strong: #98a5b3; --band: #eceff2; --accent: #0a5dc2; --second: #8a4600; --ok: #116329; --bad: #b3261e; --unknown: #6b5900; --series-3: #7440b8; }
+:root { --series-1: var(--accent); --series-2: var(--second); --violation: var(--bad); --text-soft: var(--dim); }
+@media (prefers-color-scheme: dark) { :root { --ink: #e6edf3; --dim: #a3aeb9; --paper: #0f1419; --line: #30363d; --strong: #5c6875; --band: #1d242c; --accent: #6cb0ff; --second: #f0a45d; --ok: #56d364; --bad: #ff8078; --unknown: #e3b341; --series-3: #c9a6ff; } }
 * { box-sizing: border-box; }
 body { margin: 0; background: var(--paper); color: var(--ink); font: 13px/20px "Noto Sans", system-ui, "Segoe UI", Roboto, "Noto Sans CJK SC", "PingFang SC", "Microsoft YaHei", sans-serif; }
 main { max-width: 768px; margin: 0 auto; padding: 32px 24px; }
@@ -24,16 +25,18 @@ td.ok { color: var(--ok); } td.illegal { color: var(--bad); font-weight: 600; } 
 pre { margin: 8px 0 0; padding: 8px 12px; border: 1px solid var(--line); border-radius: 4px; white-space: pre-wrap; overflow-wrap: anywhere; } summary { margin-top: 8px; cursor: pointer; }
 .verdict { font-weight: 600; } .verdict.ok { color: var(--ok); } .verdict.illegal { color: var(--bad); } .definition { font-style: italic; }
 .evidence { margin-top: 12px; padding-left: 12px; border-left: 3px solid var(--bad); break-inside: avoid; } .evidence.unpromised { border-color: var(--second); } .evidence ol:not(.story) { padding-left: 18px; } .evidence + .story { margin-top: 12px; }
-figure { margin: 8px 0; break-inside: avoid; } figcaption { color: var(--dim); font-size: 11px; } svg { display: block; width: 100%; height: auto; } svg.mark, .key svg { display: inline-block; width: auto; margin-right: 6px; vertical-align: -1px; } .key { margin-left: 12px; }
+figure { margin: 8px 0; break-inside: avoid; } figcaption { color: var(--dim); font-size: 11px; } svg { display: block; width: 100%; height: auto; } svg.mark { display: inline-block; width: auto; margin-right: 6px; vertical-align: -1px; } .key { margin-right: 12px; white-space: nowrap; }
 .side { display: flex; gap: 24px; align-items: flex-start; } .side table { flex: 1; } svg.topology { flex: none; width: 200px; }
 svg text { fill: var(--ink); font-size: 11px; } svg .tick { fill: var(--dim); } svg .strong { font-weight: 600; } svg .value { font-family: "JetBrains Mono", ui-monospace, Menlo, Consolas, monospace; font-size: 11px; } svg .name { font-size: 14px; }
-.grid { stroke: var(--line); } .axis { stroke: var(--ink); } .band, .trouble { fill: var(--band); } .trouble-box { fill: var(--band); stroke: var(--ink); } .line-1, .line-2 { fill: none; stroke: var(--ink); stroke-width: 1.4; } .line-2 { stroke: var(--dim); stroke-dasharray: 3 3; }
+.grid { stroke: var(--line); } .axis { stroke: var(--ink); } .band, .trouble { fill: var(--band); } .trouble-box { fill: var(--band); stroke: var(--ink); }
+.series { fill: currentColor; } .series .line { fill: none; stroke: currentColor; stroke-width: 1.4; } .series .area { opacity: 0.14; }
+.metric { padding-top: 6px; border-top: 1px solid var(--line); break-inside: avoid; } .metric dl { display: flex; flex-wrap: wrap; gap: 0 24px; margin: 0; } .metric dl > div { display: flex; gap: 6px; } .metric dt, .metric p { color: var(--dim); font-size: 11px; } .metric dd { margin: 0; font-weight: 600; }
 .lane { stroke: var(--strong); } .lane.leads { stroke: var(--ink); stroke-width: 4; } .lane.down, .lane.paused { stroke: var(--ink); stroke-width: 1.5; stroke-dasharray: 1.5 4; } .waits { fill: url(#waits); stroke: var(--ink); stroke-width: 0.8; } .hatch { fill: var(--dim); } .hatch-ground { fill: var(--paper); } .answered { fill: var(--dim); }
 .bar { fill: var(--band); stroke: var(--ink); } .bar.info { stroke-dasharray: 4 3; } .bar.fail { stroke: var(--strong); }
 .node { fill: var(--paper); stroke: var(--ink); stroke-width: 1.6; } .node.hit { stroke-dasharray: 5 3; stroke-width: 2.4; }
 @page { size: A4; margin: 12mm 16mm; }
 @media print {
-  :root { color-scheme: light; --ink: #161c22; --dim: #4f5b67; --paper: #fff; --line: #d5dbe1; --strong: #98a5b3; --band: #eceff2; --second: #8a4600; --ok: #116329; --bad: #b3261e; --unknown: #6b5900; }
+  :root { color-scheme: light; --ink: #161c22; --dim: #4f5b67; --paper: #fff; --line: #d5dbe1; --strong: #98a5b3; --band: #eceff2; --second: #8a4600; --ok: #116329; --bad: #b3261e; --unknown: #6b5900; --accent: #0a5dc2; --series-3: #7440b8; }
   main { max-width: none; padding: 0; } h1 { margin-top: 8px; } section { margin-top: 14px; } .lead { margin-bottom: 14px; } .setup { margin-top: 12px; } h2, h3 { break-after: avoid; } tr, li { break-inside: avoid; }
   body { font-size: 12px; line-height: 18px; } td, th { padding-top: 2px; padding-bottom: 2px; } .rules { font-size: 11px; line-height: 15px; }
   .story li { padding: 1px 0; } .side .facts td { padding: 0 12px 0 0; } svg.topology { width: 160px; }

@@ -13,6 +13,8 @@ import type { HistoryOperation } from '../trace/history.ts'
 import { protectionOf } from '../disk/protection.ts'
 import { protectionSentences } from '../words/disk-words.ts'
 import { documentLabels, type ReportDocument } from './document.ts'
+import { metricIds } from './metric-charts.ts'
+import { metricFigures } from './metric-figures.ts'
 import type { NamedTrouble } from './troubles.ts'
 
 /** Rows of text, ready for Markdown or HTML. */
@@ -61,20 +63,20 @@ export function setupLine(
   ].join(' · ')
 }
 
-export function numbersTable({ measures }: ReportDocument, language: Language): Table {
-  const { operations, latencyMs, availability, messagesPerOperation, attemptsPerOperation } = measures
-  const latency =
-    latencyMs === null
-      ? '–'
-      : [latencyMs.p50, latencyMs.p95, latencyMs.p99].map((ms) => ms.toFixed(2)).join(' / ')
+/** The totals of the four charts, for reports without pictures. */
+export function numbersTable(document: ReportDocument, language: Language): Table {
+  const totals = metricIds.flatMap((metric) =>
+    metricFigures(metric, document.measures).map(({ id, isMeasured, value }) => [
+      [...new Set([metric, id])].map((name) => wordOf(`metric.name.${name}`, language)).join(' · '),
+      speak(isMeasured ? value : sentence('metric.notMeasurable', { reason: value }), language),
+    ]),
+  )
+  return [...totals, ...overheadTable(document, language)]
+}
+
+export function overheadTable({ measures }: ReportDocument, language: Language): Table {
+  const { messagesPerOperation, attemptsPerOperation } = measures
   return [
-    [label('operations', language), `${operations.ok} / ${operations.fail} / ${operations.info}`],
-    [label('throughput', language), perSecond(measures.throughputPerSecond, language)],
-    [label('latency', language), say('ms', latency, language)],
-    [
-      label('availability', language),
-      availability === null ? '–' : say('percent', (availability * 100).toFixed(2), language),
-    ],
     [label('messages', language), messagesPerOperation?.toFixed(1) ?? '–'],
     [label('attempts', language), attemptsPerOperation?.toFixed(2) ?? '–'],
   ]

@@ -129,9 +129,9 @@ function clientRows(document: ReportDocument, x: Scale, top: number, language: L
   return { content: words('strong', 0, top + height / 2 + 4, what) + drawn, height }
 }
 
-/** From then on somebody waits for longer than is usual in this run. */
+/** A request that takes longer is hatched, as on screen. */
 export function longWaitUs({ measures }: ReportDocument): number {
-  return Math.max(200_000, 2000 * (measures.latencyMs?.p50 ?? 0))
+  return measures.deadlineMs * 1000
 }
 
 interface Bar {

@@ -7,6 +7,7 @@ import { cards } from '../protocol/cards.ts'
 import { restepWords } from '../restep/words.ts'
 import { budgetWords } from './budget-words.ts'
 import { deedWords } from './deed-words.ts'
+import { metricWords } from './metric-words.ts'
 import { diskWords } from './disk-words.ts'
 import { phraseWords } from './phrase-words.ts'
 import { reportWords } from './report-words.ts'
@@ -27,6 +28,7 @@ function sources(): readonly Words[] {
     labWords,
     verdictWords,
     workloadNames,
+    metricWords,
     reportWords,
     budgetWords,
     toldWords,

@@ -24,7 +24,7 @@ test('a report draws the futures that would have ended well, and names the two e
   const html = renderReport(about(found), 'html', 'en')
   const part = html.slice(html.indexOf('When it was decided'), html.indexOf('Checked:'))
   expect(part).toMatch(/1\.200<.*n2 starts again.*most futures.*2\.651<.*n3 starts again.*every future/)
-  expect(part).toMatch(/<path class="line-1" d="M40 6L[\d.]+ 53L/)
+  expect(part).toMatch(/<path class="line" d="M40 22L[\d.]+ 76L/)
   const markdown = renderReport(about(found), 'md', 'zh-CN')
   expect(markdown).toContain('从这里起，所有未来都会出错')
   expect(markdown).toContain('| 0.000 | 100 |')

@@ -21,18 +21,22 @@ describe('the HTML report', () => {
     expect(html.match(/<\/style>/g)).toHaveLength(1)
   })
 
-  test('draws gaps as gaps: each chart line begins anew after a window without data', () => {
-    const [, latency] = [
-      ...html.matchAll(/<figure class="wide" tabindex="0"><figcaption>.*?<\/figure>/g),
-    ].map(([chart]) => chart)
-    const [, path] = [...latency!.matchAll(/<path class="line-1" d="([^"]*)"/g)].map((match) => match[1]!)
-    expect(path!.match(/M/g)).toHaveLength(2)
-    expect(path!.match(/L/g)).toHaveLength(1)
+  test('has the four metrics, and breaks a line where nothing was served', () => {
+    const metrics = html.split('data-metric="').slice(1)
+    expect(metrics.map((part) => part.split('"')[0])).toEqual([
+      'availability',
+      'consistency',
+      'latency',
+      'throughput',
+    ])
+    expect(metrics[0]).toContain('<dd data-figure="availability">80.0 %</dd>')
+    const p50 = /<g class="series".*?<\/g>/.exec(metrics[2]!)![0]
+    expect(p50.match(/<(path|circle)/g)).toEqual(['<path', '<circle'])
   })
 
   test('names a fault by one letter in its story, behind each chart and in the table, and marks the node that it hit', () => {
     expect(html.match(/class="band"/g)).toHaveLength(3)
-    expect(html.match(/>A<\/text>/g)).toHaveLength(3)
+    expect(html.match(/"start">A · [^<]*<\/text>/g)).toHaveLength(3)
     expect(html).toContain('A · n2 died')
     expect(html).toContain('<td>A</td><td>Crash</td><td>n2</td>')
     expect(html.match(/class="node hit"/g)).toHaveLength(1)

@@ -1,0 +1,163 @@
+import type { Measures } from '../measure/measures.ts'
+import { countAxis, linearAxis, logAxis, percentAxis, type ValueAxis } from './chart-axis.ts'
+import { throughputBins } from './throughput-bins.ts'
+
+export const metricIds = ['availability', 'consistency', 'latency', 'throughput'] as const
+export type MetricId = (typeof metricIds)[number]
+export type MetricUnit = 'percent' | 'count' | 'ms' | 'perSecond'
+
+/** A chart as data; the Metrics view and the report both draw it. */
+export interface MetricChart {
+  readonly id: MetricId
+  /** The left axis and, where a line has another unit, the right one. */
+  readonly axes: readonly (ValueAxis & { readonly unit: MetricUnit })[]
+  /** The time that each value covers, in order. */
+  readonly intervals: readonly { readonly fromUs: number; readonly untilUs: number }[]
+  /** True: a value holds throughout its interval. False: it is a sample, plotted in the middle. */
+  readonly isStepped: boolean
+  readonly lines: readonly MetricLine[]
+}
+
+export interface MetricLine {
+  /** Its name is the word `metric.line.<id>`. */
+  readonly id: LineId
+  /** Index into the chart's axes. */
+  readonly axis: number
+  /** One per interval; null is a gap. */
+  readonly values: Values
+}
+
+type Values = readonly (number | null)[]
+
+export interface LineStyle {
+  /** A colour token of the app's and the report's style sheets. */
+  readonly colour: string
+  /** Lines of a chart differ in their dashes too, for greyscale print and colour blindness. */
+  readonly dash: readonly number[]
+  readonly mark: 'line' | 'area' | 'dots'
+}
+
+export const lineStyles = {
+  availability: { colour: 'series-3', dash: [], mark: 'area' },
+  staleReads: { colour: 'series-2', dash: [], mark: 'line' },
+  lostWrites: { colour: 'violation', dash: [6, 3], mark: 'line' },
+  divergentKeys: { colour: 'series-3', dash: [], mark: 'area' },
+  inDoubt: { colour: 'series-1', dash: [2, 2], mark: 'area' },
+  staleReadAge: { colour: 'text-soft', dash: [], mark: 'dots' },
+  p50: { colour: 'series-1', dash: [], mark: 'line' },
+  p95: { colour: 'series-3', dash: [6, 3], mark: 'line' },
+  p99: { colour: 'series-2', dash: [2, 2], mark: 'line' },
+  throughput: { colour: 'series-1', dash: [], mark: 'area' },
+} as const satisfies Record<string, LineStyle>
+
+export type LineId = keyof typeof lineStyles
+
+export function metricChart(id: MetricId, measures: Measures): MetricChart {
+  return { availability, consistency, latency, throughput }[id](measures)
+}
+
+/** The vertices of a chart's lines: their times, and for each line a value per time. */
+export function chartVertices({ intervals, isStepped, lines }: MetricChart): {
+  readonly timesUs: number[]
+  readonly values: (number | null)[][]
+} {
+  return {
+    timesUs: intervals.flatMap(({ fromUs, untilUs }) =>
+      isStepped ? [fromUs, untilUs] : (fromUs + untilUs) / 2,
+    ),
+    values: lines.map(({ id, values }) =>
+      values.flatMap((value) =>
+        isStepped ? [value, lineStyles[id].mark === 'dots' ? null : value] : [value],
+      ),
+    ),
+  }
+}
+
+/** Whether a vertex has a gap on both sides: no line shows it, so it is drawn as a dot. */
+export function isIsolated(values: readonly (number | null | undefined)[], index: number): boolean {
+  const isKnown = (i: number): boolean => typeof values[i] === 'number'
+  return isKnown(index) && !isKnown(index - 1) && !isKnown(index + 1)
+}
+
+/** The value of each line at a time; between two samples, of the earlier one. Null outside the measured time. */
+export function valuesAt({ intervals, lines }: MetricChart, atUs: number): Values {
+  const isMeasured = atUs <= (intervals.at(-1)?.untilUs ?? 0)
+  const index = isMeasured ? intervals.findLastIndex(({ fromUs }) => fromUs <= atUs) : -1
+  return lines.map(({ values }) => values[index] ?? null)
+}
+
+function availability({ series }: Measures): MetricChart {
+  const values = series.availability.map((share) => (share === null ? null : share * 100))
+  return {
+    id: 'availability',
+    axes: [{ ...percentAxis, unit: 'percent' }],
+    intervals: windows(values.length, series.windowUs),
+    isStepped: true,
+    lines: [{ id: 'availability', axis: 0, values }],
+  }
+}
+
+/** Stale reads and lost writes are running totals; a quantity that is not measurable has no line. */
+function consistency({ series }: Measures): MetricChart {
+  const line = (id: LineId, axis: number, values: Values | null): MetricLine[] =>
+    values === null ? [] : [{ id, axis, values }]
+  const counts = [
+    ...line('staleReads', 0, runningTotal(series.staleReads)),
+    ...line('lostWrites', 0, runningTotal(series.lostWrites)),
+    ...line('divergentKeys', 0, series.divergentKeys),
+    ...line('inDoubt', 0, series.inDoubt),
+  ]
+  const ages = line('staleReadAge', 1, series.staleReadAgeMs).filter(({ values }) =>
+    values.some((age) => age !== null),
+  )
+  return {
+    id: 'consistency',
+    axes: [
+      { ...countAxis(counts.flatMap(({ values }) => values)), unit: 'count' },
+      ...ages.map(({ values }) => ({ ...linearAxis(values), unit: 'ms' as const })),
+    ],
+    intervals: windows(Math.max(0, ...counts.map(({ values }) => values.length)), series.windowUs),
+    isStepped: true,
+    lines: [...counts, ...ages],
+  }
+}
+
+/** The lines bridge windows in which no request happened to complete, and break in an outage. */
+function latency({ series }: Measures): MetricChart {
+  const isKept = (_: unknown, i: number): boolean =>
+    series.latencyP50Ms[i] !== null || series.availability[i] === 0
+  const lines: MetricLine[] = [
+    { id: 'p50', axis: 0, values: series.latencyP50Ms.filter(isKept) },
+    { id: 'p95', axis: 0, values: series.latencyP95Ms.filter(isKept) },
+    { id: 'p99', axis: 0, values: series.latencyP99Ms.filter(isKept) },
+  ]
+  return {
+    id: 'latency',
+    axes: [{ ...logAxis(lines.flatMap(({ values }) => values)), unit: 'ms' }],
+    intervals: windows(series.latencyP50Ms.length, series.windowUs).filter(isKept),
+    isStepped: false,
+    lines,
+  }
+}
+
+function throughput(measures: Measures): MetricChart {
+  const { windowUs } = measures.series
+  const bins = throughputBins(measures)
+  const values = bins.map(({ perSecond }) => perSecond)
+  return {
+    id: 'throughput',
+    axes: [{ ...linearAxis(values), unit: 'perSecond' }],
+    intervals: bins.map(({ first, end }) => ({ fromUs: first * windowUs, untilUs: end * windowUs })),
+    isStepped: true,
+    lines: [{ id: 'throughput', axis: 0, values }],
+  }
+}
+
+function windows(count: number, windowUs: number): MetricChart['intervals'] {
+  return Array.from({ length: count }, (_, i) => ({ fromUs: i * windowUs, untilUs: (i + 1) * windowUs }))
+}
+
+function runningTotal(counts: Values | null): Values | null {
+  let total = 0
+  return counts?.map((count) => (total += count ?? 0)) ?? null
+}

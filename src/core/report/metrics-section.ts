@@ -1,0 +1,57 @@
+import type { Language } from '../model/sentence.ts'
+import { speak, wordOf } from '../words/speak.ts'
+import { renderChart, type ChartSetup } from './chart.ts'
+import type { ReportDocument } from './document.ts'
+import { chartVertices, lineStyles, metricChart, metricIds, type MetricChart } from './metric-charts.ts'
+import { figuresText, metricFigures, unmeasuredNotes, type Figure } from './metric-figures.ts'
+import { text } from './svg.ts'
+import type { NamedTrouble } from './troubles.ts'
+
+/** The charts and totals of the Metrics view, as HTML with inline SVG. */
+export function renderMetrics(
+  { measures, durationUs: endUs }: ReportDocument,
+  troubles: readonly NamedTrouble[],
+  language: Language,
+): string {
+  const bands = troubles.flatMap(({ letter, title, atUs, untilUs }) =>
+    letter === null ? [] : [{ letter, title, fromUs: atUs, untilUs: untilUs ?? endUs }],
+  )
+  return metricIds
+    .map((id) => {
+      const chart = metricChart(id, measures)
+      const figures = metricFigures(id, measures)
+      const description = figuresText(figures, language)
+      const drawn =
+        chart.lines.length === 0
+          ? ''
+          : renderChart({ ...worded(chart, language), caption: '', description, endUs, bands })
+      const title = text(wordOf(`metric.name.${id}`, language))
+      return `<div class="metric" data-metric="${id}"><h3>${title}</h3>${totals(figures, language)}${drawn}</div>`
+    })
+    .join('')
+}
+
+function totals(figures: readonly Figure[], language: Language): string {
+  const word = (key: string): string => text(wordOf(`metric.${key}`, language))
+  const entries = figures
+    .filter(({ isMeasured }) => isMeasured)
+    .map(
+      ({ id, value }) =>
+        `<div><dt title="${word(`about.${id}`)}">${word(`name.${id}`)}</dt><dd data-figure="${id}">${text(speak(value, language))}</dd></div>`,
+    )
+  const notes = unmeasuredNotes(figures, language).map((note) => `<p>${text(note)}</p>`)
+  return `<dl>${entries.join('')}</dl>${notes.join('')}`
+}
+
+function worded(chart: MetricChart, language: Language): Pick<ChartSetup, 'axes' | 'lines'> {
+  const { timesUs, values } = chartVertices(chart)
+  return {
+    axes: chart.axes.map((axis) => ({ ...axis, unit: wordOf(`metric.unit.${axis.unit}`, language) })),
+    lines: chart.lines.map(({ id, axis }, i) => ({
+      name: wordOf(`metric.line.${id}`, language),
+      style: lineStyles[id],
+      axis,
+      points: values[i]!.map((value, k) => ({ atUs: timesUs[k]!, value })),
+    })),
+  }
+}

@@ -1,0 +1,46 @@
+import type { Measures } from '../measure/measures.ts'
+
+/** Consecutive windows of a series, `first` included and `end` not, and their mean rate. */
+export interface ThroughputBin {
+  readonly first: number
+  readonly end: number
+  readonly perSecond: number
+}
+
+/** With fewer operations in a bin, one more or less makes the line a sawtooth. */
+const operationsPerBin = 12
+const binSizes = [1, 2, 5, 10, 20, 50]
+
+/**
+ * Throughput in bins that are wide enough for the request rate. Bins also end where a fault or an outage starts or ends, so
+ * that averaging does not smear a drop over the time around it. The area under the line is unchanged.
+ */
+export function throughputBins({ series, stalls }: Pick<Measures, 'series' | 'stalls'>): ThroughputBin[] {
+  const { throughput, windowUs, bands } = series
+  const perWindow = (meanOf(throughput) * windowUs) / 1_000_000
+  const size = binSizes.find((one) => one * perWindow >= operationsPerBin) ?? binSizes.at(-1)!
+  const cuts = new Set([0, throughput.length])
+  for (const { fromUs, untilUs, isOpen } of stalls) {
+    const [first, end] = [Math.ceil(fromUs / windowUs), isOpen ? Infinity : Math.floor(untilUs / windowUs)]
+    if (first < end) cuts.add(first).add(end)
+  }
+  for (const atUs of bands.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])) {
+    const cut = Math.round(atUs / windowUs)
+    // A sliver between two cuts would be noisy again.
+    if ([...cuts].every((other) => Math.abs(other - cut) >= size / 2)) cuts.add(cut)
+  }
+  const edges = [...cuts].filter((cut) => cut <= throughput.length).sort((a, b) => a - b)
+  const bins: ThroughputBin[] = []
+  let first = 0
+  for (const edge of edges)
+    while (first < edge) {
+      const end = edge - first < size * 1.5 ? edge : first + size
+      bins.push({ first, end, perSecond: meanOf(throughput.slice(first, end)) })
+      first = end
+    }
+  return bins
+}
+
+function meanOf(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length)
+}

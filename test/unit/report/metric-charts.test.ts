@@ -1,0 +1,122 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { measure, type Measures, type Series } from '../../../src/core/measure/measures.ts'
+import { countAxis, heightOn, linearAxis, logAxis } from '../../../src/core/report/chart-axis.ts'
+import { seriesText } from '../../../src/core/report/csv.ts'
+import { metricChart, metricIds, valuesAt } from '../../../src/core/report/metric-charts.ts'
+import { figuresText, metricFigures, percentText } from '../../../src/core/report/metric-figures.ts'
+import { throughputBins } from '../../../src/core/report/throughput-bins.ts'
+
+const empty = measure([])
+const second = 1_000_000
+
+/** Measures with windows of 100 ms. */
+function withSeries(series: Partial<Series>, totals: Partial<Measures> = {}): Measures {
+  return { ...empty, ...totals, series: { ...empty.series, ...series } }
+}
+
+describe('the throughput chart', () => {
+  const fivePerSecond = Array.from({ length: 200 }, (_, i) => (i % 2 === 0 ? 10 : 0))
+
+  test('is level at a steady low rate', () => {
+    expect(
+      new Set(metricChart('throughput', withSeries({ throughput: fivePerSecond })).lines[0]!.values),
+    ).toEqual(new Set([5]))
+  })
+
+  test('drops to 0 for exactly the length of a short outage', () => {
+    const throughput = fivePerSecond.map((rate, i) => (i >= 70 && i < 76 ? 0 : rate))
+    const stalls = [{ fromUs: 7 * second, untilUs: 7.6 * second, isOpen: false }]
+    const chart = metricChart('throughput', withSeries({ throughput }, { stalls }))
+    expect([6.99, 7.01, 7.59, 7.61].flatMap((at) => valuesAt(chart, at * second))).toEqual([5, 0, 0, 5])
+  })
+
+  test('covers every window once and keeps the number of operations', () => {
+    const span = fc
+      .tuple(fc.nat(30 * second), fc.nat(5 * second))
+      .map(([fromUs, us]) => ({ fromUs, untilUs: fromUs + us, isOpen: false, fault: 'f', kind: 'crash' }))
+    fc.assert(
+      fc.property(
+        fc.array(fc.nat(40), { maxLength: 300, size: 'max' }),
+        fc.array(span),
+        fc.array(span),
+        (throughput, stalls, bands) => {
+          const bins = throughputBins(withSeries({ throughput, bands }, { stalls }))
+          expect([...bins.map(({ first }) => first), throughput.length]).toEqual([
+            0,
+            ...bins.map(({ end }) => end),
+          ])
+          const area = bins.reduce((sum, { first, end, perSecond }) => sum + (end - first) * perSecond, 0)
+          expect(area).toBeCloseTo(throughput.reduce((sum, rate) => sum + rate, 0))
+        },
+      ),
+      { seed: 1 },
+    )
+  })
+})
+
+test('latency lines bridge idle windows and break in an outage', () => {
+  const chart = metricChart(
+    'latency',
+    withSeries({ latencyP50Ms: [2, null, 3, null, 400], availability: [1, 1, 1, 0, 1] }),
+  )
+  expect(chart.lines[0]!.values).toEqual([2, 3, null, 400])
+})
+
+test('the consistency chart sums events, shows levels as they are, and has no line for what is not measurable', () => {
+  const { lines } = metricChart(
+    'consistency',
+    withSeries({ staleReads: [1, 0, 2], divergentKeys: [0, 4, 0] }),
+  )
+  expect(lines.map(({ id, values }) => [id, values])).toEqual([
+    ['staleReads', [1, 1, 3]],
+    ['divergentKeys', [0, 4, 0]],
+  ])
+})
+
+test('axes reach every value, and a count of 1 is visible beside thousands', () => {
+  expect(linearAxis([null, 730]).ticks).toEqual([0, 200, 400, 600, 800])
+  expect(logAxis([0, 0.3, 120]).ticks).toEqual([0.1, 1, 10, 100, 1000])
+  expect(heightOn(countAxis([1, 5000]), 1)).toBeGreaterThan(0.05)
+})
+
+test('the CSV keeps its first five columns and covers the final reads', () => {
+  const series = {
+    throughput: [10],
+    latencyP50Ms: [1],
+    latencyP95Ms: [2],
+    latencyP99Ms: [3],
+    availability: [0.5],
+    lostWrites: [0, 4],
+  }
+  expect(seriesText(withSeries(series)).trim().split('\r\n')).toEqual([
+    'from_s,answers_per_second,p50_ms,p99_ms,availability,p95_ms,stale_reads,stale_read_age_ms,lost_writes,divergent_keys,in_doubt',
+    '0,10,1,3,0.5,2,,,0,,',
+    '0.1,,,,,,,,4,,',
+  ])
+})
+
+describe('the totals', () => {
+  test('of a run without requests are not measurable, with the reason', () => {
+    const figures = metricIds.flatMap((id) => metricFigures(id, empty))
+    expect(figures.filter(({ isMeasured }) => isMeasured).map(({ id }) => id)).toEqual(['deadline'])
+    expect(figuresText(figures, 'en')).toContain('not measurable (no request was sent)')
+    expect(figuresText(figures, 'zh-CN')).not.toMatch(/[a-z]/)
+  })
+
+  test('give no recovery time for an outage that has not ended', () => {
+    const down = {
+      ...empty,
+      availability: 0.5,
+      downtimes: [{ fromUs: second, untilUs: 2 * second, isOpen: true }],
+    }
+    expect(figuresText(metricFigures('availability', down, 'running'), 'en')).toContain(
+      'Recovery time: ongoing.',
+    )
+    expect(figuresText(metricFigures('availability', down), 'en')).toContain('Recovery time: not reached.')
+  })
+
+  test('never round up to 100 %', () => {
+    expect([100, 99.99, 75.04].map(percentText)).toEqual(['100.0', '99.9', '75.0'])
+  })
+})
