@@ -162,10 +162,21 @@ export interface LabApi {
   /** The run file itself, however large it is. */
   'runs.file'(id: string): Promise<Download>
   /** Makes a report, however large it is. */
-  'runs.reportFile'(id: string, format: ReportFormat, language: Language): Promise<Download>
-  'runs.report'(id: string, format: ReportFormat, language: Language): Promise<FileContent>
+  'runs.reportFile'(
+    id: string,
+    format: ReportFormat,
+    language: Language,
+    deadlineMs?: number,
+  ): Promise<Download>
+  /** `deadlineMs`: as in `runs.measures`; absent: the run's own. */
+  'runs.report'(
+    id: string,
+    format: ReportFormat,
+    language: Language,
+    deadlineMs?: number,
+  ): Promise<FileContent>
   /** The HTML report as PDF where the shell can make one; null: the screen prints the report itself. */
-  'runs.pdf'(id: string, language: Language): Promise<FileContent | null>
+  'runs.pdf'(id: string, language: Language, deadlineMs?: number): Promise<FileContent | null>
   /** Begins to take a file; gives the upload's id. Another one that was not imported yet is dropped. */
   'runs.upload'(name: string): Promise<string>
   /** The next bytes of the file, base64, in order. */

@@ -28,6 +28,9 @@ export interface RunSummary {
   readonly eventCount: number
   readonly operationCount: number
   readonly availability: number | null
+  /** The deadline that `availability` was measured with. */
+  readonly deadlineMs?: number
+  readonly consistency?: Measures['consistency']
   /** `illegal` if any check is, else `unknown` if any is, else `ok`. */
   readonly answer: Verdict['answer']
   /** False: everything that is violated was never promised. */

@@ -123,14 +123,14 @@ function runsApi(
       const { name } = await call('file', id, 'faultline')
       return { address: runFileAddress(id), name }
     },
-    'runs.reportFile': async (id, format, language) => {
-      await call('writeReport', id, format, language)
+    'runs.reportFile': async (id, format, language, deadlineMs) => {
+      await call('writeReport', id, format, language, deadlineMs)
       const { name } = await call('file', id, format)
       return { address: runFileAddress(id, format), name }
     },
-    'runs.report': (id, format, language) => call('report', id, format, language),
-    'runs.pdf': async (id, language) =>
-      pdf === undefined ? null : pdf(await call('report', id, 'html', language)),
+    'runs.report': (id, format, language, deadlineMs) => call('report', id, format, language, deadlineMs),
+    'runs.pdf': async (id, language, deadlineMs) =>
+      pdf === undefined ? null : pdf(await call('report', id, 'html', language, deadlineMs)),
     'runs.upload': (name) => uploads.begin(name),
     'runs.send': (upload, content) => uploads.send(upload, content),
     'runs.import': async (file) =>

@@ -65,6 +65,8 @@ const messageQuestion = record({ ...span, node: v.nullable(text(40, 1)) })
 /** One parameter of a channel: the name that a refusal gives it, and its schema. */
 type Parameter = readonly [name: string, schema: v.GenericSchema]
 
+const optionalDeadline: Parameter = ['deadlineMs', v.optional(deadlineGuard)]
+
 const sentPart: readonly Parameter[] = [
   ['upload', id],
   ['content', text(partLengthMax)],
@@ -155,12 +157,9 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
     ['about', aboutGuard],
   ],
   'runs.file': [['id', id]],
-  'runs.reportFile': reportQuestion,
-  'runs.report': reportQuestion,
-  'runs.pdf': [
-    ['id', id],
-    ['language', language],
-  ],
+  'runs.reportFile': [...reportQuestion, optionalDeadline],
+  'runs.report': [...reportQuestion, optionalDeadline],
+  'runs.pdf': [['id', id], ['language', language], optionalDeadline],
   'runs.upload': [['name', fileName]],
   'runs.send': sentPart,
   'runs.import': [['file', importedFile]],
@@ -219,7 +218,8 @@ export function guardedParameters(channel: Channel, given: unknown): unknown[] {
   const expected = parameters[channel]
   if (!Array.isArray(given))
     throw new Refusal(phrase`${channel}: expected a list of ${expected.length} parameters`)
-  if (given.length !== expected.length)
+  const requiredCount = expected.findLastIndex(([, schema]) => schema.type !== 'optional') + 1
+  if (given.length < requiredCount || given.length > expected.length)
     throw new Refusal(phrase`${channel}: found ${given.length} parameters, expected ${expected.length}`)
-  return expected.map(([name, schema], index) => guarded(schema, given[index], name))
+  return expected.slice(0, given.length).map(([name, schema], index) => guarded(schema, given[index], name))
 }

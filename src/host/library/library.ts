@@ -270,20 +270,30 @@ export class Library {
   }
 
   /** For a page that takes it soon: the report goes with the bin when the lab is closed. */
-  async writeReport(id: string, format: ReportFormat, language: Language): Promise<void> {
-    const pieces = reportPieces(await this.#document(id, format), format, language)
+  async writeReport(
+    id: string,
+    format: ReportFormat,
+    language: Language,
+    deadlineMs?: number,
+  ): Promise<void> {
+    const pieces = reportPieces(await this.#document(id, format, deadlineMs), format, language)
     writeWhole(inside(this.#folders.bin, `${id}.${format}`), pieces)
   }
 
-  async report(id: string, format: ReportFormat, language: Language): Promise<FileContent> {
-    const content = renderReport(await this.#document(id, format), format, language)
+  async report(
+    id: string,
+    format: ReportFormat,
+    language: Language,
+    deadlineMs?: number,
+  ): Promise<FileContent> {
+    const content = renderReport(await this.#document(id, format, deadlineMs), format, language)
     const name = runFileName(this.#opened(id).record, format)
     return { name, mediaType: reportMediaTypes[format], encoding: 'utf8', content }
   }
 
-  async #document(id: string, format: ReportFormat): Promise<ReportDocument> {
+  async #document(id: string, format: ReportFormat, deadlineMs?: number): Promise<ReportDocument> {
     const decided = await this.#studies.decided(this.#opened(id).record, format)
-    return documentOf(this.#opened(id), decided)
+    return documentOf(withDeadline(this.#opened(id), deadlineMs), decided)
   }
 
   /** Takes a small file as it is. */

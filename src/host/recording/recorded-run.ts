@@ -82,6 +82,8 @@ export function summaryOf(run: RunRecord, eventCount: number): RunSummary {
     eventCount,
     operationCount: ok + fail + info,
     availability: measures.availability,
+    deadlineMs: measures.deadlineMs,
+    consistency: measures.consistency,
     answer,
     outageUs: Math.max(0, ...measures.downtimes.map(({ fromUs, untilUs }) => untilUs - fromUs)),
     headline: { en: sayHeadline(headline, 'en'), 'zh-CN': sayHeadline(headline, 'zh-CN') },
