@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { refThrottled, useMediaQuery } from '@vueuse/core'
-import { computed } from 'vue'
+import { refThrottled, useElementSize, useMediaQuery } from '@vueuse/core'
+import { computed, ref, useId } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { clientIds } from '../../core/model/identity.ts'
+import { axisEdgesPx } from '../kit/time-axis.ts'
 import { waitingOf, type Request } from './requests.ts'
 import { lookMs, useRequests } from './use-requests.ts'
 import { useTimeView } from './time-view.ts'
@@ -21,29 +22,33 @@ const nowUs = refThrottled(
   lookMs,
 )
 
-/** In a low window the clients leave room for availability and promises below them. */
+/** In a low window the clients leave room for availability and consistency below them. */
 const isLow = useMediaQuery('(height < 700px)')
 const rowsMax = computed(() => (isLow.value ? 4 : 9))
-/** Whoever waits longer than this notices. */
-const patienceUs = 200_000
+const deadlineUs = computed(() => (run.measures?.deadlineMs ?? Infinity) * 1000)
+const hatchId = useId()
+const track = ref<HTMLElement | null>(null)
+const { width } = useElementSize(track)
+const lanePx = computed(() => Math.max(0, width.value - axisEdgesPx.left - axisEdgesPx.right))
 
 const clients = computed(() => clientIds(run.experiment.workload.clients))
 const isFolded = computed(() => clients.value.length > rowsMax.value)
 const rowPx = computed(() => (isLow.value ? 7 : clients.value.length > 5 ? 9 : 11))
 const height = computed(() => (isFolded.value ? 28 : Math.max(18, clients.value.length * rowPx.value + 6)))
 
-/** Where a moment stands in a picture 1000 wide. */
-const x = (us: number): number => Math.max(0, Math.min(1000, view.shareOf(us) * 1000))
+/** In pixels: a stretched view box would distort the hatch. */
+const x = (us: number): number => Math.max(0, Math.min(1, view.shareOf(us))) * lanePx.value
 const endOf = ({ untilUs }: Request): number => untilUs ?? Math.max(nowUs.value, view.span.fromUs)
 const waits = (one: Request): boolean =>
-  endOf(one) - one.fromUs > patienceUs || (one.outcome !== null && one.outcome !== 'ok')
+  endOf(one) - one.fromUs > deadlineUs.value || (one.outcome !== null && one.outcome !== 'ok')
 
 function pathOf(some: readonly Request[]): string {
-  const rows = new Map(clients.value.map((client, row) => [client, 3 + (row + 0.5) * rowPx.value]))
+  const rows = new Map(clients.value.map((client, row) => [client, 4.5 + row * rowPx.value]))
   return some
     .map((one) => {
       const left = x(one.fromUs)
-      return `M${left.toFixed(1)} ${rows.get(one.client) ?? 0}H${Math.max(left + 1.5, x(endOf(one))).toFixed(1)}`
+      const length = Math.max(1.5, x(endOf(one)) - left).toFixed(1)
+      return `M${left.toFixed(1)} ${rows.get(one.client) ?? 0}h${length}v${rowPx.value - 3}h-${length}Z`
     })
     .join('')
 }
@@ -64,16 +69,26 @@ const sentence = computed(() =>
 </script>
 
 <template>
-  <div class="track-row" role="img" :aria-label="sentence" :style="{ height: `${height}px` }">
+  <div
+    ref="track"
+    class="track-row"
+    role="img"
+    :title="sentence"
+    :aria-label="sentence"
+    :style="{ height: `${height}px` }"
+  >
     <span class="caption" :style="{ lineHeight: `${height}px` }">{{
       t(isFolded ? 'tracks.waiting' : 'tracks.clients')
     }}</span>
     <p v-if="requests === null" class="lane many soft small">{{ sentence }}</p>
-    <svg v-else class="lane" :viewBox="`0 0 1000 ${height}`" preserveAspectRatio="none" aria-hidden="true">
+    <svg v-else class="lane" aria-hidden="true">
+      <pattern :id="hatchId" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect class="hatch" width="1.5" height="5" />
+      </pattern>
       <path v-if="isFolded" class="crowd" :d="crowd" />
       <template v-else>
-        <path class="soon" :d="soon" :stroke-width="rowPx - 3" />
-        <path class="late" :d="late" :stroke-width="rowPx - 3" />
+        <path class="soon" :d="soon" />
+        <path class="late" :d="late" :fill="`url(#${hatchId})`" />
       </template>
     </svg>
   </div>
@@ -85,13 +100,12 @@ const sentence = computed(() =>
 }
 
 .soon,
-.late {
-  stroke: var(--text-soft);
+.hatch {
+  fill: var(--text-soft);
 }
 
 .late {
-  stroke-dasharray: 2 1.5;
-  vector-effect: non-scaling-stroke;
+  stroke: var(--text-soft);
 }
 
 .crowd {

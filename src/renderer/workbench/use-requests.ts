@@ -1,7 +1,6 @@
 import { refThrottled } from '@vueuse/core'
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
-import type { WindowQuestion } from '../../contract/run.ts'
-import type { TraceEvent } from '../../core/trace/event.ts'
+import type { EventWindow, WindowQuestion } from '../../contract/run.ts'
 import { lab } from '../api/lab.ts'
 import { indexAfter } from '../kit/index-after.ts'
 import { newest } from '../kit/newest.ts'
@@ -12,26 +11,24 @@ import type { TimedRun } from './timed-run.ts'
 
 /** More bars than that are a grey field and take long to draw. */
 const eventsMax = 6_000
-/** What was asked this long before the span may still wait in it. */
-const lookBackUs = 2_000_000
 /** Nobody sees a bar grow twenty times a second. */
 export const lookMs = 200
 
 /** What clients asked in a part of the run; null: more than can be shown one by one. */
 export function useRequests(
-  run: () => Pick<TimedRun, 'mode' | 'runId'>,
+  run: () => Pick<TimedRun, 'phase' | 'runId' | 'experiment'>,
   span: () => Span,
 ): ComputedRef<readonly Request[] | null> {
   const session = useSession()
-  const recordedId = (): string | null => (run().mode === 'replay' ? run().runId : null)
-  const recorded = shallowRef<{ readonly events: readonly TraceEvent[]; readonly of: number }>({
-    events: [],
-    of: 0,
-  })
+  // Frames carry only a sample of a busy run's operations; the recording has them all.
+  const recordedId = (): string | null => (run().phase === 'done' ? run().runId : null)
+  /** A request that overlaps the span may start or end this far outside it. */
+  const marginUs = (): number => run().experiment.workload.policy.giveUpMs * 1000
+  const recorded = shallowRef<(EventWindow & { readonly id: string }) | null>(null)
   const ask = newest(async ({ id, fromUs, untilUs }: Span & { readonly id: string }) => {
     const question: WindowQuestion = {
-      fromUs: Math.max(0, Math.floor(fromUs - lookBackUs)),
-      untilUs: Math.ceil(untilUs),
+      fromUs: Math.max(0, Math.floor(fromUs - marginUs())),
+      untilUs: Math.ceil(untilUs + marginUs()),
       countMax: eventsMax,
       nearUs: null,
       lanes: ['operations'],
@@ -39,7 +36,7 @@ export function useRequests(
       node: null,
     }
     const found = await lab().request('runs.window', id, question)
-    if (recordedId() === id) recorded.value = found
+    if (recordedId() === id) recorded.value = { ...found, id }
   })
   watch(
     [recordedId, span],
@@ -54,11 +51,12 @@ export function useRequests(
     lookMs,
   )
   return computed(() => {
-    if (run().mode === 'replay')
+    if (recorded.value?.id === recordedId())
       return recorded.value.of > recorded.value.events.length ? null : requestsOf(recorded.value.events)
+    if (run().runId !== session.state?.runId) return []
     const { fromUs, untilUs } = span()
     const events = asked.value
-    const [first, end] = [indexAfter(events, fromUs - lookBackUs), indexAfter(events, untilUs)]
+    const [first, end] = [indexAfter(events, fromUs - marginUs()), indexAfter(events, untilUs + marginUs())]
     return end - first > eventsMax ? null : requestsOf(events.slice(first, end))
   })
 }
