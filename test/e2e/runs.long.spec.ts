@@ -118,7 +118,7 @@ test('Runs are imported, compared, replayed, exported, deleted and brought back.
   await expect.poll(() => bench.seconds()).toBeGreaterThan(5)
   await bench.button('tracks.more').click()
   await page.getByRole('menuitemcheckbox', { name: t('tracks.table') }).click()
-  await expect(page.getByRole('columnheader', { name: t('tracks.availability') })).toBeVisible()
+  await expect(page.getByRole('columnheader', { name: 'Availability' })).toBeVisible()
   await bench.button('bench.closeReplay').click()
   await expect(bench.phase).toHaveText(t('bench.notStarted'))
 })

@@ -26,10 +26,10 @@ test('Two runs stand side by side with what the second has more or less of.', ()
   const latencyMs = { mean: 1, p50: 1, p95: 2, p99: 3, max: 3 }
   const first = run({ operations: { ok: 10, fail: 4, info: 0 }, availability: 0.5, latencyMs })
   const second = run({ operations: { ok: 13, fail: 1, info: 0 }, availability: 0.49999, latencyMs: null })
-  const rows = new Map(comparedMeasures([first, second], (key) => key).map((row) => [row.label, row]))
+  const rows = new Map(comparedMeasures([first, second], String, String).map((row) => [row.label, row]))
   expect(rows.get('compare.served')).toMatchObject({ values: ['10', '13'], difference: '+3' })
   expect(rows.get('compare.failed')?.difference).toBe('-3')
-  expect(rows.get('runs.availability'), 'no sign before a nought').toMatchObject({
+  expect(rows.get('metric.name.availability'), 'no sign before a nought').toMatchObject({
     difference: '0.0',
     isSame: true,
   })

@@ -46,7 +46,7 @@ test('Runs stand newest first, and in the order of the head that is pressed, onc
   expect(page.find('[aria-sort=descending]').text()).toContain('Run')
   await press('Length')
   expect(ids(page).slice(0, 2), 'the longest first').toEqual(['a', 'c'])
-  await press('Available')
+  await press('Availability')
   await press('Available')
   expect(ids(page)[0], 'what was not measured comes last or first, never between').toBe('d')
 })

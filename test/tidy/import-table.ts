@@ -200,6 +200,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'marked',
       'pinia',
       'reka-ui',
+      'uplot',
       'vue',
       'vue-i18n',
     ],

@@ -23,6 +23,7 @@ import DifferenceTable from './DifferenceTable.vue'
 import { differingSpans } from './differing-spans.ts'
 import PartingRow from './PartingRow.vue'
 import { useParting } from './use-parting.ts'
+import { useSharedDeadline } from './use-shared-deadline.ts'
 
 /** Two runs on one time axis and at one moment: letters tell them apart. */
 const { left, right } = defineProps<{ left: string; right: string }>()
@@ -42,13 +43,14 @@ const hasRequests = computed(() => height.value >= 840)
 const isHere = computed(
   () => replay.detail?.summary.id === left && beside.detail?.summary.id === right && !beside.isLoading,
 )
-const pair = computed(() => {
-  if (!isHere.value) return []
-  return [replay, beside].map(({ detail, story, faultEvents }, i) => {
-    const run = recordedRun(detail!, story, faultEvents)
-    return { letter: 'AB'[i]!, run, story, bands: bandsOf(run), detail: detail! }
-  })
-})
+const details = useSharedDeadline(() => (isHere.value ? [replay.detail!, beside.detail!] : []), leave)
+const pair = computed(() =>
+  details.value.map((detail, i) => {
+    const { story, faultEvents } = i === 0 ? replay : beside
+    const run = recordedRun(detail, story, faultEvents)
+    return { letter: 'AB'[i]!, run, story, bands: bandsOf(run), detail }
+  }),
+)
 const allBands = computed(() =>
   pair.value.flatMap(({ letter, bands }) => bands.map((band) => ({ ...band, id: `${letter} ${band.id}` }))),
 )
@@ -69,8 +71,7 @@ watch(
       if (open !== first) await replay.open(first)
       await beside.open(second, () => replay.timeUs)
     } catch (problem) {
-      notices.complain(problem)
-      navigation.go({ view: 'runs' })
+      leave(problem)
     }
   },
   { immediate: true },
@@ -82,6 +83,11 @@ watch(
   },
 )
 onBeforeUnmount(beside.close)
+
+function leave(problem: unknown): void {
+  notices.complain(problem)
+  navigation.go({ view: 'runs' })
+}
 
 async function showEvidence(id: string, atUs: number, check: string): Promise<void> {
   await openRun(id, atUs)

@@ -3,12 +3,14 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { RunDetail } from '../../contract/run.ts'
 import Answer from '../kit/Answer.vue'
+import { useSpeech } from '../shell/use-speech.ts'
 import { comparedMeasures } from './compared-measures.ts'
 
 /** The measures of two runs side by side: what is equal steps back. */
 const { runs } = defineProps<{ runs: readonly [RunDetail, RunDetail] }>()
 const { t } = useI18n()
-const rows = computed(() => comparedMeasures(runs, t))
+const { word } = useSpeech()
+const rows = computed(() => comparedMeasures(runs, t, word))
 </script>
 
 <template>
@@ -49,7 +51,7 @@ const rows = computed(() => comparedMeasures(runs, t))
 
 th,
 td {
-  height: 28px;
+  height: 24px;
   padding: 2px 0 2px 6px;
   border-bottom: 1px solid var(--line);
   text-align: right;

@@ -14,7 +14,9 @@ import { useSession } from '../workbench/session.ts'
 import ChoiceField from '../kit/ChoiceField.vue'
 import ClientPolicyFields from './ClientPolicyFields.vue'
 import ConfigFields from './ConfigFields.vue'
+import DeadlineField from './DeadlineField.vue'
 import DetectorField from './DetectorField.vue'
+import { fileName } from '../kit/file-name.ts'
 import Icon from '../kit/Icon.vue'
 import NumberField from '../kit/NumberField.vue'
 import DiskFields from './DiskFields.vue'
@@ -71,7 +73,7 @@ async function open(): Promise<void> {
 /** What ran, with everything that was done by hand, or the draft when nothing ran. */
 function save(): void {
   const experiment = bench.mode === 'empty' ? draft.experiment : bench.experiment
-  const name = `${(experiment.name || 'experiment').toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-')}.json`
+  const name = fileName(experiment.name || 'experiment', 'json')
   const content = `${JSON.stringify(experiment, null, 2)}\n`
   saveFile({ name, mediaType: 'application/json', encoding: 'utf8', content })
 }
@@ -147,6 +149,11 @@ function save(): void {
       unit="s"
       :disabled="disabled"
       @change="(durationSeconds) => durationSeconds !== null && draft.set({ durationSeconds })"
+    />
+    <DeadlineField
+      :value="draft.experiment.deadlineMs ?? null"
+      :disabled="disabled"
+      @change="draft.setDeadline"
     />
     <ChoiceField
       :label="t('editor.mutant')"

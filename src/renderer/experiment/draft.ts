@@ -39,6 +39,12 @@ export const useDraft = defineStore('draft', () => {
     set({ config: { ...experiment.value.config, [name]: value } })
   }
 
+  /** Null: the default, which follows from the latency without faults. */
+  function setDeadline(deadlineMs: number | null): void {
+    const { deadlineMs: _replaced, ...rest } = written.value
+    load(deadlineMs === null ? rest : { ...rest, deadlineMs })
+  }
+
   /** Another protocol brings its own defaults; what the person chose of the rest stays. */
   function setProtocol(id: string): void {
     const fresh = blank(cards.find((one) => one.id === id))
@@ -71,7 +77,7 @@ export const useDraft = defineStore('draft', () => {
   }
 
   const edits = { set, setWorkload, setPolicy, setConfig, setProtocol, addFault, removeFault, load, open }
-  return { experiment, problem, protocol, ...edits }
+  return { experiment, problem, protocol, setDeadline, ...edits }
 })
 
 function blank(protocol: Card | undefined): Experiment {

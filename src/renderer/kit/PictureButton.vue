@@ -10,25 +10,32 @@ import { useI18n } from 'vue-i18n'
 import { saveFile } from '../shell/file-dialog.ts'
 import { useNotices } from '../shell/notices.ts'
 import { photographOf, pictureOf } from './element-picture.ts'
+import { fileName } from './file-name.ts'
 import Icon from './Icon.vue'
 
 /** Takes a picture home as it stands there. `name`: of the file, without its ending. */
 const { of, name } = defineProps<{ of: HTMLElement | null; name: string }>()
 const { t } = useI18n()
 const notices = useNotices()
-const plain = (): string => name.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-')
 
 async function take(format: 'png' | 'svg'): Promise<void> {
   if (of === null) return
+  // A view that scrolls marks its content, so that all of it is exported.
+  const root = of.querySelector<HTMLElement>('[data-picture]') ?? of
   try {
     saveFile(
       format === 'svg'
-        ? { name: `${plain()}.svg`, mediaType: 'image/svg+xml', encoding: 'utf8', content: pictureOf(of) }
+        ? {
+            name: fileName(name, 'svg'),
+            mediaType: 'image/svg+xml',
+            encoding: 'utf8',
+            content: pictureOf(root),
+          }
         : {
-            name: `${plain()}.png`,
+            name: fileName(name, 'png'),
             mediaType: 'image/png',
             encoding: 'base64',
-            content: await photographOf(of),
+            content: await photographOf(root),
           },
     )
   } catch (problem) {

@@ -2,6 +2,8 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { RunSummary } from '../../contract/run.ts'
+import { anomalyPhrases, percentText, quantity } from '../../core/report/metric-figures.ts'
+import { useDeadlines } from './deadlines.ts'
 import { useMistakeName } from '../experiment/use-mutants.ts'
 import type { SpokenLabel } from './use-run-labels.ts'
 import { useRunTitle } from './use-run-title.ts'
@@ -11,14 +13,14 @@ import AnalyseButton from './AnalyseButton.vue'
 import Answer from '../kit/Answer.vue'
 import ExportMenu from './ExportMenu.vue'
 import Icon from '../kit/Icon.vue'
-import { durationText } from '../kit/time-text.ts'
 import RunLabels from './RunLabels.vue'
 
 /** `ticked`: ids of the runs chosen for comparison. */
 const props = defineProps<{ runs: readonly RunSummary[]; ticked: readonly string[] }>()
 const emit = defineEmits<{ tick: [id: string]; open: [run: RunSummary]; remove: [run: RunSummary] }>()
 const { t, locale } = useI18n()
-const { language, word } = useSpeech()
+const { language, word, say, sayAll } = useSpeech()
+const deadlines = useDeadlines()
 const titleOf = useRunTitle()
 const mistakeOf = useMistakeName()
 const date = computed(
@@ -26,7 +28,7 @@ const date = computed(
 )
 const systemOf = ({ protocol }: RunSummary): string => word(`${protocol}.title`)
 const { rows, direction, sortBy } = useSorting(
-  () => props.runs,
+  () => props.runs.map(withAdjustedDeadline),
   {
     name: (run) => titleOf(run.name),
     protocol: systemOf,
@@ -48,6 +50,17 @@ const columns = [
   { id: 'length', isNumber: true },
   { id: 'recorded' },
 ] as const
+
+function withAdjustedDeadline(run: RunSummary): RunSummary {
+  const measures = deadlines.measuresOf(run.id)
+  if (measures === undefined) return run
+  const { availability, deadlineMs, longestOutageMs } = measures
+  return { ...run, availability, deadlineMs, outageUs: longestOutageMs * 1000 }
+}
+
+function anomaliesOf({ consistency }: RunSummary): string {
+  return consistency === undefined ? '' : sayAll(anomalyPhrases(consistency))
+}
 
 function labelsOf({ labels = [] }: RunSummary): SpokenLabel[] {
   return labels.map(({ kind, text }) => ({ kind, text: text[language.value] }))
@@ -98,10 +111,24 @@ function labelsOf({ labels = [] }: RunSummary): SpokenLabel[] {
             [t(`bench.${run.driver}`), mistakeOf(run)].filter((text) => text !== '').join(' · ')
           }}</span>
         </td>
-        <td><Answer :answer="run.answer" :promised="run.promised !== false" /></td>
-        <td class="of-outage number mono">{{ run.outageUs === 0 ? '–' : durationText(run.outageUs) }}</td>
-        <td class="of-availability number mono">
-          {{ run.availability === null ? '–' : `${(run.availability * 100).toFixed(1)} %` }}
+        <td>
+          <Answer :answer="run.answer" :promised="run.promised !== false" /><span
+            class="small soft about"
+            :title="anomaliesOf(run)"
+            >{{ anomaliesOf(run) }}</span
+          >
+        </td>
+        <td class="of-outage number mono">
+          {{ run.outageUs === 0 ? '–' : say(quantity(run.outageUs / 1000, 'ms')) }}
+        </td>
+        <td class="of-availability number">
+          <span v-if="run.availability === null" class="soft">{{ t('metrics.notMeasurable') }}</span>
+          <template v-else
+            ><span class="mono">{{ percentText(run.availability * 100) }} %</span>
+            <span v-if="run.deadlineMs" class="small soft about">{{
+              t('metrics.deadline', { ms: run.deadlineMs })
+            }}</span></template
+          >
         </td>
         <td class="of-length number mono">
           {{ t('unit.seconds', { value: (run.durationUs / 1_000_000).toFixed(1) }) }}

@@ -2,27 +2,27 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Measures } from '../../core/measure/measures.ts'
+import { seriesColumns, windowStarts } from '../../core/report/series-columns.ts'
+import { useSpeech } from '../shell/use-speech.ts'
 
 /** The tracks as numbers, one row a window. */
 const { measures } = defineProps<{ measures: Measures | null }>()
 const { t } = useI18n()
+const { word } = useSpeech()
 
-const rows = computed(() => {
-  const series = measures?.series
-  if (series === undefined) return []
-  const number = (value: number | null | undefined, digits: number): string =>
-    value === null || value === undefined ? '–' : value.toFixed(digits)
-  return series.throughput.map((rate, i) => {
-    const share = series.availability[i]
-    return {
-      time: ((i * series.windowUs) / 1_000_000).toFixed(1),
-      rate: number(rate, 1),
-      p50: number(series.latencyP50Ms[i], 2),
-      p99: number(series.latencyP99Ms[i], 2),
-      availability: share === null || share === undefined ? '–' : `${(share * 100).toFixed(1)} %`,
-    }
-  })
-})
+const digits = { perSecond: 1, ms: 2, percent: 1, count: 0 }
+const columns = computed(() =>
+  (measures === null ? [] : seriesColumns(measures.series)).filter(({ values }) => values !== null),
+)
+const rows = computed(() =>
+  (measures === null ? [] : windowStarts(measures.series)).map((seconds, i) => ({
+    time: seconds.toFixed(1),
+    cells: columns.value.map(({ values, unit }) => {
+      const value = values?.[i] ?? null
+      return value === null ? '–' : (unit === 'percent' ? value * 100 : value).toFixed(digits[unit])
+    }),
+  })),
+)
 </script>
 
 <template>
@@ -34,19 +34,15 @@ const rows = computed(() => {
     <thead>
       <tr>
         <th scope="col">{{ t('tracks.from') }}</th>
-        <th scope="col">{{ t('tracks.throughput') }} {{ t('tracks.perSecond') }}</th>
-        <th scope="col">{{ t('tracks.p50') }}</th>
-        <th scope="col">{{ t('tracks.p99') }}</th>
-        <th scope="col">{{ t('tracks.availability') }}</th>
+        <th v-for="{ key, name, unit } in columns" :key="key" scope="col">
+          {{ word(name) }} {{ unit === 'count' ? '' : word(`metric.unit.${unit}`) }}
+        </th>
       </tr>
     </thead>
     <tbody class="mono">
       <tr v-for="row in rows" :key="row.time">
         <td>{{ row.time }}</td>
-        <td>{{ row.rate }}</td>
-        <td>{{ row.p50 }}</td>
-        <td>{{ row.p99 }}</td>
-        <td>{{ row.availability }}</td>
+        <td v-for="(cell, i) in row.cells" :key="i">{{ cell }}</td>
       </tr>
     </tbody>
   </table>

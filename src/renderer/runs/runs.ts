@@ -6,6 +6,7 @@ import type { Download, FileContent } from '../../contract/api.ts'
 import type { ReportFormat, RunSummary, UnreadableRun } from '../../contract/run.ts'
 import { lab } from '../api/lab.ts'
 import { sendParts } from '../analysis/send-file.ts'
+import { useDeadlines } from './deadlines.ts'
 
 /** A run that comes into the library: `part` of it (0 to 1) is done; null: nobody knows. */
 interface Work {
@@ -79,13 +80,19 @@ export const useRuns = defineStore('runs', () => {
     await lab().request('runs.cancel')
   }
 
+  /** Reports use the deadline that the screens show. It is spread because JSON has no `undefined`. */
+  function deadline(id: string): [deadlineMs?: number] {
+    const adjusted = useDeadlines().measuresOf(id)
+    return adjusted === undefined ? [] : [adjusted.deadlineMs]
+  }
+
   const file = (id: string): Promise<Download> => lab().request('runs.file', id)
   const report = (id: string, format: ReportFormat, language: Language): Promise<FileContent> =>
-    lab().request('runs.report', id, format, language)
+    lab().request('runs.report', id, format, language, ...deadline(id))
   const reportFile = (id: string, format: ReportFormat, language: Language): Promise<Download> =>
-    lab().request('runs.reportFile', id, format, language)
+    lab().request('runs.reportFile', id, format, language, ...deadline(id))
   const pdf = (id: string, language: Language): Promise<FileContent | null> =>
-    lab().request('runs.pdf', id, language)
+    lab().request('runs.pdf', id, language, ...deadline(id))
   const setNotes = (id: string, notes: string, about: RunAbout): Promise<void> =>
     lab().request('runs.setNotes', id, notes, about)
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useElementSize } from '@vueuse/core'
-import { computed, ref, type Component } from 'vue'
+import { computed, defineAsyncComponent, ref, type Component } from 'vue'
 import { useI18n } from 'vue-i18n'
 import PictureButton from '../kit/PictureButton.vue'
 import { useRunTitle } from '../runs/use-run-title.ts'
@@ -8,6 +8,7 @@ import { useBench } from './bench.ts'
 import { faces, useStageFace, type Face } from './stage-faces.ts'
 import ClusterFace from './ClusterFace.vue'
 import LogsFace from './LogsFace.vue'
+import MetricsHead from './metrics/MetricsHead.vue'
 import StoryFace from './StoryFace.vue'
 import StoryHead from './StoryHead.vue'
 import SpaceTimeFace from './SpaceTimeFace.vue'
@@ -21,6 +22,7 @@ const titleOf = useRunTitle()
 const pictures: { readonly [face in Face]: Component } = {
   cluster: ClusterFace,
   logs: LogsFace,
+  metrics: defineAsyncComponent(() => import('./metrics/MetricsFace.vue')),
   story: StoryFace,
   'space-time': SpaceTimeFace,
 }
@@ -31,16 +33,20 @@ const shown = ref<HTMLElement | null>(null)
 const { width, height } = useElementSize(frame)
 const isLarge = computed(() => width.value >= 1200 && height.value >= 640)
 const isBoth = computed(() => isLarge.value && stage.face === 'cluster')
+const hasMetrics = computed(
+  () => stage.face === 'metrics' && bench.measures !== null && bench.phase !== 'failed',
+)
 const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.value ? 'both' : face}`)
 </script>
 
 <template>
   <div ref="frame" class="stage">
-    <header class="head">
+    <header class="head" :class="{ slim: hasMetrics }">
       <StoryHead
         v-if="stage.face === 'story' && bench.mode !== 'empty' && bench.phase !== 'failed'"
         class="told"
       />
+      <MetricsHead v-else-if="hasMetrics" class="controls" />
       <ToldLines v-else class="told" />
       <div v-if="faces.length > 1" class="faces segments" role="radiogroup" :aria-label="t('stage.faces')">
         <button
@@ -77,6 +83,10 @@ const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.
   display: grid;
   flex: none;
   grid-template: 42px minmax(26px, auto) / minmax(0, 1fr) auto auto;
+}
+
+.head.slim {
+  grid-template-rows: auto;
 }
 
 /* The first line shares its row with the faces, the second one has the whole width. */
@@ -151,6 +161,10 @@ const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.
 @container (width < 620px) {
   .head {
     grid-template-rows: 38px 42px minmax(36px, auto);
+  }
+
+  .controls {
+    grid-area: 2 / 1 / auto / -1;
   }
 
   .told {

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { linePaths, numberText, type Track } from './line-track.ts'
 import type { Span } from './time-view.ts'
 
-/** Numbers over time, a line each; the largest stands in the gutter's place at the right end. */
+/** Numbers over time, a line each; the value at the cursor stands below the title, the largest at the right end. */
 const { track, windowUs, span, atUs } = defineProps<{
   track: Track
   windowUs: number
@@ -12,7 +12,6 @@ const { track, windowUs, span, atUs } = defineProps<{
   atUs: number | null
 }>()
 
-const titled = computed(() => `${track.title}, ${track.unit}`)
 const drawn = computed(() => linePaths(track, windowUs, span))
 const readouts = computed(() =>
   track.lines.map(({ label, token, values }) => {
@@ -25,15 +24,16 @@ const readouts = computed(() =>
 
 <template>
   <figure class="track-row" :aria-label="track.sentence">
-    <figcaption class="caption" :title="titled">
-      {{ track.title }}
+    <figcaption class="caption" :title="track.sentence">
+      <span class="name">{{ track.title }}</span>
       <span
         v-for="readout in readouts"
         :key="readout.label"
-        class="mono"
+        class="readout"
         :style="{ color: `var(--${readout.token})` }"
         >{{ readout.text }}</span
       >
+      <span class="soft">{{ track.unit }}</span>
     </figcaption>
     <svg class="lane" viewBox="0 0 1000 100" preserveAspectRatio="none" aria-hidden="true">
       <template v-for="line in drawn.lines" :key="line.token">
@@ -41,12 +41,25 @@ const readouts = computed(() =>
         <path :d="line.path" :stroke="`var(--${line.token})`" class="line" />
       </template>
     </svg>
-    <span v-if="drawn.top !== null" class="top mono">{{ drawn.top }}</span>
+    <span v-if="drawn.top !== null" class="top mono">{{ drawn.top }} {{ track.unit }}</span>
     <div class="over"><slot /></div>
   </figure>
 </template>
 
 <style scoped>
+.track-row > .caption {
+  align-content: center;
+  line-height: 13px;
+}
+
+.name {
+  display: block;
+}
+
+.readout {
+  margin-right: 4px;
+}
+
 .area {
   opacity: 0.16;
 }

@@ -3,14 +3,13 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { durationText } from '../kit/time-text.ts'
 import { useSettings } from '../shell/settings.ts'
-import CopiesTrack from './CopiesTrack.vue'
+import ConsistencyTrack from './ConsistencyTrack.vue'
 import { together, type FaultBand } from './fault-bands.ts'
 import FaultTrack from './FaultTrack.vue'
 import LeaderTrack from './LeaderTrack.vue'
 import LineTrack from './LineTrack.vue'
 import { useOdds } from './odds.ts'
 import OddsTrack from './OddsTrack.vue'
-import PromiseTrack from './PromiseTrack.vue'
 import RequestTrack from './RequestTrack.vue'
 import { useTimeView } from './time-view.ts'
 import type { TimedRun } from './timed-run.ts'
@@ -36,14 +35,12 @@ const settings = useSettings()
 const view = useTimeView()
 const odds = useOdds()
 
-/** The window that is still filling would look like a fall. */
-const isFilling = computed(() => run.phase !== 'done' && run.phase !== 'failed')
 const tracks = useTracks(
-  () => run.measures,
-  () => isFilling.value,
-)
-const shownTracks = computed(() =>
-  tracks.value.filter(({ id }) => id === 'availability' || settings.remembered(`track.${id}`, false)),
+  () => run,
+  () => [
+    ...(['throughput', 'latency'] as const).filter((id) => settings.remembered(`track.${id}`, false)),
+    'availability',
+  ],
 )
 const windowUs = computed(() => run.measures?.series.windowUs ?? 1_000_000)
 /** Of the axis: a shorter time without service has no room for its length. */
@@ -82,7 +79,7 @@ const tints = computed(() =>
     <LeaderTrack v-if="run.protocol?.leaderless !== true" :run="run" />
     <RequestTrack v-if="hasRequests" :run="run" />
     <LineTrack
-      v-for="track in shownTracks"
+      v-for="track in tracks"
       :key="track.id"
       :track="track"
       :window-us="windowUs"
@@ -100,14 +97,7 @@ const tints = computed(() =>
         >
       </template>
     </LineTrack>
-    <PromiseTrack :run="run" @open="(atUs, check) => emit('evidence', atUs, check)" />
-    <CopiesTrack
-      v-if="settings.remembered('track.copies', false)"
-      :key="`${run.runId} ${windowUs}`"
-      :run="run"
-      :window-us="windowUs"
-      :at-us="readUs"
-    />
+    <ConsistencyTrack :run="run" @open="(atUs, check) => emit('evidence', atUs, check)" />
     <OddsTrack v-if="odds.known !== null && odds.known.runId === run.runId" :curve="odds.known.curve" />
   </div>
 </template>

@@ -8,6 +8,7 @@ import { useSettings } from '../shell/settings.ts'
 import { useBench } from './bench.ts'
 import RunTracks from './RunTracks.vue'
 import { useSelection } from './selection.ts'
+import { useStageFace } from './stage-faces.ts'
 import TimeArea from './TimeArea.vue'
 import TimeOverview from './TimeOverview.vue'
 import { bandsOf } from './timed-run.ts'
@@ -16,14 +17,18 @@ import TransportRow from './TransportRow.vue'
 import { usePlayhead } from './use-playhead.ts'
 
 /** Everything that has a time in the run on the bench, on one axis. */
+const { canFold } = defineProps<{ canFold?: boolean }>()
 const { t } = useI18n()
 const bench = useBench()
 const selection = useSelection()
 const settings = useSettings()
+const stage = useStageFace()
 const goTo = usePlayhead()
 const titleOf = useRunTitle()
 const area = ref<HTMLElement | null>(null)
 
+/** The Metrics view shows the same at full size and needs the room. */
+const isFolded = computed(() => canFold && stage.face === 'metrics' && bench.measures !== null)
 const bands = computed(() => bandsOf(bench))
 /** The playhead stands at the moment that everything shows. */
 const playheadUs = computed(() => (bench.mode === 'empty' ? null : bench.nowUs))
@@ -39,7 +44,7 @@ function showEvidence(atUs: number, check: string): void {
 <template>
   <section class="time" :aria-label="t('tracks.title')">
     <TransportRow><TimeOverview :bands="bands" :at-us="playheadUs" /></TransportRow>
-    <div ref="area" class="area">
+    <div v-if="!isFolded" ref="area" class="area">
       <TimeArea :at-us="playheadUs">
         <template #gutter>
           <TrackMenu />
@@ -48,7 +53,7 @@ function showEvidence(atUs: number, check: string): void {
         <RunTracks :run="bench" :bands="bands" :read-us="readUs" @evidence="showEvidence" />
       </TimeArea>
     </div>
-    <div v-if="settings.remembered('track.table', false)" class="table" tabindex="0">
+    <div v-if="!isFolded && settings.remembered('track.table', false)" class="table" tabindex="0">
       <SeriesTable :measures="bench.measures" />
     </div>
   </section>

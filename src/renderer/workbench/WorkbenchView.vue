@@ -13,7 +13,7 @@ useEnding()
     <div class="column">
       <LibraryWork class="work" />
       <BenchStage class="stage" />
-      <TimeTracks class="time" />
+      <TimeTracks class="time" can-fold />
     </div>
     <BenchSide class="side" />
   </div>

@@ -13,6 +13,7 @@ import { injectionOf } from '../../core/trace/injection.ts'
 import type { NodeFrame } from '../../contract/session.ts'
 import { playedFrame, playedFrames } from './played-frame.ts'
 import { useDraft } from '../experiment/draft.ts'
+import { useDeadlines } from '../runs/deadlines.ts'
 import { useReplay } from './replay.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
@@ -23,6 +24,7 @@ export const useBench = defineStore('bench', () => {
   const session = useSession()
   const replay = useReplay()
   const draft = useDraft()
+  const deadlines = useDeadlines()
   const selection = useSelection()
 
   const mode = computed<'empty' | 'session' | 'replay'>(() => {
@@ -105,7 +107,11 @@ export const useBench = defineStore('bench', () => {
   })
   const troubles = computed(() => linkTroubles(faults.value, ids.value))
   const verdicts = computed(() => (mode.value === 'replay' ? replay.detail!.verdicts : session.verdicts))
-  const measures = computed(() => (mode.value === 'replay' ? replay.detail!.measures : session.measures))
+  const measures = computed(
+    () =>
+      deadlines.measuresOf(runId.value) ??
+      (mode.value === 'replay' ? replay.detail!.measures : session.measures),
+  )
   const phase = computed(() => (mode.value === 'replay' ? 'done' : (session.state?.phase ?? null)))
   const runId = computed(() =>
     mode.value === 'replay' ? replay.detail!.summary.id : (session.state?.runId ?? null),

@@ -10,7 +10,7 @@ export interface TrackLine {
 }
 
 export interface Track {
-  readonly id: 'throughput' | 'latency' | 'availability' | 'copies'
+  readonly id: 'throughput' | 'latency' | 'availability'
   readonly title: string
   readonly unit: string
   readonly lines: readonly TrackLine[]

@@ -1,2 +1,2 @@
 /** What the time axis shows when somebody asks for it. */
-export const moreTracks = ['copies', 'throughput', 'latency', 'table'] as const
+export const moreTracks = ['throughput', 'latency', 'table'] as const

@@ -4,7 +4,7 @@ import { useSettings } from '../shell/settings.ts'
 import { useSelection } from './selection.ts'
 
 /** Ways to look at the same moment, in the order of their tabs. */
-export const faces = ['cluster', 'space-time', 'logs', 'story'] as const
+export const faces = ['cluster', 'space-time', 'logs', 'metrics', 'story'] as const
 export type Face = (typeof faces)[number]
 
 /** The face that the stage shows; the next run begins with it again. */

@@ -11,6 +11,12 @@ export interface AxisHand {
   readonly wheel: (event: WheelEvent) => void
 }
 
+export interface AxisLayout {
+  /** From the edges of the area to the ends of the axis. */
+  readonly edgesPx: { readonly left: number; readonly right: number }
+  readonly scroller: () => HTMLElement | null
+}
+
 /** So far the hand trembles in a press. */
 const tremblePx = 4
 
@@ -22,6 +28,7 @@ const tremblePx = 4
 export function useAxisHand(
   area: Ref<HTMLElement | null>,
   press: (event: PointerEvent) => boolean = () => false,
+  { edgesPx, scroller }: AxisLayout = { edgesPx: axisEdgesPx, scroller: () => area.value!.parentElement },
 ): AxisHand {
   const selection = useSelection()
   const view = useTimeView()
@@ -32,8 +39,8 @@ export function useAxisHand(
 
   function shareAt({ clientX }: Pick<MouseEvent, 'clientX'>): number {
     const { left, right } = area.value!.getBoundingClientRect()
-    const from = left + axisEdgesPx.left
-    return (clientX - from) / (right - axisEdgesPx.right - from)
+    const from = left + edgesPx.left
+    return (clientX - from) / (right - edgesPx.right - from)
   }
   const isOn = (share: number): boolean => share >= 0 && share <= 1
 
@@ -51,7 +58,7 @@ export function useAxisHand(
     if (held === null) return
     held.isDrag ||= Math.abs(event.clientX - held.x) > tremblePx
     if (!held.isDrag) return
-    const width = area.value!.clientWidth - axisEdgesPx.left - axisEdgesPx.right
+    const width = area.value!.clientWidth - edgesPx.left - edgesPx.right
     view.move((held.lastX - event.clientX) / width)
     held.lastX = event.clientX
   }
@@ -73,7 +80,7 @@ export function useAxisHand(
     },
     wheel(event) {
       // Where there are more tracks than room, the wheel rolls through them and Ctrl zooms.
-      const { scrollHeight, clientHeight } = area.value!.parentElement!
+      const { scrollHeight, clientHeight } = scroller()!
       if (scrollHeight > clientHeight && !event.ctrlKey) return
       rollAxis(view, event, view.timeAt(shareAt(event)))
     },

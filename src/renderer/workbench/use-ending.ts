@@ -2,23 +2,28 @@ import { watch } from 'vue'
 import { useBench } from './bench.ts'
 import { useReplay } from './replay.ts'
 import { useSelection } from './selection.ts'
+import { useStageFace } from './stage-faces.ts'
 
-/** When a run on the workbench is over, or one was played to its end, its story is told. */
+/** When a run on the workbench is over, or one was played to its end, its story is told, unless the Metrics view is open. */
 export function useEnding(): void {
   const bench = useBench()
   const replay = useReplay()
   const selection = useSelection()
+  const stage = useStageFace()
+  function openStory(): void {
+    if (stage.face !== 'metrics') selection.storyIsOpen = true
+  }
   watch(
     () => (bench.mode === 'session' ? bench.phase : null),
     (phase, before) => {
       const went = before === 'running' || before === 'paused' || before === 'finishing'
-      if (went && (phase === 'judging' || phase === 'done')) selection.storyIsOpen = true
+      if (went && (phase === 'judging' || phase === 'done')) openStory()
     },
   )
   watch(
     () => replay.isPlaying,
     (isPlaying) => {
-      if (!isPlaying && replay.isOpen && replay.timeUs >= replay.endUs) selection.storyIsOpen = true
+      if (!isPlaying && replay.isOpen && replay.timeUs >= replay.endUs) openStory()
     },
   )
 }

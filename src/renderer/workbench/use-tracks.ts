@@ -1,82 +1,52 @@
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import type { Measures } from '../../core/measure/measures.ts'
+import { lineStyles, metricChart, type MetricChart } from '../../core/report/metric-charts.ts'
+import { figuresText, metricFigures } from '../../core/report/metric-figures.ts'
+import { useSpeech } from '../shell/use-speech.ts'
 import type { Track, TrackLine } from './line-track.ts'
+import type { TimedRun } from './timed-run.ts'
 
-type Say = (key: string, values?: Record<string, unknown>) => string
-
-/** The three tracks of a run's measures. */
+/** Compact versions of the Metrics view's charts. */
 export function useTracks(
-  measures: () => Measures | null,
-  /** True: the last window is not over yet and is left out. */
-  isFilling: () => boolean,
+  run: () => Pick<TimedRun, 'measures' | 'phase'>,
+  ids: () => readonly Track['id'][],
 ): ComputedRef<readonly Track[]> {
-  const { t: translate } = useI18n()
-  const t: Say = (key, values) => translate(key, values ?? {})
-  return computed(() => {
-    const known = measures()
-    const whole: Whole = (values) => (isFilling() ? values.slice(0, -1) : values)
-    return [throughput(known, whole, t), latency(known, whole, t), availability(known, whole, t)]
-  })
-}
-
-type Whole = (values: readonly (number | null)[]) => readonly (number | null)[]
-
-function throughput(known: Measures | null, whole: Whole, t: Say): Track {
-  const title = t('tracks.throughput')
-  const values = whole(known?.series.throughput ?? [])
-  const sentence =
-    known === null
-      ? t('tracks.nothing')
-      : t('tracks.throughputSentence', {
-          rate: known.throughputPerSecond.toFixed(1),
-          ok: known.operations.ok,
-        })
-  const lines = [line(title, values, 'series-1', true)]
-  return { id: 'throughput', title, unit: t('tracks.perSecond'), lines, isLog: false, max: null, sentence }
-}
-
-function latency(known: Measures | null, whole: Whole, t: Say): Track {
-  const measured = known?.latencyMs ?? null
-  const sentence =
-    measured === null
-      ? t('tracks.nothing')
-      : t('tracks.latencySentence', {
-          p50: measured.p50.toFixed(2),
-          p95: measured.p95.toFixed(2),
-          p99: measured.p99.toFixed(2),
-        })
-  const lines = [
-    line('p50', positive(whole(known?.series.latencyP50Ms ?? [])), 'series-1'),
-    line('p99', positive(whole(known?.series.latencyP99Ms ?? [])), 'series-2'),
-  ]
-  return { id: 'latency', title: t('tracks.latency'), unit: 'ms', lines, isLog: true, max: null, sentence }
-}
-
-function availability(known: Measures | null, whole: Whole, t: Say): Track {
-  const title = t('tracks.availability')
-  // Where nobody asked nothing is known to have changed: a hole would look like an outage.
-  let percent: number | null = null
-  const percents = whole(known?.series.availability ?? []).map(
-    (share) => (percent = share === null ? percent : share * 100),
+  const { t } = useI18n()
+  const { word, language } = useSpeech()
+  return computed(() =>
+    ids().map((id): Track => {
+      const { measures, phase } = run()
+      const scale = {
+        id,
+        title: word(`metric.name.${id}`),
+        isLog: id === 'latency',
+        max: id === 'availability' ? 100 : null,
+      }
+      if (measures === null) return { ...scale, unit: '', lines: [], sentence: t('tracks.nothing') }
+      const chart = metricChart(id, measures)
+      return {
+        ...scale,
+        unit: word(`metric.unit.${chart.axes[0]!.unit}`),
+        lines: trackLines(chart, measures.series.windowUs),
+        sentence: figuresText(
+          metricFigures(id, measures, phase === 'done' ? 'ended' : 'running'),
+          language.value,
+        ),
+      }
+    }),
   )
-  const share = known?.availability ?? null
-  const sentence =
-    share === null
-      ? t('tracks.nothing')
-      : t('tracks.availabilitySentence', {
-          percent: (share * 100).toFixed(1),
-          gaps: known?.downtimes.length ?? 0,
-        })
-  const lines = [line(title, percents, 'series-3', true)]
-  return { id: 'availability', title, unit: '%', lines, isLog: false, max: 100, sentence }
 }
 
-function line(label: string, values: TrackLine['values'], token: string, filled = false): TrackLine {
-  return { label, values, token, filled }
-}
-
-/** A logarithmic scale has no place for zero. */
-function positive(values: readonly (number | null)[]): (number | null)[] {
-  return values.map((value) => (value !== null && value > 0 ? value : null))
+/** A value per window; each holds until the next. A track is too low for three percentiles. */
+function trackLines({ lines, intervals }: MetricChart, windowUs: number): TrackLine[] {
+  return lines
+    .filter(({ id }) => id !== 'p95')
+    .map(({ id, values }) => {
+      const perWindow: (number | null)[] = []
+      for (const [i, { fromUs, untilUs }] of intervals.entries())
+        while (perWindow.length * windowUs < untilUs)
+          perWindow.push(values[perWindow.length * windowUs < fromUs ? i - 1 : i] ?? null)
+      const { colour, mark } = lineStyles[id]
+      return { label: id, values: perWindow, token: colour, filled: mark === 'area' }
+    })
 }

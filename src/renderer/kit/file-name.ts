@@ -1,0 +1,4 @@
+/** A download's name from a title: letters, digits and hyphens only. */
+export function fileName(title: string, extension: string): string {
+  return `${title.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-')}.${extension}`
+}

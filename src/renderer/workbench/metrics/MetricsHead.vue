@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import { useI18n } from 'vue-i18n'
+import { seriesText } from '../../../core/report/csv.ts'
+import { fileName } from '../../kit/file-name.ts'
+import Icon from '../../kit/Icon.vue'
+import { useRunTitle } from '../../runs/use-run-title.ts'
+import { saveFile } from '../../shell/file-dialog.ts'
+import { useBench } from '../bench.ts'
+import RunDeadline from './RunDeadline.vue'
+
+/** The controls of the Metrics view. */
+const { t } = useI18n()
+const bench = useBench()
+const titleOf = useRunTitle()
+
+function saveCsv(): void {
+  if (bench.measures === null) return
+  const name = fileName(`${titleOf(bench.experiment.name)} metrics`, 'csv')
+  saveFile({ name, mediaType: 'text/csv', encoding: 'utf8', content: seriesText(bench.measures) })
+}
+</script>
+
+<template>
+  <div class="controls">
+    <RunDeadline v-if="bench.runId !== null" :run-id="bench.runId" />
+    <button class="button quiet" type="button" @click="saveCsv">
+      <Icon name="save" />{{ t('metrics.csv') }}
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.controls {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  padding: 9px 12px 7px 16px;
+}
+</style>

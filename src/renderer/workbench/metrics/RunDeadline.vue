@@ -1,0 +1,45 @@
+<script setup lang="ts">
+import { useI18n } from 'vue-i18n'
+import DeadlineField from '../../experiment/DeadlineField.vue'
+import { useDeadlines } from '../../runs/deadlines.ts'
+import { useNotices } from '../../shell/notices.ts'
+import { useBench } from '../bench.ts'
+
+/** Measures the finished run on the workbench again, with another deadline. */
+const { runId } = defineProps<{ runId: string }>()
+const { t } = useI18n()
+const bench = useBench()
+const deadlines = useDeadlines()
+const notices = useNotices()
+
+const set = (deadlineMs: number | null): Promise<void> =>
+  deadlines.set(runId, deadlineMs).catch(notices.complain)
+</script>
+
+<template>
+  <div class="deadline">
+    <DeadlineField
+      :value="bench.measures?.deadlineMs ?? null"
+      :disabled="bench.phase !== 'done'"
+      @change="set"
+    />
+    <button v-if="deadlines.measuresOf(runId)" class="button quiet" type="button" @click="set(null)">
+      {{ t('metrics.reset') }}
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.deadline,
+.field {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 8px;
+  padding: 0;
+}
+
+.deadline :deep(input) {
+  width: 84px;
+}
+</style>

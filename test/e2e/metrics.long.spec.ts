@@ -1,0 +1,48 @@
+import { readFileSync } from 'node:fs'
+import type { Locator } from '@playwright/test'
+import { expect, test } from './app.fixture.ts'
+import { axeOffences } from './axe.ts'
+import { t } from './screen-words.ts'
+import { Workbench } from './workbench.ts'
+
+test('The Metrics view charts a partition, moves the playhead, and exports the figures that it shows', async ({
+  app,
+}) => {
+  const bench = new Workbench(app)
+  const downloaded = async (control: Locator): Promise<string> => {
+    const [file] = await Promise.all([app.waitForEvent('download'), control.click()])
+    return readFileSync(await file.path(), 'utf8')
+  }
+  await bench.runPreset('dynamo-weak-quorums')
+  await app.getByRole('radio', { name: t('stage.metrics') }).click()
+  await expect(app.locator('[data-metric] canvas')).toHaveCount(4)
+  await bench.untilKept()
+
+  // The partition lasts from 2 s to 6 s, and the workload has one key.
+  const consistency = app.locator('[data-metric=consistency]')
+  const band = (await consistency
+    .getByTitle(/^Partition/)
+    .first()
+    .boundingBox())!
+  await app.mouse.click(band.x + band.width / 2, band.y + band.height / 2)
+  await expect.poll(() => bench.seconds()).toBeCloseTo(4, 0)
+  await expect(consistency.locator('[data-line=divergentKeys] b')).toHaveText('1')
+  expect(await axeOffences(app)).toEqual([])
+
+  const availability = app.locator('[data-figure=availability]')
+  await expect(availability).toHaveText('100.0 %')
+  await app.getByRole('textbox', { name: 'Deadline' }).fill('1')
+  await app.keyboard.press('Enter')
+  await expect(availability).not.toHaveText('100.0 %')
+  const figures = await app.locator('[data-figure]').allTextContents()
+
+  expect(await downloaded(bench.button('metrics.csv'))).toMatch(/^from_s,.*,stale_reads,/)
+  await bench.button('app.takePicture').click()
+  expect(await downloaded(app.getByRole('menuitem', { name: t('format.svg') }))).toMatch(
+    /Consistency.*Partition.*>4 s<\/text>/,
+  )
+  await bench.button('app.runs').click()
+  await app.getByRole('button', { name: t('runs.export') }).click()
+  const report = await downloaded(app.getByRole('menuitem', { name: t('format.html') }))
+  expect([...report.matchAll(/data-figure="\w+">([^<]*)/g)].map(([, value]) => value)).toEqual(figures)
+})

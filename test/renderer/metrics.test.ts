@@ -1,0 +1,154 @@
+import { flushPromises } from '@vue/test-utils'
+import { afterEach, describe, expect, test } from 'vitest'
+import type { SessionState } from '../../src/contract/session.ts'
+import { measure, type Measures } from '../../src/core/measure/measures.ts'
+import type { Verdict } from '../../src/core/model/verdict.ts'
+import { useSharedDeadline } from '../../src/renderer/compare/use-shared-deadline.ts'
+import { useDraft } from '../../src/renderer/experiment/draft.ts'
+import ExperimentEditor from '../../src/renderer/experiment/ExperimentEditor.vue'
+import { useRuns } from '../../src/renderer/runs/runs.ts'
+import { useBench } from '../../src/renderer/workbench/bench.ts'
+import { consistencySpans } from '../../src/renderer/workbench/consistency-spans.ts'
+import MetricsFace from '../../src/renderer/workbench/metrics/MetricsFace.vue'
+import MetricsHead from '../../src/renderer/workbench/metrics/MetricsHead.vue'
+import { useSelection } from '../../src/renderer/workbench/selection.ts'
+import { useSession } from '../../src/renderer/workbench/session.ts'
+import TimeTracks from '../../src/renderer/workbench/TimeTracks.vue'
+import { useRequests } from '../../src/renderer/workbench/use-requests.ts'
+import { fakeLab, type FakeLab } from './fake-lab.ts'
+import { mounted, onLab } from './mounted.ts'
+import { frame, runDetail, state, trace, verdict } from './samples.ts'
+
+afterEach(() => document.body.replaceChildren())
+
+const second = 1_000_000
+const empty = measure([])
+/** Four seconds: replicas diverge in the second one, and two writes are lost in the last. */
+const measures: Measures = {
+  ...empty,
+  availability: 0.9,
+  notMeasurable: null,
+  deadlineMs: 200,
+  consistency: {
+    ...empty.consistency,
+    lostWrites: 2,
+    divergentKeysMax: 1,
+    divergentKeysAtEnd: 0,
+    convergenceMs: 30,
+  },
+  series: {
+    ...empty.series,
+    windowUs: second,
+    availability: [1, 0.6, 1, 1],
+    divergentKeys: [0, 1, 0, 0],
+    lostWrites: [0, 0, 0, 2],
+  },
+}
+const held = verdict('R1', 'ok')
+
+function onBench(phase: SessionState['phase']): FakeLab {
+  const lab = onLab(
+    fakeLab({
+      'runs.measures': (_, deadlineMs) => Promise.resolve({ ...measures, deadlineMs, availability: 1 }),
+      'runs.pdf': () => Promise.resolve(null),
+    }),
+  )
+  useSession().see(frame({ state: state({ phase, nowUs: 4 * second }), measures, verdicts: [held] }))
+  return lab
+}
+
+test('The Metrics view shows totals, reasons and hover values, and follows a running run', async () => {
+  onBench('running')
+  const view = mounted(MetricsFace)
+  expect(view.findAll('h2').map((title) => title.text())).toEqual([
+    'Availability',
+    'Consistency',
+    'Latency',
+    'Throughput',
+  ])
+  expect(view.get('[data-figure=availability]').text()).toBe('90.0 %')
+  expect(view.get('[data-figure=convergence]').text()).toBe('30 ms')
+  expect(view.text()).toContain('Stale reads: not measurable (this workload cannot show them).')
+  useSelection().hoverUs = 1.5 * second
+  useSession().see(frame({ measures: { ...measures, availability: 0.8 } }))
+  await flushPromises()
+  expect(view.get('[data-line=availability] b').text()).toBe('60.0 %')
+  expect(view.get('[data-figure=availability]').text()).toBe('80.0 %')
+})
+
+describe('The deadline', () => {
+  test('of a finished run applies to the screen and to exports until it is reset; 0 is refused', async () => {
+    const lab = onBench('done')
+    const head = mounted(MetricsHead)
+    const exported = (): Promise<unknown> =>
+      useRuns()
+        .pdf('run-1', 'en')
+        .then(() => lab.asked.at(-1)!.parameters)
+    await head.get('input').setValue('0')
+    expect(head.get('[role=alert]').text()).toMatch(/1 .* 3600000/)
+    expect(lab.asked).toEqual([])
+    await head.get('input').setValue('900')
+    await flushPromises()
+    expect([useBench().measures?.availability, await exported()]).toEqual([1, ['run-1', 'en', 900]])
+    await head.get('.deadline button').trigger('click')
+    expect([useBench().measures?.availability, await exported()]).toEqual([0.9, ['run-1', 'en']])
+  })
+
+  test('is set and cleared in the editor', async () => {
+    onLab()
+    const field = mounted(ExperimentEditor).get('input[placeholder=automatic]')
+    await field.setValue('350')
+    expect(useDraft().experiment.deadlineMs).toBe(350)
+    await field.setValue('')
+    expect(useDraft().experiment).not.toHaveProperty('deadlineMs')
+  })
+
+  test('of two compared runs is the longer one', async () => {
+    onBench('done')
+    const runs = [200, 800].map((deadlineMs) => runDetail({ measures: { ...measures, deadlineMs } }))
+    const shared = useSharedDeadline(
+      () => runs,
+      () => expect.unreachable(),
+    )
+    await flushPromises()
+    expect(shared.value.map((run) => [run.measures.deadlineMs, run.measures.availability])).toEqual([
+      [800, 1],
+      [800, 0.9],
+    ])
+  })
+})
+
+describe('The Consistency track', () => {
+  const states = (...verdicts: Verdict[]): string =>
+    consistencySpans(measures, verdicts, 6 * second)
+      .map((span) => `${span.fromUs / second} ${span.state}`)
+      .join(', ')
+
+  test('is not green while replicas diverge or after a write was lost, even if every check holds', () => {
+    expect(states(held)).toBe('0 consistent, 1 anomaly, 2 consistent, 3 anomaly')
+    onBench('running')
+    expect(mounted(TimeTracks).get('.track-row[role=group]').attributes('aria-label')).toBe(
+      'Consistency: 2 lost writes · 1 divergent key',
+    )
+  })
+
+  test('is not green after a failed check or with an undecided one', () => {
+    const failed = { ...verdict('linearizable', 'illegal'), atUs: 1.5 * second }
+    expect(states(held, failed)).toBe('0 consistent, 1 anomaly, 1.5 violated')
+    expect(states({ ...failed, promised: false })).toBe('0 consistent, 1 anomaly, 2 unverified, 3 anomaly')
+    expect(states(verdict('linearizable', 'unknown'))).not.toContain('consistent')
+  })
+})
+
+test('A request that ends beyond the visible span is not drawn as waiting', () => {
+  onLab()
+  const request = { client: 'c1', process: 0, op: 1 } as const
+  const events = trace(
+    { kind: 'invoked', ...request, operation: { f: 'read', key: 'x' }, atMs: 999 },
+    { kind: 'completed', ...request, outcome: 'ok', value: null, reason: null, atMs: 1001 },
+  )
+  useSession().see(frame({ events }))
+  expect(useRequests(useBench, () => ({ fromUs: 0, untilUs: second })).value).toMatchObject([
+    { untilUs: 1_001_000 },
+  ])
+})
