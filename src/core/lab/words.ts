@@ -63,6 +63,8 @@ export const labWords: Words = {
     'lab.hand-in.changed':
       'The run of {step} does not come out as it was handed in: somebody changed the file.',
     'lab.hand-in.live': 'The run of {step} was on real threads: it cannot be verified.',
+    'lab.hand-in.other-version-failed':
+      'The run of {step} comes from another version of Faultline and may have passed there. Grade it with that version, or ask for a new run.',
     'lab.hand-in.other-version':
       'The run of {step} is of another version of Faultline. It was carried out again here, and that run was judged.',
     'lab.hand-in.older-lab': 'The lab has changed since. It was judged as the lab is here.',
@@ -149,6 +151,8 @@ export const labWords: Words = {
     'lab.hand-in.no-run': '{step} 没有提交运行。',
     'lab.hand-in.changed': '{step} 的运行重新执行后与提交的不同：有人改动了文件。',
     'lab.hand-in.live': '{step} 的运行使用真实线程，无法验证。',
+    'lab.hand-in.other-version-failed':
+      '{step} 的运行来自另一个版本的 Faultline，在该版本中可能已通过。请用该版本评分，或请对方重新运行。',
     'lab.hand-in.other-version': '{step} 的运行来自另一个版本的 Faultline。已在此重新执行，并据此判定。',
     'lab.hand-in.older-lab': '实验在提交之后有改动，已按此处的实验判定。',
     'lab.hand-in.copied': '其中一次运行也出现在 {file} 中。',

@@ -71,11 +71,12 @@ export async function gradeHandIn(
 }
 
 function remarksOn(steps: readonly GradedStep[], { lab: { hash } }: HandIn, lab: Lab): Sentence[] {
-  const ofRuns = steps.flatMap(({ step, run }) =>
-    run === null || run.proof === 'repeated'
-      ? []
-      : [sentence(`lab.hand-in.${run.proof}`, { step: stepName(lab, step) })],
-  )
+  const ofRuns = steps.flatMap(({ step, passed, run }) => {
+    if (run === null || run.proof === 'repeated') return []
+    // Under another build, the node that the learner crashed by hand may not be the leader.
+    const remark = run.proof === 'other-version' && !passed ? 'other-version-failed' : run.proof
+    return [sentence(`lab.hand-in.${remark}`, { step: stepName(lab, step) })]
+  })
   return hash === lab.hash ? ofRuns : [sentence('lab.hand-in.older-lab'), ...ofRuns]
 }
 

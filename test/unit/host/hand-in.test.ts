@@ -151,6 +151,22 @@ describe('a class hands in', () => {
     },
   )
 
+  test('a run of another build that misses its goal here fails, with advice and no accusation', async () => {
+    const text = changed(await learner('Jo', 1503.217, right), (handed) => ({
+      runs: {
+        crash: {
+          ...handed.runs['crash'],
+          protocolVersion: '33e79742',
+          experiment: { ...handed.runs['crash']!.experiment, faults: [] },
+        },
+      },
+    }))
+    expect(await gradeHandIn('jo', text, labs)).toMatchObject({
+      passed: false,
+      remarks: [{ key: 'lab.hand-in.other-version-failed' }],
+    })
+  })
+
   test('a run that was copied is found with both who have it, whatever it is called', () => {
     expect(remarksOn('Ada')).toEqual(['A run of it is also in cleo.'])
     expect(remarksOn('Cleo')).toEqual(['A run of it is also in ada.'])
