@@ -38,9 +38,9 @@ export function campaignLines(report: CampaignReport, plotted: CampaignMeasure):
     `${runs} runs: ${passed} passed, ${failed} failed, ${unknown} unknown. Means with their 95 % intervals.`,
     ...noteLines(report),
     ...plotLines(report, plotted),
-    ...groups.flatMap(({ check, rule, promised, sentence, runs: own, seeds, open }) => [
+    ...groups.flatMap(({ check, label, promised, sentence, runs: own, seeds, open }) => [
       '',
-      `${check} (${rule}), ${own === 1 ? '1 run, seed' : `${own} runs, seeds`} ${seeds.join(', ')}${promised ? '' : advisoryText(check)}`,
+      `${label} in ${own === 1 ? '1 run, seed' : `${own} runs, seeds`} ${seeds.join(', ')}${promised ? '' : advisoryText(check)}`,
       `  ${sentence}`,
       `  ${open}`,
     ]),
@@ -48,7 +48,7 @@ export function campaignLines(report: CampaignReport, plotted: CampaignMeasure):
 }
 
 function advisoryText(check: string): string {
-  return check === 'liveness' ? '; fails a run only with --budget' : '; never promised'
+  return check === 'liveness' ? '; fails a run only with --budget' : '; not guaranteed by this configuration'
 }
 
 type Column = readonly [title: string, text: (cell: CampaignReport['cells'][number]) => string]

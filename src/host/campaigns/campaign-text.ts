@@ -7,6 +7,7 @@ import {
 } from '../../contract/campaign.ts'
 import type { Language } from '../../core/model/sentence.ts'
 import { speak } from '../../core/words/speak.ts'
+import { violationLabel } from '../../core/words/violation-label.ts'
 import { settingText } from './setting-text.ts'
 
 /** The result of a campaign in words, with a command for each kind of violation that shows the first run of it. */
@@ -15,6 +16,7 @@ export function campaignReport(plan: CampaignPlan, result: CampaignResult, langu
     check,
     rule,
     promised,
+    label: speak(violationLabel(check, plan.experiment.protocol, first.settings), language),
     sentence: speak(sentence, language),
     runs,
     seeds,

@@ -3,10 +3,9 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { CampaignState, ViolationGroup } from '../../contract/campaign.ts'
 import { reportedVerdicts } from '../../core/experiment/liveness.ts'
-import { cards } from '../../core/protocol/cards.ts'
 import { shortTimes } from '../../core/words/speak.ts'
+import { violationLabel } from '../../core/words/violation-label.ts'
 import Icon from '../kit/Icon.vue'
-import { useCheckTitle } from '../kit/use-check-title.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useReplay } from '../workbench/replay.ts'
@@ -18,7 +17,6 @@ import { useCellLabel } from './use-cell-label.ts'
 const { state } = defineProps<{ state: CampaignState }>()
 const { t } = useI18n()
 const { say } = useSpeech()
-const titleOfCheck = useCheckTitle()
 const campaigns = useCampaigns()
 const notices = useNotices()
 const replay = useReplay()
@@ -29,11 +27,8 @@ const isBroken = computed(() =>
 )
 const opening = ref<ViolationGroup | null>(null)
 
-/** The system may be what the campaign varies. */
 function titleOf({ check, first }: ViolationGroup): string {
-  const varied = first.settings.find(({ path }) => path === 'protocol')?.value
-  const id = varied ?? state.plan.experiment.protocol
-  return titleOfCheck(check, cards.find((card) => card.id === id) ?? null)
+  return say(violationLabel(check, state.plan.experiment.protocol, first.settings))
 }
 
 function aboutOf({ check, runs, promised, first }: ViolationGroup): string {
