@@ -28,7 +28,8 @@ export function budgetOutcome(
   if (liveness.answer === 'illegal') return outcome(false, 'stopped')
   if (liveness.sentence.key === 'liveness.busy') return outcome(null, 'busy')
   if (longestUs === 0 && isNeverServed(measures)) return outcome(null, 'unserved')
-  if (budget.pauseMsMax !== undefined && liveness.answer === 'unknown') return outcome(null, 'unserved')
+  if (budget.kind === 'must-survive' && liveness.answer === 'unknown')
+    return outcome(null, isNeverServed(measures) ? 'unserved' : 'unknown')
   if (verdicts.length === 0 || answers.includes('unknown')) return outcome(null, 'unknown')
   return isBeyond ? outcome(null, 'lucky') : outcome(true, longestUs === 0 ? 'steady' : 'paused')
 }

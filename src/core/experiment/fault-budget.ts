@@ -103,6 +103,9 @@ function serviceBudget(bearer: Bearer): FaultBudget {
   if (strain !== null) return waits(strain)
   if (planned.deeds?.some(({ kind }) => kind !== 'ask' && kind !== 'configure'))
     return waits(sentence('budget.hands'))
+  // An operation may need one attempt for each failed node and one redirect before it reaches a node that serves.
+  if (planned.workload.policy.retries <= most)
+    return { kind: 'must-survive', reason: sentence('budget.fewRetries', values) }
   const pauseMsMax = recoveryBoundMs(recoveryMs, planned.workload, { failedNodes: most, lateMs, lostShare })
   const said = { ...values, count: most, seconds: (pauseMsMax / 1000).toFixed(1) }
   return {

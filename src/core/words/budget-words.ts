@@ -28,6 +28,8 @@ export const budgetWords: Words = {
       'At {seconds} s each step may be {late} ms late, and several must fit into a time-out of {timeout} ms.',
     'budget.clocks': 'At {seconds} s clocks go so differently that time-outs may come too early or too late.',
     'budget.unsure': 'With these settings {protocol} names no time within which it serves again.',
+    'budget.fewRetries':
+      '{protocol} tolerates these faults, but the clients retry too few times to be sure of reaching a node that serves, so no recovery bound applies.',
     'budget.hands': 'Messages, timers or nodes are handled by hand.',
     'budget.meddled': 'Messages or settings are changed by hand while it runs.',
     'budget.traitors': 'Up to {count} of {nodes} nodes may betray, more than {protocol} bears.',
@@ -85,6 +87,8 @@ export const budgetWords: Words = {
     'budget.late': '第 {seconds} 秒时每一步都可能迟到 {late} 毫秒，而 {timeout} 毫秒的超时内要完成好几步。',
     'budget.clocks': '第 {seconds} 秒时各时钟快慢相差太大，超时可能来得过早或过晚。',
     'budget.unsure': '在这些设置下，{protocol} 不保证在多长时间内恢复服务。',
+    'budget.fewRetries':
+      '{protocol} 能容忍这些故障，但客户端的重试次数太少，不一定能找到可提供服务的节点，因此没有恢复时限。',
     'budget.hands': '消息、定时器或节点受到手动干预。',
     'budget.meddled': '运行期间消息或设置被手动修改。',
     'budget.traitors': '{nodes} 个节点中最多可能有 {count} 个叛徒，超出了 {protocol} 的承受能力。',

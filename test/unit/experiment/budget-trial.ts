@@ -19,3 +19,14 @@ export function judged(experiment: Experiment): [Measures, readonly Verdict[]] {
     judge(checkSetup(experiment), trace),
   ]
 }
+
+/** Safe but not live: the proposers wait for every acceptor, and one crashes for good. */
+export const stalling = {
+  protocol: 'paxos',
+  nodes: 3,
+  mutant: 'waits-for-all-acceptors',
+  checks: ['agreement'],
+  durationSeconds: 8,
+  workload: { clients: 2, ratePerSecond: 10 },
+  faults: [{ kind: 'crash', target: 'n3', atMs: 1000, untilMs: null }],
+} satisfies Partial<ExperimentFile>
