@@ -41,6 +41,7 @@ export function enterView(node: Server, view: View): void {
     ],
   })
   note(node, { kind: 'entered', view })
+  if (view.primary !== node.self) abandonPromotion(node)
   node.volatile.wishUntilUs = 0
   if (view.primary === node.self) return lead(node, view, before)
   follow(node, view.backups.includes(node.self) ? 'backup' : 'idle')
@@ -147,6 +148,7 @@ export function acknowledgeView(node: Server): void {
 export function ping(node: Server): void {
   const { durable, volatile, nodes, nowUs } = node
   const wantsPromotion = nowUs < volatile.wishUntilUs
+  if (!wantsPromotion) abandonPromotion(node)
   const position = positionOf(durable.log)
   send(node, viewServiceOf(nodes), {
     type: 'Ping',
@@ -167,6 +169,14 @@ export function onPromote(node: Server): void {
   node.volatile.wishUntilUs = node.nowUs + 4 * node.settings.checkUs
   note(node, { kind: 'promotionAsked' })
   ping(node)
+}
+
+/** Reports a pending promotion as refused: it has expired, or the next view has another primary. */
+function abandonPromotion(node: Server): void {
+  if (node.volatile.wishUntilUs === 0) return
+  node.volatile.wishUntilUs = 0
+  const reason = node.durable.view?.primary === node.self ? 'noChange' : 'notPromoted'
+  note(node, { kind: 'changeRefused', node: node.self, reason })
 }
 
 export function redirect(node: Server, client: ClientId, seq: number): void {

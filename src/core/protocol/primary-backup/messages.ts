@@ -142,6 +142,11 @@ export type PrimaryBackupNote =
     }
   | { readonly kind: 'degraded' | 'recovered'; readonly acknowledgements: number }
   | { readonly kind: 'promotionAsked' }
+  | {
+      readonly kind: 'changeRefused'
+      readonly node: NodeId
+      readonly reason: 'viewService' | 'noChange' | 'notPromoted'
+    }
   | { readonly kind: 'stateLost'; readonly number: number }
 
 export type NoteOf<K extends PrimaryBackupNote['kind']> = PrimaryBackupNote & Note & { readonly kind: K }
@@ -164,5 +169,6 @@ export const notes = {
   degraded: { acknowledgements: 'number' },
   recovered: { acknowledgements: 'number' },
   promotionAsked: {},
+  changeRefused: { node: 'text', reason: 'text' },
   stateLost: { number: 'number' },
 } satisfies NoteTableOf<PrimaryBackupNote>

@@ -16,7 +16,7 @@ import {
   onServiceStarted,
   onTransfer,
 } from './recovery.ts'
-import { setTimer, type PrimaryBackupState, type Server, type ViewService } from './state.ts'
+import { note, setTimer, type PrimaryBackupState, type Server, type ViewService } from './state.ts'
 
 type In = Input<PrimaryBackupMessage>
 
@@ -46,9 +46,12 @@ function watch(service: ViewService, input: In): void {
       service.effects.push({ kind: 'reply', client, seq, reply, early: true })
       return
     }
-    case 'persisted':
     case 'administered':
-      // Nothing waits for its disk, and it cannot become primary.
+      if (input.command.kind === 'promote')
+        note(service, { kind: 'changeRefused', node: service.self, reason: 'viewService' })
+      return
+    case 'persisted':
+      // Nothing waits for its disk.
       return
     default:
       return unreachable(input)

@@ -31,6 +31,8 @@ export function explain(given: Note, node: NodeId): Sentence | null {
     case 'degraded':
     case 'recovered':
       return sentence(`primary-backup.note.${note.kind}`, { node, wanted: note.acknowledgements })
+    case 'changeRefused':
+      return sentence('primary-backup.note.changeRefused', { node, reason: `fault.refusal.${note.reason}` })
     case 'promotionAsked':
       return sentence('primary-backup.note.promotionAsked', { node })
     case 'stateLost':
@@ -113,6 +115,7 @@ const english: { readonly [key: string]: string } = {
   'note.discardedRecord': '{node} discards {text}, record {index} of view {epoch}, never acknowledged.',
   'note.degraded': '{node} waits no longer for {wanted} backups: degraded to asynchronous.',
   'note.recovered': '{node} again waits for {wanted} backups.',
+  'note.changeRefused': 'The promotion of {node} was refused: {reason}.',
   'note.promotionAsked': 'An operator asks for {node} to become primary.',
   'note.stateLost': '{node} should lead view {view} but has lost its data and refuses.',
   'message.Ping': 'reports that it lives',
@@ -211,6 +214,7 @@ const chinese: { readonly [key: string]: string } = {
   'note.discardedRecord': '{node} 丢弃从未确认的 {text}，视图 {epoch} 的第 {index} 条记录。',
   'note.degraded': '{node} 不再等待 {wanted} 个备节点：已降级为异步。',
   'note.recovered': '{node} 重新等待 {wanted} 个备节点。',
+  'note.changeRefused': '提升 {node} 的请求被拒绝：{reason}。',
   'note.promotionAsked': '运维人员要求 {node} 成为主节点。',
   'note.stateLost': '{node} 应当领导视图 {view}，但数据已丢失，于是拒绝。',
   'message.Ping': '报告存活',
