@@ -103,7 +103,7 @@ test('Runs are imported, compared, replayed, exported, deleted and brought back.
 
   await again.getByRole('button').first().click()
   await expect(bench.phase).toHaveText(t('bench.recorded'))
-  await expect(bench.verdict).toHaveText(t('checks.linearizable'))
+  await expect(bench.verdict).toHaveText('Linearizability held')
   const moment = page.getByRole('slider', { name: t('tracks.moment') })
   await moment.fill('3000000')
   await expect.poll(() => bench.seconds()).toBe(3)

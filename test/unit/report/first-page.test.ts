@@ -39,7 +39,7 @@ describe('The report of a coordinator that dies after prepare', () => {
   test('begins with the verdict and its price', () => {
     expect(account.title).toBe('2PC: the coordinator dies after prepare')
     expect(account.lead).toBe(
-      'Every promise was kept. For 7.6 s nobody was served, because nodes waited for a decision.',
+      'Every guarantee held. For 7.6 s nobody was served, because nodes waited for a decision.',
     )
   })
 
@@ -65,9 +65,9 @@ describe('The report of a coordinator that dies after prepare', () => {
 
   test('says in plain words what was checked, and what one run cannot show', () => {
     const { title, held, rest, promised, limits } = checkedOf(document, 'en')
-    expect(title).toBe('Checked: 9 of 9 promises hold')
-    expect(held[0]).toBe('Transfers move money and never make or lose any.')
-    expect(held.at(-1)).toBe('5 more hold: see “Checks in detail”.')
+    expect(title).toBe('Checked: 9 of 9 guarantees held')
+    expect(held[0]).toBe('Bank invariant held: transfers neither create nor destroy money.')
+    expect(held.at(-1)).toBe('6 more held: see “Checks in detail”.')
     expect(rest).toEqual([])
     expect(promised).toBe('Two-phase commit does not promise to serve while a node fails.')
     expect(limits).toHaveLength(2)
@@ -98,8 +98,8 @@ test('Evidence has its time, its operations as bars, and each rule in words', as
   expect(seen.map(({ check }) => check)).toEqual(['linearizable'])
   expect(seen[0]!.operations).toHaveLength(2)
   expect(all.every(({ atUs }) => atUs !== null)).toBe(true)
-  expect(all.find(({ check }) => check === 'R4')!.promise).toBe(
-    'Leader completeness: a leader holds every committed entry.',
+  expect(all.find(({ check }) => check === 'R4')!.statement).toBe(
+    'Leader Completeness (R4) violated: a leader lacked a committed entry.',
   )
   expect(accountOf(document, 'en').moments.map(({ tag }) => tag)).toEqual(
     expect.arrayContaining(['first', 'seen']),

@@ -1,0 +1,69 @@
+import { describe, expect, test } from 'vitest'
+import { checkNames } from '../../../src/core/check/check-names.ts'
+import { historyModels } from '../../../src/core/check/history-models.ts'
+import { workloadIds } from '../../../src/core/model/operation.ts'
+import { sentence, type Language } from '../../../src/core/model/sentence.ts'
+import { noWitness, type Answer, type Verdict } from '../../../src/core/model/verdict.ts'
+import { protocols } from '../../../src/core/protocol/registry.ts'
+import { speak } from '../../../src/core/words/speak.ts'
+import { checkDefinition, checkName, verdictStatement } from '../../../src/core/words/verdict-text.ts'
+
+const generalChecks = new Set([
+  'liveness',
+  ...workloadIds.flatMap((workload) => checkNames({ workload, copies: true, invariants: [] })),
+  ...historyModels.flatMap(({ checks }) => Object.keys(checks)),
+])
+const groups = [
+  { title: 'general checks', card: null, checks: [...generalChecks] },
+  ...protocols.map((card) => ({ title: card.id, card, checks: card.invariants.map(({ id }) => id) })),
+]
+const patterns: Record<Language, { ok: RegExp; illegal: RegExp; definition: string }> = {
+  en: {
+    ok: /^[A-Z].+ held: ([a-z][^.{]+\.)$/,
+    illegal: /^[A-Z].+ violated: ([a-z][^.{]+\.)$/,
+    definition: 'Definition: ',
+  },
+  'zh-CN': {
+    ok: /成立：(.*\p{sc=Han}.*。)$/u,
+    illegal: /^违反.+：(.*\p{sc=Han}.*。)$/u,
+    definition: '定义：',
+  },
+}
+
+function verdict(check: string, answer: Answer, rest: Partial<Verdict> = {}): Verdict {
+  return { check, answer, sentence: sentence('invariant.ok'), witness: noWitness, ...rest }
+}
+
+describe.each(['en', 'zh-CN'] as const)('in %s', (language) => {
+  test.each(groups)('$title: each has its own name, a definition and a failure', ({ card, checks }) => {
+    const pattern = patterns[language]
+    for (const check of checks) {
+      const [held, failed] = (['ok', 'illegal'] as const).map((answer) => {
+        const text = speak(verdictStatement(verdict(check, answer), card), language)
+        expect(text).toMatch(pattern[answer])
+        return pattern[answer].exec(text)![1]!
+      })
+      expect(failed).not.toBe(held)
+      expect(speak(checkDefinition(check, card)!, language)).toBe(`${pattern.definition}${held}`)
+    }
+    const names = checks.map((check) => speak(checkName(check, card), language).replace(/[(（].*/, ''))
+    expect(new Set(names).size).toBe(checks.length)
+  })
+})
+
+test.each([
+  [verdict('R1', 'ok'), 'Election Safety (R1) held: at most one leader per term.'],
+  [verdict('R1', 'illegal'), 'Election Safety (R1) violated: two leaders were elected in one term.'],
+  [verdict('R1', 'unknown'), 'Election Safety (R1) not decided.'],
+  [verdict('my-check', 'illegal'), 'my-check violated.'],
+  [
+    verdict('set', 'illegal', {
+      promised: false,
+      sentence: sentence('set.lost'),
+      witness: { ...noWitness, data: { lost: 12 } },
+    }),
+    'Set integrity violated: 12 acknowledged additions lost (allowed by this configuration).',
+  ],
+])('statement %#', (one, text) => {
+  expect(speak(verdictStatement(one, { id: 'raft' }), 'en')).toBe(text)
+})
