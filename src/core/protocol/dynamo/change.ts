@@ -41,6 +41,9 @@ export function onForwardLate(node: DynamoNode, id: string): void {
   if (to === undefined) return
   node.forwarded.delete(id)
   suspect(node, to)
+  const missed = node.missedForwards.get(to) ?? 0
+  node.missedForwards.delete(to)
+  node.missedForwards.set(to, missed + 1)
   const slash = id.lastIndexOf('/')
   const asker = { client: id.slice(0, slash), seq: Number(id.slice(slash + 1)), via: null }
   answer(node, asker, { kind: 'unknown', reason: 'the coordinator did not answer' })

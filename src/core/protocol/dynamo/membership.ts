@@ -2,7 +2,11 @@
 import { required } from '../../base/assert.ts'
 import { placeOf, type HashRing } from '../../model/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
+import type { DynamoMessage } from './messages.ts'
 import type { DynamoNode, Slot } from './state.ts'
+
+/** One missed forward may be a lost message; after this many the peer is taken not to receive. */
+const missedForwardsMax = 2
 
 /** DYN-2: the preference list of a key, the first N machines clockwise from its place. */
 export function preferenceList(node: DynamoNode, key: string): readonly NodeId[] {
@@ -73,14 +77,18 @@ function machinesFrom(ring: HashRing, place: number, { nodes, rules }: DynamoNod
 /** DYN-2: who coordinates for a key, as far as this node knows: where all keep silent, the one that did longest ago. */
 export function coordinatorFor(node: DynamoNode, key: string): NodeId {
   const list = preferenceList(node, key)
+  const alive = list.filter((one) => !node.suspects.has(one))
   const next =
-    list.find((one) => !node.suspects.has(one)) ?? [...node.suspects].find((one) => list.includes(one))
+    alive.find((one) => (node.missedForwards.get(one) ?? 0) < missedForwardsMax) ??
+    [...node.missedForwards.keys()].find((one) => alive.includes(one)) ??
+    [...node.suspects].find((one) => list.includes(one))
   return required(next, `Nobody keeps ${key}.`)
 }
 
-/** Whoever speaks is alive. */
-export function heardFrom(node: DynamoNode, peer: NodeId): void {
+/** Any message shows that the peer is alive; only a response shows that it also receives. */
+export function heardFrom(node: DynamoNode, peer: NodeId, { type }: DynamoMessage): void {
   node.suspects.delete(peer)
+  if (type === 'Answer' || type === 'Got' || type === 'Stored') node.missedForwards.delete(peer)
 }
 
 /** A node that did not answer in time is passed over until it is heard again; the latest stands last. */

@@ -65,6 +65,7 @@ export function create({ self, nodes, config, mutant }: NodeContext, disk: DiskI
     damaged,
     searches: searchesFor(damaged, disk, self),
     suspects: new Set(),
+    missedForwards: new Map(),
     works: new Map(),
     forwarded: new Map(),
     asked: new Map(clients),

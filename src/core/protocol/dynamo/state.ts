@@ -127,6 +127,8 @@ export interface DynamoNode {
   readonly searches: Map<string, Search>
   /** Nodes that did not answer in time and were not heard since. */
   readonly suspects: Set<NodeId>
+  /** Forwards to each peer that timed out since it last answered a request; the latest timeout stands last. */
+  readonly missedForwards: Map<NodeId, number>
   readonly works: Map<string, Work>
   /** Requests that another node coordinates for us, and who that is. */
   readonly forwarded: Map<string, NodeId>

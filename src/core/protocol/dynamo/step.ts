@@ -30,7 +30,7 @@ export function step(node: DynamoNode, input: Input<DynamoMessage>): Effect<Dyna
       onRequested(node, { client: input.client, seq: input.seq, via: null }, input.operation)
       break
     case 'received':
-      heardFrom(node, input.from)
+      heardFrom(node, input.from, input.message)
       onReceived(node, input.from, input.message)
       break
     case 'fired':
