@@ -3,7 +3,7 @@ import type { AdminCommand } from '../../model/input.ts'
 import { lookupHash, mayMove, sampleOf } from './membership.ts'
 import type { Bundle, Configuration, KeyRecord, MessageOf, NoteOf, Report } from './messages.ts'
 import { resume } from './normal.ts'
-import { ask, isComplete, offer } from './recovery.ts'
+import { ask, isComplete, offer, storeEarlyBundles } from './recovery.ts'
 import {
   controllerOf,
   lookUp,
@@ -89,6 +89,7 @@ function measure(controller: Controller, from: NodeId, report: Report): void {
 export function onConfigured(node: Server, configuration: Configuration): void {
   if (configuration.number !== numberOf(node) + 1 || !isComplete(node)) return
   enter(node, configuration)
+  storeEarlyBundles(node)
 }
 
 /** From here on the old owner does not serve what has moved; it goes into bundles in the same write (SHARD-5). */

@@ -56,7 +56,15 @@ function restoredServer(
     ([key, value]) => [String(key), value as unknown as Bundle] as const,
   )
   const durable: DurableState = { ...place, records: new Map(records), outbox: new Map(outbox) }
-  const server: Server = { ...common, role: 'server', durable, now: null, before: null, waiting: [] }
+  const server: Server = {
+    ...common,
+    role: 'server',
+    durable,
+    now: null,
+    before: null,
+    waiting: [],
+    earlyBundles: new Map(),
+  }
   if (place.current !== null) server.now = placed(server, place.current)
   if (place.previous !== null) server.before = placed(server, place.previous)
   return server
@@ -126,7 +134,10 @@ export function onHandover(node: Server, from: NodeId, { bundle }: MessageOf<'Ha
   const { durable, rules } = node
   const { number, records } = bundle
   // A newer configuration than it knows of: it must be entered first.
-  if (number > numberOf(node)) return ask(node)
+  if (number > numberOf(node)) {
+    node.earlyBundles.set(`${number}/${from}`, bundle)
+    return ask(node)
+  }
   const isKnown = number < numberOf(node) || durable.received.includes(from)
   if (!isKnown || rules.takesAgain) {
     for (const [key, record] of Object.entries(records)) durable.records.set(key, record)
@@ -141,6 +152,17 @@ export function onHandover(node: Server, from: NodeId, { bundle }: MessageOf<'Ha
   if (isKnown) return
   resume(node)
   if (isComplete(node)) ask(node)
+}
+
+/** Stores the bundles that were waiting for the configuration just entered, without waiting for a retransmission. */
+export function storeEarlyBundles(node: Server): void {
+  const number = numberOf(node)
+  for (const from of node.nodes) {
+    const bundle = node.earlyBundles.get(`${number}/${from}`)
+    if (bundle === undefined) continue
+    node.earlyBundles.delete(`${number}/${from}`)
+    onHandover(node, from, { type: 'Handover', bundle })
+  }
 }
 
 function confirm(node: Server, to: NodeId, number: number): void {

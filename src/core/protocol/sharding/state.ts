@@ -86,6 +86,8 @@ export interface Server extends Common {
   before: Placement | null
   /** Requests for keys that are on their way here. */
   waiting: readonly Wish[]
+  /** Bundles that arrived before their configuration, by `number/from`. Unconfirmed, so a crash may lose them. */
+  readonly earlyBundles: Map<string, Bundle>
 }
 
 export type ShardingState = Controller | Server
