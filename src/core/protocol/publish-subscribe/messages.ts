@@ -17,6 +17,8 @@ export type PubSubMessage =
       readonly topic: string
       readonly from: number
       readonly values: readonly Json[]
+      /** The topic's newest number, if the batch stops short of it. */
+      readonly last?: number
     }
   /** The whole topic up to a number, for those who ask for entries that are no longer retained. */
   | {

@@ -84,7 +84,14 @@ export function onFetch(node: PubSubNode, from: NodeId, message: MessageOf<'Fetc
   const firstRetained = Math.max(1, last - node.settings.retention + 1)
   if (message.from >= firstRetained) {
     const batch = values.slice(message.from - 1, message.from - 1 + batchMax)
-    return send(node, from, { type: 'Batch', topic, from: message.from, values: batch })
+    const isPartial = message.from + batch.length <= last
+    return send(node, from, {
+      type: 'Batch',
+      topic,
+      from: message.from,
+      values: batch,
+      ...(isPartial && { last }),
+    })
   }
   const whole = values.slice(node.rules.snapshotsWhole ? 0 : firstRetained - 1)
   send(node, from, { type: 'Snapshot', topic, upTo: last, values: whole })
@@ -99,6 +106,7 @@ export function onBatch(node: PubSubNode, from: NodeId, message: MessageOf<'Batc
   for (const value of fresh) apply(node, topic, copy.last + 1, value)
   if (fresh.length > 0) caughtUp(node, topic, fresh.length, false)
   acknowledge(node, from, topic)
+  if (message.last !== undefined && message.last > copy.last) fetchMissing(node, from, topic, message.last)
 }
 
 export function onSnapshot(node: PubSubNode, from: NodeId, message: MessageOf<'Snapshot'>): void {
