@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { protocolOf } from '../../src/core/experiment/run-setup.ts'
 import { report, runStorm, stormSetup } from './storm.ts'
 
-/** What storms with disks brought up in systems that do not repair. `faultline storm sharding 16 --disks` replays one. */
+/** What storms with disks brought up in systems that do not repair. `faultline storm sharding 16 --disks --generator 1` replays one. */
 it.each([
   ['sharding', 16, 'H2 compared with a configuration that had never reached the disk'],
   ['three-phase-commit', 1808, 'T-Conserve took a transfer for the reading whose name it had inherited'],

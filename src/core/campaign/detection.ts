@@ -65,6 +65,10 @@ export function detectionMarkdown(rows: readonly Detection[], seedsMax: number):
     '',
     'Written by `npm run -s faultline -- detection --out docs/detection.md`; any line can be seen again with',
     '`npm run -s faultline -- storm PROTOCOL SEED --mutant MISTAKE`.',
+    '',
+    'Mutants run under schedule generator 1 (settings up to their defaults, service required after the transient faults) unless they need',
+    'generator 2, which adds larger settings, client policies, quick restarts and lasting partitions. [random-schedules.md](random-schedules.md)',
+    'defines what is drawn and required.',
   ]
   const protocols = [...new Set(rows.map(({ protocol }) => protocol))]
   return [

@@ -5,7 +5,7 @@ import { report, runStorm, stormSetup } from '../../storm/storm.ts'
 
 const protocol = multiPrimary as unknown as Protocol
 
-/** Storms that raised an alarm once. `faultline storm multi-primary 4284` replays one. */
+/** Storms that raised an alarm once. `faultline storm multi-primary 4284 --generator 1` replays one. */
 describe('multi-primary: found once, and never again', () => {
   it('seed 4284: an update that was read and written over is not lost when both come in one write (C3)', () => {
     expect(alarms(4284)).toEqual([])

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { Service } from '../../../src/core/campaign/service.ts'
+import { Service, type ServiceTerms } from '../../../src/core/campaign/service.ts'
 import { runStorm, stormSetup } from '../../../src/core/campaign/storm.ts'
 import type { Operation, Outcome } from '../../../src/core/model/operation.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
@@ -14,10 +14,10 @@ class Watch {
   readonly service: Service
   #op = 0
 
-  constructor(isPartial = false) {
+  constructor(terms: Partial<ServiceTerms> = {}) {
     const clients = ['c1', 'c2']
     const times = { wholeUs: 4 * second, recoveryUs: second, patienceUs: second / 2 }
-    this.service = new Service({ ...times, isPartial, clients, canServe: () => true })
+    this.service = new Service({ ...times, isPartial: false, clients, canServe: () => true, ...terms })
   }
 
   /** Asked and answered, in seconds; null: never. */
@@ -62,6 +62,33 @@ describe('service after a storm', () => {
     watch.ask('c2', write, 6.1, 6.15, 'fail')
     expect(watch.isOver(6.2)).toBe(true)
     expect(watch.service.problem).toContain('none of the last 12 changes of x succeeded: locked')
+  })
+
+  it.each([
+    ['n1', false],
+    ['n2', true],
+  ])('with n1 partitioned, silence of %s is a violation: %s', (to, isViolated) => {
+    const watch = new Watch({ partitioned: ['n1'] })
+    watch.ask('c1', write, 5, null)
+    watch.service.see({ kind: 'sent', from: 'c1', to } as TraceEvent)
+    expect(watch.isOver(6)).toBe(isViolated)
+    expect(watch.service.isRestored).toBe(false)
+  })
+
+  it('allows waiting for a lock only while other operations succeed', () => {
+    const watch = new Watch({ isContended: true })
+    watch.ask('c1', write, 5, null)
+    watch.ask('c2', write, 5.3, 5.4)
+    expect(watch.isOver(5.8)).toBe(false)
+    expect(watch.isOver(6)).toBe(true)
+    expect(watch.service.problem).toContain('c1 asked at 5.00 s')
+  })
+
+  it('is violated when the time is up and the few operations all failed', () => {
+    const watch = new Watch()
+    for (const at of [6, 10, 14]) watch.ask('c1', write, at, at + 0.1, 'fail')
+    expect(watch.isOver(17)).toBe(true)
+    expect(watch.service.problem).toContain('no change had succeeded')
   })
 
   it('forgives refusals after which the same succeeds', () => {

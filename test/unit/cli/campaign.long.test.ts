@@ -74,6 +74,7 @@ test('the table takes the place of an earlier one, and of nothing else', async (
 test.each([
   [['storms', 'rafft'], '"rafft" does not exist'],
   [['storms', 'raft', '--seeds', '0'], '--seeds: 0 is out of range'],
+  [['storms', 'raft', '--generator', '3'], 'Allowed choices are 1, 2'],
   [['storm', 'raft', '-1'], 'seed: -1 is out of range'],
   [['storm', 'raft', '1.5'], 'seed: 1.5 is out of range'],
   [['storm', 'raft', '1', '--mutant', 'nobody'], 'mutant: "nobody" does not exist in raft'],

@@ -1,0 +1,103 @@
+import { describe, expect, it } from 'vitest'
+import { runStorms } from '../../../src/core/campaign/portion.ts'
+import { report, runStorm, stormSetup, type StormSetup } from '../../../src/core/campaign/storm.ts'
+import { configProblem } from '../../../src/core/experiment/config-problem.ts'
+import { protocolOf } from '../../../src/core/experiment/run-setup.ts'
+import type { Config, Protocol } from '../../../src/core/protocol/contract.ts'
+import { protocols } from '../../../src/core/protocol/registry.ts'
+import { workloadDefaults } from '../../../src/core/workload/workload.ts'
+import { replayStorm } from '../../../src/host/campaigns/storms.ts'
+
+const raft = protocolOf('raft')
+
+function schedules(protocol: Protocol): StormSetup[] {
+  return Array.from({ length: 200 }, (_, i) => stormSetup(protocol, i + 1, null, { generator: 2 }))
+}
+
+describe('generator 2', () => {
+  it.each(protocols)('draws valid settings of $id, every duration also above its default', (protocol) => {
+    const drawn = schedules(protocol)
+    for (const setup of drawn) expect(configProblem({ ...setup, unsafe: false }, protocol)).toBeNull()
+    for (const field of protocol.configFields.filter(({ name }) => name.endsWith('Ms')))
+      expect(
+        drawn.some(({ config }) => Number(config[field.name]) > Number(field.default)),
+        field.name,
+      ).toBe(true)
+  })
+
+  it('draws every balancing policy, and restarts shorter than the message delay', () => {
+    const drawn = schedules(raft)
+    expect(new Set(drawn.map(({ workload }) => workload.policy.balance)).size).toBe(4)
+    const isQuick = ({ faults: [delay, crash] }: StormSetup): boolean =>
+      delay?.kind === 'delay' &&
+      crash?.kind === 'crash' &&
+      crash.target === delay.links &&
+      (crash.untilMs ?? Infinity) - crash.atMs < delay.meanMs
+    expect(drawn.some(isQuick)).toBe(true)
+  })
+
+  it('leaves a one-way partition in place only where the card claims to tolerate it', () => {
+    const oneWay = schedules(raft).filter(({ faults }) =>
+      faults.some(
+        (fault) => fault.kind === 'partition' && fault.shape === 'one-way' && fault.untilMs === null,
+      ),
+    )
+    expect(oneWay.length).toBeGreaterThan(0)
+    expect(oneWay.filter(({ config }) => config['checkQuorum'] === false)).toEqual([])
+  })
+})
+
+describe('service while the leader can send but not receive', () => {
+  const deafLeader = (config: Config): StormSetup => ({
+    ...stormSetup(raft, 1, null, { generator: 2, nodes: 3 }),
+    config,
+    workload: workloadDefaults,
+    durationUs: 1_000_000,
+    faults: [
+      {
+        kind: 'partition',
+        shape: 'one-way',
+        target: 'leader',
+        clients: 'everywhere',
+        atMs: 1_000,
+        untilMs: null,
+      },
+    ],
+  })
+
+  it('holds when the leader steps down', () => {
+    expect(runStorm(deafLeader({}))).toMatchObject({ findings: [], unknown: [], isServiceRequired: true })
+  })
+
+  it('is violated when its heartbeats keep the majority from electing another', () => {
+    expect(runStorm(deafLeader({ checkQuorum: false })).findings).toMatchObject([{ check: 'liveness' }])
+  })
+
+  it('is not required for clients that never retry', () => {
+    const workload = { ...workloadDefaults, policy: { ...workloadDefaults.policy, retries: 0 } }
+    expect(runStorm({ ...deafLeader({}), workload })).toMatchObject({
+      findings: [],
+      isServiceRequired: false,
+    })
+  })
+})
+
+it('reports convergence as unknown when a single client reads a single replica, in the replay too', () => {
+  const protocol = 'multi-primary'
+  const { seed } = schedules(protocolOf(protocol)).find(({ workload }) => workload.clients === 1)!
+  const done = runStorms({ kind: 'storms', protocol, from: seed, upTo: seed, hint: { generator: 2 } })
+  expect(done).toMatchObject({ findings: [], unknown: [{ seed, check: 'converged' }] })
+  expect(replayStorm(protocol, seed, null)).toMatchObject({
+    operations: { ok: done.succeeded },
+    unknown: [{ check: 'converged' }],
+  })
+})
+
+it('names the generator and a fixed workload in the replay command', () => {
+  const setup = stormSetup(raft, 7, null, { generator: 2, workload: 'kv' })
+  expect(report(setup, { check: 'R1', text: '' })).toContain('storm raft 7 --workload kv --generator 2')
+})
+
+it('generator 1 gives the run that release 6c409736 gave', () => {
+  expect(replayStorm('multi-primary', 3, null, { generator: 1 }).fingerprint).toBe('fdf45914de8b1d69')
+})
