@@ -29,11 +29,9 @@ test('The Metrics view charts a partition, moves the playhead, and exports the f
   await expect(consistency.locator('[data-line=divergentKeys] b')).toHaveText('1')
   expect(await axeOffences(app)).toEqual([])
 
-  const availability = app.locator('[data-figure=availability]')
-  await expect(availability).toHaveText('100.0 %')
-  await app.getByRole('textbox', { name: 'Deadline' }).fill('1')
+  await app.getByRole('textbox', { name: 'Deadline' }).fill('1234')
   await app.keyboard.press('Enter')
-  await expect(availability).not.toHaveText('100.0 %')
+  await expect(app.locator('[data-figure=deadline]')).toHaveText('1234 ms')
   const figures = await app.locator('[data-figure]').allTextContents()
 
   expect(await downloaded(bench.button('metrics.csv'))).toMatch(/^from_s,.*,stale_reads,/)

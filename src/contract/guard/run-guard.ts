@@ -111,6 +111,7 @@ export const measuresGuard = record({
     latencyP50Ms: series,
     latencyP95Ms: series,
     latencyP99Ms: series,
+    latencyBins: v.array(record({ first: count, end: count, p50: amount, p95: amount, p99: amount })),
     availability: series,
     ...consistencySeries,
     bands: v.array(record({ ...fault, fromUs: amount, untilUs: amount })),

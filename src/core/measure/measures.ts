@@ -6,6 +6,7 @@ import type { NotMeasurable } from './availability/service-log.ts'
 import type { Consistency, ConsistencySeries } from './consistency/consistency.ts'
 import type { CommandRefusal } from './command-log.ts'
 import type { DamageCount } from './damage-count.ts'
+import type { LatencyBin } from './latency-bins.ts'
 import { createMeter, type MeterOptions } from './meter.ts'
 
 /** What a run came to, in numbers. Times `…Us` in microseconds since its start, `…Ms` in milliseconds. */
@@ -108,6 +109,8 @@ export interface Series extends ConsistencySeries {
   readonly latencyP50Ms: readonly (number | null)[]
   readonly latencyP95Ms: readonly (number | null)[]
   readonly latencyP99Ms: readonly (number | null)[]
+  /** The same percentiles over several windows at a time, where one has too few operations. */
+  readonly latencyBins: readonly LatencyBin[]
   /** 0 to 1. */
   readonly availability: readonly (number | null)[]
   readonly bands: readonly FaultBand[]

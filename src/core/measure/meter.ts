@@ -121,6 +121,7 @@ class RunMeter implements Meter {
       case 'completed':
         return this.#onCompleted(event)
       case 'injected':
+        this.#windows.faultsChanged()
         this.#faults.injected(event)
         if (!this.#faults.isLinkCondition(event.fault)) this.#service.faultInjected(event.timeUs)
         return
@@ -130,6 +131,7 @@ class RunMeter implements Meter {
       case 'administered':
         return this.#faults.commands.administered(event)
       case 'healed':
+        this.#windows.faultsChanged()
         return this.#faults.healed(event)
       case 'sent':
         this.#messages ??= 0

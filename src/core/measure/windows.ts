@@ -1,6 +1,10 @@
+import { LatencyBins } from './latency-bins.ts'
 import type { Series } from './measures.ts'
 
-type LoadSeries = Pick<Series, 'windowUs' | 'throughput' | 'latencyP50Ms' | 'latencyP95Ms' | 'latencyP99Ms'>
+type LoadSeries = Pick<
+  Series,
+  'windowUs' | 'throughput' | 'latencyP50Ms' | 'latencyP95Ms' | 'latencyP99Ms' | 'latencyBins'
+>
 
 interface WindowFigures {
   readonly throughput: number
@@ -13,6 +17,7 @@ interface WindowFigures {
 export class Windows {
   readonly #windowUs: number
   readonly #closed: WindowFigures[] = []
+  readonly #bins = new LatencyBins()
   #latenciesUs: number[] = []
 
   constructor(windowUs: number) {
@@ -29,6 +34,11 @@ export class Windows {
 
   acknowledged(latencyUs: number): void {
     this.#latenciesUs.push(latencyUs)
+    this.#bins.add(this.#closed.length, latencyUs)
+  }
+
+  faultsChanged(): void {
+    this.#bins.cut()
   }
 
   /** All closed windows, and the current one once it is a quarter over: a shorter one would only show noise. */
@@ -42,6 +52,7 @@ export class Windows {
       latencyP50Ms: windows.map(({ p50 }) => p50),
       latencyP95Ms: windows.map(({ p95 }) => p95),
       latencyP99Ms: windows.map(({ p99 }) => p99),
+      latencyBins: this.#bins.bins(),
     }
   }
 

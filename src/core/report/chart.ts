@@ -38,6 +38,8 @@ export interface ChartSetup {
   readonly axes: readonly (ValueAxis & { readonly unit: string })[]
   readonly lines: readonly ChartLine[]
   readonly bands: readonly ChartBand[]
+  /** The pause before the final reads, which would otherwise look like an outage. */
+  readonly rest?: { readonly fromUs: number; readonly label: string }
 }
 
 type TimeScale = (timeUs: number) => number
@@ -46,7 +48,7 @@ const height = 150
 const plot = { left: 40, right: pictureWidth - 40, top: 22, bottom: height - 20 }
 
 /** One chart: axes with units, labelled fault bands, a line for each series with gaps where nothing was measured, a legend. */
-export function renderChart({ caption, description, endUs, axes, lines, bands }: ChartSetup): string {
+export function renderChart({ caption, description, endUs, axes, lines, bands, rest }: ChartSetup): string {
   const x: TimeScale = (timeUs) =>
     plot.left + Math.min(1, timeUs / Math.max(1, endUs)) * (plot.right - plot.left)
   const content = [
@@ -58,9 +60,16 @@ export function renderChart({ caption, description, endUs, axes, lines, bands }:
     ...secondsOnAxis(0, endUs).map((seconds) =>
       words('tick', x(seconds * 1_000_000), height - 5, `${seconds} s`, 'middle'),
     ),
+    rest === undefined ? '' : restLabel(x(rest.fromUs), rest.label),
     ...lines.map((one) => renderLine(one, x, axes[one.axis]!)),
   ]
   return `<figure class="wide" tabindex="0">${picture(description, height, content.join(''))}<figcaption>${text(caption)}${legend(lines)}</figcaption></figure>`
+}
+
+function restLabel(from: number, label: string): string {
+  return widthOf(label) > plot.right - from
+    ? ''
+    : words('tick', (from + plot.right) / 2, plot.bottom - 6, label, 'middle')
 }
 
 function yOf(axis: ValueAxis, value: number): number {

@@ -1,3 +1,4 @@
+import type { LatencyBin } from '../measure/latency-bins.ts'
 import type { Measures } from '../measure/measures.ts'
 import { countAxis, linearAxis, logAxis, percentAxis, type ValueAxis } from './chart-axis.ts'
 import { throughputBins } from './throughput-bins.ts'
@@ -11,10 +12,8 @@ export interface MetricChart {
   readonly id: MetricId
   /** The left axis and, where a line has another unit, the right one. */
   readonly axes: readonly (ValueAxis & { readonly unit: MetricUnit })[]
-  /** The time that each value covers, in order. */
+  /** The time that each value covers: consecutive, from time 0. */
   readonly intervals: readonly { readonly fromUs: number; readonly untilUs: number }[]
-  /** True: a value holds throughout its interval. False: it is a sample, plotted in the middle. */
-  readonly isStepped: boolean
   readonly lines: readonly MetricLine[]
 }
 
@@ -41,6 +40,7 @@ export const lineStyles = {
   availability: { colour: 'series-3', dash: [], mark: 'area' },
   staleReads: { colour: 'series-2', dash: [], mark: 'line' },
   lostWrites: { colour: 'violation', dash: [6, 3], mark: 'line' },
+  lostIncrements: { colour: 'violation', dash: [6, 3], mark: 'line' },
   divergentKeys: { colour: 'series-3', dash: [], mark: 'area' },
   inDoubt: { colour: 'series-1', dash: [2, 2], mark: 'area' },
   staleReadAge: { colour: 'text-soft', dash: [], mark: 'dots' },
@@ -57,32 +57,21 @@ export function metricChart(id: MetricId, measures: Measures): MetricChart {
 }
 
 /** The vertices of a chart's lines: their times, and for each line a value per time. */
-export function chartVertices({ intervals, isStepped, lines }: MetricChart): {
+export function chartVertices({ intervals, lines }: MetricChart): {
   readonly timesUs: number[]
   readonly values: (number | null)[][]
 } {
   return {
-    timesUs: intervals.flatMap(({ fromUs, untilUs }) =>
-      isStepped ? [fromUs, untilUs] : (fromUs + untilUs) / 2,
-    ),
+    timesUs: intervals.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]),
     values: lines.map(({ id, values }) =>
-      values.flatMap((value) =>
-        isStepped ? [value, lineStyles[id].mark === 'dots' ? null : value] : [value],
-      ),
+      values.flatMap((value) => [value, lineStyles[id].mark === 'dots' ? null : value]),
     ),
   }
 }
 
-/** Whether a vertex has a gap on both sides: no line shows it, so it is drawn as a dot. */
-export function isIsolated(values: readonly (number | null | undefined)[], index: number): boolean {
-  const isKnown = (i: number): boolean => typeof values[i] === 'number'
-  return isKnown(index) && !isKnown(index - 1) && !isKnown(index + 1)
-}
-
-/** The value of each line at a time; between two samples, of the earlier one. Null outside the measured time. */
+/** The value of each line at a time; null outside the measured time. */
 export function valuesAt({ intervals, lines }: MetricChart, atUs: number): Values {
-  const isMeasured = atUs <= (intervals.at(-1)?.untilUs ?? 0)
-  const index = isMeasured ? intervals.findLastIndex(({ fromUs }) => fromUs <= atUs) : -1
+  const index = intervals.findLastIndex(({ fromUs, untilUs }) => fromUs <= atUs && atUs <= untilUs)
   return lines.map(({ values }) => values[index] ?? null)
 }
 
@@ -92,18 +81,17 @@ function availability({ series }: Measures): MetricChart {
     id: 'availability',
     axes: [{ ...percentAxis, unit: 'percent' }],
     intervals: windows(values.length, series.windowUs),
-    isStepped: true,
     lines: [{ id: 'availability', axis: 0, values }],
   }
 }
 
 /** Stale reads and lost writes are running totals; a quantity that is not measurable has no line. */
-function consistency({ series }: Measures): MetricChart {
+function consistency({ series, consistency: totals }: Measures): MetricChart {
   const line = (id: LineId, axis: number, values: Values | null): MetricLine[] =>
     values === null ? [] : [{ id, axis, values }]
   const counts = [
     ...line('staleReads', 0, runningTotal(series.staleReads)),
-    ...line('lostWrites', 0, runningTotal(series.lostWrites)),
+    ...line(totals.lostAmount === null ? 'lostWrites' : 'lostIncrements', 0, runningTotal(series.lostWrites)),
     ...line('divergentKeys', 0, series.divergentKeys),
     ...line('inDoubt', 0, series.inDoubt),
   ]
@@ -117,25 +105,27 @@ function consistency({ series }: Measures): MetricChart {
       ...ages.map(({ values }) => ({ ...linearAxis(values), unit: 'ms' as const })),
     ],
     intervals: windows(Math.max(0, ...counts.map(({ values }) => values.length)), series.windowUs),
-    isStepped: true,
     lines: [...counts, ...ages],
   }
 }
 
-/** The lines bridge windows in which no request happened to complete, and break in an outage. */
+/** A bin's percentiles hold until the next bin starts; the lines break in an outage. */
 function latency({ series }: Measures): MetricChart {
-  const isKept = (_: unknown, i: number): boolean =>
-    series.latencyP50Ms[i] !== null || series.availability[i] === 0
-  const lines: MetricLine[] = [
-    { id: 'p50', axis: 0, values: series.latencyP50Ms.filter(isKept) },
-    { id: 'p95', axis: 0, values: series.latencyP95Ms.filter(isKept) },
-    { id: 'p99', axis: 0, values: series.latencyP99Ms.filter(isKept) },
-  ]
+  const starts = new Map(series.latencyBins.map((bin) => [bin.first, bin]))
+  let current: LatencyBin | undefined
+  const bins = series.latencyP50Ms.map((p50, i) => {
+    current = starts.get(i) ?? current
+    return p50 === null && series.availability[i] === 0 ? undefined : current
+  })
+  const lines = (['p50', 'p95', 'p99'] as const).map((id) => ({
+    id,
+    axis: 0,
+    values: bins.map((bin) => bin?.[id] ?? null),
+  }))
   return {
     id: 'latency',
     axes: [{ ...logAxis(lines.flatMap(({ values }) => values)), unit: 'ms' }],
-    intervals: windows(series.latencyP50Ms.length, series.windowUs).filter(isKept),
-    isStepped: false,
+    intervals: windows(bins.length, series.windowUs),
     lines,
   }
 }
@@ -148,7 +138,6 @@ function throughput(measures: Measures): MetricChart {
     id: 'throughput',
     axes: [{ ...linearAxis(values), unit: 'perSecond' }],
     intervals: bins.map(({ first, end }) => ({ fromUs: first * windowUs, untilUs: end * windowUs })),
-    isStepped: true,
     lines: [{ id: 'throughput', axis: 0, values }],
   }
 }

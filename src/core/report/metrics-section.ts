@@ -9,13 +9,14 @@ import type { NamedTrouble } from './troubles.ts'
 
 /** The charts and totals of the Metrics view, as HTML with inline SVG. */
 export function renderMetrics(
-  { measures, durationUs: endUs }: ReportDocument,
+  { experiment, measures, durationUs: endUs }: ReportDocument,
   troubles: readonly NamedTrouble[],
   language: Language,
 ): string {
   const bands = troubles.flatMap(({ letter, title, atUs, untilUs }) =>
     letter === null ? [] : [{ letter, title, fromUs: atUs, untilUs: untilUs ?? endUs }],
   )
+  const rest = { fromUs: experiment.durationSeconds * 1_000_000, label: wordOf('metric.noLoad', language) }
   return metricIds
     .map((id) => {
       const chart = metricChart(id, measures)
@@ -24,7 +25,14 @@ export function renderMetrics(
       const drawn =
         chart.lines.length === 0
           ? ''
-          : renderChart({ ...worded(chart, language), caption: '', description, endUs, bands })
+          : renderChart({
+              ...worded(chart, language),
+              caption: '',
+              description,
+              endUs,
+              bands,
+              ...(id !== 'consistency' && { rest }),
+            })
       const title = text(wordOf(`metric.name.${id}`, language))
       return `<div class="metric" data-metric="${id}"><h3>${title}</h3>${totals(figures, language)}${drawn}</div>`
     })

@@ -19,7 +19,11 @@ export function throughputBins({ series, stalls }: Pick<Measures, 'series' | 'st
   const { throughput, windowUs, bands } = series
   const perWindow = (meanOf(throughput) * windowUs) / 1_000_000
   const size = binSizes.find((one) => one * perWindow >= operationsPerBin) ?? binSizes.at(-1)!
-  const cuts = new Set([0, throughput.length])
+  const firstAnswer = Math.max(
+    0,
+    throughput.findIndex((rate) => rate > 0),
+  )
+  const cuts = new Set([0, firstAnswer, throughput.length])
   for (const { fromUs, untilUs, isOpen } of stalls) {
     const [first, end] = [Math.ceil(fromUs / windowUs), isOpen ? Infinity : Math.floor(untilUs / windowUs)]
     if (first < end) cuts.add(first).add(end)

@@ -53,7 +53,7 @@ function showEvidence(atUs: number, check: string): void {
         <RunTracks :run="bench" :bands="bands" :read-us="readUs" @evidence="showEvidence" />
       </TimeArea>
     </div>
-    <div v-if="!isFolded && settings.remembered('track.table', false)" class="table" tabindex="0">
+    <div v-if="settings.remembered('track.table', false)" class="table" tabindex="0">
       <SeriesTable :measures="bench.measures" />
     </div>
   </section>

@@ -37,15 +37,14 @@ export function useTracks(
   )
 }
 
-/** A value per window; each holds until the next. A track is too low for three percentiles. */
+/** A value per window. A track is too low for three percentiles. */
 function trackLines({ lines, intervals }: MetricChart, windowUs: number): TrackLine[] {
   return lines
     .filter(({ id }) => id !== 'p95')
     .map(({ id, values }) => {
-      const perWindow: (number | null)[] = []
-      for (const [i, { fromUs, untilUs }] of intervals.entries())
-        while (perWindow.length * windowUs < untilUs)
-          perWindow.push(values[perWindow.length * windowUs < fromUs ? i - 1 : i] ?? null)
+      const perWindow = intervals.flatMap(({ fromUs, untilUs }, i) =>
+        Array.from({ length: Math.round((untilUs - fromUs) / windowUs) }, () => values[i] ?? null),
+      )
       const { colour, mark } = lineStyles[id]
       return { label: id, values: perWindow, token: colour, filled: mark === 'area' }
     })

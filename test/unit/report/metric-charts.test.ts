@@ -56,11 +56,15 @@ describe('the throughput chart', () => {
 })
 
 test('latency lines bridge idle windows and break in an outage', () => {
+  const latencyBins = [
+    { first: 0, end: 3, p50: 2, p95: 3, p99: 3 },
+    { first: 4, end: 5, p50: 400, p95: 400, p99: 400 },
+  ]
   const chart = metricChart(
     'latency',
-    withSeries({ latencyP50Ms: [2, null, 3, null, 400], availability: [1, 1, 1, 0, 1] }),
+    withSeries({ latencyBins, latencyP50Ms: [2, null, 3, null, 400], availability: [1, 1, 1, 0, 1] }),
   )
-  expect(chart.lines[0]!.values).toEqual([2, 3, null, 400])
+  expect(chart.lines[0]!.values).toEqual([2, 2, 2, null, 400])
 })
 
 test('the consistency chart sums events, shows levels as they are, and has no line for what is not measurable', () => {

@@ -1,3 +1,4 @@
+import { measure } from '../../../src/core/measure/measures.ts'
 import { experimentDefaults } from '../../../src/core/experiment/experiment.ts'
 import { noEffect } from '../../../src/core/trace/fault-effect.ts'
 import { sentence } from '../../../src/core/model/sentence.ts'
@@ -92,13 +93,16 @@ export function sampleDocument(): ReportDocument {
           inert: false,
         },
       ],
+      consistency: measure([]).consistency,
       series: {
+        ...measure([]).series,
         windowUs: 100_000,
         throughput: [0, 10, 20, 0, 30],
         latencyP50Ms: gaps,
         latencyP95Ms: gaps,
         latencyP99Ms: gaps,
-        availability: [null, 1, 0.5, null, 1],
+        availability: [null, 1, 0.5, 0, 1],
+        latencyBins: [{ first: 1, end: 5, p50: 0.5, p95: 1, p99: 2 }],
         bands: [],
       },
     },

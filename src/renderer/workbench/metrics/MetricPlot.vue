@@ -31,6 +31,13 @@ usePlot(
 )
 
 const inset = `0 ${plotMarginsPx.right}px ${plotMarginsPx.bottom}px ${plotMarginsPx.left}px`
+const plotArea = computed(() => ({ inset, top: `calc(100% - ${height.value - plotMarginsPx.top}px)` }))
+/** The pause before the final reads; without a label the end of the lines would look like an outage. */
+const rest = computed(() => {
+  const fromUs = bench.experiment.durationSeconds * 1_000_000
+  const isShown = chart.id !== 'consistency' && fromUs < bench.ranUs && view.isShown(fromUs, bench.ranUs)
+  return isShown ? view.boxOf(fromUs, bench.ranUs) : null
+})
 const cursors = computed(() =>
   Object.entries({ playhead: bench.nowUs, pointer: selection.hoverUs }).flatMap(([name, atUs]) =>
     atUs === null || !view.isShown(atUs, atUs) ? [] : [{ name, atUs, left: `${view.shareOf(atUs) * 100}%` }],
@@ -57,11 +64,13 @@ const cursors = computed(() =>
       <span v-if="chart.axes[1]" class="unit right">{{ word(`metric.unit.${chart.axes[1].unit}`) }}</span>
     </div>
     <div ref="host" class="host" />
-    <div class="cursors" :style="{ inset }" data-no-picture>
+    <div class="cursors" :style="plotArea">
+      <span v-if="rest" class="rest small soft" :style="rest"><span>{{ word('metric.noLoad') }}</span></span>
       <span
         v-for="{ name, atUs, left } in cursors"
         :key="name"
         class="cursor"
+        data-no-picture
         :class="name"
         :style="{ left }"
       >
@@ -117,6 +126,23 @@ const cursors = computed(() =>
   inset-block: 0;
   width: 1px;
   background: var(--text-soft);
+}
+
+.rest {
+  position: absolute;
+  display: grid;
+  border-left: 1px solid var(--line-strong);
+  background: var(--panel);
+  container-type: inline-size;
+  inset-block: 0;
+  place-content: center;
+  text-align: center;
+}
+
+@container (width < 26px) {
+  .rest > span {
+    display: none;
+  }
 }
 
 .playhead {

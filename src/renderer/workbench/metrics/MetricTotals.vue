@@ -41,7 +41,7 @@ h2 {
 dl {
   display: flex;
   flex-wrap: wrap;
-  gap: 0 16px;
+  gap: 0 14px;
 }
 
 .name {

@@ -1,10 +1,12 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { seriesText } from '../../../core/report/csv.ts'
 import { fileName } from '../../kit/file-name.ts'
 import Icon from '../../kit/Icon.vue'
 import { useRunTitle } from '../../runs/use-run-title.ts'
 import { saveFile } from '../../shell/file-dialog.ts'
+import { useSettings } from '../../shell/settings.ts'
 import { useBench } from '../bench.ts'
 import RunDeadline from './RunDeadline.vue'
 
@@ -12,6 +14,8 @@ import RunDeadline from './RunDeadline.vue'
 const { t } = useI18n()
 const bench = useBench()
 const titleOf = useRunTitle()
+const settings = useSettings()
+const hasTable = computed(() => settings.remembered('track.table', false))
 
 function saveCsv(): void {
   if (bench.measures === null) return
@@ -23,6 +27,14 @@ function saveCsv(): void {
 <template>
   <div class="controls">
     <RunDeadline v-if="bench.runId !== null" :run-id="bench.runId" />
+    <button
+      class="button quiet table"
+      type="button"
+      :aria-pressed="hasTable"
+      @click="settings.remember('track.table', !hasTable)"
+    >
+      {{ t('metrics.table') }}
+    </button>
     <button class="button quiet" type="button" @click="saveCsv">
       <Icon name="save" />{{ t('metrics.csv') }}
     </button>
@@ -34,7 +46,10 @@ function saveCsv(): void {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
-  justify-content: space-between;
   padding: 9px 12px 7px 16px;
+}
+
+.table {
+  margin-left: auto;
 }
 </style>

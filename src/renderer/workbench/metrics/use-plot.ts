@@ -2,7 +2,7 @@ import UPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 import { computed, onScopeDispose, watch, type Ref } from 'vue'
 import { tickLabel } from '../../../core/report/chart-axis.ts'
-import { chartVertices, isIsolated, lineStyles, type MetricLine } from '../../../core/report/metric-charts.ts'
+import { chartVertices, lineStyles, type MetricLine } from '../../../core/report/metric-charts.ts'
 import { drawnAs } from '../../kit/drawing.ts'
 import { useSettings } from '../../shell/settings.ts'
 import { colourOf } from '../../shell/theme-colours.ts'
@@ -117,15 +117,6 @@ function seriesOf({ id, axis }: MetricLine): UPlot.Series {
     ...(mark === 'area' && {
       fill: `color-mix(in srgb, ${stroke} ${Math.round(areaOpacity * 100)}%, transparent)`,
     }),
-    points: {
-      show: true,
-      size: dotSizePx,
-      width: 0,
-      fill: stroke,
-      filter: ({ data }, series) => {
-        const values = data[series] as (number | null)[]
-        return [...values.keys()].filter((i) => isIsolated(values, i))
-      },
-    },
+    points: { show: mark === 'dots', size: dotSizePx, width: 0, fill: stroke },
   }
 }
