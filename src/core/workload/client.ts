@@ -331,8 +331,11 @@ function onRedirect(
   reason: string,
   nowUs: number,
 ): ClientEffect[] {
-  if (isSpent(client, pending, nowUs))
+  if (isSpent(client, pending, nowUs)) {
+    // Without retries only the next operation can move on to another node.
+    if (client.pool.policy.retries === 0) turnTo(client, to)
     return complete(client, pending.inDoubt ? 'info' : 'fail', null, reason, nowUs)
+  }
   turnTo(client, to)
   // A hint is followed at once, unless hints have led in a circle.
   if (to !== null && client.settings.targeting === 'any' && client.misses <= client.settings.nodes.length) {

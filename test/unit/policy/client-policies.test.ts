@@ -48,6 +48,16 @@ const answer = (client: Client, from: string, nowUs: number): string[] => {
 }
 
 describe('retries', () => {
+  test('without any, the next operation follows the redirect or leaves the dead node', () => {
+    const client = clientOf(poolOf({ retries: 0 }), write)
+    fire(client, 0)
+    const reply = { kind: 'redirected', to: 'n3', reason: 'not the leader' } as const
+    stepClient(client, { kind: 'replied', nowUs: 1, seq: 1, from: 'n1', reply })
+    expect(fire(client, 2)).toContain('ask n3')
+    stepClient(client, { kind: 'refused', nowUs: 3, seq: 2, node: 'n3' })
+    expect(fire(client, 4)).toContain('ask n1')
+  })
+
   test('wait longer each time, and end', () => {
     const backOff = { kind: 'exponential', baseMs: 10, maxMs: 1000, jitter: 'none' } as const
     const client = clientOf(poolOf({ backOff, retries: 2 }), write)
