@@ -17,6 +17,8 @@ export interface ServiceTerms {
   readonly partitioned?: readonly NodeId[]
   /** Operations queue for locks: one that is slow while others succeed shows contention, not a stall. */
   readonly isContended?: boolean
+  /** Redirects ignore whether their target is reachable. Then no operation that reaches a partitioned node need succeed. */
+  readonly hasStaticRedirects?: boolean
   readonly clients: readonly ClientId[]
   /** Whether the living can do that at all. */
   canServe(operation: Operation): boolean
@@ -36,6 +38,7 @@ interface Asked {
   readonly atUs: number
   /** Whether a node outside of `partitioned` was asked. */
   reachedQuorum: boolean
+  reachedPartitioned?: true
 }
 
 /**
@@ -48,7 +51,7 @@ export class Service {
   readonly #open = new Map<ClientId, Asked>()
   /** Clients whose new operations succeed. */
   readonly #served = new Set<ClientId>()
-  /** Clients whose latest operation reached only partitioned nodes. */
+  /** Clients whose latest operation was lost to a partitioned node. */
   readonly #stranded = new Set<ClientId>()
   /** For whom and for what nothing new has succeeded since, and how often that was asked for after the stated time. */
   readonly #refusals = new Map<string, number>()
@@ -117,9 +120,10 @@ export class Service {
         atUs: event.timeUs,
         reachedQuorum: partitioned.length === 0,
       })
-    if (event.kind === 'sent' && partitioned.length > 0 && !partitioned.includes(event.to)) {
+    if (event.kind === 'sent' && partitioned.length > 0) {
       const sender = this.#open.get(event.from)
-      if (sender !== undefined) sender.reachedQuorum = true
+      if (sender !== undefined)
+        sender[partitioned.includes(event.to) ? 'reachedPartitioned' : 'reachedQuorum'] = true
     }
     if (event.kind !== 'completed') return
     const asked = this.#open.get(event.client)
@@ -128,15 +132,20 @@ export class Service {
     this.#open.delete(event.client)
     if (event.outcome === 'ok') this.#lastSuccessUs = event.timeUs
     if (asked.atUs < this.#terms.wholeUs) return
-    this.#stranded[asked.reachedQuorum ? 'delete' : 'add'](event.client)
+    this.#stranded[this.#mustSucceed(asked) ? 'delete' : 'add'](event.client)
     if (event.outcome === 'ok') this.#onSuccess(event.client, asked.operation)
-    else if (asked.reachedQuorum) this.#onRefusal(event.client, asked, event.reason ?? event.outcome)
+    else if (this.#mustSucceed(asked)) this.#onRefusal(event.client, asked, event.reason ?? event.outcome)
   }
 
-  #complain(client: ClientId, { operation, atUs, reachedQuorum }: Asked, nowUs: number): void {
+  #mustSucceed({ reachedQuorum, reachedPartitioned }: Asked): boolean {
+    return reachedQuorum && !(reachedPartitioned === true && this.#terms.hasStaticRedirects === true)
+  }
+
+  #complain(client: ClientId, asked: Asked, nowUs: number): void {
+    const { operation, atUs } = asked
     const { wholeUs, recoveryUs, patienceUs, isPartial, isContended } = this.#terms
     const sinceUs = Math.max(atUs, wholeUs + recoveryUs, isContended === true ? this.#lastSuccessUs : 0)
-    if (isPartial || !reachedQuorum || nowUs - sinceUs < patienceUs) return
+    if (isPartial || !this.#mustSucceed(asked) || nowUs - sinceUs < patienceUs) return
     this.#problem ??= `${this.#since()} ${client} asked at ${seconds(atUs)} to ${operation.f} and had no answer at ${seconds(nowUs)}.`
   }
 

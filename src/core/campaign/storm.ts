@@ -327,6 +327,7 @@ function serviceAfter({
   const backOffMs = backOff.kind === 'none' ? 0 : nodes * backOff.maxMs
   return new Service({
     partitioned,
+    hasStaticRedirects: protocol.family === 'locks',
     isContended: hint?.generator === 2 && ['atomic-commitment', 'locks'].includes(protocol.family),
     wholeUs: durationUs,
     recoveryUs: recoveryMs * 1000,

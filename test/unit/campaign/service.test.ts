@@ -75,6 +75,16 @@ describe('service after a storm', () => {
     expect(watch.service.isRestored).toBe(false)
   })
 
+  it.each([true, false])(
+    'excuses a redirect to a partitioned node only if it is static: %s',
+    (hasStaticRedirects) => {
+      const watch = new Watch({ partitioned: ['n1'], hasStaticRedirects })
+      watch.ask('c1', write, 5, null)
+      for (const to of ['n2', 'n1']) watch.service.see({ kind: 'sent', from: 'c1', to } as TraceEvent)
+      expect(watch.isOver(6)).toBe(!hasStaticRedirects)
+    },
+  )
+
   it('allows waiting for a lock only while other operations succeed', () => {
     const watch = new Watch({ isContended: true })
     watch.ask('c1', write, 5, null)
