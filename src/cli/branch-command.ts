@@ -7,8 +7,9 @@ import { phrase } from '../core/model/sentence.ts'
 import { noteBranch } from '../host/moments/branch-notes.ts'
 import { branchRun } from '../host/moments/branch-run.ts'
 import { openRunFile, writeRunFile } from '../host/recording/run-file.ts'
-import { runLines, runResult } from '../host/library/run-result.ts'
-import { languageOption, numeric, type Bar } from './command-bar.ts'
+import { runLines } from '../host/library/run-lines.ts'
+import { runResult } from '../host/library/run-result.ts'
+import { languageOption, numeric, verboseOption, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
 import { checkOther, checkRunOut } from './out-file.ts'
 import { progressLine } from './run-command.ts'
@@ -24,6 +25,7 @@ interface BranchCommand {
   readonly with: string
   readonly out: string
   readonly json?: boolean | undefined
+  readonly verbose?: boolean | undefined
   readonly language: Settings['language']
 }
 
@@ -53,6 +55,7 @@ export function addBranch({ program, terminal, signal, end }: Bar): void {
     .requiredOption('--with <change.json>', 'what is to be otherwise from then on, see below')
     .requiredOption('--out <file>', 'write the new run to this run file (.faultline)')
     .option('--json', 'print one JSON document: that of the command run, and parent')
+    .addOption(verboseOption())
     .addOption(languageOption())
     .addHelpText('after', changeHelp)
     .action(async (run: string, options: Omit<BranchCommand, 'run'>) =>
@@ -83,7 +86,7 @@ async function branchCommand(
     terminal.tell(`run file: ${out}\n`)
     const result = runResult(branch, language)
     if (command.json === true) printJson(terminal, { ...result, parent: branch.parent })
-    else terminal.out(`${runLines(branch, language).map(visibleLine).join('\n')}\n`)
+    else terminal.out(`${runLines(branch, language, command).map(visibleLine).join('\n')}\n`)
     return exitCodes[result.answer]
   } finally {
     file.close()

@@ -1,4 +1,6 @@
 import { InvalidArgumentError, Option, type Command } from 'commander'
+import { deadlineGuard } from '../contract/guard/experiment-guard.ts'
+import { guarded } from '../contract/guard/guarded.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { budgets } from '../core/model/budget.ts'
 import { phrase } from '../core/model/sentence.ts'
@@ -14,9 +16,21 @@ export interface Bar {
 }
 
 export function budgetOption(): Option {
-  return new Option('--budget <label>', 'what faults may cost at most: random ones keep within it').choices(
-    budgets,
-  )
+  return new Option(
+    '--budget <label>',
+    'what faults may cost at most: random ones keep within it, and a liveness violation fails the run',
+  ).choices(budgets)
+}
+
+export function deadlineOption(): Option {
+  return new Option(
+    '--deadline <ms>',
+    'slower requests count against availability; the default comes from the latency without faults',
+  ).argParser((text) => guarded(deadlineGuard, numeric(text), '--deadline'))
+}
+
+export function verboseOption(): Option {
+  return new Option('--verbose', 'list every check, including those that held')
 }
 
 export function languageOption(): Option {

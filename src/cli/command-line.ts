@@ -14,7 +14,16 @@ import { addCampaignWorker } from './campaign-worker-command.ts'
 import { detectionCommand, stormCommand, stormsCommand, type StormWish } from './storm-commands.ts'
 import { addCauses } from './causes-command.ts'
 import { addCheck } from './check-options.ts'
-import { budgetOption, collected, languageOption, numeric, numerics, type Bar } from './command-bar.ts'
+import {
+  budgetOption,
+  collected,
+  deadlineOption,
+  languageOption,
+  numeric,
+  numerics,
+  verboseOption,
+  type Bar,
+} from './command-bar.ts'
 import { detectorsCommand } from './detectors-command.ts'
 import { exitCodes } from './exit-code.ts'
 import { addLabs } from './labs-command.ts'
@@ -105,6 +114,8 @@ function addRun({ program, terminal, signal, end }: Bar): void {
     .option('--set <setting=value>', 'another setting, like nodes=3; more than once', collected, [])
     .option('--swarm', 'the seed also draws which random faults are on and how dense they come')
     .addOption(budgetOption())
+    .addOption(deadlineOption())
+    .addOption(verboseOption())
     .option('--out <file>', 'write the run to this run file (.faultline)')
     .option('--json', 'print one JSON document')
     .addOption(languageOption())
@@ -304,6 +315,8 @@ interface RunFlags extends ListFlags {
   readonly set: readonly string[]
   readonly swarm?: boolean
   readonly budget?: string
+  readonly deadline?: number
+  readonly verbose?: boolean
   readonly out?: string
 }
 interface ReportFlags {

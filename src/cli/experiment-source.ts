@@ -12,6 +12,8 @@ export interface ExperimentChoices {
   readonly seed?: number | undefined
   readonly duration?: number | undefined
   readonly budget?: string | undefined
+  /** The availability deadline, in milliseconds. */
+  readonly deadline?: number | undefined
   /** Further settings, as `nodes=3`. */
   readonly set?: readonly string[] | undefined
   /** Whether the seed also draws random faults. */
@@ -26,12 +28,13 @@ export function chosenExperiment(
   presets: readonly Preset[],
   choices: ExperimentChoices,
 ): Experiment {
-  const { driver, seed, duration, budget, set = [], swarm } = choices
+  const { driver, seed, duration, budget, deadline, set = [], swarm } = choices
   const experiment = namedExperiment(source, presets)
   const chosen = validExperiment({
     ...experiment,
     ...(driver === undefined ? {} : { driver }),
     ...(budget === undefined ? {} : { budget }),
+    ...(deadline === undefined ? {} : { deadlineMs: deadline }),
     ...(seed === undefined ? {} : { seed }),
     ...(duration === undefined ? {} : { durationSeconds: duration }),
   })

@@ -5,7 +5,8 @@ import { phrase } from '../core/model/sentence.ts'
 import { writeRunFile } from '../host/recording/run-file.ts'
 import type { NodesStopped, RunProgress } from '../drivers/driver.ts'
 import { runExperiment } from '../host/bench/run-experiment.ts'
-import { budgetLine, runLines, runResult } from '../host/library/run-result.ts'
+import { runLines } from '../host/library/run-lines.ts'
+import { budgetLine, runResult } from '../host/library/run-result.ts'
 import { exitCodes } from './exit-code.ts'
 import { chosenExperiment, type ExperimentChoices } from './experiment-source.ts'
 import { warnOfDifferentRun } from './link-warning.ts'
@@ -16,8 +17,8 @@ import { visibleLine } from './visible-text.ts'
 export interface RunCommand extends ExperimentChoices {
   readonly source: string
   readonly out?: string | undefined
-  /** Whether a run file of that name may be replaced. */
   readonly json?: boolean | undefined
+  readonly verbose?: boolean | undefined
   readonly language: Settings['language']
 }
 
@@ -46,7 +47,7 @@ export async function runCommand(
     terminal.tell(`run file: ${command.out}\n`)
   }
   if (command.json === true) printJson(terminal, result)
-  else terminal.out(`${runLines(run, command.language).map(visibleLine).join('\n')}\n`)
+  else terminal.out(`${runLines(run, command.language, command).map(visibleLine).join('\n')}\n`)
   return exitCodes[result.answer]
 }
 

@@ -11,10 +11,11 @@ type CheckedRun = Pick<ReportDocument, 'experiment' | 'measures' | 'verdicts'>
 
 const tonesBySeverity: readonly ReturnType<typeof tone>[] = ['illegal', 'unpromised', 'unknown', 'ok']
 
-/** Every verdict of a run, liveness included: violations first, then undecided checks, then those that held. */
+/** Every verdict of a run, liveness included: violations in order of time, then undecided checks, then those that held. */
 export function verdictsBySeverity(run: CheckedRun): Verdict[] {
   const rank = (verdict: Verdict): number => tonesBySeverity.indexOf(tone(verdict))
-  return reportedVerdicts(run).sort((a, b) => rank(a) - rank(b))
+  const timeUs = ({ atUs }: Verdict): number => atUs ?? Number.MAX_SAFE_INTEGER
+  return reportedVerdicts(run).sort((a, b) => rank(a) - rank(b) || timeUs(a) - timeUs(b))
 }
 
 /** The verdict that opens a report: the violated checks by name, counts of the others, and liveness. */

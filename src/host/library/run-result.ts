@@ -1,16 +1,24 @@
 import { budgetOf } from '../../core/experiment/all-faults.ts'
+import { livenessOf } from '../../core/experiment/liveness.ts'
+import type { Measures } from '../../core/measure/measures.ts'
 import { mistakeIn } from '../../core/model/deed.ts'
 import { targetText } from '../../core/fault/target-text.ts'
 import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import type { Language, Sentence } from '../../core/model/sentence.ts'
+import type { Verdict } from '../../core/model/verdict.ts'
+import { cardOf } from '../../core/protocol/cards.ts'
+import type { Card } from '../../core/protocol/contract.ts'
 import { documentLabels, overallAnswer } from '../../core/report/document.ts'
+import { recoveryMsMax } from '../../core/report/metric-figures.ts'
 import { labelLines } from '../../core/report/table.ts'
 import { budgetText, toldBudget } from '../../core/report/told-budget.ts'
-import { verdictSentences } from '../../core/report/verdict-summary.ts'
 import { struckText } from '../../core/trace/injection.ts'
-import { speak, wordOf } from '../../core/words/speak.ts'
-import { targetWords } from '../../core/words/target-words.ts'
+import { refusalSentences } from '../../core/words/refusal-text.ts'
+import { speak } from '../../core/words/speak.ts'
+import { summaryText } from '../../core/words/summary-text.ts'
+import { checkName, verdictStatement } from '../../core/words/verdict-text.ts'
 import type { RecordedRun } from '../recording/recorded-run.ts'
+import { storyOfRun } from '../recording/run-story.ts'
 
 /** What the command line says before a run. */
 export function budgetLine(experiment: RecordedRun['experiment'], language: Language): string {
@@ -20,7 +28,7 @@ export function budgetLine(experiment: RecordedRun['experiment'], language: Lang
 /** What the command line prints of a run as JSON. */
 export function runResult(run: RecordedRun, language: Language) {
   const { experiment, measures, fingerprint } = run
-  const { latencyMs } = measures
+  const card = cardOf(experiment.protocol)
   return {
     name: experiment.name,
     protocol: experiment.protocol,
@@ -32,61 +40,59 @@ export function runResult(run: RecordedRun, language: Language) {
     unsafe: documentLabels(run).some(({ kind }) => kind === 'unsafe'),
     labels: labelLines(run, language),
     budget: toldBudget(run, language),
-    operations: measures.operations,
-    throughputPerSecond: measures.throughputPerSecond,
-    latencyMs: latencyMs === null ? null : { p50: latencyMs.p50, p95: latencyMs.p95, p99: latencyMs.p99 },
-    availability: measures.availability,
-    recoveries: measures.recoveries,
+    summary: summaryText(storyOfRun(run), language),
+    ...figuresOf(measures),
     faults: measures.faults.map((fault) => ({
       kind: fault.kind,
       target: struckText(fault.kind, fault),
       effect: fault.effect,
       inert: fault.inert,
+      refusals: refusalSentences(fault).map((one, i) => ({
+        ...fault.refusals![i]!,
+        text: speak(one, language),
+      })),
     })),
     unreached: unreachedFaults(experiment.faults, measures.faults).map((fault) => ({
       kind: fault.kind,
       target: targetText(fault),
       atMs: fault.atMs,
     })),
-    verdicts: run.verdicts.map(({ check, answer, sentence, witness, promised }) => ({
-      check,
-      answer,
-      promised: promised !== false,
-      sentence: speak(sentence, language),
-      witness: { ...witness, reasons: witness.reasons.map((reason: Sentence) => speak(reason, language)) },
-    })),
+    verdicts: run.verdicts.map((verdict) => verdictResult(verdict, card, language)),
+    liveness: verdictResult(livenessOf(run), card, language),
   }
 }
 
-/** The same for people: a few lines. */
-export function runLines(run: RecordedRun, language: Language): string[] {
-  const result = runResult(run, language)
-  const { operations, latencyMs, availability } = result
-  const percent = availability === null ? 'not measurable' : `${(availability * 100).toFixed(1)} %`
-  const latency =
-    latencyMs === null
-      ? '-'
-      : `p50 ${latencyMs.p50.toFixed(2)} ms, p95 ${latencyMs.p95.toFixed(2)} ms, p99 ${latencyMs.p99.toFixed(2)} ms`
-  return [
-    `${result.name}: ${result.protocol}${result.mutant === null ? '' : ` (${result.mutant})`}, ${result.driver}, seed ${result.seed}`,
-    ...result.labels.map((label) => `mind: ${label}`),
-    `operations: ${operations.ok} ok, ${operations.fail} fail, ${operations.info} info; ${result.throughputPerSecond.toFixed(1)}/s; availability ${percent}`,
-    `latency: ${latency}`,
-    ...result.faults.map(
-      (fault) =>
-        `fault: ${wordOf(`fault.kind.${fault.kind}`, language)} ${targetWords(fault.target, language)}${fault.inert ? ' (had no effect)' : ''}`,
-    ),
-    ...result.unreached.map(
-      ({ kind, target, atMs }) =>
-        `fault: ${wordOf(`fault.kind.${kind}`, language)} ${targetWords(target, language)} at ${(atMs / 1000).toFixed(1)} s (${wordOf('fault.unreached', language)})`,
-    ),
-    ...result.verdicts.flatMap((verdict, i) => [
-      `${verdict.answer.padEnd(8)}${verdictSentences(run.verdicts[i]!, result.protocol)
-        .map((one) => speak(one, language))
-        .join(' ')}`,
-      ...(verdict.answer === 'ok' ? [] : verdict.witness.reasons.map((reason) => `          ${reason}`)),
-    ]),
-    `budget: ${result.budget.text}`,
-    `fingerprint: ${result.fingerprint}`,
-  ]
+function figuresOf(measures: Measures) {
+  const { latencyMs, availability } = measures
+  const isMeasured = availability !== null
+  const recoveryMs = measures.downtimes.at(-1)?.isOpen === true ? Infinity : recoveryMsMax(measures)
+  return {
+    operations: measures.operations,
+    throughputPerSecond: measures.throughputPerSecond,
+    latencyMs: latencyMs === null ? null : { p50: latencyMs.p50, p95: latencyMs.p95, p99: latencyMs.p99 },
+    availability,
+    notMeasurable: measures.notMeasurable,
+    deadlineMs: measures.deadlineMs,
+    successRate: measures.served,
+    outages: isMeasured ? measures.downtimes : null,
+    longestOutageMs: isMeasured ? measures.longestOutageMs : null,
+    recoveryMs: recoveryMs === Infinity ? null : recoveryMs,
+    recovered: isMeasured ? recoveryMs !== Infinity : null,
+    recoveries: measures.recoveries,
+    consistency: measures.consistency,
+    measures: { availability, damage: measures.damage ?? null },
+  }
+}
+
+function verdictResult(verdict: Verdict, card: Card, language: Language) {
+  const { check, answer, sentence, witness, promised } = verdict
+  return {
+    check,
+    name: speak(checkName(check, card), language),
+    answer,
+    promised: promised !== false,
+    statement: speak(verdictStatement(verdict, card), language),
+    sentence: speak(sentence, language),
+    witness: { ...witness, reasons: witness.reasons.map((reason: Sentence) => speak(reason, language)) },
+  }
 }

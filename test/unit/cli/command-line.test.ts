@@ -88,7 +88,15 @@ describe('faultline run', () => {
     expect(result.operations.ok).toBeGreaterThan(10)
     expect(result.verdicts.length).toBeGreaterThan(5)
     for (const verdict of result.verdicts) {
-      expect(Object.keys(verdict)).toEqual(['check', 'answer', 'promised', 'sentence', 'witness'])
+      expect(Object.keys(verdict)).toEqual([
+        'check',
+        'name',
+        'answer',
+        'promised',
+        'statement',
+        'sentence',
+        'witness',
+      ])
       expect(verdict.answer).toBe('ok')
     }
     expect(printed.err).toContain('running')
@@ -107,7 +115,7 @@ describe('faultline run', () => {
 
   test('ends with 2 for a violation, and says in words what was violated', async () => {
     expect(await faultline('run', 'lost-write', '--driver', 'simulated', '--duration', '7')).toBe(2)
-    expect(printed.out).toMatch(/^illegal +linearizable: /m)
+    expect(printed.out).toMatch(/^illegal +Linearizability violated: /m)
   })
 
   test('ends with 3 when a check cannot answer', async () => {

@@ -4,11 +4,11 @@ import type { PropertyTable } from '../../model/property-words.ts'
 export const invariantWords: PropertyTable = {
   L1: {
     en: [
-      'Mutual Exclusion',
+      'Lease Exclusivity',
       'a lock server grants one lease at a time',
       'a lock server granted overlapping leases',
     ],
-    'zh-CN': ['互斥', '锁服务同一时刻只授予一个租约', '锁服务授予了相互重叠的租约'],
+    'zh-CN': ['租约独占性', '锁服务同一时刻只授予一个租约', '锁服务授予了相互重叠的租约'],
   },
   L2: {
     en: [
@@ -21,10 +21,14 @@ export const invariantWords: PropertyTable = {
   L3: {
     en: [
       'Fencing Token Monotonicity',
-      'tokens increase, and the resource rejects older ones',
+      'if fencing is enabled, tokens increase, and the resource rejects older ones',
       'a token did not increase, or the resource accepted an older one',
     ],
-    'zh-CN': ['防护令牌单调性', '令牌递增，且资源拒绝较旧的令牌', '令牌没有递增，或资源接受了较旧的令牌'],
+    'zh-CN': [
+      '防护令牌单调性',
+      '启用防护时，令牌递增，且资源拒绝较旧的令牌',
+      '令牌没有递增，或资源接受了较旧的令牌',
+    ],
   },
   L4: {
     en: ['Deadlock Freedom', 'an expired lease blocks nobody', 'an expired lease still blocked the lock'],

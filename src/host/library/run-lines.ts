@@ -1,0 +1,135 @@
+import { targetText } from '../../core/fault/target-text.ts'
+import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
+import type { Measures } from '../../core/measure/measures.ts'
+import { mistakeIn } from '../../core/model/deed.ts'
+import { sentence, type Language } from '../../core/model/sentence.ts'
+import type { Verdict } from '../../core/model/verdict.ts'
+import { cardOf } from '../../core/protocol/cards.ts'
+import { metricFigures, type Figure } from '../../core/report/metric-figures.ts'
+import { labelLines } from '../../core/report/table.ts'
+import { toldBudget } from '../../core/report/told-budget.ts'
+import { verdictsBySeverity, verdictSentences } from '../../core/report/verdict-summary.ts'
+import { struckText } from '../../core/trace/injection.ts'
+import { refusalSentences } from '../../core/words/refusal-text.ts'
+import { speak, wordOf } from '../../core/words/speak.ts'
+import { summaryText } from '../../core/words/summary-text.ts'
+import { targetWords } from '../../core/words/target-words.ts'
+import { checkName, verdictLabel } from '../../core/words/verdict-text.ts'
+import type { RecordedRun } from '../recording/recorded-run.ts'
+import { storyOfRun } from '../recording/run-story.ts'
+
+/** Checks that a folded line names; the others are only counted. */
+const namedMax = 3
+const indent = ' '.repeat(10)
+
+/** A run's result for the terminal: summary, violations, the other checks, figures and faults. */
+export function runLines(
+  run: RecordedRun,
+  language: Language,
+  { verbose = false }: { readonly verbose?: boolean | undefined } = {},
+): string[] {
+  const { name, protocol, driver, seed } = run.experiment
+  const mutant = mistakeIn(run.experiment)
+  const summary = summaryText(storyOfRun(run), language)
+  return [
+    `${name}: ${protocol}${mutant === null ? '' : ` (${mutant})`}, ${driver}, seed ${seed}`,
+    ...labelLines(run, language).map((label) => `mind: ${label}`),
+    summary.headline,
+    ...summary.lines,
+    '',
+    ...(verbose
+      ? verdictsBySeverity(run).flatMap((one) => verdictLines(one, protocol, language))
+      : foldedLines(run, language)),
+    '',
+    ...figureLines(run.measures, language),
+    ...faultLines(run, language),
+    `budget: ${toldBudget(run, language).text}`,
+    `fingerprint: ${run.fingerprint}`,
+  ]
+}
+
+/** Violations in full; one line for the checks that held, and one for each reason why checks are undecided. */
+function foldedLines(run: RecordedRun, language: Language): string[] {
+  const card = cardOf(run.experiment.protocol)
+  const groups = new Map<string, Verdict[]>()
+  for (const verdict of verdictsBySeverity(run)) {
+    const { check, answer } = verdict
+    const key =
+      answer === 'illegal' || check === 'liveness'
+        ? check
+        : answer === 'ok'
+          ? answer
+          : speak(verdict.sentence, 'en')
+    groups.set(key, [...(groups.get(key) ?? []), verdict])
+  }
+  return [...groups.values()].flatMap((group) => {
+    const first = group[0]!
+    const finding = speak(first.sentence, language)
+    if (first.check === 'liveness' && first.answer !== 'illegal')
+      return `${statusOf(first)}${speak(sentence('result.sentence', { text: verdictLabel(first, card) }), language)} ${finding}`
+    if (group.length === 1 && first.answer !== 'ok') return verdictLines(first, card.id, language)
+    const names = group.slice(0, namedMax).map(({ check }) => speak(checkName(check, card), language))
+    const folded = sentence('result.folded', {
+      count: sentence(`result.count.${first.answer}`, { count: group.length }),
+      names: [...names, ...(group.length > namedMax ? ['…'] : [])].join(wordOf('metric.comma', language)),
+    })
+    return [statusOf(first) + speak(folded, language), ...(first.answer === 'ok' ? [] : [indent + finding])]
+  })
+}
+
+function verdictLines(verdict: Verdict, protocol: string, language: Language): string[] {
+  const reasons = verdict.answer === 'ok' ? [] : verdict.witness.reasons
+  return [...verdictSentences(verdict, protocol), ...reasons].map(
+    (one, i) => (i === 0 ? statusOf(verdict) : indent) + speak(one, language),
+  )
+}
+
+/** `illegal` and `unknown` always determine the exit code, so an advisory liveness verdict is marked differently. */
+function statusOf(verdict: Verdict): string {
+  const { check, answer, promised } = verdict
+  const isAdvisory = check === 'liveness' && promised === false && answer !== 'ok'
+  return (isAdvisory ? (answer === 'illegal' ? 'warning' : 'note') : answer).padEnd(8)
+}
+
+function figureLines(measures: Measures, language: Language): string[] {
+  const { operations, throughputPerSecond, latencyMs } = measures
+  const successRate = metricFigures('throughput', measures).filter(({ id }) => id === 'successRate')
+  const latency =
+    latencyMs === null
+      ? '-'
+      : `p50 ${latencyMs.p50.toFixed(2)} ms, p95 ${latencyMs.p95.toFixed(2)} ms, p99 ${latencyMs.p99.toFixed(2)} ms`
+  return [
+    `service: ${figureList(metricFigures('availability', measures), language)}`,
+    `consistency: ${figureList(metricFigures('consistency', measures), language)}`,
+    `operations: ${operations.ok} ok, ${operations.fail} fail, ${operations.info} info; ${throughputPerSecond.toFixed(1)}/s; ${figureList(successRate, language)}`,
+    `latency: ${latency}`,
+  ]
+}
+
+/** Figures that are not measurable for the same reason share one item. */
+function figureList(figures: readonly Figure[], language: Language): string {
+  const items = new Map<string, { readonly names: string[]; readonly text: string }>()
+  for (const { id, isMeasured, value } of figures) {
+    const text = speak(isMeasured ? value : sentence('metric.notMeasurable', { reason: value }), language)
+    const key = isMeasured ? id : text
+    const name = wordOf(`metric.name.${id}`, language).toLowerCase()
+    items.set(key, { names: [...(items.get(key)?.names ?? []), name], text })
+  }
+  return [...items.values()].map(({ names, text }) => `${names.join(', ')} ${text}`).join('; ')
+}
+
+function faultLines({ experiment, measures }: RecordedRun, language: Language): string[] {
+  const named = (kind: string, target: string): string =>
+    `fault: ${wordOf(`fault.kind.${kind}`, language)} ${targetWords(target, language)}`
+  return [
+    ...measures.faults.map((fault) => {
+      const refusals = refusalSentences(fault).map((one) => speak(one, language))
+      const remark = refusals.length > 0 ? ` (${refusals.join('; ')})` : fault.inert ? ' (had no effect)' : ''
+      return named(fault.kind, struckText(fault.kind, fault)) + remark
+    }),
+    ...unreachedFaults(experiment.faults, measures.faults).map(
+      (fault) =>
+        `${named(fault.kind, targetText(fault))} at ${(fault.atMs / 1000).toFixed(1)} s (${wordOf('fault.unreached', language)})`,
+    ),
+  ]
+}

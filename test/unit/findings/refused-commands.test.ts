@@ -1,0 +1,63 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import type { Fault } from '../../../src/core/model/fault.ts'
+import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
+import { runLines } from '../../../src/host/library/run-lines.ts'
+import { parseExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { planned } from '../experiment/budget-trial.ts'
+
+const twoRemovals = parseExperiment(
+  readFileSync(new URL('experiments/p10-refused-removal.json', import.meta.url), 'utf8'),
+)
+
+describe.each(['full', 'light'] as const)('in a %s recording', (recording) => {
+  test('the second of two simultaneous removals is refused and inert', async () => {
+    const run = await runExperiment({ ...twoRemovals, recording })
+    expect(run.measures.faults.map(({ inert }) => inert)).toEqual([false, true])
+    expect(runLines(run, 'en').filter((line) => line.startsWith('fault:'))).toEqual([
+      'fault: Remove member n4',
+      'fault: Remove member n5 (refused: another membership change was in progress)',
+    ])
+  })
+
+  test.each([
+    ['raft', {}, 'transfer-leadership', 'follower', 1500, null],
+    ['raft', {}, 'transfer-leadership', 'leader', 1500, 'noChange'],
+    ['raft', { initialVoters: 3 }, 'transfer-leadership', 'n4', 1500, 'notVoter'],
+    ['raft', { initialVoters: 3 }, 'add-member', 'n4', 1500, null],
+    ['raft', {}, 'add-member', 'n4', 1500, 'noChange'],
+    ['raft', { initialVoters: 3 }, 'add-learner', 'n4', 1500, null],
+    ['raft', { initialVoters: 1 }, 'add-learner', 'n1', 1500, 'noVotersLeft'],
+    ['raft', {}, 'remove-member', 'n4', 1, 'noLeader'],
+    ['sharding', {}, 'add-member', 'n2', 1500, 'member'],
+    ['sharding', {}, 'remove-member', 'n1', 1500, 'stranger'],
+    ['primary-backup', {}, 'promote', 'n1', 1500, 'viewService'],
+    ['primary-backup', {}, 'promote', 'leader', 1500, 'noChange'],
+  ] as const)('%s %j: %s %s at %d ms gives %s', async (protocol, config, kind, target, atMs, reason) => {
+    const faults = [{ kind, target, atMs, untilMs: atMs + 10 }]
+    const { measures } = await runExperiment(
+      planned({ protocol, config, nodes: 4, faults, recording, durationSeconds: 3 }),
+    )
+    const { inert, refusals } = measures.faults[0]!
+    expect([inert, refusals?.[0]?.reason ?? null]).toEqual([reason !== null, reason])
+  })
+
+  test('of a primary, a backup and a spare server only the backup can be promoted', async () => {
+    const reasons: string[] = []
+    for (const target of ['n2', 'n3', 'n4']) {
+      const faults: Fault[] = [{ kind: 'promote', target, atMs: 1500, untilMs: 1510 }]
+      const { measures } = await runExperiment(
+        planned({
+          protocol: 'primary-backup',
+          config: { backups: 1 },
+          nodes: 4,
+          faults,
+          recording,
+          durationSeconds: 3,
+        }),
+      )
+      reasons.push(measures.faults[0]!.refusals?.[0]?.reason ?? 'accepted')
+    }
+    expect(reasons.sort()).toEqual(['accepted', 'noChange', 'notPromoted'])
+  })
+})
