@@ -266,7 +266,12 @@ const mistakes: readonly Mistake<Rules>[] = [
     id: null,
     breaks: ['RAFT-16'],
     caughtBy: ['R13', 'linearizable'],
-    storm: { nodes: 3, faults: ['crash', 'delay'], config: { followerReads: true, read: 'readIndex' } },
+    storm: {
+      generator: 2,
+      nodes: 3,
+      faults: ['crash', 'duplicate'],
+      config: { followerReads: true, read: 'readIndex' },
+    },
     changes: { readId: (_client, _seq, count) => count },
   },
 ]
