@@ -107,3 +107,29 @@ describe('a distant replica needs one snapshot and then follows the log', () => 
     expect(run.violated).toEqual([])
   })
 })
+
+describe('consensus lock', () => {
+  const file = { name: 'Lock', protocol: 'consensus-lock', driver: 'simulated', durationSeconds: 4 } as const
+  const mix = { read: 0, write: 1, cas: 0 }
+
+  it.each([
+    ['receive', { kind: 'partition', shape: 'one-way', target: 'n5', clients: 'everywhere' }],
+    ['reach the resource', { kind: 'loss', links: 'n5>n1', probability: 1 }],
+  ] as const)('CL-10 a worker that cannot %s does not keep the lock', (_, fault) => {
+    const workload = { clients: 6, keys: 1, ratePerSecond: 40, mix }
+    const run = simulate({ ...file, workload, faults: [{ ...fault, atMs: 1000, untilMs: null }] })
+    // After the grace period of 1 s, only clients that try n5 wait, for one timeout of 500 ms.
+    expect(longestGapMs(run, 2500)).toBeLessThan(600)
+    expect(run.violated).toEqual([])
+  })
+
+  it('CL-11 overloaded workers keep serving', () => {
+    const run = simulate({
+      ...file,
+      workload: { clients: 64, keys: 1, ratePerSecond: null, mix },
+      faults: [{ kind: 'delay', links: 'all', meanMs: 10, jitterMs: 0, atMs: 0, untilMs: null }],
+    })
+    expect(longestGapMs(run, 1000)).toBeLessThan(1000)
+    expect(run.violated).toEqual([])
+  })
+})

@@ -2,7 +2,7 @@ import { tablesWithin } from '../../model/durable.ts'
 import { without } from '../../model/identity.ts'
 import { sentence } from '../../model/sentence.ts'
 import { purposesWithin, type MessagePurposes } from '../../model/purpose.ts'
-import type { Card, ConfigField } from '../contract.ts'
+import type { Card, Config, ConfigField } from '../contract.ts'
 import { raftCard } from '../raft/card.ts'
 import { lockGroupOf, resourceOf, workersOf, lockGroupName } from './membership.ts'
 import type { LockMessage } from './messages.ts'
@@ -53,8 +53,8 @@ export const consensusLockCard: Card = {
         without(workersOf(nodes, service), dead).length > 0
       )
     },
-    // The service elects a leader, and the sessions of the dead end by its clock.
-    recoveryMs: (config) => 600 + 6 * Number(config['electionTimeoutMs']) + Number(config['sessionMs']),
+    recoveryMs,
+    toleratesOneWayPartition: () => true,
     quorum: 'a majority of the lock service',
     beyond: ['wipe'],
   },
@@ -85,4 +85,13 @@ export const consensusLockCard: Card = {
     return null
   },
   explain,
+}
+
+/** The service elects a leader, and the sessions of failed workers end. */
+function recoveryMs(config: Config): number {
+  const number = (name: string): number => Number(config[name])
+  // Sessions end at a tick or a keep-alive; a worker notices a lost message and tries the members in turn.
+  const roundingMs = 2 * number('tickMs') + number('sessionMs') / 2
+  const retriesMs = (number('lockNodes') + 2) * number('retryMs')
+  return 6 * number('electionTimeoutMs') + number('sessionMs') + Math.max(600, roundingMs + retriesMs)
 }

@@ -1,4 +1,5 @@
 /** The worker: a session with the lock service, and one errand at a time for each lock. */
+import { dequeue, shedExpired } from '../../model/admission-queue.ts'
 import {
   createErrand,
   mayHaveWritten,
@@ -10,12 +11,20 @@ import {
 import type { Operation } from '../../model/operation.ts'
 import { resourceOf } from './membership.ts'
 import type { Grant, LockRequest, MessageOf } from './messages.ts'
-import { note, persist, reply, send, sendEarly, sessionOf, setTimer, type WorkerNode } from './state.ts'
+import {
+  note,
+  persist,
+  reply,
+  send,
+  sendEarly,
+  sessionOf,
+  setTimer,
+  type Job,
+  type WorkerNode,
+} from './state.ts'
 
-interface Job {
-  errand: Errand
-  request: number
-}
+/** An increment that has queued at a worker for this long is rejected (CL-11). */
+const queueDeadlineUs = 1_000_000
 
 /** CL-7: a session's number is on disk before anybody hears of it. */
 export function beginSession(node: WorkerNode): void {
@@ -27,7 +36,20 @@ export function beginSession(node: WorkerNode): void {
 
 export function onKeepTimer(node: WorkerNode): void {
   setTimer(node, 'keep', keepUs(node))
+  // CL-10. Ticks are counted instead of time, so that a worker does not blame others for its own pause.
+  const graceTicks = node.settings.graceUs / keepUs(node)
+  const active = [...node.errands.values()].flatMap((jobs) => jobs.slice(0, 1))
+  if (++node.ticksUnanswered > graceTicks && active.some(({ errand }) => errand.stage !== 'waiting')) {
+    note(node, { kind: 'sessionAbandoned', session: sessionOf(node) })
+    return replaceSession(node)
+  }
   sendKeepAlive(node)
+  for (const job of active) {
+    const { stage } = job.errand
+    if ((stage !== 'reading' && stage !== 'writing') || ++job.ticksUnanswered <= graceTicks) continue
+    node.suspectsResource = true
+    giveBack(node, job)
+  }
 }
 
 function sendKeepAlive(node: WorkerNode): void {
@@ -42,13 +64,19 @@ export function onKeptAlive(node: WorkerNode, { session, at }: MessageOf<'KeptAl
   if (session !== sessionOf(node)) return
   node.leaseUntilUs = Math.max(node.leaseUntilUs, at + node.settings.leaseUs)
   node.isOpen = true
+  node.ticksUnanswered = 0
   for (const lock of node.errands.keys()) start(node, lock)
 }
 
-/** The service has given the locks to others. What was not written yet begins again; a write under way is in doubt. */
+/** The service has given the locks to others. */
 export function onExpired(node: WorkerNode, { session }: MessageOf<'Expired'>): void {
   if (session !== sessionOf(node)) return
   note(node, { kind: 'sessionLost', session })
+  replaceSession(node)
+}
+
+/** What was not written yet begins again; a write under way is in doubt. */
+function replaceSession(node: WorkerNode): void {
   node.leaseUntilUs = 0
   for (const [lock, jobs] of node.errands) {
     const job = jobs[0]
@@ -66,6 +94,8 @@ export function onExpired(node: WorkerNode, { session }: MessageOf<'Expired'>): 
 export function onWish(node: WorkerNode, client: string, seq: number, operation: Operation): void {
   if (operation.f === 'read') {
     const id = `${client}#${seq}`
+    // A client has one operation outstanding, so it has abandoned its earlier reads.
+    for (const [old, read] of node.reads) if (read.client === client && read.seq < seq) node.reads.delete(old)
     node.reads.set(id, { client, seq })
     return sendEarly(node, resourceOf(node.nodes), { type: 'Read', id, key: operation.key, token: 0 })
   }
@@ -75,15 +105,19 @@ export function onWish(node: WorkerNode, client: string, seq: number, operation:
   node.seen.set(client, seq)
   const { key, by } = operation
   const jobs: Job[] = node.errands.get(key) ?? []
-  jobs.push({ errand: createErrand(client, seq, key, by), request: 0 })
+  const errand = createErrand(client, seq, key, by)
+  jobs.push({ client, seq, sinceUs: node.nowUs, errand, request: 0, ticksUnanswered: 0 })
   node.errands.set(key, jobs)
   start(node, key)
 }
 
-/** The first errand of a lock asks for it, as soon as there is a session. */
+/** The next errand of a lock asks for it, as soon as there is a session. */
 function start(node: WorkerNode, lock: string): void {
-  const job = node.errands.get(lock)?.[0]
-  if (job?.errand.stage !== 'waiting' || !node.isOpen) return
+  const jobs = node.errands.get(lock)
+  if (jobs?.[0]?.errand.stage !== 'waiting' || !node.isOpen || node.suspectsResource) return
+  const job = dequeue(jobs, node.nowUs, queueDeadlineUs)!
+  jobs.unshift(job)
+  job.ticksUnanswered = 0
   job.request = ++node.requestCount
   job.errand.stage = 'acquiring'
   proceed(node, job)
@@ -120,6 +154,10 @@ export function onGrant(node: WorkerNode, grant: Grant): void {
 
 export function onResourceValue(node: WorkerNode, message: MessageOf<'Value'>): void {
   const { id, key, token, value } = message
+  if (node.suspectsResource) {
+    node.suspectsResource = false
+    for (const lock of node.errands.keys()) start(node, lock)
+  }
   if (token === 0) {
     const reader = node.reads.get(id)
     node.reads.delete(id)
@@ -130,6 +168,7 @@ export function onResourceValue(node: WorkerNode, message: MessageOf<'Value'>): 
   if (job === undefined || job.errand.stage !== 'reading' || job.errand.token !== token) return
   if (!mayUse(node)) return giveBack(node, job)
   onValue(job.errand, token, value)
+  job.ticksUnanswered = 0
   proceed(node, job)
 }
 
@@ -192,6 +231,8 @@ function keepUs({ settings }: WorkerNode): number {
 /** What was not answered in time is asked again; the lock service at its next member. */
 export function onRetryTimer(node: WorkerNode): void {
   setTimer(node, 'retry', node.settings.retryUs)
+  shedQueued(node)
+  if (node.suspectsResource) probeResource(node)
   const late = [...node.errands.values()].flatMap((jobs) => {
     const job = jobs[0]
     const isLate = job !== undefined && node.nowUs - job.errand.askedUs >= node.settings.retryUs
@@ -207,4 +248,20 @@ export function onRetryTimer(node: WorkerNode): void {
     if ((stage === 'reading' || stage === 'writing') && !mayUse(node)) giveBack(node, job)
     else proceed(node, job)
   }
+}
+
+/** CL-11: a queued increment has had no effect, so its rejection is definite. */
+function shedQueued(node: WorkerNode): void {
+  for (const jobs of node.errands.values()) {
+    const queued = jobs.splice(jobs[0]?.errand.stage === 'waiting' ? 0 : 1)
+    for (const { client, seq } of shedExpired(queued, node.nowUs, queueDeadlineUs))
+      reply(node, client, seq, { kind: 'rejected', reason: 'overloaded' })
+    jobs.push(...queued)
+  }
+}
+
+/** A read without a token shows whether the resource is reachable, and blocks no other worker. */
+function probeResource(node: WorkerNode): void {
+  const [key] = node.errands.keys()
+  sendEarly(node, resourceOf(node.nodes), { type: 'Read', id: 'probe', key: key!, token: 0 })
 }

@@ -88,6 +88,7 @@ export type LockNote =
       readonly untilUs: number
     }
   | { readonly kind: 'sessionLost'; readonly session: SessionId }
+  | { readonly kind: 'sessionAbandoned'; readonly session: SessionId }
   | { readonly kind: 'abandoned'; readonly client: ClientId; readonly seq: number; readonly key: string }
 
 /** The plain fields of its notes. */
@@ -106,5 +107,6 @@ export const notes = {
   letGo: { lock: 'text', token: 'number' },
   used: { lock: 'text', token: 'number', nowUs: 'number', untilUs: 'number' },
   sessionLost: { session: 'text' },
+  sessionAbandoned: { session: 'text' },
   abandoned: { client: 'text', seq: 'number', key: 'text' },
 } satisfies NoteTableOf<LockNote>

@@ -33,6 +33,8 @@ export function create(context: NodeContext, disk: DiskImage): LockNode {
     sessionNumber: Number(row(disk, 'worker', 'session') ?? 0),
     isOpen: false,
     leaseUntilUs: 0,
+    ticksUnanswered: 0,
+    suspectsResource: false,
     requestCount: 0,
     leader: group.members[0]!,
     errands: new Map(),

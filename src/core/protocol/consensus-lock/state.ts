@@ -1,4 +1,5 @@
 import { required } from '../../base/assert.ts'
+import type { QueuedRequest } from '../../model/admission-queue.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { FencedRegister } from '../../model/fenced-register.ts'
@@ -22,6 +23,8 @@ export interface Settings {
   readonly watchesLease: boolean
   /** How long after the sending of an answered keep-alive a worker may count on its session, by its own clock. */
   readonly leaseUs: number
+  /** How long a worker keeps a lock without an answer (CL-10): long enough for the service to elect a leader. */
+  readonly graceUs: number
 }
 
 export function settingsOf(config: Config): Settings {
@@ -32,6 +35,7 @@ export function settingsOf(config: Config): Settings {
     retryUs: Math.round(number('retryMs') * 1000),
     watchesLease: config['watchesLease'] === true,
     leaseUs: Math.floor((number('sessionMs') * 1000 * 100) / (100 + number('driftPercent'))),
+    graceUs: (number('sessionMs') + 4 * number('electionTimeoutMs')) * 1000,
   }
 }
 
@@ -100,6 +104,15 @@ export interface ReplicaNode extends Common {
   redirects: number
 }
 
+/** A client's increment at a worker. */
+export interface Job extends QueuedRequest {
+  readonly errand: Errand
+  /** The number of its acquire request. */
+  request: number
+  /** Keep-alive intervals for which its read or write has been unanswered. */
+  ticksUnanswered: number
+}
+
 export interface WorkerNode extends Common {
   readonly kind: 'worker'
   /** The number of its session: rises with every life and every session that ended. */
@@ -107,11 +120,15 @@ export interface WorkerNode extends Common {
   /** The service has answered a keep-alive of this session. */
   isOpen: boolean
   leaseUntilUs: number
+  /** Keep-alive intervals since the service last answered a keep-alive. */
+  ticksUnanswered: number
+  /** It released a lock because the resource did not answer, and has not heard from the resource since. */
+  suspectsResource: boolean
   requestCount: number
   /** The member that is believed to lead the service. */
   leader: NodeId
   /** Errands by lock, the first one under way. */
-  readonly errands: Map<string, { errand: Errand; request: number }[]>
+  readonly errands: Map<string, Job[]>
   /** Clients that read the resource, by question. */
   readonly reads: Map<string, { readonly client: ClientId; readonly seq: number }>
   readonly seen: Map<ClientId, number>

@@ -25,6 +25,8 @@ export function explain(told: Note, node: NodeId): Sentence | null {
     }
     case 'sessionLost':
       return sentence('consensus-lock.note.sessionLost', { node, session: note.session })
+    case 'sessionAbandoned':
+      return sentence('consensus-lock.note.sessionAbandoned', { node, session: note.session })
     case 'abandoned':
       return sentence('consensus-lock.note.abandoned', { node, client: note.client, key: note.key })
     case 'role':
@@ -99,6 +101,8 @@ export const words: Words = withProperties('consensus-lock', invariantWords, {
       '{node}: session {session} has ended, its worker is back with {successor}',
     'consensus-lock.note.fenced': '{node} refuses token {token} for {key}: it has seen {highest}',
     'consensus-lock.note.sessionLost': '{node} hears that its session {session} has ended',
+    'consensus-lock.note.sessionAbandoned':
+      '{node} abandons session {session}: its keep-alives are not answered',
     'consensus-lock.note.abandoned': '{node} gives up an increment of {key} for {client}',
     'consensus-lock.broken.L2': '{node}: {by} released {lock}, which {holder} held.',
     'consensus-lock.broken.L3.token': '{node} gave token {token} a second time, for {lock} to {session}.',
@@ -169,6 +173,7 @@ export const words: Words = withProperties('consensus-lock', invariantWords, {
     'consensus-lock.note.expired': '{node}：会话 {session} 按日志时间静默 {silentMs} 毫秒后结束',
     'consensus-lock.note.fenced': '{node} 拒绝 {key} 的令牌 {token}：已见过 {highest}',
     'consensus-lock.note.sessionLost': '{node} 得知会话 {session} 已结束',
+    'consensus-lock.note.sessionAbandoned': '{node} 的保活请求一直没有响应，放弃会话 {session}',
     'consensus-lock.note.abandoned': '{node} 放弃为 {client} 增加 {key}',
     'consensus-lock.broken.L2': '{node}：{by} 释放了 {holder} 持有的 {lock}。',
     'consensus-lock.broken.L3.token': '{node} 第二次发出令牌 {token}，把 {lock} 给了 {session}。',
