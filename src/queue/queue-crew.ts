@@ -4,7 +4,6 @@ import type { CampaignPortion, SeedPlace } from '../contract/campaign.ts'
 import { guarded } from '../contract/guard/guarded.ts'
 import { portionResultGuard } from '../contract/guard/portion-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
-import type { Baseline } from '../core/measure/meter.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { appVersion, buildId } from '../ground/node/shipped.ts'
 import type { SeedCrew, SeedWork } from '../host/campaigns/campaign.ts'
@@ -74,7 +73,7 @@ class Portions {
   readonly #campaign: string
   readonly #queue: Queue<CampaignPortion>
   readonly #work: SeedWork
-  readonly #baselines: readonly Baseline[]
+  readonly #baselines: CampaignPortion['baselines']
   readonly #left: Iterator<SeedPlace>
   readonly #open = new Map<string, readonly SeedPlace[]>()
   /** Runs in the next portion; how long one takes is known after the first. */
@@ -84,7 +83,7 @@ class Portions {
     campaign: string,
     queue: Queue<CampaignPortion>,
     work: SeedWork,
-    baselines: readonly Baseline[],
+    baselines: CampaignPortion['baselines'],
   ) {
     this.#campaign = campaign
     this.#queue = queue

@@ -3,10 +3,9 @@ import type { CampaignPlan, CampaignPortion, PortionResult } from '../contract/c
 import { guarded } from '../contract/guard/guarded.ts'
 import { portionGuard } from '../contract/guard/portion-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
-import type { Experiment } from '../core/experiment/experiment.ts'
-import type { Baseline } from '../core/measure/meter.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { appVersion, buildId } from '../ground/node/shipped.ts'
+import type { CampaignCalls } from '../host/campaigns/campaign.worker.ts'
 import { cellsOf, planOf, seedExperiment, type Cell } from '../host/campaigns/cells.ts'
 import { hire } from '../host/campaigns/crew.ts'
 import { queueName } from './queue-crew.ts'
@@ -94,7 +93,7 @@ async function isWaitedFor({ id = '' }: Job, { client }: RedisLink): Promise<boo
 let known = { text: '', plan: null as CampaignPlan | null, cells: [] as readonly Cell[] }
 
 /** The runs of a portion that this program may carry out. */
-function runsOf(program: string, portion: unknown): [Experiment, Baseline][] {
+function runsOf(program: string, portion: unknown): Parameters<CampaignCalls['seed']>[] {
   if (program !== appVersion()) throw otherVersion(`Faultline ${program}`, `Faultline ${appVersion()}`)
   const { plan, versions, places, baselines } = guarded(portionGuard, portion)
   if (versions !== buildId()) throw otherVersion(versions, buildId())

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import type { CampaignPlan, GridAxis } from '../../../src/contract/campaign.ts'
 import { baselineOf, deadlineMsOf } from '../../../src/core/experiment/deadline.ts'
 import { openDatabase } from '../../../src/ground/node/database.ts'
@@ -92,15 +92,11 @@ describe('the availability deadline', () => {
   })
 
   test('is computed once per cell, however many threads ask', async () => {
-    let probes = 0
-    const counting: typeof probe = (...given) => {
-      probes++
-      return probe(...given)
-    }
+    const counting = vi.fn(probe) as unknown as typeof probe
     const baselines = cellBaselines(cellsOf(planOf(failover, delays)), () => undefined)
     await Promise.all([baselines(counting), baselines(counting), baselines(counting)])
     await baselines(counting)
-    expect(probes).toBe(2)
+    expect(counting).toHaveBeenCalledTimes(2)
   })
 
   test('is set by --deadline: no commit over 40 ms links takes 1 ms', async () => {

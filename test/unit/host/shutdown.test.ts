@@ -1,5 +1,5 @@
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, test, vi } from 'vitest'
+import { turn } from '../../../src/ground/node/threads.ts'
 import { createHost } from '../../../src/host/host.ts'
 import { startLabServer } from '../../../src/server/lab-server.ts'
 import { scratchFolder } from './scratch-folder.ts'
@@ -14,7 +14,8 @@ test('closing the host fails no pending request, and none that arrives later', a
   host.runFile('some-run', 'html').catch(failed)
   await host.close()
   host.request('runs.list', []).catch(failed)
-  await nextTurn()
+  // Rejections travel as microtasks, which all run before the next turn.
+  await turn()
   expect(failed).not.toHaveBeenCalled()
 })
 
