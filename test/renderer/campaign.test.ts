@@ -145,6 +145,7 @@ test('Only values are offered that the system takes.', () => {
 test('The lines of a plot are round numbers around all values, also around equal ones.', () => {
   expect(plotLines([73.8, 93.2])).toEqual([70, 75, 80, 85, 90, 95])
   expect(plotLines([0, 0])).toHaveLength(2)
+  expect(plotLines([100, 100])).toEqual([0, 50, 100])
   const equal = plotLines([42, 42])
   expect(equal[0]).toBeLessThanOrEqual(42)
   expect(equal.at(-1)).toBeGreaterThan(equal[0]!)
