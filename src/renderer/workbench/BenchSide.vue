@@ -15,6 +15,7 @@ import LastingFaults from './LastingFaults.vue'
 import MessagePanel from './MessagePanel.vue'
 import NextSteps from './NextSteps.vue'
 import NodeInspector from './NodeInspector.vue'
+import PresetDescription from './PresetDescription.vue'
 import ScheduleList from '../experiment/ScheduleList.vue'
 import StorySide from './StorySide.vue'
 
@@ -72,6 +73,7 @@ watch(
       <TabsContent class="tab-body" value="experiment"><ExperimentEditor /></TabsContent>
       <TabsContent v-if="bench.mode === 'replay'" class="tab-body" value="notes"><RunNotes /></TabsContent>
     </TabsRoot>
+    <PresetDescription v-show="selection.message === null && !selection.inspectorIsOpen" />
   </div>
 </template>
 

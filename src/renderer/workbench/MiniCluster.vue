@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { NodeId } from '../../core/model/identity.ts'
 import type { Purpose } from '../../core/model/purpose.ts'
 import type { NodeFrame } from '../../contract/session.ts'
+import type { HeldValues } from './held-values.ts'
 import { messageLooks } from './message-look.ts'
 import { between, miniLayout, valueHeight } from './mini-places.ts'
 import { lookToken, nodeLook } from './node-look.ts'
@@ -20,8 +21,7 @@ const {
 } = defineProps<{
   nodes: readonly NodeFrame[]
   sent?: readonly SentMark[]
-  /** What nodes hold for some key. */
-  values?: ReadonlyMap<NodeId, string> | null
+  values?: HeldValues | null
   cut?: (from: NodeId, to: NodeId) => boolean
   /** Role and epoch stand beside each node. */
   hasWords?: boolean
@@ -66,6 +66,14 @@ const arrows = computed(() =>
     return [{ start, stop, outline, colour: `var(--${colour})`, isAnswer }]
   }),
 )
+function boxesOf(node: NodeId): readonly { text: string; x: number; kind?: 'memory' }[] {
+  const held = values?.get(node)
+  if (held?.disk === undefined) return held === undefined ? [] : [{ text: held.memory, x: 0 }]
+  return [
+    { text: held.memory, x: -15, kind: 'memory' },
+    { text: held.disk, x: 15 },
+  ]
+}
 /** For those who do not see it. */
 const label = computed(() => nodes.map((frame) => `${frame.node} ${roleOf(frame)}`.trim()).join(', '))
 /** Outside of the ring: above its first node, beside all others. */
@@ -121,9 +129,13 @@ const words = computed(() => {
       >
         {{ id }}
       </text>
-      <g v-if="values?.has(id)" :transform="`translate(0 ${layout.radius + 3})`">
-        <rect class="held" x="-14" width="28" :height="valueHeight - 2" rx="2" />
-        <text class="value" y="12">{{ values.get(id) }}</text>
+      <g
+        v-for="{ text, x, kind } in boxesOf(id)"
+        :key="x"
+        :transform="`translate(${x} ${layout.radius + 3})`"
+      >
+        <rect class="held" :class="kind" x="-14" width="28" :height="valueHeight - 2" rx="2" />
+        <text class="value" y="12">{{ text }}</text>
       </g>
     </g>
     <text v-for="{ id, role, epoch, anchor, colour, x, y } in words" :key="id" :text-anchor="anchor">
@@ -193,6 +205,10 @@ const words = computed(() => {
 .held {
   fill: var(--panel);
   stroke: var(--text-soft);
+}
+
+.held.memory {
+  stroke-dasharray: 3 2;
 }
 
 .value {

@@ -56,7 +56,8 @@ const isHere = (atUs: number): boolean => bench.mode === 'replay' && Math.abs(be
     <StoryTable />
     <p v-if="moments.length > 0" class="foot">
       <span>{{ t('story.press') }}</span>
-      <span v-if="held.key.value !== null">{{ t('story.held', { key: held.key.value }) }}</span>
+      <span v-if="held.logTable.value !== null">{{ t('story.heldLog') }}</span>
+      <span v-else-if="held.key.value !== null">{{ t('story.held', { key: held.key.value }) }}</span>
     </p>
   </div>
 </template>
