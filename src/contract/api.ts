@@ -11,6 +11,7 @@ import type { Verdict } from '../core/model/verdict.ts'
 import type { LabAnswer } from '../core/lab/answers.ts'
 import type { HandInGrade } from '../core/lab/hand-in.ts'
 import type { Lab, LabCheckResult } from '../core/lab/lab.ts'
+import type { Story } from '../core/words/story.ts'
 import type { CampaignPlan, CampaignState, Setting } from './campaign.ts'
 import type {
   CarriedOperation,
@@ -143,6 +144,8 @@ export interface LabApi {
   'runs.lookAhead'(id: string, atUs: number, steps: number): Promise<Foresight>
   /** The tree of branches that the run belongs to. */
   'runs.family'(id: string): Promise<RunFamily>
+  /** The summary of a stored run, from its whole trace. */
+  'runs.story'(id: string): Promise<Story>
   /** The first difference between two runs; null: there is none. */
   'runs.parting'(first: string, second: string): Promise<RunParting | null>
   'runs.messages'(id: string, question: MessageQuestion): Promise<MessageSample>

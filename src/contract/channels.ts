@@ -31,6 +31,7 @@ const channelTable: { readonly [C in Channel]: true } = {
   'runs.shrink': true,
   'runs.turningPoints': true,
   'runs.lookAhead': true,
+  'runs.story': true,
   'runs.family': true,
   'runs.parting': true,
   'runs.messages': true,

@@ -10,7 +10,9 @@ test('One press starts a cluster whose leader dies; another takes over, and the 
   await bench.button('start.seeLeaderDie').click()
   await bench.leaderId()
   await bench.untilKept()
-  await expect(app.getByTestId('story-head')).toContainText(/n\d died, n\d took over, and nothing was lost\./)
+  await expect(app.getByTestId('story-head')).toContainText(
+    /n\d crashed, n\d took over, and no acknowledged write was lost\./,
+  )
   await bench.side('faults.title')
   await expect(app.getByRole('button', { name: /Crash n\d/ })).toContainText(/down for \d/)
   await expect(bench.verdict).toHaveText('Linearizability held')

@@ -20,7 +20,6 @@ import { useNotices } from '../../src/renderer/shell/notices.ts'
 import { useSelection } from '../../src/renderer/workbench/selection.ts'
 import StorySide from '../../src/renderer/workbench/StorySide.vue'
 import { useSession } from '../../src/renderer/workbench/session.ts'
-import { useStory } from '../../src/renderer/workbench/story.ts'
 import { useRuns } from '../../src/renderer/runs/runs.ts'
 import { useSettings } from '../../src/renderer/shell/settings.ts'
 import { measure } from '../../src/core/measure/measures.ts'
@@ -277,13 +276,11 @@ describe('The evidence', () => {
     const lab = onLab(fakeLab({ 'runs.witness': () => Promise.resolve({ operations, events: [] }) }))
     const verdicts = [verdict('linearizable', 'illegal')]
     useSession().see(frame({ state: state({ phase: 'done' }), verdicts }))
-    expect(useStory().told?.contradiction?.seen).toBeNull()
     expect(lab.asked).toEqual([])
     useSelection().storyIsOpen = true
     const page = mounted(StorySide)
     await flushPromises()
-    expect(lab.asked[0]).toEqual({ channel: 'runs.witness', parameters: ['run-1', 'linearizable'] })
-    expect(useStory().told?.contradiction?.seen?.client).toBe('c7')
+    expect(lab.asked).toContainEqual({ channel: 'runs.witness', parameters: ['run-1', 'linearizable'] })
     expect(page.findAll('.witness .bar').map((one) => one.text())).toEqual(['read x → 3'])
   })
 })

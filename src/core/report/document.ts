@@ -37,6 +37,8 @@ export interface ReportDocument {
   readonly decided?: TurningPoints | { readonly why: Sentence }
   /** What people need to see of the trace, oldest first. */
   readonly story: readonly TraceEvent[]
+  /** The input of the summary. Unlike `story`, it is never truncated. Absent: `story` is complete. */
+  readonly summaryEvents?: readonly TraceEvent[]
   /** The events that violated checks rest on, but what clients did; not all where there are very many. */
   readonly proof: readonly TraceEvent[]
 }

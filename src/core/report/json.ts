@@ -14,8 +14,8 @@ import { toldBudget } from './told-budget.ts'
  * by operation: that of a long run would be longer than any text can be.
  */
 export function* renderJson(document: ReportDocument, language: Language): Generator<string> {
-  const { title, lead, course, moments } = accountOf(document, language)
-  const { story: _told, proof: _shown, verdicts, history, ...rest } = document
+  const { title, lead, course, moments, summary } = accountOf(document, language)
+  const { story: _told, summaryEvents: _counted, proof: _shown, verdicts, history, ...rest } = document
   const withText = (verdict: Verdict): object => ({
     ...verdict,
     promise: promiseText(document, verdict, language),
@@ -29,6 +29,7 @@ export function* renderJson(document: ReportDocument, language: Language): Gener
     labels: documentLabels(document),
     budget: toldBudget(document, language),
     text,
+    summary,
     ...rest,
     verdicts: verdicts.map(withText),
     liveness: withText(livenessOf(document)),

@@ -1,6 +1,12 @@
 import type { Language } from '../model/sentence.ts'
 import { speak } from '../words/speak.ts'
-import { beginningUs, troubleClause, troublesOf, type Trouble } from '../words/story-troubles.ts'
+import {
+  beginningUs,
+  troubleClause,
+  troublesOf,
+  withoutLinkConditions,
+  type Trouble,
+} from '../words/story-troubles.ts'
 import { nodesOf, workUntilUs, type ReportDocument } from './document.ts'
 
 /** A trouble as a report names it, in its pictures and tables alike. */
@@ -13,9 +19,11 @@ export interface NamedTrouble extends Trouble {
 export function namedTroubles(document: ReportDocument, language: Language): readonly NamedTrouble[] {
   const nodes = nodesOf(document)
   const endUs = workUntilUs(document) - beginningUs
+  const faults = new Set(withoutLinkConditions(document.story, document.experiment))
   let count = 0
   return troublesOf(document.story, nodes).map((trouble) => {
-    const isLasting = trouble.atUs < beginningUs && (trouble.untilUs ?? endUs) >= endUs
+    const isCondition = !trouble.events.some((event) => faults.has(event))
+    const isLasting = isCondition || (trouble.atUs < beginningUs && (trouble.untilUs ?? endUs) >= endUs)
     const title = speak(troubleClause(trouble, nodes.length), language)
     return { ...trouble, letter: isLasting ? null : letterOf(count++), title }
   })

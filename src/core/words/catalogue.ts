@@ -9,6 +9,7 @@ import { budgetWords } from './budget-words.ts'
 import { deedWords } from './deed-words.ts'
 import { metricWords } from './metric-words.ts'
 import { diskWords } from './disk-words.ts'
+import { figureSources } from './key-figures/sources.ts'
 import { phraseWords } from './phrase-words.ts'
 import { reportWords } from './report-words.ts'
 import { storyWords } from './story-words.ts'
@@ -33,6 +34,7 @@ function sources(): readonly Words[] {
     budgetWords,
     toldWords,
     storyWords,
+    ...figureSources.map((source) => source.words),
     restepWords,
     exploreWords,
     ...cards.map((card) => card.words),

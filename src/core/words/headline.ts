@@ -1,34 +1,70 @@
-import type { Measures } from '../measure/measures.ts'
-import type { NodeId } from '../model/identity.ts'
-import type { RoleNote } from '../model/note.ts'
-import type { Sentence } from '../model/sentence.ts'
-import type { Happening, TraceEvent } from '../trace/event.ts'
-import { injectionOf } from '../trace/injection.ts'
-import { storyOf, type ToldRun } from './story.ts'
+import { linkConditions } from '../model/link-condition.ts'
+import { sentence, type Sentence } from '../model/sentence.ts'
+import type { Card } from '../protocol/contract.ts'
+import type { KeyFigure } from './key-figures/key-figure.ts'
+import { isRuleOf, type BrokenPromise, type Contradiction } from './story-proof.ts'
+import { troubleClause, type Trouble } from './story-troubles.ts'
+import type { ToldRun } from './told-run.ts'
+import { checkName } from './verdict-text.ts'
 
-/** The headline of a run's story where its trace is not at hand: from what its measures say of faults and leaders. */
-export function headlineOf(
-  run: Omit<ToldRun, 'story' | 'proof' | 'measures'> & { readonly measures: Measures },
-): readonly Sentence[] {
-  return storyOf({ ...run, story: turningPoints(run.measures, run.nodes), proof: [] }).headline
+interface AnalysedRun extends ToldRun {
+  readonly card: Card
+  readonly troubles: readonly Trouble[]
+  readonly figures: readonly KeyFigure[]
+  readonly broken: readonly BrokenPromise[]
+  readonly contradiction: Contradiction | null
 }
 
-function turningPoints({ faults, leaders }: Measures, nodes: readonly NodeId[]): readonly TraceEvent[] {
-  const told: (readonly [timeUs: number, happening: Happening])[] = [
-    ...nodes.map((node) => [0, { kind: 'started', node, incarnation: 1 }] as const),
-    ...leaders.map(({ timeUs, node, epoch }) => {
-      const note: RoleNote = { kind: 'role', role: '', leads: true, epoch }
-      return [timeUs, { kind: 'noted', node, note }] as const
-    }),
-    ...faults.flatMap((report) => {
-      const { fault, kind: faultKind, fromUs, untilUs, effect } = report
-      const begins = [fromUs, { kind: 'injected', fault, faultKind, ...injectionOf(report) }] as const
-      return untilUs === null || effect === null
-        ? [begins]
-        : [begins, [untilUs, { kind: 'healed', fault, faultKind, effect }] as const]
-    }),
-  ]
-  return told
-    .sort(([a], [b]) => a - b)
-    .map(([timeUs, happening], i) => ({ ...happening, seq: i + 1, timeUs }))
+/** The clauses of a run's headline: its violation, or else the faults, the key figure and the outcome. */
+export function headlineOf(run: AnalysedRun): readonly Sentence[] {
+  const { card, broken, contradiction, figures } = run
+  if (contradiction !== null) return [contradiction.headline]
+  const [first] = broken
+  if (first !== undefined) return [sentence('story.violated', { name: checkName(first.verdict.check, card) })]
+  const clauses = [...faultClauses(run), ...figures.flatMap(({ clause }) => clause ?? []).slice(0, 1)]
+  const problem = problemClause(run)
+  if (problem !== null) return [...clauses, problem]
+  return clauses.length > 2 ? clauses : [...clauses, ...successClause(run)]
+}
+
+function faultClauses({ troubles, experiment, story, measures }: AnalysedRun): readonly Sentence[] {
+  const refused = new Set(
+    measures?.faults.flatMap(({ fault, inert, refusals }) => (inert && refusals?.length ? [fault] : [])),
+  )
+  const clauses = troubles.map((trouble) =>
+    trouble.events.every(({ fault }) => refused.has(fault))
+      ? sentence('story.had.refused')
+      : troubleClause(trouble, experiment.nodes),
+  )
+  const [fault] = clauses
+  if (fault === undefined) {
+    const count = story.filter((event) => event.kind === 'intervened' && event.isVain !== true).length
+    if (count > 0) return [sentence('story.had.interventions', { count })]
+    const isUneven = linkConditions(experiment).some((one) => 'links' in one && one.links !== 'all')
+    return [sentence(isUneven ? 'story.had.slowLinks' : 'story.had.nothing')]
+  }
+  const count = clauses.length
+  if (count > 1 && new Set(clauses.map((one) => JSON.stringify(one))).size === 1)
+    return [sentence(count === 2 ? 'story.had.twice' : 'story.had.repeated', { fault, count })]
+  if (count <= 2) return clauses
+  const key = troubles.every(({ kind }) => kind === 'crash') ? 'story.had.crashes' : 'story.had.many'
+  return [sentence(key, { count: troubles.flatMap(({ events }) => events).length })]
+}
+
+/** A bad or uncertain outcome that no check reports as a violation. */
+function problemClause({ measures, verdicts }: AnalysedRun): Sentence | null {
+  if (measures === null) return null
+  if (measures.operations.ok === 0) return sentence('story.nobodyAnswered')
+  if ((measures.consistency.lostWrites ?? 0) > 0) return sentence('story.writesLost')
+  if (measures.stalls.some(({ isOpen }) => isOpen)) return sentence('story.notRecovered')
+  return verdicts?.some(({ answer }) => answer === 'unknown') ? sentence('story.undecided') : null
+}
+
+/** Only final reads and a check of the clients' history show that nothing was lost. */
+function successClause({ card, measures, verdicts }: AnalysedRun): readonly Sentence[] {
+  if (measures === null || verdicts === null) return []
+  const safety = verdicts.filter(({ check }) => check !== 'liveness')
+  if (safety.length === 0) return []
+  const isKnown = measures.consistency.lostWrites === 0 && safety.some(({ check }) => !isRuleOf(card, check))
+  return [sentence(isKnown ? 'story.nothingLost' : 'story.allHeld')]
 }

@@ -4,10 +4,11 @@ import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { Card } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
-import { narrate } from './narration.ts'
+import { eventSentences } from './event-sentences.ts'
+import type { KeyFigure } from './key-figures/key-figure.ts'
 import type { Outage } from './story-outage.ts'
 import { answeredSentence, endUs, type BrokenPromise, type Contradiction } from './story-proof.ts'
-import { beginningUs, nextLeader, troubleSentence, type Trouble } from './story-troubles.ts'
+import { beginningUs, hasStableLeader, nextLeader, troubleSentence, type Trouble } from './story-troubles.ts'
 
 /** A moment of a run that is worth a picture. */
 export interface StoryMoment {
@@ -38,6 +39,7 @@ interface Known {
   readonly outage: Outage | null
   readonly broken: readonly BrokenPromise[]
   readonly contradiction: Contradiction | null
+  readonly figures: readonly KeyFigure[]
   readonly momentsMax?: number
 }
 
@@ -53,6 +55,7 @@ export function momentsOf(known: Known): readonly StoryMoment[] {
   choose([...proofMoments(known), ...(began === undefined ? [] : [began])], momentsMax)
   // A disk may be harmed and read in the same instant, and both are worth telling.
   chosen.push(...damageMoments(known).slice(0, momentsMax - chosen.length))
+  choose(keyMoments(known), momentsMax)
   choose(course, momentsMax)
   if (momentsMax > usualMax) choose(furtherMoments(known), momentsMax)
   choose(frameMoments(known), usualMax - 1)
@@ -95,7 +98,7 @@ function courseMoments(known: Known): StoryMoment[] {
   const { card, nodes, outage } = known
   const trouble = toldTrouble(known)
   if (trouble === null) return []
-  const isLed = card.leaderless !== true && card.leadsBriefly !== true
+  const isLed = hasStableLeader(card)
   const { next, noticed, released, back } = turnsOf(known, trouble)
   const moments = [plain(trouble.atUs, troubleSentence(trouble, nodes.length, isLed), trouble.nodes)]
   // Whoever comes back to lead is back first of all.
@@ -107,6 +110,11 @@ function courseMoments(known: Known): StoryMoment[] {
   if (released !== undefined) moments.push(told(released, card))
   if (back !== undefined) moments.push(told(back, card))
   return moments.filter(({ atUs }) => atUs < seenUs(known))
+}
+
+/** The key events of the run's key figures. */
+function keyMoments({ figures, card }: Known): StoryMoment[] {
+  return figures.flatMap(({ events = [] }) => events.map((event) => told(event, card)))
 }
 
 /** The first damage that a node read, and how that ended for it. */
@@ -129,7 +137,7 @@ function furtherMoments(known: Known): StoryMoment[] {
   const first = main === null ? undefined : turnsOf(known, main).noticed
   const doubt = first === undefined ? null : doubtOf(first)
   const alike = story.filter((event) => event.kind === 'noted' && doubt !== null && doubtOf(event) === doubt)
-  const isLed = card.leaderless !== true && card.leadsBriefly !== true
+  const isLed = hasStableLeader(card)
   const others = troubles.filter((one) => one !== main && one.atUs > beginningUs && one.atUs < seenUs(known))
   // One more is as soon told as counted.
   const rest = others.length > furtherMax + 1 ? others.slice(furtherMax) : []
@@ -150,12 +158,12 @@ function seenUs({ contradiction }: Known): number {
   return seen === null ? Infinity : endUs(seen)
 }
 
-/** The trouble that is told as a whole. */
+/** The fault that led to the first key event or to the anomaly, whichever came first; else the main fault. */
 function toldTrouble(known: Known): Trouble | null {
-  const untilUs = seenUs(known)
-  return untilUs === Infinity
-    ? known.trouble
-    : (known.troubles.findLast(({ atUs }) => atUs < untilUs) ?? null)
+  const untilUs = Math.min(seenUs(known), keyMoments(known)[0]?.atUs ?? Infinity)
+  if (untilUs === Infinity) return known.trouble
+  const earlier = known.troubles.filter(({ atUs }) => atUs <= untilUs)
+  return earlier.at(-1) ?? (seenUs(known) === Infinity ? known.trouble : null)
 }
 
 interface Turns {
@@ -171,7 +179,7 @@ interface Turns {
 /** The events on which a trouble turned. */
 function turnsOf(known: Known, trouble: Trouble): Turns {
   const { card, story } = known
-  const isLed = card.leaderless !== true && card.leadsBriefly !== true
+  const isLed = hasStableLeader(card)
   const leader = isLed ? nextLeader(story, trouble.atUs) : null
   const next = leader !== null && isSoon(leader.timeUs, trouble) ? leader : null
   const noticed = noticeOf(known, trouble, leader?.timeUs ?? Infinity)
@@ -206,7 +214,7 @@ function releaseOf(story: readonly TraceEvent[], noticed: EventOf<'noted'>): Tra
 /** How it began and ended, for runs in which nothing else happened. */
 function frameMoments({ nodes, story, card, endUs: lastUs, contradiction }: Known): StoryMoment[] {
   const first = nextLeader(story, -1)
-  const isLed = card.leaderless !== true && card.leadsBriefly !== true
+  const isLed = hasStableLeader(card)
   // Threads take a moment to start: before it all nodes would be drawn as dead.
   const up = story.findLast((event) => event.kind === 'started' && event.incarnation === 1)
   return [
@@ -217,7 +225,7 @@ function frameMoments({ nodes, story, card, endUs: lastUs, contradiction }: Know
 }
 
 function told(event: TraceEvent, card: Card): StoryMoment {
-  const [said] = narrate(event, (note, node) => card.explain(note, node))
+  const [said] = eventSentences(event, (note, node) => card.explain(note, node), {})
   return plain(event.timeUs, said!, 'node' in event ? [event.node] : [])
 }
 

@@ -1,89 +1,93 @@
 import type { Downtime, Measures } from '../measure/measures.ts'
 import type { NodeId } from '../model/identity.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
-import type { Card } from '../protocol/contract.ts'
-import type { TraceEvent } from '../trace/event.ts'
+import type { Card, Cluster } from '../protocol/contract.ts'
+import { blockagesOf } from '../trace/blockages.ts'
 import { clusterAt } from '../trace/playback.ts'
-import { nextLeader, type Trouble } from './story-troubles.ts'
+import { duration, percent, sum, type MeasuredRun } from './key-figures/key-figure.ts'
+import { hasStableLeader, nextLeader } from './story-troubles.ts'
 
-/** Nobody was served although somebody waited. */
+/** The outages of a run: periods in which no client was served within the deadline. */
 export interface Outage {
-  /** The longest of them. */
   readonly longest: Downtime
   readonly count: number
   readonly totalUs: number
-  /** `unnamed`: they had several, or none that is known. */
+  /** `unnamed`: the outages had different causes, or none that the trace shows. */
   readonly reason: Reason
 }
 
-type Reason = 'nobodyLed' | 'tooFew' | 'inDoubt' | 'unnamed'
+type Reason = 'nobodyLed' | 'tooFew' | 'inDoubt' | 'late' | 'unnamed'
 
-/** A cluster that was troubled until then has a leader this soon. */
-const soonUs = 1_000_000
+/** Looking for a common cause reads the events once per outage. */
+const explainedMax = 20
 
-interface Run {
-  readonly card: Card
-  readonly nodes: readonly NodeId[]
-  readonly story: readonly TraceEvent[]
-}
-
-/** All of them but the first one of an untroubled beginning: before anybody leads a cluster serves nobody yet. */
-export function outageOf(
-  run: Run,
-  { downtimes, leaders }: Measures,
-  troubles: readonly Trouble[],
-): Outage | null {
-  const beganUs = leaders[0]?.timeUs ?? 0
-  const isTroubled = troubles.some(
-    ({ kind, atUs, untilUs }) =>
-      kind !== 'delay' && atUs < beganUs && (untilUs ?? Infinity) > beganUs - soonUs,
-  )
-  const counted = downtimes.filter(({ fromUs }) => isTroubled || fromUs >= beganUs)
-  const [longest] = [...counted].sort((a, b) => lengthUs(b) - lengthUs(a))
+export function outageOf(run: MeasuredRun): Outage | null {
+  const { downtimes } = run.measures
+  const [longest] = [...downtimes].sort((a, b) => lengthUs(b) - lengthUs(a))
   if (longest === undefined) return null
-  const reason = reasonOf(run, longest, troubles)
+  const reason = reasonOf(run, longest)
+  const isCommon = downtimes.length <= explainedMax && downtimes.every((one) => reasonOf(run, one) === reason)
   return {
     longest,
-    count: counted.length,
-    totalUs: counted.reduce((sum, one) => sum + lengthUs(one), 0),
-    reason: counted.every((one) => reasonOf(run, one, troubles) === reason) ? reason : 'unnamed',
+    count: downtimes.length,
+    totalUs: sum(downtimes.map(lengthUs)),
+    reason: isCommon ? reason : 'unnamed',
   }
+}
+
+/** Whether the protocol guarantees service while these nodes are down. */
+export function servesWithout(cluster: Cluster & { readonly card: Card }, down: readonly NodeId[]): boolean {
+  const { faultModel } = cluster.card
+  if (down.length === 0) return true
+  return (
+    faultModel.servesWithout?.(down, cluster) ??
+    down.length <= faultModel.toleratedFailures(cluster.nodes.length)
+  )
 }
 
 const lengthUs = ({ fromUs, untilUs }: Downtime): number => untilUs - fromUs
 
-function reasonOf({ card, nodes, story }: Run, outage: Downtime, troubles: readonly Trouble[]): Reason {
-  const isDoubted = (event: TraceEvent): boolean =>
-    event.kind === 'noted' && event.note.kind === 'blocked' && isWithin(event.timeUs, outage)
-  if (story.some(isDoubted)) return 'inDoubt'
+/** The state of the cluster in the middle of the outage. */
+function reasonOf(run: MeasuredRun, outage: Downtime): Reason {
+  const { card, nodes, story, endUs, measures } = run
   const middleUs = (outage.fromUs + outage.untilUs) / 2
+  const stalls = measures.stalls.filter(
+    ({ fromUs, untilUs }) => fromUs < outage.untilUs && untilUs > outage.fromUs,
+  )
+  if (blockagesOf(story, endUs).some(({ fromUs, untilUs }) => fromUs <= middleUs && middleUs <= untilUs))
+    return 'inDoubt'
   const gone = clusterAt(story, nodes, middleUs).nodes.filter(({ up, paused }) => !up || paused)
-  if (gone.length > Math.max(0, card.faultModel.toleratedFailures(nodes.length))) return 'tooFew'
-  const isLed = card.leaderless !== true && card.leadsBriefly !== true
-  const trouble = troubles.findLast(({ atUs }) => atUs <= outage.untilUs)
-  const next = trouble === undefined ? null : nextLeader(story, trouble.atUs)
-  return isLed && next !== null && isWithin(next.timeUs, outage) ? 'nobodyLed' : 'unnamed'
+  if (
+    card.family === 'consensus' &&
+    !servesWithout(
+      run,
+      gone.map(({ node }) => node),
+    )
+  )
+    return 'tooFew'
+  const next = hasStableLeader(card) ? nextLeader(story, middleUs) : null
+  if (next !== null && next.timeUs <= outage.untilUs) return 'nobodyLed'
+  return 2 * sum(stalls.map(lengthUs)) < lengthUs(outage) ? 'late' : 'unnamed'
 }
 
-function isWithin(atUs: number, { fromUs, untilUs }: Downtime): boolean {
-  return atUs >= fromUs && atUs <= untilUs
-}
-
-/** How many were answered, and for how long nobody was. */
-export function serviceSentences({ operations }: Measures, outage: Outage | null): readonly Sentence[] {
+/** The share of operations that succeeded, the availability and the outages. */
+export function serviceSentences(
+  { operations, availability, deadlineMs }: Measures,
+  outage: Outage | null,
+): readonly Sentence[] {
   const { ok } = operations
   const count = ok + operations.fail + operations.info
-  const answered = count === 0 ? 'none' : ok === count ? 'all' : ok === 0 ? 'nobody' : 'some'
+  const answered = count === 0 ? 'none' : ok === 0 ? 'nobody' : ok === count && count > 1 ? 'all' : 'some'
   const first = sentence(`story.answered.${answered}`, { count, ok })
-  if (outage === null || ok === 0) return [first]
-  const seconds = secondsText(outage.totalUs)
-  if (outage.count > 1 && outage.reason === 'unnamed')
-    return [first, sentence('story.outages', { count: outage.count, seconds })]
-  return [first, sentence(`story.outage.${outage.reason}`, { seconds })]
-}
-
-/** Two digits that matter. */
-function secondsText(us: number): string {
-  const seconds = us / 1_000_000
-  return seconds < 10 ? String(Number(seconds.toPrecision(2))) : seconds.toFixed(0)
+  if (availability === null || ok === 0) return [first]
+  const share = percent(availability)
+  if (outage === null) return [first, sentence('story.availability', { share })]
+  const outages = sentence(outage.count > 1 ? 'story.outages' : 'story.outage', {
+    count: outage.count,
+    time: duration(outage.totalUs),
+  })
+  return [
+    first,
+    sentence(`story.outage.${outage.reason}`, { share, outages, deadline: duration(deadlineMs * 1000) }),
+  ]
 }

@@ -1,81 +1,120 @@
-import type { Series } from '../measure/measures.ts'
+import type { Measures, Series } from '../measure/measures.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
-import type { Outage } from './story-outage.ts'
+import { sum } from './key-figures/key-figure.ts'
 import type { Trouble } from './story-troubles.ts'
 
 /** How clients were served in one part of a run. */
 export interface Phase {
   readonly title: Sentence
   readonly answersPerSecond: number
-  /** Of the typical answer; null: there was none. */
+  /** The median of the windows' median latencies; null: no operation succeeded. */
   readonly waitMs: number | null
-  /** In which of the troubles it lies; null: in none. */
-  readonly trouble: number | null
+  /** The ids of the faults that it lies in. */
+  readonly faults: readonly string[]
 }
 
+type Span = Pick<Trouble, 'atUs' | 'untilUs'>
+
+/** Faults that overlap in time. */
+interface Episode {
+  readonly atUs: number
+  untilUs: number
+  readonly troubles: Trouble[]
+}
+
+/** More episodes than this are shown as one. */
+const episodesMax = 3
+
 /**
- * Before the troubles, while nobody was served, while they lasted, between and after them; parts that are shorter than a window
- * are left out. `troubles`: in order, none begins before the last one is over.
+ * Before, during, between and after the faults; if service stopped exactly once, that outage is a phase of its own. Phases
+ * shorter than a window are left out, and a single phase is no comparison.
  */
-export function phasesOf(
-  series: Series,
-  troubles: readonly Trouble[],
-  outage: Outage | null,
-): readonly Phase[] {
-  const untilUs = series.throughput.length * series.windowUs
-  const gap = outage !== null && outage.count === 1 ? outage.longest : null
-  const firstUs = troubles[0]?.atUs ?? untilUs
-  const spans = [
-    { title: sentence('story.phase.before'), fromUs: firstAnswerUs(series), toUs: firstUs, trouble: null },
-    ...troubles.flatMap((one, trouble) => {
-      const next = troubles[trouble + 1]
-      const nextUs = next?.atUs ?? untilUs
-      const endUs = Math.min(one.untilUs ?? untilUs, nextUs)
-      const own = gap !== null && gap.untilUs > one.atUs && gap.fromUs < nextUs ? gap : null
-      const onUs = Math.max(one.atUs, own?.untilUs ?? 0)
-      const after = sentence(`story.phase.${next === undefined ? 'after' : 'between'}`)
+export function phasesOf({ series, stalls }: Measures, troubles: readonly Trouble[]): readonly Phase[] {
+  const endUs = series.throughput.length * series.windowUs
+  const episodes = episodesOf(troubles, endUs)
+  const phase = (title: Sentence, atUs: number, untilUs: number, faults: readonly string[] = []): Phase[] => {
+    const rates = valuesDuring(series, series.throughput, { atUs, untilUs })
+    const waitMs = latencyMsDuring(series, { atUs, untilUs })
+    return rates.length === 0 ? [] : [{ title, answersPerSecond: sum(rates) / rates.length, waitMs, faults }]
+  }
+  const startUs =
+    Math.max(
+      0,
+      series.throughput.findIndex((rate) => rate > 0),
+    ) * series.windowUs
+  const phases = [
+    ...phase(sentence('story.phase.before'), startUs, episodes[0]?.atUs ?? endUs),
+    ...episodes.flatMap((episode, i) => {
+      const { atUs, untilUs } = episode
+      const next = episodes[i + 1]
+      const faults = episode.troubles.flatMap(({ events }) => events.map(({ fault }) => fault))
+      const stall =
+        stalls.length === 1 &&
+        episodes.length === 1 &&
+        stalls[0]!.untilUs > atUs &&
+        stalls[0]!.fromUs < untilUs
+          ? stalls[0]!
+          : null
+      const resumedUs = stall?.untilUs ?? atUs
+      const after = sentence(next === undefined ? 'story.phase.after' : 'story.phase.between')
       return [
-        ...(own === null
+        ...(stall === null
           ? []
-          : [{ title: sentence('story.phase.nobody'), fromUs: own.fromUs, toUs: own.untilUs, trouble }]),
-        { title: lasting(one), fromUs: onUs, toUs: endUs, trouble },
-        { title: after, fromUs: Math.max(onUs, endUs), toUs: nextUs, trouble: null },
+          : [
+              ...phase(titleOf(episode), atUs, stall.fromUs, faults),
+              { title: sentence('story.phase.nobody'), answersPerSecond: 0, waitMs: null, faults },
+            ]),
+        ...phase(titleOf(episode), resumedUs, untilUs, faults),
+        ...phase(after, Math.max(resumedUs, untilUs), next?.atUs ?? endUs),
       ]
     }),
   ]
-  return spans.flatMap(({ title, fromUs, toUs, trouble }) => {
-    if (gap !== null && fromUs === gap.fromUs) return [{ title, answersPerSecond: 0, waitMs: null, trouble }]
-    const windows = windowsWithin(series, fromUs, toUs)
-    return windows.length === 0 ? [] : [{ title, trouble, ...servedIn(series, windows) }]
-  })
+  return phases.length < 2 ? [] : phases
 }
 
-function lasting({ nodes, kind }: Trouble): Sentence {
-  const isGone = nodes.length > 0 && (kind === 'crash' || kind === 'pause')
-  return sentence(isGone ? 'story.phase.without' : 'story.phase.during', { nodes: nodes.join(', ') })
+/** From 0 to 1; null if no window of the span was measured. */
+export function availabilityDuring(series: Series, span: Span): number | null {
+  const shares = valuesDuring(series, series.availability, span)
+  return shares.length === 0 ? null : sum(shares) / shares.length
 }
 
-function firstAnswerUs({ throughput, windowUs }: Series): number {
-  return (
-    Math.max(
-      0,
-      throughput.findIndex((rate) => rate > 0),
-    ) * windowUs
-  )
+/** The median of the windows' median latencies. */
+export function latencyMsDuring(series: Series, span: Span): number | null {
+  const medians = valuesDuring(series, series.latencyP50Ms, span).sort((a, b) => a - b)
+  return medians[Math.floor(medians.length / 2)] ?? null
 }
 
-/** Windows that lie in it as a whole. */
-function windowsWithin({ throughput, windowUs }: Series, fromUs: number, toUs: number): readonly number[] {
-  const first = Math.ceil(fromUs / windowUs)
-  const count = Math.min(throughput.length, Math.floor(toUs / windowUs)) - first
-  return Array.from({ length: Math.max(0, count) }, (_, i) => first + i)
+/** The values of the windows that lie entirely within the span. */
+function valuesDuring(
+  { windowUs }: Series,
+  values: readonly (number | null)[],
+  { atUs, untilUs }: Span,
+): number[] {
+  return values
+    .slice(Math.ceil(atUs / windowUs), Math.floor((untilUs ?? Infinity) / windowUs))
+    .filter((value) => value !== null)
 }
 
-function servedIn(series: Series, windows: readonly number[]): Omit<Phase, 'title' | 'trouble'> {
-  const rates = windows.map((i) => series.throughput[i]!)
-  const waits = windows.flatMap((i) => series.latencyP50Ms[i] ?? []).sort((a, b) => a - b)
-  return {
-    answersPerSecond: rates.reduce((sum, rate) => sum + rate, 0) / windows.length,
-    waitMs: waits[Math.floor(waits.length / 2)] ?? null,
+function episodesOf(troubles: readonly Trouble[], endUs: number): readonly Episode[] {
+  const episodes: Episode[] = []
+  for (const trouble of troubles) {
+    const last = episodes.at(-1)
+    const untilUs = trouble.untilUs ?? endUs
+    if (last === undefined || trouble.atUs > last.untilUs)
+      episodes.push({ atUs: trouble.atUs, untilUs, troubles: [trouble] })
+    else {
+      last.untilUs = Math.max(last.untilUs, untilUs)
+      last.troubles.push(trouble)
+    }
   }
+  if (episodes.length <= episodesMax) return episodes
+  return [{ atUs: episodes[0]!.atUs, untilUs: episodes.at(-1)!.untilUs, troubles: [...troubles] }]
+}
+
+function titleOf({ troubles }: Episode): Sentence {
+  const { nodes, kind } = troubles[0]!
+  const isGone = troubles.length === 1 && nodes.length > 0 && (kind === 'crash' || kind === 'pause')
+  return isGone
+    ? sentence('story.phase.without', { nodes: nodes.join(', ') })
+    : sentence('story.phase.during', { count: troubles.length })
 }

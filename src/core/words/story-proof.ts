@@ -53,7 +53,6 @@ export interface Contradiction {
 
 /** `operations`: what this verdict rests on; none: they are not known yet. */
 export function contradictionOf(
-  card: Card,
   verdict: Verdict,
   broken: readonly BrokenPromise[],
   operations: readonly HistoryOperation[],
@@ -63,10 +62,7 @@ export function contradictionOf(
   const seen = ordered.findLast(hasResult) ?? ordered.at(-1) ?? null
   return {
     headline: sentence(`story.headline.${anomaly}`),
-    lines: [
-      verdict.witness.reasons.find(({ key }) => key === 'check.missing-write') ?? verdict.sentence,
-      ...(verdict.promised === false ? [sentence('story.unpromised', { protocol: card.title })] : []),
-    ],
+    lines: [verdict.witness.reasons.find(({ key }) => key === 'check.missing-write') ?? verdict.sentence],
     seen,
     before: seen === null || !ofMissedWrites.has(anomaly) ? null : contradictedBy(seen, ordered),
   }

@@ -1,11 +1,14 @@
 import { kindNamed } from '../fault/kinds/index.ts'
 import type { NodeId } from '../model/identity.ts'
+import { linkConditions } from '../model/link-condition.ts'
 import { isRoleNote } from '../model/note.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
+import type { Card } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
-import { shapeOf, sidesOf } from '../trace/injection.ts'
-import { clusterAt, leaderOf } from '../trace/playback.ts'
+import { firstNotation, shapeOf, sidesOf } from '../trace/injection.ts'
+import { clusterAfter, clusterAtStart, type PlayedCluster } from '../trace/playback.ts'
 import { narrate } from './narration.ts'
+import type { ToldExperiment } from './told-run.ts'
 
 /** Faults of one kind that begin together: what people remember of a run. */
 export interface Trouble {
@@ -16,8 +19,8 @@ export interface Trouble {
   readonly untilUs: number | null
   /** Who was struck; of a partition who was cut off from most others. */
   readonly nodes: readonly NodeId[]
-  /** Who led until then, if anybody did. */
-  readonly leader: Leader | null
+  /** The nodes that led just before, highest epoch first. */
+  readonly leaders: readonly Leader[]
   readonly events: readonly EventOf<'injected'>[]
 }
 
@@ -33,38 +36,73 @@ const togetherUs = 50_000
 /** Whoever a fault struck feels it within this time. */
 const soonUs = 200_000
 
-/** Everything that was broken, in order. `story`: what people need to see. */
+/** Whether one node leads for long, so that its absence matters. */
+export function hasStableLeader({ leaderless, leadsBriefly }: Card): boolean {
+  return leaderless !== true && leadsBriefly !== true
+}
+
+/**
+ * Removes the start and end of the base link delays and bandwidth limits. They are matched against the schedule, not by time:
+ * on a busy machine a live run injects them late.
+ */
+export function withoutLinkConditions(
+  story: readonly TraceEvent[],
+  experiment: Pick<ToldExperiment, 'faults' | 'durationSeconds'>,
+): readonly TraceEvent[] {
+  const conditions = linkConditions(experiment)
+  const injected = story.filter((event) => event.kind === 'injected')
+  const ids = new Set<string>()
+  for (const fault of experiment.faults) {
+    if (fault.atMs !== 0 || !('links' in fault)) continue
+    const at = injected.findIndex(
+      (event) => event.faultKind === fault.kind && firstNotation(event) === fault.links,
+    )
+    const [event] = at < 0 ? [] : injected.splice(at, 1)
+    if (event !== undefined && conditions.includes(fault)) ids.add(event.fault)
+  }
+  return story.filter((event) => !('fault' in event && ids.has(event.fault)))
+}
+
+/** The injected faults of a run, in order. */
 export function troublesOf(story: readonly TraceEvent[], nodes: readonly NodeId[]): readonly Trouble[] {
   const groups: EventOf<'injected'>[][] = []
+  const healedUs = new Map<string, number>()
   for (const event of story) {
+    if (event.kind === 'healed') healedUs.set(event.fault, event.timeUs)
     if (event.kind !== 'injected') continue
     const last = groups.at(-1)?.at(-1)
     if (last?.faultKind === event.faultKind && event.timeUs - last.timeUs < togetherUs)
       groups.at(-1)!.push(event)
     else groups.push([event])
   }
-  return groups.map((events) => troubleOf(events, story, nodes))
+  let cluster = clusterAtStart(nodes)
+  let played = 0
+  return groups.map((events) => {
+    const { faultKind, timeUs } = events[0]!
+    const from = played
+    while (story[played]!.timeUs < timeUs) played++
+    cluster = clusterAfter(cluster, story.slice(from, played))
+    const ends = events.flatMap(({ fault }) => healedUs.get(fault) ?? [])
+    const struck = events.flatMap((event) => (faultKind === 'partition' ? cutOff(event) : event.targets))
+    let atUs = timeUs
+    for (let i = played; i < story.length && story[i]!.timeUs < timeUs + soonUs; i++)
+      if (isFelt(story[i]!, struck)) atUs = story[i]!.timeUs
+    return {
+      kind: faultKind,
+      atUs,
+      untilUs: ends.length < events.length ? null : Math.max(...ends),
+      nodes: nodes.filter((node) => struck.includes(node)),
+      leaders: leadersOf(cluster),
+      events,
+    }
+  })
 }
 
-function troubleOf(
-  events: readonly EventOf<'injected'>[],
-  story: readonly TraceEvent[],
-  nodes: readonly NodeId[],
-): Trouble {
-  const { faultKind, timeUs } = events[0]!
-  const ends = events.map(({ fault }) => story.find((one) => one.kind === 'healed' && one.fault === fault))
-  const struck = events.flatMap((event) => (faultKind === 'partition' ? cutOff(event) : event.targets))
-  const felt = story.filter(
-    (event) => isFelt(event, struck) && event.timeUs >= timeUs && event.timeUs < timeUs + soonUs,
-  )
-  return {
-    kind: faultKind,
-    atUs: felt.at(-1)?.timeUs ?? timeUs,
-    untilUs: ends.includes(undefined) ? null : Math.max(...ends.map((one) => one!.timeUs)),
-    nodes: nodes.filter((node) => struck.includes(node)),
-    leader: leaderOf(clusterAt(story, nodes, timeUs - 1)),
-    events,
-  }
+function leadersOf({ nodes }: PlayedCluster): readonly Leader[] {
+  return nodes
+    .filter(({ up, role }) => up && role?.leads === true)
+    .sort((a, b) => b.role!.epoch - a.role!.epoch)
+    .map(({ node, role }) => ({ node, role: role!.role }))
 }
 
 function isFelt(event: TraceEvent, struck: readonly NodeId[]): boolean {
@@ -89,20 +127,7 @@ function leads({ note }: EventOf<'noted'>): boolean {
   return isRoleNote(note) && note.leads
 }
 
-/** Everybody who took the lead in that time, in order. */
-export function leadersBetween(
-  story: readonly TraceEvent[],
-  fromUs: number,
-  untilUs: number,
-): readonly NodeId[] {
-  return story.flatMap((event) =>
-    event.timeUs > fromUs && event.timeUs <= untilUs && event.kind === 'noted' && leads(event)
-      ? [event.node]
-      : [],
-  )
-}
-
-/** As a clause of the headline: `n5 died`. `count`: of all nodes. */
+/** As a clause of the headline: `n5 crashed`. `count`: of all nodes. */
 export function troubleClause({ kind, nodes }: Trouble, count: number): Sentence {
   if (kind === 'crash' && nodes.length === count) return sentence('story.had.crash.all')
   if (!kindNamed(kind)?.words.en.had.includes('{nodes}')) return sentence(`story.had.${kind}`)
@@ -112,11 +137,12 @@ export function troubleClause({ kind, nodes }: Trouble, count: number): Sentence
 
 /** As the sentence of its moment. `count`: of all nodes. */
 export function troubleSentence(trouble: Trouble, count: number, leads: boolean): Sentence {
-  const { kind, nodes, leader, events } = trouble
+  const { kind, nodes, leaders, events } = trouble
+  const leader = leaders.find(({ node }) => node === nodes[0])
   const values = { nodes: nodes.join(', '), count: nodes.length }
   if (kind === 'crash' && nodes.length === count) return sentence('story.crash.all')
   if (kind === 'crash' || kind === 'pause' || kind === 'partition') {
-    if (leader !== null && leads && nodes.length === 1 && nodes[0] === leader.node)
+    if (leader !== undefined && leads && nodes.length === 1)
       return sentence(`story.${kind}.leader`, { ...leader })
     if (nodes.length > 0) return sentence(`story.${kind}`, values)
   }

@@ -1,135 +1,130 @@
-import type { Measures } from '../measure/measures.ts'
-import type { NodeId } from '../model/identity.ts'
+import { mistakeIn } from '../model/deed.ts'
+import { nodeIds } from '../model/identity.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
-import type { Verdict } from '../model/verdict.ts'
-import type { Card } from '../protocol/contract.ts'
-import type { TraceEvent } from '../trace/event.ts'
-import type { HistoryOperation } from '../trace/history.ts'
-import { damageSentences } from './disk-words.ts'
+import { cardOf } from '../protocol/cards.ts'
+import { completeConfig, namedOn, type Card } from '../protocol/contract.ts'
+import { headlineOf } from './headline.ts'
+import type { KeyFigure } from './key-figures/key-figure.ts'
+import { keyFiguresOf } from './key-figures/key-figures.ts'
 import { speak } from './speak.ts'
 import { momentsOf, type StoryMoment } from './story-moments.ts'
 import { outageOf, serviceSentences, type Outage } from './story-outage.ts'
+import { phasesOf, type Phase } from './story-phases.ts'
 import {
   brokenPromises,
   contradictionOf,
-  isRuleOf,
+  noticedOf,
   type BrokenPromise,
   type Contradiction,
-  noticedOf,
 } from './story-proof.ts'
-import { beginningUs, leadersBetween, troubleClause, troublesOf, type Trouble } from './story-troubles.ts'
+import { beginningUs, troublesOf, withoutLinkConditions, type Trouble } from './story-troubles.ts'
+import type { ToldExperiment, ToldRun } from './told-run.ts'
+import { checkName } from './verdict-text.ts'
 
-/** A run as far as it is known: while it is judged, and before its proofs were fetched, that is less. */
-export interface ToldRun {
-  readonly card: Card
-  readonly nodes: readonly NodeId[]
-  /** What people need to see, oldest first. */
-  readonly story: readonly TraceEvent[]
-  readonly endUs: number
-  readonly measures: Measures | null
-  /** Null: not judged yet. */
-  readonly verdicts: readonly Verdict[] | null
-  /** What the verdict of `noticedOf` rests on; none: nobody noticed anything, or it is not known yet. */
-  readonly proof: readonly HistoryOperation[]
-  /** Absent: five, for a screen. Where there is room for more, every trouble is told and not only the worst. */
-  readonly momentsMax?: number
-}
-
-/** A run in a few sentences, told from its trace and its verdicts. */
+/** The summary of a run. The workbench, the list of runs, reports and the command line all show this value. */
 export interface Story {
   /** Clauses of one sentence: see `sayHeadline`. */
   readonly headline: readonly Sentence[]
+  /** The violation, the injected bug, the key figures, and the counterexample or the service that clients got. */
   readonly lines: readonly Sentence[]
+  readonly figures: readonly KeyFigure[]
+  /** Throughput and latency before, during and after the faults; empty if there is nothing to compare. */
+  readonly phases: readonly Phase[]
   /** In order of time. */
   readonly moments: readonly StoryMoment[]
   /** Earliest first. */
   readonly broken: readonly BrokenPromise[]
   readonly contradiction: Contradiction | null
-  /** What was broken on purpose and mattered most. */
+  /** The injected fault that mattered most. */
   readonly trouble: Trouble | null
   readonly outage: Outage | null
 }
 
-export function storyOf(run: ToldRun): Story {
-  const { card, measures, story, nodes } = run
+/** Further violated checks are named up to this number, and counted beyond it. */
+const namedMax = 3
+
+export function storyOf(given: ToldRun): Story {
+  const { experiment, measures, verdicts } = given
+  const card = cardOf(experiment.protocol)
+  const nodes = nodeIds(experiment.nodes)
+  const story = withoutLinkConditions(given.story, experiment)
   const troubles = troublesOf(story, nodes)
-  const outage = measures === null ? null : outageOf(run, measures, troubles)
-  const trouble = mainTrouble(troubles, outage)
-  const broken = brokenPromises(card, run.verdicts ?? [])
-  const noticed = noticedOf(broken)
-  const contradiction = noticed === null ? null : contradictionOf(card, noticed, broken, run.proof)
-  const service = measures === null ? [] : serviceSentences(measures, outage)
-  const damage = damageSentences(measures?.damage)
-  const [rule] = broken
-  return {
-    headline: contradiction !== null ? [contradiction.headline] : endClauses(run, trouble, broken),
-    lines:
-      rule === undefined
-        ? [...damage, ...service]
-        : [...(contradiction?.lines ?? [rule.verdict.sentence]), ...damage],
-    moments: momentsOf({ ...run, troubles, trouble, outage, broken, contradiction }),
+  const config = completeConfig(card.configFields, experiment.config)
+  const run = { ...given, card, nodes, config, story, troubles }
+  const outage = measures === null ? null : outageOf({ ...run, measures })
+  const broken = brokenPromises(card, verdicts ?? [])
+  const found = {
+    figures: measures === null ? [] : keyFiguresOf({ ...run, measures }),
     broken,
-    contradiction,
-    trouble,
+    contradiction: counterexampleOf(broken, given),
+    trouble: mainTrouble(troubles, outage),
     outage,
+  }
+  const evidence = found.contradiction?.lines ?? broken.slice(0, 1).map(({ verdict }) => verdict.sentence)
+  return {
+    ...found,
+    headline: headlineOf({ ...run, ...found }),
+    lines: [
+      ...violationOf(card, broken),
+      ...injectedBug(card, experiment),
+      ...found.figures.map((figure) => figure.sentence),
+      ...evidence,
+      ...(measures === null || broken.length > 0 ? [] : serviceSentences(measures, outage)),
+    ],
+    phases: measures === null ? [] : phasesOf(measures, troubles),
+    moments: momentsOf({ ...run, ...found }),
   }
 }
 
-/** What was there from the beginning is how this cluster is; of the rest the one that kept people waiting, else the first. */
+/** The last fault that began before the longest outage ended, else the first; faults present from the start come last. */
 function mainTrouble(troubles: readonly Trouble[], outage: Outage | null): Trouble | null {
   const later = troubles.filter(({ atUs }) => atUs > beginningUs)
   const blamed = outage === null ? undefined : later.findLast(({ atUs }) => atUs <= outage.longest.untilUs)
   return blamed ?? later[0] ?? troubles[0] ?? null
 }
 
-/** What was broken, who took over, and what became of the promises. */
-function endClauses(
-  { card, nodes, story, measures, verdicts }: ToldRun,
-  trouble: Trouble | null,
-  broken: readonly BrokenPromise[],
-): readonly Sentence[] {
-  if (broken.length > 0) return [sentence('story.headline.rule', { protocol: card.title })]
-  return [
-    trouble === null ? sentence('story.had.nothing') : troubleClause(trouble, nodes.length),
-    ...(trouble === null ? [] : successor(card, story, trouble)),
-    ...promiseClause(card, measures, verdicts),
-  ]
+function counterexampleOf(broken: readonly BrokenPromise[], run: ToldRun): Contradiction | null {
+  const noticed = noticedOf(broken.filter(({ verdict }) => verdict.check !== 'liveness'))
+  if (noticed === null) return null
+  const places = new Set(noticed.witness.operations)
+  return contradictionOf(noticed, broken, run.proof ?? run.history().filter(({ index }) => places.has(index)))
 }
 
-/** What became of the lead, where somebody has it for long. */
-function successor(card: Card, story: readonly TraceEvent[], trouble: Trouble): readonly Sentence[] {
-  const { leader, nodes, atUs, untilUs } = trouble
-  if (card.leaderless === true || card.leadsBriefly === true || leader === null) return []
-  const changes = leadersBetween(story, atUs, (untilUs ?? Infinity) + 1_000_000)
-  const [next] = changes
-  if (next === undefined) return []
-  if (changes.length > manyChanges) return [sentence('story.leadMoved', { count: changes.length })]
-  if (next !== leader.node) return [sentence('story.tookOver', { node: next })]
-  return nodes.length === 1 && nodes[0] === next ? [sentence('story.waitedFor')] : []
+/** Names the violation that decides the run: a guaranteed property before an optional one, a client's before an invariant. */
+function violationOf(card: Card, broken: readonly BrokenPromise[]): readonly Sentence[] {
+  const guaranteed = broken.filter(({ verdict }) => verdict.promised !== false)
+  const decisive = guaranteed.length > 0 ? guaranteed : broken
+  const verdict = noticedOf(decisive) ?? decisive[0]?.verdict
+  if (verdict === undefined) return []
+  const name = checkName(verdict.check, card)
+  const text =
+    verdict.atUs === undefined
+      ? sentence('story.violated', { name })
+      : sentence('story.violated.at', { name, seconds: (verdict.atUs / 1_000_000).toFixed(3) })
+  if (guaranteed.length === 0) return [sentence('story.violated.allowed', { text })]
+  const others = guaranteed
+    .filter((one) => one.verdict !== verdict)
+    .map((one) => checkName(one.verdict.check, card))
+  if (others.length === 0) return [text]
+  if (others.length > namedMax) return [sentence('story.violated.more', { text, count: others.length })]
+  const names = others.reduce((first, second) => sentence('story.list', { first, second }))
+  return [sentence('story.violated.also', { text, names })]
 }
 
-/** So often a lead does not change while a system gets on with its work. */
-const manyChanges = 3
-
-function promiseClause(
-  card: Card,
-  measures: Measures | null,
-  verdicts: readonly Verdict[] | null,
-): readonly Sentence[] {
-  if (measures !== null && measures.operations.ok === 0) return [sentence('story.nobodyAnswered')]
-  if (verdicts === null || verdicts.length === 0) return []
-  if (verdicts.some(({ answer }) => answer !== 'ok')) return [sentence('story.undecided')]
-  if ((measures?.damage?.unrepaired ?? 0) > 0) return [sentence('disk.stayedDamaged')]
-  const isOfData = verdicts.some(({ check }) => !isRuleOf(card, check))
-  return [sentence(isOfData ? 'story.nothingLost' : 'story.allHeld')]
+/** Nothing while a lab asks which bug it is. */
+function injectedBug(card: Card, experiment: ToldExperiment): readonly Sentence[] {
+  const name = mistakeIn(experiment)
+  if (name === null || experiment.secret !== undefined || !namedOn(card, 'mutant').includes(name)) return []
+  return [sentence('story.bug', { name, description: sentence(`${card.id}.mutant.${name}`) })]
 }
 
-/** One sentence of its clauses. */
+/** Joins the clauses into one sentence. */
 export function sayHeadline(clauses: readonly Sentence[], language: Language): string {
   const said = clauses.map((one) => speak(one, language))
   if (language === 'zh-CN') return `${said.join('，')}。`
-  if (said.length < 2) return `${said.join('')}.`
-  return `${said.slice(0, -1).join(', ')}, and ${said.at(-1)}.`
+  const parts = said.map((text, i) => (i === 0 ? text : text.charAt(0).toLowerCase() + text.slice(1)))
+  if (parts.length < 2) return `${parts.join('')}.`
+  return `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}.`
 }
 
 /** A sentence of the story as it stands by itself, with its full stop. */

@@ -46,6 +46,7 @@ import { noWitness } from '../../core/model/verdict.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
 import { renderReport, reportPieces } from '../../core/report/report.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
+import type { Story } from '../../core/words/story.ts'
 import { summaryOf } from '../recording/recorded-run.ts'
 import { withDeadline } from '../recording/remeasure.ts'
 import { convertJournal } from '../recording/first-journal.ts'
@@ -59,6 +60,8 @@ import { runEnding as ending } from '../recording/left-runs.ts'
 import { recoverRun } from '../recording/recovered-run.ts'
 import { gradeHandIn } from '../labs/hand-in-grading.ts'
 import { handedRun } from '../labs/handed-run.ts'
+import { storyOfRecord } from '../recording/run-story.ts'
+import { summarizeAndClose } from './file-summary.ts'
 import { labRun } from './lab-run.ts'
 import { RunStudies } from './run-studies.ts'
 import { runFileName } from './run-file-name.ts'
@@ -132,7 +135,7 @@ export class Library {
   open(id: string): RunDetail {
     const file = this.#opened(id)
     const { experiment, fingerprint, appVersion, verdicts, measures, notes, about, parent } = file.record
-    const summary = { ...summaryOf(file.record, file.trace.length), id }
+    const summary = { ...summaryOf(file.record, file.trace.length, file.storyEvents), id }
     return {
       summary,
       experiment,
@@ -148,6 +151,11 @@ export class Library {
 
   measures(id: string, deadlineMs: number): Measures {
     return withDeadline(this.#opened(id), deadlineMs).record.measures
+  }
+
+  story(id: string): Story {
+    const file = this.#opened(id)
+    return storyOfRecord(file.record, file.storyEvents, file.operationEvents)
   }
 
   window(id: string, question: WindowQuestion): EventWindow {
@@ -171,7 +179,7 @@ export class Library {
   async shrink(id: string): Promise<RunSummary> {
     const run = await this.#studies.smallest(this.#opened(id).record)
     writeRunFile(this.#place(run.id), run)
-    return summaryOf(run, run.events.length)
+    return summaryOf(run, run.events.length, run.events)
   }
 
   turningPoints(id: string): Promise<TurningPoints> {
@@ -195,7 +203,7 @@ export class Library {
       const branch = await branchRun(file, atUs, change, { signal, onProgress })
       writeRunFile(this.#place(branch.id), branch)
       noteBranch(branch, path, (run) => (isThere(this.#place(run)) ? this.#place(run) : null))
-      return summaryOf(branch, branch.events.length)
+      return summaryOf(branch, branch.events.length, branch.events)
     } finally {
       file.close()
       this.#tell({ kind: 'idle' })
@@ -400,7 +408,7 @@ export class Library {
     return isThere(file) && recoverRun(file, path, this.#tell) ? id : null
   }
 
-  #keep(arrived: string, { record, trace }: RunFile): RunSummary {
+  #keep(arrived: string, { record }: RunFile): RunSummary {
     const { id, recordedAt, fingerprint } = record
     if (Date.parse(recordedAt) > Date.now() + dayMs)
       throw new Refusal(phrase`${arrived}: recordedAt: ${recordedAt} lies in the future.`)
@@ -413,11 +421,11 @@ export class Library {
       other.close()
       if (other.record.fingerprint !== fingerprint || other.record.recordedAt !== recordedAt)
         throw new Refusal(phrase`${arrived}: another run with the id ${id} is in the library already.`)
-      return summaryOf(record, trace.length)
+      return summarizeAndClose(this.#read(path))
     }
     dropExtras(arrived)
     move(arrived, path)
-    return summaryOf(record, trace.length)
+    return summarizeAndClose(this.#read(path))
   }
 
   #ids(): string[] {
@@ -438,9 +446,7 @@ export class Library {
 
   #lookInto(path: string, id: string): Pick<Looked, 'summary' | 'problem'> {
     try {
-      const file = this.#read(path)
-      file.close()
-      return { summary: { ...summaryOf(file.record, file.trace.length), id }, problem: null }
+      return { summary: { ...summarizeAndClose(this.#read(path)), id }, problem: null }
     } catch (error) {
       return { summary: null, problem: new Refusal(reasonOf(error)).renamed(path, nameOf(path)).sentence }
     }

@@ -30,6 +30,7 @@ const calls = {
   turningPoints: (id: string) => library.turningPoints(id),
   lookAhead: (id: string, atUs: number, steps: number) => library.lookAhead(id, atUs, steps),
   shrink: (id: string) => library.shrink(id),
+  story: (id: string) => library.story(id),
   family: (id: string) => library.family(id),
   parting: (first: string, second: string) => library.parting(first, second),
   messages: (...given: Given<'messages'>) => library.messages(...given),

@@ -10,6 +10,8 @@ import type { ReportDocument, Situation } from '../../core/report/document.ts'
 import { reportPieces } from '../../core/report/report.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { historyOf } from '../../core/trace/history.ts'
+import { cardOf } from '../../core/protocol/cards.ts'
+import { summaryEvents } from '../../core/words/summary-events.ts'
 import { tellsDecision, toldTurningPoints, type TurningOptions } from '../moments/turning-points.ts'
 import { openRunFile, type RunFile } from '../recording/run-file.ts'
 import { readPresets } from '../shipped/presets.ts'
@@ -69,6 +71,7 @@ export function documentOf(file: RunFile, decided?: ReportDocument['decided']): 
     ...(situation === undefined ? {} : { situation }),
     ...(decided === undefined ? {} : { decided }),
     story: joinedWindows(turningPointQuestions(record.measures.downtimes).map((one) => file.window(one))),
+    summaryEvents: summaryEvents(cardOf(record.experiment.protocol), file.storyEvents),
     proof: proofOf(file),
   }
 }

@@ -3,17 +3,15 @@ import type { RunParent } from '../../core/experiment/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { ShrunkFrom } from '../../core/experiment/shrink.ts'
 import { mistakeIn } from '../../core/model/deed.ts'
-import { nodeIds } from '../../core/model/identity.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import { documentLabels, overallAnswer, overallTone } from '../../core/report/document.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Trace } from '../../core/trace/trace.ts'
-import { headlineOf } from '../../core/words/headline.ts'
 import { speak } from '../../core/words/speak.ts'
 import { sayHeadline } from '../../core/words/story.ts'
+import { storyOfRecord } from './run-story.ts'
 
 /** Stands for the fingerprint of a run in whose middle the lab ended. */
 export const interrupted = 'interrupted'
@@ -56,20 +54,15 @@ export interface RecordedRun extends TracedRun {
   readonly events: readonly TraceEvent[]
 }
 
-export function summaryOf(run: RunRecord, eventCount: number): RunSummary {
+/** A run's entry in the list of runs. `story` contains at least that lane of its trace. */
+export function summaryOf(run: RunRecord, eventCount: number, story: Iterable<TraceEvent>): RunSummary {
   const { experiment, measures, verdicts } = run
   const { ok, fail, info } = measures.operations
   const answer = overallAnswer(verdicts)
   const explaining = verdicts.find((verdict) => verdict.answer === answer)
   const say = (language: 'en' | 'zh-CN'): string =>
     explaining === undefined ? '' : speak(explaining.sentence, language)
-  const headline = headlineOf({
-    card: cardOf(experiment.protocol),
-    nodes: nodeIds(experiment.nodes),
-    endUs: run.durationUs,
-    measures,
-    verdicts,
-  })
+  const { headline } = storyOfRecord(run, story, [])
   return {
     id: run.id,
     name: experiment.name,

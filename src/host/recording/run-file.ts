@@ -143,6 +143,8 @@ export interface RunFile {
   readonly trace: Trace
   /** The events after that one, read as they are wanted. */
   after(seq: number): Iterable<TraceEvent>
+  /** Faults, crashes, roles and narrated notes. */
+  readonly storyEvents: Iterable<TraceEvent>
   /** What clients did, and nothing else: a twentieth of a full recording. */
   readonly operationEvents: Iterable<TraceEvent>
   /** Events with `seq` in (after, after + limit]. */
@@ -194,6 +196,7 @@ export function openRunFile(path: string, trusting?: 'trusting'): RunFile {
         [Symbol.iterator]: () => toldEach(() => content.store().trace, path),
       },
       after: (seq) => toldEach(() => content.store().after(seq), path),
+      storyEvents: { [Symbol.iterator]: () => toldEach(() => content.store().after(0, ['story']), path) },
       operationEvents: {
         [Symbol.iterator]: () => toldEach(() => content.store().after(0, ['operations']), path),
       },

@@ -117,7 +117,10 @@ export class RunRecorder {
     const fingerprint = this.#fingerprint.digest()
     const run = { ...head, experiment, fingerprint, durationUs, ...judgement, notes: experiment.notes }
     this.#isKept = true
-    return summaryOf(run, this.#file.end(run, inside(runs, head.id + runEnding)))
+    const store = this.#file.store()
+    const summary = summaryOf(run, store.trace.length, store.after(0, ['story']))
+    this.#file.end(run, inside(runs, head.id + runEnding))
+    return summary
   }
 
   #take(message: TracePortMessage): void {

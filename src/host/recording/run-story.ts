@@ -1,23 +1,27 @@
-import { nodeIds } from '../../core/model/identity.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
 import { historyOf } from '../../core/trace/history.ts'
-import { narrate } from '../../core/words/narration.ts'
-import { brokenPromises, noticedOf } from '../../core/words/story-proof.ts'
 import { storyOf, type Story } from '../../core/words/story.ts'
-import type { RecordedRun } from './recorded-run.ts'
+import { summaryEvents } from '../../core/words/summary-events.ts'
+import type { RecordedRun, RunRecord } from './recorded-run.ts'
 
 /** The summary of a run whose trace is in memory. */
-export function storyOfRun({ experiment, events, measures, verdicts, durationUs }: RecordedRun): Story {
-  const card = cardOf(experiment.protocol)
-  const places = noticedOf(brokenPromises(card, verdicts))?.witness.operations ?? []
-  const history = places.length === 0 ? [] : historyOf(events)
+export function storyOfRun(run: RecordedRun): Story {
+  return storyOfRecord(run, run.events, run.events)
+}
+
+/** The summary of a finished run. `story` and `operations` contain at least those lanes of its trace. */
+export function storyOfRecord(
+  { experiment, measures, verdicts, durationUs: endUs }: RunRecord,
+  story: Iterable<TraceEvent>,
+  operations: Iterable<TraceEvent>,
+): Story {
   return storyOf({
-    card,
-    nodes: nodeIds(experiment.nodes),
-    story: events.filter((event) => narrate(event, (note, node) => card.explain(note, node)).length > 0),
-    endUs: durationUs,
+    experiment,
+    story: summaryEvents(cardOf(experiment.protocol), story),
+    endUs,
     measures,
     verdicts,
-    proof: places.flatMap((place) => history[place] ?? []),
+    history: () => historyOf(operations),
   })
 }

@@ -1,29 +1,18 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useI18n } from 'vue-i18n'
-import { phasesOf } from '../../core/words/story-phases.ts'
+import { phaseRows } from '../../core/words/summary-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
-import { useBench } from './bench.ts'
 import { useStory } from './story.ts'
 
-/** What the trouble cost those who asked: before it, during it, after it. A broken promise leaves no room for that. */
-const { t } = useI18n()
-const { say } = useSpeech()
-const bench = useBench()
+/** Throughput and latency before, during and after the faults. After a violation the counterexample needs the room. */
+const { say, language } = useSpeech()
 const story = useStory()
 
-const phases = computed(() => {
-  const { told } = story
-  if (told === null || told.trouble === null || told.broken.length > 0 || bench.measures === null) return []
-  return phasesOf(bench.measures.series, [told.trouble], told.outage)
-})
-const number = (value: number): string => (value > 0 && value < 10 ? value.toFixed(1) : value.toFixed(0))
-const waitText = (ms: number | null): string =>
-  ms === null ? '–' : t('story.ms', { value: ms < 1 ? ms.toPrecision(1) : number(ms) })
+const phases = computed(() => (story.told?.broken.length === 0 ? story.told.phases : []))
 </script>
 
 <template>
-  <table v-if="phases.length > 1" class="phases">
+  <table v-if="phases.length > 0" class="phases">
     <thead>
       <tr>
         <td />
@@ -31,13 +20,9 @@ const waitText = (ms: number | null): string =>
       </tr>
     </thead>
     <tbody>
-      <tr>
-        <th scope="row">{{ t('story.answers') }}</th>
-        <td v-for="({ answersPerSecond }, i) in phases" :key="i">{{ number(answersPerSecond) }}</td>
-      </tr>
-      <tr>
-        <th scope="row">{{ t('story.wait') }}</th>
-        <td v-for="({ waitMs }, i) in phases" :key="i">{{ waitText(waitMs) }}</td>
+      <tr v-for="[label, ...cells] in phaseRows(phases, language)" :key="label">
+        <th scope="row">{{ label }}</th>
+        <td v-for="(cell, i) in cells" :key="i">{{ cell }}</td>
       </tr>
     </tbody>
   </table>

@@ -1,33 +1,47 @@
 import { defineStore } from 'pinia'
-import { computed } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import { brokenPromises, noticedOf } from '../../core/words/story-proof.ts'
 import { storyOf, type Story } from '../../core/words/story.ts'
+import { lab } from '../api/lab.ts'
 import { useWitness } from '../runs/use-witness.ts'
 import { useBench } from './bench.ts'
 import { useSelection } from './selection.ts'
 import { useTurningPoints } from './use-turning-points.ts'
 
-/** The run on the bench as a story: as far as it has come, and as far as it is judged. */
+/**
+ * The summary of the run on the bench. For a stored run it comes from the host, which has the whole trace; until then it is
+ * computed from the events that the page has seen.
+ */
 export const useStory = defineStore('story', () => {
   const bench = useBench()
   const selection = useSelection()
   const noticed = computed(() =>
     bench.protocol === null ? null : noticedOf(brokenPromises(bench.protocol, bench.verdicts ?? [])),
   )
-  const witness = useWitness(() => (selection.storyIsOpen ? noticed.value : null))
+  const storedId = computed(() => (bench.phase === 'done' ? bench.runId : null))
+  const stored = shallowRef<Story | null>(null)
+  watch(
+    // A lab's secret may be revealed while its run is open.
+    [storedId, () => bench.experiment.secret],
+    async ([id]) => {
+      stored.value = null
+      if (id === null) return
+      // A run that was deleted meanwhile keeps the summary of the page's own events.
+      const story = await lab()
+        .request('runs.story', id)
+        .catch(() => null)
+      if (storedId.value === id) stored.value = story
+    },
+    { immediate: true },
+  )
+  const witness = useWitness(() => (selection.storyIsOpen && storedId.value === null ? noticed.value : null))
   const events = useTurningPoints()
   const told = computed<Story | null>(() => {
-    const { protocol: card, mode, ids: nodes, ranUs, measures, verdicts } = bench
-    if (card === null || mode === 'empty') return null
-    return storyOf({
-      card,
-      nodes,
-      story: events.value,
-      endUs: ranUs,
-      measures,
-      verdicts,
-      proof: witness.value.operations,
-    })
+    if (bench.protocol === null || bench.mode === 'empty') return null
+    if (stored.value !== null) return stored.value
+    const { experiment, ranUs: endUs, measures, verdicts } = bench
+    const proof = witness.value.operations
+    return storyOf({ experiment, story: events.value, endUs, measures, verdicts, history: () => [], proof })
   })
   return { told, events }
 })

@@ -38,9 +38,10 @@ describe('The report of a coordinator that dies after prepare', () => {
 
   test('begins with the verdict and its price', () => {
     expect(account.title).toBe('2PC: the coordinator dies after prepare')
-    expect(account.lead).toBe(
-      'Every guarantee held. For 7.6 s nobody was served, because nodes waited for a decision.',
+    expect(account.lead).toMatch(
+      /^n1 crashed twice, participants blocked for up to 4\.2 s, and safety held\./,
     )
+    expect(account.course).toMatch(/2 outages of 7\.\d s in total while transactions were in doubt/)
   })
 
   test('tells who was in doubt, about what, until when, and that it happened again', () => {
@@ -50,7 +51,7 @@ describe('The report of a coordinator that dies after prepare', () => {
       '4.4 n2 voted yes on transaction 1.50 and hears no decision: a4 stays locked.',
       '8.0 n1 starts again with what its disk holds.',
       '8.1 n3 learns from n1 that 1.50 aborted, after 4.2 s in doubt.',
-      '8.2 The first client that waited has its answer.',
+      '8.2 The outage ends.',
       '10.0 n1, the coordinator, crashes.',
       '13.1 n3 learns from n1 that 2.33 aborted, after 3.2 s in doubt.',
     ])

@@ -37,7 +37,7 @@ describe('the HTML report', () => {
   test('names a fault by one letter in its story, behind each chart and in the table, and marks the node that it hit', () => {
     expect(html.match(/class="band"/g)).toHaveLength(3)
     expect(html.match(/"start">A · [^<]*<\/text>/g)).toHaveLength(3)
-    expect(html).toContain('A · n2 died')
+    expect(html).toContain('A · n2 crashed')
     expect(html).toContain('<td>A</td><td>Crash</td><td>n2</td>')
     expect(html.match(/class="node hit"/g)).toHaveLength(1)
     expect(html.match(/class="node"/g)).toHaveLength(2)

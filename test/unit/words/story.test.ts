@@ -4,10 +4,10 @@ import { experimentDefaults } from '../../../src/core/experiment/experiment.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import { cardOf, cards } from '../../../src/core/protocol/cards.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
-import { headlineOf } from '../../../src/core/words/headline.ts'
-import { narrate } from '../../../src/core/words/narration.ts'
-import { brokenPromises, noticedOf } from '../../../src/core/words/story-proof.ts'
-import { sayHeadline, sayWhole, storyOf, type Story, type ToldRun } from '../../../src/core/words/story.ts'
+import { sayHeadline, sayWhole, storyOf, type Story } from '../../../src/core/words/story.ts'
+import { summaryEvents } from '../../../src/core/words/summary-events.ts'
+import { summaryText } from '../../../src/core/words/summary-text.ts'
+import type { ToldRun } from '../../../src/core/words/told-run.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
 import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
 import { readPresets } from '../../../src/host/shipped/presets.ts'
@@ -17,18 +17,14 @@ const presets = readPresets(() => undefined)
 /** All that a screen knows of a run that was simulated and judged. */
 async function ran(experiment: Experiment): Promise<ToldRun> {
   const { events, measures, verdicts } = await runExperiment({ ...experiment, driver: 'simulated' })
-  const card = cardOf(experiment.protocol)
-  const history = historyOf(events)
+  const story = summaryEvents(cardOf(experiment.protocol), events)
   return {
-    card,
-    nodes: nodeIds(experiment.nodes),
-    story: events.filter((event) => narrate(event, (note, node) => card.explain(note, node)).length > 0),
+    experiment,
+    story,
     endUs: events.at(-1)!.timeUs,
     measures,
     verdicts,
-    proof: (noticedOf(brokenPromises(card, verdicts))?.witness.operations ?? []).map(
-      (index) => history[index]!,
-    ),
+    history: () => historyOf(events),
   }
 }
 
@@ -43,19 +39,26 @@ describe('A run is told', () => {
     const story = nodes.map(
       (node, i) => ({ kind: 'started', node, incarnation: 1, seq: i + 1, timeUs: 900 * i }) as const,
     )
-    const run = { card: cardOf('raft'), nodes, story, endUs: 1e6, measures: null, verdicts: null, proof: [] }
+    const run = {
+      experiment: short('raft', { nodes: 3 }),
+      story,
+      endUs: 1e6,
+      measures: null,
+      verdicts: null,
+      history: () => [],
+    }
     expect(storyOf(run).moments[0]).toMatchObject({ atUs: 1800, sentence: { key: 'told.began' } })
   })
 
   test('when the leader dies: who took over, and how long nobody was served', async () => {
     const story = storyOf(await preset('leader-dies'))
-    expect(headline(story)).toMatch(/^n\d died, n\d took over, and nothing was lost\.$/)
-    expect(sayWhole(story.lines[1]!, 'en')).toMatch(/^For 0\.\d+ s nobody was served, because nobody led\.$/)
+    expect(headline(story)).toMatch(/^n\d crashed, n\d took over, and no acknowledged write was lost\.$/)
+    expect(sayWhole(story.lines.at(-1)!, 'en')).toMatch(/with one outage of \d+ ms until a leader took over/)
     expect(moments(story).map((text) => text.replaceAll(/n\d/g, 'n'))).toEqual([
       'n, the leader, crashes.',
       'n hears no leader and asks whether it could win an election.',
       'n won the election and leads term 2.',
-      'The first client that waited has its answer.',
+      'The outage ends.',
       'n starts again with what its disk holds.',
     ])
   })
@@ -63,9 +66,9 @@ describe('A run is told', () => {
   test('when a write is lost: where a rule first broke, and what a client read', async () => {
     const run = await preset('lost-write')
     const story = storyOf(run)
-    expect(headline(story)).toBe('A write that was acknowledged is gone.')
+    expect(headline(story)).toBe('An acknowledged write was lost.')
     const told = moments(story)
-    expect(told[0]).toMatch(/^first: n\d tells n\d that it has stored something\. Its disk has not\.$/)
+    expect(told[0]).toMatch(/^first: n\d sends \w+ to n\d before the state behind it is on disk\.$/)
     expect(told).toContain('All nodes crash. What was only in memory is gone.')
     expect(told.at(-1)).toMatch(/^seen: c\d reads k\d+ and gets nothing\.$/)
     // Until the evidence has come the same is said, and the moments are those of the cluster.
@@ -76,13 +79,17 @@ describe('A run is told', () => {
 
   test('when nobody can take over: everybody waits', async () => {
     const story = storyOf(await preset('two-phase-commit-coordinator-dies'))
-    expect(headline(story)).toBe('n1 died, everybody waited until it was back, and nothing was lost.')
+    expect(headline(story)).toMatch(
+      /^n1 crashed twice, participants blocked for up to 4\.\d s, and safety held\.$/,
+    )
     expect(story.outage?.reason).toBe('inDoubt')
   })
 
   test('when only what was never promised is violated: that is said too', async () => {
     const { lines } = storyOf(await preset('dynamo-weak-quorums'))
-    expect(sayWhole(lines.at(-1)!, 'en')).toBe('Dynamo does not promise that with these settings.')
+    expect(sayWhole(lines[0]!, 'en')).toMatch(
+      /^Linearizability was violated .*\(allowed by this configuration\)/,
+    )
   })
 })
 
@@ -109,7 +116,7 @@ function expectTold(run: ToldRun): Story {
         sayWhole(one, language),
       ),
     ]
-    expect(said.filter((text) => /\{\w+[}:]|story\.|^\W?$/.test(text))).toEqual([])
+    expect(said.filter((text) => /\{\w+[}:]|(story|figure)\.\w|NaN|undefined|^\W?$/.test(text))).toEqual([])
   }
   const times = story.moments.map(({ atUs }) => atUs)
   expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
@@ -123,10 +130,10 @@ describe.each(cards.map(({ id }) => id))('%s is told', (id) => {
   test('with a crash, without any fault, and when it broke off before anybody judged it', async () => {
     const crash = { kind: 'crash', target: 'random', atMs: 1000, untilMs: 2000 } as const
     const run = await ran(short(id, { faults: [crash] }))
-    expect(headline(expectTold(run))).toMatch(/ died, /)
+    expect(headline(expectTold(run))).toMatch(/ crashed, /)
     const half = run.story.filter(({ timeUs }) => timeUs < 1_500_000)
     expectTold({ ...run, story: half, endUs: 1_500_000, verdicts: null, measures: null })
-    expect(headline(expectTold(await ran(short(id))))).toMatch(/^Nothing was broken, and /)
+    expect(headline(expectTold(await ran(short(id))))).toMatch(/^No fault was injected, /)
   })
 })
 
@@ -135,17 +142,62 @@ test('A run in which nobody was ever answered says so', async () => {
   const run = await ran(short('raft', { faults: [down], durationSeconds: 1 }))
   const operations = { ok: 0, fail: 0, info: 12 }
   const story = expectTold({ ...run, measures: { ...run.measures!, operations } })
-  expect(headline(story)).toMatch(/ died, and nobody was answered\.$/)
-  expect(sayWhole(story.lines[0]!, 'en')).toBe('None of 12 operations succeeded.')
+  expect(headline(story)).toMatch(/ crashed, .*and no operation succeeded\.$/)
+  expect(sayWhole(story.lines.at(-1)!, 'en')).toBe('None of 12 operations succeeded.')
 })
 
-test.each(['leader-dies', 'lost-write', 'minority-cut-off', 'two-phase-commit-coordinator-dies'])(
-  'The list of runs says the same of %s as its story, without its trace',
-  async (id) => {
-    const run = await preset(id)
-    const { measures, proof: _, story: __, ...known } = run
-    expect(sayHeadline(headlineOf({ ...known, measures: measures! }), 'en')).toBe(
-      headline(storyOf({ ...run, proof: [] })),
-    )
-  },
-)
+test('A base link delay is not a fault, even if a busy machine injects it late', async () => {
+  const delay = { kind: 'delay', links: 'all', meanMs: 20, jitterMs: 0, atMs: 0, untilMs: null } as const
+  const run = await ran(short('raft', { faults: [delay] }))
+  const late = run.story.map((event) => ({ ...event, timeUs: event.timeUs + 400_000 }))
+  for (const story of [run.story, late])
+    expect(headline(storyOf({ ...run, story }))).toMatch(/^No fault was injected/)
+  const temporary = await ran(short('raft', { faults: [delay, { ...delay, atMs: 1000, untilMs: 2000 }] }))
+  expect(headline(storyOf(temporary))).toMatch(/^Messages were delayed,/)
+})
+
+test('The headline denies a loss only after final reads and a conclusive check of the history', async () => {
+  const run = await ran(short('raft'))
+  const [measures, verdicts] = [run.measures!, run.verdicts!]
+  const withLost = (lostWrites: number | null): Partial<ToldRun> => ({
+    measures: { ...measures, consistency: { ...measures.consistency, lostWrites } },
+  })
+  const ending = (change: Partial<ToldRun>): string | undefined =>
+    headline(storyOf({ ...run, ...change })).split(', and ')[1]
+  expect(ending({})).toBe('no acknowledged write was lost.')
+  expect(ending(withLost(null))).toBe('safety held.')
+  expect(ending(withLost(2))).toBe('acknowledged writes were lost.')
+  expect(ending({ verdicts: verdicts.filter(({ check }) => check === 'R1') })).toBe('safety held.')
+  expect(ending({ verdicts: verdicts.map((one) => ({ ...one, answer: 'unknown' })) })).toBe(
+    'some checks were inconclusive.',
+  )
+  expect(ending({ verdicts: null })).toBeUndefined()
+  const stalled = { ...verdicts[0]!, check: 'liveness', answer: 'illegal' } as const
+  expect(headline(storyOf({ ...run, verdicts: [...verdicts, stalled] }))).toMatch(/liveness was violated/i)
+})
+
+test('An outage that lasts to the end is stated in the headline', async () => {
+  const run = await ran(
+    short('raft', { faults: [{ kind: 'crash', target: 'all', atMs: 1000, untilMs: null }] }),
+  )
+  expect(headline(storyOf(run))).toMatch(/service had not recovered by the end/)
+})
+
+test('A refused command is not reported as a membership change', async () => {
+  const run = await ran(
+    short('raft', { faults: [{ kind: 'add-member', target: 'n2', atMs: 1000, untilMs: 2000 }] }),
+  )
+  expect(headline(storyOf(run))).toMatch(/^An operator command was refused/)
+})
+
+test('The injected bug is named, unless a lab asks for it', async () => {
+  const run = await ran(short('raft', { mutant: 'keeps-log-in-memory', durationSeconds: 1 }))
+  expect(summaryText(storyOf(run), 'en').lines[1]).toMatch(/^Injected bug “keeps-log-in-memory”: \w+ /)
+  const secret = storyOf({ ...run, experiment: { ...run.experiment, secret: 'a-lab' } })
+  expect(JSON.stringify(secret)).not.toContain('keeps-log-in-memory')
+})
+
+test('A light recording has no suspicions, so the summary does not count them', async () => {
+  const faults = [{ kind: 'pause', target: 'n1', atMs: 500, untilMs: 2500 }] as const
+  expect(storyOf(await ran(short('membership', { faults, recording: 'light' }))).figures).toEqual([])
+})

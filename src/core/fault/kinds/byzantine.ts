@@ -34,7 +34,7 @@ export const byzantine: KindOfFault<'byzantine'> = {
         'The node becomes a traitor: it follows the protocol inwardly and lies to others in the chosen way.',
       begins: '{targets} turns traitor: {behaviour}',
       ends: 'The traitor is loyal again',
-      had: '{nodes} lied',
+      had: '{nodes} became Byzantine',
       more: {
         'fault.field.behaviour': 'Behaviour',
         'fault.betrayal.mute': 'says nothing',
@@ -59,7 +59,7 @@ export const byzantine: KindOfFault<'byzantine'> = {
       about: '该节点成为叛徒：内部仍按协议运行，对外按所选方式欺骗。',
       begins: '{targets} 成为叛徒：{behaviour}',
       ends: '叛徒恢复忠诚',
-      had: '{nodes} 说谎',
+      had: '{nodes} 成为拜占庭节点',
       more: {
         'fault.field.behaviour': '行为',
         'fault.betrayal.mute': '一言不发',

@@ -18,7 +18,7 @@ export const crash: KindOfFault<'crash'> = {
       about: 'The process ends at once; what was not yet on its disk is gone. Healing starts it again.',
       begins: '{targets}: crashed on purpose',
       ends: 'The crash is over',
-      had: '{nodes} died',
+      had: '{nodes} crashed',
     },
     'zh-CN': {
       name: '宕机',

@@ -32,7 +32,7 @@ export const delay: KindOfFault<'delay'> = {
       about: 'Each message on these links takes longer by the mean, give or take the jitter.',
       begins: 'Messages are delayed on links of {text}',
       ends: 'Messages are no longer delayed',
-      had: 'Messages were late',
+      had: 'Messages were delayed',
       more: {
         'fault.field.spread': 'Spread',
         'fault.spread.even': 'even',
@@ -49,7 +49,7 @@ export const delay: KindOfFault<'delay'> = {
       about: '这些链路上的每条消息都变慢：平均值加减抖动。',
       begins: '{text} 的链路开始延迟消息',
       ends: '消息不再延迟',
-      had: '消息迟到',
+      had: '消息延迟',
       more: {
         'fault.field.spread': '分布',
         'fault.spread.even': '均匀',

@@ -17,7 +17,7 @@ export const duplicate: KindOfFault<'duplicate'> = {
       about: 'Each message on these links is delivered twice with the given probability.',
       begins: 'Messages are doubled on links of {text}',
       ends: 'Messages are no longer doubled',
-      had: 'Messages came twice',
+      had: 'Messages were duplicated',
     },
     'zh-CN': {
       name: '重复',

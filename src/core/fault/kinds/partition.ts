@@ -23,7 +23,7 @@ export const partition: KindOfFault<'partition'> = {
       about: 'Messages between the sides are cut until the fault is healed.',
       begins: 'The network is cut: {text}',
       ends: 'The network is whole again',
-      had: '{nodes} {count:was|were} cut off',
+      had: '{nodes} {count:was|were} isolated',
       more: {
         'fault.shape.halves': 'Majority and minority',
         'fault.shape.isolate': 'Isolate',
@@ -41,7 +41,7 @@ export const partition: KindOfFault<'partition'> = {
       about: '在恢复之前，各方之间的消息全部被切断。',
       begins: '网络被切断：{text}',
       ends: '网络恢复连通',
-      had: '{nodes} 被隔断',
+      had: '{nodes} 被隔离',
       more: {
         'fault.shape.halves': '多数派与少数派',
         'fault.shape.isolate': '孤立',

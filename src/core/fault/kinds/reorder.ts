@@ -22,7 +22,7 @@ export const reorder: KindOfFault<'reorder'> = {
       about: 'Some messages are held back, so that later ones overtake them.',
       begins: 'Messages overtake each other on links of {text}',
       ends: 'Messages keep their order again',
-      had: 'Messages overtook each other',
+      had: 'Messages were reordered',
       more: {
         'fault.field.windowMs': 'Held back up to',
       },

@@ -1,0 +1,85 @@
+import { canonicalJson } from '../../base/canonical-json.ts'
+import type { Step } from '../../model/operation.ts'
+import { sentence, type Sentence } from '../../model/sentence.ts'
+import { countFigure, duration, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
+
+/** Anomalies that clients observed, whether or not the system guarantees their absence. */
+export const anomalyFigures: FigureSource = {
+  figures: (run) => [...disagreements(run), ...duplicates(run), ...measured(run)],
+  words: {
+    en: {
+      'figure.loss': '{count} acknowledged {count:write|writes} {count:was|were} lost',
+      'figure.loss.increments':
+        'at least {count} acknowledged {count:increment|increments} {count:was|were} lost',
+      'figure.loss.none': 'the history shows 0 lost writes',
+      'figure.lostWrites': 'In total, {loss}.',
+      'figure.divergent': 'Replicas still differed on {count} {count:key|keys} at the end.',
+      'figure.staleReads': '{count} {count:read|reads} {count:was|were} stale, by up to {time}.',
+      'figure.decrees': 'Clients were told different values for {count} of {all} decrees.',
+      'figure.duplicates':
+        '{count} {count:append|appends} took effect more than once: retries are safe only with deduplication.',
+    },
+    'zh-CN': {
+      'figure.loss': '{count} 次已确认的写入丢失',
+      'figure.loss.increments': '至少 {count} 次已确认的递增丢失',
+      'figure.loss.none': '历史记录显示 0 次写入丢失',
+      'figure.lostWrites': '总计 {loss}。',
+      'figure.divergent': '结束时副本仍有 {count} 个键不一致。',
+      'figure.staleReads': '出现 {count} 次陈旧读，最多落后 {time}。',
+      'figure.decrees': '{all} 条法令中有 {count} 条向客户端返回了不同的值。',
+      'figure.duplicates': '{count} 次追加生效了不止一次：只有去重才能安全地重试。',
+    },
+  },
+}
+
+/** The loss of acknowledged writes as a clause. A counter's total proves only a lower bound. */
+export function lossOf({ experiment }: MeasuredRun, count: number): Sentence {
+  if (count === 0) return sentence('figure.loss.none')
+  return sentence(experiment.workload.kind === 'counter' ? 'figure.loss.increments' : 'figure.loss', {
+    count,
+  })
+}
+
+function measured(run: MeasuredRun): readonly KeyFigure[] {
+  const { lostWrites, staleReads, staleReadAgeMsMax, divergentKeysAtEnd } = run.measures.consistency
+  // Without a rest before the end, replicas may differ only because one has not caught up yet.
+  const isDiverged = run.verdicts?.some(({ check, answer }) => check === 'converged' && answer === 'illegal')
+  return [
+    countFigure('lostWrites', lostWrites ?? 0, 'figure.lostWrites', { loss: lossOf(run, lostWrites ?? 0) }),
+    countFigure('divergentKeysAtEnd', isDiverged ? (divergentKeysAtEnd ?? 0) : 0, 'figure.divergent'),
+    // Reads that miss a lost write are stale too, which adds nothing.
+    countFigure('staleReads', lostWrites ? 0 : (staleReads ?? 0), 'figure.staleReads', {
+      time: duration((staleReadAgeMsMax ?? 0) * 1000),
+    }),
+  ].filter(({ value }) => value > 0)
+}
+
+function disagreements(run: MeasuredRun): readonly KeyFigure[] {
+  if (run.experiment.workload.kind !== 'decree' || !hasViolation(run)) return []
+  const answers = new Map<string, Set<string>>()
+  for (const { operation, outcome, value } of run.history())
+    if (outcome === 'ok' && value !== null && 'key' in operation)
+      answers.set(operation.key, (answers.get(operation.key) ?? new Set<string>()).add(canonicalJson(value)))
+  const count = [...answers.values()].filter(({ size }) => size > 1).length
+  return count === 0
+    ? []
+    : [countFigure('conflictingDecrees', count, 'figure.decrees', { all: answers.size })]
+}
+
+function duplicates(run: MeasuredRun): readonly KeyFigure[] {
+  if (run.experiment.workload.kind !== 'list-append' || !hasViolation(run)) return []
+  const repeated = new Set<string>()
+  for (const { value } of run.history()) {
+    const steps = Array.isArray(value) ? (value.filter(Array.isArray) as unknown as readonly Step[]) : []
+    for (const [f, key, list] of steps) {
+      if (f !== 'r' || !Array.isArray(list)) continue
+      for (const [i, element] of list.entries())
+        if (list.indexOf(element) < i) repeated.add(`${key} ${element}`)
+    }
+  }
+  return repeated.size === 0 ? [] : [countFigure('duplicateAppends', repeated.size, 'figure.duplicates')]
+}
+
+function hasViolation({ verdicts }: MeasuredRun): boolean {
+  return verdicts?.some(({ answer }) => answer === 'illegal') ?? false
+}

@@ -1,0 +1,62 @@
+import type { Note } from '../../model/effect.ts'
+import {
+  countFigure,
+  duration,
+  headlined,
+  notesOf,
+  sum,
+  type FigureSource,
+  type KeyFigure,
+  type MeasuredRun,
+} from './key-figure.ts'
+
+/** Duelling proposers, which preempt each other's ballots. */
+export const ballotFigures: FigureSource = {
+  protocols: ['paxos', 'multi-paxos'],
+  notes: ['preempted'],
+  isAboutService: true,
+  figures: duels,
+  words: {
+    en: {
+      'figure.duel':
+        'Without backoff, duelling proposers preempted each other {count} times; each preemption restarts phase 1 and risks livelock.',
+      'figure.duel.livelock':
+        'Without backoff, duelling proposers preempted each other {count} times and livelocked for {time}: Paxos guarantees safety, not progress.',
+      'figure.duel.backoff':
+        'Proposers preempted each other {count} times; randomized backoff gives the winner time to finish.',
+      'figure.duel.clause': '{count} ballots were preempted',
+      'figure.duel.livelock.clause': 'proposers livelocked for {time}',
+    },
+    'zh-CN': {
+      'figure.duel':
+        '没有退避，相互竞争的提议者彼此抢占了 {count} 次；每次抢占都要重新执行第一阶段，可能导致活锁。',
+      'figure.duel.livelock':
+        '没有退避，相互竞争的提议者彼此抢占了 {count} 次，活锁持续 {time}：Paxos 保证安全性，但不保证进展。',
+      'figure.duel.backoff': '提议者彼此抢占了 {count} 次；随机退避让胜出者有时间完成。',
+      'figure.duel.clause': '提案被抢占 {count} 次',
+      'figure.duel.livelock.clause': '提议者活锁了 {time}',
+    },
+  },
+}
+
+/** Fewer preemptions than this are part of an ordinary election. */
+const duelMin = 3
+/** This many preemptions during one outage are a livelock. */
+const livelockMin = 10
+
+function duels(run: MeasuredRun): readonly KeyFigure[] {
+  const preempted = notesOf<Note>(run)('preempted')
+  if (preempted.length < duelMin) return []
+  const livelocks = run.measures.stalls.filter(
+    ({ fromUs, untilUs }) =>
+      preempted.filter(({ timeUs }) => timeUs >= fromUs && timeUs <= untilUs).length >= livelockMin,
+  )
+  const hasBackoff = run.config['backOff'] === true || run.config['backOff'] === 'random'
+  const isLivelock = !hasBackoff && livelocks.length > 0
+  const key = hasBackoff ? 'figure.duel.backoff' : isLivelock ? 'figure.duel.livelock' : 'figure.duel'
+  const time = duration(sum(livelocks.map(({ fromUs, untilUs }) => untilUs - fromUs)))
+  const fromUs = livelocks[0]?.fromUs ?? run.troubles[0]?.atUs ?? 0
+  const shown = preempted.filter(({ timeUs }) => timeUs >= fromUs).slice(0, 2)
+  const figure = countFigure('preemptions', preempted.length, key, { time })
+  return [headlined(figure, isLivelock ? 'figure.duel.livelock.clause' : 'figure.duel.clause', ...shown)]
+}

@@ -1,0 +1,33 @@
+import { countFigure, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
+
+/** The number of Byzantine nodes against the number that the protocol tolerates. */
+export const byzantineFigures: FigureSource = {
+  figures: byzantineNodes,
+  words: {
+    en: {
+      'figure.byzantine.none':
+        '{count} of {nodes} nodes {count:was|were} Byzantine; {protocol} trusts every message and tolerates none.',
+      'figure.byzantine.within':
+        '{count} of {nodes} nodes {count:was|were} Byzantine, within the f = {f} that {protocol} tolerates.',
+      'figure.byzantine.beyond':
+        '{count} of {nodes} nodes {count:was|were} Byzantine, more than the f = {f} that {protocol} tolerates: two quorums need not share a correct node.',
+    },
+    'zh-CN': {
+      'figure.byzantine.none':
+        '{nodes} 个节点中有 {count} 个拜占庭节点；{protocol} 信任所有消息，无法容忍拜占庭故障。',
+      'figure.byzantine.within':
+        '{nodes} 个节点中有 {count} 个拜占庭节点，未超过 {protocol} 可容忍的 f = {f}。',
+      'figure.byzantine.beyond':
+        '{nodes} 个节点中有 {count} 个拜占庭节点，超过了 {protocol} 可容忍的 f = {f}：两个法定人数的交集可能不含正确节点。',
+    },
+  },
+}
+
+function byzantineNodes({ card, config, nodes, troubles }: MeasuredRun): readonly KeyFigure[] {
+  const faulty = new Set(troubles.flatMap((trouble) => (trouble.kind === 'byzantine' ? trouble.nodes : [])))
+  if (faulty.size === 0) return []
+  const f = Number(config['tolerated']) || card.faultModel.toleratedFailures(nodes.length)
+  const model = card.faultModel.processes !== 'byzantine' ? 'none' : faulty.size > f ? 'beyond' : 'within'
+  const values = { nodes: nodes.length, f, protocol: card.title }
+  return [countFigure('byzantineNodes', faulty.size, `figure.byzantine.${model}`, values)]
+}

@@ -1,0 +1,95 @@
+import { detectorNotes, opinionIn } from '../../detect/note.ts'
+import { isDetectorNote } from '../../detect/words.ts'
+import type { NodeId } from '../../model/identity.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+import {
+  countFigure,
+  headlined,
+  sum,
+  timeFigure,
+  type FigureSource,
+  type KeyFigure,
+  type MeasuredRun,
+} from './key-figure.ts'
+
+/** The accuracy and the speed of a failure detector. */
+export const detectionFigures: FigureSource = {
+  notes: Object.keys(detectorNotes),
+  figures: detection,
+  words: {
+    en: {
+      'figure.suspicions.heartbeat':
+        'The detector raised {count} false {count:suspicion|suspicions}; a fixed timeout takes lost or late heartbeats for a crash.',
+      'figure.suspicions.phi':
+        'The detector raised {count} false {count:suspicion|suspicions}; phi accrual waits longer when heartbeats are irregular.',
+      'figure.suspicions.swim':
+        'The detector raised {count} false {count:suspicion|suspicions}; SWIM relies on indirect probes to tell a bad link from a crash.',
+      'figure.suspicions.paused':
+        'The detector raised {count} false {count:suspicion|suspicions}, {paused} about a paused node: it cannot tell a pause from a crash.',
+      'figure.suspicions.clause': 'the detector raised {count} false {count:suspicion|suspicions}',
+      'figure.detection': 'A real crash was detected after {time} on average.',
+    },
+    'zh-CN': {
+      'figure.suspicions.heartbeat': '检测器产生了 {count} 次误判；固定超时会把丢失或迟到的心跳当成宕机。',
+      'figure.suspicions.phi': '检测器产生了 {count} 次误判；心跳不规律时，phi 累积检测会等待更久。',
+      'figure.suspicions.swim': '检测器产生了 {count} 次误判；SWIM 依靠间接探测区分链路故障与宕机。',
+      'figure.suspicions.paused':
+        '检测器产生了 {count} 次误判，其中 {paused} 次针对暂停的节点：它无法区分暂停与宕机。',
+      'figure.suspicions.clause': '检测器误判 {count} 次',
+      'figure.detection': '真正的宕机平均在 {time} 后被检测到。',
+    },
+  },
+}
+
+/** One node starts to suspect another. */
+interface Suspicion {
+  readonly event: TraceEvent
+  /** When the suspected node crashed; null: it is up, so the suspicion is false. */
+  readonly crashedUs: number | null
+  readonly isPaused: boolean
+}
+
+function detection({ experiment, config, story }: MeasuredRun): readonly KeyFigure[] {
+  const kind = config['detector'] ?? experiment.detector?.kind
+  if (kind === undefined || experiment.recording === 'light') return []
+  const suspicions = suspicionsOf(story)
+  const mistaken = suspicions.filter(({ crashedUs }) => crashedUs === null)
+  const paused = mistaken.filter(({ isPaused }) => isPaused).length
+  const key = paused > 0 ? 'figure.suspicions.paused' : `figure.suspicions.${kind}`
+  const accuracy = countFigure('falseSuspicions', mistaken.length, key, { paused })
+  return [headlined(accuracy, 'figure.suspicions.clause', mistaken[0]?.event), ...speed(suspicions)]
+}
+
+function speed(suspicions: readonly Suspicion[]): readonly KeyFigure[] {
+  const correct = suspicions.filter(({ crashedUs }) => crashedUs !== null)
+  if (correct.length === 0) return []
+  const meanUs = sum(correct.map(({ event, crashedUs }) => event.timeUs - crashedUs!)) / correct.length
+  return [{ ...timeFigure('detectionMsMean', meanUs, 'figure.detection'), events: [correct[0]!.event] }]
+}
+
+function suspicionsOf(story: readonly TraceEvent[]): readonly Suspicion[] {
+  const crashedUs = new Map<NodeId, number>()
+  const paused = new Set<NodeId>()
+  const suspectsOf = new Map<NodeId, Set<NodeId>>()
+  const suspicions: Suspicion[] = []
+  for (const event of story) {
+    if (event.kind === 'crashed') crashedUs.set(event.node, event.timeUs)
+    if (event.kind === 'paused') paused.add(event.node)
+    if (event.kind === 'resumed' || event.kind === 'crashed') paused.delete(event.node)
+    if (event.kind === 'started') {
+      crashedUs.delete(event.node)
+      suspectsOf.set(event.node, new Set())
+    }
+    if (event.kind !== 'noted' || !isDetectorNote(event.note)) continue
+    const opinion = opinionIn(event.note)
+    const suspects = suspectsOf.get(event.node)
+    if (opinion === null || suspects === undefined) continue
+    const { peer, state } = opinion
+    if (state === 'alive') suspects.delete(peer)
+    else if (!suspects.has(peer)) {
+      suspects.add(peer)
+      suspicions.push({ event, crashedUs: crashedUs.get(peer) ?? null, isPaused: paused.has(peer) })
+    }
+  }
+  return suspicions
+}

@@ -1,0 +1,84 @@
+import { kindNamed } from '../../fault/kinds/index.ts'
+import type { NodeId } from '../../model/identity.ts'
+import type { RoleNote } from '../../model/note.ts'
+import { hasStableLeader, type Trouble } from '../story-troubles.ts'
+import {
+  headlined,
+  notesOf,
+  timeFigure,
+  type FigureSource,
+  type KeyFigure,
+  type MeasuredRun,
+} from './key-figure.ts'
+
+/** The time from a fault that hits a leader until another node of its group leads. */
+export const failoverFigures: FigureSource = {
+  isAboutService: true,
+  figures: failover,
+  words: {
+    en: {
+      'figure.failover': 'Failover from {old} to {node} took {time}.',
+      'figure.failover.election': 'Failover took {time}: {node} was elected to replace the leader {old}.',
+      'figure.failover.manual':
+        'Manual failover took {time}: {old} was not replaced until the operator promoted {node}.',
+      'figure.failover.viewChange': 'A view change replaced the primary {old} with {node} after {time}.',
+      'figure.failover.group':
+        'Failover took {time}: {node} continued from the replicated log of its group, so transactions did not have to wait for {old}.',
+      'figure.failover.clause': '{node} took over',
+      'figure.failover.first': 'the first failover took {time}',
+    },
+    'zh-CN': {
+      'figure.failover': '从 {old} 到 {node} 的故障转移用时 {time}。',
+      'figure.failover.election': '故障转移用时 {time}：{node} 当选，接替领导者 {old}。',
+      'figure.failover.manual': '手动故障转移用时 {time}：直到运维人员提升 {node}，{old} 才被接替。',
+      'figure.failover.viewChange': '{time} 后，视图切换用 {node} 替换了主节点 {old}。',
+      'figure.failover.group':
+        '故障转移用时 {time}：{node} 依据本组的复制日志继续工作，事务无需等待 {old} 恢复。',
+      'figure.failover.clause': '{node} 接任',
+      'figure.failover.first': '首次故障转移用时 {time}',
+    },
+  },
+}
+
+/** A change of leader this long after a fault has ended has another cause. */
+const aftermathUs = 1_000_000
+
+function failover(run: MeasuredRun): readonly KeyFigure[] {
+  if (!hasStableLeader(run.card)) return []
+  const takeovers = notesOf<RoleNote>(run)('role').filter(({ note }) => note.leads)
+  for (const trouble of run.troubles) {
+    for (const group of groupsOf(run)) {
+      const old = struckLeader(trouble, group)
+      if (old === null) continue
+      const next = takeovers.find(({ node, timeUs }) => timeUs > trouble.atUs && group.includes(node))
+      if (next === undefined || next.node === old) continue
+      if (next.timeUs > (trouble.untilUs ?? Infinity) + aftermathUs) continue
+      const figure = timeFigure('failoverMs', next.timeUs - trouble.atUs, keyOf(run), {
+        old,
+        node: next.node,
+      })
+      return [
+        headlined(figure, run.troubles.length > 1 ? 'figure.failover.first' : 'figure.failover.clause', next),
+      ]
+    }
+  }
+  return []
+}
+
+function groupsOf(run: MeasuredRun): readonly (readonly NodeId[])[] {
+  return run.card.formation?.(run).groups?.map(({ members }) => members) ?? [run.nodes]
+}
+
+/** The group's leader, if the fault hit it and spared another member. An operator's command is no failure. */
+function struckLeader({ kind, nodes, leaders }: Trouble, group: readonly NodeId[]): NodeId | null {
+  if (kindNamed(kind)?.group === 'order' || group.every((node) => nodes.includes(node))) return null
+  const leader = leaders.find(({ node }) => group.includes(node))
+  return leader !== undefined && nodes.includes(leader.node) ? leader.node : null
+}
+
+function keyOf({ card, config }: MeasuredRun): string {
+  if (card.family === 'byzantine') return 'figure.failover.viewChange'
+  if (card.family === 'atomic-commitment') return 'figure.failover.group'
+  if (config['failover'] === 'manual') return 'figure.failover.manual'
+  return card.family === 'consensus' ? 'figure.failover.election' : 'figure.failover'
+}

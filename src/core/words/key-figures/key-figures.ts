@@ -1,0 +1,21 @@
+import type { Card } from '../../protocol/contract.ts'
+import type { FigureSource, KeyFigure, MeasuredRun } from './key-figure.ts'
+import { figureSources } from './sources.ts'
+
+const figuresMax = 3
+
+/** The figures that say most about a run. Where two sources report the same quantity, the more specific one is kept. */
+export function keyFiguresOf(run: MeasuredRun): readonly KeyFigure[] {
+  const isUnsafe = run.verdicts?.some(
+    ({ check, answer, promised }) => answer === 'illegal' && promised !== false && check !== 'liveness',
+  )
+  return sourcesFor(run.card)
+    .filter(({ isAboutService }) => !(isAboutService && isUnsafe))
+    .flatMap((source) => source.figures(run))
+    .filter((figure, _, all) => all.find(({ name }) => name === figure.name) === figure)
+    .slice(0, figuresMax)
+}
+
+export function sourcesFor({ id }: Card): readonly FigureSource[] {
+  return figureSources.filter(({ protocols }) => protocols?.includes(id) ?? true)
+}

@@ -1,0 +1,103 @@
+import { sentence } from '../../model/sentence.ts'
+import { availabilityDuring, latencyMsDuring } from '../story-phases.ts'
+import {
+  countFigure,
+  duration,
+  headlined,
+  percent,
+  sum,
+  timeFigure,
+  type FigureSource,
+  type KeyFigure,
+  type MeasuredRun,
+} from './key-figure.ts'
+
+/** What a partition, a slow node or an unreliable network cost the clients. */
+export const networkFigures: FigureSource = {
+  isAboutService: true,
+  figures: (run) => [...partition(run), ...slowness(run), ...unreliability(run)],
+  words: {
+    en: {
+      'figure.partition': 'Availability during the partition was {share} %.',
+      'figure.partition.minority':
+        'Availability during the partition was {share} %: the minority ({nodes}) cannot form a quorum.',
+      'figure.partition.clause': 'availability during the partition was {share} %',
+      'figure.slow': 'Median latency was {before} before the fault and {time} during it.',
+      'figure.slow.follower':
+        'Median latency was {before} before and {time} while the follower {node} was slow: the leader waits only for the fastest majority.',
+      'figure.slow.clause': 'median latency went from {before} to {time}',
+      'figure.dropped': 'The network dropped {count} {count:message|messages}.',
+      'figure.unreliable':
+        'The network dropped {count} {count:message|messages}, duplicated {duplicated} and reordered {reordered}.',
+      'figure.unreliable.sessions':
+        'The network dropped {count} {count:message|messages}, duplicated {duplicated} and reordered {reordered}; exactly-once execution relies on retries and deduplication.',
+    },
+    'zh-CN': {
+      'figure.partition': '分区期间的可用性为 {share} %。',
+      'figure.partition.minority': '分区期间的可用性为 {share} %：少数派（{nodes}）无法构成法定人数。',
+      'figure.partition.clause': '其间可用性为 {share} %',
+      'figure.slow': '延迟中位数在故障前为 {before}，故障期间为 {time}。',
+      'figure.slow.follower':
+        '延迟中位数原为 {before}，跟随者 {node} 变慢期间为 {time}：领导者只等待最快的多数派。',
+      'figure.slow.clause': '延迟中位数从 {before} 变为 {time}',
+      'figure.dropped': '网络丢弃了 {count} 条消息。',
+      'figure.unreliable': '网络丢弃了 {count} 条消息，重复 {duplicated} 条，乱序 {reordered} 条。',
+      'figure.unreliable.sessions':
+        '网络丢弃了 {count} 条消息，重复 {duplicated} 条，乱序 {reordered} 条；恰好一次执行依靠重试与去重。',
+    },
+  },
+}
+
+function partition({ card, measures, troubles }: MeasuredRun): readonly KeyFigure[] {
+  const [trouble] = troubles
+  if (trouble?.kind !== 'partition' || troubles.length > 1) return []
+  const value = availabilityDuring(measures.series, trouble)
+  if (value === null) return []
+  const isStranded = card.family === 'consensus' && trouble.nodes.length > 0 && value < 1
+  const said = sentence(isStranded ? 'figure.partition.minority' : 'figure.partition', {
+    share: percent(value),
+    nodes: trouble.nodes.join(', '),
+  })
+  return [headlined({ name: 'partitionAvailability', value, sentence: said }, 'figure.partition.clause')]
+}
+
+function slowness({ card, nodes, measures, troubles }: MeasuredRun): readonly KeyFigure[] {
+  const [trouble] = troubles
+  if (troubles.length !== 1 || !['delay', 'slow-node', 'slow-disk'].includes(trouble!.kind)) return []
+  const { atUs, nodes: slow, leaders } = trouble!
+  const beforeMs = latencyMsDuring(measures.series, { atUs: 0, untilUs: atUs })
+  const duringMs = latencyMsDuring(measures.series, trouble!)
+  if (beforeMs === null || duringMs === null) return []
+  const isFollower =
+    card.family === 'consensus' &&
+    nodes.length > 2 &&
+    slow.length === 1 &&
+    leaders.length === 1 &&
+    leaders[0]!.node !== slow[0]
+  if (!isFollower && duringMs < 2 * beforeMs) return []
+  const values = { before: duration(beforeMs * 1000), node: slow.join(', ') }
+  const figure = timeFigure(
+    'slowLatencyMs',
+    duringMs * 1000,
+    isFollower ? 'figure.slow.follower' : 'figure.slow',
+    values,
+  )
+  return [headlined(figure, 'figure.slow.clause')]
+}
+
+function unreliability({ card, measures }: MeasuredRun): readonly KeyFigure[] {
+  const total = (name: 'messagesLost' | 'messagesDuplicated' | 'messagesReordered'): number =>
+    sum(measures.faults.map(({ effect }) => effect?.[name] ?? 0))
+  const lost = total('messagesLost')
+  const others = { duplicated: total('messagesDuplicated'), reordered: total('messagesReordered') }
+  if (others.duplicated + others.reordered === 0)
+    return lost === 0 ? [] : [countFigure('messagesLost', lost, 'figure.dropped')]
+  return [
+    countFigure(
+      'messagesLost',
+      lost,
+      card.sessions ? 'figure.unreliable.sessions' : 'figure.unreliable',
+      others,
+    ),
+  ]
+}

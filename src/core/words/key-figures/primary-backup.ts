@@ -1,0 +1,69 @@
+import type { RoleNote } from '../../model/note.ts'
+import { lossOf } from './anomalies.ts'
+import {
+  countFigure,
+  duration,
+  notesOf,
+  timeFigure,
+  type FigureSource,
+  type KeyFigure,
+  type MeasuredRun,
+} from './key-figure.ts'
+
+/** The trade between latency and durability, and a primary that does not know that it was replaced. */
+export const primaryBackupFigures: FigureSource = {
+  protocols: ['primary-backup'],
+  notes: ['discarded'],
+  figures: (run) => [...twoPrimaries(run), ...replication(run)],
+  words: {
+    en: {
+      'figure.replication.asynchronous':
+        'Asynchronous replication acknowledges a write before any backup has it (median latency {latency}), so failover can lose it: {loss}.',
+      'figure.replication.semi-synchronous':
+        'Semi-synchronous replication waits for some of the backups (median latency {latency}): {loss}.',
+      'figure.replication.synchronous':
+        'Synchronous replication waits for every backup (median latency {latency}): {loss}.',
+      'figure.twoPrimaries':
+        'The isolated {old} still believed it was the primary for {time} after it was replaced; {count} {count:read|reads} {count:was|were} stale.',
+    },
+    'zh-CN': {
+      'figure.replication.asynchronous':
+        '异步复制在任何备份收到写入之前就确认（延迟中位数 {latency}），故障转移可能丢失写入：{loss}。',
+      'figure.replication.semi-synchronous': '半同步复制等待部分备份确认（延迟中位数 {latency}）：{loss}。',
+      'figure.replication.synchronous': '同步复制等待所有备份确认（延迟中位数 {latency}）：{loss}。',
+      'figure.twoPrimaries': '被隔离的 {old} 在被接替后的 {time} 内仍自认为是主节点；出现 {count} 次陈旧读。',
+    },
+  },
+}
+
+function replication(run: MeasuredRun): readonly KeyFigure[] {
+  const {
+    consistency: { lostWrites },
+    latencyMs,
+    leaderChanges,
+  } = run.measures
+  if (lostWrites === null || latencyMs === null || leaderChanges === 0) return []
+  const values = { loss: lossOf(run, lostWrites), latency: duration(latencyMs.p50 * 1000) }
+  const figure = countFigure('lostWrites', lostWrites, `figure.replication.${run.config['mode']}`, values)
+  return [{ ...figure, events: lostWrites > 0 ? notesOf(run)('discarded').slice(0, 1) : [] }]
+}
+
+function twoPrimaries(run: MeasuredRun): readonly KeyFigure[] {
+  const { staleReads } = run.measures.consistency
+  const isolation = run.troubles.find(
+    ({ kind, nodes, leaders }) => kind === 'partition' && nodes.some((node) => node === leaders[0]?.node),
+  )
+  if (isolation === undefined || staleReads === null) return []
+  const old = isolation.leaders[0]!.node
+  const roles = notesOf<RoleNote>(run)('role').filter(({ timeUs }) => timeUs > isolation.atUs)
+  const next = roles.find(({ node, note }) => note.leads && node !== old)
+  const steppedDown = roles.find(({ node, note }) => !note.leads && node === old)
+  const crashed = run.story.find(
+    (event) => event.kind === 'crashed' && event.node === old && event.timeUs > isolation.atUs,
+  )
+  const untilUs = Math.min(steppedDown?.timeUs ?? run.endUs, crashed?.timeUs ?? run.endUs)
+  if (next === undefined || untilUs <= next.timeUs) return []
+  return [
+    timeFigure('twoPrimariesMs', untilUs - next.timeUs, 'figure.twoPrimaries', { old, count: staleReads }),
+  ]
+}

@@ -1,0 +1,54 @@
+import type { RoleNote } from '../../model/note.ts'
+import {
+  countFigure,
+  headlined,
+  notesOf,
+  type FigureSource,
+  type KeyFigure,
+  type MeasuredRun,
+} from './key-figure.ts'
+
+/** Raft's two optional defences: pre-vote against disruptive candidates, and leases for local reads. */
+export const raftFigures: FigureSource = {
+  protocols: ['raft'],
+  isAboutService: true,
+  figures: (run) => [...leaseReads(run), ...preVotes(run)],
+  words: {
+    en: {
+      'figure.leaseReads':
+        'Lease reads returned {count} stale {count:value|values} across {changes} leader {changes:change|changes}: a leader may answer locally only until its lease expires.',
+      'figure.preVotes': '{count} pre-votes failed without raising the term, so {node} stayed leader.',
+      'figure.preVotes.clause': '{node} stayed leader',
+    },
+    'zh-CN': {
+      'figure.leaseReads':
+        '在 {changes} 次领导者变更中，租约读返回了 {count} 个陈旧值：领导者只能在租约到期前在本地应答。',
+      'figure.preVotes': '{count} 次预投票失败，任期没有增加，{node} 始终是领导者。',
+      'figure.preVotes.clause': '{node} 始终是领导者',
+    },
+  },
+}
+
+/** A few failed pre-votes accompany most network faults. */
+const preVotesMin = 5
+
+function leaseReads({ config, measures }: MeasuredRun): readonly KeyFigure[] {
+  const { leaderChanges: changes, consistency } = measures
+  if (config['read'] !== 'lease' || changes === 0 || consistency.staleReads === null) return []
+  return [countFigure('staleReads', consistency.staleReads, 'figure.leaseReads', { changes })]
+}
+
+/** Pre-votes since the first fault, if none of them led to an election. */
+function preVotes(run: MeasuredRun): readonly KeyFigure[] {
+  const [first] = run.troubles
+  const [leader] = first?.leaders ?? []
+  if (first === undefined || leader === undefined) return []
+  const roles = notesOf<RoleNote>(run)('role').filter(({ timeUs }) => timeUs > first.atUs)
+  const isDeposed =
+    roles.some(({ node, note }) => node === leader.node || note.role === 'raft.role.candidate') ||
+    run.story.some((event) => event.kind === 'crashed' && event.node === leader.node)
+  const attempts = roles.filter(({ note }) => note.role === 'raft.role.preCandidate')
+  if (isDeposed || attempts.length < preVotesMin) return []
+  const figure = countFigure('failedPreVotes', attempts.length, 'figure.preVotes', { node: leader.node })
+  return [headlined(figure, 'figure.preVotes.clause', attempts[0])]
+}

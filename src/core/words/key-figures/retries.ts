@@ -1,0 +1,40 @@
+import { sentence } from '../../model/sentence.ts'
+import { clientPolicyDefaults } from '../../workload/policy/client-policy.ts'
+import { headlined, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
+
+/** The load that clients add by retrying, in experiments that change their timeout or backoff. */
+export const retryFigures: FigureSource = {
+  isAboutService: true,
+  figures: amplification,
+  words: {
+    en: {
+      'figure.retries':
+        'Clients retried without backoff and sent {attempts} requests per operation over the whole run: immediate retries add load when the system is already slow.',
+      'figure.retries.backoff':
+        'Clients retried with backoff and sent {attempts} requests per operation over the whole run: waiting between retries limits the extra load.',
+      'figure.retries.clause': 'retries raised the load to {attempts} requests per operation',
+    },
+    'zh-CN': {
+      'figure.retries':
+        '客户端不经退避就重试，全程平均每个操作发送 {attempts} 个请求：立即重试会在系统已经变慢时加重负载。',
+      'figure.retries.backoff':
+        '客户端退避后再重试，全程平均每个操作发送 {attempts} 个请求：重试之间的等待限制了额外负载。',
+      'figure.retries.clause': '重试使负载升至每个操作 {attempts} 个请求',
+    },
+  },
+}
+
+/** Requests per operation from which retries are worth reporting. */
+const attemptsMin = 1.05
+
+function amplification({ experiment, measures, troubles }: MeasuredRun): readonly KeyFigure[] {
+  const { policy } = experiment.workload
+  const isCustom = policy.timeoutMs !== clientPolicyDefaults.timeoutMs || policy.backOff.kind !== 'none'
+  const value = measures.attemptsPerOperation
+  if (!isCustom || troubles.length === 0 || value === null || value < attemptsMin) return []
+  const { backOff, retries } = policy
+  if (retries === 0 || policy.hedgeAfterMs !== null) return []
+  const key = backOff.kind === 'none' ? 'figure.retries' : 'figure.retries.backoff'
+  const said = sentence(key, { attempts: value.toFixed(1) })
+  return [headlined({ name: 'attemptsPerOperation', value, sentence: said }, 'figure.retries.clause')]
+}

@@ -1,0 +1,91 @@
+import { sentence } from '../../model/sentence.ts'
+import type { ShardingNote } from '../../protocol/sharding/messages.ts'
+import { availabilityDuring } from '../story-phases.ts'
+import {
+  countFigure,
+  headlined,
+  notesOf,
+  percent,
+  type FigureSource,
+  type KeyFigure,
+  type MeasuredRun,
+} from './key-figure.ts'
+
+/** How many keys a change of owners moves, and what the crash of an unreplicated owner costs. */
+export const shardingFigures: FigureSource = {
+  protocols: ['sharding'],
+  notes: ['configured', 'measured'],
+  figures: (run) => [...rebalancing(run), ...ownerDown(run)],
+  words: {
+    en: {
+      'figure.moved':
+        'Going from {from} to {to} owners with {placement} moved {count} of {keys} keys ({share} %); an even split needs only {ideal} % to move.',
+      'figure.moved.clause': '{count} of {keys} keys moved',
+      'figure.moved.first': 'the first rebalancing moved {count} of {keys} keys',
+      'figure.placement.ring': 'consistent hashing',
+      'figure.placement.mod-n': 'hash mod n',
+      'figure.placement.range': 'range partitioning',
+      'figure.ownerDown':
+        'Sharding is not replication: with {count} of {owners} owners down, every client that asked for one of {count:its|their} keys had to wait, and availability was {share} %.',
+      'figure.ownerDown.clause': 'the keys of {count} of {owners} owners were unavailable',
+    },
+    'zh-CN': {
+      'figure.moved':
+        '使用{placement}，所有者从 {from} 个变为 {to} 个时，{keys} 个键中有 {count} 个迁移（{share} %）；均匀分布只需迁移 {ideal} %。',
+      'figure.moved.clause': '{keys} 个键中有 {count} 个迁移',
+      'figure.moved.first': '首次再平衡迁移了 {keys} 个键中的 {count} 个',
+      'figure.placement.ring': '一致性哈希',
+      'figure.placement.mod-n': '哈希取模',
+      'figure.placement.range': '范围分区',
+      'figure.ownerDown':
+        '分片不是复制：{owners} 个所有者中有 {count} 个宕机时，请求其键的客户端只能等待，可用性为 {share} %。',
+      'figure.ownerDown.clause': '{owners} 个所有者中有 {count} 个的键不可用',
+    },
+  },
+}
+
+function rebalancing(run: MeasuredRun): readonly KeyFigure[] {
+  const notes = notesOf<ShardingNote>(run)
+  const owners = new Map(
+    notes('configured').map(({ note: { configuration } }) => [
+      configuration.number,
+      configuration.owners.length,
+    ]),
+  )
+  const measured = notes('measured').filter(({ note }) => note.keys > 0)
+  const [first, second] = measured
+  if (first === undefined) return []
+  const { number, keys, moved } = first.note
+  const [from, to] = [owners.get(number - 1), owners.get(number)]
+  if (from === undefined || to === undefined) return []
+  const figure = countFigure('keysMoved', moved, 'figure.moved', {
+    keys,
+    from,
+    to,
+    share: percent(moved / keys),
+    ideal: percent(Math.abs(to - from) / Math.max(from, to)),
+    placement: sentence(`figure.placement.${run.config['placement']}`),
+  })
+  return [
+    headlined(figure, second === undefined ? 'figure.moved.clause' : 'figure.moved.first', first, second),
+  ]
+}
+
+function ownerDown(run: MeasuredRun): readonly KeyFigure[] {
+  const configured = notesOf<ShardingNote>(run)('configured')
+  for (const trouble of run.troubles.filter(({ kind }) => kind === 'crash')) {
+    const owners =
+      configured.findLast(({ timeUs }) => timeUs <= trouble.atUs)?.note.configuration.owners ?? []
+    const down = trouble.nodes.filter((node) => owners.includes(node))
+    const availability = availabilityDuring(run.measures.series, trouble)
+    if (down.length === 0 || availability === null) continue
+    const values = { owners: owners.length, share: percent(availability) }
+    return [
+      headlined(
+        countFigure('ownersDown', down.length, 'figure.ownerDown', values),
+        'figure.ownerDown.clause',
+      ),
+    ]
+  }
+  return []
+}

@@ -1,0 +1,41 @@
+import { anomalyFigures } from './anomalies.ts'
+import { atomicCommitFigures } from './atomic-commit.ts'
+import { ballotFigures } from './ballots.ts'
+import { byzantineFigures } from './byzantine.ts'
+import { conflictFigures } from './conflicts.ts'
+import { crashFigures } from './crashes.ts'
+import { detectionFigures } from './detection.ts'
+import { diskFigures } from './disks.ts'
+import { dynamoFigures } from './dynamo.ts'
+import { failoverFigures } from './failover.ts'
+import type { FigureSource } from './key-figure.ts'
+import { lockFigures } from './locks.ts'
+import { networkFigures } from './network.ts'
+import { primaryBackupFigures } from './primary-backup.ts'
+import { publishSubscribeFigures } from './publish-subscribe.ts'
+import { raftFigures } from './raft.ts'
+import { randomFaultFigures } from './random-faults.ts'
+import { retryFigures } from './retries.ts'
+import { shardingFigures } from './sharding.ts'
+
+/** Every source of key figures, the most specific first: a summary takes the first figures that apply. */
+export const figureSources: readonly FigureSource[] = [
+  randomFaultFigures,
+  byzantineFigures,
+  diskFigures,
+  lockFigures,
+  shardingFigures,
+  atomicCommitFigures,
+  conflictFigures,
+  dynamoFigures,
+  primaryBackupFigures,
+  publishSubscribeFigures,
+  detectionFigures,
+  anomalyFigures,
+  crashFigures,
+  ballotFigures,
+  failoverFigures,
+  retryFigures,
+  networkFigures,
+  raftFigures,
+]

@@ -1,0 +1,34 @@
+import type { Card } from '../protocol/contract.ts'
+import type { EventOf, TraceEvent } from '../trace/event.ts'
+import { laneOf } from '../trace/lane.ts'
+import { sourcesFor } from './key-figures/key-figures.ts'
+import { narrate } from './narration.ts'
+
+/**
+ * The events that a summary needs: faults, crashes and roles, the notes that key figures count, and the first narrated note
+ * of every other kind. A whole trace and the story lane of its run file give the same result.
+ */
+export function summaryEvents(card: Card, trace: Iterable<TraceEvent>): readonly TraceEvent[] {
+  const counted = new Set(sourcesFor(card).flatMap(({ notes }) => notes ?? []))
+  const seen = new Set<string>()
+  const isNeeded = (event: TraceEvent): boolean =>
+    event.kind === 'noted' &&
+    (counted.has(event.note.kind) || !seen.has(event.note.kind)) &&
+    isNarrated(card, event)
+  const events: TraceEvent[] = []
+  for (const event of trace) {
+    if (laneOf(event, isNeeded) !== 'story') continue
+    events.push(event)
+    if (event.kind === 'noted') seen.add(event.note.kind)
+  }
+  return events
+}
+
+function isNarrated(card: Card, event: EventOf<'noted'>): boolean {
+  try {
+    return narrate(event, (note, node) => card.explain(note, node)).length > 0
+  } catch {
+    // A note recorded by another version of the protocol.
+    return false
+  }
+}
