@@ -17,7 +17,7 @@ const navigation = useNavigation()
 const underWay = useUnderWay()
 const session = useSession()
 
-/** Nobody can read faster, and what comes meanwhile is in the list of events. What to watch is always true. */
+/** Nobody can read faster, and what comes meanwhile is in the list of events. A caption that has become false does not wait. */
 const restMs = 1_500
 
 /** Why the run broke off; a node that stops by itself is news like any other. */
@@ -26,7 +26,8 @@ const told = computed(() => {
   if (bench.mode === 'empty' || bench.protocol === null || bench.nodes.length === 0) return null
   const story = bench.story.slice(0, indexAfter(bench.story, bench.nowUs))
   const known = (bench.verdicts ?? []).filter(({ atUs = 0 }) => atUs <= bench.nowUs)
-  return toldOf(bench.protocol, story, bench.nodes, known)
+  const { protocol: card, experiment, nowUs, nodes } = bench
+  return toldOf({ card, config: experiment.config, nowUs, story, nodes, verdicts: known })
 })
 /** In a lab the run stays on its bench, to be handed in. */
 const canGoBack = computed(
@@ -47,20 +48,23 @@ const advice = computed(() => {
   return node === undefined ? say(sentence) : `${node}: ${say(sentence)}`
 })
 const happened = ref<string | null>(null)
+const shownSeq = ref<number | undefined>()
+const stillHolds = computed(() => told.value?.current.some(({ seq }) => seq === shownSeq.value) ?? false)
 let saidMs = 0
 let waiting: ReturnType<typeof setTimeout> | undefined
 
 watch(
-  news,
-  (next) => {
+  [news, stillHolds],
+  ([next, holds]) => {
     clearTimeout(waiting)
     if (next === happened.value) return
     const tell = (): void => {
       happened.value = next
+      shownSeq.value = told.value?.event?.seq
       saidMs = performance.now()
     }
     const restLeftMs = bench.phase === 'running' && !bench.isPast ? restMs - (performance.now() - saidMs) : 0
-    if (restLeftMs <= 0 || happened.value === null) tell()
+    if (restLeftMs <= 0 || !holds) tell()
     else waiting = setTimeout(tell, restLeftMs)
   },
   { immediate: true },

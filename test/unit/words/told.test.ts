@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { nodeIds } from '../../../src/core/model/identity.ts'
 import type { RoleNote } from '../../../src/core/model/note.ts'
 import { sentence } from '../../../src/core/model/sentence.ts'
 import { noWitness, type Verdict } from '../../../src/core/model/verdict.ts'
@@ -21,7 +22,14 @@ const seen = (node: string, shape: 'leader' | 'follower' | 'candidate' | null): 
   view: shape === null ? null : { shape, leads: shape === 'leader', trouble: null },
 })
 const said = (story: readonly TraceEvent[], nodes: readonly SeenNode[], card: Card = raft): string[] => {
-  const { happened, watch } = toldOf(card, story, nodes)
+  const { happened, watch } = toldOf({
+    card,
+    config: {},
+    nowUs: story.at(-1)?.timeUs ?? 0,
+    story,
+    nodes,
+    verdicts: [],
+  })
   return [speak(happened, 'en'), speak(watch, 'en')]
 }
 const crash: TraceEvent = { ...at(4000), kind: 'crashed', node: 'n3', incarnation: 1, lost: [] }
@@ -31,13 +39,13 @@ const late: TraceEvent = { ...at(4300), kind: 'noted', node: 'n1', note: follows
 test('when the leader is gone, the next thing to watch is who asks to lead', () => {
   expect(said([crash, late], [seen('n1', 'follower'), seen('n2', 'follower'), seen('n3', null)])).toEqual([
     'n3 is down',
-    'Nobody leads: watch who notices first. Until then every client waits.',
+    'No leader is running. Requests that need one wait.',
   ])
   expect(said([crash], [seen('n1', 'candidate'), seen('n2', 'follower'), seen('n3', null)])[1]).toMatch(
-    /^Who will lead\? n1 asked/,
+    /^n1 is trying to become leader/,
   )
   expect(said([crash], [seen('n1', 'leader'), seen('n2', 'follower'), seen('n3', null)])[1]).toBe(
-    'The others go on without n3: 2 of 3 are enough.',
+    'Without n3, 2 of 3 nodes are running: still a quorum.',
   )
 })
 
@@ -51,10 +59,10 @@ test.each(protocols)('nobody is missed in $id while nothing is broken', (protoco
 
 test('too few nodes are said before anything else, and a system without leaders misses none', () => {
   const [, watch] = said([crash], [seen('n1', 'follower'), seen('n2', null), seen('n3', null)])
-  expect(watch).toBe('Too few to go on: 1 of 3 are up. Every client waits.')
+  expect(watch).toBe('No quorum: 1 of 3 nodes is running, so nothing new can commit.')
   const quiet = [seen('n1', 'follower'), seen('n2', 'follower'), seen('n3', 'follower')]
   expect(said([], quiet, cardOf('dynamo'))).toEqual([
-    '3 nodes begin',
+    '3 of 3 nodes are up',
     'All nodes are up. Press one of them, or a link, to break it.',
   ])
 })
@@ -65,11 +73,56 @@ test('where a whole cluster is dark, no single node is named', () => {
   )
 })
 
-test('two-phase commit says why the others wait', () => {
-  const nodes = [seen('n1', null), seen('n2', 'follower'), seen('n3', 'follower')]
-  expect(said([crash], nodes, cardOf('two-phase-commit'))[1]).toBe(
-    'Commit or abort? Nobody may guess what n1 decided or voted, so the others wait.',
+const noteAt = (ms: number, node: string, note: { kind: string; [field: string]: unknown }): TraceEvent => ({
+  ...at(ms),
+  kind: 'noted',
+  node,
+  note,
+})
+const cluster = (count: number, leader: string, ...down: string[]): SeenNode[] =>
+  nodeIds(count).map((node) =>
+    seen(node, down.includes(node) ? null : node === leader ? 'leader' : 'follower'),
   )
+
+test('a transaction is in doubt only until the participant learns the decision or crashes', () => {
+  const caption = (...story: TraceEvent[]): string[] =>
+    said([{ ...crash, node: 'n1' }, ...story], cluster(3, '', 'n1'), cardOf('two-phase-commit'))
+  const blocked = (ms: number, about: string): TraceEvent =>
+    noteAt(ms, 'n3', { kind: 'blocked', about, accounts: ['a1'], writes: [], restored: false })
+  const learned = noteAt(4459, 'n3', { kind: 'unblocked', about: '1.51' })
+  const [happened, watch] = caption(blocked(4400, '1.50'), blocked(4450, '1.51'), learned)
+  expect(happened).toContain('1.50')
+  expect(watch).toMatch(/^Commit or abort\?/)
+  expect(caption(blocked(4450, '1.51'), learned)).toEqual([
+    'n1 is down',
+    'n1 is not running: requests that need it wait or fail.',
+  ])
+  expect(caption(blocked(4450, '1.51'), { ...crash, ...at(5000) })[1]).not.toMatch(/^Commit or abort/)
+})
+
+test('a node that has stepped down is not said to lead', () => {
+  const elected = noteAt(4200, 'n1', { ...follows, role: 'raft.role.leader', leads: true })
+  expect(said([crash, elected], cluster(3, 'n1', 'n3'))[0]).toMatch(/^n1 won the election/)
+  expect(said([crash, elected, late], cluster(3, '', 'n3'))[0]).toBe('n3 is down')
+})
+
+test('an event of the past is shown with its time', () => {
+  const resumed: TraceEvent = { ...at(1000), kind: 'resumed', node: 'n2' }
+  expect(said([resumed], cluster(3, 'n3'))[0]).toMatch(/^n2 /)
+  expect(said([resumed, late], cluster(3, 'n3'))[0]).toMatch(/^At 1\.0 s: n2 /)
+})
+
+test.each([
+  ['sharded-commit', 9, ['n4'], /^Group s1 has 2 of 3 replicas running: still a quorum/],
+  ['sharded-commit', 9, ['n4', 'n7'], /2 of 3 replicas running: still a quorum/],
+  ['sharded-commit', 9, ['n4', 'n7', 'n8'], /^Group s2 has 1 of 3 replicas running: no quorum/],
+  ['lease-lock', 4, ['n3'], /^n3 is not running: watch/],
+  ['lease-lock', 4, ['n1'], /^n1 is not running: requests that need it/],
+  ['sharding', 5, ['n3'], /^n3 is not running: requests that need it/],
+  ['multi-primary', 3, ['n2', 'n3'], /^n2, n3 are not running: watch/],
+  ['pbft', 4, ['n2', 'n3'], /^No quorum: 2 of 4/],
+])('%s with %i nodes and without %j is described by its own rules', (id, count, down, expected) => {
+  expect(said([], cluster(count, 'n1', ...down), cardOf(id))[1]).toMatch(expected)
 })
 
 test('a broken promise is told until something else happens', () => {
@@ -77,13 +130,17 @@ test('a broken promise is told until something else happens', () => {
   const broken = (check: string, atMs: number): Verdict => ({
     check,
     answer: 'illegal',
-    sentence: sentence('invariant.rule', { node: 'n2', rule: 'R5' }),
+    sentence: sentence('invariant.rule', { node: 'n2', rule: 'R5', message: 'Vote' }),
     witness: noWitness,
     atUs: atMs * 1000,
   })
-  const told = (verdict: Verdict): string => speak(toldOf(raft, [crash], nodes, [verdict]).happened, 'en')
-  expect(told(broken('durable-before-send', 4_100))).toBe('n2 said yes before its disk had it')
-  expect(told(broken('R3', 4_100))).toBe('A promise was broken')
+  const told = (verdict: Verdict): string =>
+    speak(
+      toldOf({ card: raft, config: {}, nowUs: 5e6, story: [crash], nodes, verdicts: [verdict] }).happened,
+      'en',
+    )
+  expect(told(broken('durable-before-send', 4_100))).toBe('n2 sent Vote before its state was on disk')
+  expect(told(broken('R3', 4_100))).toMatch(/\(R3\) was violated at 4\.100 s$/)
   expect(told(broken('R3', 3_900))).toBe('n3 is down')
   expect(told({ ...broken('R3', 4_100), promised: false })).toBe('n3 is down')
 })
@@ -98,7 +155,7 @@ test('during a cut the clients on both sides are worth a look', () => {
     targets: ['n1', 'n2', 'n3'],
     text: 'n1 | n2 n3',
   }
-  expect(said([cut], nodes)[1]).toMatch(/^Nobody beyond the cut hears n1:/)
+  expect(said([cut], nodes)[1]).toMatch(/^n1 is isolated/)
   const healed: TraceEvent = {
     ...at(5000),
     kind: 'healed',
@@ -112,6 +169,6 @@ test('during a cut the clients on both sides are worth a look', () => {
 test('a node that waits for a good copy is why nobody leads, until it is whole', () => {
   const noted = (kind: string): TraceEvent => ({ ...at(5000), kind: 'noted', node: 'n1', note: { kind } })
   const nodes = [seen('n1', 'follower'), seen('n2', 'follower'), seen('n3', null)]
-  expect(said([noted('repairing')], nodes)[1]).toMatch(/^n1 would rather wait/)
-  expect(said([noted('repairing'), noted('whole')], nodes)[1]).toMatch(/^Nobody leads/)
+  expect(said([noted('repairing')], nodes)[1]).toMatch(/^n1 is waiting for an intact replica/)
+  expect(said([noted('repairing'), noted('whole')], nodes)[1]).toMatch(/^No leader/)
 })

@@ -1,0 +1,62 @@
+import { isBlockedNote, isRepairNote, isRoleNote } from '../model/note.ts'
+import type { Card } from '../protocol/contract.ts'
+import type { TraceEvent } from '../trace/event.ts'
+
+/**
+ * The events worth a caption that no later event has superseded, oldest first. An event supersedes the previous one on the
+ * same subject, and a crash everything about its node.
+ */
+export function currentNews(card: Card, story: readonly TraceEvent[]): readonly TraceEvent[] {
+  const news = new Map<string, TraceEvent>()
+  for (const event of story) {
+    const subject = subjectOf(event)
+    if (subject === null) continue
+    if (event.kind === 'crashed')
+      for (const [key, earlier] of news)
+        if ('node' in earlier && earlier.node === event.node) news.delete(key)
+    news.delete(subject)
+    if (isNews(card, event)) news.set(subject, event)
+  }
+  return [...news.values()]
+}
+
+/** Whether its sentence describes a state that lasts until it is superseded, and not one instant. */
+export function isState(event: TraceEvent): boolean {
+  if (event.kind === 'noted') return event.note.kind !== 'whole'
+  return event.kind === 'crashed' || event.kind === 'paused' || event.kind === 'refused'
+}
+
+function subjectOf(event: TraceEvent): string | null {
+  switch (event.kind) {
+    case 'started':
+    case 'crashed':
+    case 'paused':
+    case 'resumed':
+    case 'refused':
+    case 'wiped':
+      return `process ${event.node}`
+    case 'damaged':
+      return `disk ${event.node}`
+    case 'injected':
+    case 'healed':
+      return `fault ${event.fault}`
+    case 'intervened':
+      return 'intervention'
+    case 'noted':
+      if (isRoleNote(event.note)) return `role ${event.node}`
+      if (isBlockedNote(event.note)) return `doubt ${event.node} ${event.note.about}`
+      return isRepairNote(event.note) ? `disk ${event.node}` : null
+    default:
+      return null
+  }
+}
+
+function isNews(card: Card, event: TraceEvent): boolean {
+  if (event.kind === 'started') return event.incarnation > 1
+  // The end of a crash is not news until the node has started.
+  if (event.kind === 'healed') return event.faultKind !== 'crash'
+  if (event.kind !== 'noted') return true
+  // A proposer that leads for one round trip is gone before its caption can be read.
+  if (isRoleNote(event.note)) return event.note.leads && card.leadsBriefly !== true
+  return event.note.kind !== 'unblocked'
+}
