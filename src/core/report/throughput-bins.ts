@@ -9,6 +9,8 @@ export interface ThroughputBin {
 
 /** With fewer operations in a bin, one more or less makes the line a sawtooth. */
 const operationsPerBin = 12
+/** A shorter outage is averaged like any other pause between requests. */
+const outageWindowsMin = 3
 const binSizes = [1, 2, 5, 10, 20, 50]
 
 /**
@@ -26,7 +28,7 @@ export function throughputBins({ series, stalls }: Pick<Measures, 'series' | 'st
   const cuts = new Set([0, firstAnswer, throughput.length])
   for (const { fromUs, untilUs, isOpen } of stalls) {
     const [first, end] = [Math.ceil(fromUs / windowUs), isOpen ? Infinity : Math.floor(untilUs / windowUs)]
-    if (first < end) cuts.add(first).add(end)
+    if (end - first >= outageWindowsMin) cuts.add(first).add(end)
   }
   for (const atUs of bands.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])) {
     const cut = Math.round(atUs / windowUs)

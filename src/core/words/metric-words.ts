@@ -17,7 +17,7 @@ export const metricWords: Words = wordsUnder(
     'name.lostWrites': 'Lost writes',
     'name.lostAmount': 'Counter error',
     'name.divergentKeys': 'Divergent keys',
-    'name.convergence': 'Converged in',
+    'name.convergence': 'Convergence',
     'name.inDoubt': 'Transactions in doubt',
     'name.inDoubtTime': 'Longest in doubt',
     'name.stillInDoubt': 'Still in doubt',

@@ -31,7 +31,7 @@ describe('the HTML report', () => {
     ])
     expect(metrics[0]).toContain('<dd data-figure="availability">80.0 %</dd>')
     const p50 = /<g class="series".*?<\/g>/.exec(metrics[2]!)![0]
-    expect(p50.match(/<(path|circle)/g)).toEqual(['<path', '<circle'])
+    expect(p50.match(/<path/g)).toHaveLength(2)
   })
 
   test('names a fault by one letter in its story, behind each chart and in the table, and marks the node that it hit', () => {
@@ -97,10 +97,10 @@ test('the CSV history quotes as RFC 4180 says and has a line for each operation'
 
 test('the series are what the charts show, with gaps as gaps', () => {
   expect(renderReport(document, 'series', 'en').split('\r\n').slice(0, 4)).toEqual([
-    'from_s,answers_per_second,p50_ms,p99_ms,availability',
-    '0,0,,,',
-    '0.1,10,1.5,1.5,1',
-    '0.2,20,20,20,0.5',
+    'from_s,answers_per_second,p50_ms,p99_ms,availability,p95_ms,stale_reads,stale_read_age_ms,lost_writes,divergent_keys,in_doubt',
+    '0,0,,,,,,,,,',
+    '0.1,10,1.5,1.5,1,1.5,,,,,',
+    '0.2,20,20,20,0.5,20,,,,,',
   ])
 })
 
