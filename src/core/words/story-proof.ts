@@ -39,7 +39,10 @@ export function brokenPromises(card: Card, verdicts: readonly Verdict[]): readon
 /** What clients could notice of it: the worst broken promise of their side, or null. */
 export function noticedOf(broken: readonly BrokenPromise[]): Verdict | null {
   const theirs = broken.filter(({ isRule }) => !isRule).map(({ verdict }) => verdict)
-  return theirs.find(({ promised }) => promised !== false) ?? theirs[0] ?? null
+  const guaranteed = theirs.filter(({ promised }) => promised !== false)
+  const worst = guaranteed.length > 0 ? guaranteed : theirs
+  // A lost write also violates linearizability or convergence, but only the checker that finds it lost names it.
+  return worst.find((verdict) => anomalyOf(verdict, []) === 'lost') ?? worst[0] ?? null
 }
 
 /** What clients saw, in which a promise is broken. */
