@@ -1,7 +1,10 @@
+import { hashOf } from '../base/hash.ts'
+import type { Json } from '../base/json.ts'
 import { mapKeyOf } from '../base/map-key.ts'
 import { openingBalances } from '../model/bank.ts'
+import { placeOf } from '../model/hash-ring.ts'
 import type { ClientId, NodeId } from '../model/identity.ts'
-import type { Operation } from '../model/operation.ts'
+import { isReadOnly, type Operation } from '../model/operation.ts'
 import type { ReplicaListener, ReplicaVersion, RollbackTest } from './replica-model.ts'
 
 export interface LoggedCommand {
@@ -36,7 +39,7 @@ interface Replica {
 
 /**
  * The state of replicated state machines, derived from the log entries that each has applied. The version of a register
- * or an account is its value; that of a set or a list is the last entry that changed it.
+ * or an account is its value; that of a set or a list is a hash of its elements.
  */
 export class AppliedLogs {
   readonly #listener: ReplicaListener
@@ -47,7 +50,6 @@ export class AppliedLogs {
   /** By `client/seq`, the entries at or after the first index at which two logs have differed. */
   readonly #forked = new Map<string, Set<Entry>>()
   #forkIndex = Infinity
-  #versionCount = 0
   #isReliable = true
 
   constructor(listener: ReplicaListener, accounts: number | undefined) {
@@ -134,15 +136,18 @@ export class AppliedLogs {
 
   /** The keys that an operation changes, with their new versions. */
   #writes(operation: Operation, versions: Replica['versions']): [string, ReplicaVersion][] {
-    const fresh = (): string => `#${++this.#versionCount}`
     if (operation.f === 'write') return [[operation.key, mapKeyOf(operation.value)]]
     if (operation.f === 'cas') {
       const isMatch = (versions.get(operation.key) ?? mapKeyOf(null)) === mapKeyOf(operation.from)
       return isMatch ? [[operation.key, mapKeyOf(operation.to)]] : []
     }
     if (operation.f === 'txn') {
-      const writes = operation.steps.filter(([f]) => f !== 'r')
-      return writes.map(([f, key, value]) => [key, f === 'w' ? mapKeyOf(value) : fresh()])
+      const written = new Map<string, ReplicaVersion>()
+      for (const [f, key, value] of operation.steps) {
+        if (f === 'w') written.set(key, mapKeyOf(value))
+        if (f === 'append') written.set(key, chained(written.get(key) ?? versions.get(key) ?? null, value))
+      }
+      return [...written]
     }
     if (operation.f === 'transfer') {
       const { from, to, amount } = operation
@@ -155,11 +160,17 @@ export class AppliedLogs {
       ]
       return [version(from, source - amount), version(to, target + amount)]
     }
-    const { f } = operation
-    return f === 'add' || f === 'append' || f === 'remove' || f === 'increment'
-      ? [[operation.key, fresh()]]
-      : []
+    if (isReadOnly(operation) || !('key' in operation)) return []
+    const before = versions.get(operation.key) ?? null
+    // A sum, because the order of additions does not matter.
+    if (operation.f === 'add')
+      return [[operation.key, (Number(before) || 0) + placeOf(String(operation.element))]]
+    return [[operation.key, chained(before, operation)]]
   }
+}
+
+function chained(before: ReplicaVersion, change: Json): ReplicaVersion {
+  return hashOf(`${before} ${mapKeyOf(change)}`)
 }
 
 function holds({ log }: Replica, entry: Entry): boolean {

@@ -57,11 +57,12 @@ export class CounterHistory implements KeyHistory<CounterRead> {
       ...[this.#up, this.#down].map(({ acknowledged }) => acknowledged.at(-1)?.returnUs ?? 0),
     )
     const settled = finalReads.filter(({ read }) => read.callUs >= lastUs)
-    const [best] = (settled.length > 0 ? settled : finalReads).toSorted(
+    const [best, ...others] = (settled.length > 0 ? settled : finalReads).toSorted(
       (a, b) => (a.deficit?.amount ?? 0) - (b.deficit?.amount ?? 0),
     )
     if (best === undefined || best.deficit === null) return { calls: [], amount: 0 }
     const { amount, of, count } = best.deficit
+    if (others.some(({ deficit }) => deficit?.of !== of)) return { calls: [], amount: 0 }
     const largestFirst = of.acknowledged.slice(0, count).sort((a, b) => b.amount - a.amount)
     const calls: Call[] = []
     for (let left = amount; left > 0; calls.push(best.read)) left -= largestFirst[calls.length]!.amount

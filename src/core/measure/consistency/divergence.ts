@@ -82,19 +82,22 @@ export class Divergence implements ReplicaListener {
 
   /** Ends the window that began at `fromUs` and returns its peak. */
   closeWindow(fromUs: number): number {
+    let peak = this.#peak
     for (const state of this.#unsettled) {
       const held = this.#heldByReplicas(state)
       const isDivergent = !haveCommon(held)
-      if (isDivergent && !this.#divergent.has(state)) this.#divergent.set(state, fromUs)
+      if (isDivergent && !this.#divergent.has(state)) {
+        this.#divergent.set(state, fromUs)
+        peak++
+      }
       for (const versions of state.held.values()) {
         versions[0] = versions.at(-1)!
         versions.length = 1
       }
       if (!isDivergent && haveCommon(held)) this.#unsettled.delete(state)
     }
-    const peak = Math.max(this.#peak, this.count)
     this.#peak = this.count
-    return peak
+    return Math.min(peak, this.#keys.size)
   }
 
   /** A replica that restarts behind the others is divergent at once, so that even a quick catch-up is timed. */

@@ -1,6 +1,13 @@
 import type { NodeId } from '../../model/identity.ts'
-import { isBlockedNote } from '../../model/note.ts'
+import { isBlockedNote, type BlockedNote } from '../../model/note.ts'
 import type { EventOf } from '../../trace/event.ts'
+
+/** Fields of the notes of a replicated participant. */
+interface ShardFields {
+  readonly group?: string
+  readonly txid?: string
+  readonly at?: string
+}
 
 interface Doubt {
   readonly sinceUs: number
@@ -11,6 +18,8 @@ interface Doubt {
 /** Counts the transactions on which running participants are blocked. A participant that restarts reports its own again. */
 export class InDoubt {
   readonly #transactions = new Map<string, Map<NodeId, Doubt>>()
+  /** `group txid` of every decision that a shard has applied: a deposed leader may still report itself blocked. */
+  readonly #resolved = new Set<string>()
   #endedUsMax = 0
 
   get count(): number {
@@ -18,16 +27,18 @@ export class InDoubt {
   }
 
   noted({ node, note, timeUs }: EventOf<'noted'>): void {
-    if (!isBlockedNote(note)) return
-    const { group } = note as { readonly group?: string }
-    const doubts = this.#transactions.get(note.about) ?? new Map<NodeId, Doubt>()
-    if (note.kind === 'blocked') {
-      if (!doubts.has(node)) this.#transactions.set(note.about, doubts.set(node, { sinceUs: timeUs, group }))
-      return
+    if (isBlockedNote(note)) {
+      const { about, forUs = 0, group } = note as BlockedNote & ShardFields
+      this.#endedUsMax = Math.max(this.#endedUsMax, forUs)
+      if (note.kind === 'unblocked') return this.#resolve(about, node, group, timeUs)
+      if (this.#resolved.has(`${group} ${about}`)) return
+      const doubts = this.#transactions.get(about) ?? new Map<NodeId, Doubt>()
+      if (!doubts.has(node)) this.#transactions.set(about, doubts.set(node, { sinceUs: timeUs, group }))
+    } else if (note.kind === 'decided') {
+      // A deposed shard leader may learn the decision from a snapshot, and then never reports `unblocked`.
+      const { txid, group, at } = note as ShardFields
+      if (txid !== undefined && at === 'shard') this.#resolve(txid, node, group, timeUs)
     }
-    this.#endedUsMax = Math.max(this.#endedUsMax, note.forUs ?? 0)
-    for (const [other, doubt] of doubts)
-      if (group === undefined ? other === node : doubt.group === group) this.#end(note.about, other, timeUs)
   }
 
   crashed({ node, timeUs }: EventOf<'crashed'>): void {
@@ -40,6 +51,12 @@ export class InDoubt {
     for (const doubts of this.#transactions.values())
       for (const { sinceUs } of doubts.values()) longestUs = Math.max(longestUs, nowUs - sinceUs)
     return longestUs
+  }
+
+  #resolve(txid: string, node: NodeId, group: string | undefined, timeUs: number): void {
+    if (group !== undefined) this.#resolved.add(`${group} ${txid}`)
+    for (const [other, doubt] of this.#transactions.get(txid) ?? [])
+      if (group === undefined ? other === node : doubt.group === group) this.#end(txid, other, timeUs)
   }
 
   #end(txid: string, node: NodeId, timeUs: number): void {

@@ -1,0 +1,149 @@
+import { expect, test } from 'vitest'
+import { prng, type Prng } from '../../../../src/core/base/prng.ts'
+import { isReadOnly, type Operation, type WorkloadId } from '../../../../src/core/model/operation.ts'
+import { createStore, execute } from '../../../../src/core/model/store.ts'
+import { happeningsOf, measured, workMs, type Scripted } from './scripted-history.ts'
+
+const key = 'x'
+const seeds = Array.from({ length: 150 }, (_, at) => at + 1)
+type Draw = (random: Prng, unique: number) => Operation
+
+/** Overlapping operations on a store. With probability `faultRate` it ignores a write or reads a past state. */
+function randomHistory(seed: number, read: Operation, write: Draw, faultRate: number): Scripted[] {
+  const random = prng(seed, 'history')
+  const states = [createStore()]
+  return Array.from({ length: 22 }, (_, at): Scripted => {
+    const isFinal = at >= 20
+    const point = 50 + 20 * at + (isFinal ? workMs : 0)
+    const operation = isFinal || random.chance(0.5) ? read : write(random, at)
+    const outcome = isFinal || random.chance(0.8) ? 'ok' : random.pick(['fail', 'info'] as const)
+    const isFaulty = random.chance(faultRate)
+    const store = { values: new Map((isFaulty ? random.pick(states) : states.at(-1)!).values) }
+    const reply = execute(store, operation)
+    if (!isFaulty && (outcome === 'ok' || (outcome === 'info' && random.chance(0.5)))) states.push(store)
+    // The fractions make all times distinct, and are exact in binary. A write of unknown outcome may take effect late.
+    const call = point - random.integer(2, 40) + at / 64
+    const end = outcome === 'info' ? call + 0.5 : point + random.integer(1, 40) + at / 64 + 0.5
+    return {
+      operation,
+      call,
+      end,
+      outcome,
+      value: reply.kind === 'done' && outcome === 'ok' ? reply.value : null,
+    }
+  })
+}
+
+const precedes = (a: Scripted, b: Scripted): boolean => a.outcome === 'ok' && a.end < b.call
+const mayAffect = (write: Scripted, read: Scripted): boolean =>
+  write.call < read.end && !(write.end < read.end && (write.outcome === 'fail' || write.value === false))
+const argument = ({ operation }: Scripted): number => Object.values(operation)[2] as number
+const sum = (writes: readonly Scripted[]): number => writes.reduce((total, one) => total + argument(one), 0)
+
+/** The definitions of docs/metrics.md, by exhaustive search: the writes that a read misses. */
+type Missed = (read: Scripted, writes: Scripted[], reads: Scripted[]) => Scripted[]
+
+const ofRegister: Missed = (read, writes, reads) => {
+  const shows = [
+    ...writes.filter((one) => argument(one) === read.value),
+    ...reads.filter((one) => one.value === read.value),
+  ]
+  return writes.filter(
+    (one) => precedes(one, read) && (read.value === null || shows.some((old) => precedes(old, one))),
+  )
+}
+
+const ofSet: Missed = (read, writes) =>
+  writes.filter((one) => {
+    if (!precedes(one, read)) return false
+    const isShown = (read.value as number[]).includes(argument(one))
+    if (one.operation.f === 'remove') return isShown && one.value === true
+    const removals = writes.filter(
+      (other) => other.operation.f === 'remove' && argument(other) === argument(one),
+    )
+    return !isShown && !removals.some((other) => mayAffect(other, read))
+  })
+
+/** Drops the most recent increments until the value is within bounds. */
+const ofCounter: Missed = (read, writes) =>
+  [1, -1].flatMap((sign) => {
+    const due = writes
+      .filter((one) => sign * argument(one) > 0 && precedes(one, read))
+      .sort((a, b) => a.end - b.end)
+    const opposed = sum(writes.filter((one) => sign * argument(one) < 0 && mayAffect(one, read)))
+    const missed: Scripted[] = []
+    while (sign * (sum(due) + opposed - Number(read.value)) > 0) missed.push(due.pop()!)
+    return missed
+  })
+
+const addOrRemove: Draw = (random, unique) =>
+  random.chance(0.6)
+    ? { f: 'add', key, element: unique }
+    : { f: 'remove', key, element: unique - random.integer(1, 4) }
+const cases: [WorkloadId, Operation, Draw, Missed][] = [
+  ['register', { f: 'read', key }, (_, value) => ({ f: 'write', key, value }), ofRegister],
+  ['or-set', { f: 'read-set', key }, addOrRemove, ofSet],
+  ['log', { f: 'read-log', key }, (_, value) => ({ f: 'append', key, value }), ofSet],
+  [
+    'counter',
+    { f: 'read', key },
+    (random) => ({ f: 'increment', key, by: random.pick([1, 1, 1, -1]) }),
+    ofCounter,
+  ],
+]
+
+test.each(cases)('%s: the fold agrees with a naive reference', (workload, read, write, missedBy) => {
+  let withLoss = 0
+  for (const seed of seeds) {
+    const history = randomHistory(seed, read, write, 0.3)
+    const writes = history.filter(({ operation }) => !isReadOnly(operation))
+    const reads = history.filter(({ operation, outcome }) => isReadOnly(operation) && outcome === 'ok')
+    const missed = reads.map((one) => missedBy(one, writes, reads))
+    const ages = reads
+      .map(({ call }, at) => call - Math.min(...missed[at]!.map(({ end }) => end)))
+      .filter((age) => age > 0)
+    const [first, second] = missed.slice(-2) as [Scripted[], Scripted[]]
+    const lost =
+      workload === 'log' ? [...new Set([...first, ...second])] : first.filter((one) => second.includes(one))
+    expect(measured({ workload }, happeningsOf(history)).totals, `seed ${seed}`).toMatchObject({
+      reads: reads.length,
+      staleReads: ages.length,
+      staleReadAgeMsMax: ages.length === 0 ? null : Math.max(...ages),
+      staleReadAgeMsMean: ages.length === 0 ? null : ages.reduce((a, b) => a + b) / ages.length,
+      lostWrites: lost.length,
+    })
+    if (lost.length > 0) withLoss++
+  }
+  expect(withLoss).toBeGreaterThan(10)
+})
+
+const few = (random: Prng): number => random.integer(1, 3)
+test.each<[WorkloadId, Operation, Draw]>([
+  [
+    'kv',
+    { f: 'read', key },
+    (random) =>
+      random.chance(0.5)
+        ? { f: 'write', key, value: few(random) }
+        : { f: 'cas', key, from: few(random), to: few(random) },
+  ],
+  [
+    'or-set',
+    { f: 'read-set', key },
+    (random) => ({ f: random.pick(['add', 'remove'] as const), key, element: few(random) }),
+  ],
+  ['counter', { f: 'read', key }, (random) => ({ f: 'increment', key, by: random.integer(-3, 5) })],
+  [
+    'rw-register',
+    { f: 'txn', steps: [['r', key, null]] },
+    (random) => ({
+      f: 'txn',
+      steps: [1, 2, 3].map(() => [random.pick(['r', 'w'] as const), key, few(random)]),
+    }),
+  ],
+])('%s: a linearizable history has no anomalies, even if values repeat', (workload, read, write) => {
+  for (const seed of seeds) {
+    const { totals } = measured({ workload }, happeningsOf(randomHistory(seed, read, write, 0)))
+    expect(totals, `seed ${seed}`).toMatchObject({ staleReads: 0, lostWrites: 0 })
+  }
+})

@@ -1,0 +1,49 @@
+import { canonicalJson } from '../../../../src/core/base/canonical-json.ts'
+import { nodeIds } from '../../../../src/core/model/identity.ts'
+import { completeConfig } from '../../../../src/core/protocol/contract.ts'
+import { Simulation, type SimulationSetup } from '../../../../src/core/simulator/simulation.ts'
+import type { ReplicaVersion } from '../../../../src/core/trace/replica-model.ts'
+
+export interface ReplicaComparison {
+  /** How often two replicas held different values. */
+  readonly differences: number
+  readonly mismatches: readonly string[]
+}
+
+/** Every 100 ms, compares what a protocol's replica model derives from the trace with the stores of the nodes themselves. */
+export function compareReplicas(setup: SimulationSetup): ReplicaComparison {
+  const { protocol, workload } = setup
+  const versions = new Map<string, ReplicaVersion>()
+  const config = completeConfig(protocol.configFields, setup.config)
+  const model = protocol.replicas!(
+    { nodes: nodeIds(setup.nodes), config, accounts: workload.accounts },
+    {
+      versionChanged: (node, key, version) => void versions.set(`${node} ${key}`, version),
+      membersChanged() {},
+    },
+  )
+  // Memory is ahead of the disk while a write is pending.
+  const pending = new Map<string, number>()
+  const simulation = new Simulation({ ...setup, fingerprinted: false }, (event) => {
+    model.see(event)
+    if (event.kind === 'wrote') pending.set(event.node, event.version)
+    if (event.kind === 'crashed' || (event.kind === 'synced' && event.upTo === pending.get(event.node)))
+      pending.delete(event.node)
+  })
+  const mismatches: string[] = []
+  let differences = 0
+  for (let us = 0; us < setup.durationUs; us += 100_000) {
+    simulation.advance(us)
+    const idle = simulation.view().filter(({ node, view }) => view !== null && !pending.has(node))
+    for (const key of new Set(idle.flatMap(({ view }) => Object.keys(view!.store)))) {
+      const replicas = idle.filter(({ node }) => model.replicasOf(key).includes(node))
+      const values = replicas.map(({ view }) => canonicalJson(view!.store[key] ?? null))
+      const actual = new Set(values.map((value) => (value === '[]' ? 'null' : value))).size
+      const derived = new Set(replicas.map(({ node }) => versions.get(`${node} ${key}`) ?? null)).size
+      if (actual > 1) differences++
+      if (actual !== derived)
+        mismatches.push(`${key} at ${us} µs: ${derived} versions of ${values.join(' ')}`)
+    }
+  }
+  return { differences, mismatches: model.isReliable?.() === false ? ['the model gave up'] : mismatches }
+}

@@ -1,0 +1,54 @@
+import type { Json } from '../../../../src/core/base/json.ts'
+import {
+  ConsistencyMeter,
+  type ConsistencyOptions,
+} from '../../../../src/core/measure/consistency/consistency-meter.ts'
+import type { Operation, Outcome } from '../../../../src/core/model/operation.ts'
+import type { Happening, TraceEvent } from '../../../../src/core/trace/event.ts'
+
+/** An operation of a client of its own. Times are in milliseconds. */
+export interface Scripted {
+  readonly operation: Operation
+  readonly call: number
+  readonly end: number
+  readonly value: Json
+  readonly outcome: Outcome
+}
+
+export type Timed = readonly [ms: number, happening: Happening]
+
+/** Reads invoked from then on are final reads. */
+export const workMs = 1000
+
+export function scripted(operation: Operation, call: number, end: number, value: Json = null): Scripted {
+  return { operation, call, end, value, outcome: 'ok' }
+}
+
+export function happeningsOf(history: readonly Scripted[]): Timed[] {
+  return history.flatMap(({ operation, call, end, value, outcome }, process): Timed[] => {
+    const who = { client: `c${process + 1}`, process, op: 1 }
+    return [
+      [call, { kind: 'invoked', ...who, operation }],
+      [end, { kind: 'completed', ...who, outcome, value, reason: null }],
+    ]
+  })
+}
+
+export function eventsOf(happenings: readonly Timed[]): TraceEvent[] {
+  return happenings
+    .toSorted(([a], [b]) => a - b)
+    .map(([ms, happening], at) => ({ ...happening, seq: at + 1, timeUs: ms * 1000 }))
+}
+
+/** Takes a snapshot after every event, as a live run may, and returns the last. */
+export function measured(
+  options: ConsistencyOptions,
+  happenings: readonly Timed[],
+): ReturnType<ConsistencyMeter['snapshot']> {
+  const meter = new ConsistencyMeter(options, 100_000)
+  for (const event of eventsOf(happenings)) {
+    meter.snapshot(workMs * 1000)
+    meter.see(event)
+  }
+  return meter.snapshot(workMs * 1000)
+}
