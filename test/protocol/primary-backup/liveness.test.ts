@@ -28,6 +28,28 @@ describe('primary-backup on faulty links', () => {
     expect(viewText(cluster)).toBe(before)
   })
 
+  it('PB-7 resends reordered records at once, and only once for one gap', () => {
+    const { script } = clusterOf(2)
+    for (const value of [1, 2, 3]) script.request('n2', `c${value}`, 1, write('x', value))
+    for (const { message } of script.drop({ type: 'Replicate' }).reverse()) script.inject('n2', 'n3', message)
+    script.deliver({ type: 'Replicated' })
+    expect(script.inFlight({ type: 'Replicate' })).toHaveLength(1)
+    script.settle()
+    expect(script.replies.map(({ client }) => client)).toEqual(['c1', 'c2', 'c3'])
+  })
+
+  it('PB-7 does not take a late gap report for lost data, unless the backup keeps reporting it', () => {
+    const cluster = clusterOf(2)
+    const { script } = cluster
+    for (const value of [1, 2]) ask(cluster, 'n2', write('x', value))
+    const gap = { type: 'Replicated', view: 2, answer: 'gap', index: 1, round: 0 } as const
+    script.inject('n3', 'n2', gap)
+    expect(script.inFlight({ type: 'Transfer' })).toHaveLength(0)
+    wait(cluster)
+    script.inject('n3', 'n2', gap)
+    expect(script.inFlight({ type: 'Transfer' })).toHaveLength(1)
+  })
+
   it('PB-8 continues from the log after a state transfer that outlasts several checkpoints', () => {
     const cluster = clusterOf(2, { mode: 'asynchronous', recordsKept: 10 })
     const { script } = cluster

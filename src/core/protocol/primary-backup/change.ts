@@ -94,7 +94,16 @@ function lead(node: Server, view: View, before: View | null): void {
 }
 
 function newProgress(): Progress {
-  return { stage: 'transfer', match: 0, next: 1, isConfirmed: false, round: 0, sinceUs: null }
+  return {
+    stage: 'transfer',
+    match: 0,
+    matchedUs: 0,
+    gapResent: null,
+    next: 1,
+    isConfirmed: false,
+    round: 0,
+    sinceUs: null,
+  }
 }
 
 /** Serves: brings the backups up to date, then acknowledges the view, and takes up the requests that waited. */

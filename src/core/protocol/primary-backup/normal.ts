@@ -142,22 +142,38 @@ export function onReplicated(node: Server, from: NodeId, message: MessageOf<'Rep
   if (node.volatile.standing !== 'primary' || progress === undefined) return
   if (message.view !== viewOf(node).number) return
   progress.round = Math.max(progress.round, message.round)
-  const mustTransfer =
-    message.answer === 'conflict' || (message.answer === 'gap' && message.index < progress.match)
-  if (mustTransfer && progress.stage === 'stream') {
-    progress.stage = 'transfer'
-    sendTransfer(node, from, progress)
-  }
   if (message.answer === 'ok') onMatch(node, from, progress, message.index)
+  else if (progress.stage === 'stream') onMismatch(node, from, progress, message)
   acknowledgeView(node)
   answerClients(node)
+}
+
+/** PB-7: a gap is filled at once. Diverging logs, and a backup that has lost confirmed records, need the full state. */
+function onMismatch(
+  node: Server,
+  from: NodeId,
+  progress: Progress,
+  { answer, index }: MessageOf<'Replicated'>,
+): void {
+  // While confirmations still arrive, a gap below them is only a reordered response.
+  const hasLostRecords = index < progress.match && node.nowUs - progress.matchedUs >= node.settings.retryUs
+  if (answer === 'conflict' || hasLostRecords) {
+    progress.stage = 'transfer'
+    return sendTransfer(node, from, progress)
+  }
+  // Every message behind a gap reports it. If the one retransmission is lost, the heartbeat repeats it.
+  const after = Math.max(index, progress.match)
+  if (after === progress.gapResent || after >= progress.next - 1) return
+  progress.gapResent = after
+  progress.next = after + 1
+  sendRecords(node, from, progress)
 }
 
 function onMatch(node: Server, from: NodeId, progress: Progress, index: number): void {
   const { round } = node.volatile
   const wasTransfer = progress.stage === 'transfer'
   progress.isConfirmed = true
-  if (index > progress.match) progress.sinceUs = node.nowUs
+  if (index > progress.match) progress.sinceUs = progress.matchedUs = node.nowUs
   progress.match = Math.max(progress.match, index)
   progress.next = Math.max(progress.next, progress.match + 1)
   progress.stage = 'stream'

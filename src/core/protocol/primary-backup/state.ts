@@ -134,6 +134,10 @@ export interface Progress {
   stage: 'transfer' | 'stream'
   /** It has everything up to here, on its disk. */
   match: number
+  /** When `match` last rose. */
+  matchedUs: number
+  /** The last gap, by the index before it, that was answered with a retransmission. */
+  gapResent: number | null
   /** The next record to send it. */
   next: number
   /** It has answered in this view. */
