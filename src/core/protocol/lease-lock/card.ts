@@ -5,6 +5,10 @@ import { layoutOf } from './membership.ts'
 import type { LeaseLockMessage } from './messages.ts'
 import { explain, words } from './words.ts'
 
+const nodesMax = 9
+/** All nodes but the store and the resource. Each may be granted a lease from the queue after it has died. */
+const workersMax = nodesMax - 2
+
 const configFields: readonly ConfigField[] = [
   { kind: 'choice', name: 'variant', default: 'setnx', choices: ['setnx', 'owner', 'fencing'] },
   { kind: 'number', name: 'ttlMs', default: 300, min: 20, max: 60_000 },
@@ -61,14 +65,14 @@ export const leaseLockCard: Card = {
       config['replicatedStore'] === true && config['variant'] === 'fencing'
         ? null
         : 500 +
-          2 * Number(config['ttlMs']) +
+          (config['waiting'] === 'queue' ? workersMax : 2) * Number(config['ttlMs']) +
           Number(config['failoverMs']) +
           Number(config['workMs']) +
           3 * Number(config['pollMs']),
     quorum: 'the lock store and the resource',
     beyond: ['wipe'],
   },
-  nodeCount: { min: 3, max: 9, default: 5 },
+  nodeCount: { min: 3, max: nodesMax, default: 5 },
   configFields,
   workloads: ['counter'],
   sessions: false,
