@@ -9,7 +9,7 @@ import { report, runStorm, stormSetup } from '../../storm/storm.ts'
 
 const protocol = primaryBackup as unknown as Protocol
 
-/** Storms that raised an alarm while the protocol was written. `faultline storm primary-backup 53` replays one. */
+/** Storms that raised an alarm while the protocol was written. `faultline storm primary-backup 53 --generator 1` replays one. */
 it.each([53, 93, 410, 723, 749, 1004, 1337])('primary-backup: seed %i raises no alarm any more', (seed) => {
   const setup = stormSetup(protocol, seed)
   const { findings, operations } = runStorm(setup)

@@ -24,3 +24,17 @@ describe('NBC-8 a connected majority terminates although a site that cannot rece
     expect(decisions(cluster, txid)).toEqual(['n3: abort', 'n4: abort', 'n5: abort'])
   })
 })
+
+it('an Abort that a later request has overtaken still releases the locks of a reading', () => {
+  const cluster = clusterOf(2, { config: { attempts: 1 } })
+  cluster.request('n1', 'c9', 1, { f: 'read-balances' })
+  cluster.deliver({ type: 'Read' })
+  cluster.deliver({ type: 'Values' })
+  cluster.drop()
+  cluster.fire('n1', 'votes 1.1')
+  const txid = transfer(cluster, 'a1', 'a2', 1)
+  // It raises the participants' floor above the reading.
+  cluster.deliver({ type: 'CanCommit' })
+  cluster.settle()
+  expect(decisions(cluster, txid)).toEqual(['n1: commit', 'n2: commit', 'n3: commit'])
+})

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { historyOf } from '../../../src/core/trace/history.ts'
+import { clusterOf, decisions, transfer } from './script.ts'
 import { storm } from './storm.ts'
 
 /** The settings under which these were found: the defaults of that day. */
@@ -29,4 +30,18 @@ describe('two-phase commit: found once, and never again', () => {
       expect(verdicts.filter(({ answer }) => answer !== 'ok')).toEqual([])
     },
   )
+})
+
+it('an Abort that a later request has overtaken still releases the locks of a reading', () => {
+  const cluster = clusterOf(2, { config: { attempts: 1 } })
+  cluster.request('n1', 'c9', 1, { f: 'read-balances' })
+  cluster.deliver({ type: 'Read' })
+  cluster.deliver({ type: 'Values' })
+  cluster.drop()
+  cluster.fire('n1', 'votes 1.1')
+  const txid = transfer(cluster, 'a1', 'a2', 1)
+  // It raises the participants' floor above the reading.
+  cluster.deliver({ type: 'Prepare' })
+  cluster.settle()
+  expect(decisions(cluster, txid)).toEqual(['n1: commit', 'n2: commit', 'n3: commit'])
 })

@@ -23,6 +23,11 @@ export function isKnown(node: AnyParticipant, from: NodeId, txid: Txid): boolean
   return closed !== undefined
 }
 
+/** Whether a transaction holds or awaits locks here. It may be below the floor: a later request can overtake its Abort. */
+export function isActive({ durable, volatile }: AnyParticipant, txid: Txid): boolean {
+  return durable.prepared.has(txid) || volatile.reading.has(txid) || volatile.waiting.has(txid)
+}
+
 /** A no: the participant has aborted by itself, and remembers that for as long as a message may come late. */
 export function refuse(node: AnyParticipant, to: NodeId, txid: Txid, reason: AbortReason): void {
   note(node, { kind: 'voted', txid, vote: 'no', reason, writes: [] })

@@ -25,7 +25,7 @@ import {
   transactionOf,
   type Verdict,
 } from '../atomic-commitment/transactions.ts'
-import { close, drop, settle, voteYes } from '../atomic-commitment/votes.ts'
+import { close, drop, isActive, settle, voteYes } from '../atomic-commitment/votes.ts'
 import { awaitWord, followToStage, isRecovering, reportTo, tell } from './change.ts'
 import { recordOf } from './membership.ts'
 import type { Grounds, MessageOf, SiteState } from './messages.ts'
@@ -225,7 +225,7 @@ export function onDecision(state: Participant, from: NodeId, txid: Txid, decisio
   }
   if (durable.commits.has(txid)) return split('commit')
   const isOver = volatile.closed.has(txid) || isBelowFloor
-  if (durable.prepared.has(txid) || !isOver) abortHere(state, from, txid, told)
+  if (isActive(state, txid) || !isOver) abortHere(state, from, txid, told)
 }
 
 /** NBC-5: a decision that is taken here, and every commit, is forced before anybody hears of it. */

@@ -32,7 +32,7 @@ import {
   transactionOf,
   type Verdict,
 } from '../atomic-commitment/transactions.ts'
-import { drop, settle, voteYes } from '../atomic-commitment/votes.ts'
+import { drop, isActive, settle, voteYes } from '../atomic-commitment/votes.ts'
 import type { MessageOf } from './messages.ts'
 import type { Coordinator, Participant } from './state.ts'
 
@@ -122,7 +122,7 @@ export function onDecision(state: Participant, from: NodeId, txid: Txid, decisio
   const isPrepared = durable.prepared.has(txid)
   const isCommitted = durable.commits.has(txid) || compareTxids(txid, volatile.floor) < 0
   if (decision === 'abort') {
-    if (isPrepared || !(isCommitted || volatile.closed.has(txid))) abortHere(state, from, txid)
+    if (isActive(state, txid) || !(isCommitted || volatile.closed.has(txid))) abortHere(state, from, txid)
   } else if (isPrepared) commitHere(state, from, txid)
   else if (isCommitted) state.out.push({ kind: 'send', to: from, message: { type: 'Ack', txid } })
 }
