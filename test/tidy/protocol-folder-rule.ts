@@ -21,6 +21,9 @@ export const protocolFiles = [
   'mutants.ts',
 ] as const
 
+/** Only protocols that replicate keys have a replica model. */
+const optionalFiles = ['replicas.ts'] as const
+
 const folder = 'src/core/protocol'
 
 /** Protocol folders that lack a file or have one of their own, as sentences, given every path below the folder. */
@@ -40,5 +43,5 @@ export function protocolFolderOffences(paths: readonly string[]): string[] {
 }
 
 function isProtocolFile(file: string): boolean {
-  return protocolFiles.some((known) => known === file)
+  return [...protocolFiles, ...optionalFiles].some((known) => known === file)
 }

@@ -110,7 +110,7 @@ describe('counterexamples', () => {
     const broken = brokenPromises(card, verdicts)
     const verdict = noticedOf(broken)!
     const operations = verdict.witness.operations.map((index) => history[index]!)
-    return { ...contradictionOf(card, verdict, broken, operations), verdict, operations, lostWrites }
+    return { ...contradictionOf(verdict, broken, operations), verdict, operations, lostWrites }
   }
 
   test.each(['lost-write', 'primary-backup-asynchronous', 'publish-subscribe-fire-and-forget'])(

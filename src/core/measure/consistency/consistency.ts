@@ -21,7 +21,7 @@ export interface Consistency {
   readonly divergentKeysMax: number | null
   readonly divergentKeysAtEnd: number | null
   /**
-   * The longest time that a divergent key took to converge after the latest heal or restart. 0 if no key diverged;
+   * The longest time that a divergent key took to converge after the latest heal or restart. 0 if none differed then;
    * null if one still differs (`divergentKeysAtEnd` > 0) or divergence is not measurable.
    */
   readonly convergenceMs: number | null

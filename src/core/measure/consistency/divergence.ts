@@ -24,6 +24,7 @@ export class Divergence implements ReplicaListener {
   readonly #divergent = new Map<KeyState, number>()
   readonly #running = new Set<NodeId>()
   readonly #traitors = new Traitors()
+  readonly #activeFaults = new Set<string>()
   #peak = 0
   #nowUs = 0
   #repairedUs = 0
@@ -50,11 +51,14 @@ export class Divergence implements ReplicaListener {
   see(event: TraceEvent): void {
     this.#nowUs = event.timeUs
     this.model.see(event)
-    if (event.kind === 'healed') this.#repairedUs = event.timeUs
-    else if (event.kind === 'started') this.#onStarted(event.node)
+    if (event.kind === 'healed') {
+      this.#activeFaults.delete(event.fault)
+      this.#repairedUs = event.timeUs
+    } else if (event.kind === 'started') this.#onStarted(event.node)
     else if (event.kind === 'crashed' || event.kind === 'injected') {
       this.#traitors.see(event)
       if (event.kind === 'crashed') this.#running.delete(event.node)
+      else this.#activeFaults.add(event.fault)
       this.membersChanged()
     }
   }
@@ -70,6 +74,8 @@ export class Divergence implements ReplicaListener {
     if (sinceUs === undefined || !this.#heldByReplicas(state).every((other) => other.includes(version)))
       return
     this.#divergent.delete(state)
+    // It converged before the fault healed, or, in a live run, just before the heal was recorded.
+    if (this.#repairedUs < sinceUs && this.#activeFaults.size > 0) return
     this.#convergenceUs = Math.max(this.#convergenceUs, this.#nowUs - Math.max(sinceUs, this.#repairedUs))
   }
 

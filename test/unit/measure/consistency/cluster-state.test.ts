@@ -51,6 +51,12 @@ describe('divergent keys', () => {
     expect(totals).toMatchObject({ divergentKeysMax: 2, divergentKeysAtEnd: 0, convergenceMs: 130 })
   })
 
+  test('the duration of a fault is not convergence time, even if the heal is recorded late', () => {
+    const fault: Timed = [40, { kind: 'injected' } as Happening]
+    const { totals } = run(fault, hold(50, 'n1', 1), hold(600, 'n2', 1), heal(601))
+    expect(totals).toMatchObject({ divergentKeysMax: 1, convergenceMs: 0 })
+  })
+
   test('replicas that differ at the end have no convergence time', () => {
     expect(run(hold(50, 'n1', 1), hold(50, 'n2', 2)).totals).toMatchObject({
       divergentKeysAtEnd: 1,
