@@ -149,6 +149,7 @@ function addReport({ program, terminal, signal, end }: Bar): void {
     )
     .option('--out <file>', 'where to write it; without: standard output')
     .option('--force', 'replace the file whatever it is, but never the run itself')
+    .addOption(deadlineOption())
     .addOption(languageOption())
     .action(async (run: string, options: ReportFlags) =>
       end(await reportCommand({ run, ...options, signal }, terminal)),
@@ -320,6 +321,7 @@ interface RunFlags extends ListFlags {
   readonly out?: string
 }
 interface ReportFlags {
+  readonly deadline?: number
   readonly format: ReportFormat
   readonly out?: string
   readonly force?: boolean

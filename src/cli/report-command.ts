@@ -14,6 +14,8 @@ export interface ReportCommand {
   readonly out?: string | undefined
   /** Whether a file of that name may be replaced. */
   readonly force?: boolean | undefined
+  /** Measures availability against this deadline, in milliseconds, instead of the recorded one. */
+  readonly deadline?: number | undefined
   readonly language: Settings['language']
   readonly signal?: AbortSignal | undefined
 }
@@ -30,7 +32,7 @@ export async function reportCommand(command: ReportCommand, terminal: Terminal):
     },
   })
   if (terminal.isInteractive && decided !== undefined) terminal.tell('\n')
-  const report = reportOf(run, format, language, decided)
+  const report = reportOf(run, format, language, decided, command.deadline)
   if (out === undefined) {
     for (const piece of report) terminal.out(piece)
     return exitCodes.ok

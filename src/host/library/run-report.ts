@@ -13,6 +13,7 @@ import { historyOf } from '../../core/trace/history.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
 import { summaryEvents } from '../../core/words/summary-events.ts'
 import { tellsDecision, toldTurningPoints, type TurningOptions } from '../moments/turning-points.ts'
+import { withDeadline } from '../recording/remeasure.ts'
 import { openRunFile, type RunFile } from '../recording/run-file.ts'
 import { readPresets } from '../shipped/presets.ts'
 
@@ -36,10 +37,11 @@ export function* reportOf(
   format: ReportFormat,
   language: Language,
   decided?: ReportDocument['decided'],
+  deadlineMs?: number,
 ): Generator<string> {
   const file = openRunFile(path)
   try {
-    yield* reportPieces(documentOf(file, decided), format, language)
+    yield* reportPieces(documentOf(withDeadline(file, deadlineMs), decided), format, language)
   } finally {
     file.close()
   }
