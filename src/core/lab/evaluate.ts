@@ -1,3 +1,4 @@
+import { propertyKeys } from '../model/property-words.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import { unreachable } from '../base/unreachable.ts'
 import { cardOf } from '../protocol/cards.ts'
@@ -144,14 +145,10 @@ function verdict(name: string, answer: 'ok' | 'illegal', { run }: Evidence): Lab
   const isKept = chosen.length > 0 && chosen.every((one) => one.answer === 'ok')
   const passed = answer === 'illegal' ? isBroken : isKept
   if (name === 'any') return item(passed, `all-${answer}`)
-  const values = { check: name, promise: promiseOf(name, run.experiment.protocol) }
+  const card = cardOf(run.experiment.protocol)
+  const [check, promise] = propertyKeys(namedOn(card, 'invariant').includes(name) ? card.id : null, name)
+  const values = { check, promise }
   return item(passed, isBroken || isKept ? `verdict-${answer}` : 'verdict-open', values)
-}
-
-/** The key of what the check holds the system to: a rule of its own, or what clients may expect. */
-function promiseOf(check: string, protocol: string): string {
-  const isRule = namedOn(cardOf(protocol), 'invariant').includes(check)
-  return isRule ? `${protocol}.invariant.${check}` : `check.meaning.${check}`
 }
 
 function seconds(timeUs: number): string {
