@@ -23,7 +23,7 @@ table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nu
 .mono, pre { font-family: "JetBrains Mono", ui-monospace, "Cascadia Mono", Menlo, Consolas, monospace; font-size: 12px; font-weight: 400; } .word { white-space: nowrap; }
 td.ok { color: var(--ok); } td.illegal { color: var(--bad); font-weight: 600; } td.unknown { color: var(--unknown); } td.unpromised { color: var(--second); }
 pre { margin: 8px 0 0; padding: 8px 12px; border: 1px solid var(--line); border-radius: 4px; white-space: pre-wrap; overflow-wrap: anywhere; } summary { margin-top: 8px; cursor: pointer; }
-.verdict { font-weight: 600; } .verdict.ok { color: var(--ok); } .verdict.illegal { color: var(--bad); } .definition { font-style: italic; }
+.verdict { font-weight: 600; } .verdict.illegal { color: var(--bad); } .definition { font-style: italic; }
 .evidence { margin-top: 12px; padding-left: 12px; border-left: 3px solid var(--bad); break-inside: avoid; } .evidence.unpromised { border-color: var(--second); } .evidence ol:not(.story) { padding-left: 18px; } .evidence + .story { margin-top: 12px; }
 figure { margin: 8px 0; break-inside: avoid; } figcaption { color: var(--dim); font-size: 11px; } svg { display: block; width: 100%; height: auto; } svg.mark { display: inline-block; width: auto; margin-right: 6px; vertical-align: -1px; } .key { margin-right: 12px; white-space: nowrap; }
 .side { display: flex; gap: 24px; align-items: flex-start; } .side table { flex: 1; } svg.topology { flex: none; width: 200px; }

@@ -5,7 +5,6 @@ import { isReadOnly } from '../model/operation.ts'
 import { operationText } from '../model/operation-text.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import { namedOn, type Card } from '../protocol/contract.ts'
-import { wordsOf } from './catalogue.ts'
 
 /** A promise that a run broke. */
 export interface BrokenPromise {
@@ -17,14 +16,6 @@ export interface BrokenPromise {
 /** Whether it guards a rule of the protocol; else it judges what clients were told. */
 export function isRuleOf(card: Card, check: string): boolean {
   return check === 'durable-before-send' || namedOn(card, 'invariant').includes(check)
-}
-
-/** What a check promises, as people say it; null: its name has to do. */
-export function promiseKey(card: Card, check: string): string | null {
-  const key = namedOn(card, 'invariant').includes(check)
-    ? `${card.id}.invariant.${check}`
-    : `check.meaning.${check}`
-  return key in wordsOf('en') ? key : null
 }
 
 /** Earliest first; of runs of earlier labs it is not known when. */

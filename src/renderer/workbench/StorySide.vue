@@ -105,8 +105,8 @@ async function note(): Promise<void> {
           </li>
         </ul>
       </section>
-      <LivenessVerdict v-if="shown?.check !== 'liveness'" />
       <OtherCourses />
+      <LivenessVerdict v-if="shown?.check !== 'liveness'" />
       <details v-if="verdicts.length > 1" class="checks">
         <summary class="part">
           {{

@@ -99,6 +99,12 @@ test('Evidence has its time, its operations as bars, and each rule in words', as
   expect(seen.map(({ check }) => check)).toEqual(['linearizable'])
   expect(seen[0]!.operations).toHaveLength(2)
   expect(all.every(({ atUs }) => atUs !== null)).toBe(true)
+  for (const format of ['html', 'md'] as const) {
+    const report = renderReport(document, format, 'en')
+    expect(report.split('What happened')[0]).toMatch(/Verdict: [^.]*Linearizability violated/)
+    expect(report).toContain('Definition: every operation appears to take effect')
+    expect(report.split('Checks in detail').at(-1)).toContain('Log Durability (R10) violated')
+  }
   expect(all.find(({ check }) => check === 'R4')!.statement).toBe(
     'Leader Completeness (R4) violated: a leader lacked a committed entry.',
   )

@@ -142,7 +142,7 @@ test('the JSON report holds the whole document, and its sentences in words', () 
   expect(report).toMatchObject({ format: 1, labels: [], ...JSON.parse(JSON.stringify(whole)) })
   expect(report.verdicts[1]).toMatchObject({
     text: 'test.fine',
-    promise: '选举安全：一个任期至多一个领导者。',
+    promise: '每个任期至多一个领导者。',
   })
 })
 
