@@ -189,7 +189,7 @@ export function openRunFile(path: string, trusting?: 'trusting'): RunFile {
     const file: RunFile = {
       record: {
         ...content.record,
-        measures: told(() => storedMeasures({ path, version, database, content })),
+        ...told(() => storedMeasures({ path, version, database, content })),
       },
       trace: {
         length: content.eventCount,

@@ -1,15 +1,17 @@
 import { guarded } from '../../contract/guard/guarded.ts'
 import { measuresGuard } from '../../contract/guard/run-guard.ts'
-import type { Measures } from '../../core/measure/measures.ts'
+import { withLostWrite } from '../../core/check/lost-write-verdict.ts'
+import { createMeter } from '../../core/measure/meter.ts'
 import type { Database } from '../../ground/database.ts'
-import { measureRun } from './remeasure.ts'
+import type { Judgement } from './judgement.ts'
+import { runMeterOptions } from './remeasure.ts'
 import { metaOf, type RunContent } from './run-content.ts'
 
 /** Earlier run file formats define availability differently and have no consistency measures. */
 const currentSinceFormat = 3
 const cachedMax = 200
 
-const recomputed = new Map<string, Measures>()
+const recomputed = new Map<string, Judgement>()
 
 interface OpenFile {
   readonly path: string
@@ -18,13 +20,30 @@ interface OpenFile {
   readonly content: RunContent
 }
 
-/** The measures of a run file. Those of an earlier format are computed from its trace, once; the file is not changed. */
-export function storedMeasures({ path, version, database, content }: OpenFile): Measures {
+/**
+ * The measures of a run file, and its verdicts with anomalies named as the measures count them. For an earlier format
+ * they are computed from the trace, once; the file is not changed.
+ */
+export function storedMeasures({ path, version, database, content }: OpenFile): Judgement {
   const meta = metaOf(database)
-  if (version >= currentSinceFormat) return guarded(measuresGuard, JSON.parse(meta('measures')), 'measures')
+  if (version >= currentSinceFormat)
+    return {
+      verdicts: content.record.verdicts,
+      measures: guarded(measuresGuard, JSON.parse(meta('measures')), 'measures'),
+    }
   const key = `${meta('contentHash')} ${path}`
-  const measures = recomputed.get(key) ?? measureRun(content.record.experiment, content.store().trace)
+  const judgement = recomputed.get(key) ?? remeasured(content)
   if (recomputed.size >= cachedMax) recomputed.clear()
-  recomputed.set(key, measures)
-  return measures
+  recomputed.set(key, judgement)
+  return judgement
+}
+
+function remeasured(content: RunContent): Judgement {
+  const { experiment, verdicts } = content.record
+  const meter = createMeter(runMeterOptions(experiment))
+  for (const event of content.store().trace) meter.see(event)
+  return {
+    verdicts: verdicts.map((verdict) => withLostWrite(verdict, () => meter.lostWrites())),
+    measures: meter.snapshot(),
+  }
 }

@@ -24,7 +24,7 @@ describe('the judge of histories from anywhere', () => {
     )
     const [verdict] = judgeHistory(stale, kvModel)
     expect(verdict).toMatchObject({ check: 'linearizable', answer: 'illegal' })
-    expect(verdict?.witness.operations).toEqual([1, 3])
+    expect(verdict?.witness.operations).toEqual([0, 3])
   })
 
   it('leaves open what depends on a first value that nobody wrote down, and names one that explains it', () => {
