@@ -58,7 +58,9 @@ describe('The folded feed', () => {
     const page = mounted(EventFeed)
     await flushPromises()
     const times = page.find('[data-testid=times]')
-    expect(times.attributes('aria-label')).toMatch(/^3 times, from [\d.]+ to [\d.]+ s; show each$/)
+    expect(times.attributes('aria-label')).toMatch(
+      /^× 3 –[\d.]+: 3 times, from [\d.]+ to [\d.]+ s; show each$/,
+    )
     expect(times.attributes('aria-expanded')).toBe('false')
     await times.trigger('click')
     expect(page.find('[data-testid=times]').attributes('aria-expanded')).toBe('true')

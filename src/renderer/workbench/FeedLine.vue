@@ -55,7 +55,7 @@ function toneOf(event: TraceEvent): string {
     class="times mono"
     type="button"
     :aria-expanded="isOpened"
-    :aria-label="times"
+    :aria-label="`× ${item.row.events.length} –${until}: ${times}`"
     :title="times"
     data-testid="times"
     @click="emit('toggle')"
