@@ -128,7 +128,7 @@ describe('The Consistency track', () => {
     expect(states(held)).toBe('0 consistent, 1 anomaly, 2 consistent, 3 anomaly')
     onBench('running')
     expect(mounted(TimeTracks).get('.track-row[role=group]').attributes('aria-label')).toBe(
-      'Consistency: 2 lost writes · 1 divergent key',
+      'Consistency: 2 lost writes · 1 divergent key at peak (whole run)',
     )
   })
 

@@ -79,7 +79,8 @@ export function anomalyPhrases(totals: Consistency): Sentence[] {
 }
 
 /** Of the faults that caused an outage, the slowest. Null: there are none. Infinity: service did not return. */
-export function recoveryMsMax({ recoveries }: Measures): number | null {
+export function recoveryMsMax({ recoveries, downtimes }: Measures): number | null {
+  if (downtimes.at(-1)?.isOpen === true) return Infinity
   const times = recoveries
     .filter(({ interrupted }) => interrupted)
     .map(({ recoveryMs }) => recoveryMs ?? Infinity)
@@ -94,7 +95,7 @@ function availability(measures: Measures, progress: Progress): Figure[] {
       deadline,
       ...['availability', 'outages', 'longestOutage', 'recovery'].map((id) => unmeasured(id, notMeasurable!)),
     ]
-  const recoveryMs = downtimes.at(-1)?.isOpen === true ? Infinity : recoveryMsMax(measures)
+  const recoveryMs = recoveryMsMax(measures)
   return [
     measured('availability', quantity(share * 100, 'percent')),
     deadline,

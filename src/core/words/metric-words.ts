@@ -28,7 +28,7 @@ export const metricWords: Words = wordsUnder(
     'name.meanRate': 'Mean',
     'name.successRate': 'Success rate',
     'name.ok': 'Acknowledged',
-    'name.fail': 'Failed',
+    'name.fail': 'Failed or rejected',
     'name.info': 'Unknown',
     'about.availability':
       'Uptime over total time, averaged over the clients. A client is unserved from the start of a request that fails or misses the deadline until it is served again. Start-up is not counted.',
@@ -43,7 +43,8 @@ export const metricWords: Words = wordsUnder(
     'about.lostWrites':
       'Acknowledged writes that the history proves lost. For counters: the fewest increments that explain the final value, charted at the final read.',
     'about.lostAmount': 'The difference between the final counter values and the acknowledged increments.',
-    'about.divergentKeys': 'The most keys on which running replicas differed at one time.',
+    'about.divergentKeys':
+      'The most keys on which running replicas differed at one time. A lagging replica counts, even if no client reads from it.',
     'about.convergence':
       'The longest time that a divergent key took to converge after the latest heal or restart.',
     'about.inDoubt':
@@ -80,8 +81,8 @@ export const metricWords: Words = wordsUnder(
     none: 'none',
     'anomaly.lostWrites': '{count} lost {count:write|writes}',
     'anomaly.staleReads': '{count} stale {count:read|reads}',
-    'anomaly.inDoubtMax': '{count} {count:transaction|transactions} in doubt',
-    'anomaly.divergentKeysMax': '{count} divergent {count:key|keys}',
+    'anomaly.inDoubtMax': '{count} {count:transaction|transactions} in doubt at peak',
+    'anomaly.divergentKeysMax': '{count} divergent {count:key|keys} at peak',
     'unfinished.running': 'ongoing',
     'unfinished.ended': 'not reached',
     comma: ', ',
@@ -125,7 +126,7 @@ export const metricWords: Words = wordsUnder(
     'name.meanRate': '平均值',
     'name.successRate': '请求成功率',
     'name.ok': '已确认',
-    'name.fail': '失败',
+    'name.fail': '失败或被拒绝',
     'name.info': '结果未知',
     'about.availability':
       '正常服务时间占总时间的比例，按客户端取平均。从某个失败或超过时限的请求开始，到再次得到服务为止，该客户端视为未得到服务。启动阶段不计入。',
@@ -138,7 +139,8 @@ export const metricWords: Words = wordsUnder(
     'about.lostWrites':
       '历史可证明已丢失的已确认写入。对于计数器：能解释最终值的最少递增次数，绘制在最终读取的时刻。',
     'about.lostAmount': '计数器的最终值与已确认的递增之间的差。',
-    'about.divergentKeys': '同一时刻运行中的副本之间不一致的键的最大数量。',
+    'about.divergentKeys':
+      '同一时刻运行中的副本之间不一致的键的最大数量。落后的副本也计入，即使没有客户端读取它。',
     'about.convergence': '最近一次故障恢复或重启之后，不一致的键收敛所用的最长时间。',
     'about.inDoubt': '同一时刻因等待决定而阻塞的已准备事务的最大数量。',
     'about.inDoubtTime': '被阻塞的参与者等待决定的最长时间。',
@@ -171,8 +173,8 @@ export const metricWords: Words = wordsUnder(
     none: '无',
     'anomaly.lostWrites': '{count} 次写入丢失',
     'anomaly.staleReads': '{count} 次陈旧读',
-    'anomaly.inDoubtMax': '{count} 个未决事务',
-    'anomaly.divergentKeysMax': '{count} 个键不一致',
+    'anomaly.inDoubtMax': '最多 {count} 个未决事务',
+    'anomaly.divergentKeysMax': '最多 {count} 个键不一致',
     'unfinished.running': '尚未结束',
     'unfinished.ended': '结束时仍未完成',
     comma: '、',

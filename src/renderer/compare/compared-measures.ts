@@ -41,6 +41,7 @@ export function comparedMeasures(
     row(name('staleReads'), (m) => m.consistency.staleReads),
     row(name('staleReadAge'), (m) => seconds(m.consistency.staleReadAgeMsMax), 2, 's'),
     row(name('lostWrites'), (m) => m.consistency.lostWrites),
+    row(name('lostAmount'), (m) => m.consistency.lostAmount),
     row(name('divergentKeys'), (m) => m.consistency.divergentKeysMax),
     row(
       name('convergence'),

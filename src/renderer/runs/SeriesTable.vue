@@ -12,7 +12,9 @@ const { word } = useSpeech()
 
 const digits = { perSecond: 1, ms: 2, percent: 1, count: 0 }
 const columns = computed(() =>
-  (measures === null ? [] : seriesColumns(measures.series)).filter(({ values }) => values !== null),
+  (measures === null ? [] : seriesColumns(measures.series))
+    .filter(({ values }) => values !== null)
+    .sort((a, b) => a.name.localeCompare(b.name)),
 )
 const rows = computed(() =>
   (measures === null ? [] : windowStarts(measures.series)).map((seconds, i) => ({

@@ -42,7 +42,7 @@ const indent = computed(() => {
 const titles = computed(() => ({
   consistent: t('tracks.consistent'),
   unverified: t('tracks.unverified'),
-  anomaly: anomalies.value,
+  anomaly: t('tracks.anomalies', { totals: anomalies.value }),
   violated: t('tracks.violated'),
 }))
 const description = computed(() => {
@@ -65,7 +65,9 @@ const description = computed(() => {
         :style="view.boxOf(fromUs, untilUs)"
         :title="titles[state]"
       />
-      <p v-if="indent !== null" class="totals small"><span :style="{ width: indent }" />{{ anomalies }}</p>
+      <p v-if="indent !== null && anomalies !== ''" class="totals small">
+        <span :style="{ width: indent }" />{{ titles.anomaly }}
+      </p>
       <template v-for="one in broken" :key="one.check">
         <button
           v-if="view.isShown(one.atUs, one.atUs)"

@@ -52,4 +52,8 @@ function saveCsv(): void {
 .table {
   margin-left: auto;
 }
+
+.table[aria-pressed='true'] {
+  background: var(--accent-ground);
+}
 </style>

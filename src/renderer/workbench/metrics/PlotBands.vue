@@ -20,7 +20,7 @@ const { width } = useElementSize(root)
 const rowPx = 14
 const rowsMax = 2
 
-const injected = computed(() => together(faultBands(bench.faultEvents)))
+const injected = computed(() => together(faultBands(bench.faultEvents, bench.measures?.faults)))
 /** A label takes the first row with room for it. If there is none, it cuts short the label that started first. */
 const bands = computed(() => {
   const rows: { left: number; room: number }[] = []
