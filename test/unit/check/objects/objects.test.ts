@@ -58,7 +58,7 @@ describe('objects beyond registers', () => {
   it('text: a key that is a number is called a key', () => {
     const script = new Recorded().ok('a', 'write', 1, null, 0, 1, '7').ok('b', 'read', null, null, 2, 3, '7')
     const { sentence } = verdictOf('kv', script)
-    expect(speak(sentence, 'en')).toContain('read the older null from key 7 at')
+    expect(speak(sentence, 'en')).toContain('the write of 1 to key 7 was')
     expect(speak(sentence, 'zh-CN')).toContain('键 7')
   })
 
