@@ -47,8 +47,11 @@ function faultClauses({ troubles, experiment, story, measures }: AnalysedRun): r
   if (count > 1 && new Set(clauses.map((one) => JSON.stringify(one))).size === 1)
     return [sentence(count === 2 ? 'story.had.twice' : 'story.had.repeated', { fault, count })]
   if (count <= 2) return clauses
-  const key = troubles.every(({ kind }) => kind === 'crash') ? 'story.had.crashes' : 'story.had.many'
-  return [sentence(key, { count: troubles.flatMap(({ events }) => events).length })]
+  const injected = story.filter((event) => event.kind === 'injected')
+  const key = injected.every(({ faultKind }) => faultKind === 'crash')
+    ? 'story.had.crashes'
+    : 'story.had.many'
+  return [sentence(key, { count: injected.length })]
 }
 
 /** A bad or uncertain outcome that no check reports as a violation. */

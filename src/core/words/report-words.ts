@@ -4,8 +4,6 @@ import type { Words } from '../model/sentence.ts'
 export const reportWords: Words = {
   en: {
     'report.title': 'Faultline report',
-    'report.answer.ok': 'Every guarantee held',
-    'report.answer.unknown': 'Not every guarantee could be checked',
     'report.short.ok': 'holds',
     'report.short.illegal': 'violated',
     'report.short.unknown': 'not decided',
@@ -73,9 +71,6 @@ export const reportWords: Words = {
       'Hatched: a node in doubt; below, requests that waited for more than {seconds} s or failed. Thick: the node leads.',
     'report.transfers': 'transfers',
     'report.requests': 'requests',
-    'report.transfersPerSecond': 'transfers a second',
-    'report.answersPerSecond': 'answers a second',
-    'report.typicalWait': 'typical time of one',
     'report.smallest':
       'This is the smallest run in which {check} breaks: {faults} of {faultsBefore} {faultsBefore:fault|faults} and {operations} of {operationsBefore} {operationsBefore:operation|operations} are left.',
     'report.decided': 'When it was decided',
@@ -115,8 +110,6 @@ export const reportWords: Words = {
   },
   'zh-CN': {
     'report.title': 'Faultline 报告',
-    'report.answer.ok': '所有承诺都得到遵守',
-    'report.answer.unknown': '并非所有承诺都能判定',
     'report.short.ok': '成立',
     'report.short.illegal': '违例',
     'report.short.unknown': '未能判定',
@@ -182,9 +175,6 @@ export const reportWords: Words = {
     'report.hatched': '斜线：节点处于未决状态；下方为等待超过 {seconds} 秒或失败的请求。粗线：该节点在领导。',
     'report.transfers': '转账',
     'report.requests': '请求',
-    'report.transfersPerSecond': '每秒转账数',
-    'report.answersPerSecond': '每秒答复数',
-    'report.typicalWait': '典型用时',
     'report.smallest':
       '这是仍会违反 {check} 的最小运行：{faultsBefore} 个故障中剩下 {faults} 个，{operationsBefore} 个操作中剩下 {operations} 个。',
     'report.decided': '何时成了定局',

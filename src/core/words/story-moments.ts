@@ -52,10 +52,12 @@ export function momentsOf(known: Known): readonly StoryMoment[] {
   }
   const { momentsMax = usualMax } = known
   const [began, ...course] = courseMoments(known)
-  choose([...proofMoments(known), ...(began === undefined ? [] : [began])], momentsMax)
+  const key = keyMoments(known)
+  const first = began === undefined ? [] : [key.find(({ atUs }) => atUs === began.atUs) ?? began]
+  choose([...proofMoments(known), ...first], momentsMax)
   // A disk may be harmed and read in the same instant, and both are worth telling.
   chosen.push(...damageMoments(known).slice(0, momentsMax - chosen.length))
-  choose(keyMoments(known), momentsMax)
+  choose(key, momentsMax)
   choose(course, momentsMax)
   if (momentsMax > usualMax) choose(furtherMoments(known), momentsMax)
   choose(frameMoments(known), usualMax - 1)

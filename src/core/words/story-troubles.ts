@@ -98,6 +98,12 @@ export function troublesOf(story: readonly TraceEvent[], nodes: readonly NodeId[
   })
 }
 
+/** Leaves out the faults whose selector matched no node, unless there are no others. */
+export function withoutMisses(troubles: readonly Trouble[]): readonly Trouble[] {
+  const hits = troubles.filter(({ kind, nodes }) => nodes.length > 0 || kindNamed(kind)?.strikes !== 'nodes')
+  return hits.length > 0 ? hits : troubles
+}
+
 function leadersOf({ nodes }: PlayedCluster): readonly Leader[] {
   return nodes
     .filter(({ up, role }) => up && role?.leads === true)

@@ -6,6 +6,7 @@ import { completeConfig, namedOn, type Card } from '../protocol/contract.ts'
 import { headlineOf } from './headline.ts'
 import type { KeyFigure } from './key-figures/key-figure.ts'
 import { keyFiguresOf } from './key-figures/key-figures.ts'
+import { violationOf } from './key-figures/violation.ts'
 import { speak } from './speak.ts'
 import { momentsOf, type StoryMoment } from './story-moments.ts'
 import { outageOf, serviceSentences, type Outage } from './story-outage.ts'
@@ -17,9 +18,14 @@ import {
   type BrokenPromise,
   type Contradiction,
 } from './story-proof.ts'
-import { beginningUs, troublesOf, withoutLinkConditions, type Trouble } from './story-troubles.ts'
+import {
+  beginningUs,
+  troublesOf,
+  withoutLinkConditions,
+  withoutMisses,
+  type Trouble,
+} from './story-troubles.ts'
 import type { ToldExperiment, ToldRun } from './told-run.ts'
-import { checkName } from './verdict-text.ts'
 
 /** The summary of a run. The workbench, the list of runs, reports and the command line all show this value. */
 export interface Story {
@@ -40,15 +46,12 @@ export interface Story {
   readonly outage: Outage | null
 }
 
-/** Further violated checks are named up to this number, and counted beyond it. */
-const namedMax = 3
-
 export function storyOf(given: ToldRun): Story {
   const { experiment, measures, verdicts } = given
   const card = cardOf(experiment.protocol)
   const nodes = nodeIds(experiment.nodes)
   const story = withoutLinkConditions(given.story, experiment)
-  const troubles = troublesOf(story, nodes)
+  const troubles = withoutMisses(troublesOf(story, nodes))
   const config = completeConfig(card.configFields, experiment.config)
   const run = { ...given, card, nodes, config, story, troubles }
   const outage = measures === null ? null : outageOf({ ...run, measures })
@@ -60,12 +63,14 @@ export function storyOf(given: ToldRun): Story {
     trouble: mainTrouble(troubles, outage),
     outage,
   }
+  const violation = violationOf(card, broken)
   const evidence = found.contradiction?.lines ?? broken.slice(0, 1).map(({ verdict }) => verdict.sentence)
   return {
     ...found,
+    figures: [...violation.figures, ...found.figures],
     headline: headlineOf({ ...run, ...found }),
     lines: [
-      ...violationOf(card, broken),
+      ...violation.lines,
       ...injectedBug(card, experiment),
       ...found.figures.map((figure) => figure.sentence),
       ...evidence,
@@ -76,10 +81,11 @@ export function storyOf(given: ToldRun): Story {
   }
 }
 
-/** The last fault that began before the longest outage ended, else the first; faults present from the start come last. */
+/** The last fault before the middle of the longest outage, else the first; faults present from the start come last. */
 function mainTrouble(troubles: readonly Trouble[], outage: Outage | null): Trouble | null {
   const later = troubles.filter(({ atUs }) => atUs > beginningUs)
-  const blamed = outage === null ? undefined : later.findLast(({ atUs }) => atUs <= outage.longest.untilUs)
+  const middleUs = outage === null ? 0 : (outage.longest.fromUs + outage.longest.untilUs) / 2
+  const blamed = later.findLast(({ atUs }) => atUs <= middleUs)
   return blamed ?? later[0] ?? troubles[0] ?? null
 }
 
@@ -88,27 +94,6 @@ function counterexampleOf(broken: readonly BrokenPromise[], run: ToldRun): Contr
   if (noticed === null) return null
   const places = new Set(noticed.witness.operations)
   return contradictionOf(noticed, broken, run.proof ?? run.history().filter(({ index }) => places.has(index)))
-}
-
-/** Names the violation that decides the run: a guaranteed property before an optional one, a client's before an invariant. */
-function violationOf(card: Card, broken: readonly BrokenPromise[]): readonly Sentence[] {
-  const guaranteed = broken.filter(({ verdict }) => verdict.promised !== false)
-  const decisive = guaranteed.length > 0 ? guaranteed : broken
-  const verdict = noticedOf(decisive) ?? decisive[0]?.verdict
-  if (verdict === undefined) return []
-  const name = checkName(verdict.check, card)
-  const text =
-    verdict.atUs === undefined
-      ? sentence('story.violated', { name })
-      : sentence('story.violated.at', { name, seconds: (verdict.atUs / 1_000_000).toFixed(3) })
-  if (guaranteed.length === 0) return [sentence('story.violated.allowed', { text })]
-  const others = guaranteed
-    .filter((one) => one.verdict !== verdict)
-    .map((one) => checkName(one.verdict.check, card))
-  if (others.length === 0) return [text]
-  if (others.length > namedMax) return [sentence('story.violated.more', { text, count: others.length })]
-  const names = others.reduce((first, second) => sentence('story.list', { first, second }))
-  return [sentence('story.violated.also', { text, names })]
 }
 
 /** Nothing while a lab asks which bug it is. */

@@ -118,6 +118,11 @@ const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.
   -webkit-line-clamp: 1;
 }
 
+.told > :deep(span.lines) {
+  display: block;
+  margin-bottom: 4px;
+}
+
 .told > :deep(span.whole) {
   overflow-wrap: anywhere;
   -webkit-line-clamp: 4;

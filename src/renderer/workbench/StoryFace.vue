@@ -23,6 +23,11 @@ const goTo = usePlayhead()
 const moments = computed(() => story.told?.moments ?? [])
 const pictures = useMomentPictures(() => moments.value)
 const held = useHeldValues()
+/** Lower where the table of phases needs the room. */
+const size = computed(() => ({
+  width: moments.value.length > 4 ? 176 : 220,
+  height: story.told?.broken.length === 0 && story.told.phases.length > 0 ? 140 : 176,
+}))
 const isHere = (atUs: number): boolean => bench.mode === 'replay' && Math.abs(bench.nowUs - atUs) < 1000
 </script>
 
@@ -47,7 +52,7 @@ const isHere = (atUs: number): boolean => bench.mode === 'replay' && Math.abs(be
             :sent="pictures[i]!.sent"
             :values="held.at(atUs)"
             :cut="(from, to) => pictures[i]!.cut.has(`${from}>${to}`)"
-            v-bind="moments.length > 4 ? { width: 176, height: 180 } : { width: 220, height: 168 }"
+            v-bind="size"
           />
           <span class="says">{{ shortTimes(sayWhole(sentence, language)) }}</span>
         </button>

@@ -15,6 +15,6 @@ const lines = computed(() => summary.value?.lines.join(language.value === 'zh-CN
 <template>
   <div aria-live="polite" data-testid="story-head">
     <strong :title="headline">{{ headline }}</strong>
-    <span class="soft whole" :title="lines">{{ lines }}</span>
+    <span class="soft lines">{{ lines }}</span>
   </div>
 </template>

@@ -183,6 +183,13 @@ test('An outage that lasts to the end is stated in the headline', async () => {
   expect(headline(storyOf(run))).toMatch(/service had not recovered by the end/)
 })
 
+test('A fault that found no target does not take the place of the one that caused the outage', async () => {
+  const crash = { kind: 'crash', target: 'coordinator', atMs: 1000, untilMs: 2500 } as const
+  const story = storyOf(await ran(short('two-phase-commit', { faults: [crash, { ...crash, atMs: 1300 }] })))
+  expect(story.trouble).toMatchObject({ atUs: 1_000_000, nodes: ['n1'] })
+  expect(headline(story)).not.toContain('no node')
+})
+
 test('A refused command is not reported as a membership change', async () => {
   const run = await ran(
     short('raft', { faults: [{ kind: 'add-member', target: 'n2', atMs: 1000, untilMs: 2000 }] }),

@@ -8,7 +8,7 @@ export const anomalyFigures: FigureSource = {
   figures: (run) => [...disagreements(run), ...duplicates(run), ...measured(run)],
   words: {
     en: {
-      'figure.loss': '{count} acknowledged {count:write|writes} {count:was|were} lost',
+      'figure.loss': 'at least {count} acknowledged {count:write|writes} {count:was|were} lost',
       'figure.loss.increments':
         'at least {count} acknowledged {count:increment|increments} {count:was|were} lost',
       'figure.loss.none': 'the history shows 0 lost writes',
@@ -20,7 +20,7 @@ export const anomalyFigures: FigureSource = {
         '{count} {count:append|appends} took effect more than once: retries are safe only with deduplication.',
     },
     'zh-CN': {
-      'figure.loss': '{count} 次已确认的写入丢失',
+      'figure.loss': '至少 {count} 次已确认的写入丢失',
       'figure.loss.increments': '至少 {count} 次已确认的递增丢失',
       'figure.loss.none': '历史记录显示 0 次写入丢失',
       'figure.lostWrites': '总计 {loss}。',
@@ -32,7 +32,7 @@ export const anomalyFigures: FigureSource = {
   },
 }
 
-/** The loss of acknowledged writes as a clause. A counter's total proves only a lower bound. */
+/** The loss of acknowledged writes as a clause. The history proves only a lower bound. */
 export function lossOf({ experiment }: MeasuredRun, count: number): Sentence {
   if (count === 0) return sentence('figure.loss.none')
   return sentence(experiment.workload.kind === 'counter' ? 'figure.loss.increments' : 'figure.loss', {

@@ -1,4 +1,4 @@
-import { countFigure, sum, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
+import { countFigure, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
 
 /** The size of a random fault schedule. */
 export const randomFaultFigures: FigureSource = {
@@ -15,8 +15,7 @@ export const randomFaultFigures: FigureSource = {
   },
 }
 
-function randomFaults({ experiment: { storm, seed }, troubles }: MeasuredRun): readonly KeyFigure[] {
-  if (storm === null || troubles.length === 0) return []
-  const count = sum(troubles.map(({ events }) => events.length))
-  return [countFigure('faults', count, 'figure.randomFaults', { seed })]
+function randomFaults({ experiment: { storm, seed }, measures }: MeasuredRun): readonly KeyFigure[] {
+  if (storm === null || measures.faults.length === 0) return []
+  return [countFigure('faults', measures.faults.length, 'figure.randomFaults', { seed })]
 }
