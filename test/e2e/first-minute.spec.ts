@@ -13,6 +13,7 @@ test('One press starts a cluster whose leader dies; another takes over, and the 
   await expect(app.getByTestId('story-head')).toContainText(
     /n\d crashed, n\d took over, and no acknowledged write was lost\./,
   )
+  await expect(app.getByTestId('preset-description')).toContainText('Raft, five nodes')
   await bench.side('faults.title')
   await expect(app.getByRole('button', { name: /Crash n\d/ })).toContainText(/down for \d/)
   await expect(bench.verdict).toHaveText('Linearizability held')

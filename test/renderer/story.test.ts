@@ -6,9 +6,11 @@ import type { WindowQuestion } from '../../src/contract/run.ts'
 import { experimentDefaults, type Experiment } from '../../src/core/experiment/experiment.ts'
 import { measure } from '../../src/core/measure/measures.ts'
 import { cardOf } from '../../src/core/protocol/cards.ts'
+import { storyOf } from '../../src/core/words/story.ts'
 import { workloadDefaults } from '../../src/core/workload/workload.ts'
 import { useNavigation } from '../../src/renderer/shell/navigation.ts'
 import StoryFace from '../../src/renderer/workbench/StoryFace.vue'
+import StoryHead from '../../src/renderer/workbench/StoryHead.vue'
 import ToldLines from '../../src/renderer/workbench/ToldLines.vue'
 import { useReplay } from '../../src/renderer/workbench/replay.ts'
 import { useSelection } from '../../src/renderer/workbench/selection.ts'
@@ -100,6 +102,29 @@ describe('The story of a run', () => {
     expect(useReplay().timeUs).toBe(1_400_000)
     expect(page.findAll('.moment')[2]!.find('button').attributes('aria-current')).toBe('true')
   })
+})
+
+test('A finished run shows the summary of the host, whatever the page has seen of it', async () => {
+  const whole = { experiment: experiment(), story: events, endUs: 5e6, measures: null, verdicts: null }
+  const story = storyOf({ ...whole, history: () => [] })
+  onLab(fakeLab({ 'runs.story': () => Promise.resolve(story) }))
+  useSession().see(frame({ state: state({ phase: 'done' }) }))
+  const head = mounted(StoryHead)
+  await flushPromises()
+  expect(head.text()).toBe('n1 crashed.')
+})
+
+test('A caption that has become false is replaced at once while the run goes on', async () => {
+  onLab()
+  const nodes = ['n1', 'n2', 'n3'].map((node) => ({ node, up: true, paused: false, view: null }))
+  const running = (seen: typeof events) =>
+    frame({ state: state({ phase: 'running', nowUs: 1_100_000 }), nodes, events: seen })
+  useSession().see(running(events.slice(0, 4)))
+  const caption = mounted(ToldLines).find('strong')
+  expect(caption.text()).toMatch(/^n1 won the election/)
+  useSession().see(running(events.slice(4, 6)))
+  await flushPromises()
+  expect(caption.text()).toBe('n1 is down')
 })
 
 test('A run too long to be held whole is told the same at every moment', async () => {

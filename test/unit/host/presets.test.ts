@@ -3,6 +3,7 @@ import { isRoleNote } from '../../../src/core/model/note.ts'
 import { overallTone } from '../../../src/core/report/document.ts'
 import { readPresets } from '../../../src/host/shipped/presets.ts'
 import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
+import { expectLesson, lessons } from './preset-lessons.ts'
 
 const refused: string[] = []
 const presets = readPresets((sentence) => refused.push(sentence))
@@ -22,12 +23,17 @@ test('every preset is valid, and the six situations that everybody should see co
   ])
 })
 
+test('every preset has a lesson to check', () => {
+  expect(Object.keys(lessons).sort()).toEqual(presets.map(({ id }) => id).sort())
+})
+
 describe.each(presets)('$id', (preset) => {
-  test('takes less than a minute and gives the answer that it promises', async () => {
+  test('takes less than a minute, gives the expected verdict and states its lesson', async () => {
     expect(preset.experiment.durationSeconds).toBeLessThan(55)
     const run = await runExperiment({ ...preset.experiment, driver: 'simulated' })
     expect(overallTone(run.verdicts)).toBe(preset.expected)
     expect(run.measures.faults.filter((fault) => fault.inert)).toEqual([])
+    expectLesson(preset.id, run)
   })
 })
 

@@ -1,0 +1,44 @@
+import { mkdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { accountOf } from '../../../src/core/report/account.ts'
+import { summaryText } from '../../../src/core/words/summary-text.ts'
+import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
+import { Library } from '../../../src/host/library/library.ts'
+import { documentOf } from '../../../src/host/library/run-report.ts'
+import { runResult } from '../../../src/host/library/run-result.ts'
+import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
+import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
+import { preset } from '../restep/stepped-run.ts'
+import { scratchFolder } from './scratch-folder.ts'
+
+function stored(run: RecordedRun): { library: Library; path: string } {
+  const runs = join(scratchFolder(), 'runs')
+  mkdirSync(runs)
+  const path = join(runs, `${run.id}.faultline`)
+  writeRunFile(path, run)
+  return { library: new Library({ runs, bin: runs }), path }
+}
+
+test.each([
+  'leader-dies',
+  'lost-write',
+  'two-phase-commit-coordinator-dies',
+  'multi-primary-siblings',
+  'lease-lock-fencing',
+])('the workbench, the list of runs, the report and the command line give one summary of %s', async (id) => {
+  const run = await runExperiment(preset(id))
+  const { library, path } = stored(run)
+  const file = openRunFile(path, 'trusting')
+  const document = documentOf(file)
+  file.close()
+  for (const language of ['en', 'zh-CN'] as const) {
+    const { summary } = runResult(run, language)
+    expect(summaryText(library.story(run.id), language)).toEqual(summary)
+    expect(library.list()[0]!.headline[language]).toBe(summary.headline)
+    const account = accountOf(document, language)
+    expect(account.summary).toEqual(summary)
+    for (const line of [summary.headline, ...summary.lines])
+      expect(account.lead + account.course).toContain(line)
+  }
+})

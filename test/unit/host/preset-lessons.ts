@@ -1,0 +1,284 @@
+import { expect } from 'vitest'
+import { sayWhole } from '../../../src/core/words/story.ts'
+import { summaryText } from '../../../src/core/words/summary-text.ts'
+import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
+import { storyOfRun } from '../../../src/host/recording/run-story.ts'
+import * as count from './trace-counts.ts'
+
+/** The key figure, its expected value, and the statement of the lesson, in which `#` stands for the figure. */
+type Lesson = readonly [figure: string, expected: count.Count, statement: RegExp]
+
+const faultCount: count.Count = ({ experiment }) => experiment.faults.length
+const flippedBits: count.Count = ({ experiment }) =>
+  experiment.faults.filter(({ kind }) => kind === 'bit-rot').length
+const messagesLost: count.Count = ({ events }) =>
+  events.filter((event) => event.kind === 'dropped' && event.reason === 'loss').length
+const preVoteRounds: count.Count = (run) =>
+  count
+    .notes(run, 'role')
+    .filter(({ role, atMs }) => role === 'raft.role.preCandidate' && atMs > run.experiment.faults[0]!.atMs)
+    .length
+/** The second leader has no entry of its own term when it first advances the commit index. */
+const oldEntryCommittedMs: count.Count = (run) => {
+  const leader = count.notes(run, 'role').filter(({ leads }) => leads)[1]!
+  return count.notes(run, 'committed').find(({ node, atMs }) => node === leader.node && atMs >= leader.atMs)!
+    .atMs
+}
+const firstCommitMs: count.Count = ({ events }) =>
+  events.find((event) => event.kind === 'sent' && event.message.type === 'Commit')!.timeUs / 1000
+/** From the failover until the partition heals and the next heartbeat arrives. */
+const untilHealedMs: count.Count = (run) => {
+  const { atMs, untilMs } = run.experiment.faults[0]!
+  const ms = untilMs! - atMs - Number(count.failoverMs(run))
+  return [ms, ms + 100]
+}
+/** In each topic, the entry that reveals the gap may be fetched again too. */
+const fetchedEntries: count.Count = (run) => {
+  const missed = Number(count.publishedDuringFault(run))
+  return [missed, missed + Number(count.distinct('published', 'topic')(run))]
+}
+
+export const lessons: { readonly [preset: string]: Lesson } = {
+  'consensus-lock-paused-holder': [
+    'fencedRequests',
+    count.noteCount('fenced'),
+    /rejected # requests? with a stale fencing token/,
+  ],
+  'consensus-lock-without-fence': [
+    'lostWrites',
+    count.lostIncrements,
+    /only fencing.* # acknowledged increments were lost/,
+  ],
+  'duelling-leaders': ['preemptions', count.noteCount('preempted'), /# times and livelocked/],
+  'dynamo-hinted-handoff': [
+    'hintedWrites',
+    count.noteCount('hinted'),
+    /Hinted handoff: .* # writes .* handed back [1-9]/,
+  ],
+  'dynamo-siblings': ['siblingReads', count.siblingReads, /siblings: # reads/],
+  'dynamo-strict-quorums': ['staleReads', () => 0, /R \+ W > N .* # reads were stale/],
+  'dynamo-weak-quorums': ['staleReads', count.staleReads, /R \+ W ≤ N .* # reads were stale/],
+  'flaky-network': ['messagesLost', messagesLost, /dropped # messages, duplicated .* exactly-once/],
+  'full-disk': ['failoverMs', count.failoverMs, /was full.* Failover took #/],
+  'leader-dies': ['failoverMs', count.failoverMs, /crashed.* Failover took #/],
+  'lease-lock-fencing': [
+    'fencedRequests',
+    count.noteCount('fenced'),
+    /no acknowledged write was lost.* rejected # requests with a stale fencing token/,
+  ],
+  'lease-lock-paused-holder': [
+    'overlappingHolders',
+    count.overlappingHolders,
+    /# leases expired .* two holders .* increments were lost/,
+  ],
+  'lease-reads': ['staleReads', () => 0, /Lease reads returned # stale values/],
+  'lost-write': [
+    'lostWrites',
+    count.someWritesBetween(0, 4000),
+    /keeps-log-in-memory.* # acknowledged writes were lost/,
+  ],
+  'lying-disks': [
+    'unnoticedRows',
+    count.unsyncedRows,
+    /ignored fsync, and the loss of # .* writes were lost/,
+  ],
+  'lying-disks-repaired': [
+    'repairedRows',
+    count.unsyncedRows,
+    /Protocol-aware recovery detected # .* repaired/,
+  ],
+  'majorities-ring': ['failedPreVotes', preVoteRounds, /# pre-votes failed without raising the term/],
+  'membership-lossy-phi': [
+    'falseSuspicions',
+    count.falseSuspicions,
+    /# false suspicions; phi accrual .* crash was detected after/,
+  ],
+  'membership-lossy-time-out': [
+    'falseSuspicions',
+    count.falseSuspicions,
+    /# false suspicions; a fixed timeout/,
+  ],
+  'membership-no-helpers': [
+    'falseSuspicions',
+    count.falseSuspicions,
+    /no-indirect-probe.* # false suspicions/,
+  ],
+  'membership-one-bad-link': ['falseSuspicions', () => 0, /# false suspicions; SWIM .* indirect probes/],
+  'membership-pause-is-not-death': [
+    'falseSuspicions',
+    count.falseSuspicions,
+    /# false suspicions, 4 about a paused node/,
+  ],
+  'membership-suspected-leader': [
+    'falseSuspicions',
+    count.falseSuspicions,
+    /# false suspicions.* paused .* was elected/,
+  ],
+  'minority-cut-off': [
+    'partitionAvailability',
+    () => [3 / 5 - 0.03, 3 / 5 + 0.03],
+    /# %: the minority \(n1, n2\) cannot form a quorum/,
+  ],
+  'multi-primary-crdt': ['lostWrites', () => 0, /CRDT merges .* # lost writes/],
+  'multi-primary-last-writer-wins': [
+    'lostWrites',
+    count.lostIncrements,
+    /Last-writer-wins .* # acknowledged increments were lost/,
+  ],
+  'multi-primary-siblings': ['siblingReads', count.siblingReads, /siblings: # reads/],
+  'overwritten-entry': [
+    'violationMs',
+    oldEntryCommittedMs,
+    /violated at # s.*Leader Completeness.*commits-old-term-entries/,
+  ],
+  'paxos-back-off': ['preemptions', count.noteCount('preempted'), /# times; randomized backoff/],
+  'paxos-duel': ['preemptions', count.noteCount('preempted'), /# times and livelocked/],
+  'paxos-minority-crash': [
+    'quorumLostMs',
+    () => 8000 - 6000,
+    /quorum remained with 2 nodes down.* none for #/,
+  ],
+  'paxos-two-values': [
+    'conflictingDecrees',
+    count.conflictingDecrees,
+    /ignores-reported-votes.* different values for # of/,
+  ],
+  'paxos-with-a-traitor': [
+    'byzantineNodes',
+    faultCount,
+    /violated.* # of 4 nodes was Byzantine.* tolerates none/,
+  ],
+  'pbft-equivocating-primary': ['failoverMs', count.failoverMs, /within the f = 1 .* view change .* after #/],
+  'pbft-slow-primary': ['failoverMs', count.failoverMs, /view change .* after #/],
+  'pbft-two-traitors': [
+    'byzantineNodes',
+    faultCount,
+    /violated.* # of 4 nodes were Byzantine, more than the f = 1/,
+  ],
+  'primary-backup-asynchronous': [
+    'lostWrites',
+    count.lostAdditions,
+    /Asynchronous .* failover .* # acknowledged writes were lost/,
+  ],
+  'primary-backup-manual': ['failoverMs', count.failoverMs, /Manual failover took #/],
+  'primary-backup-old-primary': [
+    'twoPrimariesMs',
+    untilHealedMs,
+    /still believed it was the primary for # .* 0 reads were stale/,
+  ],
+  'primary-backup-semi-synchronous': ['lostWrites', count.lostAdditions, /Semi-synchronous .* # lost writes/],
+  'primary-backup-synchronous': [
+    'lostWrites',
+    count.lostAdditions,
+    /waits for every backup .* # lost writes/,
+  ],
+  'publish-subscribe-fire-and-forget': [
+    'missedEntries',
+    count.publishedDuringFault,
+    /missed # entries.* never resends/,
+  ],
+  'publish-subscribe-log': ['fetchedEntries', fetchedEntries, /gaps .* caught up on # entries/],
+  'raft-with-a-traitor': [
+    'byzantineNodes',
+    faultCount,
+    /violated.* # of 4 nodes was Byzantine.* tolerates none/,
+  ],
+  'retried-transaction': ['duplicateAppends', count.duplicateAppends, /# appends took effect more than once/],
+  'retry-back-off': [
+    'attemptsPerOperation',
+    count.attemptsPerOperation,
+    /with backoff and sent # requests per operation/,
+  ],
+  'retry-storm': [
+    'attemptsPerOperation',
+    count.attemptsPerOperation,
+    /without backoff and sent # requests per operation/,
+  ],
+  'rolling-restart': ['nodesDownMax', () => 1, /at most # of 5 nodes .* quorum was always up/],
+  'rot-checksum': ['unrepairedRows', flippedBits, /not recovered.* Checksums detected # .* no replica/],
+  'rot-mirror': ['mirroredRows', flippedBits, /# damaged row .* mirror disk/],
+  'rot-one-copy': ['unnoticedRows', flippedBits, /Without checksums, # corrupt row/],
+  'rot-scrubbed': ['repairedRows', flippedBits, /Scrubbing .* # rows were repaired/],
+  'rot-three-copies': ['unnoticedRows', flippedBits, /# corrupt row went undetected: replicas help only/],
+  'rot-unscrubbed': ['unrepairedRows', flippedBits, /Without scrubbing.* # rows were never repaired/],
+  'rotten-row': ['repairedRows', flippedBits, /detected # .* repaired it from other replicas/],
+  'same-storm': ['faults', count.eventCount('injected'), /# faults; seed 1 determines/],
+  'sharded-commit-coordinator-dies': ['failoverMs', count.failoverMs, /Failover took #: .* replicated log/],
+  'sharded-commit-tells-too-early': ['violationMs', firstCommitMs, /violated at # s.*tells-before-committed/],
+  'sharding-mod-n': [
+    'keysMoved',
+    count.keysMoved,
+    /hash mod n moved # of \d+ keys \([78]\d\.\d %\).* 20\.0 %/,
+  ],
+  'sharding-old-owner-goes-on': ['keysMoved', count.keysMoved, /old-owner-keeps-serving.* moved # of/],
+  'sharding-owner-down': [
+    'ownersDown',
+    count.eventCount('crashed'),
+    /not replication: with # of 4 owners down/,
+  ],
+  'sharding-ring': [
+    'keysMoved',
+    count.keysMoved,
+    /consistent hashing moved # of \d+ keys \([12]\d\.\d %\).* 20\.0 %/,
+  ],
+  'slow-follower': [
+    'slowLatencyMs',
+    count.latencyMsDuringFault,
+    /# while the follower n\d was slow: .* majority/,
+  ],
+  'stale-read': [
+    'staleReads',
+    count.staleReads,
+    /answers-reads-locally.* # reads were stale, by up to [\d.]+ s/,
+  ],
+  'supervisor-gives-up': [
+    'supervisedRestarts',
+    (run) => run.experiment.supervisor!.intensity,
+    /After # restarts the supervisor gave up/,
+  ],
+  'three-phase-commit-coordinator-dies': [
+    'terminatedTransactions',
+    count.distinct('terminating', 'txid'),
+    /Instead of blocking.* decided # transactions/,
+  ],
+  'three-phase-commit-partition-splits': [
+    'splitTransactions',
+    count.splitTransactions,
+    /# transactions? committed on one node and aborted on another/,
+  ],
+  'two-phase-commit-coordinator-dies': ['inDoubtMsMax', count.inDoubtMsMax, /in doubt for up to #: .* locks/],
+}
+
+/** Asserts that the summary of a preset's run states its lesson and key figure, in both languages. */
+export function expectLesson(preset: string, run: RecordedRun): void {
+  const [name, expectedOf, statement] = lessons[preset]!
+  const story = storyOfRun({ ...run, experiment: { ...run.experiment, name: 'renamed' } })
+  const { headline, lines, keyFigures } = summaryText(story, 'en')
+  expect(Object.keys(keyFigures)).toContain(name)
+  const value = keyFigures[name]!
+  const expected = expectedOf(run)
+  const [min, max] = typeof expected === 'number' ? [expected - 1e-6, expected + 1e-6] : expected
+  expect(value).toBeGreaterThanOrEqual(min)
+  expect(value).toBeLessThanOrEqual(max)
+
+  const shown = shownAs(name, value)
+  expect([headline, ...lines].join(' ')).toMatch(new RegExp(statement.source.replace('#', `\\b${shown}`)))
+  const chinese = sayWhole(story.figures.find((figure) => figure.name === name)!.sentence, 'zh-CN')
+  expect(chinese).toContain(shown.split(' ')[0])
+  expect(chinese).toMatch(/\p{Script=Han}/u)
+  for (const language of ['en', 'zh-CN'] as const) {
+    const text = summaryText(story, language)
+    const moments = story.moments.map(({ sentence }) => sayWhole(sentence, language))
+    expect([text.headline, ...text.lines, ...moments].join(' ')).not.toMatch(
+      /\{\w+[}:]|\b(story|figure)\.\w|NaN|undefined/,
+    )
+  }
+}
+
+function shownAs(name: string, value: number): string {
+  if (name === 'violationMs') return (value / 1000).toFixed(3)
+  if (name === 'partitionAvailability') return (value * 100).toFixed(1)
+  if (name === 'attemptsPerOperation') return value.toFixed(1)
+  if (!name.includes('Ms')) return String(value)
+  return value >= 1000 ? `${(value / 1000).toFixed(1)} s` : `${value.toFixed(value < 10 ? 1 : 0)} ms`
+}
