@@ -63,7 +63,7 @@ export type ClientEffect =
 interface Pending {
   readonly operation: Operation
   readonly sinceUs: number
-  /** An attempt ended in silence: it may have happened, whatever later attempts say. */
+  /** An attempt ended in silence or went to all nodes: it may have happened, whatever later attempts say. */
   readonly inDoubt: boolean
   /** Sent away: the next attempt waits for the timer. */
   readonly waiting: boolean
@@ -223,7 +223,9 @@ function attempt(client: Client, pending: Pending, nowUs: number): ClientEffect[
     pending.calls.set(to, call)
     sent.push({ kind: 'ask', to, seq: client.seq, operation: pending.operation })
   }
-  client.pending = { ...pending, waiting: false, isHedged: false, attempts: pending.attempts + 1 }
+  // After a broadcast, a refusal by one node does not show that the operation failed.
+  const inDoubt = pending.inDoubt || (whole && sent.length > 0)
+  client.pending = { ...pending, inDoubt, waiting: false, isHedged: false, attempts: pending.attempts + 1 }
   return [...sent, timer(waitUs(client, client.pending))]
 }
 

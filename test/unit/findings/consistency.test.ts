@@ -90,17 +90,20 @@ describe('the consistency measures of presets', () => {
     expect([inDoubtAtEnd, staleReads]).toEqual([0, null])
   })
 
-  test.each(['leader-dies', 'dynamo-strict-quorums', 'paxos-with-a-traitor', 'pbft-slow-primary'])(
-    '%s has no anomaly without its faults',
-    (id) => {
-      expect(run(id, { faults: [], durationSeconds: 3 })).toMatchObject({
-        staleReads: 0,
-        lostWrites: 0,
-        divergentKeysMax: 0,
-        convergenceMs: 0,
-      })
-    },
-  )
+  test.each([
+    'leader-dies',
+    'dynamo-strict-quorums',
+    'paxos-with-a-traitor',
+    'pbft-slow-primary',
+    'primary-backup-synchronous',
+  ])('%s has no anomaly without its faults', (id) => {
+    expect(run(id, { faults: [], durationSeconds: 3 })).toMatchObject({
+      staleReads: 0,
+      lostWrites: 0,
+      divergentKeysMax: 0,
+      convergenceMs: 0,
+    })
+  })
 })
 
 describe('counterexamples', () => {

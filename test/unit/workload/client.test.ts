@@ -53,6 +53,12 @@ describe('a client', () => {
     expect(asks(next)).toEqual(['n1#2'])
   })
 
+  test('reports an unknown outcome when one of all the nodes it asked refuses the connection (PBFT storm 104)', () => {
+    client = make({ asksEverybody: true, replyQuorum: 2 }, { retries: 0 })
+    fire(0)
+    expect(ends(stepClient(client, { kind: 'refused', nowUs: 10, seq: 1, node: 'n1' }))).toEqual(['0 info'])
+  })
+
   test('asks what somebody wants before anything of its own, as soon as it waits for no answer', () => {
     const asked = (effects: ClientEffect[]): unknown[] =>
       effects.flatMap((effect) => (effect.kind === 'invoked' ? [effect.operation] : []))
