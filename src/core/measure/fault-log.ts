@@ -83,8 +83,16 @@ export class FaultLog {
     }
     return this.#faults.map(({ fault, kind, fromUs: injectedUs }) => {
       const outage = outageOf.get(fault)
-      const recoveryMs = outage === undefined || outage.isOpen ? null : (outage.untilUs - injectedUs) / 1000
+      const recoveryMs = outage === undefined ? null : recoveryMsOf(injectedUs, outage)
       return { fault, kind, injectedUs, interrupted: outage !== undefined, recoveryMs }
     })
   }
+}
+
+/** Clients notice a fault with their next request. A later outage means that the cluster kept serving at first. */
+const noticedWithinUs = 1_000_000
+
+function recoveryMsOf(injectedUs: number, { fromUs, untilUs, isOpen }: Downtime): number | null {
+  if (isOpen) return null
+  return (untilUs - (fromUs - injectedUs <= noticedWithinUs ? injectedUs : fromUs)) / 1000
 }

@@ -138,6 +138,12 @@ describe('downtime and recovery', () => {
     expect(measure(trace).recoveries[1]!.recoveryMs).toBe(600)
   })
 
+  it('does not count the seconds of service between a fault and a much later outage', () => {
+    const script = new TraceScript().steady('c1', 0, 5_000, 10).fault('f1', 1_000, null)
+    script.operation('c1', 5_000, 5_150).steady('c1', 5_150, 6_000, 10)
+    expect(measure(script.trace()).recoveries[0]!.recoveryMs).toBe(150)
+  })
+
   it('does not lay what a crash did to a delay that was there all the time', () => {
     const trace = new TraceScript()
       .fault('delay', 10, 3_000)
