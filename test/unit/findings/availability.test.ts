@@ -115,7 +115,7 @@ describe('the deadline', () => {
   it('can be set below the round-trip time, which no request then meets', () => {
     const measures = simulate({ ...slow, deadlineMs: 50 })
     expect(measures.deadlineMs).toBe(50)
-    expect(measures.availability).toBeLessThan(0.02)
+    expect(measures.availability).toBe(0)
   })
 
   it('cannot be 0', () => {

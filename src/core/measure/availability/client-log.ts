@@ -12,6 +12,7 @@ export interface Wait extends Span {
 export class ClientLog {
   /** When the request in flight was sent. */
   pendingSinceUs: number | null = null
+  hasMetDeadline = false
   #waits: Wait[] = []
   /** From the start of the first to the end of the last of the requests that failed since the last answer. */
   #failures: Span | null = null

@@ -57,6 +57,7 @@ export class ServiceLog {
     log.pendingSinceUs = null
     if (isAnswered) this.#answerCount++
     const isTimely = isAnswered && nowUs - fromUs <= deadlineUs
+    log.hasMetDeadline ||= isTimely
     if (isAnswered && this.#startUs === null) this.#onFirstAnswer(nowUs, isTimely ? fromUs : nowUs)
     else if (!isTimely && this.#isPartOfStartup(fromUs, nowUs)) return this.#startAt(nowUs)
     const sentUs = Math.max(fromUs, this.#startUs ?? 0)
@@ -73,7 +74,8 @@ export class ServiceLog {
     if (this.#clients.size === 0) return 'no-requests'
     const { deadlineUs, startupUsMax } = this.#terms
     const period = { fromUs: this.#startUs ?? this.#firstRequestUs, untilUs: nowUs }
-    const waits = [...this.#clients.values()].map((log) => log.waits(period, deadlineUs))
+    const logs = [...this.#clients.values()]
+    const waits = logs.map((log) => log.waits(period, deadlineUs))
     const hasMisses = waits.some(({ length }) => length > 0)
     if (lengthUs(period) <= 0 || (!hasMisses && this.#answerCount < 2)) return 'too-short'
     if (this.#startUs === null) {
@@ -82,7 +84,11 @@ export class ServiceLog {
     }
     const current = { fromUs: this.#lastAnswerUs, untilUs: nowUs, endsLate: false }
     const stalls = stallsOf([...this.#silences, current], waits, deadlineUs)
-    const unserved = waits.map((own) => unservedSpans(own, stalls))
+    const unserved = waits.map((own, i) => {
+      // A client that missed the deadline even before the first fault, and never met it, was not served while idle either.
+      const isNeverServed = !logs[i]!.hasMetDeadline && (own[0]?.fromUs ?? Infinity) < this.#firstFaultUs
+      return isNeverServed ? [period] : unservedSpans(own, stalls)
+    })
     const outages = coveredBy(unserved.flat(), waits.length).filter(
       (span) => lengthUs(span) > shortestOutageUs,
     )
