@@ -14,6 +14,7 @@ import Answer from '../kit/Answer.vue'
 import ExportMenu from './ExportMenu.vue'
 import Icon from '../kit/Icon.vue'
 import RunLabels from './RunLabels.vue'
+import RunLink from './RunLink.vue'
 
 /** `ticked`: ids of the runs chosen for comparison. */
 const props = defineProps<{ runs: readonly RunSummary[]; ticked: readonly string[] }>()
@@ -99,10 +100,7 @@ function labelsOf({ labels = [] }: RunSummary): SpokenLabel[] {
           />
         </td>
         <td class="run">
-          <button class="title" type="button" :title="run.sentence[language]" @click="emit('open', run)">
-            <span class="name">{{ titleOf(run.name) }}</span>
-            <span class="headline">{{ run.headline[language] }}</span>
-          </button>
+          <RunLink :run="run" @click="emit('open', run)" />
           <RunLabels :labels="labelsOf(run)" />
         </td>
         <td class="of-protocol">
@@ -176,36 +174,6 @@ function labelsOf({ labels = [] }: RunSummary): SpokenLabel[] {
   width: 44%;
 }
 
-.title {
-  display: flex;
-  flex-direction: column;
-  max-width: 100%;
-  padding: 0;
-  border: 0;
-  background: transparent;
-  line-height: 18px;
-  text-align: left;
-}
-
-.name {
-  font-weight: 600;
-}
-
-.title:hover > .name {
-  color: var(--accent);
-  text-decoration: underline;
-}
-
-.title > span {
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-
-.headline {
-  color: var(--text-soft);
-}
-
 .about {
   display: block;
   max-width: 28ch;
@@ -268,10 +236,6 @@ function labelsOf({ labels = [] }: RunSummary): SpokenLabel[] {
 
   .run {
     width: 100%;
-  }
-
-  .title > .headline {
-    white-space: normal;
   }
 }
 </style>
