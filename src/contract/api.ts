@@ -145,7 +145,7 @@ export interface LabApi {
   /** The tree of branches that the run belongs to. */
   'runs.family'(id: string): Promise<RunFamily>
   /** The summary of a stored run, from its whole trace. */
-  'runs.story'(id: string): Promise<Story>
+  'runs.story'(id: string, deadlineMs?: number): Promise<Story>
   /** The first difference between two runs; null: there is none. */
   'runs.parting'(first: string, second: string): Promise<RunParting | null>
   'runs.messages'(id: string, question: MessageQuestion): Promise<MessageSample>

@@ -109,7 +109,7 @@ function runsApi(
     'runs.shrink': (id) => call('shrink', id),
     'runs.turningPoints': (id) => call('turningPoints', id),
     'runs.lookAhead': (id, atUs, steps) => call('lookAhead', id, atUs, steps),
-    'runs.story': (id) => call('story', id),
+    'runs.story': (id, deadlineMs) => call('story', id, deadlineMs),
     'runs.family': (id) => call('family', id),
     'runs.parting': (first, second) => call('parting', first, second),
     'runs.messages': async (id, question) =>

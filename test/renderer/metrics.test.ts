@@ -13,6 +13,7 @@ import MetricsFace from '../../src/renderer/workbench/metrics/MetricsFace.vue'
 import MetricsHead from '../../src/renderer/workbench/metrics/MetricsHead.vue'
 import { useSelection } from '../../src/renderer/workbench/selection.ts'
 import { useSession } from '../../src/renderer/workbench/session.ts'
+import { useStory } from '../../src/renderer/workbench/story.ts'
 import TimeTracks from '../../src/renderer/workbench/TimeTracks.vue'
 import { useRequests } from '../../src/renderer/workbench/use-requests.ts'
 import { fakeLab, type FakeLab } from './fake-lab.ts'
@@ -92,6 +93,14 @@ describe('The deadline', () => {
     expect([useBench().measures?.availability, await exported()]).toEqual([1, ['run-1', 'en', 900]])
     await head.get('.deadline button').trigger('click')
     expect([useBench().measures?.availability, await exported()]).toEqual([0.9, ['run-1', 'en']])
+  })
+
+  test('applies to the summary too', async () => {
+    const lab = onBench('done')
+    useStory()
+    await mounted(MetricsHead).get('input').setValue('900')
+    await flushPromises()
+    expect(lab.asked).toContainEqual({ channel: 'runs.story', parameters: ['run-1', 900] })
   })
 
   test('is set and cleared in the editor', async () => {

@@ -128,7 +128,7 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
     ['atUs', numberWithin(0, Number.MAX_SAFE_INTEGER)],
     ['steps', wholeNumber(1, eventsAheadMax)],
   ],
-  'runs.story': [['id', id]],
+  'runs.story': [['id', id], optionalDeadline],
   'runs.family': [['id', id]],
   'runs.parting': [
     ['first', id],

@@ -153,8 +153,8 @@ export class Library {
     return withDeadline(this.#opened(id), deadlineMs).record.measures
   }
 
-  story(id: string): Story {
-    const file = this.#opened(id)
+  story(id: string, deadlineMs?: number): Story {
+    const file = withDeadline(this.#opened(id), deadlineMs)
     return storyOfRecord(file.record, file.storyEvents, file.operationEvents)
   }
 

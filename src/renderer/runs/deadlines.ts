@@ -20,5 +20,11 @@ export const useDeadlines = defineStore('deadlines', () => {
   const measuresOf = (runId: string | null): Measures | undefined =>
     runId === null ? undefined : adjusted.get(runId)
 
-  return { set, measuresOf }
+  /** The optional last parameter of a request about the run. It is spread because JSON has no `undefined`. */
+  function parameter(runId: string): [deadlineMs?: number] {
+    const measures = adjusted.get(runId)
+    return measures === undefined ? [] : [measures.deadlineMs]
+  }
+
+  return { set, measuresOf, parameter }
 })

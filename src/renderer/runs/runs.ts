@@ -80,19 +80,14 @@ export const useRuns = defineStore('runs', () => {
     await lab().request('runs.cancel')
   }
 
-  /** Reports use the deadline that the screens show. It is spread because JSON has no `undefined`. */
-  function deadline(id: string): [deadlineMs?: number] {
-    const adjusted = useDeadlines().measuresOf(id)
-    return adjusted === undefined ? [] : [adjusted.deadlineMs]
-  }
-
+  const deadlines = useDeadlines()
   const file = (id: string): Promise<Download> => lab().request('runs.file', id)
   const report = (id: string, format: ReportFormat, language: Language): Promise<FileContent> =>
-    lab().request('runs.report', id, format, language, ...deadline(id))
+    lab().request('runs.report', id, format, language, ...deadlines.parameter(id))
   const reportFile = (id: string, format: ReportFormat, language: Language): Promise<Download> =>
-    lab().request('runs.reportFile', id, format, language, ...deadline(id))
+    lab().request('runs.reportFile', id, format, language, ...deadlines.parameter(id))
   const pdf = (id: string, language: Language): Promise<FileContent | null> =>
-    lab().request('runs.pdf', id, language, ...deadline(id))
+    lab().request('runs.pdf', id, language, ...deadlines.parameter(id))
   const setNotes = (id: string, notes: string, about: RunAbout): Promise<void> =>
     lab().request('runs.setNotes', id, notes, about)
 

@@ -12,7 +12,7 @@ const { t } = useI18n()
 const view = useTimeView()
 
 const bars = computed(() =>
-  leaderBars(run.measures?.leaders ?? [], run.measures?.downtimes ?? [], run.story, run.ranUs),
+  leaderBars(run.measures?.leaders ?? [], run.measures?.stalls ?? [], run.story, run.ranUs),
 )
 /** Between two leaders, and after the last one where nobody follows. */
 const gaps = computed(() =>

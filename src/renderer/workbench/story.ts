@@ -3,6 +3,7 @@ import { computed, shallowRef, watch } from 'vue'
 import { brokenPromises, noticedOf } from '../../core/words/story-proof.ts'
 import { storyOf, type Story } from '../../core/words/story.ts'
 import { lab } from '../api/lab.ts'
+import { useDeadlines } from '../runs/deadlines.ts'
 import { useWitness } from '../runs/use-witness.ts'
 import { useBench } from './bench.ts'
 import { useSelection } from './selection.ts'
@@ -15,6 +16,7 @@ import { useTurningPoints } from './use-turning-points.ts'
 export const useStory = defineStore('story', () => {
   const bench = useBench()
   const selection = useSelection()
+  const deadlines = useDeadlines()
   const noticed = computed(() =>
     bench.protocol === null ? null : noticedOf(brokenPromises(bench.protocol, bench.verdicts ?? [])),
   )
@@ -22,13 +24,13 @@ export const useStory = defineStore('story', () => {
   const stored = shallowRef<Story | null>(null)
   watch(
     // A lab's secret may be revealed while its run is open.
-    [storedId, () => bench.experiment.secret],
+    [storedId, () => bench.experiment.secret, () => deadlines.measuresOf(storedId.value)],
     async ([id]) => {
       stored.value = null
       if (id === null) return
       // A run that was deleted meanwhile keeps the summary of the page's own events.
       const story = await lab()
-        .request('runs.story', id)
+        .request('runs.story', id, ...deadlines.parameter(id))
         .catch(() => null)
       if (storedId.value === id) stored.value = story
     },

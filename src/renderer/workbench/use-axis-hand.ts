@@ -42,7 +42,6 @@ export function useAxisHand(
     const from = left + edgesPx.left
     return (clientX - from) / (right - edgesPx.right - from)
   }
-  const isOn = (share: number): boolean => share >= 0 && share <= 1
 
   function stretch({ pointerId, clientX }: PointerEvent): void {
     const [other] = [...down].flatMap(([id, x]) => (id === pointerId ? [] : x))
@@ -85,4 +84,8 @@ export function useAxisHand(
       rollAxis(view, event, view.timeAt(shareAt(event)))
     },
   }
+}
+
+function isOn(share: number): boolean {
+  return share >= 0 && share <= 1
 }

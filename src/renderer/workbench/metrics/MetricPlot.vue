@@ -2,7 +2,7 @@
 import { useElementSize } from '@vueuse/core'
 import { computed, ref } from 'vue'
 import type { MetricChart } from '../../../core/report/metric-charts.ts'
-import { secondsText } from '../../kit/time-text.ts'
+import { tickText } from '../../kit/time-axis.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { useBench } from '../bench.ts'
 import { useSelection } from '../selection.ts'
@@ -74,7 +74,7 @@ const cursors = computed(() =>
         :class="name"
         :style="{ left }"
       >
-        <span v-if="name === 'pointer'" class="time mono small">{{ secondsText(atUs) }} s</span>
+        <span v-if="name === 'pointer'" class="time mono small">{{ tickText(atUs, 1000) }}</span>
       </span>
     </div>
   </div>
