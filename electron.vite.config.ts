@@ -3,6 +3,7 @@ import { basename, resolve } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'electron-vite'
 import { sourceHash } from './src/ground/node/source-hash.ts'
+import { sourceVersion } from './src/ground/node/source-version.ts'
 
 /** The entries that exist; a part of the app that is not there yet does not stop the others from building. */
 function present(entries: Record<string, string>): Record<string, string> {
@@ -32,7 +33,13 @@ export default defineConfig(({ command }) => ({
   ...(Object.keys(mainEntries).length > 0 && {
     main: {
       // The development server reads this file once, so there the app hashes the changing sources itself.
-      define: command === 'build' ? { __BUILD_ID__: JSON.stringify(sourceHash(resolve('src/core'))) } : {},
+      define:
+        command === 'build'
+          ? {
+              __BUILD_ID__: JSON.stringify(sourceHash(resolve('src/core'))),
+              __VERSION__: JSON.stringify(sourceVersion(resolve())),
+            }
+          : {},
       build: {
         // In a package the workers lie beside the archive, where only the unpacked SQLite is found: the rest is
         // bundled into them.

@@ -4,6 +4,7 @@ import vue from '@vitejs/plugin-vue'
 import { defaultClientConditions, defineConfig, type Plugin } from 'vite'
 import { pagePolicy } from '../src/contract/page-policy.ts'
 import { sourceHash } from '../src/ground/node/source-hash.ts'
+import { sourceVersion } from '../src/ground/node/source-version.ts'
 
 const root = resolve(import.meta.dirname, '..')
 const { version, homepage } = JSON.parse(readFileSync(resolve(root, 'package.json'), 'utf8')) as {
@@ -46,7 +47,7 @@ export default defineConfig({
   plugins: [vue(), policy, filesForOffline],
   resolve: { conditions: ['page', ...defaultClientConditions] },
   define: {
-    __VERSION__: JSON.stringify(version),
+    __VERSION__: JSON.stringify(sourceVersion(root)),
     __APP__: JSON.stringify(app),
     __BUILD__: JSON.stringify(build),
     __BUILD_ID__: JSON.stringify(sourceHash(resolve(root, 'src/core'))),

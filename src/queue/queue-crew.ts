@@ -5,7 +5,7 @@ import { guarded } from '../contract/guard/guarded.ts'
 import { portionResultGuard } from '../contract/guard/portion-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { appVersion, buildId } from '../ground/node/shipped.ts'
+import { buildId, releaseVersion } from '../ground/node/shipped.ts'
 import type { SeedCrew, SeedWork } from '../host/campaigns/campaign.ts'
 import { allOf } from '../host/campaigns/crew.ts'
 import type { RedisLink } from './redis-link.ts'
@@ -169,6 +169,6 @@ class Portions {
   async #put(id: string, places: readonly SeedPlace[]): Promise<void> {
     const { plan } = this.#work
     const baselines = places.map(([cell]) => this.#baselines[cell]!)
-    await this.#queue.add(appVersion(), { plan, versions: buildId(), places, baselines }, { jobId: id })
+    await this.#queue.add(releaseVersion(), { plan, versions: buildId(), places, baselines }, { jobId: id })
   }
 }

@@ -4,7 +4,7 @@ import { guarded } from '../contract/guard/guarded.ts'
 import { portionGuard } from '../contract/guard/portion-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { appVersion, buildId } from '../ground/node/shipped.ts'
+import { buildId, releaseVersion } from '../ground/node/shipped.ts'
 import type { CampaignCalls } from '../host/campaigns/campaign.worker.ts'
 import { cellsOf, planOf, seedExperiment, type Cell } from '../host/campaigns/cells.ts'
 import { hire } from '../host/campaigns/crew.ts'
@@ -94,7 +94,8 @@ let known = { text: '', plan: null as CampaignPlan | null, cells: [] as readonly
 
 /** The runs of a portion that this program may carry out. */
 function runsOf(program: string, portion: unknown): Parameters<CampaignCalls['seed']>[] {
-  if (program !== appVersion()) throw otherVersion(`Faultline ${program}`, `Faultline ${appVersion()}`)
+  if (program !== releaseVersion())
+    throw otherVersion(`Faultline ${program}`, `Faultline ${releaseVersion()}`)
   const { plan, versions, places, baselines } = guarded(portionGuard, portion)
   if (versions !== buildId()) throw otherVersion(versions, buildId())
   if (baselines.length !== places.length)

@@ -2,9 +2,11 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { sourceHash } from './source-hash.ts'
+import { sourceVersion } from './source-version.ts'
 
 /** Defined by the bundler, because a packaged app has no sources. */
 declare const __BUILD_ID__: string | undefined
+declare const __VERSION__: string | undefined
 
 /** The folder of package.json: above the sources as they stand, and above the bundles in out/main too. */
 export const rootFolder = rootAbove(dirname(fileURLToPath(import.meta.url)))
@@ -21,7 +23,15 @@ const manifest = JSON.parse(readFileSync(join(rootFolder, 'package.json'), 'utf8
   readonly homepage: string
 }
 
+let version: string | null = typeof __VERSION__ === 'string' ? __VERSION__ : null
+
+/** The release and, if it is known, the commit: `0.2.0+1a2b3c4d`. */
 export function appVersion(): string {
+  return (version ??= sourceVersion(rootFolder))
+}
+
+/** The version without the commit. */
+export function releaseVersion(): string {
   return manifest.version
 }
 
