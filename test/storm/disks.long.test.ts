@@ -6,7 +6,7 @@ import { report, runStorm, stormSetup } from './storm.ts'
 
 function alarmsOf(protocol: Protocol, seeds: number, hint: StormHint): string[] {
   return Array.from({ length: seeds }, (_, i) => stormSetup(protocol, i + 1, null, hint)).flatMap((setup) =>
-    runStorm(setup).findings.map((finding) => report(setup, finding)),
+    runStorm({ ...setup, fingerprinted: false }).findings.map((finding) => report(setup, finding)),
   )
 }
 

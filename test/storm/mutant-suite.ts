@@ -18,7 +18,7 @@ export function hunt(tier: 'quick' | 'long'): void {
       ).not.toBeNull()
       for (let same = 1; same <= (seed ?? 0); same++) {
         const setup = stormSetup(protocol, same, null, mutant.storm)
-        const { findings } = runStorm(setup)
+        const { findings } = runStorm({ ...setup, fingerprinted: false })
         const said = findings.map((finding) => report(setup, finding)).join('\n')
         if (findings.length > 0)
           expect.fail(`The right protocol raises an alarm in the storms for ${mutant.name}:\n${said}`)
@@ -30,7 +30,10 @@ export function hunt(tier: 'quick' | 'long'): void {
 /** The first seed at which one of the mutant's own checks raises the alarm. */
 function catchingSeed(protocol: Protocol, mutant: Mutant, seedsMax: number): number | null {
   for (let seed = 1; seed <= seedsMax; seed++) {
-    const { findings } = runStorm(stormSetup(protocol, seed, mutant.name, mutant.storm))
+    const { findings } = runStorm({
+      ...stormSetup(protocol, seed, mutant.name, mutant.storm),
+      fingerprinted: false,
+    })
     if (findings.some(({ check }) => mutant.caughtBy.includes(check))) return seed
   }
   return null

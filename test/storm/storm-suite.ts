@@ -25,8 +25,8 @@ export function storms(tier: 'quick' | 'long', place: number, of: number): void 
     it.each(range)('seeds %i to %i', (first, last) => {
       let succeeded = 0
       for (let seed = first; seed <= last; seed++) {
-        const setup = stormSetup(protocol, seed)
-        const { findings, operations } = runStorm(setup)
+        const setup = stormSetup(protocol, seed, null, { generator: seed % 2 === 0 ? 2 : 1 })
+        const { findings, operations } = runStorm({ ...setup, fingerprinted: false })
         if (findings.length > 0) expect.fail(findings.map((finding) => report(setup, finding)).join('\n'))
         succeeded += operations.ok
       }

@@ -14,7 +14,7 @@ export function transactionStorms(first: number, last: number): void {
       let succeeded = 0
       for (let seed = first; seed <= last; seed++) {
         const setup = stormSetup(protocol, seed, null, { workload })
-        const { findings, operations } = runStorm(setup)
+        const { findings, operations } = runStorm({ ...setup, fingerprinted: false })
         if (findings.length > 0) expect.fail(findings.map((finding) => report(setup, finding)).join('\n'))
         succeeded += operations.ok
       }
