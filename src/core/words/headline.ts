@@ -64,10 +64,14 @@ function problemClause({ measures, verdicts }: AnalysedRun): Sentence | null {
 }
 
 /** Only final reads and a check of the clients' history show that nothing was lost. */
-function successClause({ card, measures, verdicts }: AnalysedRun): readonly Sentence[] {
+function successClause({ card, experiment, measures, verdicts }: AnalysedRun): readonly Sentence[] {
   if (measures === null || verdicts === null) return []
   const safety = verdicts.filter(({ check }) => check !== 'liveness')
   if (safety.length === 0) return []
-  const isKnown = measures.consistency.lostWrites === 0 && safety.some(({ check }) => !isRuleOf(card, check))
-  return [sentence(isKnown ? 'story.nothingLost' : 'story.allHeld')]
+  const isChecked =
+    measures.consistency.lostWrites === 0 && safety.some(({ check }) => !isRuleOf(card, check))
+  if (!isChecked) return [sentence('story.allHeld')]
+  // In a sum, an increment of unknown outcome can stand in for a lost one.
+  const mayHideLoss = experiment.workload.kind === 'counter' && measures.operations.info > 0
+  return [sentence(mayHideLoss ? 'story.noLossDetected' : 'story.nothingLost')]
 }

@@ -65,7 +65,7 @@ function reasonOf(run: MeasuredRun, outage: Downtime): Reason {
     )
   )
     return 'tooFew'
-  const next = hasStableLeader(card) ? nextLeader(story, middleUs) : null
+  const next = hasStableLeader(card) && !outage.isOpen ? nextLeader(story, middleUs) : null
   if (next !== null && next.timeUs <= outage.untilUs) return 'nobodyLed'
   return 2 * sum(stalls.map(lengthUs)) < lengthUs(outage) ? 'late' : 'unnamed'
 }

@@ -64,7 +64,7 @@ export const lessons: { readonly [preset: string]: Lesson } = {
   'lease-lock-fencing': [
     'fencedRequests',
     count.noteCount('fenced'),
-    /no acknowledged write was lost.* rejected # requests with a stale fencing token/,
+    /no lost write was detected.* rejected # requests with a stale fencing token/,
   ],
   'lease-lock-paused-holder': [
     'overlappingHolders',

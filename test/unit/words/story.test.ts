@@ -53,7 +53,9 @@ describe('A run is told', () => {
   test('when the leader dies: who took over, and how long nobody was served', async () => {
     const story = storyOf(await preset('leader-dies'))
     expect(headline(story)).toMatch(/^n\d crashed, n\d took over, and no acknowledged write was lost\.$/)
-    expect(sayWhole(story.lines.at(-1)!, 'en')).toMatch(/with one outage of \d+ ms until a leader took over/)
+    expect(sayWhole(story.lines.at(-1)!, 'en')).toMatch(
+      /with one outage of \d+ ms until there was a leader again/,
+    )
     expect(moments(story).map((text) => text.replaceAll(/n\d/g, 'n'))).toEqual([
       'n, the leader, crashes.',
       'n hears no leader and asks whether it could win an election.',
@@ -165,6 +167,9 @@ test('The headline denies a loss only after final reads and a conclusive check o
   const ending = (change: Partial<ToldRun>): string | undefined =>
     headline(storyOf({ ...run, ...change })).split(', and ')[1]
   expect(ending({})).toBe('no acknowledged write was lost.')
+  const experiment = { ...run.experiment, workload: { ...workloadDefaults, kind: 'counter' } } as const
+  const operations = { ok: 9, fail: 0, info: 1 }
+  expect(ending({ experiment, measures: { ...measures, operations } })).toBe('no lost write was detected.')
   expect(ending(withLost(null))).toBe('safety held.')
   expect(ending(withLost(2))).toBe('acknowledged writes were lost.')
   expect(ending({ verdicts: verdicts.filter(({ check }) => check === 'R1') })).toBe('safety held.')
