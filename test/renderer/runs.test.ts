@@ -47,7 +47,7 @@ test('Runs stand newest first, and in the order of the head that is pressed, onc
   await press('Length')
   expect(ids(page).slice(0, 2), 'the longest first').toEqual(['a', 'c'])
   await press('Availability')
-  await press('Available')
+  await press('Availability')
   expect(ids(page)[0], 'what was not measured comes last or first, never between').toBe('d')
 })
 

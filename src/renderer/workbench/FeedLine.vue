@@ -37,6 +37,8 @@ function toneOf(event: TraceEvent): string {
   if (event.kind === 'healed') return 'healed'
   return event.kind === 'noted' && isRoleNote(event.note) && event.note.leads ? 'role' : ''
 }
+/** An accessible name must contain the visible text. */
+const timesLabel = computed(() => `× ${item.row.events.length} –${until.value}: ${times.value}`)
 </script>
 
 <template>
@@ -55,7 +57,7 @@ function toneOf(event: TraceEvent): string {
     class="times mono"
     type="button"
     :aria-expanded="isOpened"
-    :aria-label="`× ${item.row.events.length} –${until}: ${times}`"
+    :aria-label="timesLabel"
     :title="times"
     data-testid="times"
     @click="emit('toggle')"
