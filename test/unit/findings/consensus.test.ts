@@ -133,3 +133,13 @@ describe('consensus lock', () => {
     expect(run.violated).toEqual([])
   })
 })
+
+it('Multi-Paxos invariants notice two operations under one command id', () => {
+  const run = simulate({
+    ...load('p5-multi-paxos-deaf-leader'),
+    nodes: 4,
+    durationSeconds: 2,
+    faults: [{ kind: 'byzantine', target: 'leader', behaviour: 'equivocate', atMs: 1000, untilMs: null }],
+  })
+  expect(run.violated).toContain('MP3')
+})

@@ -1,3 +1,4 @@
+import { canonicalJson } from '../../base/canonical-json.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isReadOnly, type Reply } from '../../model/operation.ts'
 import { isRoleNote } from '../../model/note.ts'
@@ -15,7 +16,7 @@ import { promisedIn, restoredIn, voteIn } from './durability.ts'
 import {
   ballotText,
   compareBallots,
-  sameCommand,
+  equalCommands,
   type Ballot,
   type Command,
   type MessageOf,
@@ -29,7 +30,7 @@ const { invariant, violation } = traceRules('multi-paxos', 'violation')
 
 function commandText(command: Command | undefined): string {
   if (command === undefined) return 'multi-paxos.reason.nothing'
-  return command === null ? 'no-op' : `${command.operation.f} ${command.client}#${command.seq}`
+  return command === null ? 'no-op' : `${command.client}#${command.seq} ${canonicalJson(command.operation)}`
 }
 
 function messageOf<T extends PaxosMessage['type']>(event: TraceEvent, type: T): MessageOf<T> | null {
@@ -52,7 +53,7 @@ function choices(
   const see = safeWrites((node, write, seq) => {
     const held = voteIn(write)
     if (held === null || held.vote.ballot === null) return
-    const vote = `${held.slot}/${ballotText(held.vote.ballot)}`
+    const vote = `${held.slot}/${ballotText(held.vote.ballot)}/${commandText(held.vote.command)}`
     let voters = votes.get(vote)
     if (voters === undefined) votes.set(vote, (voters = new Set()))
     voters.add(node)
@@ -60,7 +61,7 @@ function choices(
     const first = chosen.get(held.slot)
     const value = { command: held.vote.command, seq }
     if (first === undefined) chosen.set(held.slot, value)
-    else if (!sameCommand(first.command, value.command)) again(held.slot, first, value)
+    else if (!equalCommands(first.command, value.command)) again(held.slot, first, value)
   })
   return { chosen, see }
 }
@@ -95,7 +96,7 @@ const oneValuePerBallot = invariant('P3', 'MPAXOS-7', () => {
       const key = `${slot}/${ballot}`
       const first = proposed.get(key)
       if (first === undefined) proposed.set(key, { command, seq: event.seq })
-      if (first === undefined || sameCommand(first.command, command)) continue
+      if (first === undefined || equalCommands(first.command, command)) continue
       const values = { slot, ballot, first: commandText(first.command), second: commandText(command) }
       return violation('P3', values, [first.seq, event.seq])
     }
@@ -309,7 +310,7 @@ function overProposals(
 
 const safeAt = overProposals('P6', 'MPAXOS-6', ({ slot, command, phaseOne }) => {
   const reported = phaseOne.reported.get(slot)
-  if (reported === undefined || sameCommand(reported.command, command)) return null
+  if (reported === undefined || equalCommands(reported.command, command)) return null
   return { first: commandText(reported.command), second: commandText(command) }
 })
 
@@ -375,7 +376,7 @@ const chosenBeforeExecuted = invariant('MP3', 'MPAXOS-8', (context) => {
     for (const [i, slot] of slots.entries()) {
       const first = chosen.get(slot)
       const command = commands[i] ?? null
-      if (first !== undefined && sameCommand(first.command, command)) continue
+      if (first !== undefined && equalCommands(first.command, command)) continue
       const values = {
         node: event.node,
         slot,

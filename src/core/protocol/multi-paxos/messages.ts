@@ -1,3 +1,4 @@
+import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { repairNotes, roleNotes, type NoteTableOf, type RepairNote, type RoleNote } from '../../model/note.ts'
@@ -30,6 +31,11 @@ export type CommandId = { readonly client: ClientId; readonly seq: number } | nu
 export function sameCommand(a: CommandId, b: CommandId): boolean {
   if (a === null || b === null) return a === b
   return a.client === b.client && a.seq === b.seq
+}
+
+/** For invariants, which cannot trust the id: a Byzantine proposer may send different operations under one. */
+export function equalCommands(a: Command, b: Command): boolean {
+  return a === b || (sameCommand(a, b) && canonicalJson(a) === canonicalJson(b))
 }
 
 /** What an acceptor holds for a slot: its last vote, or, with ballot null, a value that it knows to be chosen. */
