@@ -31,6 +31,16 @@ describe('lease lock track record', () => {
     expect(cluster.disk('n2').get('cells')?.get('x')).toMatchObject({ value: 2 })
   })
 
+  it('LL-7 a setnx worker that has waited out a whole lease can use its own (storm 1524)', () => {
+    const cluster = clusterOf({ variant: 'setnx', checksLease: true })
+    cluster.request('n4', 'c2', 1, increment)
+    cluster.settle()
+    cluster.crash('n4')
+    cluster.request('n3', 'c1', 1, increment)
+    cluster.advance(400_000)
+    expect(cluster.replies.map(({ reply }) => reply.kind)).toEqual(['done'])
+  })
+
   it('a steady stream of reads does not postpone the retransmission of a lost Acquire', () => {
     const cluster = clusterOf({ pollMs: 20 })
     cluster.request('n3', 'c1', 1, increment)

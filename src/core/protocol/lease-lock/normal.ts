@@ -5,7 +5,7 @@ import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
 import type { MessageOf, Owner } from './messages.ts'
 import { workerFor } from './membership.ts'
-import { note, send, type LeaseLockNode, type Return, type Turn, type Worker } from './state.ts'
+import { note, send, type Job, type LeaseLockNode, type Return, type Turn, type Worker } from './state.ts'
 
 const idsPerIncarnation = 1_000_000_000
 
@@ -43,7 +43,11 @@ function look(worker: Worker, client: ClientId, op: number, key: string): void {
 function begin(worker: Worker): void {
   if (worker.turn !== null) return
   const job = dequeue(worker.jobs, worker.nowUs, worker.settings.giveUpUs)
-  if (job === undefined) return
+  if (job !== undefined) acquire(worker, job)
+}
+
+/** Asks for the job's lock under a new owner name. */
+function acquire(worker: Worker, job: Job): void {
   const id = nextId(worker)
   worker.turn = {
     job,
@@ -184,7 +188,15 @@ export function onGranted(worker: Worker, from: NodeId, { owner, lock, token }: 
 }
 
 export function onRefused(worker: Worker, { owner }: MessageOf<'Refused'>): void {
-  if (worker.turn?.owner === owner) worker.turn.heardUs = worker.nowUs
+  const { turn, settings, nowUs } = worker
+  if (turn?.owner !== owner) return
+  turn.heardUs = nowUs
+  // LL-7 counts the lease from the first request, so after a long wait a grant would be useless. With `setnx` it could not
+  // be given back either, and would make the next worker wait as long: a livelock. A new owner name restarts the count.
+  const isHalfSpent = nowUs - turn.askedUs > (settings.safeUs - settings.workUs) / 2
+  const mayRestart = turn.phase === 'acquiring' && nowUs - turn.job.sinceUs <= settings.giveUpUs
+  if (settings.checksLease && settings.variant === 'setnx' && isHalfSpent && mayRestart)
+    acquire(worker, turn.job)
 }
 
 export function onValue(worker: Worker, { id, value }: MessageOf<'Value'>): void {
