@@ -9,8 +9,12 @@ export function isRootOnDebian() {
   return process.getuid?.() === 0 && existsSync('/etc/debian_version') && existsSync('/usr/bin/apt-get')
 }
 
-/** Whether the packages could be installed. */
+/** Whether the packages could be installed. FAULTLINE_NO_SYSTEM_INSTALL=1 forbids it. */
 export async function installDebianPackages(names) {
+  if (process.env.FAULTLINE_NO_SYSTEM_INSTALL === '1') {
+    announce(`not installing ${names.join(' ')}: FAULTLINE_NO_SYSTEM_INSTALL is set`)
+    return false
+  }
   const startedAtMs = Date.now()
   announce(`installing Debian packages: ${names.join(' ')} ...`)
   const updated = await aptGet(['update'])
