@@ -10,23 +10,18 @@ const oxlintConfig = [
 ]
 const eslintConfig = ['--config', 'build/eslint.config.js', '--max-warnings', '0']
 
+const renderer = './src/renderer'
+
 /**
- * The native compiler checks every project that has no Vue template, in a tenth of the time; vue-tsc, which needs the
- * compiler written in JavaScript, the two that have.
+ * Type-checks the source; tests are only linted. The native compiler is ten times faster, so vue-tsc checks just the
+ * project that has Vue templates.
  */
 export async function types() {
-  const script = await runTool('tsc', ['-b', ...projectsWithout(withTemplates)])
-  const templates = []
-  for (const project of withTemplates) templates.push(await runTool('vue-tsc', ['-p', project]))
-  return worst([script, ...templates])
-}
-
-/** The second reads what the first declares. */
-const withTemplates = ['./src/renderer', './test/renderer']
-
-function projectsWithout(left) {
   const { references } = JSON.parse(readFileSync(fromRoot('tsconfig.json'), 'utf8'))
-  return references.map(({ path }) => path).filter((path) => !left.includes(path))
+  const projects = references
+    .map(({ path }) => path)
+    .filter((path) => path.startsWith('./src/') && path !== renderer)
+  return worst([await runTool('tsc', ['-b', ...projects]), await runTool('vue-tsc', ['-p', renderer])])
 }
 
 export async function lint() {

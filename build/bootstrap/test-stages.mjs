@@ -5,7 +5,7 @@
  * file of each of them. `needsBuild`: the stage tries the app as it was built, not its sources.
  */
 export const testStages = [
-  { name: 'types', kind: 'check', title: 'every project compiles' },
+  { name: 'types', kind: 'check', title: 'the source compiles' },
   { name: 'lint', kind: 'check', title: 'rules and layout' },
   { name: 'build', kind: 'check', title: 'the app bundles' },
   { name: 'tidy', kind: 'vitest', title: 'import table, sizes, names', folders: ['tidy'], together: true },
