@@ -29,6 +29,7 @@ import {
 } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
 import { namedExperiment } from './experiment-source.ts'
+import { shellCommand } from './shell-command.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 
@@ -152,7 +153,7 @@ function tellResult(
   const { language, seconds, queue } = flags
   // Nobody knows how many have worked for a queue.
   const workers = queue === undefined ? (flags.workers ?? coreCount) : null
-  const report = campaignReport(plan, result, language)
+  const report = campaignReport(plan, result, language, shellCommand)
   if (flags.json === true) printJson(terminal, { ...report, seconds, workers })
   else for (const line of campaignLines(report, flags.plot)) terminal.out(`${visibleLine(line)}\n`)
   if (result.runs < result.of) {
@@ -237,7 +238,7 @@ function tellStopped({ runs, of }: CampaignResult, { out, resume }: CampaignFlag
   const further =
     path === undefined
       ? 'Nothing was kept: with --out it could go on.'
-      : `It goes on with: npm run -s faultline -- campaign --resume ${path}`
+      : `It goes on with: ${shellCommand(['campaign', '--resume', path])}`
   terminal.tell(`faultline: stopped after ${runs} of ${of} runs. ${further}\n`)
 }
 

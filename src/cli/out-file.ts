@@ -24,12 +24,15 @@ export function checkRunOut(path: string): void {
 /** What every report of a format holds: by this an earlier one is known, whose place a new one may take. */
 const marks: { readonly [format in ReportFormat]: readonly string[] } = {
   html: ['<!doctype html><html lang=', '<p class="product">'],
-  md: ['    npm run -s faultline -- run '],
+  md: ['\n\n    faultline run ', ' --driver ', ' --seed ', '\n\n```json\n{'],
   json: ['"format": 1', '"fingerprint"', '"verdicts"', '"history"'],
   csv: ['index,client,process,f,arguments,call_us,return_us,outcome,result,reason'],
   series: ['from_s,answers_per_second,p50_ms,p99_ms,availability'],
   edn: ['{:index 0, :type :invoke, :process '],
 }
+
+/** Version 0.1.0 printed another command. */
+const earlierMarkdownMarks = ['    npm run -s faultline -- run ']
 
 /** The same for a report, which never takes the place of the run that it is about, and of nothing foreign unasked. */
 export function checkReportOut(path: string, run: string, format: ReportFormat, force: boolean): void {
@@ -39,7 +42,7 @@ export function checkReportOut(path: string, run: string, format: ReportFormat, 
   checkOther(path, run)
   if (!there.isFile())
     throw new Refusal(phrase`${path}: this exists and is not a plain file, choose another name.`)
-  if (force) return
+  if (force || (format === 'md' && holdsAll(path, earlierMarkdownMarks))) return
   if (!holdsAll(path, marks[format]))
     throw new Refusal(
       phrase`${path}: this file exists and is no earlier ${format} report, it is replaced only with --force.`,

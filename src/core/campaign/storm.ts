@@ -345,7 +345,7 @@ export function report(setup: StormSetup, finding: Finding): string {
   const implied = protocol.mutants.find(({ name }) => name === mutant)?.storm?.workload
   const asked = hint.workload === undefined || hint.workload === implied ? '' : ` --workload ${hint.workload}`
   const hurt = hint.disks === true ? ' --disks' : ''
-  const replay = `npm run -s faultline -- storm ${protocol.id} ${seed}${planted}${asked}${hurt} --generator ${hint.generator ?? 1}`
+  const replay = `faultline storm ${protocol.id} ${seed}${planted}${asked}${hurt} --generator ${hint.generator ?? 1}`
   return `${protocol.id}${mutant === null ? '' : ` ${mutant}`}, seed ${seed}: ${finding.check}: ${finding.text}\n  replay: ${replay}`
 }
 

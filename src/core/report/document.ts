@@ -97,5 +97,5 @@ export function documentLabels({
 /** The command that runs the same experiment again. Where it did not come with the lab its JSON is in the report, to be a file. */
 export function reproduceCommand({ experiment, situation }: ReportDocument): string {
   const what = situation?.isUnchanged === true ? situation.id : 'experiment.json'
-  return `npm run -s faultline -- run ${what} --driver ${experiment.driver} --seed ${experiment.seed}`
+  return `faultline run ${what} --driver ${experiment.driver} --seed ${experiment.seed}`
 }

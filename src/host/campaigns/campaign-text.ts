@@ -11,7 +11,12 @@ import { violationLabel } from '../../core/words/violation-label.ts'
 import { settingText } from './setting-text.ts'
 
 /** The result of a campaign in words, with a command for each kind of violation that shows the first run of it. */
-export function campaignReport(plan: CampaignPlan, result: CampaignResult, language: Language) {
+export function campaignReport(
+  plan: CampaignPlan,
+  result: CampaignResult,
+  language: Language,
+  commandText: (args: readonly string[]) => string,
+) {
   const told = ({ check, rule, promised, sentence, runs, seeds, first }: ViolationGroup) => ({
     check,
     rule,
@@ -20,13 +25,13 @@ export function campaignReport(plan: CampaignPlan, result: CampaignResult, langu
     sentence: speak(sentence, language),
     runs,
     seeds,
-    open: openCommand(plan, withDeadline(first.settings, result), first.seed),
+    open: commandText(runArguments(plan, withDeadline(first.settings, result), first.seed)),
   })
   const cells = result.cells.map(({ settings, violations, ...cell }) => ({
     ...cell,
     settings: Object.fromEntries(settings.map(({ path, value }) => [path, value])),
     violations: violations.map(told),
-    open: openCommand(plan, withDeadline(settings, result), plan.seeds.from),
+    open: commandText(runArguments(plan, withDeadline(settings, result), plan.seeds.from)),
   }))
   // A row a point, as programs that plot want it.
   const measures = campaignMeasures.flatMap((measure) =>
@@ -44,9 +49,10 @@ function withDeadline(settings: readonly Setting[], { deadlineMs }: CampaignResu
 }
 
 /** Carries out that very run: the same experiment, settings and seed. */
-function openCommand({ source, swarm }: CampaignPlan, settings: readonly Setting[], seed: number): string {
+function runArguments({ source, swarm }: CampaignPlan, settings: readonly Setting[], seed: number): string[] {
   const set = settings.flatMap((setting) => ['--set', settingText(setting)])
-  const words = [
+  return [
+    'run',
     source,
     '--driver',
     'simulated',
@@ -55,12 +61,6 @@ function openCommand({ source, swarm }: CampaignPlan, settings: readonly Setting
     ...set,
     ...(swarm ? ['--swarm'] : []),
   ]
-  return `npm run -s faultline -- run ${words.map(quoted).join(' ')}`
-}
-
-/** As a shell takes it for one word. */
-function quoted(word: string): string {
-  return /^[\w./:=@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`
 }
 
 export type CampaignReport = ReturnType<typeof campaignReport>

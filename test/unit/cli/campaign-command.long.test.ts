@@ -105,7 +105,7 @@ test('failures are grouped by check and rule, and the command of each group show
   const stale = groups.find(({ check }) => check === 'R13')!
   expect(stale).toMatchObject({ rule: 'RAFT-16', promised: true })
   expect(stale.open).toContain(`run '${path}' --driver simulated --seed ${stale.seeds[0]} `)
-  const words = stale.open.split(' -- ')[1]!.match(/'[^']*'|\S+/g)!
+  const words = stale.open.replace(/^faultline /, '').match(/'[^']*'|\S+/g)!
   expect(await faultline(...words.map((word) => word.replaceAll("'", '')), '--json')).toBe(2)
   const { verdicts } = JSON.parse(out) as { verdicts: { check: string; sentence: string }[] }
   expect(verdicts.find(({ check }) => check === 'R13')!.sentence).toBe(stale.sentence)

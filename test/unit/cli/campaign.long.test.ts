@@ -44,7 +44,7 @@ test('a planted mistake is caught, and its storm can be seen again', async () =>
   const seed = Math.min(...catches.flatMap((one) => one.seed ?? []))
   out = ''
   expect(await run('storm', 'two-phase-commit', String(seed), '--mutant', mutant)).toBe(2)
-  expect(out).toContain(`npm run -s faultline -- storm two-phase-commit ${seed} --mutant ${mutant}`)
+  expect(out).toContain(`faultline storm two-phase-commit ${seed} --mutant ${mutant}`)
   out = ''
   expect(await run('storm', 'two-phase-commit', String(seed), '--json')).toBe(0)
   expect(JSON.parse(out)).toMatchObject({ seed, mutant: null, findings: [] })
@@ -55,7 +55,7 @@ test('storms of transactions are asked for, and say so in the command that runs 
   out = ''
   const again = ['raft', '3', '--mutant', 'answers-reads-locally', '--workload', 'list-append']
   expect(await run('storm', ...again)).toBe(2)
-  expect(out).toContain(`npm run -s faultline -- storm ${again.join(' ')}`)
+  expect(out).toContain(`faultline storm ${again.join(' ')}`)
 })
 
 test('the table takes the place of an earlier one, and of nothing else', async () => {

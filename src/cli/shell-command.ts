@@ -1,0 +1,37 @@
+const shells = ['posix', 'powershell', 'cmd'] as const
+export type Shell = (typeof shells)[number]
+
+/** On Windows this is a guess from the variables that Git Bash and cmd.exe set. FAULTLINE_SHELL overrides it. */
+export function userShell(platform: string = process.platform, env: NodeJS.ProcessEnv = process.env): Shell {
+  const chosen = shells.find((shell) => shell === env.FAULTLINE_SHELL)
+  if (chosen !== undefined) return chosen
+  if (platform !== 'win32' || env.MSYSTEM !== undefined) return 'posix'
+  return env.PROMPT === undefined ? 'powershell' : 'cmd'
+}
+
+/** A `faultline` command that passes these arguments unchanged when it is pasted into the shell. */
+export function shellCommand(args: readonly string[], shell: Shell = userShell()): string {
+  return ['faultline', ...args.map(quoters[shell])].join(' ')
+}
+
+/** Without commas and at signs, which are operators in PowerShell. */
+const plainOnWindows = /^[\w./\\:=+-]+$/
+
+const quoters: { readonly [shell in Shell]: (word: string) => string } = {
+  posix: (word) =>
+    /^[\w./][\w.,/:=@%+-]*$|^-[\w-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`,
+  powershell(word) {
+    if (plainOnWindows.test(word)) return word
+    // Double quotes also work in cmd.exe, in case the guess was wrong. PowerShell treats typographic quotes as quotes.
+    return /["“”„$`]/.test(word) ? `'${word.replace(/['‘’‚‛]/g, '$&$&')}'` : `"${word}"`
+  },
+  cmd(word) {
+    if (plainOnWindows.test(word)) return word
+    // Backslashes are escapes only before a quote. A percent sign can be escaped only outside quotes.
+    const escaped = word.replace(/\\+(?=["%]|$)/g, '$&$&').replaceAll('"', '""')
+    return escaped
+      .split('%')
+      .map((part) => `"${part}"`)
+      .join('^%')
+  },
+}

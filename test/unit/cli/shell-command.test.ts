@@ -1,0 +1,41 @@
+import { execFileSync } from 'node:child_process'
+import { expect, test } from 'vitest'
+import { shellCommand, userShell } from '../../../src/cli/shell-command.ts'
+
+test.skipIf(process.platform === 'win32')('A POSIX shell passes every argument on unchanged', () => {
+  const args = [
+    'run',
+    '我的 实验.json',
+    "it's",
+    '',
+    'faults[0].atMs=5',
+    'a={"b":1}',
+    '$HOME `x` \\ *',
+    '~',
+    'a\nb',
+  ]
+  const script = `faultline() { printf '%s\\0' "$@"; }; ${shellCommand(args, 'posix')}`
+  expect(execFileSync('sh', ['-c', script], { encoding: 'utf8' }).split('\0')).toEqual([...args, ''])
+})
+
+test.each([
+  ['C:\\runs\\a.json', 'C:\\runs\\a.json', 'C:\\runs\\a.json'],
+  ['我的 实验.json', '"我的 实验.json"', '"我的 实验.json"'],
+  ['a=1,2', '"a=1,2"', '"a=1,2"'],
+  ['a=["b&c"]', `'a=["b&c"]'`, '"a=[""b&c""]"'],
+  ["$it's", "'$it''s'", `"$it's"`],
+  ['a“b’', "'a“b’’'", '"a“b’"'],
+  ['a%PATH%b', '"a%PATH%b"', '"a"^%"PATH"^%"b"'],
+  ['a b\\', '"a b\\"', '"a b\\\\"'],
+])('%s is quoted for PowerShell and for cmd.exe', (word, powershell, cmd) => {
+  expect(shellCommand([word], 'powershell')).toBe(`faultline ${powershell}`)
+  expect(shellCommand([word], 'cmd')).toBe(`faultline ${cmd}`)
+})
+
+test('The shell follows from the platform and the environment', () => {
+  expect(userShell('darwin', { PROMPT: '%' })).toBe('posix')
+  expect(userShell('win32', {})).toBe('powershell')
+  expect(userShell('win32', { PROMPT: '$P$G' })).toBe('cmd')
+  expect(userShell('win32', { PROMPT: '$P$G', MSYSTEM: 'MINGW64' })).toBe('posix')
+  expect(userShell('linux', { FAULTLINE_SHELL: 'powershell' })).toBe('powershell')
+})
