@@ -1,19 +1,11 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import type { Settings } from '../contract/api.ts'
 import { driverKinds, workloadKinds } from '../contract/guard/experiment-guard.ts'
+import type { Preset } from '../contract/preset.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { reportFormats, type ReportFormat } from '../contract/run.ts'
-import { speak } from '../core/words/speak.ts'
-import { readPresets } from '../host/shipped/presets.ts'
 import { appVersion } from '../ground/node/shipped.ts'
-import { addBranch } from './branch-command.ts'
-import { addExplore } from './explore-command.ts'
-import { addShrink } from './shrink-command.ts'
-import { addCampaign } from './campaign-command.ts'
-import { addCampaignWorker } from './campaign-worker-command.ts'
-import { detectionCommand, stormCommand, stormsCommand, type StormWish } from './storm-commands.ts'
-import { addCauses } from './causes-command.ts'
-import { addCheck } from './check-options.ts'
+import type { StormWish } from './storm-commands.ts'
 import {
   budgetOption,
   collected,
@@ -24,18 +16,31 @@ import {
   verboseOption,
   type Bar,
 } from './command-bar.ts'
-import { detectorsCommand } from './detectors-command.ts'
 import { exitCodes } from './exit-code.ts'
-import { addLabs } from './labs-command.ts'
-import { presetsCommand, protocolsCommand } from './list-commands.ts'
-import { branchesCommand, compareCommand, momentCommand, replayCommand } from './recorded-commands.ts'
-import { reportCommand } from './report-command.ts'
-import { runCommand } from './run-command.ts'
-import { serveCommand } from './serve-command.ts'
 import type { Terminal } from './terminal.ts'
 import { guardedTerminal, visibleLine } from './visible-text.ts'
 
 type Language = Settings['language']
+type CommandGroup = readonly [names: readonly string[], add: (bar: Bar) => void | Promise<void>]
+
+/** In the order of the help. The code of a command is loaded only when it is needed. */
+const commandGroups: readonly CommandGroup[] = [
+  [['run'], addRun],
+  [['presets', 'protocols'], addLists],
+  [['report'], addReport],
+  [['replay', 'moment', 'branches', 'compare'], addRecorded],
+  [['causes'], async (bar) => (await import('./causes-command.ts')).addCauses(bar)],
+  [['branch'], async (bar) => (await import('./branch-command.ts')).addBranch(bar)],
+  [['shrink'], async (bar) => (await import('./shrink-command.ts')).addShrink(bar)],
+  [['explore'], async (bar) => (await import('./explore-command.ts')).addExplore(bar)],
+  [['models', 'check', 'convert'], async (bar) => (await import('./check-options.ts')).addCheck(bar)],
+  [['serve'], addServe],
+  [['labs'], async (bar) => (await import('./labs-command.ts')).addLabs(bar)],
+  [['campaign'], async (bar) => (await import('./campaign-command.ts')).addCampaign(bar)],
+  [['campaign-worker'], async (bar) => (await import('./campaign-worker-command.ts')).addCampaignWorker(bar)],
+  [['storms', 'storm', 'detection'], addStorms],
+  [['detectors'], addDetectors],
+]
 
 /**
  * Runs one command and gives its exit code. What the lab refuses, and what cannot be understood, becomes one sentence
@@ -48,9 +53,16 @@ export async function runCommandLine(
 ): Promise<number> {
   let code: number = exitCodes.ok
   let language: Language = 'en'
-  const program = commandLine(guardedTerminal(terminal), signal, (ended) => (code = ended))
+  const program = await commandLine(
+    parameters[0] ?? '',
+    guardedTerminal(terminal),
+    signal,
+    (ended) => (code = ended),
+  )
   program.hook('preAction', (_, command) => {
     language = command.optsWithGlobals<Partial<ListFlags>>().language ?? language
+    const { data } = program.opts<{ data?: string }>()
+    if (data !== undefined) process.env.FAULTLINE_DATA = data
   })
   try {
     await program.parseAsync([...parameters], { from: 'user' })
@@ -63,19 +75,22 @@ export async function runCommandLine(
     // The help and the version end this way too, well.
     if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.badInput
     if (!(error instanceof Refusal)) throw error
+    const { speak } = await import('../core/words/speak.ts')
     terminal.tell(`faultline: ${visibleLine(speak(error.sentence, language))}\n`)
     return exitCodes.badInput
   }
 }
 
-function commandLine(
+async function commandLine(
+  name: string,
   terminal: Terminal,
   signal: AbortSignal | undefined,
   end: (code: number) => void,
-): Command {
+): Promise<Command> {
   const program = new Command('faultline')
     .description('A desktop laboratory for fault-tolerant distributed systems.')
     .version(appVersion())
+    .addOption(dataOption())
     .exitOverride()
     .configureOutput({
       writeOut: (text) => terminal.out(text),
@@ -83,21 +98,9 @@ function commandLine(
       outputError: (text, write) => write(text.replace(/^error: /, 'faultline: ')),
     })
   const bar = { program, terminal, signal, end }
-  addRun(bar)
-  addLists(bar)
-  addReport(bar)
-  addRecorded(bar)
-  addCauses(bar)
-  addBranch(bar)
-  addShrink(bar)
-  addExplore(bar)
-  addCheck(bar)
-  addServe(bar)
-  addLabs(bar)
-  addCampaign(bar)
-  addCampaignWorker(bar)
-  addStorms(bar)
-  addDetectors(bar)
+  // The overview and the suggestions for a misspelt command need every group.
+  const named = commandGroups.filter(([names]) => names.includes(name))
+  for (const [, add] of named.length > 0 ? named : commandGroups) await add(bar)
   return program
 }
 
@@ -119,9 +122,10 @@ function addRun({ program, terminal, signal, end }: Bar): void {
     .option('--out <file>', 'write the run to this run file (.faultline)')
     .option('--json', 'print one JSON document')
     .addOption(languageOption())
-    .action(async (source: string, options: RunFlags) =>
-      end(await runCommand({ source, ...options }, presetsFor(terminal), terminal, signal)),
-    )
+    .action(async (source: string, options: RunFlags) => {
+      const { runCommand } = await import('./run-command.ts')
+      end(await runCommand({ source, ...options }, await presetsFor(terminal), terminal, signal))
+    })
 }
 
 function addLists({ program, terminal, end }: Bar): void {
@@ -130,13 +134,19 @@ function addLists({ program, terminal, end }: Bar): void {
     .description('List the classic situations that are ready to run.')
     .option('--json', 'print one JSON document')
     .addOption(languageOption())
-    .action((options: ListFlags) => end(presetsCommand(presetsFor(terminal), options, terminal)))
+    .action(async (options: ListFlags) => {
+      const { presetsCommand } = await import('./list-commands.ts')
+      end(presetsCommand(await presetsFor(terminal), options, terminal))
+    })
   program
     .command('protocols')
     .description('List the protocols with their fault models, settings and planted mistakes.')
     .option('--json', 'print one JSON document')
     .addOption(languageOption())
-    .action((options: ListFlags) => end(protocolsCommand(options, terminal)))
+    .action(async (options: ListFlags) => {
+      const { protocolsCommand } = await import('./list-commands.ts')
+      end(protocolsCommand(options, terminal))
+    })
 }
 
 function addReport({ program, terminal, signal, end }: Bar): void {
@@ -151,9 +161,10 @@ function addReport({ program, terminal, signal, end }: Bar): void {
     .option('--force', 'replace the file whatever it is, but never the run itself')
     .addOption(deadlineOption())
     .addOption(languageOption())
-    .action(async (run: string, options: ReportFlags) =>
-      end(await reportCommand({ run, ...options, signal }, terminal)),
-    )
+    .action(async (run: string, options: ReportFlags) => {
+      const { reportCommand } = await import('./report-command.ts')
+      end(await reportCommand({ run, ...options, signal }, terminal))
+    })
 }
 
 function addRecorded({ program, terminal, signal, end }: Bar): void {
@@ -168,9 +179,10 @@ function addRecorded({ program, terminal, signal, end }: Bar): void {
     .option('--anyway', 'report a difference even if another build recorded the run')
     .option('--json', 'print one JSON document: equal, fingerprint, times, firstDifference')
     .addOption(languageOption())
-    .action(async (run: string, options: ReplayFlags) =>
-      end(await replayCommand({ run, ...options, signal }, terminal)),
-    )
+    .action(async (run: string, options: ReplayFlags) => {
+      const { replayCommand } = await import('./recorded-commands.ts')
+      end(await replayCommand({ run, ...options, signal }, terminal))
+    })
   program
     .command('moment')
     .description(
@@ -180,18 +192,20 @@ function addRecorded({ program, terminal, signal, end }: Bar): void {
     .requiredOption('--at <seconds>', "since the run's start", numeric)
     .option('--json', 'print one JSON document: atUs, nodes, underWay, timers')
     .addOption(languageOption())
-    .action(async (run: string, options: ListFlags & { at: number }) =>
-      end(await momentCommand({ run, ...options, signal }, terminal)),
-    )
+    .action(async (run: string, options: ListFlags & { at: number }) => {
+      const { momentCommand } = await import('./recorded-commands.ts')
+      end(await momentCommand({ run, ...options, signal }, terminal))
+    })
   program
     .command('branches')
     .description('The branches that a run file remembers, as a tree.')
     .argument('<run>', runText)
     .option('--json', 'print one JSON document: run, branches')
     .addOption(languageOption())
-    .action(async (run: string, options: ListFlags) =>
-      end(await branchesCommand({ run, ...options }, terminal)),
-    )
+    .action(async (run: string, options: ListFlags) => {
+      const { branchesCommand } = await import('./recorded-commands.ts')
+      end(await branchesCommand({ run, ...options }, terminal))
+    })
   program
     .command('compare')
     .description('The first event in which two recorded runs differ, and their measures side by side.')
@@ -199,30 +213,31 @@ function addRecorded({ program, terminal, signal, end }: Bar): void {
     .argument('<other>', 'another one')
     .option('--json', 'print one JSON document: equal, firstDifference, runs')
     .addOption(languageOption())
-    .action(async (run: string, other: string, options: ListFlags) =>
-      end(await compareCommand({ runs: [run, other], ...options, signal }, terminal)),
-    )
+    .action(async (run: string, other: string, options: ListFlags) => {
+      const { compareCommand } = await import('./recorded-commands.ts')
+      end(await compareCommand({ runs: [run, other], ...options, signal }, terminal))
+    })
 }
 
-function addServe({ program, signal, end }: Bar): void {
+function addServe({ program, signal }: Bar): void {
   program
     .command('serve')
     .description('Open the lab for a browser, on this machine only.')
     .option('--port <number>', 'the port; without: any free one', numeric)
-    .option('--data <folder>', 'the data folder')
+    .addOption(dataOption())
     .option('--open', 'open the browser, if there is one')
-    .action(async ({ port, data, open }: ServeFlags) =>
-      end(
-        await serveCommand(
-          [
-            ...(port === undefined ? [] : ['--port', String(port)]),
-            ...(data === undefined ? [] : ['--data', data]),
-            ...(open === true ? ['--open'] : []),
-          ],
-          signal,
-        ),
-      ),
-    )
+    .action(async ({ port, open }: ServeFlags) => {
+      const { serve } = await import('../server/serve.ts')
+      const args = [...(port === undefined ? [] : [`--port=${port}`]), ...(open === true ? ['--open'] : [])]
+      await serve(args, signal ?? new AbortController().signal)
+    })
+}
+
+function dataOption(): Option {
+  return new Option('--data <folder>', 'the data folder').argParser((text) => {
+    if (text === '') throw new InvalidArgumentError('It is empty.')
+    return text
+  })
 }
 
 function addStorms({ program, terminal, signal, end }: Bar): void {
@@ -236,9 +251,10 @@ function addStorms({ program, terminal, signal, end }: Bar): void {
     .addOption(workloadOption())
     .option('--disks', 'disks fail, lie and are damaged, too')
     .option('--json', 'print one JSON document')
-    .action(async (protocols: string[], options: StormsFlags) =>
-      end(await stormsCommand({ protocols, ...options, signal }, terminal)),
-    )
+    .action(async (protocols: string[], options: StormsFlags) => {
+      const { stormsCommand } = await import('./storm-commands.ts')
+      end(await stormsCommand({ protocols, ...options, signal }, terminal))
+    })
   program
     .command('storm')
     .description('One storm again: what it was made of and what it brought to light.')
@@ -249,9 +265,10 @@ function addStorms({ program, terminal, signal, end }: Bar): void {
     .addOption(workloadOption())
     .option('--disks', 'disks fail, lie and are damaged, too')
     .option('--json', 'print one JSON document')
-    .action((protocol: string, seed: number, options: StormFlags) =>
-      end(stormCommand({ protocol, seed, ...options }, terminal)),
-    )
+    .action(async (protocol: string, seed: number, options: StormFlags) => {
+      const { stormCommand } = await import('./storm-commands.ts')
+      end(stormCommand({ protocol, seed, ...options }, terminal))
+    })
   program
     .command('detection')
     .description(
@@ -261,9 +278,10 @@ function addStorms({ program, terminal, signal, end }: Bar): void {
     .option('--seeds <number>', 'storms tried at most for each mistake', numeric, 1000)
     .option('--out <file>', 'write the table to this Markdown file')
     .option('--json', 'print one JSON document')
-    .action(async (protocols: string[], options: DetectionFlags) =>
-      end(await detectionCommand({ protocols, ...options, signal }, terminal)),
-    )
+    .action(async (protocols: string[], options: DetectionFlags) => {
+      const { detectionCommand } = await import('./storm-commands.ts')
+      end(await detectionCommand({ protocols, ...options, signal }, terminal))
+    })
 }
 
 function generatorOption(byDefault: string): Option {
@@ -298,10 +316,14 @@ function addDetectors({ program, terminal, signal, end }: Bar): void {
       20,
     )
     .option('--json', 'print one JSON document')
-    .action(async (options: DetectorsFlags) => end(await detectorsCommand({ ...options, signal }, terminal)))
+    .action(async (options: DetectorsFlags) => {
+      const { detectorsCommand } = await import('./detectors-command.ts')
+      end(await detectorsCommand({ ...options, signal }, terminal))
+    })
 }
 
-function presetsFor(terminal: Terminal): ReturnType<typeof readPresets> {
+async function presetsFor(terminal: Terminal): Promise<readonly Preset[]> {
+  const { readPresets } = await import('../host/shipped/presets.ts')
   return readPresets((sentence) => terminal.tell(`faultline: left out: ${sentence}\n`))
 }
 
@@ -333,7 +355,6 @@ interface ReplayFlags extends ListFlags {
 }
 interface ServeFlags {
   readonly port?: number
-  readonly data?: string
   readonly open?: boolean
 }
 interface StormFlags extends StormWish {

@@ -1,19 +1,4 @@
 /** The lab for a terminal. */
-import { runCommandLine } from './command-line.ts'
-import { exitCodes } from './exit-code.ts'
-import { processTerminal } from './terminal.ts'
+import { runInProcess } from './process.ts'
 
-// A reader that has seen enough (`| head`) is no error.
-process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : 1))
-const stopping = new AbortController()
-// One Ctrl+C often arrives twice (the terminal's and that of npm): only a later one ends without waiting.
-let abortedAtMs = Infinity
-// Whoever started us holds a channel, if there is one: when it closes, nobody waits for the result any more.
-for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP', 'disconnect'] as const)
-  process.on(name, () => {
-    if (performance.now() - abortedAtMs > 3_000) process.exit(exitCodes.stopped)
-    abortedAtMs = Math.min(abortedAtMs, performance.now())
-    stopping.abort()
-  })
-process.channel?.unref()
-process.exitCode = await runCommandLine(process.argv.slice(2), processTerminal, stopping.signal)
+process.exitCode = await runInProcess(process.argv.slice(2))

@@ -168,7 +168,12 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   },
   drivers: { zones: [...core, 'contract', 'ground', 'runtime'] },
   host: { zones: [...core, 'contract', 'ground', 'drivers'], packages: ['valibot'] },
-  main: { zones: ['contract', 'ground', 'ground/node', 'host'], node: true, packages: ['electron'] },
+  main: {
+    zones: ['contract', 'ground', 'ground/node', 'host'],
+    later: ['cli'],
+    node: true,
+    packages: ['electron'],
+  },
   preload: { zones: ['contract'], packages: ['electron'] },
   server: {
     zones: ['core/model', 'contract', 'ground', 'ground/node', 'host'],
@@ -186,7 +191,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   cli: {
     zones: ['core/model', 'core/words', 'contract', 'ground', 'ground/node', 'host'],
     types: ['drivers', 'queue'],
-    later: ['queue'],
+    later: ['queue', 'server'],
     node: true,
     packages: ['commander'],
   },

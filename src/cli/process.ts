@@ -1,0 +1,21 @@
+import { runCommandLine } from './command-line.ts'
+import { exitCodes } from './exit-code.ts'
+import { processTerminal } from './terminal.ts'
+
+/** Runs one command on this process's streams and signals, and returns its exit code. */
+export function runInProcess(args: readonly string[]): Promise<number> {
+  // A reader that has seen enough (`| head`) is no error.
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : 1))
+  const stopping = new AbortController()
+  // One Ctrl+C often arrives twice (the terminal's and that of npm): only a later one ends without waiting.
+  let abortedAtMs = Infinity
+  // Whoever started us holds a channel, if there is one: when it closes, nobody waits for the result any more.
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP', 'disconnect'] as const)
+    process.on(name, () => {
+      if (performance.now() - abortedAtMs > 3_000) process.exit(exitCodes.stopped)
+      abortedAtMs = Math.min(abortedAtMs, performance.now())
+      stopping.abort()
+    })
+  process.channel?.unref()
+  return runCommandLine(args, processTerminal, stopping.signal)
+}

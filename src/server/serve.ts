@@ -1,0 +1,41 @@
+import { once } from 'node:events'
+import { setFlagsFromString } from 'node:v8'
+import { usualDataFolder } from '../ground/node/folders.ts'
+import { keepHeapsSmall } from '../ground/node/memory.ts'
+import { rendererFolder } from '../ground/node/shipped.ts'
+import { createHost } from '../host/host.ts'
+import { serverArguments } from './arguments.ts'
+import { openBrowser } from './browser.ts'
+import { startLabServer } from './lab-server.ts'
+import { lastWords } from './last-resort.ts'
+
+/** Closing waits for threads to end. Going without them loses nothing: a run under way is in its journal. */
+const closeMsMax = 10_000
+
+/** Serves the app on loopback and prints its address. Ends the process when the signal aborts; throws if it cannot start. */
+export async function serve(args: readonly string[], signal: AbortSignal): Promise<void> {
+  const { port, opens, dataFolder } = serverArguments(args)
+  // The bound of engine-flags.mjs is for this thread; the others have their own.
+  setFlagsFromString('--max-semi-space-size=0')
+  keepHeapsSmall()
+  process.on('uncaughtException', (error) => {
+    const words = lastWords(error)
+    if (words === null) return
+    process.stderr.write(words, () => process.exit(1))
+  })
+
+  const language = Intl.DateTimeFormat().resolvedOptions().locale.startsWith('zh') ? 'zh-CN' : 'en'
+  const host = await createHost({ dataFolder: dataFolder ?? usualDataFolder(), shell: 'browser', language })
+  const server = await startLabServer(host, { port, pages: rendererFolder }).catch(async (error: unknown) => {
+    await host.close()
+    throw error
+  })
+  process.stdout.write(`Faultline is at ${server.address}\n`)
+  if (opens && !signal.aborted) await openBrowser(server.invitation)
+  if (!signal.aborted) await once(signal, 'abort')
+  setTimeout(() => process.exit(), closeMsMax)
+  await server
+    .close()
+    .then(() => host.close())
+    .finally(() => process.exit())
+}
