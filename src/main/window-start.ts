@@ -1,0 +1,55 @@
+import { app, dialog, protocol } from 'electron'
+import { mkdirSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { onDisk } from '../ground/disk-problem.ts'
+import { keepHeapsSmall } from '../ground/node/memory.ts'
+import { openLab } from './lab-app.ts'
+import { pageScheme } from './page-address.ts'
+import { runFilesOf } from './run-files.ts'
+
+/** Opens the app in a window. Must be called before Electron is ready. */
+export function startWindow(dataFolder: string | null): void {
+  try {
+    if (dataFolder !== null) useDataFolder(resolve(dataFolder))
+  } catch (error) {
+    return fail(error)
+  }
+  if (!app.requestSingleInstanceLock()) return app.quit()
+  keepHeapsSmall()
+  // On Windows and macOS Electron's folder is the lab's data folder too: Chromium's caches get a corner of it.
+  const corner = join(app.getPath('userData'), 'window')
+  mkdirSync(corner, { recursive: true })
+  app.setPath('sessionData', corner)
+  protocol.registerSchemesAsPrivileged([
+    { scheme: pageScheme, privileges: { standard: true, secure: true, supportFetchAPI: true } },
+  ])
+  app.on('window-all-closed', () => app.quit())
+  const starting = app.whenReady().then(openLab)
+  starting.catch(fail)
+
+  /** A file may be handed over at any time, on macOS even before Electron is ready. */
+  const open = (paths: readonly string[]): void => {
+    starting.then(({ openFile }) => paths.forEach(openFile)).catch(() => undefined)
+  }
+  open(runFilesOf(process.argv, process.cwd()))
+  app.on('open-file', (event, path) => {
+    event.preventDefault()
+    open([path])
+  })
+  app.on('second-instance', (_event, args, folder) => {
+    starting.then((lab) => lab.show()).catch(() => undefined)
+    open(runFilesOf(args, folder))
+  })
+}
+
+/** Electron allows one instance per `userData` folder, so each data folder can have a window of its own. */
+function useDataFolder(path: string): void {
+  onDisk(path, () => mkdirSync(join(path, 'window'), { recursive: true }))
+  process.env.FAULTLINE_DATA = path
+  app.setPath('userData', path)
+}
+
+function fail(error: unknown): void {
+  dialog.showErrorBox('Faultline', error instanceof Error ? error.message : String(error))
+  app.exit(1)
+}

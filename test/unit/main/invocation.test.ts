@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { invocationOf } from '../../../src/main/invocation.ts'
+
+test.each([
+  ['--no-sandbox', { kind: 'window', dataFolder: null }],
+  ['a.faultline', { kind: 'window', dataFolder: null }],
+  ['--data run a.faultline', { kind: 'window', dataFolder: 'run' }],
+  ['a.faultline --data=other', { kind: 'window', dataFolder: 'other' }],
+  ['--data', { kind: 'command', args: ['--data'] }],
+  ['--version', { kind: 'command', args: ['--version'] }],
+  ['--no-sandbox report a.faultline', { kind: 'command', args: ['report', 'a.faultline'] }],
+  ['--data other labs', { kind: 'command', args: ['--data', 'other', 'labs'] }],
+])('The arguments %s mean the same in a package and in a checkout', (line, expected) => {
+  expect(invocationOf(['faultline', ...line.split(' ')], true)).toEqual(expected)
+  expect(invocationOf(['electron', '--no-sandbox', 'app', ...line.split(' ')], false)).toEqual(expected)
+})
