@@ -2,6 +2,7 @@ import { existsSync, globSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'electron-vite'
+import { releasePlugin } from './build/release-plugin.ts'
 import { sourceHash } from './src/ground/node/source-hash.ts'
 import { sourceVersion } from './src/ground/node/source-version.ts'
 
@@ -23,6 +24,7 @@ function workerEntries(): Record<string, string> {
 
 const mainEntries = present({
   index: resolve('src/main/index.ts'),
+  cli: resolve('src/cli/index.ts'),
   server: resolve('src/server/index.ts'),
   ...workerEntries(),
 })
@@ -32,6 +34,7 @@ const rendererPage = resolve('src/renderer/index.html')
 export default defineConfig(({ command }) => ({
   ...(Object.keys(mainEntries).length > 0 && {
     main: {
+      plugins: [releasePlugin(resolve())],
       // The development server reads this file once, so there the app hashes the changing sources itself.
       define:
         command === 'build'
@@ -41,9 +44,8 @@ export default defineConfig(({ command }) => ({
             }
           : {},
       build: {
-        // In a package the workers lie beside the archive, where only the unpacked SQLite is found: the rest is
-        // bundled into them.
-        externalizeDeps: { exclude: ['commander', 'valibot', 'ws'] },
+        // Only SQLite, the one entry of `dependencies`, stays outside the bundle.
+        license: { fileName: 'licenses.md' },
         rolldownOptions: {
           input: mainEntries,
           output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
@@ -65,7 +67,12 @@ export default defineConfig(({ command }) => ({
       root: 'src/renderer',
       plugins: [vue()],
       // The pages come from the disk beside them: one chunk of two megabytes costs nothing worth a warning.
-      build: { minify: true, chunkSizeWarningLimit: 3000, rolldownOptions: { input: rendererPage } },
+      build: {
+        minify: true,
+        license: { fileName: 'licenses.md' },
+        chunkSizeWarningLimit: 3000,
+        rolldownOptions: { input: rendererPage },
+      },
     },
   }),
 }))

@@ -7,14 +7,17 @@ x-lab: &lab
   image: faultline
   build:
     context: ..
-    # What is compiled comes ready in its package, so that nothing is built here.
     dockerfile_inline: |
-      FROM node:24-slim
+      FROM node:24-slim AS build
       WORKDIR /faultline
-      COPY package.json package-lock.json .npmrc ./
-      RUN npm ci --omit=dev --omit=optional --ignore-scripts
+      COPY package.json package-lock.json .npmrc electron.vite.config.ts LICENSE ./
+      COPY build build
       COPY src src
       COPY resources resources
+      RUN npm pack
+      FROM node:24-slim
+      COPY --from=build /faultline/faultline-*.tgz /tmp/faultline.tgz
+      RUN npm install --global /tmp/faultline.tgz
   depends_on:
     redis:
       condition: service_healthy
@@ -29,10 +32,10 @@ services:
       interval: 2s
   worker:
     <<: *lab
-    entrypoint: [node, src/cli/index.ts, campaign-worker, --queue, 'redis://redis']
+    entrypoint: [faultline, campaign-worker, --queue, 'redis://redis']
     restart: on-failure
   campaign:
     <<: *lab
     profiles: [campaign]
-    entrypoint: [node, src/cli/index.ts, campaign, --queue, 'redis://redis']
+    entrypoint: [faultline, campaign, --queue, 'redis://redis']
     volumes: ['../data:/data']

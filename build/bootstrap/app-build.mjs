@@ -1,4 +1,13 @@
-import { existsSync, mkdirSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname, join } from 'node:path'
 import { announce, timeSince } from './announcement.mjs'
 import { fromRoot } from './repository.mjs'
@@ -10,13 +19,14 @@ const sources = ['src', 'electron.vite.config.ts', 'package-lock.json']
 /** Builds main, preload, server and renderer into out/; answers the exit code. */
 export async function build() {
   const startedAt = new Date()
+  const commit = headCommit()
   const { code } = await runTool('electron-vite', ['build', '--logLevel', 'warn'], {
     stdio: ['ignore', 2, 2],
   })
   if (code !== 0) return code
   // The stamp carries the moment at which the build began, so that an edit during the build counts as newer.
   mkdirSync(dirname(stampPath), { recursive: true })
-  writeFileSync(stampPath, '')
+  writeFileSync(stampPath, commit)
   utimesSync(stampPath, startedAt, startedAt)
   return 0
 }
@@ -43,11 +53,17 @@ export async function buildPage() {
   return code
 }
 
-/** Whether out/ is at least as new as everything that it was built from; costs a walk over the file dates only. */
+/** Whether out/ is at least as new as everything that it was built from. */
 export function isBuilt() {
-  if (!existsSync(stampPath)) return false
+  if (!existsSync(stampPath) || readFileSync(stampPath, 'utf8') !== headCommit()) return false
   const builtAtMs = statSync(stampPath).mtimeMs
   return sources.every((path) => newestMs(fromRoot(path)) <= builtAtMs)
+}
+
+/** The bundle carries its commit, so a new commit outdates it. Empty outside a clone. */
+function headCommit() {
+  if (!existsSync(fromRoot('.git'))) return ''
+  return spawnSync('git', ['rev-parse', 'HEAD'], { cwd: fromRoot('.'), encoding: 'utf8' }).stdout ?? ''
 }
 
 /** A folder's own date counts too: it is what changes when a file is deleted. */

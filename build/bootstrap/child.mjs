@@ -18,11 +18,11 @@ const reachesChildByItself = (signal) => signal === 'SIGINT' && process.stdin.is
 export function runChild(
   file,
   args,
-  { stdio = 'inherit', env = process.env, timeoutMs, shell = false } = {},
+  { stdio = 'inherit', env = process.env, timeoutMs, shell = false, cwd = root } = {},
 ) {
   return new Promise((resolve) => {
     const ownGroup = timeoutMs !== undefined && process.platform !== 'win32'
-    const child = spawn(file, args, { cwd: root, stdio, env, shell, detached: ownGroup })
+    const child = spawn(file, args, { cwd, stdio, env, shell, detached: ownGroup })
     const end = (signal) => {
       try {
         if (ownGroup) process.kill(-child.pid, signal)

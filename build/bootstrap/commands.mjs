@@ -2,6 +2,7 @@ import { announce } from './announcement.mjs'
 import { build, buildPage, ensureBuilt } from './app-build.mjs'
 import { dev } from './app-dev.mjs'
 import { start } from './app-start.mjs'
+import { callerFolder } from './caller-folder.mjs'
 import { format, lint, types } from './source-checks.mjs'
 import { runStages } from './test-run.mjs'
 import { runSource, runTool } from './tool.mjs'
@@ -24,8 +25,8 @@ export const commands = {
 
 /** The command line runs from source; only what it serves to a browser has to be built. */
 async function faultline(args) {
-  if (args[0] === 'serve' && !args.includes('--help') && !(await ensureBuilt())) return 1
-  return runSource('src/cli/index.ts', args)
+  if (args.includes('serve') && !args.includes('--help') && !(await ensureBuilt())) return 1
+  return runSource('src/cli/index.ts', args, callerFolder())
 }
 
 /** Some benches measure what is built, which must not be what an earlier change left there. */

@@ -1,21 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, dirname } from 'node:path'
+import { isNodeSufficient, nodePackageNames, nodeVersionMin } from '../launcher/node-requirement.mjs'
 import { fromRoot, inScratch } from './repository.mjs'
-
-/** From this version on Node runs TypeScript as it stands and has the N-API level that better-sqlite3 needs. */
-const versionMin = [22, 18]
 
 /**
  * The Node program that runs the tools and the TypeScript sources: this one if it is new enough, else the one
  * that came with the packages. better-sqlite3 ends an older Node with a bare segmentation fault.
  */
 export function nodeProgram() {
-  const [major, minor] = process.versions.node.split('.').map(Number)
-  if (major > versionMin[0] || (major === versionMin[0] && minor >= versionMin[1])) return process.execPath
+  if (isNodeSufficient) return process.execPath
   const packaged = packagedNode()
   if (packaged !== undefined) return packaged
   throw new Error(
-    `Node ${versionMin.join('.')} or newer is needed; this is ${process.versions.node}, and no Node package ` +
+    `Node ${nodeVersionMin} or newer is needed; this is ${process.versions.node}, and no Node package ` +
       `for ${process.platform}-${process.arch} is installed`,
   )
 }
@@ -32,9 +29,7 @@ export function toolEnvironment(additions = {}) {
 }
 
 function packagedNode() {
-  const system = process.platform === 'win32' ? 'win' : process.platform
-  const names = [`node-${system}-${process.arch}`, `node-bin-${system}-${process.arch}`]
-  for (const name of names) {
+  for (const name of nodePackageNames) {
     const manifestPath = fromRoot('node_modules', name, 'package.json')
     if (!existsSync(manifestPath)) continue
     const { bin } = JSON.parse(readFileSync(manifestPath, 'utf8'))

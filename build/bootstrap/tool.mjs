@@ -21,18 +21,18 @@ export function runNode(args, { env = {}, ...options } = {}) {
 }
 
 /** Runs a TypeScript entry of the repository, as it stands, and answers its exit code. */
-export async function runSource(entry, args) {
+export async function runSource(entry, args, cwd) {
   const path = fromRoot(entry)
   if (!existsSync(path)) throw new Error(`${entry} does not exist`)
-  return runOwn([path, ...args])
+  return runOwn([path, ...args], cwd)
 }
 
 /**
  * Runs a program of ours and answers its exit code. It holds the other end of a channel, which closes however we end:
  * nobody could stop a lab or a campaign that stayed behind.
  */
-export async function runOwn(args) {
-  const { code } = await runNode(args, { stdio: ['inherit', 'inherit', 'inherit', 'ipc'] })
+export async function runOwn(args, cwd) {
+  const { code } = await runNode(args, { stdio: ['inherit', 'inherit', 'inherit', 'ipc'], cwd })
   return code
 }
 

@@ -8,6 +8,7 @@ export interface Manifest {
 /** Dependencies without one exact version: two fresh clones could differ. One may be of a package with another name. */
 export function versionOffences({ dependencies, devDependencies, optionalDependencies }: Manifest): string[] {
   return Object.entries({ ...dependencies, ...devDependencies, ...optionalDependencies })
+    .filter(([, version]) => version !== 'file:build/node')
     .filter(([, version]) => !/^(npm:[@\w/-]+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version))
     .map(([name, version]) => `${name} is asked for as ${version}, which is not one exact version`)
 }
@@ -17,6 +18,8 @@ export function lockFileOffences(text: string): string[] {
   return text
     .split('\n')
     .flatMap((line, index) =>
-      /^\s*"resolved"/.test(line) ? [`package-lock.json:${index + 1} names a download address`] : [],
+      /^\s*"resolved"(?!: "build\/node")/.test(line)
+        ? [`package-lock.json:${index + 1} names a download address`]
+        : [],
     )
 }

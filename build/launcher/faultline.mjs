@@ -1,0 +1,25 @@
+#!/usr/bin/env node
+/** The `faultline` command of the npm package. Node 12 must be able to parse this file, to be told that it is too old. */
+if (parseInt(process.versions.node, 10) < 20) {
+  console.error(
+    `faultline: Node.js 20 or newer is required, found ${process.versions.node}. Install a current version from https://nodejs.org.\n` +
+      `faultline: 需要 Node.js 20 或更高版本，当前为 ${process.versions.node}。请从 https://nodejs.org 安装新版本。`,
+  )
+  process.exitCode = 1
+} else {
+  start(process.argv.slice(2)).catch((error) => {
+    console.error(`faultline: ${error.message}`)
+    process.exitCode = 1
+  })
+}
+
+/** @param {string[]} args */
+async function start(args) {
+  if (args[0] === '--version' || args[0] === '-V') {
+    const { readRelease } = await import('./release.mjs')
+    console.log(readRelease().version)
+  } else {
+    const { launch } = await import('./launch.mjs')
+    process.exitCode = await launch(args)
+  }
+}
