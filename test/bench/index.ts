@@ -1,6 +1,7 @@
 import { availableParallelism, loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
 import { campaignBench } from './campaign-bench.ts'
+import { commandBench } from './command-bench.ts'
 import { commitBench } from './commit-bench.ts'
 import { checkersBench } from './checkers-bench.ts'
 import { decisionsBench } from './decisions-bench.ts'
@@ -30,6 +31,7 @@ const benches: { readonly [name: string]: Bench } = {
   decisions: decisionsBench,
   time: timeBench,
   start: startBench,
+  command: commandBench,
   page: async (tell) => {
     await pageEditionBench(tell)
     await pageBench(tell)
