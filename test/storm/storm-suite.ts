@@ -1,19 +1,20 @@
 import { describe, expect, it } from 'vitest'
 import { protocols } from '../../src/core/protocol/registry.ts'
+import { isSoak } from '../soak.ts'
 import { report, runStorm, stormSetup } from './storm.ts'
 
 /**
- * Storms of a protocol, numbered by their seeds from 1: the quick ones in every test run, about 10 seconds of one
- * processor for all protocols together, the others in the long run. They keep what holds; whoever changes a protocol runs the
- * campaign, `faultline storms PROTOCOL --seeds 5000`. Fewer where a storm takes a fifth of a second.
+ * The last seed of each protocol in the quick and the long tests; slow protocols get fewer. Seeds that have found a
+ * defect are regression tests of their own.
  */
-const seedsUsual = { quick: 12, all: 300 }
+const seedsUsual = { quick: 12, all: 80 }
 const seedsOf: { readonly [protocol: string]: typeof seedsUsual } = {
-  raft: { quick: 25, all: 600 },
-  pbft: { quick: 8, all: 150 },
-  'sharded-commit': { quick: 6, all: 150 },
-  'consensus-lock': { quick: 8, all: 150 },
+  raft: { quick: 25, all: 160 },
+  pbft: { quick: 8, all: 40 },
+  'sharded-commit': { quick: 6, all: 40 },
+  'consensus-lock': { quick: 8, all: 40 },
 }
+const soakSeeds = 2_000
 const seedsPerTest = 75
 
 /** The storms of every `of`th protocol from that place on, in portions whose titles say which. */
@@ -21,7 +22,7 @@ export function storms(tier: 'quick' | 'long', place: number, of: number): void 
   const own = protocols.filter((_, i) => i % of === place)
   describe.each(own)('$id survives every storm within its fault model', (protocol) => {
     const { quick, all } = seedsOf[protocol.id] ?? seedsUsual
-    const range = tier === 'quick' ? portions(1, quick) : portions(quick + 1, all)
+    const range = tier === 'quick' ? portions(1, quick) : portions(quick + 1, isSoak ? soakSeeds : all)
     it.each(range)('seeds %i to %i', (first, last) => {
       let succeeded = 0
       for (let seed = first; seed <= last; seed++) {
