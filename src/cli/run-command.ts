@@ -9,6 +9,7 @@ import { runLines } from '../host/library/run-lines.ts'
 import { budgetLine, runResult } from '../host/library/run-result.ts'
 import { exitCodes } from './exit-code.ts'
 import { chosenExperiment, type ExperimentChoices } from './experiment-source.ts'
+import { warnOfChangedMeaning } from './experiment-warning.ts'
 import { warnOfDifferentRun } from './link-warning.ts'
 import { checkRunOut } from './out-file.ts'
 import { printJson, type Terminal } from './terminal.ts'
@@ -30,6 +31,7 @@ export async function runCommand(
   signal?: AbortSignal,
 ): Promise<number> {
   const experiment = chosenExperiment(command.source, presets, command)
+  warnOfChangedMeaning(command, experiment, terminal)
   if (command.out !== undefined) checkRunOut(command.out)
   terminal.tell(`${budgetLine(experiment, command.language)}\n`)
   let stopped: NodesStopped | null = null

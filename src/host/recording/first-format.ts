@@ -1,4 +1,5 @@
 import { newHash } from '#ground/bytes.ts'
+import { migrateClockFaults } from '../../core/experiment/clock-migration.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Database } from '../../ground/database.ts'
 import { EventGuard, recordedRun, type StoredRecord } from './recording-guard.ts'
@@ -48,11 +49,12 @@ export class FirstFormat implements RunContent {
     this.#verdicts = this.#rows('SELECT place, verdict FROM verdicts ORDER BY place')
     this.#measures = this.#rows('SELECT name, value FROM measures ORDER BY rowid')
     this.eventCount = Number(this.#meta('eventCount'))
-    this.record = recordedRun({
+    const record = recordedRun({
       ...recordTexts(this.#meta),
       verdicts: this.#verdicts.map(([, text]) => JSON.parse(text) as unknown),
       ...notesOf(database),
     })
+    this.record = { ...record, experiment: migrateClockFaults(record.experiment) }
   }
 
   store(): TraceStore {

@@ -1,4 +1,5 @@
 import { move, piecesOf, remove } from '#ground/files.ts'
+import { migrateClockFaults } from '../../core/experiment/clock-migration.ts'
 import type { RunHead } from './recorded-run.ts'
 import { EventGuard, recordedExperiment } from './recording-guard.ts'
 import { RunFileWriter } from './run-file.ts'
@@ -13,11 +14,14 @@ export function convertJournal(journal: string, path: string): void {
   if (head === undefined) return
   const temporary = `${path}.writing`
   remove(temporary)
-  const file = RunFileWriter.begin(temporary, { ...head, experiment: recordedExperiment(head.experiment) })
+  const file = RunFileWriter.begin(temporary, {
+    ...head,
+    experiment: migrateClockFaults(recordedExperiment(head.experiment)),
+  })
   const guard = new EventGuard()
   try {
     for (const value of values) {
-      if ('experiment' in value) file.amend(recordedExperiment(value.experiment))
+      if ('experiment' in value) file.amend(migrateClockFaults(recordedExperiment(value.experiment)))
       else file.append([guard.see(value)])
     }
   } catch {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { clockFaultWarning } from '../../core/experiment/clock-migration.ts'
 import { cards } from '../../core/protocol/cards.ts'
 import { completeConfig, families } from '../../core/protocol/contract.ts'
 import type { WorkloadId } from '../../core/model/operation.ts'
@@ -67,7 +68,9 @@ const configProblem = computed(() => {
 async function open(): Promise<void> {
   const file = await chooseFile('.json,application/json')
   if (file === null) return
-  if (await draft.open(await file.text())) notices.say(t('editor.opened', { name: file.name }))
+  if (!(await draft.open(await file.text()))) return
+  const warning = clockFaultWarning(draft.experiment)
+  notices.say(warning === null ? t('editor.opened', { name: file.name }) : say(warning))
 }
 
 /** What ran, with everything that was done by hand, or the draft when nothing ran. */

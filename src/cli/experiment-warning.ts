@@ -1,0 +1,17 @@
+import { existsSync } from 'node:fs'
+import { clockFaultWarning } from '../core/experiment/clock-migration.ts'
+import type { Experiment } from '../core/experiment/experiment.ts'
+import type { Language } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
+import type { Terminal } from './terminal.ts'
+import { visibleLine } from './visible-text.ts'
+
+/** Warns if an experiment file meant something else in an earlier release. Presets and links are unambiguous. */
+export function warnOfChangedMeaning(
+  { source, language }: { readonly source: string; readonly language: Language },
+  experiment: Experiment,
+  terminal: Terminal,
+): void {
+  const warning = existsSync(source) ? clockFaultWarning(experiment) : null
+  if (warning !== null) terminal.tell(`faultline: ${visibleLine(`${source}: ${speak(warning, language)}`)}\n`)
+}

@@ -1,0 +1,26 @@
+/**
+ * In release c4898be6, `offsetMs` of a `clock` fault moved the monotonic clock too, and with it timeouts and leases.
+ * Since 6c409736 it moves only the wall clock, and `leapMs` has the former meaning. Both releases wrote `format: 1`.
+ */
+import type { Fault } from '../model/fault.ts'
+import { phrase, type Sentence } from '../model/sentence.ts'
+import type { Experiment } from './experiment.ts'
+
+/** Restores the meaning of an experiment that is known to come from c4898be6. */
+export function migrateClockFaults(experiment: Experiment): Experiment {
+  const faults = experiment.faults.map((fault) =>
+    fault.kind === 'clock' && isAmbiguous(fault) ? { ...fault, offsetMs: 0, leapMs: fault.offsetMs } : fault,
+  )
+  return { ...experiment, faults }
+}
+
+/** The warning for an experiment file that could mean either; null if it cannot. */
+export function clockFaultWarning({ faults }: Experiment): Sentence | null {
+  const index = faults.findIndex(isAmbiguous)
+  if (index === -1) return null
+  return phrase`faults[${index}].offsetMs: moves only the wall clock. In the first release it also moved timeouts and leases; write leapMs instead for that. Add "leapMs": 0 to silence this warning.`
+}
+
+function isAmbiguous(fault: Fault): boolean {
+  return fault.kind === 'clock' && fault.offsetMs > 0 && fault.leapMs === undefined
+}
