@@ -1,6 +1,8 @@
+import { record, wholeNumber } from '../../contract/guard/field.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
 import { measuresGuard } from '../../contract/guard/run-guard.ts'
 import { withLostWrite } from '../../core/check/lost-write-verdict.ts'
+import type { Measures } from '../../core/measure/measures.ts'
 import { createMeter } from '../../core/measure/meter.ts'
 import type { Database } from '../../ground/database.ts'
 import type { Judgement } from './judgement.ts'
@@ -10,6 +12,8 @@ import { metaOf, type RunContent } from './run-content.ts'
 /** Earlier run file formats define availability differently and have no consistency measures. */
 const currentSinceFormat = 3
 const cachedMax = 200
+const count = wholeNumber(0, Number.MAX_SAFE_INTEGER)
+const countsGuard = record({ ok: count, fail: count, info: count })
 
 const recomputed = new Map<string, Judgement>()
 
@@ -32,18 +36,24 @@ export function storedMeasures({ path, version, database, content }: OpenFile): 
       measures: guarded(measuresGuard, JSON.parse(meta('measures')), 'measures'),
     }
   const key = `${meta('contentHash')} ${path}`
-  const judgement = recomputed.get(key) ?? remeasured(content)
+  const judgement = recomputed.get(key) ?? remeasured(content, version === 1 ? recordedCounts(database) : {})
   if (recomputed.size >= cachedMax) recomputed.clear()
   recomputed.set(key, judgement)
   return judgement
 }
 
-function remeasured(content: RunContent): Judgement {
+/** Format 1 counted every operation of the history, including those after the workload's end. Its counts stand. */
+function recordedCounts(database: Database): Partial<Measures> {
+  const [row] = database.rows("SELECT value FROM measures WHERE name = 'operations'")
+  return { operations: guarded(countsGuard, JSON.parse(String(row?.[0])), 'measures.operations') }
+}
+
+function remeasured(content: RunContent, recorded: Partial<Measures>): Judgement {
   const { experiment, verdicts } = content.record
   const meter = createMeter(runMeterOptions(experiment))
   for (const event of content.store().trace) meter.see(event)
   return {
     verdicts: verdicts.map((verdict) => withLostWrite(verdict, () => meter.lostWrites())),
-    measures: meter.snapshot(),
+    measures: { ...meter.snapshot(), ...recorded },
   }
 }
