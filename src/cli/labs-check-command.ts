@@ -12,7 +12,7 @@ import { handInEnding } from '../host/labs/hand-in.ts'
 import { gradeFolder } from '../host/labs/lab-grading.ts'
 import { languageOption, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
-import { labsFor } from './known-labs.ts'
+import { revisionsFor } from './known-labs.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 
@@ -62,7 +62,7 @@ async function checkHandIns(
   signal: AbortSignal | undefined,
 ): Promise<number> {
   const texts = files.map((file) => ({ file, read: () => readFileSync(file, 'utf8') }))
-  const labs = labsFor(terminal)
+  const labs = revisionsFor(terminal)
   const grading = await gradeClass(texts, labs, {
     signal,
     onProgress: (file, done) => {
@@ -80,10 +80,11 @@ async function checkHandIns(
 }
 
 function checkFolder(folder: string, { lab, json, language }: CheckFlags, terminal: Terminal): number {
-  const grade = gradeFolder(folder, labsFor(terminal), lab ?? null, language)
+  const grade = gradeFolder(folder, revisionsFor(terminal), lab ?? null, language)
   if (json === true) printJson(terminal, grade)
   else {
     terminal.out(`${resultText(grade.passed, language)} ${visibleLine(`${grade.title} (${grade.lab})`)}\n`)
+    for (const remark of grade.remarks) terminal.out(`  ! ${remark}\n`)
     for (const step of grade.steps) {
       terminal.out(`  ${resultText(step.passed, language)} ${visibleLine(step.name)}\n`)
       for (const item of step.items)

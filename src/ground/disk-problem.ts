@@ -8,7 +8,9 @@ export function diskProblem(error: unknown, path: string): unknown {
   if (code === 'ENOSPC' || code === 'SQLITE_FULL' || code === 'EDQUOT')
     return new Refusal(phrase`${path}: the disk is full, nothing that was there was changed.`)
   if (['EACCES', 'EPERM', 'EROFS', 'SQLITE_READONLY', 'SQLITE_READONLY_DIRECTORY'].includes(code))
-    return new Refusal(phrase`${path}: no permission to write here, expected a folder that can be written.`)
+    return new Refusal(
+      phrase`${path}: no permission to write here. Change the permissions, or use a copy in a writable folder.`,
+    )
   if (code === 'ENOENT' || code === 'ENOTDIR' || code.startsWith('SQLITE_CANTOPEN'))
     return new Refusal(phrase`${path}: this file or its folder does not exist or cannot be opened.`)
   if (code === 'EEXIST') return new Refusal(phrase`${path}: there is a file of this name, expected a folder.`)

@@ -1,20 +1,25 @@
 import type { Settings } from '../contract/api.ts'
 import { guarded } from '../contract/guard/guarded.ts'
 import { settingsGuard } from '../contract/guard/settings-guard.ts'
-import { readJsonFile, writeJsonFile } from '../ground/json-file.ts'
+import { VersionedFile, type StoredFormat } from './versioned-file.ts'
 
 export const settingsDefaults: Settings = { language: 'en', theme: 'system', layout: {} }
 
+const settingsFormat: StoredFormat<Settings> = {
+  // Format 2 adds only the format number.
+  migrations: [(settings) => settings],
+  validate: (settings) => guarded(settingsGuard, settings),
+}
+
 /** The user's settings, in a file that is replaced at every change. */
 export class SettingsStore {
-  readonly #path: string
+  readonly #file: VersionedFile<Settings>
   #settings: Settings
 
   /** `language` is what the system speaks, for the first start. */
   constructor(path: string, language: Settings['language']) {
-    this.#path = path
-    const kept = readJsonFile(path, (value) => guarded(settingsGuard, value))
-    this.#settings = kept ?? { ...settingsDefaults, language }
+    this.#file = new VersionedFile(path, settingsFormat)
+    this.#settings = this.#file.initial ?? { ...settingsDefaults, language }
   }
 
   get(): Settings {
@@ -25,7 +30,7 @@ export class SettingsStore {
   set(change: Partial<Settings>): Settings {
     const layout = { ...this.#settings.layout, ...change.layout }
     const changed = { ...this.#settings, ...change, layout }
-    writeJsonFile(this.#path, changed)
+    this.#file.write(changed)
     this.#settings = changed
     return changed
   }

@@ -1,7 +1,7 @@
 import { put } from '../ground/page/file-store.ts'
 
 const texts: { readonly [path: string]: string } = import.meta.glob(
-  '../../resources/{presets,labs,histories}/**/*',
+  '../../resources/{presets,labs,lab-revisions,histories}/**/*',
   { query: '?raw', import: 'default', eager: true },
 )
 

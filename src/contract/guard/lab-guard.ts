@@ -40,6 +40,7 @@ const localised = record({
 const measureNames = [
   'availabilityPercent',
   'servedPercent',
+  'definitePercent',
   'uptimePercent',
   'operations',
   'acknowledgedOperations',
@@ -199,9 +200,13 @@ const progress = record({ passed: list(name, 1_000), answers: answersOfProgress,
 
 /** What the host remembers of each lab, by its id. */
 export const progressGuard = record({
-  format: v.literal(2),
   labs: mapOf(progress),
+  /** The revision that each lab was begun with: its hash, or a release. */
+  revisions: mapOf(name),
 }) satisfies v.GenericSchema<unknown, { readonly labs: { readonly [lab: string]: LabProgress } }>
+
+/** Format 2. Only the migration from format 1 supplies `revisions`. */
+export const secondProgressGuard = record({ labs: mapOf(progress), revisions: v.exactOptional(mapOf(name)) })
 
 /** The same as the first version kept it: one answer a step. */
 export const firstProgressGuard = mapOf(

@@ -28,6 +28,8 @@ export interface Lab {
   readonly yourWay: Experiment
   /** Of its content: whoever hands in says which lab it was. */
   readonly hash: string
+  /** Present on an earlier revision. `release`: the release whose labs and presets it was read with. */
+  readonly earlier?: { readonly release: string | null }
 }
 
 export interface LabOption {

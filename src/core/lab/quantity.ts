@@ -12,6 +12,9 @@ import { mainFault } from './main-fault.ts'
 const readers = {
   availabilityPercent: ({ availability }) => percent(availability),
   servedPercent: ({ served }) => percent(served),
+  /** Operations that were acknowledged or refused, of all that were invoked. */
+  definitePercent: ({ operations: { ok, fail, info } }) =>
+    percent((ok + fail) / Math.max(1, ok + fail + info)),
   uptimePercent: ({ uptime }) => percent(uptime),
   operations: ({ operations: { ok, fail, info } }) => ok + fail + info,
   acknowledgedOperations: ({ operations }) => operations.ok,

@@ -68,6 +68,8 @@ export const labWords: Words = {
     'lab.hand-in.other-version':
       'The run of {step} is of another version of Faultline. It was carried out again here, and that run was judged.',
     'lab.hand-in.older-lab': 'The lab has changed since. It was judged as the lab is here.',
+    'lab.hand-in.earlier-revision':
+      'Graded against the earlier revision of the lab that this work was done for.',
     'lab.hand-in.copied': 'A run of it is also in {file}.',
     'lab.hand-in.newer': 'The same person handed in again: {file}.',
     'lab.during.fault': ' while the fault lasted',
@@ -84,6 +86,7 @@ export const labWords: Words = {
     'lab.noted.terminating': 'Transactions settled without the coordinator',
     'lab.measure.availabilityPercent': 'Availability in percent',
     'lab.measure.servedPercent': 'Operations served in percent',
+    'lab.measure.definitePercent': 'Operations with a definite outcome in percent',
     'lab.measure.uptimePercent': 'Time in service in percent',
     'lab.measure.operations': 'Operations',
     'lab.measure.acknowledgedOperations': 'Acknowledged operations',
@@ -155,6 +158,7 @@ export const labWords: Words = {
       '{step} 的运行来自另一个版本的 Faultline，在该版本中可能已通过。请用该版本评分，或请对方重新运行。',
     'lab.hand-in.other-version': '{step} 的运行来自另一个版本的 Faultline。已在此重新执行，并据此判定。',
     'lab.hand-in.older-lab': '实验在提交之后有改动，已按此处的实验判定。',
+    'lab.hand-in.earlier-revision': '已按完成这份作业时的旧版实验评分。',
     'lab.hand-in.copied': '其中一次运行也出现在 {file} 中。',
     'lab.hand-in.newer': '同一个人再次提交了：{file}。',
     'lab.during.fault': '（故障持续期间）',
@@ -170,6 +174,7 @@ export const labWords: Words = {
     'lab.noted.terminating': '在协调者缺席时处理的事务',
     'lab.measure.availabilityPercent': '可用性（%）',
     'lab.measure.servedPercent': '得到服务的操作（%）',
+    'lab.measure.definitePercent': '结果确定的操作（%）',
     'lab.measure.uptimePercent': '正常服务的时间（%）',
     'lab.measure.operations': '操作数',
     'lab.measure.acknowledgedOperations': '已确认的操作数',

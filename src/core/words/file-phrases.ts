@@ -5,7 +5,8 @@ export const filePhrases = {
 
   // Files and the machine.
   'the disk is full, nothing that was there was changed.': '磁盘已满，原有内容没有改动。',
-  'no permission to write here, expected a folder that can be written.': '没有写入权限，应为可写的文件夹。',
+  'no permission to write here. Change the permissions, or use a copy in a writable folder.':
+    '没有写入权限。请修改权限，或使用可写文件夹中的副本。',
   'this file or its folder does not exist or cannot be opened.': '这个文件或它的文件夹不存在，或无法打开。',
   'there is a file of this name, expected a folder.': '已有同名文件，应为文件夹。',
   'the disk does not take it ({0}), nothing that was there was changed.':
@@ -72,8 +73,8 @@ export const filePhrases = {
 
   // Run files and the library.
   'this is not a Faultline run file.': '这不是 Faultline 运行文件。',
-  'this run file has format {0}, newer than this lab, which reads up to {1}.':
-    '这个运行文件的格式是 {0}，比本软件新，本软件最多能读 {1}。',
+  'this run file has format {0}, newer than this lab, which reads up to {1}. Upgrade Faultline to open it.':
+    '这个运行文件的格式是 {0}，比本软件新，本软件最多能读 {1}。请升级 Faultline 后再打开。',
   'this run file is damaged or cut short.': '这个运行文件已损坏或不完整。',
   'this run file is damaged or cut short: {0}.': '这个运行文件已损坏或不完整：{0}。',
   'this run file is cut short: {0} events of {1}': '这个运行文件不完整：{1} 个事件中只有 {0} 个',
@@ -157,9 +158,6 @@ export const filePhrases = {
   'the lab {0} has no experiment {1}, expected {2}.': '实验 {0} 没有实验步骤 {1}，应为 {2}。',
   'it is not clear which lab this is, name it with --lab: one of {0}.':
     '不清楚这是哪个实验，请用 --lab 指定 {0} 之一。',
-
-  'a newer version of Faultline keeps your progress there (format {0}), and this one would lose some of it. Go on with the newer one.':
-    '更新版本的 Faultline 把你的进度保存在那里（格式 {0}），用本版本会丢失一部分。请继续使用更新的版本。',
 
   // What a teacher reads of a class.
   'there is no lab {0} here yet.': '这里还没有实验 {0}。',

@@ -15,4 +15,10 @@ export const versionPhrases: { readonly [english: string]: string } = {
     '这次批量运行开始时的构建是 {0}，当前是 {1}；两个构建的运行不能合并统计，请开始新的批量运行。',
   'this campaign has format {0}, expected at most {1}; open it with a newer Faultline.':
     '这个批量运行文件的格式为 {0}，最高支持 {1}；请用更新的 Faultline 打开。',
+  '{0} is not known, expected {1}. Upgrade Faultline to open this file.':
+    '{0} 未知，应为 {1}。请升级 Faultline 后再打开这个文件。',
+  'a newer version of Faultline wrote this file (format {0}), so it is left unchanged. Upgrade Faultline, or choose another data folder with --data.':
+    '这个文件由更新版本的 Faultline 写入（格式 {0}），因此保持不变。请升级 Faultline，或用 --data 指定另一个数据文件夹。',
+  'moves only the wall clock. In the first release it also moved timeouts and leases; write leapMs instead for that. Add "leapMs": 0 to silence this warning.':
+    '只改变墙上时钟。在第一个版本中它还会影响超时和租约；需要该效果请改用 leapMs。加上 "leapMs": 0 可关闭此警告。',
 }

@@ -52,7 +52,7 @@ class ClassTable {
   }
 
   columns({ step: id }: GradedStep, { lab: labId }: HandInGrade): string[] {
-    const lab = this.#labs.find((one) => one.id === labId)!
+    const lab = this.#labs.find((one) => one.id === labId && one.steps.some((step) => step.id === id))!
     const title = lab.title[this.#language]
     const step = askingStep(id, labId, this.#labs)
     if (step === null) return [this.#say(phrase`${title}: ${stepName(lab, id)}`)]

@@ -60,6 +60,6 @@ export function titleOf(id: string, labs: readonly Lab[], language: Language): s
 
 /** The step, when it asks something. */
 export function askingStep(id: string, lab: string, labs: readonly Lab[]): AskingStep | null {
-  const step = labs.find((one) => one.id === lab)?.steps.find((one) => one.id === id)
+  const step = labs.flatMap((one) => (one.id === lab ? one.steps : [])).find((one) => one.id === id)
   return step !== undefined && 'question' in step ? step : null
 }

@@ -5,6 +5,7 @@ import { buildId } from '#ground/shipped.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
 import { isObject } from '../../contract/guard/field.ts'
 import { handInGuard, handInKind } from '../../contract/guard/hand-in-guard.ts'
+import { refuseNewerFormat } from '../../contract/guard/newer-format.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { isRepeatable } from '../../core/experiment/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -16,6 +17,7 @@ import { forStudent } from '../../core/lab/for-student.ts'
 import type { ExperimentStep, Lab, LabStep } from '../../core/lab/lab.ts'
 import { stepName } from '../../core/lab/lab-names.ts'
 import { foreignRunProblem } from '../../core/lab/own-run.ts'
+import { findRevision, firstRelease, gradesAlike } from '../../core/lab/revision.ts'
 import { phrase, type Sentence, sentence } from '../../core/model/sentence.ts'
 import { runExperiment } from '../bench/run-experiment.ts'
 import { labRun } from '../library/lab-run.ts'
@@ -27,6 +29,7 @@ import { findLab } from './labs.ts'
 /** A file that was handed in, or a refusal that says what is wrong with it. */
 export function openHandIn(text: string): HandIn {
   const value = parsed(text)
+  refuseNewerFormat(value, 1)
   const { runs, ...rest } = guarded(handInGuard, value)
   const complete: { [step: string]: HandedRun } = {}
   for (const [step, run] of Object.entries(runs))
@@ -46,7 +49,7 @@ function parsed(text: string): unknown {
   throw new Refusal(phrase`this is not what a learner handed in for a lab`)
 }
 
-/** Carries every run out again and judges what comes out. `file`: as the teacher knows it. */
+/** Carries every run out again and judges what comes out. `file`: as the teacher knows it. `labs`: current revisions first. */
 export async function gradeHandIn(
   file: string,
   text: string,
@@ -54,7 +57,8 @@ export async function gradeHandIn(
   signal?: AbortSignal,
 ): Promise<HandInGrade> {
   const handed = openHandIn(text)
-  const lab = forStudent(findLab(labs, handed.lab.id), handed.student)
+  const { revision, remarks: onRevision } = revisionFor(handed, labs)
+  const lab = forStudent(revision, handed.student)
   const runs = new GradedRuns(handed, signal)
   try {
     const steps: GradedStep[] = []
@@ -64,20 +68,41 @@ export async function gradeHandIn(
     }
     const { student, madeAt } = handed
     const passed = steps.every((step) => step.passed)
-    return { file, student, lab: lab.id, madeAt, passed, steps, remarks: remarksOn(steps, handed, lab) }
+    const remarks = [...onRevision, ...remarksOn(steps, lab)]
+    return { file, student, lab: lab.id, madeAt, passed, steps, remarks }
   } finally {
     runs.close()
   }
 }
 
-function remarksOn(steps: readonly GradedStep[], { lab: { hash } }: HandIn, lab: Lab): Sentence[] {
-  const ofRuns = steps.flatMap(({ step, passed, run }) => {
+/** The revision that a submission was done for, or else the current one. */
+function revisionFor(
+  { lab: { id, hash }, runs }: HandIn,
+  labs: readonly Lab[],
+): { revision: Lab; remarks: Sentence[] } {
+  const current = findLab(labs, id)
+  const named = findRevision(labs, current.id, hash)
+  if (named === undefined) return { revision: current, remarks: [sentence('lab.hand-in.older-lab')] }
+  // The second release took over progress from the first, and submitted those runs under its own revision.
+  const firstSteps = findRevision(labs, current.id, firstRelease)?.steps ?? []
+  const steps = named.steps.map((step) => {
+    if (step.kind !== 'experiment' || runs[step.id]?.protocolVersion !== 'unknown') return step
+    return firstSteps.find((first) => first.kind === step.kind && first.id === step.id) ?? step
+  })
+  const revision = { ...named, steps }
+  return {
+    revision,
+    remarks: gradesAlike(revision, current) ? [] : [sentence('lab.hand-in.earlier-revision')],
+  }
+}
+
+function remarksOn(steps: readonly GradedStep[], lab: Lab): Sentence[] {
+  return steps.flatMap(({ step, passed, run }) => {
     if (run === null || run.proof === 'repeated') return []
     // Under another build, the node that the learner crashed by hand may not be the leader.
     const remark = run.proof === 'other-version' && !passed ? 'other-version-failed' : run.proof
     return [sentence(`lab.hand-in.${remark}`, { step: stepName(lab, step) })]
   })
-  return hash === lab.hash ? ofRuns : [sentence('lab.hand-in.older-lab'), ...ofRuns]
 }
 
 async function gradeStep(

@@ -1,11 +1,13 @@
 import { inside, isThere, readText, sizeOf } from '#ground/files.ts'
 import { guarded, problemsOf } from '../../contract/guard/guarded.ts'
 import { labGuard, type LabFile } from '../../contract/guard/lab-guard.ts'
+import { formatOf } from '../../contract/guard/newer-format.ts'
 import type { Preset } from '../../contract/preset.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
 import { hashOf } from '../../core/base/hash.ts'
 import type { Json } from '../../core/base/json.ts'
+import { migrateClockFaults } from '../../core/experiment/clock-migration.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { HistoryStep, Lab, LabStep } from '../../core/lab/lab.ts'
@@ -14,6 +16,7 @@ import { usuallyFree } from '../../core/lab/own-run.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { readSamples, samplePath } from '../histories/history-samples.ts'
 import { parseJson, validExperiment } from '../shipped/experiment-text.ts'
+import { migrateLab } from './lab-migration.ts'
 import { LabRefusal } from './lab-refusal.ts'
 import { completeTexts, type Completed } from './lab-texts.ts'
 
@@ -28,14 +31,21 @@ type FileStep = CompleteFile['steps'][number]
 
 /** The lab that a lab.json describes, complete and possible, or a refusal with the place. */
 export function labOf(text: string, sources: LabSources): Lab {
-  const value = parseJson(text)
+  const written = parseJson(text)
+  const value = migrateLab(written)
   const misshapen = problemsOf(labGuard, value)
   if (misshapen.length > 0) throw new LabRefusal(misshapen)
   const file = guarded(labGuard, value)
   const languages = (['en', 'zh-CN'] as const).filter((language) => file.title[language] !== undefined)
   if (languages.length === 0) throw new Refusal(phrase`title: empty, expected en, zh-CN or both`)
   const complete = completeTexts(file, languages)
-  const steps = complete.steps.map((step, index) => completeStep(step, `steps[${index}]`, complete, sources))
+  const steps = complete.steps
+    .map((step, index) => completeStep(step, `steps[${index}]`, complete, sources))
+    .map((step) =>
+      formatOf(written) === 1 && step.kind === 'experiment'
+        ? { ...step, experiment: migrateClockFaults(step.experiment) }
+        : step,
+    )
   const { id, title, belief, summary, minutes, needs, keep, reading } = complete
   const yourWay = wayOf(complete, steps, sources)
   const content = { id, title, belief, summary, minutes, needs, steps, keep, reading, yourWay }

@@ -6,9 +6,11 @@ import type { LabAnswer } from '../../core/lab/answers.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import { stepName } from '../../core/lab/lab-names.ts'
 import type { ExperimentStep, Lab, LabCheckItem, LabStep } from '../../core/lab/lab.ts'
-import { phrase, type Language } from '../../core/model/sentence.ts'
+import { foreignRunProblem, usuallyFree } from '../../core/lab/own-run.ts'
+import { currentLabId, firstRelease, gradesAlike } from '../../core/lab/revision.ts'
+import { phrase, sentence as keyed, type Language } from '../../core/model/sentence.ts'
 import { speak } from '../../core/words/speak.ts'
-import { findLab } from './labs.ts'
+import { findLab, labIds } from './labs.ts'
 import { labRun } from '../library/lab-run.ts'
 import { openRunFile } from '../recording/run-file.ts'
 
@@ -25,6 +27,7 @@ export interface LabGrade {
   readonly title: string
   readonly passed: boolean
   readonly steps: readonly StepGrade[]
+  readonly remarks: readonly string[]
 }
 
 const ending = '.faultline'
@@ -33,6 +36,7 @@ const answersName = 'answers.json'
 /**
  * Judges what a learner handed in: a folder with a run file for each experiment, named by its step, and, for labs with
  * questions, an `answers.json` of step → option. The folder is named as the lab, or `labId` says which one it is.
+ * A folder names no revision: the first in `labs` that its runs belong to and pass is taken.
  */
 export function gradeFolder(
   folder: string,
@@ -44,7 +48,38 @@ export function gradeFolder(
     throw new Refusal(phrase`${folder}: there is no such folder, expected one with run files named by step.`)
   const files = namesIn(folder).filter((name) => name.endsWith(ending))
   const handedIn = files.map((name) => name.slice(0, -ending.length))
-  const lab = labId === null ? labOf(folder, handedIn, labs) : findLab(labs, labId)
+  const current = labId === null ? labOf(folder, handedIn, labs) : findLab(labs, labId)
+  const revisions = labs
+    .filter(({ id }) => id === current.id)
+    .filter((lab, index, all) => all.findIndex((other) => gradesAlike(other, lab)) === index)
+    .filter((lab) => handedIn.every((step) => isRunOf(lab, step, folder)))
+  const grades = (revisions.length > 0 ? revisions : [current]).map((lab) => ({
+    ...gradeRevision(lab, folder, handedIn, language),
+    remarks: lab === current ? [] : [speak(keyed('lab.hand-in.earlier-revision'), language)],
+  }))
+  return grades.find(({ passed }) => passed) ?? grades[0]!
+}
+
+/** Whether the run file of that step was recorded for this revision. */
+function isRunOf(lab: Lab, id: string, folder: string): boolean {
+  const step = lab.steps.find((one) => one.id === id)
+  if (step?.kind !== 'experiment') return false
+  const file = openRunFile(inside(folder, id + ending), 'trusting')
+  file.close()
+  const { experiment, protocolVersion } = file.record
+  // The first release left nearly every setting free, which must not excuse a later run with wrong settings.
+  const isLater = lab.earlier?.release === firstRelease && protocolVersion !== undefined
+  return (
+    foreignRunProblem(isLater ? { ...step, free: [...usuallyFree, 'driver'] } : step, experiment) === null
+  )
+}
+
+function gradeRevision(
+  lab: Lab,
+  folder: string,
+  handedIn: readonly string[],
+  language: Language,
+): Omit<LabGrade, 'remarks'> {
   for (const step of handedIn) {
     if (!lab.steps.some((one) => one.kind === 'experiment' && one.id === step))
       throw new Refusal(
@@ -63,13 +98,15 @@ export function gradeFolder(
 }
 
 function labOf(folder: string, handedIn: readonly string[], labs: readonly Lab[]): Lab {
-  const named = labs.find((lab) => lab.id === nameOf(folder))
-  if (named !== undefined) return named
+  const name = nameOf(folder)
+  if (labs.some(({ id }) => id === name || id === currentLabId(name))) return findLab(labs, name)
   const fitting = labs.filter(
     (lab) => handedIn.length > 0 && handedIn.every((id) => experimentIds(lab).includes(id)),
   )
-  if (fitting.length === 1) return fitting[0]!
-  const ids = labs.map((lab) => lab.id).join(', ')
+  const current = fitting.filter(({ earlier }) => earlier === undefined)
+  const candidates = labIds(current.length > 0 ? current : fitting)
+  if (candidates.length === 1) return findLab(labs, candidates[0]!)
+  const ids = labIds(labs).join(', ')
   throw new Refusal(phrase`${folder}: it is not clear which lab this is, name it with --lab: one of ${ids}.`)
 }
 

@@ -1,30 +1,41 @@
 import { guarded } from '../../contract/guard/guarded.ts'
-import { firstProgressGuard, progressGuard } from '../../contract/guard/lab-guard.ts'
+import { firstProgressGuard, progressGuard, secondProgressGuard } from '../../contract/guard/lab-guard.ts'
 import type { LabCard, LabProgress } from '../../contract/lab.ts'
-import { Refusal } from '../../contract/refusal.ts'
 import { answered, type AskingStep, type LabAnswer } from '../../core/lab/answers.ts'
 import type { Lab } from '../../core/lab/lab.ts'
-import { phrase, type Sentence } from '../../core/model/sentence.ts'
-import { readJsonFile, writeJsonFile } from '../../ground/json-file.ts'
+import { currentLabId, firstRelease, secondRelease } from '../../core/lab/revision.ts'
+import { VersionedFile, type StoredFormat } from '../versioned-file.ts'
 
-type AllProgress = { readonly [lab: string]: LabProgress }
+interface AllProgress {
+  readonly labs: { readonly [lab: string]: LabProgress }
+  readonly revisions: { readonly [lab: string]: string }
+}
+
+const progressFormat: StoredFormat<AllProgress> = {
+  migrations: [ofFirstVersion, ofSecondVersion],
+  validate: (content) => guarded(progressGuard, content),
+}
 
 const nothingDone: LabProgress = { passed: [], answers: {}, runs: {} }
 
 /** What a learner has done, kept in one file of the data folder. */
 export class LabProgressStore {
-  readonly #path: string
+  readonly #file: VersionedFile<AllProgress>
   #progress: AllProgress
-  /** Why nothing may be written: a newer version keeps more in that file than this one knows. */
-  #problem: Sentence | null = null
 
   constructor(path: string) {
-    this.#path = path
-    this.#progress = readJsonFile(path, (value) => this.#read(value)) ?? {}
+    this.#file = new VersionedFile(path, progressFormat)
+    this.#progress = this.#file.initial ?? { labs: {}, revisions: {} }
   }
 
   of(lab: string): LabProgress {
-    return this.#progress[lab] ?? nothingDone
+    return this.#progress.labs[lab] ?? nothingDone
+  }
+
+  /** The revision that the learner's work was done for; null if there is no work. */
+  revisionOf(lab: string): string | null {
+    const { answers, runs } = this.of(lab)
+    return Object.keys({ ...answers, ...runs }).length === 0 ? null : (this.#progress.revisions[lab] ?? null)
   }
 
   /** Whether nothing is asked any more that a secret of the lab would answer. */
@@ -44,7 +55,7 @@ export class LabProgressStore {
   answer(lab: Lab, step: AskingStep, answer: LabAnswer, passes: boolean): LabProgress {
     const before = this.of(lab.id)
     const given = answered(lab, step, before.answers[step.id], answer, (id) => id in before.runs)
-    return this.#set(lab.id, {
+    return this.#set(lab, {
       ...before,
       answers: { ...before.answers, [step.id]: given },
       passed: passes ? withStep(before.passed, step.id) : before.passed,
@@ -55,7 +66,7 @@ export class LabProgressStore {
   onChecked(lab: Lab, stepId: string, runId: string, passed: boolean): LabProgress {
     const before = this.of(lab.id)
     if (!passed && before.passed.includes(stepId)) return before
-    return this.#set(lab.id, {
+    return this.#set(lab, {
       ...before,
       runs: { ...before.runs, [stepId]: runId },
       passed: passed ? withStep(before.passed, stepId) : before.passed,
@@ -63,38 +74,35 @@ export class LabProgressStore {
   }
 
   reset(lab: Lab): LabProgress {
-    return this.#set(lab.id, nothingDone)
+    return this.#set(lab, nothingDone)
   }
 
-  #set(lab: string, progress: LabProgress): LabProgress {
-    if (this.#problem !== null) throw new Refusal(this.#problem)
-    const changed = { ...this.#progress, [lab]: progress }
-    writeJsonFile(this.#path, { format: 2, labs: changed })
+  #set({ id, hash }: Lab, progress: LabProgress): LabProgress {
+    const { labs, revisions } = this.#progress
+    const changed = { labs: { ...labs, [id]: progress }, revisions: { ...revisions, [id]: hash } }
+    this.#file.write(changed)
     this.#progress = changed
     return progress
   }
-
-  #read(value: unknown): AllProgress {
-    const format = (value as { readonly format?: unknown } | null)?.format
-    if (typeof format === 'number' && format > 2) {
-      this.#problem = phrase`${this.#path}: a newer version of Faultline keeps your progress there (format ${format}), and this one would lose some of it. Go on with the newer one.`
-      return {}
-    }
-    return format === undefined ? ofFirstVersion(value) : guarded(progressGuard, value).labs
-  }
 }
-
-/** Labs that had another name. */
-const renamed: { readonly [id: string]: string } = { 'two-phase-commit-blocks': 'bank-without-coordinator' }
 
 /** The first version remembered the last answer only. */
 function ofFirstVersion(value: unknown): AllProgress {
   const labs: { [lab: string]: LabProgress } = {}
   for (const [id, { answers, ...progress }] of Object.entries(guarded(firstProgressGuard, value))) {
     const given = Object.entries(answers).map(([step, answer]) => [step, { first: answer, last: answer }])
-    labs[renamed[id] ?? id] = { ...progress, answers: Object.fromEntries(given) as LabProgress['answers'] }
+    labs[currentLabId(id)] = { ...progress, answers: Object.fromEntries(given) as LabProgress['answers'] }
   }
-  return labs
+  return { labs, revisions: allOfRelease(labs, firstRelease) }
+}
+
+function ofSecondVersion(value: unknown): AllProgress {
+  const { labs, revisions = allOfRelease(labs, secondRelease) } = guarded(secondProgressGuard, value)
+  return { labs, revisions }
+}
+
+function allOfRelease(labs: AllProgress['labs'], release: string): AllProgress['revisions'] {
+  return Object.fromEntries(Object.keys(labs).map((id) => [id, release]))
 }
 
 function withStep(passed: readonly string[], step: string): readonly string[] {

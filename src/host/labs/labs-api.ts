@@ -6,6 +6,7 @@ import type { AskingStep, LabAnswer } from '../../core/lab/answers.ts'
 import type { Facts } from '../../core/lab/facts.ts'
 import { forStudent, isPersonal, sameName } from '../../core/lab/for-student.ts'
 import type { ExperimentStep, HistoryStep, Lab } from '../../core/lab/lab.ts'
+import { findRevision, gradesAlike } from '../../core/lab/revision.ts'
 import { type Language, phrase } from '../../core/model/sentence.ts'
 import { aboutLabRun } from '../../core/report/lab-about.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
@@ -15,6 +16,7 @@ import { explained, withoutSecrets } from './lab-explanation.ts'
 import { isEvidence, judgedHistory } from './lab-history.ts'
 import { handIn } from './hand-in.ts'
 import { LabProgressStore } from './lab-progress.ts'
+import { archiveOwnLab, earlierRevisions } from './lab-revisions.ts'
 import { findLab, isShipped, keepLab, stepOf } from './labs.ts'
 
 type LabsPart = Pick<LabApi, Extract<keyof LabApi, `labs.${string}`>>
@@ -27,8 +29,8 @@ export function labsApi(
   library: LibraryThread,
   settings: () => Settings,
 ): LabsPart {
-  const shelf = new LabShelf(path, read, settings)
   const progress = new LabProgressStore(labs)
+  const shelf = new LabShelf(path, read, settings, progress)
   return { ...learnersApi(shelf, progress, library), ...teachersApi(shelf, progress, library) }
 }
 
@@ -37,13 +39,36 @@ class LabShelf {
   readonly #dataFolder: string
   readonly #read: () => readonly Lab[]
   readonly #settings: () => Settings
-  labs: readonly Lab[]
+  readonly #progress: LabProgressStore
+  #current: readonly Lab[] = []
+  #earlier: readonly Lab[] | null = null
 
-  constructor(dataFolder: string, read: () => readonly Lab[], settings: () => Settings) {
+  constructor(
+    dataFolder: string,
+    read: () => readonly Lab[],
+    settings: () => Settings,
+    progress: LabProgressStore,
+  ) {
     this.#dataFolder = dataFolder
     this.#read = read
     this.#settings = settings
-    this.labs = read()
+    this.#progress = progress
+    this.#load()
+  }
+
+  /** Each lab in the revision that the learner began, unless only its wording has changed since. */
+  get labs(): Lab[] {
+    return this.#current.map((lab) => {
+      const revision = this.#progress.revisionOf(lab.id)
+      if (revision === null || revision === lab.hash) return lab
+      const begun = findRevision(this.revisions, lab.id, revision)
+      return begun === undefined || gradesAlike(begun, lab) ? lab : begun
+    })
+  }
+
+  /** The current labs, followed by their earlier revisions. */
+  get revisions(): Lab[] {
+    return [...this.#current, ...(this.#earlier ??= earlierRevisions(this.#dataFolder))]
   }
 
   /** As whoever sits here takes it. */
@@ -61,8 +86,20 @@ class LabShelf {
 
   keep(text: string): Lab {
     const lab = keepLab(text, this.#dataFolder)
-    this.labs = this.#read()
+    this.#load()
     return lab
+  }
+
+  #load(): void {
+    this.#current = this.#read()
+    this.#earlier = null
+    try {
+      for (const lab of this.#current) if (!isShipped(lab.id)) archiveOwnLab(lab, this.#dataFolder)
+    } catch (error) {
+      // A full disk must not keep the app from starting.
+      if (!(error instanceof Refusal)) throw error
+      console.warn(`faultline: ${error.message}`)
+    }
   }
 }
 
@@ -90,7 +127,7 @@ function learnersApi(
     'labs.list': async () => shelf.labs.map((lab) => progress.card(lab, isShipped(lab.id))),
     'labs.open': async (id) => {
       const lab = shelf.find(id)
-      const facts = await runFacts.of(lab, progress.of(id).runs)
+      const facts = await runFacts.of(lab, progress.of(lab.id).runs)
       return explained(progress.isFoundOut(lab) ? withoutSecrets(lab) : lab, facts)
     },
     'labs.answer': async (id, stepId, answer) => {
@@ -103,13 +140,14 @@ function learnersApi(
       return made
     },
     'labs.history': async (id, stepId) => {
-      const history = await judged.of(stepOf(shelf.find(id), stepId, ['history']))
-      return progress.of(id).passed.includes(stepId) ? history : { ...history, verdicts: [] }
+      const lab = shelf.find(id)
+      const history = await judged.of(stepOf(lab, stepId, ['history']))
+      return progress.of(lab.id).passed.includes(stepId) ? history : { ...history, verdicts: [] }
     },
     'labs.check': async (id, stepId, runId) => {
       const lab = shelf.find(id)
       const step = stepOf(lab, stepId, ['experiment'])
-      const other = step.against === null ? null : (progress.of(id).runs[step.against] ?? null)
+      const other = step.against === null ? null : (progress.of(lab.id).runs[step.against] ?? null)
       const result = await library.call('evaluate', runId, step, other)
       const { answers } = progress.onChecked(lab, stepId, runId, result.passed)
       await noteAbout(runId, aboutLabRun(lab, stepId, answers, shelf.student, shelf.language), library)
@@ -126,7 +164,7 @@ function learnersApi(
         throw new Refusal(
           phrase`These are the runs of ${shelf.student || phrase`nobody`}: this lab is another one for everybody.`,
         )
-      return handIn(lab, progress.of(id), student, library)
+      return handIn(lab, progress.of(lab.id), student, library)
     },
   }
 }
@@ -143,7 +181,7 @@ function teachersApi(
   { call }: LibraryThread,
 ): Pick<LabsPart, Teaching> {
   return {
-    'labs.grade': (file) => call('grade', file, shelf.labs),
+    'labs.grade': (file) => call('grade', file, shelf.revisions),
     'labs.openFile': async ({ name, content, encoding }) => {
       try {
         return progress.card(shelf.keep(new TextDecoder().decode(bytesOf(content, encoding))), false)

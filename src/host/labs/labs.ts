@@ -12,6 +12,7 @@ import { resourcesFolder } from '#ground/shipped.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { course } from '../../core/lab/course.ts'
 import type { Lab, LabStep } from '../../core/lab/lab.ts'
+import { currentLabId } from '../../core/lab/revision.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { onDisk } from '../../ground/disk-problem.ts'
 import { readPresets } from '../shipped/presets.ts'
@@ -103,11 +104,17 @@ function place(id: string): number {
   return found === -1 ? order.length : found
 }
 
+/** The first lab with that id, which may be the former id of a renamed lab. */
 export function findLab(labs: readonly Lab[], id: string): Lab {
-  const found = labs.find((lab) => lab.id === id)
+  const found = labs.find((lab) => lab.id === id) ?? labs.find((lab) => lab.id === currentLabId(id))
   if (found === undefined)
-    throw new Refusal(phrase`There is no lab ${id}, expected one of ${labs.map((lab) => lab.id).join(', ')}.`)
+    throw new Refusal(phrase`There is no lab ${id}, expected one of ${labIds(labs).join(', ')}.`)
   return found
+}
+
+/** Each id once, however many revisions the lab has. */
+export function labIds(labs: readonly Lab[]): string[] {
+  return [...new Set(labs.map(({ id }) => id))]
 }
 
 export function stepOf<K extends LabStep['kind']>(

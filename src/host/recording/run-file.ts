@@ -307,7 +307,7 @@ function checkedVersion(path: string): number {
   const version = header.getUint32(60)
   if (version > formatVersion)
     throw new Refusal(
-      phrase`${path}: this run file has format ${version}, newer than this lab, which reads up to ${formatVersion}.`,
+      phrase`${path}: this run file has format ${version}, newer than this lab, which reads up to ${formatVersion}. Upgrade Faultline to open it.`,
     )
   return version
 }

@@ -1,5 +1,6 @@
 import { experimentGuard } from '../../contract/guard/experiment-guard.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
+import { refuseNewerFormat } from '../../contract/guard/newer-format.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { experimentOf } from '../../core/experiment/experiment-of.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -13,6 +14,7 @@ export function parseExperiment(text: string): Experiment {
 /** The same for a value that came from elsewhere. */
 export function validExperiment(value: unknown): Experiment {
   if (Array.isArray(value)) throw new Refusal(phrase`the experiment is a list, expected an object.`)
+  refuseNewerFormat(value, 1)
   const reading = experimentOf(guarded(experimentGuard, value))
   if (reading.kind === 'refused') throw new Refusal(reading.sentence)
   return reading.experiment

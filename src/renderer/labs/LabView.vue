@@ -5,6 +5,7 @@ import { useI18n } from 'vue-i18n'
 import { studentSetting } from '../../contract/api.ts'
 import { isPersonal } from '../../core/lab/for-student.ts'
 import type { ExperimentStep } from '../../core/lab/lab.ts'
+import { currentLabId } from '../../core/lab/revision.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { useRunTitle } from '../runs/use-run-title.ts'
@@ -39,7 +40,7 @@ const titleOf = useRunTitle()
 const columns = usePanes('lab', [34, 66])
 
 const index = ref(0)
-const lab = computed(() => (labs.opened?.id === id ? labs.opened : null))
+const lab = computed(() => ([id, currentLabId(id)].includes(labs.opened?.id ?? '') ? labs.opened : null))
 const step = computed(() => lab.value?.steps[index.value] ?? null)
 const isNameless = computed(
   () => lab.value !== null && isPersonal(lab.value) && settings.remembered(studentSetting, '') === '',
@@ -107,7 +108,7 @@ watch([otherRun, () => session.isOn], ([name, isOn]) => {
 })
 
 async function reset(): Promise<void> {
-  await said(() => labs.reset(id))
+  await said(() => labs.reset(lab.value?.id ?? id))
   index.value = 0
 }
 </script>
@@ -123,6 +124,7 @@ async function reset(): Promise<void> {
       </header>
       <p class="soft small">{{ about }}</p>
       <h1 class="title">{{ lab.title[language] }}</h1>
+      <p v-if="lab.earlier" class="soft small">{{ t('labs.earlierRevision') }}</p>
       <LabName v-if="isNameless" @known="said(() => labs.open(id))" />
       <LabStepList v-else v-model="index" :lab="lab" />
     </SplitterPanel>

@@ -48,6 +48,7 @@ export const useLabs = defineStore('labs', () => {
 
   async function reset(id: string): Promise<void> {
     keep(id, await lab().request('labs.reset', id))
+    if (opened.value?.earlier !== undefined) await open(id)
   }
 
   /** Takes a teacher's lab.json among the labs. */

@@ -145,7 +145,7 @@ describe('a refusal names the path, the value and what was expected', () => {
     [
       'a newer format',
       { ...least, format: 2 },
-      'format: 2 is not known, expected 1, the only format of this version',
+      'format: 2 is not known, expected 1. Upgrade Faultline to open this file.',
     ],
     ['a mix of nothing', { ...least, workload: { mix: { read: 0, write: 0, cas: 0 } } }, /^workload\.mix: /],
     [

@@ -55,12 +55,12 @@ describe('a progress file', () => {
   })
 
   test('of a newer version is left alone, with a sentence', () => {
-    const newer = JSON.stringify({ format: 3, students: [] })
+    const newer = JSON.stringify({ format: 4, students: [] })
     writeFileSync(path, newer)
     const store = new LabProgressStore(path)
     expect(store.of(bug.id).passed).toEqual([])
     expect(() => store.reset(bug)).toThrow(
-      /a newer version of Faultline keeps your progress there \(format 3\)/,
+      /a newer version of Faultline wrote this file \(format 4\).*Upgrade Faultline/,
     )
     expect(readFileSync(path, 'utf8')).toBe(newer)
   })

@@ -1,0 +1,17 @@
+import { phrase } from '../../core/model/sentence.ts'
+import { Refusal } from '../refusal.ts'
+
+/** The `format` member of a stored JSON document, if it is a number. */
+export function formatOf(value: unknown): number | null {
+  const format = (value as { readonly format?: unknown } | null | undefined)?.format
+  return typeof format === 'number' ? format : null
+}
+
+/** Call this before the schema, which would report the keys of a newer format as misspellings. */
+export function refuseNewerFormat(value: unknown, formatMax: number): void {
+  const format = formatOf(value)
+  if (format !== null && format > formatMax)
+    throw new Refusal(
+      phrase`format: ${format} is not known, expected ${formatMax}. Upgrade Faultline to open this file.`,
+    )
+}

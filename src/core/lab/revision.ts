@@ -1,0 +1,48 @@
+import { canonicalJson } from '../base/canonical-json.ts'
+import type { Json } from '../base/json.ts'
+import type { Lab, LabStep } from './lab.ts'
+
+/** Its labs and progress files have format 1, and its runs record no build. */
+export const firstRelease = 'c4898be6'
+/** Its progress files have format 2, which names no revision. */
+export const secondRelease = '6c409736'
+/** The releases that have a folder in `resources/lab-revisions`, newest first. */
+export const releases: readonly string[] = [secondRelease, firstRelease]
+
+const renamed = new Map([['two-phase-commit-blocks', 'bank-without-coordinator']])
+
+/** The present id of a shipped lab. */
+export function currentLabId(id: string): string {
+  return renamed.get(id) ?? id
+}
+
+/** `revision`: a lab's hash, or a release. */
+export function findRevision(labs: readonly Lab[], id: string, revision: string): Lab | undefined {
+  return labs.find((lab) => lab.id === id && (lab.hash === revision || lab.earlier?.release === revision))
+}
+
+/** Whether two revisions accept the same answers and runs, and so differ only in their wording. */
+export function gradesAlike(first: Lab, second: Lab): boolean {
+  const criteria = ({ steps }: Lab): string => canonicalJson(steps.flatMap(criteriaOf) as Json)
+  return criteria(first) === criteria(second)
+}
+
+function criteriaOf(step: LabStep): unknown[] {
+  switch (step.kind) {
+    case 'story':
+    case 'explanation':
+      return []
+    case 'prediction':
+    case 'question':
+      return [step.kind, step.id, step.correct, step.options.map(({ id }) => id)]
+    case 'estimate':
+      return [step.kind, step.id, step.fact]
+    case 'history':
+      return [step.kind, step.id, step.model, step.history.text]
+    case 'experiment': {
+      const checks = step.checks.map((check) => ({ ...check, help: null }))
+      const experiment = { ...step.experiment, name: '', notes: '' }
+      return [step.kind, step.id, experiment, checks, step.free, step.against, step.perStudent]
+    }
+  }
+}

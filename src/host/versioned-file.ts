@@ -1,0 +1,69 @@
+import { isThere, move, readText, writeWhole } from '#ground/files.ts'
+import { formatOf } from '../contract/guard/newer-format.ts'
+import { Refusal } from '../contract/refusal.ts'
+import { phrase } from '../core/model/sentence.ts'
+import { onDisk } from '../ground/disk-problem.ts'
+
+export interface StoredFormat<T> {
+  /** The first converts format 1 to 2, and so on; the last yields the current format. None sees the `format` member. */
+  readonly migrations: readonly ((content: unknown) => unknown)[]
+  readonly validate: (content: unknown) => T
+}
+
+/**
+ * A JSON file of the data folder; one without a `format` member has format 1. An older format is migrated in memory, and
+ * copied to `<name>.format-<n>` before the first write. A newer format is never written to. An invalid file is moved to
+ * `<name>.broken`, with a warning.
+ */
+export class VersionedFile<T extends object> {
+  /** The content at opening; null if the file was absent, invalid or newer. */
+  readonly initial: T | null = null
+  readonly #path: string
+  readonly #format: number
+  #formatOnDisk: number
+
+  constructor(path: string, stored: StoredFormat<T>) {
+    this.#path = path
+    this.#formatOnDisk = this.#format = stored.migrations.length + 1
+    if (!isThere(path)) return
+    const text = onDisk(path, () => readText(path))
+    try {
+      this.initial = this.#parse(text, stored)
+    } catch (error) {
+      const aside = `${path}.broken`
+      onDisk(path, () => move(path, aside))
+      this.#formatOnDisk = this.#format
+      console.warn(
+        `faultline: ${path} could not be read and was kept as ${aside}: ${(error as Error).message}`,
+      )
+    }
+  }
+
+  /** Replaces the file atomically. */
+  write(content: T): void {
+    const path = this.#path
+    if (this.#formatOnDisk > this.#format) throw this.#tooNew()
+    if (this.#formatOnDisk < this.#format && isThere(path))
+      writeWhole(`${path}.format-${this.#formatOnDisk}`, readText(path))
+    writeWhole(path, `${JSON.stringify({ format: this.#format, ...content }, null, 2)}\n`)
+    this.#formatOnDisk = this.#format
+  }
+
+  #parse(text: string, { migrations, validate }: StoredFormat<T>): T | null {
+    const value = JSON.parse(text.replace(/^\uFEFF/, '')) as { readonly format?: unknown }
+    this.#formatOnDisk = formatOf(value) ?? 1
+    if (this.#formatOnDisk > this.#format) {
+      console.warn(`faultline: ${this.#tooNew().message}`)
+      return null
+    }
+    const { format: _, ...content } = value
+    const pending = migrations.slice(this.#formatOnDisk - 1)
+    return validate(pending.reduce<unknown>((older, migrate) => migrate(older), content))
+  }
+
+  #tooNew(): Refusal {
+    return new Refusal(
+      phrase`${this.#path}: a newer version of Faultline wrote this file (format ${this.#formatOnDisk}), so it is left unchanged. Upgrade Faultline, or choose another data folder with --data.`,
+    )
+  }
+}
