@@ -1,23 +1,22 @@
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { gunzipSync } from 'node:zlib'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
 import type { Json } from '../../../src/core/base/json.ts'
+import { releases } from '../../../src/core/lab/revision.ts'
 import type { ReportDocument } from '../../../src/core/report/document.ts'
 import type { ShownMoment } from '../../../src/core/restep/shown-moment.ts'
 import { temporaryFolder } from '../../../src/ground/node/folders.ts'
-import { createHost } from '../../../src/host/host.ts'
-import { startLabServer } from '../../../src/server/lab-server.ts'
+import { releasedFixtures, serve, unpack } from '../released-fixtures.ts'
 import { faultline, faultlineJson } from './printed-command.ts'
 
 /** The answers of the release that wrote the data. */
 interface Expected {
   readonly runs: Record<
     string,
-    { readonly report: object; readonly moment: object; readonly branches?: object[] }
+    { readonly report: object; readonly moment?: object; readonly branches?: object[] }
   >
   readonly experiments: Record<string, 'ok' | 'illegal'>
   readonly handIns: readonly string[]
@@ -26,20 +25,23 @@ interface Expected {
     readonly settings: object
     readonly runs: Record<string, object>
     readonly progress: object
-    readonly campaign: object
+    readonly campaign?: object
   }
-  readonly campaign: object
-  readonly link: object
+  readonly campaign?: object
+  readonly link?: object
 }
 
-/** Data that a release wrote through its command line and its server. It is not part of the repository. */
-const released = fileURLToPath(new URL('../../../../shared/released/6c409736', import.meta.url))
+/** A larger set than the repository's, in the same layout. It is not part of a clone. */
+const fullSet = fileURLToPath(new URL('../../../../shared/released', import.meta.url))
 const earlierDefinition = ['availability', 'recoveryMs']
 
-if (existsSync(released)) describe('the data of release 6c409736', releasedDataTests)
-else test.skip(`the data of release 6c409736: ${released} is absent`, () => undefined)
+for (const release of releases) {
+  describe(`the fixtures of release ${release}`, () => releasedDataTests(join(releasedFixtures, release)))
+  if (existsSync(join(fullSet, release)))
+    describe(`all data of release ${release}`, () => releasedDataTests(join(fullSet, release)))
+}
 
-function releasedDataTests(): void {
+function releasedDataTests(released: string): void {
   const expected = JSON.parse(readFileSync(join(released, 'expected.json'), 'utf8')) as Expected
   let copy: ReturnType<typeof temporaryFolder>
   const at = (...names: string[]): string => join(copy.path, ...names)
@@ -59,7 +61,7 @@ function releasedDataTests(): void {
     async (name, { report, moment, branches = [] }) => {
       const run = at('runs', name)
       expect(await reportOf(run)).toEqual(report)
-      expect(await momentOf(run)).toEqual(moment)
+      expect(await momentOf(run)).toEqual(moment ?? expect.objectContaining({ n1: expect.anything() }))
       expect(await faultlineJson('branches', run, '--json')).toMatchObject({ branches })
       expect(await faultline('causes', run, '500')).toMatchObject({ code: 0 })
     },
@@ -69,7 +71,9 @@ function releasedDataTests(): void {
 
   test.each(Object.entries(expected.experiments))('%s runs and is %s', async (name, answer) => {
     const { code, out, err } = await faultline('run', at('experiments', name), '--driver', 'simulated')
-    expect(code, out + err).toBe({ ok: 0, illegal: 2 }[answer])
+    // The releases disagree on `offsetMs`: the later meaning stands, with a warning.
+    if (name === 'clock-jump.json') expect(err).toContain('leapMs')
+    else expect(code, out + err).toBe({ ok: 0, illegal: 2 }[answer])
   })
 
   test.each(expected.handIns)('%s passes', async (name) => {
@@ -87,10 +91,13 @@ function releasedDataTests(): void {
     expect(await faultline('check', at('model', 'history.jsonl'), ...model)).toMatchObject({ code: 2 })
   })
 
+  const { campaign, link: linked } = expected
+  if (campaign === undefined || linked === undefined) return
+
   test('the campaign shows its stored means, marked as of the earlier definition', async () => {
     const command = ['campaign', '--resume', at('campaigns', 'finished.campaign')]
     expect(await faultlineJson(...command, '--json')).toMatchObject({
-      ...expected.campaign,
+      ...campaign,
       earlierDefinition,
     })
     expect(await faultline(...command)).toMatchObject({
@@ -101,18 +108,8 @@ function releasedDataTests(): void {
 
   test('the link runs', async () => {
     const link = readFileSync(at('link.txt'), 'utf8').trim()
-    expect(await faultlineJson('run', link, '--json')).toMatchObject(expected.link)
+    expect(await faultlineJson('run', link, '--json')).toMatchObject(linked)
   })
-}
-
-/** Writes new files, because a copy would inherit read-only permissions. */
-function unpack(from: string, to: string): void {
-  for (const name of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
-    if (!statSync(join(from, name)).isFile()) continue
-    const bytes = readFileSync(join(from, name))
-    mkdirSync(dirname(join(to, name)), { recursive: true })
-    writeFileSync(join(to, name.replace(/\.gz$/, '')), name.endsWith('.gz') ? gunzipSync(bytes) : bytes)
-  }
 }
 
 function digestOf(value: unknown): string {
@@ -154,22 +151,16 @@ async function checkServed(
   dataFolder: string,
   { settings, runs, progress, campaign }: Expected['data'],
 ): Promise<void> {
-  const host = await createHost({ dataFolder, shell: 'browser' })
-  const server = await startLabServer(host, { port: 0, pages: dataFolder })
-  onTestFinished(() => server.close().then(() => host.close()))
-  const headers = { 'x-faultline-token': new URL(server.address).searchParams.get('token')! }
-  async function ask(channel: string, ...parameters: unknown[]): Promise<unknown> {
-    const request = { method: 'POST', headers, body: JSON.stringify(parameters) }
-    const answer = await fetch(new URL(`/api/${channel}`, server.address), request)
-    const { value, error } = (await answer.json()) as { value?: unknown; error?: string }
-    expect(error, channel).toBeUndefined()
-    return value
-  }
+  const ask = await serve(dataFolder)
   expect(await ask('settings.get')).toMatchObject(settings)
   expect(await ask('runs.list')).toMatchObject(Object.keys(runs).map((id) => ({ id })))
   expect(await ask('runs.unreadable')).toEqual([])
   for (const [id, run] of Object.entries(runs)) expect(await ask('runs.open', id), id).toMatchObject(run)
   const labs = (await ask('labs.list')) as { id: string; progress: object }[]
-  expect(Object.fromEntries(labs.map((lab) => [lab.id, lab.progress]))).toMatchObject(progress)
+  for (const [name, done] of Object.entries(progress)) {
+    const { id } = await ask<{ id: string }>('labs.open', name)
+    expect(labs.find((lab) => lab.id === id)).toMatchObject({ progress: done as object })
+  }
+  if (campaign === undefined) return
   expect(await ask('campaigns.get')).toMatchObject({ result: { ...campaign, earlierDefinition } })
 }

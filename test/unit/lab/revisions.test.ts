@@ -1,0 +1,126 @@
+import { mkdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import type { FileContent } from '../../../src/contract/api.ts'
+import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
+import { hashOf } from '../../../src/core/base/hash.ts'
+import type { Json } from '../../../src/core/base/json.ts'
+import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
+import type { HandIn, HandInGrade } from '../../../src/core/lab/hand-in.ts'
+import type { Lab } from '../../../src/core/lab/lab.ts'
+import { findRevision, firstRelease, releases, secondRelease } from '../../../src/core/lab/revision.ts'
+import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
+import { labOf } from '../../../src/host/labs/lab-file.ts'
+import { gradeFolder } from '../../../src/host/labs/lab-grading.ts'
+import { earlierRevisions, presetsOfRelease } from '../../../src/host/labs/lab-revisions.ts'
+import { findLab, keepLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
+import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
+import { readPresets } from '../../../src/host/shipped/presets.ts'
+import { scratchFolder } from '../host/scratch-folder.ts'
+import { releasedCopy, releasedFixtures, serve } from '../released-fixtures.ts'
+
+const fixture = (...names: string[]): string => readFileSync(join(releasedFixtures, ...names), 'utf8')
+const asFile = (content: string): FileContent => ({ name: 'file', mediaType: '', encoding: 'utf8', content })
+const fail = (sentence: string): never => expect.fail(sentence)
+const labs = [...readLabs(fail), ...earlierRevisions(scratchFolder())]
+const earlierRemark = expect.arrayContaining([{ key: 'lab.hand-in.earlier-revision', values: {} }]) as unknown
+
+describe.each(releases)('release %s', (release) => {
+  const hashes = JSON.parse(fixture(release, 'revisions.json')) as Record<'labs' | 'presets', object>
+  const advice = (path: string): string =>
+    `${path} has changed since its release: put the released file into resources/lab-revisions/${releases[0]!}/${path}`
+
+  test('still has every lab that it shipped', () => {
+    for (const [id, hash] of Object.entries(hashes.labs))
+      expect(findRevision(labs, findLab(labs, id).id, release)?.hash, advice(`labs/${id}/lab.json`)).toBe(
+        hash,
+      )
+  })
+
+  // Labs of format 1 cannot inherit from presets.
+  if (release === firstRelease) return
+  test("still has every preset that a teacher's lab may inherit from", () => {
+    const presets = releases
+      .slice(0, releases.indexOf(release) + 1)
+      .reduce((later, one) => presetsOfRelease(one, later), readPresets(fail))
+    for (const [id, hash] of Object.entries(hashes.presets)) {
+      const experiment = presets.find((preset) => preset.id === id)?.experiment ?? null
+      expect(hashOf(canonicalJson(experiment as Json)), advice(`presets/${id}.json`)).toBe(hash)
+    }
+  })
+})
+
+test('work of the first release passes for learner and teacher, until the learner starts over', async () => {
+  const data = releasedCopy(firstRelease, 'data')
+  const original = readFileSync(join(data, 'labs.json'), 'utf8')
+  const ask = await serve(data)
+  const id = 'two-phase-commit-blocks'
+  expect(await ask('labs.check', id, 'block', '20261225-101055-982d3f')).toMatchObject({ passed: true })
+  expect(readFileSync(join(data, 'labs.json.format-1'), 'utf8')).toBe(original)
+  const file = await ask<FileContent>('labs.handIn', id, 'student')
+  expect(await ask('labs.grade', file)).toMatchObject({ passed: true, remarks: earlierRemark })
+
+  // The second release submitted the same run under its own revision.
+  const handed = JSON.parse(file.content) as HandIn
+  const { hash } = findRevision(labs, handed.lab.id, secondRelease)!
+  const grade = await ask<HandInGrade>('labs.grade', asFile(JSON.stringify({ ...handed, lab: { id, hash } })))
+  expect(grade.steps.find(({ step }) => step === 'block')).toMatchObject({ passed: true })
+
+  await ask('labs.reset', id)
+  expect(await ask('labs.open', id)).toMatchObject({ hash: findLab(labs, id).hash })
+})
+
+test('a teacher who edits a lab does not fail work for its former revision', async () => {
+  const ask = await serve(releasedCopy(secondRelease, 'data'))
+  await ask('labs.answer', 'four-nodes', 'how-many', 'one')
+  const harder = fixture(secondRelease, 'labs/four-nodes/lab.json').replace('"min": 2000', '"min": 900000')
+  await ask('labs.openFile', asFile(harder))
+  const handed = fixture(secondRelease, 'hand-ins/four-nodes.handin')
+  expect(await ask('labs.grade', asFile(handed))).toMatchObject({ passed: true, remarks: earlierRemark })
+  expect(await ask('labs.open', 'four-nodes')).toMatchObject((JSON.parse(handed) as HandIn).lab)
+  // Only its wording has changed, so the learner sees the corrected text.
+  expect(await ask('labs.open', 'leader-dies')).not.toHaveProperty('earlier')
+})
+
+test("a teacher's lab keeps the preset of the release that it was taken in", () => {
+  const data = scratchFolder()
+  const file = JSON.parse(fixture(secondRelease, 'labs/four-nodes/lab.json')) as Lab
+  const steps = file.steps.map((step) =>
+    step.kind === 'experiment' ? { ...step, experiment: { preset: 'slow-follower' } } : step,
+  )
+  const faultsOf = (lab: Lab): unknown => stepOf(lab, 'crash', ['experiment']).experiment.faults
+  expect(faultsOf(keepLab(JSON.stringify({ ...file, steps }), data))).toMatchObject([{ links: 'follower' }])
+  expect(faultsOf(findRevision(earlierRevisions(data), file.id, secondRelease)!)).toMatchObject([
+    { links: 'n3' },
+  ])
+})
+
+test('the lenient first revision does not excuse a new run with wrong settings', async () => {
+  const folder = join(scratchFolder(), 'leader-dies')
+  mkdirSync(folder)
+  const { runs } = JSON.parse(fixture(secondRelease, 'hand-ins/leader-dies.handin')) as HandIn
+  writeRunFile(
+    join(folder, 'crash.faultline'),
+    await runExperiment({ ...runs['crash']!.experiment, nodes: 3 }),
+  )
+  expect(gradeFolder(folder, labs, null, 'en')).toMatchObject({ passed: false, remarks: [] })
+})
+
+test('a lab of format 1 keeps the meaning of its availability check and its clock fault', () => {
+  const file = JSON.parse(fixture(firstRelease, 'labs/own-lab/lab.json')) as Lab
+  const faults = [{ kind: 'clock', target: 'n1', offsetMs: 300, atMs: 100 }]
+  const checks = [
+    { kind: 'availability', min: 1, max: 1 },
+    { kind: 'availability', min: 0, max: 0.99 },
+  ]
+  const steps = file.steps.map((step) =>
+    step.kind === 'experiment' ? { ...step, checks, experiment: { ...step.experiment, faults } } : step,
+  )
+  const step = stepOf(labOf(JSON.stringify({ ...file, steps }), { presets: [], folder: null }), 'crash', [
+    'experiment',
+  ])
+  expect(step.experiment.faults).toMatchObject([{ offsetMs: 0, leapMs: 300 }])
+  // All 28 operations of this run were acknowledged, although its leader crashed.
+  const run = readRunFile(join(releasedCopy(firstRelease, 'runs'), 'raft-simulated.faultline'))
+  expect(evaluateChecks(step.checks, run).items).toMatchObject([{ passed: true }, { passed: false }])
+})

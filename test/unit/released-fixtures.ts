@@ -1,0 +1,45 @@
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { gunzipSync } from 'node:zlib'
+import { onTestFinished } from 'vitest'
+import { createHost } from '../../src/host/host.ts'
+import { startLabServer } from '../../src/server/lab-server.ts'
+import { scratchFolder } from './host/scratch-folder.ts'
+
+/** Files that released commits wrote, one folder per release. */
+export const releasedFixtures = fileURLToPath(new URL('../released', import.meta.url))
+
+/** Writes new files, because a copy would inherit read-only permissions. */
+export function unpack(from: string, to: string): void {
+  for (const name of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
+    if (!statSync(join(from, name)).isFile()) continue
+    const bytes = readFileSync(join(from, name))
+    mkdirSync(dirname(join(to, name)), { recursive: true })
+    writeFileSync(join(to, name.replace(/\.gz$/, '')), name.endsWith('.gz') ? gunzipSync(bytes) : bytes)
+  }
+}
+
+/** A writable copy of a folder of the fixtures, removed after the test. */
+export function releasedCopy(...names: readonly string[]): string {
+  const copy = scratchFolder()
+  unpack(join(releasedFixtures, ...names), copy)
+  return copy
+}
+
+export type Ask = <T = unknown>(channel: string, ...parameters: unknown[]) => Promise<T>
+
+/** Serves a data folder until the test ends. The returned function calls a route, and rejects with its error. */
+export async function serve(dataFolder: string): Promise<Ask> {
+  const host = await createHost({ dataFolder, shell: 'browser' })
+  const server = await startLabServer(host, { port: 0, pages: dataFolder })
+  onTestFinished(() => server.close().then(() => host.close()))
+  const headers = { 'x-faultline-token': new URL(server.address).searchParams.get('token')! }
+  return async <T>(channel: string, ...parameters: unknown[]): Promise<T> => {
+    const request = { method: 'POST', headers, body: JSON.stringify(parameters) }
+    const answer = await fetch(new URL(`/api/${channel}`, server.address), request)
+    const { value, error } = (await answer.json()) as { value: T; error?: string }
+    if (error !== undefined) throw new Error(`${channel}: ${error}`)
+    return value
+  }
+}
