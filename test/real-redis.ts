@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process'
+import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { createServer, type AddressInfo } from 'node:net'
 
@@ -7,6 +7,7 @@ export class RealRedis {
   readonly address: string
   readonly #program: string
   readonly #args: readonly string[]
+  #server: ChildProcess | null = null
   #end: (signal: NodeJS.Signals) => Promise<void> = async () => undefined
 
   private constructor(program: string, port: number, folder: string, args: readonly string[]) {
@@ -25,6 +26,7 @@ export class RealRedis {
   /** Also again, after it was ended. */
   async start(): Promise<void> {
     const server = spawn(this.#program, this.#args, { stdio: ['ignore', 'pipe', 'inherit'] })
+    this.#server = server
     const gone = once(server, 'exit')
     this.#end = async (signal) => {
       server.kill(signal)
@@ -32,6 +34,15 @@ export class RealRedis {
     }
     for await (const text of server.stdout) if (String(text).includes('Ready to accept')) break
     server.stdout.resume()
+  }
+
+  /** Stops replying without closing any connection, like a host that has gone to sleep. */
+  suspend(): void {
+    this.#server?.kill('SIGSTOP')
+  }
+
+  resume(): void {
+    this.#server?.kill('SIGCONT')
   }
 
   /** As a power cut does. */

@@ -79,7 +79,7 @@ export function addCampaign({ program, terminal, signal, end }: Bar): void {
     .option('--workers <number>', 'threads that work at the same time; without: one a core', numeric)
     .option(
       '--queue <address>',
-      'have the runs carried out by the campaign-workers of this Redis, like redis://host:6379/0',
+      'have the runs carried out by the campaign-workers of this Redis, like redis://host:6379/0 (password: FAULTLINE_REDIS_PASSWORD)',
     )
     .option('--out <file>', 'keep what is done in this file, so that the campaign can go on after any end')
     .option('--resume <file>', 'show the campaign in this file, and add its missing runs')
@@ -112,7 +112,7 @@ async function campaignCommand(
     throw new Refusal(
       phrase`--workers: with --queue each campaign-worker has its own, expected one of the two`,
     )
-  const queue = await queueAt(flags.queue, terminal)
+  const queue = await queueAt(flags.queue, terminal, signal)
   try {
     return await carriedOut(source, flags, { crew: queue.crew }, terminal, signal)
   } finally {

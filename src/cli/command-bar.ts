@@ -63,7 +63,11 @@ export function checkedWorkers(workers: number | undefined): number | undefined 
 }
 
 /** What `--queue` names. Whoever has no queue loads nothing of it. */
-export async function queueAt(address: string, terminal: Terminal): Promise<CampaignQueue> {
+export async function queueAt(
+  address: string,
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+): Promise<CampaignQueue> {
   const { openQueue } = await import('../queue/queue.ts')
-  return openQueue(address, (sentence) => terminal.tell(`faultline: ${sentence}\n`))
+  return openQueue(address, (sentence) => terminal.tell(`faultline: ${sentence}\n`), signal)
 }

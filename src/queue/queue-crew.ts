@@ -8,6 +8,7 @@ import { phrase } from '../core/model/sentence.ts'
 import { buildId, releaseVersion } from '../ground/node/shipped.ts'
 import type { SeedCrew, SeedWork } from '../host/campaigns/campaign.ts'
 import { allOf } from '../host/campaigns/crew.ts'
+import { nullIfDenied, renewPresence } from './campaign-presence.ts'
 import type { RedisLink } from './redis-link.ts'
 
 /** Where campaigns leave their portions in Redis. */
@@ -42,10 +43,14 @@ export function queueCrew(link: RedisLink, tell: (sentence: string) => void): Se
     const portions = new Portions(link.id, queue, work, baselines)
     events.on('completed', ({ jobId, returnvalue }) => portions.onResult(jobId, returnvalue))
     events.on('failed', ({ jobId, failedReason }) => portions.onFailure(jobId, failedReason))
-    const look = setInterval(() => portions.lookAfter(), lookMs)
+    const look = setInterval(() => {
+      // A server that rejects writes also rejects the next job, which reports the error.
+      renewPresence(link).catch(() => undefined)
+      portions.lookAfter()
+    }, lookMs)
     const begin = async (): Promise<void> => {
-      await Promise.all([queue.waitUntilReady(), events.waitUntilReady()])
-      if ((await queue.getWorkersCount()) === 0)
+      await Promise.all([queue.waitUntilReady(), events.waitUntilReady(), renewPresence(link)])
+      if ((await nullIfDenied(queue.getWorkersCount())) === 0)
         tell(`Nobody works for ${link.name} yet: start campaign-worker with the same --queue on any machine.`)
       portions.fill()
       await portions.whole
@@ -56,10 +61,8 @@ export function queueCrew(link: RedisLink, tell: (sentence: string) => void): Se
       clearInterval(look)
       const left = portions.close()
       // What nobody has begun is taken back.
-      if (link.isReady) await Promise.all(left.map((id) => queue.remove(id)))
-      const closed = Promise.allSettled([queue.close(), events.close()])
-      // Without a server there is no end to wait for.
-      if (link.isReady) await closed
+      const removed = Promise.allSettled(left.map((id) => queue.remove(id)))
+      await link.awaitCleanup([removed.then(() => queue.close()), events.close()])
     }
   }
 }

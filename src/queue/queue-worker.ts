@@ -8,6 +8,7 @@ import { buildId, releaseVersion } from '../ground/node/shipped.ts'
 import type { CampaignCalls } from '../host/campaigns/campaign.worker.ts'
 import { cellsOf, planOf, seedExperiment, type Cell } from '../host/campaigns/cells.ts'
 import { hire } from '../host/campaigns/crew.ts'
+import { isCampaignRunning } from './campaign-presence.ts'
 import { queueName } from './queue-crew.ts'
 import { isAnswer, type RedisLink } from './redis-link.ts'
 
@@ -64,7 +65,7 @@ export async function workFor(link: RedisLink, options: WorkOptions): Promise<vo
   } catch (error) {
     if (signal?.aborted !== true) throw error
   } finally {
-    await worker.close(!link.isReady)
+    await link.awaitCleanup([worker.close(!link.isReady)])
     await Promise.all(crew.map(({ dismiss }) => dismiss()))
   }
 }
@@ -84,9 +85,8 @@ async function resultOf(
 }
 
 /** A campaign that was killed leaves portions behind, and nobody has to have its version. */
-async function isWaitedFor({ id = '' }: Job, { client }: RedisLink): Promise<boolean> {
-  const clients = String(await client.client('LIST'))
-  return clients.includes(` name=${id.split('.')[0]} `)
+function isWaitedFor({ id = '' }: Job, link: RedisLink): Promise<boolean> {
+  return isCampaignRunning(link, id.split('.')[0]!)
 }
 
 /** The plan that was read last: the next portion mostly has the same. */

@@ -16,9 +16,13 @@ export interface CampaignQueue {
 }
 
 /** `tell` hears what whoever waits wants to know. */
-export async function openQueue(address: string, tell: (sentence: string) => void): Promise<CampaignQueue> {
-  const link = new RedisLink(redisAddressOf(address), tell)
-  await link.open()
+export async function openQueue(
+  address: string,
+  tell: (sentence: string) => void,
+  signal?: AbortSignal,
+): Promise<CampaignQueue> {
+  const link = new RedisLink(redisAddressOf(address, process.env.FAULTLINE_REDIS_PASSWORD), tell)
+  await link.open(signal)
   return {
     name: link.name,
     crew: queueCrew(link, tell),

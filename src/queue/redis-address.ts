@@ -14,9 +14,9 @@ export interface RedisAddress {
 }
 
 /** Reads `redis://user:password@host:port/database`. What is refused is not repeated: it may hold a password. */
-export function redisAddressOf(text: string): RedisAddress {
+export function redisAddressOf(text: string, defaultPassword = ''): RedisAddress {
   const address = URL.canParse(text) ? addressOf(new URL(text)) : null
-  if (address !== null) return address
+  if (address !== null) return defaultPassword === '' ? address : { password: defaultPassword, ...address }
   throw new Refusal(
     phrase`--queue: is no address of a Redis, expected one like redis://localhost:6379/0 or redis://:password@host`,
   )

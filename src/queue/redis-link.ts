@@ -1,10 +1,16 @@
 import { randomUUID } from 'node:crypto'
+import { isIP } from 'node:net'
 import { Redis } from 'ioredis'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
+import { startHeartbeat } from './heartbeat.ts'
 import type { RedisAddress } from './redis-address.ts'
 
 const retryMsMax = 1_000
+const openMsMax = 10_000
+const cleanupMsMax = 2_000
+/** How long the server has to close its side of a connection before the socket is destroyed. */
+const disconnectMsMax = 200
 
 /** A connection that outlives the server's restarts; whoever duplicates it gets another one like it. */
 export class RedisLink {
@@ -19,6 +25,8 @@ export class RedisLink {
   readonly #lost: Promise<never>
   #fail!: (error: Refusal) => void
   #patience: NodeJS.Timeout | null = null
+  readonly #duplicates: Pick<Redis, 'disconnect'>[] = []
+  #stopHeartbeat: (() => void) | null = null
   #isOpen = false
   #openedAtSeconds = 0
 
@@ -36,31 +44,47 @@ export class RedisLink {
     this.#lost.catch(() => undefined)
     this.client = new Redis({
       ...place,
-      ...(isEncrypted ? { tls: {} } : {}),
+      // Node sends no server name (SNI) by default, and RFC 6066 forbids an IP address as one.
+      ...(isEncrypted ? { tls: isIP(place.host) === 0 ? { servername: place.host } : {} } : {}),
+      disconnectTimeout: disconnectMsMax,
       connectionName: this.id,
       lazyConnect: true,
       // What is asked while the server is away is answered when it is back.
       maxRetriesPerRequest: null,
       retryStrategy: (times) => (this.#isOpen ? Math.min(100 * times, retryMsMax) : null),
     })
+    // BullMQ duplicates the client for blocking reads, and cannot close a duplicate whose server does not reply.
+    const duplicate = this.client.duplicate.bind(this.client)
+    this.client.duplicate = ((options) => {
+      const copy = duplicate(options)
+      this.#duplicates.push(copy)
+      return copy
+    }) as Redis['duplicate']
   }
 
   /** Connects, or refuses in one sentence. */
-  async open(): Promise<void> {
+  async open(signal?: AbortSignal): Promise<void> {
     let problem: unknown = null
     const note = (error: unknown): void => void (problem ??= error)
     // The first error says why; and a database that does not exist is refused behind the connection's back.
     this.client.on('error', note)
-    await this.client
+    const deadline = this.#failAfter(openMsMax)
+    const connected = this.client
       .connect()
       .then(async () => (this.#openedAtSeconds = Number((await this.client.time())[0])))
       .catch(note)
+    await this.during(connected, signal).catch(note)
+    clearTimeout(deadline)
     if (problem !== null) {
       this.client.disconnect()
-      throw this.#told(problem)
+      throw problem instanceof Refusal ? problem : this.#told(problem)
     }
     this.#isOpen = true
-    this.client.on('close', () => this.#onClose()).on('ready', () => this.#onReady())
+    this.client.on('close', () => this.#onUnresponsive()).on('ready', () => this.#onReady())
+    this.#stopHeartbeat = startHeartbeat(() => this.client.ping(), {
+      onReply: () => this.#onReady(),
+      onTimeout: () => this.#onUnresponsive(),
+    })
   }
 
   /** By the clock of the server. */
@@ -69,7 +93,7 @@ export class RedisLink {
   }
 
   get isReady(): boolean {
-    return this.client.status === 'ready'
+    return this.client.status === 'ready' && this.#patience === null
   }
 
   /** Waits for the work; a signal, and a server that is away for too long, end the waiting with a refusal. */
@@ -86,23 +110,39 @@ export class RedisLink {
     }
   }
 
+  /** Waits briefly for best-effort cleanup. Other workers recover or discard whatever it leaves in the queue. */
+  async awaitCleanup(steps: readonly Promise<unknown>[]): Promise<void> {
+    let timer: NodeJS.Timeout | undefined
+    const timeout = new Promise((resolve) => (timer = setTimeout(resolve, this.isReady ? cleanupMsMax : 0)))
+    await Promise.race([Promise.allSettled(steps), timeout])
+    clearTimeout(timer)
+  }
+
   close(): void {
     this.#isOpen = false
+    this.#stopHeartbeat?.()
+    for (const copy of this.#duplicates) copy.disconnect()
     if (this.#patience !== null) clearTimeout(this.#patience)
     this.client.disconnect()
   }
 
-  #onClose(): void {
+  #onUnresponsive(): void {
     if (!this.#isOpen || this.#patience !== null) return
     this.#tell(`${this.name} does not answer: waiting for it.`)
-    const giveUp = (): void =>
-      this.#fail(new Refusal(phrase`${this.name}: has not answered for ${this.#awayMsMax / 1000} s`))
-    this.#patience = setTimeout(giveUp, this.#awayMsMax)
+    this.#patience = this.#failAfter(this.#awayMsMax)
+  }
+
+  #failAfter(ms: number): NodeJS.Timeout {
+    return setTimeout(
+      () => this.#fail(new Refusal(phrase`${this.name}: has not answered for ${ms / 1000} s`)),
+      ms,
+    )
   }
 
   #onReady(): void {
+    if (!this.#isOpen || this.#patience === null) return
     this.#tell(`${this.name} answers again.`)
-    if (this.#patience !== null) clearTimeout(this.#patience)
+    clearTimeout(this.#patience)
     this.#patience = null
   }
 
@@ -110,7 +150,7 @@ export class RedisLink {
     const { message } = error as Error
     if (message.startsWith('NOAUTH'))
       return new Refusal(
-        phrase`${this.name}: asks for a password, expected it in the address, like redis://:password@host:6379/0`,
+        phrase`${this.name}: asks for a password, expected it in the address, like redis://:password@host:6379/0, or in FAULTLINE_REDIS_PASSWORD`,
       )
     if (message.startsWith('WRONGPASS')) return new Refusal(phrase`${this.name}: refuses the password`)
     return new Refusal(phrase`${this.name}: cannot be used (${message}), expected a Redis that answers`)

@@ -6,9 +6,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { Queue } from 'bullmq'
-import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { ensureRedisServer } from '../../build/bootstrap/redis-server.mjs'
 import type { CampaignReport } from '../../src/host/campaigns/campaign-text.ts'
+import { isCampaignRunning, renewPresence } from '../../src/queue/campaign-presence.ts'
 import { queueName } from '../../src/queue/queue-crew.ts'
 import { redisAddressOf } from '../../src/queue/redis-address.ts'
 import { RedisLink } from '../../src/queue/redis-link.ts'
@@ -42,6 +43,7 @@ describe.skipIf(program === undefined)('a campaign past one machine', () => {
     redis = await RealRedis.start(program!, folder)
   })
   afterEach(async () => {
+    vi.unstubAllEnvs()
     for (const command of running.splice(0)) await command.end('SIGKILL')
     await redis.kill()
   })
@@ -151,6 +153,33 @@ describe.skipIf(program === undefined)('a campaign past one machine', () => {
     const refused = faultline('campaign', experimentFile, '--seeds', '1..3', '--queue', wrong)
     expect(await refused.code).toBe(1)
     expect(refused.told).toBe(`faultline: ${redis.address}: refuses the password\n`)
+  })
+
+  test('reports an unresponsive Redis, and stops on one Ctrl+C before or after noticing it', async () => {
+    const [early, late] = [worker(), worker()]
+    const whole = campaign(experimentFile, ...seeds, '--out', join(folder, 'kept'))
+    await Promise.all([early.tells(/works for/), late.tells(/works for/), whole.tells(someDone)])
+    redis.suspend()
+    await early.end('SIGINT')
+    await Promise.all([late.tells(/does not answer/), whole.tells(/does not answer/)])
+    await whole.end('SIGINT')
+    expect([await early.code, await whole.code]).toEqual([0, 130])
+    expect(whole.told).toContain('--resume')
+    redis.resume()
+    await late.tells(/answers again/)
+    expect(await reportOf(campaign(experimentFile, '--seeds', '1..3'))).toMatchObject({ passed: 3 })
+  })
+
+  test('needs no admin permission, and takes the password from the environment', async () => {
+    const link = await openLink()
+    await link.client.acl('SETUSER', 'default', '>p@ss', '-@admin')
+    vi.stubEnv('FAULTLINE_REDIS_PASSWORD', 'p@ss')
+    worker()
+    expect(await reportOf(campaign(experimentFile, '--seeds', '1..3'))).toMatchObject({ passed: 3 })
+    expect(await isCampaignRunning(link, link.id)).toBe(false)
+    await renewPresence(link)
+    expect(await isCampaignRunning(link, link.id)).toBe(true)
+    link.close()
   })
 
   async function openLink(awayMsMax?: number): Promise<RedisLink> {

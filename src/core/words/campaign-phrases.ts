@@ -46,8 +46,8 @@ export const campaignPhrases = {
   // Campaigns past one machine.
   'is no address of a Redis, expected one like redis://localhost:6379/0 or redis://:password@host':
     '不是 Redis 的地址，应形如 redis://localhost:6379/0 或 redis://:password@host',
-  'asks for a password, expected it in the address, like redis://:password@host:6379/0':
-    '需要密码，应写在地址中，形如 redis://:password@host:6379/0',
+  'asks for a password, expected it in the address, like redis://:password@host:6379/0, or in FAULTLINE_REDIS_PASSWORD':
+    '需要密码，应写在地址中，形如 redis://:password@host:6379/0，或通过环境变量 FAULTLINE_REDIS_PASSWORD 提供',
   'refuses the password': '拒绝了这个密码',
   'cannot be used ({0}), expected a Redis that answers': '无法使用（{0}），应为有回应的 Redis',
   'has not answered for {0} s': '已有 {0} 秒没有回应',

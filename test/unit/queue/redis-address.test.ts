@@ -20,6 +20,11 @@ test('An address has its usual parts where it names none, and a name without the
   })
 })
 
+test('The default password applies only if the address has none', () => {
+  expect(redisAddressOf('redis://ann@host', 'p%40 @')).toMatchObject({ username: 'ann', password: 'p%40 @' })
+  expect(redisAddressOf('redis://:own@host', 'other').password).toBe('own')
+})
+
 test.each([
   '',
   'host:6379',
