@@ -15,12 +15,19 @@ export const commands = {
   package: packageApp,
   test: (args) => runStages(args),
   'test:long': (args) => runStages(args, 'long'),
+  'test:soak': soak,
   check: (args) => runStages(['types', 'lint', 'tidy', 'unit', ...args]),
   typecheck: types,
   lint,
   format,
   faultline,
   bench,
+}
+
+/** The long tests, which read the variable in `test/soak.ts`. */
+function soak(args) {
+  process.env.FAULTLINE_SOAK = '1'
+  return runStages(args, 'long')
 }
 
 /** The command line runs from source; only what it serves to a browser has to be built. */
