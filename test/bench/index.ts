@@ -1,5 +1,6 @@
 import { availableParallelism, loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
+import { baselineBench } from './baseline-bench.ts'
 import { campaignBench } from './campaign-bench.ts'
 import { commandBench } from './command-bench.ts'
 import { commitBench } from './commit-bench.ts'
@@ -28,6 +29,7 @@ const benches: { readonly [name: string]: Bench } = {
   simulator: simulatorBench,
   recording: recordingBench,
   campaign: campaignBench,
+  baseline: baselineBench,
   decisions: decisionsBench,
   time: timeBench,
   start: startBench,
