@@ -59,7 +59,8 @@ export const budgetWords: Words = {
     'liveness.noRequests': 'The clients sent no requests.',
     'liveness.never':
       'No request was served, but the run ended before the recovery bound of {bound} s had passed.',
-    'liveness.unbounded.never': 'No request was served. This experiment has no recovery bound.',
+    'liveness.unbounded.never':
+      'No request was served before the workload ended. This experiment has no recovery bound.',
     'liveness.unbounded.open':
       'The longest stall lasted {seconds} s, and the run ended during an outage. This experiment has no recovery bound.',
     'liveness.unbounded.resumed':
@@ -113,7 +114,7 @@ export const budgetWords: Words = {
     'liveness.busy': '有 {seconds} 秒没有任何客户端得到服务，但当时机器过载。',
     'liveness.noRequests': '客户端没有发出请求。',
     'liveness.never': '没有任何请求得到服务，但运行结束时尚未超过 {bound} 秒的恢复时限。',
-    'liveness.unbounded.never': '没有任何请求得到服务。此实验没有恢复时限。',
+    'liveness.unbounded.never': '负载结束前没有任何请求得到服务。此实验没有恢复时限。',
     'liveness.unbounded.open': '最长停顿 {seconds} 秒，运行结束时服务仍处于中断状态。此实验没有恢复时限。',
     'liveness.unbounded.resumed': '最长停顿 {seconds} 秒，之后服务恢复。此实验没有恢复时限。',
   },
