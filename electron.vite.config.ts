@@ -5,6 +5,7 @@ import { defineConfig } from 'electron-vite'
 import { releasePlugin } from './build/release-plugin.ts'
 import { sourceHash } from './src/ground/node/source-hash.ts'
 import { sourceVersion } from './src/ground/node/source-version.ts'
+import { configuredWebUrl } from './src/ground/node/web-url.ts'
 
 /** The entries that exist; a part of the app that is not there yet does not stop the others from building. */
 function present(entries: Record<string, string>): Record<string, string> {
@@ -41,6 +42,7 @@ export default defineConfig(({ command }) => ({
           ? {
               __BUILD_ID__: JSON.stringify(sourceHash(resolve('src/core'))),
               __VERSION__: JSON.stringify(sourceVersion(resolve())),
+              __WEB_URL__: JSON.stringify(configuredWebUrl()),
             }
           : {},
       build: {

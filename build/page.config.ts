@@ -7,12 +7,11 @@ import { sourceHash } from '../src/ground/node/source-hash.ts'
 import { sourceVersion } from '../src/ground/node/source-version.ts'
 
 const root = resolve(import.meta.dirname, '..')
-const { version, homepage } = JSON.parse(readFileSync(resolve(root, 'package.json'), 'utf8')) as {
+const { version } = JSON.parse(readFileSync(resolve(root, 'package.json'), 'utf8')) as {
   readonly version: string
-  readonly homepage: string
 }
 /** Where people get the app from: whoever publishes the page says so. */
-const { FAULTLINE_APP: app = homepage } = process.env
+const app = process.env.FAULTLINE_APP || null
 
 /** Every build has a folder of its own, so that a page never finds the files of another one. */
 const build = `${version}-${Date.now().toString(36)}`

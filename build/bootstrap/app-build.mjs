@@ -19,14 +19,14 @@ const sources = ['src', 'electron.vite.config.ts', 'package-lock.json']
 /** Builds main, preload, server and renderer into out/; answers the exit code. */
 export async function build() {
   const startedAt = new Date()
-  const commit = headCommit()
+  const settings = buildSettings()
   const { code } = await runTool('electron-vite', ['build', '--logLevel', 'warn'], {
     stdio: ['ignore', 2, 2],
   })
   if (code !== 0) return code
   // The stamp carries the moment at which the build began, so that an edit during the build counts as newer.
   mkdirSync(dirname(stampPath), { recursive: true })
-  writeFileSync(stampPath, commit)
+  writeFileSync(stampPath, settings)
   utimesSync(stampPath, startedAt, startedAt)
   return 0
 }
@@ -55,12 +55,17 @@ export async function buildPage() {
 
 /** Whether out/ is at least as new as everything that it was built from. */
 export function isBuilt() {
-  if (!existsSync(stampPath) || readFileSync(stampPath, 'utf8') !== headCommit()) return false
+  if (!existsSync(stampPath) || readFileSync(stampPath, 'utf8') !== buildSettings()) return false
   const builtAtMs = statSync(stampPath).mtimeMs
   return sources.every((path) => newestMs(fromRoot(path)) <= builtAtMs)
 }
 
-/** The bundle carries its commit, so a new commit outdates it. Empty outside a clone. */
+/** The bundle carries its commit and the web edition's address, so a change of either outdates it. */
+function buildSettings() {
+  return headCommit() + (process.env.FAULTLINE_WEB_URL ?? '')
+}
+
+/** Empty outside a clone. */
 function headCommit() {
   if (!existsSync(fromRoot('.git'))) return ''
   return spawnSync('git', ['rev-parse', 'HEAD'], { cwd: fromRoot('.'), encoding: 'utf8' }).stdout ?? ''

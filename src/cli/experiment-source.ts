@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import type { Preset } from '../contract/preset.ts'
 import { reasonOf, Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
@@ -43,7 +43,8 @@ export function chosenExperiment(
 }
 
 export function namedExperiment(source: string, presets: readonly Preset[]): Experiment {
-  if (statSync(source, { throwIfNoEntry: false })?.isFile() === true) {
+  // statSync throws for a link that is longer than a file name may be.
+  if (existsSync(source) && statSync(source).isFile()) {
     try {
       const text = readFileSync(source, 'utf8')
       if (text.startsWith('SQLite format 3'))

@@ -1,11 +1,9 @@
 import { app, BrowserWindow, dialog, Menu, protocol, shell } from 'electron'
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import type { Settings } from '../contract/api.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { usualDataFolder } from '../ground/node/folders.ts'
 import { createHost, type Host } from '../host/host.ts'
-import { rendererFolder } from '../ground/node/shipped.ts'
+import { addresses, rendererFolder } from '../ground/node/shipped.ts'
 import { aboutBox } from './about.ts'
 import { bindLab } from './ipc.ts'
 import { labWindow, showPage } from './lab-window.ts'
@@ -77,8 +75,7 @@ async function openIn(
 
 /** Gives how to show the menu in a language. */
 function labMenu(window: BrowserWindow, openFile: (path: string) => void) {
-  const manifest = readFileSync(join(app.getAppPath(), 'package.json'), 'utf8')
-  const address = outsideAddress((JSON.parse(manifest) as { homepage?: string }).homepage)
+  const address = outsideAddress(addresses.page)
   const place = { isPackaged: app.isPackaged, isMac: process.platform === 'darwin' }
   const open = async (): Promise<void> => {
     const { filePaths } = await dialog.showOpenDialog(window, { properties: ['openFile'] })

@@ -35,11 +35,11 @@ export function refusePermissions(session: GuardedSession): void {
 }
 
 /**
- * The address that the menu may open in the system's browser: the project's own page, over https. Null while it has none
- * (names under .example belong to nobody). The page itself can open nothing outside.
+ * The address that the menu may open in the system's browser: the project's own page, over https. Null while it has none.
+ * The page itself can open nothing outside.
  */
 export function outsideAddress(homepage: string | undefined): string | null {
   if (homepage === undefined || !URL.canParse(homepage)) return null
-  const { protocol, hostname, href } = new URL(homepage)
-  return protocol === 'https:' && !hostname.endsWith('.example') ? href : null
+  const { protocol, href } = new URL(homepage)
+  return protocol === 'https:' ? href : null
 }

@@ -8,6 +8,7 @@ test('An address leads where it was made, and nowhere when it names nothing', ()
   expect(linkIn(hashOf({ run, atUs: 4_406_000 }))).toEqual({ ...nowhere, run, atUs: 4_406_000 })
   const whole = { ...nowhere, run, beside: 'other', atUs: 0, x: '1ab-_', print: '0f' }
   expect(linkIn(` https://page.example/lab/${hashOf(whole)}\n`)).toEqual(whole)
+  expect(linkIn(`faultline:${hashOf(whole)}`)).toEqual(whole)
   expect(linkIn('#run=a&at=later')).toEqual({ ...nowhere, run: 'a' })
   expect(linkIn('#lab=quorums')).toEqual({ ...nowhere, lab: 'quorums' })
   expect(linkIn('#token=secret')).toBeNull()

@@ -1,12 +1,15 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { appLinkPrefix } from '../../contract/link-prefix.ts'
 import { sourceHash } from './source-hash.ts'
 import { sourceVersion } from './source-version.ts'
+import { configuredWebUrl } from './web-url.ts'
 
 /** Defined by the bundler, because a packaged app has no sources. */
 declare const __BUILD_ID__: string | undefined
 declare const __VERSION__: string | undefined
+declare const __WEB_URL__: string | null | undefined
 
 /** The folder of package.json: above the sources as they stand, and above the bundles in out/main too. */
 export const rootFolder = rootAbove(dirname(fileURLToPath(import.meta.url)))
@@ -20,7 +23,6 @@ export const rendererFolder = join(rootFolder, 'out', 'renderer')
 
 const manifest = JSON.parse(readFileSync(join(rootFolder, 'package.json'), 'utf8')) as {
   readonly version: string
-  readonly homepage: string
 }
 
 let version: string | null = typeof __VERSION__ === 'string' ? __VERSION__ : null
@@ -43,7 +45,12 @@ export function buildId(): string {
 }
 
 /** Of the lab in a page, and of the app where this is not it. */
-export const addresses = { page: manifest.homepage, app: null }
+export const addresses = {
+  get page(): string {
+    return (typeof __WEB_URL__ === 'undefined' ? configuredWebUrl() : __WEB_URL__) ?? appLinkPrefix
+  },
+  app: null,
+}
 
 function rootAbove(folder: string): string {
   return existsSync(join(folder, 'package.json')) ? folder : rootAbove(dirname(folder))

@@ -1,6 +1,6 @@
 /** Put in by the build. */
 declare const __VERSION__: string
-declare const __APP__: string
+declare const __APP__: string | null
 declare const __BUILD_ID__: string
 
 /** Where the lab finds presets and labs, as soon as they were put there. */

@@ -1,5 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { appLinkPrefix } from '../../contract/link-prefix.ts'
 import { isRepeatable } from '../../core/experiment/branch.ts'
 import { lab } from '../api/lab.ts'
 import { useDraft } from '../experiment/draft.ts'
@@ -66,12 +67,13 @@ function useCopying(here: ComputedRef<Partial<Link>>): () => Promise<void> {
   return async () => {
     try {
       const { link, said } = await written()
-      const address = `${settings.about?.page ?? ''}${hashOf({ ...link, beside: null })}`
+      const address = `${settings.about?.page ?? appLinkPrefix}${hashOf({ ...link, beside: null })}`
       if (!(await copyText(address))) return notices.say(t('link.notCopied', { address }))
       const id = bench.runId
       const isLiveRun = said === t('link.copiedLive') && bench.phase === 'done' && id !== null
       const file = { label: t('link.takeFile'), run: () => void takeHome(id!, 'file') }
-      notices.say(said, isLiveRun ? file : null)
+      const text = address.startsWith(appLinkPrefix) ? t('link.pasteInApp', { copied: said }) : said
+      notices.say(text, isLiveRun ? file : null)
     } catch (problem) {
       notices.complain(problem)
     }

@@ -136,7 +136,7 @@ describe('the menu', () => {
     )
     for (const refused of [undefined, '', 'faultline', 'http://github.com/x', 'file:///etc/passwd'])
       expect(outsideAddress(refused)).toBeNull()
-    expect(outsideAddress('https://faultline.example')).toBeNull()
+    expect(outsideAddress('faultline:')).toBeNull()
   })
 
   test('says what the lab is made of, and that nothing leaves the machine', () => {
