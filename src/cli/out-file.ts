@@ -3,12 +3,12 @@ import { dirname } from 'node:path'
 import { Refusal } from '../contract/refusal.ts'
 import type { ReportFormat } from '../contract/run.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { piecesOf } from '../ground/node/files.ts'
+import { checkWritable, piecesOf } from '../ground/node/files.ts'
 import { openRunFile } from '../host/recording/run-file.ts'
 
 /** Seen before the work, not after it: a run that cannot be written would be lost. A run may take an earlier one's place. */
 export function checkRunOut(path: string): void {
-  checkFolder(path)
+  checkPermissions(path)
   const there = statSync(path, { throwIfNoEntry: false })
   if (there === undefined) return
   try {
@@ -36,7 +36,7 @@ const earlierMarkdownMarks = ['    npm run -s faultline -- run ']
 
 /** The same for a report, which never takes the place of the run that it is about, and of nothing foreign unasked. */
 export function checkReportOut(path: string, run: string, format: ReportFormat, force: boolean): void {
-  checkFolder(path)
+  checkPermissions(path)
   const there = statSync(path, { throwIfNoEntry: false })
   if (there === undefined) return
   checkOther(path, run)
@@ -72,7 +72,8 @@ export function checkOther(path: string, run: string): void {
     throw new Refusal(phrase`${path}: this is the run itself, it stays as it is; choose another name.`)
 }
 
-function checkFolder(path: string): void {
+function checkPermissions(path: string): void {
+  checkWritable(path)
   try {
     accessSync(dirname(path), constants.W_OK)
   } catch {

@@ -7,6 +7,8 @@ import type { Language } from '../core/model/sentence.ts'
 import type { RunAbout } from '../core/report/run-about.ts'
 import type { DeedAction } from '../core/model/deed.ts'
 import type { NodeId } from '../core/model/identity.ts'
+import type { AdminCommand } from '../core/model/input.ts'
+import type { TraceEvent } from '../core/trace/event.ts'
 import type { Verdict } from '../core/model/verdict.ts'
 import type { LabAnswer } from '../core/lab/answers.ts'
 import type { HandInGrade } from '../core/lab/hand-in.ts'
@@ -102,6 +104,8 @@ export interface LabApi {
   'session.heal'(faultId: string): Promise<void>
   /** Does something to nodes, clients, timers or messages now; recorded into the schedule. Live nodes keep their settings. */
   'session.act'(deed: DeedAction): Promise<void>
+  /** Alias of `session.act` with the kind `administer`. */
+  'session.administer'(node: NodeId, command: AdminCommand): Promise<void>
   /**
    * Messages on their way and timers that are set: what `session.act` can reach. Of a live run, while it goes on, only the
    * messages that are held or delayed: all others arrive before anybody could ask.
@@ -124,6 +128,8 @@ export interface LabApi {
   'runs.list'(): Promise<readonly RunSummary[]>
   'runs.unreadable'(): Promise<readonly UnreadableRun[]>
   'runs.open'(id: string): Promise<RunDetail>
+  /** Events with `seq` in (after, after + limit]. */
+  'runs.events'(id: string, after: number, limit: number): Promise<readonly TraceEvent[]>
   'runs.window'(id: string, question: WindowQuestion): Promise<EventWindow>
   /** What the nodes held. The first time it takes a while: a minute of a busy cluster some ten seconds. */
   'runs.moment'(id: string, timeUs: number): Promise<RunMoment>
@@ -160,10 +166,12 @@ export interface LabApi {
   'runs.carryOut'(experiment: Experiment, known: string | null): Promise<string>
   /** Moves the run to the bin; `runs.restore` brings it back until the lab is closed. */
   'runs.delete'(id: string): Promise<void>
-  'runs.restore'(id: string): Promise<void>
-  'runs.setNotes'(id: string, notes: string, about: RunAbout): Promise<void>
-  /** The run file itself, however large it is. */
-  'runs.file'(id: string): Promise<Download>
+  /** Returns the run's summary; null for an unreadable file. */
+  'runs.restore'(id: string): Promise<RunSummary | null>
+  /** Without `about`, those fields keep their values. */
+  'runs.setNotes'(id: string, notes: string, about?: RunAbout): Promise<void>
+  /** The run file itself, however large it is. Up to 64 MB the content is included too, unless `inline` is false. */
+  'runs.file'(id: string, inline?: boolean): Promise<Download & Partial<FileContent>>
   /** Makes a report, however large it is. */
   'runs.reportFile'(
     id: string,

@@ -12,6 +12,7 @@ import type { HostOptions } from './host.ts'
 import { labsApi } from './labs/labs-api.ts'
 import { knownLabs } from './labs/labs.ts'
 import type { LibraryThread } from './library/library-thread.ts'
+import { runDownload } from './library/run-download.ts'
 import { readPresets } from './shipped/presets.ts'
 import { addresses, appVersion } from '#ground/shipped.ts'
 import type { SettingsStore } from './settings.ts'
@@ -67,6 +68,7 @@ function sessionApi(bench: Bench): Part<'session'> {
     'session.inject': async (fault) => bench.running.inject(fault),
     'session.heal': async (fault) => bench.running.heal(fault),
     'session.act': async (deed) => bench.running.act(deed),
+    'session.administer': async (node, command) => bench.running.act({ kind: 'administer', node, command }),
     'session.underWay': async () => bench.running.underWay(),
     'session.pause': async () => bench.running.pause(),
     'session.resume': async () => bench.running.resume(),
@@ -99,6 +101,7 @@ function runsApi(
     'runs.list': () => call('list'),
     'runs.unreadable': () => call('unreadable'),
     'runs.open': (id) => call('open', id),
+    'runs.events': (id, after, limit) => call('events', id, after, limit),
     'runs.window': (id, question) => call('window', id, question),
     'runs.moment': async (id, timeUs) =>
       (await bench.soFar(id)?.('moment', timeUs)) ?? call('moment', id, timeUs),
@@ -120,10 +123,7 @@ function runsApi(
     'runs.delete': (id) => call('delete', id),
     'runs.restore': (id) => call('restore', id),
     'runs.setNotes': (id, notes, about) => call('setNotes', id, notes, about),
-    'runs.file': async (id) => {
-      const { name } = await call('file', id, 'faultline')
-      return { address: runFileAddress(id), name }
-    },
+    'runs.file': async (id, inline = true) => runDownload(id, await call('file', id, 'faultline'), inline),
     'runs.reportFile': async (id, format, language, deadlineMs) => {
       await call('writeReport', id, format, language, deadlineMs)
       const { name } = await call('file', id, format)

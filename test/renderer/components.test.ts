@@ -354,7 +354,7 @@ describe('The library', () => {
         'runs.unreadable': () =>
           Promise.resolve([{ id: 'torn', problem: phrase`torn.faultline is cut short.` }]),
         'runs.delete': () => Promise.resolve(),
-        'runs.restore': () => Promise.resolve(),
+        'runs.restore': () => Promise.resolve(null),
       }),
     )
     const page = mounted(RunsView)

@@ -264,7 +264,7 @@ describe('The library', () => {
       fakeLab({
         'runs.list': () => Promise.resolve(all),
         'runs.delete': () => Promise.resolve(),
-        'runs.restore': () => Promise.resolve(),
+        'runs.restore': () => Promise.resolve(null),
         'runs.unreadable': () => Promise.resolve([]),
       }),
     )

@@ -5,11 +5,12 @@ import { Refusal } from '../refusal.ts'
 import { eventsAheadMax, reportFormats } from '../run.ts'
 import { branchGuard } from './branch-guard.ts'
 import { campaignGuard, settingGuard } from './campaign-guard.ts'
+import { commandGuard } from './command-guard.ts'
 import { deedActionGuard } from './deed-guard.ts'
 import { eventKinds } from './event-guard.ts'
 import { deadlineGuard, experimentGuard } from './experiment-guard.ts'
 import { faultGuard } from './fault-guard.ts'
-import { choice, id, list, numberWithin, problem, record, shown, text, wholeNumber } from './field.ts'
+import { choice, flag, id, list, numberWithin, problem, record, shown, text, wholeNumber } from './field.ts'
 import { guarded } from './guarded.ts'
 import {
   historyFormatGuard,
@@ -83,6 +84,10 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
   'session.inject': [['fault', faultGuard]],
   'session.heal': [['faultId', text(40, 1)]],
   'session.act': [['deed', deedActionGuard]],
+  'session.administer': [
+    ['node', nodeId],
+    ['command', commandGuard],
+  ],
   'session.underWay': [],
   'session.pause': [],
   'session.resume': [],
@@ -100,6 +105,11 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
   'runs.list': [],
   'runs.unreadable': [],
   'runs.open': [['id', id]],
+  'runs.events': [
+    ['id', id],
+    ['after', offset],
+    ['limit', wholeNumber(1, 50_000)],
+  ],
   'runs.window': [
     ['id', id],
     ['question', windowQuestion],
@@ -155,9 +165,12 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
   'runs.setNotes': [
     ['id', id],
     ['notes', text(100_000)],
-    ['about', aboutGuard],
+    ['about', v.optional(aboutGuard)],
   ],
-  'runs.file': [['id', id]],
+  'runs.file': [
+    ['id', id],
+    ['inline', v.optional(flag())],
+  ],
   'runs.reportFile': [...reportQuestion, optionalDeadline],
   'runs.report': [...reportQuestion, optionalDeadline],
   'runs.pdf': [['id', id], ['language', language], optionalDeadline],

@@ -1,6 +1,8 @@
 /** Files and folders of this machine. What the disk has against something is thrown as the system says it. */
 import {
+  accessSync,
   closeSync,
+  constants,
   createReadStream,
   existsSync,
   fsyncSync,
@@ -17,8 +19,9 @@ import {
 import { copyFile, open } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { diskProblem } from '../disk-problem.ts'
+import { diskProblem, onDisk } from '../disk-problem.ts'
 import type { FileWriter } from '../file.ts'
+import { isRunning } from './process-state.ts'
 
 /** The path of something in a folder. */
 export const inside: (folder: string, ...names: string[]) => string = join
@@ -33,6 +36,25 @@ export function nameOf(path: string): string {
 /** What a file is called until all of it is there. Whoever opens the folder next removes what is left of such files. */
 export function unfinished(path: string): string {
   return `${path}.${process.pid}.writing`
+}
+
+/** Refuses a read-only file. A rename would replace it all the same. */
+export function checkWritable(path: string): void {
+  if (existsSync(path)) onDisk(path, () => accessSync(path, constants.W_OK))
+}
+
+/** Returns the temporary path for a file's new content, after removing those that killed processes left for that file. */
+export function prepareReplacement(path: string): string {
+  checkWritable(path)
+  try {
+    for (const name of readdirSync(dirname(path))) {
+      const [, target, owner] = /^(.*)\.(\d+)\.writing(?:-journal)?$/.exec(name) ?? []
+      if (target === basename(path) && !isRunning(Number(owner))) rmSync(join(dirname(path), name))
+    }
+  } catch {
+    // Leftovers do no harm, and the write itself reports an unusable folder.
+  }
+  return unfinished(path)
 }
 
 export const isThere: (path: string) => boolean = existsSync
@@ -102,7 +124,7 @@ export function streamOf(path: string): AsyncIterable<Uint8Array> {
 
 /** Replaces the file as a whole: whoever reads it finds the old content or the new one, never a part. */
 export function writeWhole(path: string, content: string | Uint8Array | Iterable<string>): void {
-  const temporary = unfinished(path)
+  const temporary = prepareReplacement(path)
   try {
     const file = openSync(temporary, 'w')
     try {

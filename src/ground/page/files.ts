@@ -30,6 +30,9 @@ export function unfinished(path: string): string {
   return `${path}.writing`
 }
 
+/** A page has neither read-only files nor other processes. */
+export const prepareReplacement: (path: string) => string = unfinished
+
 export function isThere(path: string): boolean {
   return fileAt(path) !== undefined || isFolder(path)
 }

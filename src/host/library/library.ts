@@ -9,11 +9,10 @@ import {
   remove,
   unfinished,
   writeWhole,
-  writtenAtMs,
 } from '#ground/files.ts'
 import { turn } from '#ground/threads.ts'
 import type { FileContent } from '../../contract/api.ts'
-import { reasonOf, Refusal } from '../../contract/refusal.ts'
+import { Refusal } from '../../contract/refusal.ts'
 import type {
   EventWindow,
   Foresight,
@@ -35,7 +34,7 @@ import { reportMediaTypes } from '../../contract/run.ts'
 import type { MessageSample } from '../../contract/session.ts'
 import type { BranchChange } from '../../core/experiment/branch.ts'
 import type { TurningPoints } from '../../core/experiment/odds.ts'
-import { type Language, phrase, type Sentence } from '../../core/model/sentence.ts'
+import { type Language, phrase } from '../../core/model/sentence.ts'
 import type { RunProgress } from '../../drivers/driver.ts'
 import type { ExperimentStep, Lab, LabCheckResult } from '../../core/lab/lab.ts'
 import type { HandedRun, HandInGrade } from '../../core/lab/hand-in.ts'
@@ -46,6 +45,7 @@ import { noWitness } from '../../core/model/verdict.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
 import { renderReport, reportPieces } from '../../core/report/report.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Story } from '../../core/words/story.ts'
 import { summaryOf } from '../recording/recorded-run.ts'
 import { withDeadline } from '../recording/remeasure.ts'
@@ -63,6 +63,7 @@ import { handedRun } from '../labs/handed-run.ts'
 import { storyOfRecord } from '../recording/run-story.ts'
 import { summarizeAndClose } from './file-summary.ts'
 import { labRun } from './lab-run.ts'
+import { RunIndex, type IndexEntry } from './run-index.ts'
 import { RunStudies } from './run-studies.ts'
 import { runFileName } from './run-file-name.ts'
 import { runHistory, type RunHistory } from './run-history.ts'
@@ -81,19 +82,11 @@ const dayMs = 86_400_000
 /** Events and operations that are shown of what a verdict rests on. */
 const witnessMax = 200
 
-interface Looked {
-  readonly writtenMs: number
-  readonly summary: RunSummary | null
-  /** Why there is none. */
-  readonly problem: Sentence | null
-}
-
 /** The recorded runs of a data folder: one file each, whose name is the run's id here. */
 export class Library {
   readonly #folders: LibraryFolders
   readonly #tell: (progress: LibraryProgress) => void
-  /** What files were found to hold, by id: reading a hundred of them for every look at the list would be slow. */
-  readonly #looked = new Map<string, Looked>()
+  readonly #index: RunIndex
   /** Opened last, because events are asked for page by page; two runs may be looked at side by side. */
   readonly #open = new Map<string, RunFile>()
   readonly #moments: MomentDesk
@@ -107,19 +100,23 @@ export class Library {
     this.#folders = folders
     this.#tell = tell
     this.#moments = fileDesk(folderOf(folders.runs))
+    this.#index = new RunIndex(inside(folderOf(folders.runs), 'summary-cache'), (path) =>
+      summarizeAndClose(this.#read(path)),
+    )
     this.#studies = new RunStudies(tell)
   }
 
   /** These labs keep no secret any more, and no others: their mistakes are named from now on. */
   found(labs: readonly string[]): void {
     this.#found = labs
-    this.#looked.clear()
     this.#close()
   }
 
   /** Newest first. */
   list(): RunSummary[] {
-    return this.#ids()
+    const ids = this.#ids()
+    this.#index.retain(ids)
+    return ids
       .flatMap((id) => this.#look(id).summary ?? [])
       .sort((a, b) => (a.recordedAt === b.recordedAt ? 0 : a.recordedAt < b.recordedAt ? 1 : -1))
   }
@@ -156,6 +153,10 @@ export class Library {
   story(id: string, deadlineMs?: number): Story {
     const file = withDeadline(this.#opened(id), deadlineMs)
     return storyOfRecord(file.record, file.storyEvents, file.operationEvents)
+  }
+
+  events(id: string, after: number, limit: number): readonly TraceEvent[] {
+    return this.#opened(id).events(after, limit)
   }
 
   window(id: string, question: WindowQuestion): EventWindow {
@@ -251,10 +252,11 @@ export class Library {
   }
 
   /** Until the lab is closed. */
-  restore(id: string): void {
+  restore(id: string): RunSummary | null {
     const path = inside(this.#folders.bin, id + ending)
     if (!isThere(path)) throw new Refusal(phrase`There is no run ${id} in the bin.`)
     this.#move(path, this.#place(id))
+    return this.#look(id).summary
   }
 
   /** For good. */
@@ -262,7 +264,7 @@ export class Library {
     for (const name of namesIn(this.#folders.bin)) remove(inside(this.#folders.bin, name))
   }
 
-  setNotes(id: string, notes: string, about: RunAbout): void {
+  setNotes(id: string, notes: string, about?: RunAbout): void {
     const path = this.#path(id)
     this.#close()
     writeNotes(path, notes, about)
@@ -434,22 +436,8 @@ export class Library {
       .map((name) => name.slice(0, -ending.length))
   }
 
-  #look(id: string): Looked {
-    const path = this.#place(id)
-    const writtenMs = writtenAtMs(path)
-    const known = this.#looked.get(id)
-    if (known?.writtenMs === writtenMs) return known
-    const looked = { writtenMs, ...this.#lookInto(path, id) }
-    this.#looked.set(id, looked)
-    return looked
-  }
-
-  #lookInto(path: string, id: string): Pick<Looked, 'summary' | 'problem'> {
-    try {
-      return { summary: { ...summarizeAndClose(this.#read(path)), id }, problem: null }
-    } catch (error) {
-      return { summary: null, problem: new Refusal(reasonOf(error)).renamed(path, nameOf(path)).sentence }
-    }
+  #look(id: string): IndexEntry {
+    return this.#index.entry(id, this.#place(id), this.#found)
   }
 
   /** Opens a run that somebody will look at. Its mistake is named unless a lab still asks for it. */

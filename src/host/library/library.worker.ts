@@ -22,6 +22,7 @@ const calls = {
   list: () => library.list(),
   unreadable: () => library.unreadable(),
   open: (id: string) => library.open(id),
+  events: (...given: Given<'events'>) => library.events(...given),
   window: (...given: Given<'window'>) => library.window(...given),
   moment: (id: string, timeUs: number) => library.moment(id, timeUs),
   copies: (id: string, timesUs: readonly number[]) => library.copies(id, timesUs),

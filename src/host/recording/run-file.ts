@@ -3,7 +3,7 @@
  * its end is written it lies apart from the others; under its own name in the library it is whole or absent.
  */
 import { foundBySqlite, memoryDatabase, openDatabase } from '#ground/database.ts'
-import { move, piecesOf, remove, unfinished } from '#ground/files.ts'
+import { move, piecesOf, prepareReplacement, remove, sizeOf } from '#ground/files.ts'
 import type { EventWindow, WindowQuestion } from '../../contract/run.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -64,6 +64,8 @@ export class RunFileWriter {
   /** Opens what a crash of the lab left; null: the run has its end. */
   static reopen(path: string): RunFileWriter | null {
     return onDisk(path, () => {
+      // Finishing a run of a newer format would relabel it. An empty file has no header yet.
+      if (sizeOf(path) > 0) checkedVersion(path)
       const database = openDatabase(path, { mode: 'change' })
       const head = interruptedHead(database)
       if (head !== null) return new RunFileWriter(path, database, new RunDraft(database, head), head)
@@ -122,7 +124,7 @@ export class RunFileWriter {
 
 /** Writes the run. Throws a refusal when the disk is full or the folder cannot be written; nothing is left behind. */
 export function writeRunFile(path: string, run: TracedRun, pageCountMax?: number): void {
-  const temporary = unfinished(path)
+  const temporary = prepareReplacement(path)
   let file: RunFileWriter | null = null
   try {
     remove(temporary)
@@ -268,10 +270,11 @@ export function dropExtras(path: string): void {
   changeFile(path, (database) => database.run("DELETE FROM extras WHERE kind <> 'branch'"))
 }
 
-/** Replaces the user's notes in a run file. */
-export function writeNotes(path: string, notes: string, about: RunAbout): void {
-  openRunFile(path, 'trusting').close()
-  changeFile(path, (database) => putNotes(database, notes, about))
+/** Replaces the user's notes in a run file, and the fields of `about` if it is given. */
+export function writeNotes(path: string, notes: string, about?: RunAbout): void {
+  const file = openRunFile(path, 'trusting')
+  file.close()
+  changeFile(path, (database) => putNotes(database, notes, about ?? file.record.about))
 }
 
 function changeFile(path: string, change: (database: Database) => void): void {
@@ -295,7 +298,7 @@ const sqliteMagic = 'SQLite format 3\0'
  * The number of the file's format. Looks at the header's bytes before SQLite does: half a run file is still one of ours.
  * Source: sqlite.org/fileformat.
  */
-function checkedVersion(path: string): number {
+export function checkedVersion(path: string): number {
   const header = new DataView(new ArrayBuffer(headerBytes))
   for (const piece of piecesOf(path, headerBytes)) {
     new Uint8Array(header.buffer).set(piece)

@@ -81,7 +81,7 @@ export const useRuns = defineStore('runs', () => {
   }
 
   const deadlines = useDeadlines()
-  const file = (id: string): Promise<Download> => lab().request('runs.file', id)
+  const file = (id: string): Promise<Download> => lab().request('runs.file', id, false)
   const report = (id: string, format: ReportFormat, language: Language): Promise<FileContent> =>
     lab().request('runs.report', id, format, language, ...deadlines.parameter(id))
   const reportFile = (id: string, format: ReportFormat, language: Language): Promise<Download> =>

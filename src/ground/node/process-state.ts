@@ -1,0 +1,9 @@
+/** Whether a process with that id exists on this machine, whoever owns it. */
+export function isRunning(processId: number): boolean {
+  try {
+    // Signal 0 only tests for existence, on Windows too.
+    return process.kill(processId, 0)
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM'
+  }
+}

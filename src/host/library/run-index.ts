@@ -1,0 +1,85 @@
+import {
+  inside,
+  isFolder,
+  makeFolder,
+  nameOf,
+  namesIn,
+  readText,
+  remove,
+  sizeOf,
+  writeWhole,
+  writtenAtMs,
+} from '#ground/files.ts'
+import { appVersion, buildId } from '#ground/shipped.ts'
+import { reasonOf, Refusal } from '../../contract/refusal.ts'
+import type { RunSummary } from '../../contract/run.ts'
+import type { Sentence } from '../../core/model/sentence.ts'
+import { checkedVersion, formatVersion } from '../recording/run-file.ts'
+
+export interface IndexEntry {
+  readonly summary: RunSummary | null
+  /** Why there is no summary. */
+  readonly problem: Sentence | null
+}
+
+/**
+ * The summaries of a library's runs. A run of an earlier format is summarized from its whole trace, which takes seconds,
+ * so those summaries are also cached in a folder. The cache is disposable: any failure to use it is a miss.
+ */
+export class RunIndex {
+  readonly #folder: string
+  readonly #summarize: (path: string) => RunSummary
+  readonly #entries = new Map<string, { readonly key: string; readonly entry: IndexEntry }>()
+
+  constructor(cacheFolder: string, summarize: (path: string) => RunSummary) {
+    this.#folder = cacheFolder
+    this.#summarize = summarize
+  }
+
+  /** `revealed`: the labs whose injected bug a summary may name. */
+  entry(id: string, path: string, revealed: readonly string[]): IndexEntry {
+    const key = JSON.stringify([writtenAtMs(path), revealed])
+    const known = this.#entries.get(id)
+    if (known?.key === key) return known.entry
+    let entry: IndexEntry
+    try {
+      entry = { summary: { ...this.#summary(id, path, key), id }, problem: null }
+    } catch (error) {
+      entry = { summary: null, problem: new Refusal(reasonOf(error)).renamed(path, nameOf(path)).sentence }
+    }
+    this.#entries.set(id, { key, entry })
+    return entry
+  }
+
+  /** Removes the cached summaries of all other runs. */
+  retain(ids: readonly string[]): void {
+    const names = new Set(ids.map((id) => `${id}.json`))
+    if (!isFolder(this.#folder)) return
+    attempt(() => {
+      for (const name of namesIn(this.#folder)) if (!names.has(name)) remove(inside(this.#folder, name))
+    })
+  }
+
+  #summary(id: string, path: string, fileKey: string): RunSummary {
+    const format = attempt(() => checkedVersion(path))
+    if (format === null || format === formatVersion) return this.#summarize(path)
+    const key = `${appVersion()} ${buildId()} ${sizeOf(path)} ${fileKey}`
+    const file = inside(this.#folder, `${id}.json`)
+    const cached = attempt(() => JSON.parse(readText(file)) as { key: string; summary: RunSummary })
+    if (cached?.key === key) return cached.summary
+    const summary = this.#summarize(path)
+    attempt(() => {
+      makeFolder(this.#folder)
+      writeWhole(file, JSON.stringify({ key, summary }))
+    })
+    return summary
+  }
+}
+
+function attempt<T>(work: () => T): T | null {
+  try {
+    return work()
+  } catch {
+    return null
+  }
+}
