@@ -1,6 +1,6 @@
 import { foundBySqlite, memoryDatabase, openDatabase } from '#ground/database.ts'
 import { isThere, remove } from '#ground/files.ts'
-import { buildId } from '#ground/shipped.ts'
+import { appVersion, buildId } from '#ground/shipped.ts'
 import {
   campaignMeasures,
   type CampaignMeasure,
@@ -12,7 +12,7 @@ import { guarded } from '../../contract/guard/guarded.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { Cell, Database } from '../../ground/database.ts'
-import { onDisk } from '../../ground/disk-problem.ts'
+import { diskProblem, onDisk } from '../../ground/disk-problem.ts'
 import { recordedExperiment } from '../recording/recording-guard.ts'
 
 /** "FLTC" in ASCII. */
@@ -22,6 +22,7 @@ const applicationId = 0x464c5443
  * format: columns are read by name, and a missing one reads as null.
  */
 const format = 2
+const checkpointMs = 250
 const redefinedInFormat2: readonly CampaignMeasure[] = ['availability', 'recoveryMs']
 const numberColumns = ['neverRecovered', ...campaignMeasures]
 
@@ -40,11 +41,12 @@ export class CampaignFile {
   readonly format: number
   readonly #database: Database
   readonly #columns: ReadonlySet<Cell | undefined>
+  readonly #path: string
+  #isWriting = false
+  #checkpoint: ReturnType<typeof setTimeout> | null = null
 
-  private constructor(database: Database, plan: CampaignPlan, versions: string) {
-    // A row survives the end of this process at once; that of the machine may cost the last few.
-    database.rows('PRAGMA journal_mode = WAL')
-    database.run('PRAGMA synchronous = NORMAL')
+  private constructor(database: Database, path: string, plan: CampaignPlan, versions: string) {
+    this.#path = path
     this.#database = database
     this.plan = plan
     this.versions = versions
@@ -73,31 +75,33 @@ export class CampaignFile {
   }
 
   saveDeadline(deadlineMs: number | null): void {
-    this.#database.run('UPDATE campaign SET deadlineMs = ?', deadlineMs)
+    this.#write('UPDATE campaign SET deadlineMs = ?', deadlineMs)
   }
 
   /** A new one; without a path it is gone when it is closed. */
   static begin(path: string | null, plan: CampaignPlan, versions: string): CampaignFile {
-    if (path === null) return CampaignFile.#begin(memoryDatabase(), plan, versions)
+    if (path === null) return CampaignFile.#begin(memoryDatabase(), ':memory:', plan, versions)
     if (isThere(path))
       throw new Refusal(
         phrase`${path}: this file exists and stays as it is; a campaign in it goes on with --resume.`,
       )
-    return onDisk(path, () => CampaignFile.#begin(openDatabase(path), plan, versions))
+    return onDisk(path, () => CampaignFile.#begin(openDatabase(path), path, plan, versions))
   }
 
-  static #begin(database: Database, plan: CampaignPlan, versions: string): CampaignFile {
+  static #begin(database: Database, path: string, plan: CampaignPlan, versions: string): CampaignFile {
     const columns = numberColumns.map((name) => `${name} REAL`).join(', ')
     database.run('BEGIN')
     database.run(`PRAGMA application_id = ${applicationId}`)
     database.run(`PRAGMA user_version = ${format}`)
-    database.run('CREATE TABLE campaign (plan TEXT NOT NULL, versions TEXT NOT NULL, deadlineMs REAL)')
+    database.run(
+      'CREATE TABLE campaign (plan TEXT NOT NULL, versions TEXT NOT NULL, deadlineMs REAL, appVersion TEXT)',
+    )
     database.run(
       `CREATE TABLE seeds (cell INTEGER, seed INTEGER, answer TEXT, violations TEXT, ${columns}, PRIMARY KEY (cell, seed)) WITHOUT ROWID`,
     )
-    database.run('INSERT INTO campaign VALUES (?, ?, NULL)', JSON.stringify(plan), versions)
+    database.run('INSERT INTO campaign VALUES (?, ?, NULL, ?)', JSON.stringify(plan), versions, appVersion())
     database.run('COMMIT')
-    return new CampaignFile(database, plan, versions)
+    return new CampaignFile(database, path, plan, versions)
   }
 
   /** One that was stopped or killed, or is done, whichever build wrote it. */
@@ -115,11 +119,15 @@ export class CampaignFile {
       const plan = guarded(campaignGuard, JSON.parse(String(row?.[0])))
       return new CampaignFile(
         database,
+        path,
         { ...plan, experiment: recordedExperiment(plan.experiment) },
         String(row?.[1]),
       )
     } catch (error) {
       database.close()
+      // SQLite needs a writable folder even to read a file that was left in WAL mode.
+      if (/^SQLITE_(READONLY|CANTOPEN)/.test(String((error as { code?: unknown }).code)))
+        throw diskProblem({ code: 'EACCES' }, path)
       throw foundBySqlite(error) === null && !(error instanceof SyntaxError) ? error : new Refusal(problem)
     }
   }
@@ -139,7 +147,7 @@ export class CampaignFile {
     const places = Array.from({ length: 4 + values.length }, () => '?').join(', ')
     const said = violations.length === 0 ? null : JSON.stringify(violations)
     const columns = `cell, seed, answer, violations, ${numberColumns.join(', ')}`
-    this.#database.run(
+    this.#write(
       `INSERT OR IGNORE INTO seeds (${columns}) VALUES (${places})`,
       cell,
       seed,
@@ -178,7 +186,37 @@ export class CampaignFile {
   }
 
   close(): void {
+    if (this.#checkpoint !== null) clearTimeout(this.#checkpoint)
+    // Outside WAL mode, the file can be read from a read-only folder.
+    if (this.#isWriting) this.#tryPragma('journal_mode = DELETE')
+    this.#isWriting = false
     this.#database.close()
+  }
+
+  /** A row survives the end of this process at once; that of the machine may cost the last few. */
+  #write(sql: string, ...values: Cell[]): void {
+    onDisk(this.#path, () => {
+      if (!this.#isWriting) {
+        this.#database.rows('PRAGMA journal_mode = WAL')
+        this.#database.run('PRAGMA synchronous = NORMAL')
+        this.#isWriting = true
+      }
+      this.#database.run(sql, ...values)
+    })
+    // After a kill, people copy the campaign without its -wal file.
+    this.#checkpoint ??= setTimeout(() => {
+      this.#checkpoint = null
+      this.#tryPragma('wal_checkpoint(PASSIVE)')
+    }, checkpointMs)
+  }
+
+  /** If the disk is full or another process has the file open, the rows stay safe in the write-ahead log. */
+  #tryPragma(pragma: string): void {
+    try {
+      this.#database.rows(`PRAGMA ${pragma}`)
+    } catch (error) {
+      if (foundBySqlite(error) === null) throw error
+    }
   }
 }
 
