@@ -29,6 +29,7 @@ const commandGroups: readonly CommandGroup[] = [
   [['presets', 'protocols'], addLists],
   [['report'], addReport],
   [['replay', 'moment', 'branches', 'compare'], addRecorded],
+  [['recover'], async (bar) => (await import('./recover-command.ts')).addRecover(bar)],
   [['causes'], async (bar) => (await import('./causes-command.ts')).addCauses(bar)],
   [['branch'], async (bar) => (await import('./branch-command.ts')).addBranch(bar)],
   [['shrink'], async (bar) => (await import('./shrink-command.ts')).addShrink(bar)],

@@ -1,9 +1,11 @@
 import type { Settings } from '../contract/api.ts'
 import type { Preset } from '../contract/preset.ts'
 import { Refusal } from '../contract/refusal.ts'
+import type { Experiment } from '../core/experiment/experiment.ts'
+import { speak } from '../core/words/speak.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { writeRunFile } from '../host/recording/run-file.ts'
-import type { NodesStopped, RunProgress } from '../drivers/driver.ts'
+import type { NodesStopped, RunOptions, RunProgress } from '../drivers/driver.ts'
 import { runExperiment } from '../host/bench/run-experiment.ts'
 import { runLines } from '../host/library/run-lines.ts'
 import { budgetLine, runResult } from '../host/library/run-result.ts'
@@ -12,6 +14,7 @@ import { chosenExperiment, type ExperimentChoices } from './experiment-source.ts
 import { warnOfChangedMeaning } from './experiment-warning.ts'
 import { warnOfDifferentRun } from './link-warning.ts'
 import { checkRunOut } from './out-file.ts'
+import { PartialRun } from './partial-run.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 
@@ -34,11 +37,35 @@ export async function runCommand(
   warnOfChangedMeaning(command, experiment, terminal)
   if (command.out !== undefined) checkRunOut(command.out)
   terminal.tell(`${budgetLine(experiment, command.language)}\n`)
+  const { out, language } = command
+  const partial = out !== undefined && experiment.driver === 'live' ? new PartialRun(out, experiment) : null
+  try {
+    return await runAndPrint(command, experiment, terminal, {
+      onLiveEvents: (events) => partial?.append(events),
+      ...(signal === undefined ? {} : { signal }),
+    })
+  } catch (error) {
+    const kept = signal?.aborted === true ? (partial?.keep() ?? null) : null
+    if (kept === null) throw error
+    const notice = speak(phrase`stopped; the run so far is in ${kept}`, language)
+    terminal.tell(`${terminal.isInteractive ? '\n' : ''}faultline: ${visibleLine(notice)}\n`)
+    return exitCodes.stopped
+  } finally {
+    partial?.discard()
+  }
+}
+
+async function runAndPrint(
+  command: RunCommand,
+  experiment: Experiment,
+  terminal: Terminal,
+  options: RunOptions,
+): Promise<number> {
   let stopped: NodesStopped | null = null
   const run = await runExperiment(experiment, {
     onProgress: progressLine(terminal, experiment.durationSeconds),
     onNodesStopped: (nodes) => (stopped = nodes),
-    ...(signal === undefined ? {} : { signal }),
+    ...options,
   })
   if (terminal.isInteractive) terminal.tell('\n')
   warnOfDifferentRun(command, run, terminal)

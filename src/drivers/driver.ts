@@ -94,6 +94,8 @@ export interface RunOptions {
   /** Absent: it begins at its beginning. */
   readonly beginning?: Beginning
   readonly onProgress?: (progress: RunProgress) => void
+  /** Receives the events of a live run as they happen. */
+  readonly onLiveEvents?: (events: readonly TraceEvent[]) => void
   /** Stops the run: the promise rejects with a refusal and nothing is left behind. */
   readonly signal?: AbortSignal
   /** Told before judging, if there are any. */

@@ -19,6 +19,7 @@ export async function runLive(experiment: Experiment, options: RunOptions): Prom
   const trace: TraceSink = {
     take(some) {
       for (const event of some) events.push(event)
+      options.onLiveEvents?.(some)
     },
     end: () => undefined,
   }
