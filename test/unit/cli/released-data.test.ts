@@ -9,7 +9,8 @@ import { releases } from '../../../src/core/lab/revision.ts'
 import type { ReportDocument } from '../../../src/core/report/document.ts'
 import type { ShownMoment } from '../../../src/core/restep/shown-moment.ts'
 import { temporaryFolder } from '../../../src/ground/node/folders.ts'
-import { releasedFixtures, serve, unpack } from '../released-fixtures.ts'
+import { releasedFixtures, unpack } from '../released-files.ts'
+import { serve } from '../released-fixtures.ts'
 import { faultline, faultlineJson } from './printed-command.ts'
 
 /** The answers of the release that wrote the data. */

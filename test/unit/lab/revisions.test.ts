@@ -17,7 +17,8 @@ import { findLab, keepLab, readLabs, stepOf } from '../../../src/host/labs/labs.
 import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { readPresets } from '../../../src/host/shipped/presets.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
-import { releasedCopy, releasedFixtures, serve } from '../released-fixtures.ts'
+import { releasedFixtures } from '../released-files.ts'
+import { releasedCopy, serve } from '../released-fixtures.ts'
 
 const fixture = (...names: string[]): string => readFileSync(join(releasedFixtures, ...names), 'utf8')
 const asFile = (content: string): FileContent => ({ name: 'file', mediaType: '', encoding: 'utf8', content })

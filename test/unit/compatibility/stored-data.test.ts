@@ -1,0 +1,197 @@
+import { spawnSync } from 'node:child_process'
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { runCommandLine } from '../../../src/cli/command-line.ts'
+import { PartialRun } from '../../../src/cli/partial-run.ts'
+import { firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
+import { writeWhole } from '../../../src/ground/node/files.ts'
+import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
+import { openHandIn } from '../../../src/host/labs/hand-in-grading.ts'
+import { labOf } from '../../../src/host/labs/lab-file.ts'
+import { summarizeAndClose } from '../../../src/host/library/file-summary.ts'
+import { Library } from '../../../src/host/library/library.ts'
+import { RunIndex } from '../../../src/host/library/run-index.ts'
+import { convertJournal } from '../../../src/host/recording/first-journal.ts'
+import { leftRuns } from '../../../src/host/recording/left-runs.ts'
+import { openRunFile, readRunFile, RunFileWriter } from '../../../src/host/recording/run-file.ts'
+import { SettingsStore } from '../../../src/host/settings.ts'
+import { parseExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { faultline } from '../cli/printed-command.ts'
+import { scratchFolder } from '../host/scratch-folder.ts'
+import { releasedCopy } from '../released-fixtures.ts'
+
+/** Above the limit of every system. */
+const deadProcess = 2 ** 30
+const nobody = 65_534
+
+beforeEach(() => void vi.spyOn(console, 'warn').mockImplementation(() => undefined))
+afterEach(() => {
+  vi.restoreAllMocks()
+  vi.useRealTimers()
+})
+
+describe('a file of a newer version', () => {
+  const newer = '{"kind": "faultline-hand-in", "format": 9, "added": true}'
+
+  test.each([
+    ['an experiment', () => parseExperiment(newer)],
+    ['a lab', () => labOf(newer, { presets: [], folder: null })],
+    ['a submission', () => openHandIn(newer)],
+  ])('%s asks for an upgrade, whatever keys it has', (_, read) => {
+    expect(read).toThrow(/^format: 9 .*Upgrade Faultline/)
+  })
+
+  test('settings are neither replaced nor moved', () => {
+    const path = join(scratchFolder(), 'settings.json')
+    writeFileSync(path, newer)
+    expect(() => new SettingsStore(path, 'en').set({ theme: 'dark' })).toThrow(/Upgrade Faultline/)
+    expect(readFileSync(path, 'utf8')).toBe(newer)
+  })
+
+  test('an interrupted run is not recovered', () => {
+    const path = leftRuns(releasedCopy(secondRelease, 'data', 'journals'))[0]!
+    const bytes = readFileSync(path)
+    bytes.writeUInt32BE(9, 60)
+    writeFileSync(path, bytes)
+    expect(() => RunFileWriter.reopen(path)).toThrow(/format 9.*Upgrade Faultline/)
+    expect(readFileSync(path).equals(bytes)).toBe(true)
+  })
+})
+
+test('a read-only file is not replaced', () => {
+  const path = join(scratchFolder(), 'report.md')
+  writeFileSync(path, 'original', { mode: 0o444 })
+  chmodSync(join(path, '..'), 0o777)
+  // Root may write to any file, so the write happens in a process that gives up its rights.
+  const script = `
+    const { writeWhole } = await import(process.argv[1])
+    if (process.getuid?.() === 0) process.setuid(${nobody})
+    writeWhole(process.argv[2], 'new')`
+  const files = new URL('../../../src/ground/node/files.ts', import.meta.url).href
+  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script, files, path])
+  expect(String(stderr)).toContain(`${path}: no permission to write here. Change the permissions`)
+  expect(readFileSync(path, 'utf8')).toBe('original')
+})
+
+describe('a migration that was killed', () => {
+  test('between the backup and the new settings is repeated', () => {
+    const path = join(releasedCopy(firstRelease, 'data'), 'settings.json')
+    const original = readFileSync(path, 'utf8')
+    copyFileSync(path, `${path}.format-1`)
+    writeFileSync(`${path}.${deadProcess}.writing`, '{"format": 2, "lang')
+    new SettingsStore(path, 'en').set({ theme: 'light' })
+    expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({
+      format: 2,
+      language: 'zh-CN',
+      theme: 'light',
+      layout: { side: 320 },
+    })
+    expect(readFileSync(`${path}.format-1`, 'utf8')).toBe(original)
+  })
+
+  test.each(['during', 'after'])('%s the conversion of a journal loses no event', (when) => {
+    const folder = releasedCopy(firstRelease, 'data', 'journals')
+    const journal = leftRuns(folder)[0]!
+    const converted = journal.replace(/journal$/, 'faultline')
+    if (when === 'after') convertJournal(journal, converted)
+    else writeFileSync(`${converted}.writing`, 'SQLite form')
+    const runs = join(folder, 'runs')
+    mkdirSync(runs)
+    const library = new Library({ runs, bin: folder })
+    library.recover(leftRuns(folder))
+    expect(library.list()).toMatchObject([{ eventCount: 1306 }])
+    expect(leftRuns(folder)).toEqual([])
+  })
+})
+
+test('a clock fault in a run of format 1 still breaks the lease when it is run again', async () => {
+  const folder = releasedCopy(firstRelease, 'runs')
+  const { experiment } = readRunFile(join(folder, 'clock-jump.faultline'))
+  writeFileSync(join(folder, 'x.json'), JSON.stringify(experiment))
+  expect(experiment.faults).toMatchObject(Array(4).fill({ offsetMs: 0, leapMs: 1000 }))
+  const { code, err } = await faultline('run', join(folder, 'x.json'))
+  expect(code).toBe(2)
+  expect(err).not.toContain('leapMs')
+})
+
+test('an old run is summarized once across starts, until it changes or its secret is revealed', () => {
+  const path = join(releasedCopy(secondRelease, 'runs'), 'raft-simulated.faultline')
+  const [original, cache] = [readFileSync(path), scratchFolder()]
+  const summarize = vi.fn((file: string) => summarizeAndClose(openRunFile(file, 'trusting')))
+  const start = (...revealed: string[]): unknown => new RunIndex(cache, summarize).entry('a', path, revealed)
+  const first = start()
+  expect(start()).toEqual(first)
+  expect(summarize).toHaveBeenCalledTimes(1)
+  writeFileSync(join(cache, 'a.json'), '{')
+  expect(start()).toEqual(first)
+  utimesSync(path, 1, 1)
+  start()
+  start('a-lab')
+  expect(summarize).toHaveBeenCalledTimes(4)
+  expect(readFileSync(path).equals(original)).toBe(true)
+})
+
+describe('an interrupted command', () => {
+  test("leaves temporary files that the next write removes, unless they are another file's or in use", () => {
+    const folder = scratchFolder()
+    const kept = [`a.${process.ppid}.writing`, `b.${deadProcess}.writing`]
+    for (const name of [...kept, `a.${deadProcess}.writing`, `a.${deadProcess}.writing-journal`])
+      writeFileSync(join(folder, name), '')
+    writeWhole(join(folder, 'a'), 'new')
+    expect(readdirSync(folder).sort()).toEqual(['a', ...kept])
+  })
+
+  test('leaves a campaign file that holds its runs without the write-ahead log', () => {
+    vi.useFakeTimers()
+    const folder = releasedCopy(secondRelease, 'campaigns')
+    const finished = CampaignFile.resume(join(folder, 'finished.campaign'))
+    const running = CampaignFile.begin(join(folder, 'running'), finished.plan, 'build')
+    for (const seed of [1, 2, 3]) running.add(0, seed, finished.seedsOf(0)[0]!)
+    vi.advanceTimersByTime(250)
+    copyFileSync(join(folder, 'running'), join(folder, 'copy'))
+    const copy = CampaignFile.resume(join(folder, 'copy'))
+    expect(copy.count().done).toBe(3)
+    for (const file of [finished, running, copy]) file.close()
+  })
+
+  test('leaves a live trace that recover turns into a run file, once its writer is gone', async () => {
+    const { experiment, events } = readRunFile(
+      join(releasedCopy(secondRelease, 'runs'), 'raft-live.faultline'),
+    )
+    const folder = scratchFolder()
+    const partial = new PartialRun(join(folder, 'out.faultline'), experiment)
+    partial.append(events.slice(0, 500))
+    const written = join(folder, readdirSync(folder)[0]!)
+    const leftBy = (owner: number): string => join(folder, `a.${owner}.partial`)
+    for (const owner of [process.ppid, deadProcess]) copyFileSync(written, leftBy(owner))
+    partial.discard()
+    expect(await faultline('recover', leftBy(process.ppid))).toMatchObject({ code: 1 })
+    const { out } = await faultline('recover', leftBy(deadProcess))
+    expect(readRunFile(out.trim()).events).toEqual(events.slice(0, 500))
+  })
+
+  test('keeps a live run up to Ctrl+C, beside the output file', async () => {
+    const out = join(scratchFolder(), 'out.faultline')
+    const stop = new AbortController()
+    let told = ''
+    const tell = (text: string): void => {
+      told += text
+      if (/, [1-9]\d* events/.test(text)) stop.abort()
+    }
+    const command = ['run', 'leader-dies', '--driver', 'live', '--set', 'nodes=3', '--out', out]
+    expect(await runCommandLine(command, { out: tell, tell, isInteractive: true }, stop.signal)).toBe(130)
+    expect(readRunFile(/so far is in (.*)/.exec(told)![1]!).fingerprint).toBe('interrupted')
+    expect(existsSync(out)).toBe(false)
+    expect(readdirSync(join(out, '..'))).toHaveLength(1)
+  })
+})

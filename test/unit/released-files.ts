@@ -1,0 +1,17 @@
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { gunzipSync } from 'node:zlib'
+
+/** Files that released commits wrote, one folder per release. */
+export const releasedFixtures = fileURLToPath(new URL('../released', import.meta.url))
+
+/** Writes new files, because a copy would inherit read-only permissions. */
+export function unpack(from: string, to: string): void {
+  for (const name of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
+    if (!statSync(join(from, name)).isFile()) continue
+    const bytes = readFileSync(join(from, name))
+    mkdirSync(dirname(join(to, name)), { recursive: true })
+    writeFileSync(join(to, name.replace(/\.gz$/, '')), name.endsWith('.gz') ? gunzipSync(bytes) : bytes)
+  }
+}
