@@ -48,7 +48,14 @@ async function bench(args) {
 async function packageApp(args) {
   const built = await build()
   if (built !== 0) return built
-  const { code } = await runTool('electron-builder', ['--config', 'build/electron-builder.yml', ...args])
+  const webUrl = process.env.FAULTLINE_WEB_URL?.trim()
+  const homepage = webUrl ? [`-c.extraMetadata.homepage=${webUrl}`] : []
+  const { code } = await runTool('electron-builder', [
+    '--config',
+    'build/electron-builder.yml',
+    ...homepage,
+    ...args,
+  ])
   return code
 }
 
