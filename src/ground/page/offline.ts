@@ -20,6 +20,8 @@ worker.addEventListener('activate', (event) => {
     .keys()
     .then((names) => names.filter((name) => name.startsWith(own) && name !== current))
   event.waitUntil(others.then((names) => Promise.all(names.map((name) => caches.delete(name)))))
+  // Otherwise the tab of the first visit bypasses the cache until it is reloaded.
+  event.waitUntil(worker.clients.claim())
 })
 
 // The page itself is asked for anew where there is a network: it names the files of its own build.
@@ -29,7 +31,10 @@ worker.addEventListener('fetch', (event) => {
     caches.match(request.mode === 'navigate' ? './' : request, { cacheName: current, ignoreSearch: true })
   event.respondWith(
     request.mode === 'navigate'
-      ? fetch(request).catch(async () => (await kept()) ?? Response.error())
+      ? fetch(request).then(
+          async (response) => (response.status >= 500 ? ((await kept()) ?? response) : response),
+          async () => (await kept()) ?? Response.error(),
+        )
       : kept().then((found) => found ?? fetch(request)),
   )
 })
