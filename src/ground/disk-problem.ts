@@ -13,6 +13,7 @@ export function diskProblem(error: unknown, path: string): unknown {
     )
   if (code === 'ENOENT' || code === 'ENOTDIR' || code.startsWith('SQLITE_CANTOPEN'))
     return new Refusal(phrase`${path}: this file or its folder does not exist or cannot be opened.`)
+  if (code === 'SQLITE_NOMEM') return new Refusal(phrase`${path}: there is not enough memory for this file.`)
   if (code === 'EEXIST') return new Refusal(phrase`${path}: there is a file of this name, expected a folder.`)
   if (code === 'EFBIG' || code === 'EIO' || code.startsWith('SQLITE_IOERR'))
     return new Refusal(

@@ -41,11 +41,16 @@ export function answerCalls(port: Port, calls: Calls): void {
       (error: unknown) => {
         if (error instanceof Refusal)
           return port.postMessage({ kind: 'answer', id, refused: error.sentence } satisfies Answer)
-        const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
+        const text = error instanceof Error ? messageAndStack(error) : String(error)
         port.postMessage({ kind: 'answer', id, error: text } satisfies Answer)
       },
     )
   })
+}
+
+/** Only V8 includes the message in the stack. */
+function messageAndStack({ message, stack = message }: Error): string {
+  return stack.includes(message) ? stack : `${message}\n${stack}`
 }
 
 /** How to ask the other end, and how to give up on it: every open question then fails with that error. */

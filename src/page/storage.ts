@@ -60,7 +60,24 @@ function opened(): Promise<IDBDatabase> {
 async function allIn(database: IDBDatabase): Promise<Change[]> {
   const files = database.transaction('files').objectStore('files')
   const [paths, found] = await Promise.all([answerOf(files.getAllKeys()), answerOf(files.getAll())])
-  return paths.map((path, i) => [path as string, found[i] as StoredFile])
+  const changes: Change[] = []
+  for (const [i, path] of paths.entries())
+    changes.push([path as string, await detached(found[i] as StoredFile)])
+  return changes
+}
+
+/**
+ * WebKit invalidates a Blob that came from IndexedDB when its record is deleted, which every move does, in any tab.
+ * A copy does not depend on the record.
+ */
+async function detached(file: StoredFile): Promise<StoredFile> {
+  if (!(file.content instanceof Blob)) return file
+  try {
+    return { ...file, content: new Blob([await file.content.arrayBuffer()]) }
+  } catch {
+    // One unreadable file must not hide the others. Opening it reports the error.
+    return file
+  }
 }
 
 /** Done when it is on the disk. */

@@ -4,6 +4,9 @@ export const filePhrases = {
   '{0}.': '{0}。',
 
   // Files and the machine.
+  'there is not enough memory for this file.': '内存不足，无法处理此文件。',
+  'This is not a Faultline progress file.': '这不是 Faultline 进度文件。',
+  'This progress belongs to {0}, but the current student is {1}.': '此进度属于 {0}，但当前学生是 {1}。',
   'the disk is full, nothing that was there was changed.': '磁盘已满，原有内容没有改动。',
   'no permission to write here. Change the permissions, or use a copy in a writable folder.':
     '没有写入权限。请修改权限，或使用可写文件夹中的副本。',

@@ -79,7 +79,8 @@ export function readText(path: string): string {
 }
 
 export function readBytes(path: string): Uint8Array {
-  return part(found(path), 0, Infinity)
+  // In WebKit, Blob.slice(0, Infinity) is empty.
+  return part(found(path), 0, sizeOf(path))
 }
 
 /** The bytes of a file, piece by piece, on the caller's thread. */

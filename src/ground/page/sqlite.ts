@@ -49,7 +49,7 @@ const freedAndGrowing = 1 | 2
 const copied = -1
 const columnTypes = { integer: 1, float: 2, text: 3, blob: 4 }
 const codes: { readonly [code: number]: string } = {
-  7: 'SQLITE_FULL',
+  7: 'SQLITE_NOMEM',
   8: 'SQLITE_READONLY',
   10: 'SQLITE_IOERR',
   11: 'SQLITE_CORRUPT',
@@ -131,7 +131,7 @@ class Connection implements MemoryDatabase {
     this.#pointer = this.#withText(':memory:', (name) =>
       this.#pointerFrom((into) => sqlite.sqlite3_open_v2(name, into, readAndMake, 0)),
     )
-    if (bytes === null) this.run('PRAGMA page_size = 4096')
+    if (bytes === null || bytes.length === 0) this.run('PRAGMA page_size = 4096')
     else this.#fill(bytes)
   }
 

@@ -25,6 +25,10 @@ test("A page's database is a file that the app reads, and the other way round", 
   expect(sqlite.open(file.serialize()).rows('SELECT * FROM all_kinds')).toEqual([cells])
 })
 
+test('An empty file is an empty database, not a failed allocation', () => {
+  expect(sqlite.open(new Uint8Array(0)).rows('SELECT * FROM sqlite_schema')).toEqual([])
+})
+
 test('What was begun and has no end never happened', () => {
   const database = sqlite.open(null)
   database.run('CREATE TABLE a (b INTEGER) STRICT')

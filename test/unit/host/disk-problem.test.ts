@@ -5,6 +5,7 @@ import { diskProblem } from '../../../src/ground/disk-problem.ts'
 const coded = (code: string): Error => Object.assign(new Error('from the system'), { code })
 
 test.each([
+  ['SQLITE_NOMEM', /not enough memory/],
   ['ENOSPC', /the disk is full, nothing that was there was changed/],
   ['EROFS', /no permission to write here/],
   ['EFBIG', /the disk does not take it \(EFBIG\), nothing that was there was changed/],
