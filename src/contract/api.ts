@@ -26,7 +26,7 @@ import type {
   HistorySource,
   OpenedHistory,
 } from './history.ts'
-import type { LabCard, LabHistory, LabProgress } from './lab.ts'
+import type { LabCard, LabHistory, LabProgress, ProgressImport } from './lab.ts'
 import type { Preset } from './preset.ts'
 import type {
   EventWindow,
@@ -54,9 +54,9 @@ export interface About {
   readonly shell: Shell
   /** How an experiment can be carried out here. */
   readonly drivers: readonly DriverKind[]
-  /** Where links begin: the address of the lab in a page. */
+  /** Where links begin: the address of the web edition, or `appLinkPrefix` if the build has none. */
   readonly page: string
-  /** Where the app can be had; null: this is the app. */
+  /** Where the app can be had; null: this is the app, or the build names no address. */
   readonly app: string | null
   readonly dataFolder: string
 }
@@ -237,6 +237,9 @@ export interface LabApi {
   /** Judges a step against a run of the library and remembers it when it passes. */
   'labs.check'(id: string, step: string, runId: string): Promise<LabCheckResult>
   'labs.reset'(id: string): Promise<LabProgress>
+  /** A backup of the answers and passed steps of all labs, without runs. */
+  'labs.exportProgress'(): Promise<FileContent>
+  'labs.importProgress'(file: FileContent): Promise<ProgressImport>
   /** One file with the runs and answers of a lab, for whoever teaches it. */
   'labs.handIn'(id: string, student: string): Promise<FileContent>
   /**

@@ -72,6 +72,8 @@ const channelTable: { readonly [C in Channel]: true } = {
   'labs.history': true,
   'labs.check': true,
   'labs.reset': true,
+  'labs.exportProgress': true,
+  'labs.importProgress': true,
   'labs.handIn': true,
   'labs.grade': true,
   'labs.openFile': true,

@@ -38,3 +38,13 @@ export interface LabHistory {
   /** Empty until the step is passed: they name the operation that is asked for. */
   readonly verdicts: readonly Verdict[]
 }
+
+/** The result of restoring a progress backup. */
+export interface ProgressImport {
+  /** The name that personalised labs must use from now on; empty if there is none. */
+  readonly student: string
+  /** Ids of the labs that were taken from the backup. */
+  readonly restored: readonly string[]
+  /** Ids of the labs whose local progress was at least as far. */
+  readonly kept: readonly string[]
+}

@@ -219,6 +219,8 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
     ['runId', id],
   ],
   'labs.reset': [['id', id]],
+  'labs.exportProgress': [],
+  'labs.importProgress': [['file', smallFile]],
   'labs.handIn': [
     ['id', id],
     ['student', text(200, 1)],

@@ -1,6 +1,6 @@
 import { guarded } from '../../contract/guard/guarded.ts'
 import { firstProgressGuard, progressGuard, secondProgressGuard } from '../../contract/guard/lab-guard.ts'
-import type { LabCard, LabProgress } from '../../contract/lab.ts'
+import type { LabCard, LabProgress, ProgressImport } from '../../contract/lab.ts'
 import { answered, type AskingStep, type LabAnswer } from '../../core/lab/answers.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { currentLabId, firstRelease, secondRelease } from '../../core/lab/revision.ts'
@@ -26,6 +26,10 @@ export class LabProgressStore {
   constructor(path: string) {
     this.#file = new VersionedFile(path, progressFormat)
     this.#progress = this.#file.initial ?? { labs: {}, revisions: {} }
+  }
+
+  get all(): AllProgress {
+    return this.#progress
   }
 
   of(lab: string): LabProgress {
@@ -75,6 +79,23 @@ export class LabProgressStore {
 
   reset(lab: Lab): LabProgress {
     return this.#set(lab, nothingDone)
+  }
+
+  /** Takes each lab of the backup that has not been started here or has more passed steps. */
+  merge(backup: AllProgress): Omit<ProgressImport, 'student'> {
+    const labs = { ...this.#progress.labs }
+    const revisions = { ...this.#progress.revisions }
+    const restored: string[] = []
+    for (const [id, progress] of Object.entries(backup.labs)) {
+      if (this.revisionOf(id) !== null && this.of(id).passed.length >= progress.passed.length) continue
+      const revision = backup.revisions[id]
+      if (revision !== undefined) revisions[id] = revision
+      labs[id] = progress
+      restored.push(id)
+    }
+    this.#file.write({ labs, revisions })
+    this.#progress = { labs, revisions }
+    return { restored, kept: Object.keys(backup.labs).filter((id) => !restored.includes(id)) }
   }
 
   #set({ id, hash }: Lab, progress: LabProgress): LabProgress {

@@ -18,6 +18,7 @@ import { handIn } from './hand-in.ts'
 import { LabProgressStore } from './lab-progress.ts'
 import { archiveOwnLab, earlierRevisions } from './lab-revisions.ts'
 import { findLab, isShipped, keepLab, stepOf } from './labs.ts'
+import { exportProgress, importProgress } from './progress-backup.ts'
 
 type LabsPart = Pick<LabApi, Extract<keyof LabApi, `labs.${string}`>>
 type Teaching = 'labs.grade' | 'labs.openFile'
@@ -153,11 +154,7 @@ function learnersApi(
       await noteAbout(runId, aboutLabRun(lab, stepId, answers, shelf.student, shelf.language), library)
       return result
     },
-    'labs.reset': async (id) => {
-      const made = progress.reset(shelf.find(id))
-      await tellFound()
-      return made
-    },
+    ...progressApi(shelf, progress, tellFound),
     'labs.handIn': async (id, student) => {
       const lab = shelf.find(id)
       if (isPersonal(lab) && sameName(student) !== sameName(shelf.student))
@@ -165,6 +162,26 @@ function learnersApi(
           phrase`These are the runs of ${shelf.student || phrase`nobody`}: this lab is another one for everybody.`,
         )
       return handIn(lab, progress.of(lab.id), student, library)
+    },
+  }
+}
+
+function progressApi(
+  shelf: LabShelf,
+  progress: LabProgressStore,
+  onChanged: () => Promise<void>,
+): Pick<LabsPart, 'labs.reset' | 'labs.exportProgress' | 'labs.importProgress'> {
+  return {
+    'labs.reset': async (id) => {
+      const made = progress.reset(shelf.find(id))
+      await onChanged()
+      return made
+    },
+    'labs.exportProgress': async () => exportProgress(progress, shelf.student),
+    'labs.importProgress': async (file) => {
+      const result = importProgress(progress, shelf.student, file)
+      await onChanged()
+      return result
     },
   }
 }

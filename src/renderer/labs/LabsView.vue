@@ -10,6 +10,7 @@ import { useSpeech } from '../shell/use-speech.ts'
 import { isPassed, useLabs } from './labs.ts'
 import Icon from '../kit/Icon.vue'
 import LabPlace from './LabPlace.vue'
+import ProgressBackup from './ProgressBackup.vue'
 
 /** The map of the course: a subject a row, and what of it is passed. All labs can be opened at any time. */
 const { t } = useI18n()
@@ -74,6 +75,7 @@ async function openFile(): Promise<void> {
           {{ t('start.goOn') }}: {{ next.title[language] }}<Icon name="next" />
         </button>
       </header>
+      <ProgressBackup />
       <p v-if="labs.cards.length === 0" class="soft">{{ t('start.noLabs') }}</p>
       <section v-for="{ title, cards } in rows" :key="title" class="row">
         <h2 class="subject">{{ title }}</h2>

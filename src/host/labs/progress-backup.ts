@@ -1,0 +1,47 @@
+import { bytesOf } from '#ground/bytes.ts'
+import type { FileContent } from '../../contract/api.ts'
+import { guarded } from '../../contract/guard/guarded.ts'
+import { progressGuard } from '../../contract/guard/lab-guard.ts'
+import { refuseNewerFormat } from '../../contract/guard/newer-format.ts'
+import type { ProgressImport } from '../../contract/lab.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import { sameName } from '../../core/lab/for-student.ts'
+import { phrase } from '../../core/model/sentence.ts'
+import type { LabProgressStore } from './lab-progress.ts'
+
+const kind = 'faultline-progress'
+const format = 1
+
+/** The answers and passed steps of all labs, without their runs. Personalised labs depend on the student's name. */
+export function exportProgress(store: LabProgressStore, student: string): FileContent {
+  const content = `${JSON.stringify({ kind, format, student, progress: store.all }, null, 2)}\n`
+  return { name: `${kind}.json`, mediaType: 'application/json', encoding: 'utf8', content }
+}
+
+/** Merges an exported file into the store. Refuses an invalid file or another student's, and then changes nothing. */
+export function importProgress(store: LabProgressStore, student: string, file: FileContent): ProgressImport {
+  try {
+    const backup = parse(file)
+    if (backup?.kind === kind) refuseNewerFormat(backup, format)
+    if (backup?.kind !== kind || backup.format !== format || typeof backup.student !== 'string')
+      throw new Refusal(phrase`This is not a Faultline progress file.`)
+    if (student !== '' && backup.student !== '' && sameName(student) !== sameName(backup.student))
+      throw new Refusal(
+        phrase`This progress belongs to ${backup.student}, but the current student is ${student}.`,
+      )
+    return {
+      ...store.merge(guarded(progressGuard, backup.progress, 'progress')),
+      student: student || backup.student,
+    }
+  } catch (error) {
+    throw error instanceof Refusal ? new Refusal(phrase`${file.name}: ${error.sentence}`) : error
+  }
+}
+
+function parse({ content, encoding }: FileContent): Record<string, unknown> | null {
+  try {
+    return JSON.parse(new TextDecoder().decode(bytesOf(content, encoding))) as Record<string, unknown> | null
+  } catch {
+    return null
+  }
+}

@@ -1,0 +1,70 @@
+<script setup lang="ts">
+import { onMounted, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { studentSetting } from '../../contract/api.ts'
+import { lab } from '../api/lab.ts'
+import { chooseFile, saveFile } from '../shell/file-dialog.ts'
+import { useNotices } from '../shell/notices.ts'
+import { useSettings } from '../shell/settings.ts'
+import { useLabs } from './labs.ts'
+
+/** Saves and restores course progress. In the web edition it also requests persistent storage. */
+const { t } = useI18n()
+const labs = useLabs()
+const notices = useNotices()
+const settings = useSettings()
+const mayBeEvicted = ref(false)
+
+onMounted(async () => {
+  if (!settings.isPage) return
+  // The API is absent on plain HTTP. Firefox prompts the user, so the warning shows while the request is pending.
+  mayBeEvicted.value = !(await navigator.storage?.persisted?.().catch(() => false))
+  if (mayBeEvicted.value) mayBeEvicted.value = !(await navigator.storage?.persist?.().catch(() => false))
+})
+
+async function save(): Promise<void> {
+  saveFile(await lab().request('labs.exportProgress'))
+}
+
+async function restore(): Promise<void> {
+  const file = await chooseFile('.json')
+  if (file === null) return
+  const { student, restored, kept } = await lab().request('labs.importProgress', {
+    name: file.name,
+    mediaType: 'application/json',
+    encoding: 'utf8',
+    content: await file.text(),
+  })
+  if (student !== '') await settings.remember(studentSetting, student)
+  await labs.load()
+  notices.say(t('storage.progressRestored', { restored: restored.length, kept: kept.length }))
+}
+</script>
+
+<template>
+  <div class="backup">
+    <p v-if="mayBeEvicted" class="small warning" role="note">{{ t('storage.notPersistent') }}</p>
+    <button class="button quiet" type="button" @click="save().catch(notices.complain)">
+      {{ t('storage.saveProgress') }}
+    </button>
+    <button class="button quiet" type="button" @click="restore().catch(notices.complain)">
+      {{ t('storage.restoreProgress') }}
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.backup {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: flex-end;
+  gap: 8px 16px;
+  padding-block: 8px;
+}
+
+.warning {
+  flex: 1;
+  min-width: 240px;
+}
+</style>
