@@ -13,9 +13,10 @@ const sealBytes = 32
 export function keeperAt(path: string): Keeper | null {
   const secret = secretIn(path)
   if (secret === null) return null
+  // The window and the command line share the secret, but their V8 versions use different serialization formats.
   /** What only those can write who know the secret (HMAC with SHA-256, RFC 2104). */
   const sealOf = (of: string, packed: Uint8Array): Uint8Array =>
-    createHmac('sha256', secret).update(of).update(packed).digest()
+    createHmac('sha256', secret).update(`${process.versions.v8}\n${of}`).update(packed).digest()
   return {
     seal(of, value) {
       const packed = pack(serialize(value))
@@ -25,7 +26,13 @@ export function keeperAt(path: string): Keeper | null {
       const [seal, packed] = [bytes.subarray(0, sealBytes), bytes.subarray(sealBytes)]
       // Forged bytes could fill the memory or do anything: they are not even unpacked.
       const isOurs = seal.length === sealBytes && timingSafeEqual(seal, sealOf(of, packed))
-      return isOurs ? (deserialize(inflateRawSync(packed)) as unknown) : null
+      if (!isOurs) return null
+      try {
+        return deserialize(inflateRawSync(packed)) as unknown
+      } catch {
+        // A cache miss: the caller computes the value again.
+        return null
+      }
     },
   }
 }
