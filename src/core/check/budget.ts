@@ -4,13 +4,17 @@
  */
 export class Budget {
   readonly stepsMax: number
-  readonly #ask: () => BoundReached | null
+  readonly #ask: (heldBytes: number) => BoundReached | null
   readonly #whole: Budget | null
   #steps = 0
   #stopped: BoundReached | null = null
 
   /** `ask`: which bound beyond the number of steps was reached, or null; only the caller has a clock. */
-  constructor(stepsMax: number, ask: () => BoundReached | null = () => null, whole: Budget | null = null) {
+  constructor(
+    stepsMax: number,
+    ask: (heldBytes: number) => BoundReached | null = () => null,
+    whole: Budget | null = null,
+  ) {
     this.stepsMax = stepsMax
     this.#whole = whole
     this.#ask = ask
@@ -25,15 +29,15 @@ export class Budget {
     return this.#stopped
   }
 
-  /** Takes the steps; false when there are not that many left or the work must end. */
-  spend(steps = 1): boolean {
+  /** Takes the steps; false when there are not that many left or the work must end. `heldBytes`: a search's estimate of its memory, for `ask`. */
+  spend(steps = 1, heldBytes = 0): boolean {
     if (this.#stopped !== null) return false
     const before = this.#steps
     this.#steps += steps
-    if (this.#whole !== null && !this.#whole.spend(steps)) this.#stopped = this.#whole.stopped
+    if (this.#whole !== null && !this.#whole.spend(steps, heldBytes)) this.#stopped = this.#whole.stopped
     else if (this.#steps > this.stepsMax) this.#stopped = 'steps'
     // Asking costs more than a step, so it is asked about once in a thousand.
-    else if (before >> 10 !== this.#steps >> 10) this.#stopped = this.#ask()
+    else if (before >> 10 !== this.#steps >> 10) this.#stopped = this.#ask(heldBytes)
     return this.#stopped === null
   }
 

@@ -17,7 +17,7 @@ export interface JudgeHistoryOptions extends Partial<HistoryWishes> {
   /** Bound on the work of each check, see `Budget`; absent: grows with the history. */
   readonly stepsMax?: number
   /** Asked now and then; once it names a bound, every check that is not finished answers `unknown`. */
-  readonly ask?: () => BoundReached | null
+  readonly ask?: (heldBytes: number) => BoundReached | null
   readonly progress?: (progress: JudgeProgress) => void
 }
 

@@ -10,8 +10,8 @@ export function memoryMbOf(totalBytes = totalmem(), { electron } = process.versi
   return Math.min(memoryMbMax, Math.max(512, Math.floor(totalBytes / 2 / 1_048_576)))
 }
 
-/** What this thread holds, in bytes. */
-export function heldBytes(): number {
+/** What this thread holds, in bytes. Null only in the web edition. */
+export function heldBytes(): number | null {
   const { used_heap_size: heap, external_memory: outside } = getHeapStatistics()
   return heap + outside
 }

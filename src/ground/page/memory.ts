@@ -4,8 +4,7 @@ export function memoryMbOf(): number {
   return Math.min(2048, Math.max(512, deviceMemory * 512))
 }
 
-/** What this thread holds, in bytes. Only Chromium tells; elsewhere the browser itself ends a thread that takes too much. */
-export function heldBytes(): number {
-  const { memory } = performance as { readonly memory?: { readonly usedJSHeapSize: number } }
-  return memory?.usedJSHeapSize ?? 0
+/** Null: no browser tells a worker the size of its heap, so the caller must estimate it. */
+export function heldBytes(): number | null {
+  return null
 }

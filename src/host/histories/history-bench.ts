@@ -44,6 +44,8 @@ export class HistoryBench {
   readonly #setup: HistoryBenchSetup
   readonly #tell: (progress: HistoryProgress) => void
   #name = ''
+  /** Estimated size of the history, for engines that do not report their heap. */
+  #historyBytes = 0
   #reading: FileReading | null = null
   #fitting: readonly string[] = []
 
@@ -66,8 +68,9 @@ export class HistoryBench {
     this.#name = name
     let bytes = 0
     let toldMs = -Infinity
-    const reading = await readHistory(name, chunks, total, opening, (progress) => {
-      if (this.#isMemoryUsedUp()) throw new Refusal(memoryText(this.#setup.memoryMb))
+    const reading = await readHistory(name, chunks, total, opening, (progress, estimatedBytes) => {
+      this.#historyBytes = estimatedBytes
+      if (this.#isMemoryUsedUp(0)) throw new Refusal(memoryText(this.#setup.memoryMb))
       bytes = progress.bytes
       const nowMs = performance.now()
       if (nowMs - toldMs < lookMs) return
@@ -114,7 +117,7 @@ export class HistoryBench {
         level: request.level,
         // The clock is the bound here: a number of steps would only be another one, and nobody has asked for it.
         stepsMax: Number.MAX_SAFE_INTEGER,
-        ask: () => this.#boundReached(untilMs),
+        ask: (searchBytes) => this.#boundReached(untilMs, searchBytes),
         progress: ({ part }) => {
           const nowMs = performance.now()
           if (part > 0 && nowMs - toldMs < lookMs) return
@@ -183,18 +186,18 @@ export class HistoryBench {
     )
   }
 
-  #boundReached(untilMs: number): BoundReached | null {
+  #boundReached(untilMs: number, searchBytes: number): BoundReached | null {
     if (this.#isCancelled()) return 'cancelled'
     if (performance.now() >= untilMs) return 'time'
-    return this.#isMemoryUsedUp() ? 'memory' : null
+    return this.#isMemoryUsedUp(searchBytes) ? 'memory' : null
   }
 
   #lookedMs = -Infinity
-  #isMemoryUsedUp(): boolean {
+  #isMemoryUsedUp(searchBytes: number): boolean {
     const nowMs = performance.now()
     if (nowMs - this.#lookedMs < lookMs) return false
     this.#lookedMs = nowMs
-    return heldBytes() > memoryPart * this.#setup.memoryMb * 1_048_576
+    return (heldBytes() ?? this.#historyBytes + searchBytes) > memoryPart * this.#setup.memoryMb * 1_048_576
   }
 
   #isCancelled(): boolean {

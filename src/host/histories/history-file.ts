@@ -30,6 +30,9 @@ export interface ReadProgress {
   readonly records: number
 }
 
+/** For the estimate that `readHistory` reports. In V8, JSON lines take about 1.8 (register writes) to 4.5 (transactions). */
+const heapBytesPerCharacter = 4
+
 /** The bytes of a file. Throws a refusal when it cannot be read. */
 export function fileChunks(path: string): { chunks: Chunks; bytesTotal: number } {
   const bytesTotal = onDisk(path, () => sizeOf(path))
@@ -50,14 +53,15 @@ export async function readHistory(
   chunks: Chunks,
   bytesTotal: number | null,
   options: HistoryReadOptions,
-  progress: (progress: ReadProgress) => void = () => undefined,
+  progress: (progress: ReadProgress, estimatedBytes: number) => void = () => undefined,
 ): Promise<FileReading> {
   let bytes = 0
+  let characters = 0
   let records = (): number => 0
   const counted = (async function* () {
     for await (const chunk of chunks) {
       bytes += chunk.length
-      progress({ bytes, bytesTotal, records: records() })
+      progress({ bytes, bytesTotal, records: records() }, heapBytesPerCharacter * characters)
       yield chunk
     }
   })()
@@ -71,6 +75,7 @@ export async function readHistory(
   const reader = new HistoryReader({ ...options, format: options.format })
   records = () => reader.recordCount
   for await (const text of textOf(all, name)) {
+    characters += text.length
     const problem = reader.push(text)
     if (problem !== null) throw new Refusal(phrase`${name}: ${problemText(problem)}`)
   }

@@ -10,6 +10,8 @@ export class MoveTable<S> {
   /** Kind of move by operation. */
   readonly kindOf: Int32Array
   readonly initial: number
+  /** Estimated memory of the states. A state is assumed to grow with its key. */
+  bytes = 0
   readonly #model: Model<S>
   readonly #moves: Move<S>[] = []
   readonly #ids = new ValueIds()
@@ -60,11 +62,17 @@ export class MoveTable<S> {
   }
 
   #numberOf(state: S): number {
-    const number = this.#ids.id(this.#model.key(state))
-    if (number === this.#states.length) this.#states.push(state)
+    const key = this.#model.key(state)
+    const number = this.#ids.id(key)
+    if (number === this.#states.length) {
+      this.#states.push(state)
+      const rowBytes = this.#known === null ? 0 : 4 * this.kinds
+      this.bytes += stateOverheadBytes + rowBytes + (typeof key === 'string' ? 4 * key.length : 0)
+    }
     return number
   }
 }
 
 /** With more kinds than this a row for every state would take more than it saves. */
 const kindsRemembered = 256
+const stateOverheadBytes = 256

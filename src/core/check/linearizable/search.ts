@@ -100,7 +100,8 @@ class Search<S> {
         this.#leave(frames.items[top + 1]!, frames.items[top + 2]!)
         continue
       }
-      if (!this.#budget.spend()) return { answer: 'unknown', blocked: this.#places[this.#furthest]! }
+      if (!this.#budget.spend(1, this.#visited.bytes + this.#table.bytes))
+        return { answer: 'unknown', blocked: this.#places[this.#furthest]! }
       const choice = this.#choices.pop()
       const state = this.#table.next(this.#kindOfChoice(choice), frames.items[top]!)
       this.#place(choice)

@@ -22,6 +22,10 @@ export class Visited {
     this.#usages.push(0)
   }
 
+  get bytes(): number {
+    return 4 * (this.#records.items.length + this.#usages.items.length + this.#buckets.length)
+  }
+
   /**
    * True when this one, or one at least as free, was there before; else remembers it.
    * `open`: the open operations; `usage`: pairs by rising kind, a kind of optional move and how many of it were used.

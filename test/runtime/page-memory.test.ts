@@ -1,0 +1,43 @@
+/** The memory limit of a history check in the web edition, where the size of the heap is not available. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test, vi } from 'vitest'
+import { HistoryBench } from '../../src/host/histories/history-bench.ts'
+import { judgingDefaults, openingDefaults } from '../../src/host/histories/history-check.ts'
+import { scratchFolder } from '../unit/host/scratch-folder.ts'
+
+vi.mock('#ground/memory.ts', () => ({ heldBytes: () => null, memoryMbOf: () => 512 }))
+
+const event = (process: number, type: string, f: string, value: unknown): string =>
+  `${JSON.stringify({ process, type, f, value })}\n`
+
+async function openWithOneMb(lines: Iterable<string>): Promise<HistoryBench> {
+  const bench = new HistoryBench({ cancelled: new Int32Array(1), memoryMb: 1 }, () => undefined)
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    for (const line of lines) yield Buffer.from(line)
+  }
+  await bench.open('history', chunks(), null, openingDefaults)
+  return bench
+}
+
+test('Reading stops when the history exceeds the limit', async () => {
+  function* lines(): Generator<string> {
+    for (let i = 0; i < 1_000_000; i++) yield event(i, 'invoke', 'write', i)
+  }
+  await expect(openWithOneMb(lines())).rejects.toThrow('The memory allowed (1 MiB) was used up.')
+})
+
+test('A search that exceeds the limit answers unknown', async () => {
+  // Each of the 20! orders of the writes gives another state, and none explains the read.
+  const modelFile = join(scratchFolder(), 'log.mjs')
+  writeFileSync(
+    modelFile,
+    "export default { name: 'log', init: '', step: (log, { f, input }) => f === 'write' ? log + ',' + input : undefined }",
+  )
+  const writes = ['invoke', 'ok'].flatMap((type) =>
+    Array.from({ length: 20 }, (_, i) => event(i, type, 'write', i)),
+  )
+  const bench = await openWithOneMb([...writes, event(0, 'invoke', 'read', null), event(0, 'ok', 'read', 0)])
+  const { verdicts } = await bench.judge({ ...judgingDefaults, modelFile })
+  expect(verdicts).toMatchObject([{ answer: 'unknown', sentence: { key: 'check.bound.memory' } }])
+})
