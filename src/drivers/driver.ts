@@ -111,13 +111,8 @@ export interface RunTrace extends Omit<DriverEnd, 'experiment'> {
 
 /** A way to carry out an experiment. */
 export interface DriverEntry {
-  /** On the bench, by the real clock. Databases of nodes live in `dataFolder` until the run leaves the bench. */
-  readonly start: (
-    experiment: Experiment,
-    tracePort: Port,
-    listener: DriverListener,
-    dataFolder: string,
-  ) => Driver
+  /** On the bench, by the real clock. */
+  readonly start: (experiment: Experiment, tracePort: Port, listener: DriverListener) => Driver
   /** Without a screen, as fast as it goes. */
   readonly run: (experiment: Experiment, options: RunOptions) => Promise<RunTrace>
   /** What the nodes of a run sign with: whoever steps it again needs the same. */

@@ -8,8 +8,6 @@ export interface DataFolder {
   readonly bin: string
   /** Files of runs that have no end yet. */
   readonly journals: string
-  /** Databases of the nodes of the live run on the bench. */
-  readonly nodes: string
   readonly settings: string
   readonly labs: string
   release(): void
@@ -22,7 +20,6 @@ export function openDataFolder(path: string): DataFolder {
     runs: inside(path, 'runs'),
     bin: inside(path, 'bin'),
     journals: inside(path, 'journals'),
-    nodes: inside(path, 'nodes'),
     settings: inside(path, 'settings.json'),
     labs: inside(path, 'labs.json'),
   }

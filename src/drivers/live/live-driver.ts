@@ -1,4 +1,4 @@
-import { remove } from '#ground/files.ts'
+import { temporaryFolder } from '#ground/folders.ts'
 import { startThread } from '#ground/threads.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Driver, DriverEnd, DriverFrame, DriverListener } from '../driver.ts'
@@ -10,15 +10,11 @@ type Told =
   | { readonly kind: 'end'; readonly end: DriverEnd }
   | { readonly kind: 'failure'; readonly problem: string }
 
-/** Starts a live run. The nodes' databases live in `dataFolder` until the run leaves the bench. */
-export function startLive(
-  experiment: Experiment,
-  tracePort: Port,
-  listener: DriverListener,
-  dataFolder: string,
-): Driver {
-  remove(dataFolder)
-  const data: LiveWorkerData = { experiment, tracePort, dataFolder }
+/** Starts a live run. The nodes' databases live in a temporary folder until the run leaves the bench. */
+export function startLive(experiment: Experiment, tracePort: Port, listener: DriverListener): Driver {
+  // The data folder may be on a network share, where SQLite's write-ahead log does not work.
+  const folder = temporaryFolder()
+  const data: LiveWorkerData = { experiment, tracePort, dataFolder: folder.path }
   const thread = startThread('live', import.meta.url, { data, ports: [tracePort] })
   const { call, abandon } = caller<LiveCalls>(thread)
   let isStopped = false
@@ -50,7 +46,7 @@ export function startLive(
       await call('stop').catch(() => undefined)
       abandon(new Error('The run was stopped.'))
       await thread.end()
-      remove(dataFolder)
+      folder.remove()
     },
   }
 }

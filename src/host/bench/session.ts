@@ -76,7 +76,7 @@ export class Session {
       onEnd: (end: DriverEnd) => void this.#onEnd(end),
       onFailure: (problem: string) => this.#onFailure(problem),
     }
-    this.#driver = start(experiment, this.#recorder.tracePort, listener, folder.nodes)
+    this.#driver = start(experiment, this.#recorder.tracePort, listener)
   }
 
   get state(): SessionState {
