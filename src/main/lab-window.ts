@@ -11,6 +11,10 @@ const preload = fileURLToPath(new URL('../preload/index.cjs', import.meta.url))
 /** The lab's window, guarded, still without its page. */
 export function labWindow({ theme }: Settings, page: PageAddress): BrowserWindow {
   refusePermissions(session.defaultSession)
+  // Electron would title the save dialog with the URL.
+  session.defaultSession.on('will-download', (_event, item) =>
+    item.setSaveDialogOptions({ title: item.getFilename() }),
+  )
   const isDark = theme === 'dark' || (theme === 'system' && nativeTheme.shouldUseDarkColors)
   const window = new BrowserWindow(windowOptions(preload, isDark))
   guardContents(window.webContents, page.isOwn)

@@ -44,7 +44,7 @@ test('A link to a lost write opens the run at that moment, ready to be broken fu
   await bench.button('app.runs').click()
   await app.getByRole('button', { name: t('runs.delete', { name: '' }).trim() }).click()
   await expect(app.locator('tr[data-run]')).toHaveCount(0)
-  await openLink(app, () => app.keyboard.press('Control+v'))
+  await openLink(app, () => app.keyboard.press('ControlOrMeta+v'))
   await expect(bench.phase).toHaveText(t('bench.recorded'))
   await expect.poll(() => bench.seconds()).toBe(moment)
   await expect(bench.verdict).toHaveAttribute('data-answer', 'illegal')

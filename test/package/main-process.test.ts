@@ -7,6 +7,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { writeRunFile } from '../../src/host/recording/run-file.ts'
 import { words } from '../../src/main/words.ts'
 import { HiddenWindow } from '../e2e/stand-in/hidden-window.ts'
+import { menuPaths } from '../e2e/stand-in/menu-paths.ts'
 import { sampleRun } from '../unit/host/sample-run.ts'
 
 const appPath = fileURLToPath(new URL('../..', import.meta.url))
@@ -22,6 +23,13 @@ test('A second start brings a minimised window back', async () => {
   await window.program('minimize', 1)
   await window.program('tellApp', 'second-instance', ['faultline'], dataFolder)
   expect(await window.until(2)).toEqual(['show', 'show'])
+  expect(await window.close()).toBe(0)
+})
+
+test('A save dialog is titled with the file name', async () => {
+  const window = new HiddenWindow({ appPath, dataFolder })
+  await window.until(1)
+  expect(await window.program('saveDialogTitle', 'blob:faultline://app/1', 'run.csv')).toBe('run.csv')
   expect(await window.close()).toBe(0)
 })
 
@@ -52,7 +60,7 @@ test('Run files go into the library and to the page, whether the program was sta
   expect((await window.until(3)).at(-1)).toMatch(/torn\.faultline.*\.$/)
   // Whoever leaves while a file is taken hears no more of it.
   await window.program('tellApp', 'open-file', path)
-  await window.program('pressMenu', words.en.file, words.en.quit).catch(() => undefined)
+  await window.program('pressMenu', ...menuPaths('en').quit).catch(() => undefined)
   expect(await window.exitCode).toBe(0)
   expect(window.events).toHaveLength(3)
 })

@@ -73,6 +73,7 @@ describe.runIf(isHere).each(packages)('the package for $system', ({ system, prog
     expect(workers(outside)).toEqual(workers(root))
     expect(JSON.parse(readFileSync(join(outside, 'package.json'), 'utf8'))).toMatchObject({
       type: 'module',
+      desktopName: 'faultline.desktop',
     })
     expect(existsSync(join(outside, 'node_modules/better-sqlite3/prebuilds', library))).toBe(true)
     expect(readdirSync(join(resourcesOf(system), 'resources'))).toEqual(readdirSync(join(root, 'resources')))
@@ -84,6 +85,7 @@ describe.runIf(isHere).each(packages)('the package for $system', ({ system, prog
     const { RunAsNode, EnableNodeOptionsEnvironmentVariable, OnlyLoadAppFromAsar } = FuseV1Options
     const set = [RunAsNode, EnableNodeOptionsEnvironmentVariable, OnlyLoadAppFromAsar]
     expect(String.fromCharCode(...set.map((fuse) => wire[fuse]!))).toBe('001')
+    expect(String.fromCharCode(wire[FuseV1Options.EnableCookieEncryption]!)).toBe('0')
   })
 })
 

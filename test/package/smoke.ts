@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -72,6 +72,21 @@ async function pageOn(port: number): Promise<(expression: string) => Promise<unk
   }
 }
 
+async function exitCodeOf(parameters: readonly string[]): Promise<number | null> {
+  const started = spawn(program, parameters, { env, stdio: 'inherit', timeout: 2 * patience.timeout })
+  const [code] = (await once(started, 'exit')) as [number | null]
+  return code
+}
+
+/** Electron does not test the memory limits of worker threads, so exceed one: the verdict must be unknown, not a crash. */
+async function checkOversizedHistory(): Promise<void> {
+  const path = join(folder, 'oversized.jsonl')
+  const write = (i: number): string =>
+    ['invoke', 'ok'].map((type) => `{"process":${i},"type":"${type}","f":"write","value":[${i}]}\n`).join('')
+  writeFileSync(path, Array.from({ length: 600_000 }, (_, i) => write(i)).join(''))
+  expect(await exitCodeOf([...switches, 'check', path, '--memory', '64']), 'exit code for unknown').toBe(3)
+}
+
 const port = await freePort()
 const args = [`--remote-debugging-port=${port}`, `--user-data-dir=${join(folder, 'profile')}`, ...switches]
 const env = { ...process.env, FAULTLINE_DATA: join(folder, 'data'), ELECTRON_ENABLE_LOGGING: '1' }
@@ -82,6 +97,8 @@ try {
   await expect
     .poll(() => evaluate('document.querySelector("main .primary:enabled") !== null'), patience)
     .toBe(true)
+  // The run below loads workers from disk, so it fails if a second start deletes the files of the first.
+  expect(await exitCodeOf(args.slice(1)), 'exit code of a second start').toBe(0)
   expect(await evaluate(`(${firstMinute.toString()})()`)).toEqual({
     shell: 'window',
     phase: 'done',
@@ -92,6 +109,7 @@ try {
   void evaluate('window.close()')
   const [code] = (await exited) as [number | null]
   expect(code, 'exit code after the window was closed').toBe(0)
+  await checkOversizedHistory()
   console.log(`${program} holds`)
 } finally {
   child.kill()

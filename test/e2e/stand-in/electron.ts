@@ -181,11 +181,13 @@ export const protocol = {
   },
 }
 
+const sessionEvents = new EventEmitter()
 export const session = {
   get defaultSession() {
     afterReady('Session can only be received')
     const keep = (): void => undefined
     return {
+      on: sessionEvents.on.bind(sessionEvents),
       setPermissionRequestHandler: keep,
       setPermissionCheckHandler: keep,
       setDevicePermissionHandler: keep,
@@ -241,6 +243,12 @@ const calls = {
   close: (id: number) => windowOf(id).close(),
   /** Something that the system tells the app, such as `second-instance`. */
   tellApp: (event: string, ...details: unknown[]) => tell(app, event, {}, ...details),
+  saveDialogTitle(url: string, name: string) {
+    let title = url
+    const setSaveDialogOptions = (options: { title: string }): void => void (title = options.title)
+    tell(sessionEvents, 'will-download', {}, { getFilename: () => name, setSaveDialogOptions })
+    return title
+  },
   pressMenu(...labels: string[]) {
     const { role, click } = menuItemAt(menu, labels)
     if (click !== undefined) click()
