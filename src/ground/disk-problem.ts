@@ -7,6 +7,11 @@ export function diskProblem(error: unknown, path: string): unknown {
   if (typeof code !== 'string') return error
   if (code === 'ENOSPC' || code === 'SQLITE_FULL' || code === 'EDQUOT')
     return new Refusal(phrase`${path}: the disk is full, nothing that was there was changed.`)
+  if (code === 'EBUSY' || code === 'SQLITE_BUSY')
+    return new Refusal(phrase`${path}: another program is using this file. Close it there and try again.`)
+  // Windows reports both causes with this code when the target of a rename cannot be replaced.
+  if (code === 'EPERM' && (error as { syscall?: unknown }).syscall === 'rename')
+    return new Refusal(phrase`${path}: this file is write-protected or open in another program.`)
   if (['EACCES', 'EPERM', 'EROFS', 'SQLITE_READONLY', 'SQLITE_READONLY_DIRECTORY'].includes(code))
     return new Refusal(
       phrase`${path}: no permission to write here. Change the permissions, or use a copy in a writable folder.`,

@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { FileContent } from '../contract/api.ts'
+import { remove } from '../ground/node/files.ts'
 
 /** A page that nobody sees, made to be printed. */
 export interface PrintPage {
@@ -34,7 +35,7 @@ export async function reportPdf(html: FileContent, open: () => PrintPage): Promi
     }
   } finally {
     page.destroy()
-    rmSync(folder, { recursive: true, force: true })
+    remove(folder)
   }
 }
 

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import type { NodeId } from '../core/model/identity.ts'
 
@@ -25,5 +25,8 @@ export function prepareFolder(folder: string, nodes: readonly NodeId[]): void {
 
 /** A wiped node forgets everything. */
 export function wipeDatabase(folder: string, node: NodeId): void {
-  for (const ending of ['', '-wal', '-shm']) rmSync(databaseFile(folder, node) + ending, { force: true })
+  for (const ending of ['', '-wal', '-shm']) {
+    const file = databaseFile(folder, node) + ending
+    if (existsSync(file)) unlinkSync(file)
+  }
 }

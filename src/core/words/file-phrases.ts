@@ -15,6 +15,9 @@ export const filePhrases = {
   'the disk does not take it ({0}), nothing that was there was changed.':
     '磁盘无法写入（{0}），原有内容没有改动。',
   'this file is damaged: {0}.': '这个文件已损坏：{0}。',
+  'another program is using this file. Close it there and try again.':
+    '其他程序正在使用此文件。请在该程序中关闭后重试。',
+  'this file is write-protected or open in another program.': '此文件为只读，或已在其他程序中打开。',
   'this name is too long for the disk.': '这个名称对磁盘来说太长。',
   'this is a folder, expected a file.': '这是文件夹，应为文件。',
   'there is no such file.': '没有这个文件。',

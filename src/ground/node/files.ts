@@ -6,21 +6,24 @@ import {
   createReadStream,
   existsSync,
   fsyncSync,
+  lstatSync,
   mkdirSync,
   openSync,
   readdirSync,
   readFileSync,
   readSync,
   renameSync,
-  rmSync,
+  rmdirSync,
   statSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { copyFile, open } from 'node:fs/promises'
+import { chmod, copyFile, open } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { diskProblem, onDisk } from '../disk-problem.ts'
 import type { FileWriter } from '../file.ts'
+import { retryWhileBusy } from './busy-retry.ts'
 import { isRunning } from './process-state.ts'
 
 /** The path of something in a folder. */
@@ -49,7 +52,7 @@ export function prepareReplacement(path: string): string {
   try {
     for (const name of readdirSync(dirname(path))) {
       const [, target, owner] = /^(.*)\.(\d+)\.writing(?:-journal)?$/.exec(name) ?? []
-      if (target === basename(path) && !isRunning(Number(owner))) rmSync(join(dirname(path), name))
+      if (target === basename(path) && !isRunning(Number(owner))) unlinkSync(join(dirname(path), name))
     }
   } catch {
     // Leftovers do no harm, and the write itself reports an unusable folder.
@@ -78,11 +81,21 @@ export function namesIn(folder: string): string[] {
 }
 
 /** Takes the place of what is there. */
-export const move: (from: string, to: string) => void = renameSync
+export function move(from: string, to: string): void {
+  retryWhileBusy(() => renameSync(from, to))
+}
 
 /** Afterwards there is no such file or folder. */
 export function remove(path: string): void {
-  rmSync(path, { recursive: true, force: true })
+  // Not rmSync: on Windows, Node 23.0 to 24.13.0 aborts or deletes nothing if the path is not ASCII (nodejs/node#56049).
+  try {
+    const isDirectory = lstatSync(path).isDirectory()
+    if (isDirectory) for (const name of readdirSync(path)) remove(join(path, name))
+    retryWhileBusy(() => (isDirectory ? rmdirSync(path) : unlinkSync(path)))
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    if (code !== 'ENOENT' && code !== 'ENOTDIR') throw error
+  }
 }
 
 /** Makes the folder and those above it, as far as they are not there. */
@@ -134,9 +147,9 @@ export function writeWhole(path: string, content: string | Uint8Array | Iterable
     } finally {
       closeSync(file)
     }
-    renameSync(temporary, path)
+    move(temporary, path)
   } catch (error) {
-    rmSync(temporary, { force: true })
+    remove(temporary)
     throw diskProblem(error, path)
   }
 }
@@ -150,7 +163,12 @@ export async function writerOf(path: string): Promise<FileWriter> {
   }
 }
 
-export const copy: (from: string, to: string) => Promise<void> = copyFile
+/** The copy is writable even if the original is not. */
+export async function copy(from: string, to: string): Promise<void> {
+  await copyFile(from, to)
+  const { mode } = statSync(to)
+  if ((mode & 0o200) === 0) await chmod(to, mode | 0o200)
+}
 
 /** Runs the module in that file and gives its default export. */
 export async function exportOf(path: string): Promise<unknown> {

@@ -1,11 +1,11 @@
-import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
+import { mkdtempSync, readdirSync, statSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { onDisk } from '../disk-problem.ts'
 import type { TemporaryFolder } from '../file.ts'
-import { makeFolder } from './files.ts'
+import { makeFolder, remove } from './files.ts'
 import { heldFile } from './held-file.ts'
 
 /** The place that the system has for what a user makes; FAULTLINE_DATA names another one. */
@@ -27,7 +27,7 @@ export function holdFolder(path: string, inner: readonly string[]): () => void {
   return onDisk(path, () => {
     for (const made of [path, ...inner]) makeFolder(made)
     // Whether a file can be made is seen by making one.
-    rmSync(mkdtempSync(join(path, 'probe-')), { recursive: true })
+    remove(mkdtempSync(join(path, 'probe-')))
     const release = heldFile(join(path, 'lock'))
     if (release !== null) return release
     throw new Refusal(
@@ -45,13 +45,17 @@ export function temporaryFolder(above = tmpdir()): TemporaryFolder {
   removeLeft(above)
   const path = mkdtempSync(join(above, prefix))
   const release = heldFile(join(path, 'lock'))
-  const remove = (): void => {
-    process.removeListener('exit', remove)
+  const dispose = (): void => {
+    process.removeListener('exit', dispose)
     release?.()
-    rmSync(path, { recursive: true, force: true })
+    try {
+      remove(path)
+    } catch {
+      // Windows cannot delete a file that is still open. The lock is released, so a later process removes the folder.
+    }
   }
-  process.once('exit', remove)
-  return { path, remove }
+  process.once('exit', dispose)
+  return { path, remove: dispose }
 }
 
 function removeLeft(above: string): void {
@@ -63,7 +67,7 @@ function removeLeft(above: string): void {
       const release = heldFile(join(folder, 'lock'))
       if (release === null) continue
       release()
-      rmSync(folder, { recursive: true, force: true })
+      remove(folder)
     } catch {
       // It belongs to another user, or somebody else has just removed it.
     }

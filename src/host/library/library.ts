@@ -109,7 +109,7 @@ export class Library {
   /** These labs keep no secret any more, and no others: their mistakes are named from now on. */
   found(labs: readonly string[]): void {
     this.#found = labs
-    this.#close()
+    this.close()
   }
 
   /** Newest first. */
@@ -247,7 +247,7 @@ export class Library {
 
   delete(id: string): void {
     const path = this.#path(id)
-    this.#close()
+    this.close()
     this.#move(path, inside(this.#folders.bin, id + ending))
   }
 
@@ -266,7 +266,7 @@ export class Library {
 
   setNotes(id: string, notes: string, about?: RunAbout): void {
     const path = this.#path(id)
-    this.#close()
+    this.close()
     writeNotes(path, notes, about)
   }
 
@@ -452,13 +452,13 @@ export class Library {
     const open = this.#open.get(id)
     if (open !== undefined) return open
     const path = this.#path(id)
-    if (this.#open.size >= openMax) this.#close()
+    if (this.#open.size >= openMax) this.close()
     const file = this.#read(path)
     this.#open.set(id, file)
     return file
   }
 
-  #close(): void {
+  close(): void {
     this.#moments.close()
     for (const file of this.#open.values()) file.close()
     this.#open.clear()
@@ -475,7 +475,7 @@ export class Library {
   }
 
   #move(from: string, to: string): void {
-    onDisk(to, () => move(from, to))
+    onDisk(from, () => move(from, to))
   }
 }
 

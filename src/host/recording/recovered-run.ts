@@ -22,6 +22,7 @@ export function recoverRun(left: string, path: string, tell: (progress: LibraryP
     const { name } = experiment
     const trace = file.trace()
     if (trace.length === 0) {
+      file.close()
       remove(left)
       return false
     }

@@ -5,12 +5,13 @@ import { speak } from '../../../src/core/words/speak.ts'
 import type { LibraryProgress, WindowQuestion } from '../../../src/contract/run.ts'
 import type { EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
-import { Library } from '../../../src/host/library/library.ts'
+import type { Library } from '../../../src/host/library/library.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { branchesOf } from '../../../src/host/moments/branch-notes.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { breakExtras, writeForgedRun } from './forged-run.ts'
 import { sampleRun } from './sample-run.ts'
+import { openLibrary } from './open-library.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
 let library: Library
@@ -24,7 +25,7 @@ beforeEach(async () => {
   const folders = { runs, bin: join(folder, 'bin') }
   for (const made of Object.values(folders)) mkdirSync(made)
   told = []
-  library = new Library(folders, (progress) => told.push(progress))
+  library = openLibrary(folders, (progress) => told.push(progress))
   run = await sampleRun()
   writeRunFile(join(runs, `${run.id}.faultline`), run)
 })

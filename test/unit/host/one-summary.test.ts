@@ -4,12 +4,13 @@ import { expect, test } from 'vitest'
 import { accountOf } from '../../../src/core/report/account.ts'
 import { summaryText } from '../../../src/core/words/summary-text.ts'
 import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
-import { Library } from '../../../src/host/library/library.ts'
+import type { Library } from '../../../src/host/library/library.ts'
 import { documentOf } from '../../../src/host/library/run-report.ts'
 import { runResult } from '../../../src/host/library/run-result.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { preset } from '../restep/stepped-run.ts'
+import { openLibrary } from './open-library.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
 function stored(run: RecordedRun): { library: Library; path: string } {
@@ -17,7 +18,7 @@ function stored(run: RecordedRun): { library: Library; path: string } {
   mkdirSync(runs)
   const path = join(runs, `${run.id}.faultline`)
   writeRunFile(path, run)
-  return { library: new Library({ runs, bin: runs }), path }
+  return { library: openLibrary({ runs, bin: runs }), path }
 }
 
 test.each([

@@ -2,10 +2,11 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { judgeRun } from '../../../src/host/recording/judgement.ts'
-import { Library } from '../../../src/host/library/library.ts'
+import type { Library } from '../../../src/host/library/library.ts'
 import { leftRuns } from '../../../src/host/recording/left-runs.ts'
 import { openRunFile, RunFileWriter, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { sampleRun } from './sample-run.ts'
+import { openLibrary } from './open-library.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
 let folders: { runs: string; bin: string; journals: string }
@@ -15,7 +16,7 @@ beforeEach(() => {
   const folder = scratchFolder()
   folders = { runs: join(folder, 'runs'), bin: join(folder, 'bin'), journals: join(folder, 'journals') }
   for (const made of Object.values(folders)) mkdirSync(made)
-  library = new Library(folders)
+  library = openLibrary(folders)
 })
 
 const placeOf = (id: string): string => join(folders.journals, `${id}.faultline`)

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterEach } from 'vitest'
 
 const made: string[] = []
+const opened: { close(): void }[] = []
 
 /** A folder of its own for a test, gone afterwards. */
 export function scratchFolder(): string {
@@ -12,6 +13,13 @@ export function scratchFolder(): string {
   return folder
 }
 
+/** Closes the resource before the scratch folders are removed: Windows cannot delete an open database. */
+export function closeAfterTest<T extends { close(): void }>(resource: T): T {
+  opened.push(resource)
+  return resource
+}
+
 afterEach(() => {
+  for (const resource of opened.splice(0)) resource.close()
   for (const folder of made.splice(0)) rmSync(folder, { recursive: true, force: true })
 })
