@@ -5,13 +5,21 @@ on:
     branches: [main]
     tags: ['v*']
   pull_request:
+  # These two start only the soak job.
+  schedule:
+    - cron: '17 2 * * 0'
+  workflow_dispatch:
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 permissions:
   contents: read
+
+env:
+  # Copied links point here. Set the repository variable for a custom domain or an <owner>.github.io repository.
+  PAGES_URL: ${{ vars.FAULTLINE_WEB_URL || format('https://{0}.github.io/{1}/', github.repository_owner, github.event.repository.name) }}
 
 defaults:
   run:
@@ -20,6 +28,7 @@ defaults:
 jobs:
   test:
     name: test on ${{ matrix.system }}
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ${{ matrix.system }}
     timeout-minutes: 90
     strategy:
@@ -46,6 +55,8 @@ jobs:
       # Its package fetches it only when it is started; without it the stories of the window are skipped.
       - name: Fetch Electron
         run: node build/bootstrap/electron-download.mjs
+      # The fixtures open a browser page even for Electron, and `npm test` installs no browser where Chrome or Edge exists.
+      - run: npx playwright install chromium
       - name: Every story in the real window
         run: |
           for tests in quick long; do
@@ -63,6 +74,7 @@ jobs:
 
   package:
     name: package on ${{ matrix.system }}
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ${{ matrix.system }}
     timeout-minutes: 45
     strategy:
@@ -78,15 +90,15 @@ jobs:
     env:
       # No certificate: on macOS the app is signed for the machine that runs it only.
       CSC_IDENTITY_AUTO_DISCOVERY: 'false'
-      # Links that the app makes lead there.
-      HOMEPAGE: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
           node-version: 24
           cache: npm
-      - run: npm run package -- ${{ matrix.processors }} --publish never "-c.extraMetadata.homepage=$HOMEPAGE"
+      - run: npm run package -- ${{ matrix.processors }} --publish never
+        env:
+          FAULTLINE_WEB_URL: ${{ env.PAGES_URL }}
       # The installed package brings its own AppArmor profile, the AppImage its own runtime: Chromium's sandbox is as it is for people.
       - name: One minute with the installed package and the AppImage
         if: runner.os == 'Linux'
@@ -101,6 +113,10 @@ jobs:
         run: |
           Start-Process -Wait -FilePath (Get-Item dist/*-setup.exe) -ArgumentList '/S', '/allusers'
           node test/package/smoke.ts "$env:ProgramFiles\Faultline\Faultline.exe"
+      - name: One minute with the portable program
+        if: runner.os == 'Windows'
+        shell: pwsh
+        run: node test/package/smoke.ts (Get-Item dist/*-portable.exe).FullName
       - name: One minute with the app
         if: runner.os == 'macOS'
         run: node test/package/smoke.ts dist/mac-arm64/Faultline.app/Contents/MacOS/Faultline
@@ -116,6 +132,7 @@ jobs:
 
   page:
     name: the lab in a page
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ubuntu-latest
     timeout-minutes: 15
     env:
@@ -127,6 +144,8 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm run build -- page
+        env:
+          FAULTLINE_WEB_URL: ${{ env.PAGES_URL }}
       - name: Pack it for whoever has a web server
         run: (cd out/page && zip -qr "$GITHUB_WORKSPACE/faultline-$(node -p 'require("../../package.json").version')-page.zip" .)
       - uses: actions/upload-artifact@v4
@@ -138,9 +157,43 @@ jobs:
         with:
           path: out/page
 
-  # In the settings of the repository, Pages must take its source from GitHub Actions.
+  tarball:
+    name: npm package
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci && npm pack
+        env:
+          FAULTLINE_WEB_URL: ${{ env.PAGES_URL }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: installers-npm
+          path: faultline-*.tgz
+          if-no-files-found: error
+
+  soak:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    # As root on Debian, the tests install the browsers that they need.
+    container:
+      image: node:24-bookworm
+      options: --init --shm-size=2g
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v4
+      # Firefox refuses to run as root in the runner's home folder, which belongs to another user.
+      - run: HOME=/root npm run test:soak
+
+  # Needs two repository settings: Pages takes its source from GitHub Actions, and the github-pages environment has
+  # a deployment rule for the tags v*. By default it accepts only the default branch.
   publish-page:
-    if: startsWith(github.ref, 'refs/tags/v')
+    if: github.event_name == 'push' && startsWith(github.ref, 'refs/tags/v')
     needs: [test, page]
     runs-on: ubuntu-latest
     permissions:
@@ -154,8 +207,8 @@ jobs:
         uses: actions/deploy-pages@v4
 
   release:
-    if: startsWith(github.ref, 'refs/tags/v')
-    needs: [test, package, page]
+    if: github.event_name == 'push' && startsWith(github.ref, 'refs/tags/v')
+    needs: [test, package, page, tarball]
     runs-on: ubuntu-latest
     permissions:
       contents: write
