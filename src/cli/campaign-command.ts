@@ -27,6 +27,7 @@ import {
   queueAt,
   type Bar,
 } from './command-bar.ts'
+import { warnOfChangedMeaning } from './experiment-warning.ts'
 import { exitCodes } from './exit-code.ts'
 import { namedExperiment } from './experiment-source.ts'
 import { shellCommand } from './shell-command.ts'
@@ -187,6 +188,7 @@ function begun(source: string | undefined, flags: CampaignFlags, terminal: Termi
     seeds: rangeOf(seeds),
     swarm,
   }
+  warnOfChangedMeaning({ source: named, language: flags.language }, plan.experiment, terminal)
   const count = runCountOf(plan)
   if (count <= runsUnasked || yes === true) return Campaign.begin(plan, out)
   const span = spanText(estimatedSeconds(plan, workers))

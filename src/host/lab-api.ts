@@ -1,5 +1,6 @@
 import type { About, LabApi } from '../contract/api.ts'
 import { runFileAddress } from '../contract/run.ts'
+import { inFirstNotation } from '../core/trace/injection.ts'
 import type { Bench } from './bench/bench.ts'
 import { driverKinds } from './bench/driver-of.ts'
 import type { CampaignDesk } from './campaigns/campaign-desk.ts'
@@ -101,7 +102,7 @@ function runsApi(
     'runs.list': () => call('list'),
     'runs.unreadable': () => call('unreadable'),
     'runs.open': (id) => call('open', id),
-    'runs.events': (id, after, limit) => call('events', id, after, limit),
+    'runs.events': async (id, after, limit) => (await call('events', id, after, limit)).map(inFirstNotation),
     'runs.window': (id, question) => call('window', id, question),
     'runs.moment': async (id, timeUs) =>
       (await bench.soFar(id)?.('moment', timeUs)) ?? call('moment', id, timeUs),

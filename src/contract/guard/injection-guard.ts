@@ -12,8 +12,14 @@ const nodes = list(text(40, 1), 1_000)
 
 /** Something that tells of a fault as it began, with these members besides. Earlier labs did so in a text. */
 export function injected<const E extends v.ObjectEntries>(entries: E): Guard<E> {
-  const told = record({ ...entries, targets: nodes, action: faultActionGuard, sides: list(nodes, 1_000) })
+  const told = record({
+    ...entries,
+    targets: nodes,
+    action: faultActionGuard,
+    sides: list(nodes, 1_000),
+    text: v.exactOptional(text(10_000)),
+  })
   const first = record({ ...entries, targets: nodes, text: text(10_000) })
-  const guard = v.lazy((input) => (isObject(input) && 'text' in input ? first : told))
+  const guard = v.lazy((input) => (isObject(input) && 'text' in input && !('action' in input) ? first : told))
   return guard as unknown as Guard<E>
 }

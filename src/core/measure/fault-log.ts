@@ -1,7 +1,7 @@
 import { isLinkConditionKind } from '../model/link-condition.ts'
 import type { EventOf } from '../trace/event.ts'
 import { isInert } from '../trace/fault-effect.ts'
-import { injectionOf } from '../trace/injection.ts'
+import { firstNotation, injectionOf } from '../trace/injection.ts'
 import { CommandLog } from './command-log.ts'
 import type { Downtime, FaultBand, FaultReport, Recovery } from './measures.ts'
 
@@ -32,6 +32,8 @@ export class FaultLog {
       fault,
       kind: faultKind,
       ...injectionOf(event),
+      // Programs written for the first release read this key.
+      text: firstNotation(event),
       fromUs: timeUs,
       untilUs: null,
       effect: null,

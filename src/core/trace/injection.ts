@@ -20,7 +20,7 @@ export type Injection = {
 /** What an event or a report tells of a fault besides its name and times. */
 export function injectionOf(told: Injection): Injection {
   const { targets } = told
-  return 'text' in told ? { targets, text: told.text } : { targets, action: told.action, sides: told.sides }
+  return 'action' in told ? { targets, action: told.action, sides: told.sides } : { targets, text: told.text }
 }
 
 /** In the notation of earlier labs. Fingerprints go by it for ever. */
@@ -62,14 +62,14 @@ export function isStruck(node: NodeId, injection: Injection): boolean {
 
 /** The sides of a partition; none for other faults, and where it has no sides. */
 export function sidesOf(injection: Injection): readonly (readonly NodeId[])[] {
-  if (!('text' in injection)) return ['ring', 'one-way'].includes(shapeOf(injection)!) ? [] : injection.sides
+  if ('action' in injection) return ['ring', 'one-way'].includes(shapeOf(injection)!) ? [] : injection.sides
   const { text } = injection
   return text.includes('|') ? text.split('|').map((side) => side.trim().split(' ')) : []
 }
 
 /** Null: it is no partition. */
 export function shapeOf(injection: Injection): PartitionShape | null {
-  if (!('text' in injection)) return injection.action.kind === 'partition' ? injection.action.shape : null
+  if ('action' in injection) return injection.action.kind === 'partition' ? injection.action.shape : null
   const { text } = injection
   if (text.startsWith('ring ')) return 'ring'
   if (text.includes('-x->')) return 'one-way'
