@@ -20,7 +20,7 @@ export interface ExperimentChoices {
   readonly swarm?: boolean | undefined
 }
 
-type Experiment = Preset['experiment']
+export type Experiment = Preset['experiment']
 
 /** The experiment of a file, a link or a preset, with what the command line changes, valid as a whole. */
 export function chosenExperiment(

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
-import { clockFaultWarning } from '../core/experiment/clock-migration.ts'
-import type { Experiment } from '../core/experiment/experiment.ts'
 import type { Language } from '../core/model/sentence.ts'
 import { speak } from '../core/words/speak.ts'
+import { clockFaultWarning } from '../host/shipped/experiment-text.ts'
+import type { Experiment } from './experiment-source.ts'
 import type { Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 

@@ -1,14 +1,14 @@
 import { Refusal } from '../contract/refusal.ts'
-import type { Experiment } from '../core/experiment/experiment.ts'
 import { phrase } from '../core/model/sentence.ts'
-import type { TraceEvent } from '../core/trace/event.ts'
 import { isThere, remove } from '../ground/node/files.ts'
 import { machineText } from '../ground/node/machine.ts'
 import { isRunning } from '../ground/node/process-state.ts'
 import { appVersion, buildId } from '../ground/node/shipped.ts'
 import { newRunId } from '../host/bench/run-id.ts'
+import type { RecordedRun } from '../host/recording/recorded-run.ts'
 import { recoverRun } from '../host/recording/recovered-run.ts'
 import { RunFileWriter } from '../host/recording/run-file.ts'
+import type { Experiment } from './experiment-source.ts'
 
 const flushMs = 1_000
 
@@ -31,7 +31,7 @@ export class PartialRun {
     this.#writer = RunFileWriter.begin(this.#path, { id, experiment, recordedAt, ...origin })
   }
 
-  append(events: readonly TraceEvent[]): void {
+  append(events: RecordedRun['events']): void {
     this.#write(() => this.#writer.append(events))
     if (performance.now() - this.#flushedMs < flushMs) return
     this.#write(() => this.#writer.flush())

@@ -134,8 +134,7 @@ function learnersApi(
     'labs.answer': async (id, stepId, answer) => {
       const lab = shelf.find(id)
       const step = stepOf(lab, stepId, ['prediction', 'question', 'estimate', 'history'])
-      const problem = answerProblem(step, answer)
-      if (problem !== null) throw new Refusal(problem)
+      checkAnswer(step, answer)
       const made = progress.answer(lab, step, answer, await passes(step, answer, judged))
       if (step.kind === 'question') await tellFound()
       return made
@@ -246,6 +245,11 @@ class RunFacts {
     this.#known.set(name, asked)
     return asked
   }
+}
+
+function checkAnswer(step: AskingStep, answer: LabAnswer): void {
+  const problem = answerProblem(step, answer)
+  if (problem !== null) throw new Refusal(problem)
 }
 
 function answerProblem(step: AskingStep, answer: LabAnswer): string | null {

@@ -6,6 +6,8 @@ import { experimentOf } from '../../core/experiment/experiment-of.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { phrase } from '../../core/model/sentence.ts'
 
+export { clockFaultWarning } from '../../core/experiment/clock-migration.ts'
+
 /** The experiment that a file's text describes, complete and possible, or a refusal. */
 export function parseExperiment(text: string): Experiment {
   return validExperiment(parseJson(text))
