@@ -14,7 +14,7 @@ x-lab: &lab
       COPY build build
       COPY src src
       COPY resources resources
-      RUN npm pack
+      RUN npm ci --ignore-scripts && npm pack
       FROM node:24-slim
       COPY --from=build /faultline/faultline-*.tgz /tmp/faultline.tgz
       RUN npm install --global /tmp/faultline.tgz
