@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Plugin } from 'vite'
+import { required } from '../src/core/base/assert.ts'
 import { sourceVersion } from '../src/ground/node/source-version.ts'
 
 interface LockEntry {
@@ -18,8 +19,9 @@ export function releasePlugin(root: string): Plugin {
       const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
         readonly packages: Record<string, LockEntry>
       }
-      const entries = Object.keys(packages['build/node']!.optionalDependencies).map((name) => {
-        const { version, integrity, bin } = packages[`node_modules/${name}`]!
+      const locked = (path: string): LockEntry => required(packages[path], `package-lock.json lacks ${path}.`)
+      const entries = Object.keys(locked('build/node').optionalDependencies).map((name) => {
+        const { version, integrity, bin } = locked(`node_modules/${name}`)
         return [name, { version, integrity, bin }] as const
       })
       const release = { version: sourceVersion(root), nodePackages: Object.fromEntries(entries) }

@@ -19,7 +19,7 @@ test.skipIf(process.platform === 'win32')('A POSIX shell passes every argument o
 })
 
 test.each([
-  ['C:\\runs\\a.json', 'C:\\runs\\a.json', 'C:\\runs\\a.json'],
+  ['runs\\a.json', 'runs\\a.json', 'runs\\a.json'],
   ['我的 实验.json', '"我的 实验.json"', '"我的 实验.json"'],
   ['a=1,2', '"a=1,2"', '"a=1,2"'],
   ['a=["b&c"]', `'a=["b&c"]'`, '"a=[""b&c""]"'],
