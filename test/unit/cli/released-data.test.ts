@@ -157,7 +157,7 @@ async function checkServed(
   expect(await ask('runs.list')).toMatchObject(Object.keys(runs).map((id) => ({ id })))
   expect(await ask('runs.unreadable')).toEqual([])
   for (const [id, run] of Object.entries(runs)) expect(await ask('runs.open', id), id).toMatchObject(run)
-  const labs = (await ask('labs.list')) as { id: string; progress: object }[]
+  const labs = await ask<{ id: string; progress: object }[]>('labs.list')
   for (const [name, done] of Object.entries(progress)) {
     const { id } = await ask<{ id: string }>('labs.open', name)
     expect(labs.find((lab) => lab.id === id)).toMatchObject({ progress: done as object })
