@@ -156,7 +156,7 @@ describe('a campaign that was ended in the middle', () => {
     expect(await runCommandLine(command, { ...terminal, tell }, stopping.signal)).toBe(130)
     const done = doneIn(kept)
     expect(told).toContain(`stopped after ${done} of 20 runs. It goes on with: `)
-    expect(await faultline(...told.split(' -- ')[1]!.trim().split(' '), ...oneThread)).toBe(0)
+    expect(await faultline(...told.split('with: faultline ')[1]!.trim().split(' '), ...oneThread)).toBe(0)
     expect(out).toContain('20 runs: 20 passed')
   })
 

@@ -68,7 +68,7 @@ async function resumed(path: string): Promise<CampaignReport & { code: number; e
 
 function wordsOf(command: string): string[] {
   return command
-    .split(' -- ')[1]!
+    .replace(/^faultline /, '')
     .match(/'[^']*'|\S+/g)!
     .map((word) => word.replaceAll("'", ''))
 }
