@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runSetup } from '../../src/core/experiment/run-setup.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
@@ -63,8 +64,10 @@ test('After the first visit the page comes without a network, and what was kept 
     .poll(() => first.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state))
     .toBe('activated')
   expect(await first.evaluate(() => caches.keys())).toContain('of another page')
-  await first.close()
   await server.close()
+  await new Workbench(first).button('app.labs').click()
+  await expect(first.getByRole('heading', { name: t('app.labs'), exact: true })).toBeVisible()
+  await first.close()
 
   const later = await context.newPage()
   await later.goto(server.address)
@@ -74,6 +77,35 @@ test('After the first visit the page comes without a network, and what was kept 
   await later.goto(`${server.address}#lab=leader-dies`)
   await expect(later.locator('[data-step=story]')).toBeVisible()
   await context.close()
+})
+
+test('Course warns that storage may be erased, and restores and saves progress', async ({ app }) => {
+  const labs = {
+    'leader-dies': { passed: ['how-long'], answers: { 'how-long': { first: 5, last: 5 } }, runs: {} },
+  }
+  const backup = {
+    kind: 'faultline-progress',
+    format: 1,
+    student: 'student-1',
+    progress: { labs, revisions: {} },
+  }
+  const bench = new Workbench(app)
+  await bench.button('app.labs').click()
+  await expect(app.getByRole('note')).toHaveText(t('storage.notPersistent'))
+  const chooser = app.waitForEvent('filechooser')
+  await bench.button('storage.restoreProgress').click()
+  const file = {
+    name: 'saved.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(JSON.stringify(backup)),
+  }
+  await (await chooser).setFiles(file)
+  await expect(app.getByRole('list', { name: t('app.notices') })).toContainText(
+    t('storage.progressRestored', { restored: 1, kept: 0 }),
+  )
+  const saved = app.waitForEvent('download')
+  await bench.button('storage.saveProgress').click()
+  expect(JSON.parse(readFileSync(await (await saved).path(), 'utf8'))).toEqual(backup)
 })
 
 test('A request for the program of a thread that breaks off costs no run', async ({ browser }) => {

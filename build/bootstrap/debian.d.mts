@@ -1,0 +1,2 @@
+export function isRootOnDebian(): boolean
+export function installDebianPackages(names: readonly string[]): Promise<boolean>

@@ -1,0 +1,110 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { gunzipSync } from 'node:zlib'
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import type { LabCard } from '../../../src/contract/lab.ts'
+import type { RunDetail, RunSummary } from '../../../src/contract/run.ts'
+import { screenWords, t } from '../../e2e/screen-words.ts'
+import { patient } from '../../patience.ts'
+import { isSoak } from '../../soak.ts'
+import { RemotePage } from './remote-page.ts'
+import { stockBrowsers } from './stock-browsers.ts'
+
+const polling = { timeout: patient(120_000), interval: 250 }
+
+describe.runIf(isSoak && process.platform === 'linux')('the web edition', () => {
+  beforeAll(() => {
+    const bootstrap = fileURLToPath(new URL('../../../build/bootstrap.mjs', import.meta.url))
+    execFileSync(process.execPath, [bootstrap, 'build', 'page'])
+  })
+
+  describe.each(Object.entries(stockBrowsers))('in %s', (_, open) => {
+    test('runs the first minute, reopens the run after a reload, and undoes its deletion', async () => {
+      const page = await pageIn(open)
+      await page.call('load', '/')
+      await click(page, 'button', t('start.seeLeaderDie'))
+      await expectStory(page)
+      await click(page, 'button', t('app.runs'))
+      await expectText(page, '[data-run]', 'The leader dies')
+      await click(page, '[data-run] button', t('runs.export'))
+      await click(page, '[role=menuitem]', t('format.html'))
+      await expect.poll(() => page.call('downloadedText'), polling).toContain('<svg')
+      const [{ id }] = (await page.request('runs.list')) as [RunSummary]
+      const { fingerprint } = (await page.request('runs.open', id)) as RunDetail
+      expect(await page.call('storedPaths')).toContain(pathOf(id))
+
+      await page.call('load', '/?second-visit')
+      await click(page, 'button', t('app.runs'))
+      await click(page, '[data-run] button', '')
+      await expectStory(page)
+      await click(page, 'button', t('app.labs'))
+      await expectText(page, '[role=note]', t('storage.notPersistent'))
+      await deleteAndUndo(page, id)
+
+      await page.call('load', '/?third-visit')
+      await expectText(page, 'button', t('app.runs'))
+      expect(await page.request('runs.open', id)).toMatchObject({ fingerprint })
+    })
+
+    test('opens the storage of release 6c409736', async () => {
+      const page = await pageIn(open)
+      const id = '20261225-101220-610741'
+      const run = gunzipSync(released('runs/raft-live.faultline.gz'))
+      await page.call('store', pathOf(id), run.toString('base64'), true)
+      for (const name of ['settings.json', 'labs.json'])
+        await page.call('store', `/lab/${name}`, released(`data/${name}`).toString('base64'), false)
+      expect(await page.call('storedPaths')).toHaveLength(3)
+
+      await page.call('load', '/')
+      await expectText(page, 'button', screenWords('zh-CN')('app.runs'))
+      const labs = (await page.request('labs.list')) as LabCard[]
+      expect(labs.find((lab) => lab.id === 'leader-dies')?.progress.passed).toEqual([
+        'prediction',
+        'how-long',
+        'crash',
+      ])
+      await deleteAndUndo(page, id)
+      // From the release's expected.json.
+      expect(await page.request('runs.open', id)).toMatchObject({ fingerprint: '00daad9d2f710e62' })
+    })
+  })
+})
+
+function pathOf(run: string): string {
+  return `/lab/runs/${run}.faultline`
+}
+
+function released(path: string): Buffer {
+  return readFileSync(new URL(`../../released/6c409736/${path}`, import.meta.url))
+}
+
+async function pageIn(open: (url: URL) => Promise<void>): Promise<RemotePage> {
+  const page = new RemotePage()
+  onTestFinished(() => page.close())
+  await open(await page.listen())
+  return page
+}
+
+async function click(page: RemotePage, selector: string, name: string): Promise<void> {
+  await expect
+    .poll(() => page.call('click', selector, name), { ...polling, message: `${selector} ${name}` })
+    .toBe(true)
+}
+
+async function expectText(page: RemotePage, selector: string, text: string | RegExp): Promise<void> {
+  await expect.poll(async () => (await page.call('texts', selector)).join('\n'), polling).toMatch(text)
+}
+
+async function expectStory(page: RemotePage): Promise<void> {
+  await expectText(page, '[data-testid=verdict][data-final=true]', 'Linearizability held')
+  await click(page, '[data-testid=verdict]', '')
+  await expectText(page, '[data-testid=story-head]', /n\d crashed, n\d took over, and no acknowledged write/)
+}
+
+async function deleteAndUndo(page: RemotePage, id: string): Promise<void> {
+  await page.request('runs.delete', id)
+  expect(await page.call('storedPaths')).not.toContain(pathOf(id))
+  await page.request('runs.restore', id)
+  expect(await page.call('storedPaths')).toContain(pathOf(id))
+}
