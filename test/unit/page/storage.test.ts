@@ -11,8 +11,8 @@ const encode = (text: string): Uint8Array<ArrayBuffer> => new TextEncoder().enco
 
 test('a file over 64 KiB is read whole in WebKit', () => {
   stubWebKit()
-  writeWhole('/tmp/large', 'x'.repeat(70_000))
-  expect(readText('/tmp/large')).toHaveLength(70_000)
+  writeWhole('/new/large', 'x'.repeat(70_000))
+  expect(readText('/new/large')).toHaveLength(70_000)
 })
 
 test('both kinds of record of release 6c409736 open, even beside an unreadable one', async () => {
