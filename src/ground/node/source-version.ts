@@ -1,6 +1,5 @@
-import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 
 /** The version of a source tree, with its commit as SemVer build metadata if it is known: `0.2.0+1a2b3c4d`. */
 export function sourceVersion(root: string): string {
@@ -9,12 +8,26 @@ export function sourceVersion(root: string): string {
   return commit === undefined ? version : `${version}+${commit}`
 }
 
+/** Reads the files of gitrepository-layout(5) instead of running git, because the app starts no other programs. */
 function commitText(root: string): string {
-  // Without this test, git would report the commit of an unrelated repository further up.
-  if (existsSync(join(root, '.git'))) {
-    const git = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8', windowsHide: true })
-    return git.status === 0 ? git.stdout : ''
+  if (!existsSync(join(root, '.git'))) return textOf(root, 'build/commit.txt')
+  // In a linked worktree, .git is a file that names the real folder.
+  const gitFolder = resolve(root, /^gitdir: (.+)/.exec(textOf(root, '.git'))?.[1] ?? '.git')
+  const head = textOf(gitFolder, 'HEAD')
+  const branch = /^ref: (.+)/.exec(head)?.[1]
+  if (branch === undefined) return head
+  const common = resolve(gitFolder, textOf(gitFolder, 'commondir'))
+  const loose = textOf(common, branch)
+  if (loose !== '') return loose
+  const packed = textOf(common, 'packed-refs').split('\n')
+  return packed.find((line) => line.endsWith(` ${branch}`)) ?? ''
+}
+
+/** Empty unless the path is a readable file. */
+function textOf(folder: string, path: string): string {
+  try {
+    return readFileSync(join(folder, path), 'utf8').trim()
+  } catch {
+    return ''
   }
-  const archived = join(root, 'build', 'commit.txt')
-  return existsSync(archived) ? readFileSync(archived, 'utf8') : ''
 }

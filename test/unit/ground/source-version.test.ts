@@ -26,6 +26,12 @@ test.runIf(hasGit)('A clone and its archive report the commit; a copy inside ano
   git('commit', '-m', 'first')
   const expected = `1.2.3+${git('log', '--format=%H').toString().slice(0, 8)}`
   expect(sourceVersion(cwd)).toBe(expected)
+  git('worktree', 'add', 'linked')
+  expect(sourceVersion(join(cwd, 'linked'))).toBe(expected)
+  git('pack-refs', '--all')
+  expect(sourceVersion(cwd)).toBe(expected)
+  git('checkout', '--detach')
+  expect(sourceVersion(cwd)).toBe(expected)
 
   const unpacked = scratchFolder()
   execFileSync('tar', ['-xf', '-'], { cwd: unpacked, input: git('archive', 'HEAD') })
