@@ -55,11 +55,11 @@ export class RedisLink {
     })
     // BullMQ duplicates the client for blocking reads, and cannot close a duplicate whose server does not reply.
     const duplicate = this.client.duplicate.bind(this.client)
-    this.client.duplicate = ((options) => {
+    this.client.duplicate = (options) => {
       const copy = duplicate(options)
       this.#duplicates.push(copy)
       return copy
-    }) as Redis['duplicate']
+    }
   }
 
   /** Connects, or refuses in one sentence. */
