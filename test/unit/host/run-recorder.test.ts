@@ -9,7 +9,7 @@ import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { openRunFile, RunFileWriter } from '../../../src/host/recording/run-file.ts'
 import { RunRecorder, type JudgeTold } from '../../../src/host/recording/run-recorder.ts'
 import { sampleRun } from './sample-run.ts'
-import { scratchFolder } from './scratch-folder.ts'
+import { closeAfterTest, scratchFolder } from './scratch-folder.ts'
 
 let run: RecordedRun
 let folders: { journals: string; runs: string }
@@ -28,7 +28,10 @@ beforeEach(async () => {
   recorderPort = port2
   told = []
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] })
+  const begin = vi.spyOn(RunFileWriter, 'begin')
   recorder = new RunRecorder({ head: run, ...folders, tracePort: port2 }, (one) => told.push(one))
+  // In the app, the end of the recorder's thread closes an unfinished file.
+  closeAfterTest(begin.mock.results[0]!.value as RunFileWriter)
 })
 
 afterEach(() => {

@@ -1,25 +1,17 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach } from 'vitest'
+import { onTestFinished } from 'vitest'
 
-const made: string[] = []
-const opened: { close(): void }[] = []
-
-/** A folder of its own for a test, gone afterwards. */
+/** A folder of its own for a test, gone afterwards. Call it in a test or in `beforeEach`. */
 export function scratchFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-test-'))
-  made.push(folder)
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   return folder
 }
 
-/** Closes the resource before the scratch folders are removed: Windows cannot delete an open database. */
+/** Cleanup runs in reverse order, so the resource is closed before its folder is removed, as Windows requires. */
 export function closeAfterTest<T extends { close(): void }>(resource: T): T {
-  opened.push(resource)
+  onTestFinished(() => resource.close())
   return resource
 }
-
-afterEach(() => {
-  for (const resource of opened.splice(0)) resource.close()
-  for (const folder of made.splice(0)) rmSync(folder, { recursive: true, force: true })
-})

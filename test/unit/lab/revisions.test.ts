@@ -9,6 +9,7 @@ import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
 import type { HandIn, HandInGrade } from '../../../src/core/lab/hand-in.ts'
 import type { Lab } from '../../../src/core/lab/lab.ts'
 import { findRevision, firstRelease, releases, secondRelease } from '../../../src/core/lab/revision.ts'
+import { temporaryFolder } from '../../../src/ground/node/folders.ts'
 import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
 import { labOf } from '../../../src/host/labs/lab-file.ts'
 import { gradeFolder } from '../../../src/host/labs/lab-grading.ts'
@@ -23,7 +24,9 @@ import { releasedCopy, serve } from '../released-fixtures.ts'
 const fixture = (...names: string[]): string => readFileSync(join(releasedFixtures, ...names), 'utf8')
 const asFile = (content: string): FileContent => ({ name: 'file', mediaType: '', encoding: 'utf8', content })
 const fail = (sentence: string): never => expect.fail(sentence)
-const labs = [...readLabs(fail), ...earlierRevisions(scratchFolder())]
+const emptyData = temporaryFolder()
+const labs = [...readLabs(fail), ...earlierRevisions(emptyData.path)]
+emptyData.remove()
 const earlierRemark = expect.arrayContaining([{ key: 'lab.hand-in.earlier-revision', values: {} }]) as unknown
 
 describe.each(releases)('release %s', (release) => {

@@ -8,23 +8,25 @@ import { faultsTable } from '../../../src/core/report/table.ts'
 import { sentence, type Sentence } from '../../../src/core/model/sentence.ts'
 import { noWitness } from '../../../src/core/model/verdict.ts'
 import { renderReport } from '../../../src/core/report/report.ts'
+import { temporaryFolder } from '../../../src/ground/node/folders.ts'
 import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
 import { documentOf } from '../../../src/host/library/run-report.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { readPresets } from '../../../src/host/shipped/presets.ts'
-import { scratchFolder } from '../host/scratch-folder.ts'
 import { sampleDocument } from './sample-document.ts'
 
 /** What a report has of a situation that was simulated, kept in a file and opened again. */
 async function documentAbout(id: string, change: object = {}): Promise<ReportDocument> {
   const { experiment } = readPresets(() => undefined).find((one) => one.id === id)!
-  const path = join(scratchFolder(), 'run.faultline')
+  const folder = temporaryFolder()
+  const path = join(folder.path, 'run.faultline')
   writeRunFile(path, await runExperiment({ ...experiment, driver: 'simulated', ...change }))
   const file = openRunFile(path)
   try {
     return documentOf(file)
   } finally {
     file.close()
+    folder.remove()
   }
 }
 
