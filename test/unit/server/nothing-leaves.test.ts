@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
+import { createServer, type AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { RunSummary } from '../../../src/contract/run.ts'
 import { patient } from '../../patience.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
@@ -39,21 +40,29 @@ test('Nothing leaves the machine while a live cluster runs, is judged, reported 
 })
 
 test.each([
-  ['fetch', `await fetch('http://192.0.2.1/')`],
-  ['a request', `(await import('node:http')).get('http://192.0.2.1/')`],
-  ['a secure connection', `(await import('node:tls')).connect(443, '192.0.2.1')`],
-  ['a WebSocket', `new WebSocket('ws://192.0.2.1/')`],
-  ['a name', `await (await import('node:dns/promises')).lookup('example.org')`],
-  ['a datagram', `(await import('node:dgram')).createSocket('udp4').send('x', 9, '192.0.2.1')`],
-  ['another program', `(await import('node:child_process')).execFileSync('curl', ['http://192.0.2.1/'])`],
+  ['fetch', `await fetch('http://127.0.0.1:PORT/')`],
+  ['a request', `(await import('node:http')).get('http://127.0.0.1:PORT/')`],
+  ['a secure connection', `(await import('node:tls')).connect(PORT, '127.0.0.1')`],
+  ['a WebSocket', `new WebSocket('ws://127.0.0.1:PORT/')`],
+  ['a name', `await (await import('node:dns/promises')).lookup('localhost')`],
+  ['a datagram', `(await import('node:dgram')).createSocket('udp4').send('x', PORT, '127.0.0.1')`],
+  [
+    'another program',
+    `(await import('node:child_process')).execFileSync('curl', ['http://127.0.0.1:PORT/'])`,
+  ],
   [
     'a thread with options of its own',
     `const { Worker } = await import('node:worker_threads')
-    new Worker('fetch("http://192.0.2.1/")', { eval: true, execArgv: [] }).on('error', () => {})`,
+    new Worker('fetch("http://127.0.0.1:PORT/")', { eval: true, execArgv: [] }).on('error', () => {})`,
   ],
 ])('%s would be seen', async (_, planted) => {
   const { env, attempts } = confinement()
-  const child = spawn(process.execPath, ['--input-type=module', '--eval', planted], { env })
+  // The target is the test's own server, so that even a broken guard sends nothing to another host.
+  const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1')
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  const program = planted.replace('PORT', String((server.address() as AddressInfo).port))
+  const child = spawn(process.execPath, ['--input-type=module', '--eval', program], { env })
   await once(child, 'exit')
-  expect(attempts().join()).toMatch(/192\.0\.2\.1|example\.org/)
+  expect(attempts().join()).toMatch(/127\.0\.0\.1|localhost/)
 })
