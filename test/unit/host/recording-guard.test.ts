@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { guarded } from '../../../src/contract/guard/guarded.ts'
+import { measuresGuard } from '../../../src/contract/guard/run-guard.ts'
 import { faultKinds, isOffered } from '../../../src/core/fault/kinds/index.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
 import { EventGuard, recordedRun } from '../../../src/host/recording/recording-guard.ts'
@@ -29,8 +31,9 @@ test.each(protocols)('whatever a lab records of $id passes, with a planted mista
     expect(events.length).toBeGreaterThan(100)
     const guard = new EventGuard()
     for (const event of events) expect(guard.see(JSON.parse(JSON.stringify(event)))).toEqual(event)
-    const written = JSON.parse(JSON.stringify(record)) as typeof record
+    const { measures, ...written } = JSON.parse(JSON.stringify(record)) as typeof record
     expect(recordedRun(written)).toEqual(written)
+    expect(guarded(measuresGuard, measures)).toEqual(measures)
   }
 })
 

@@ -248,9 +248,7 @@ export const learners: {
   'find-the-planted-bug': {
     'power-cut': {
       right: { hands: watch(8) },
-      strays: [
-        { who: 'finishes before the power cut', hands: watch(3), told: /Still kept \(linearizable\)/ },
-      ],
+      strays: [{ who: 'finishes before the power cut', hands: watch(3), told: /Linearizability held/ }],
     },
   },
 }

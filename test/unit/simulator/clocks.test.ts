@@ -35,7 +35,10 @@ describe.each(wallFaults)('a wrong wall clock ($kind)', (fault) => {
     JSON.stringify(traceOf(experiment).flatMap((event) => (event.kind === 'sent' ? [event.message] : [])))
 
   test.each(['membership-lossy-time-out', 'lease-reads'])('changes no message of %s', (id) => {
-    expect(said(second(id, [fault]))).toBe(said(second(id, [])))
+    // A heartbeat carries the sender's wall time, which a correct detector ignores.
+    const unstamped = (faults: readonly Fault[]) =>
+      said(second(id, faults)).replaceAll(/(?<="Heartbeat"),"sentUs":[-\d.]+/g, '')
+    expect(unstamped([fault])).toBe(unstamped([]))
   })
 
   test.each(['multi-primary-last-writer-wins', 'dynamo-siblings'])(
