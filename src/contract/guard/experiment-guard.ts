@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { diskChecks, scrubBoundsMs } from '../../core/disk/protection.ts'
-import type { DriverKind, Recording } from '../../core/experiment/experiment.ts'
+import { durationSecondsMax, type DriverKind, type Recording } from '../../core/experiment/experiment.ts'
 import type { ExperimentFile } from '../../core/experiment/experiment-file.ts'
 import { faultKinds } from '../../core/fault/kinds/index.ts'
 import { budgets } from '../../core/model/budget.ts'
@@ -154,7 +154,7 @@ export const experimentGuard = record({
   storm: v.exactOptional(v.nullable(storm)),
   budget: v.exactOptional(choice(budgets)),
   deadlineMs: v.exactOptional(deadlineGuard),
-  durationSeconds: v.exactOptional(numberWithin(0.1, 3_600)),
+  durationSeconds: v.exactOptional(numberWithin(0.1, durationSecondsMax)),
   driver: v.exactOptional(choice(driverKinds)),
   seed: v.exactOptional(wholeNumber(0, Number.MAX_SAFE_INTEGER)),
   recording: v.exactOptional(choice(recordings)),

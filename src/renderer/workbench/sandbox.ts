@@ -1,0 +1,28 @@
+import { durationSecondsMax, experimentDefaults, type Experiment } from '../../core/experiment/experiment.ts'
+import { linkConditions } from '../../core/model/link-condition.ts'
+import { workloadDefaults } from '../../core/workload/workload.ts'
+
+/** The cluster of the default sandbox. Its links are slow enough for messages to be seen in flight. */
+export const defaultCluster: Experiment = {
+  ...experimentDefaults,
+  name: '',
+  protocol: 'raft',
+  config: { heartbeatMs: 100, electionTimeoutMs: 300 },
+  nodes: 5,
+  workload: { ...workloadDefaults, clients: 4, ratePerSecond: 8 },
+  faults: [{ kind: 'delay', links: 'all', meanMs: 20, jitterMs: 10, atMs: 0, untilMs: null }],
+}
+
+/**
+ * The same cluster and workload, running until the user stops it or the limit on run length is reached. Scheduled faults
+ * and interventions are left out. Link conditions that span the whole run describe the network, so they stay.
+ */
+export function sandboxOf({ deeds: _deeds, budget: _budget, ...experiment }: Experiment): Experiment {
+  const faults = linkConditions(experiment).map((fault) => ({ ...fault, untilMs: null }))
+  return { ...experiment, faults, storm: null, notes: '', durationSeconds: durationSecondsMax }
+}
+
+/** Stopping a run shortens its experiment to the time that it ran, so this holds at the end only if the limit was reached. */
+export function isOpenEnded({ durationSeconds }: Experiment): boolean {
+  return durationSeconds >= durationSecondsMax
+}

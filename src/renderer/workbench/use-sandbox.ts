@@ -1,0 +1,51 @@
+import { computed, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { useNavigation } from '../shell/navigation.ts'
+import { useNotices } from '../shell/notices.ts'
+import { useSettings } from '../shell/settings.ts'
+import { useBench } from './bench.ts'
+import { useReplay } from './replay.ts'
+import { defaultCluster, sandboxOf } from './sandbox.ts'
+import { useSelection } from './selection.ts'
+import { useSession } from './session.ts'
+
+export interface Sandbox {
+  /** Starts the default sandbox and opens the workbench. */
+  readonly start: () => Promise<void>
+  /** The shown run has ended, no other run is in progress, and no lab is open. */
+  readonly canKeepRunning: ComputedRef<boolean>
+  /** Starts the cluster of the shown run as a sandbox. */
+  readonly keepRunning: () => Promise<void>
+}
+
+/** Starts clusters that run until they are stopped. The draft is not touched; errors are shown as notices. */
+export function useSandbox(): Sandbox {
+  const { t } = useI18n()
+  const bench = useBench()
+  const session = useSession()
+  const replay = useReplay()
+  const selection = useSelection()
+  const settings = useSettings()
+  const navigation = useNavigation()
+  const notices = useNotices()
+
+  async function run(cluster: Experiment): Promise<void> {
+    // The web edition has no live driver.
+    const driver = settings.drivers.includes(cluster.driver) ? cluster.driver : 'simulated'
+    try {
+      await session.start({ ...sandboxOf(cluster), driver })
+    } catch (problem) {
+      return notices.complain(problem)
+    }
+    selection.clear()
+    replay.close()
+    navigation.go({ view: 'workbench' })
+  }
+
+  return {
+    start: () => run({ ...defaultCluster, name: t('bench.sandbox') }),
+    canKeepRunning: computed(() => bench.phase === 'done' && !session.isOn && navigation.place.view !== 'lab'),
+    keepRunning: () => run(bench.experiment),
+  }
+}
