@@ -27,6 +27,7 @@ type CommandGroup = readonly [names: readonly string[], add: (bar: Bar) => void 
 const commandGroups: readonly CommandGroup[] = [
   [['run'], addRun],
   [['presets', 'protocols'], addLists],
+  [['schema'], async (bar) => (await import('./schema-command.ts')).addSchema(bar)],
   [['report'], addReport],
   [['replay', 'moment', 'branches', 'compare'], addRecorded],
   [['recover'], async (bar) => (await import('./recover-command.ts')).addRecover(bar)],

@@ -167,7 +167,10 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     packages: ['@noble/hashes', '@sqlite.org/sqlite-wasm', 'fflate'],
   },
   drivers: { zones: [...core, 'contract', 'ground', 'runtime'] },
-  host: { zones: [...core, 'contract', 'ground', 'drivers'], packages: ['valibot'] },
+  host: {
+    zones: [...core, 'contract', 'ground', 'drivers'],
+    packages: ['valibot', '@valibot/to-json-schema'],
+  },
   main: {
     zones: ['contract', 'ground', 'ground/node', 'host'],
     later: ['cli'],

@@ -66,6 +66,7 @@ const workload = record({
           (rate) => rate > 0,
           () => problem`0 is out of range, expected more than 0 to 100000, or null for as fast as it goes`,
         ),
+        v.metadata({ jsonSchema: { exclusiveMinimum: 0 } }),
       ),
     ),
   ),
@@ -165,4 +166,6 @@ export const experimentGuard = record({
   notes: v.exactOptional(text(100_000)),
   secret: v.exactOptional(id),
   unsafe: v.exactOptional(flag()),
+  /** For editors; it is not part of the experiment. */
+  $schema: v.exactOptional(text(2_000)),
 }) satisfies v.GenericSchema<unknown, ExperimentFile>

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { faultKinds, kindOfFault } from '../../core/fault/kinds/index.ts'
 import type { FaultField } from '../../core/fault/kinds/kind-of-fault.ts'
 import type { Fault, FaultAction, FaultKind, PartitionShape } from '../../core/model/fault.ts'
-import { choice, isObject, list, numberWithin, problem, record, shown, text } from './field.ts'
+import { choice, isObject, list, numberWithin, problem, record, selected, shown, text } from './field.ts'
 
 /** A day in milliseconds: no run is longer. */
 const dayMs = 86_400_000
@@ -58,7 +58,7 @@ function settingGuard(field: FaultField): v.GenericSchema {
 const guards = new Map<unknown, v.GenericSchema>(faultKinds.map((kind) => [kind, guardOf(kind)]))
 
 /** One fault of a schedule, or one made by hand. Whether its target exists depends on the experiment. */
-export const faultGuard = v.lazy((fault) => {
+export const faultGuard = selected([...guards.values()], (fault) => {
   const kind = isObject(fault) ? (fault as { readonly kind?: unknown }).kind : undefined
   return guards.get(kind) ?? unknownKind
 }) as v.GenericSchema<unknown, Fault>

@@ -1,4 +1,7 @@
-/** The building blocks of all validators: valibot schemas whose messages say what was expected. */
+/**
+ * The building blocks of all validators: valibot schemas whose messages say what was expected. A custom check is opaque to
+ * the JSON Schema generator, so it states its keywords in the metadata `jsonSchema`.
+ */
 import * as v from 'valibot'
 import { phrase, type Sentence } from '../../core/model/sentence.ts'
 import { nearestKey } from './nearest-key.ts'
@@ -43,6 +46,7 @@ export function wholeNumber(from: number, to: number) {
       (value) => value >= from && value <= to,
       (issue) => problem`${shown(issue.input)} is out of range, expected ${from} to ${to}`,
     ),
+    v.metadata({ jsonSchema: { type: 'integer', minimum: from, maximum: to } }),
   )
 }
 
@@ -54,6 +58,7 @@ export function numberWithin(from: number, to: number) {
       (value) => value >= from && value <= to,
       (issue) => problem`${shown(issue.input)} is out of range, expected ${from} to ${to}`,
     ),
+    v.metadata({ jsonSchema: { minimum: from, maximum: to } }),
   )
 }
 
@@ -65,6 +70,7 @@ export function text(lengthMax: number, lengthMin = 0) {
       (value) => value.length >= lengthMin && value.length <= lengthMax,
       (issue) => problem`has ${issue.input.length} characters, expected ${lengthMin} to ${lengthMax}`,
     ),
+    v.metadata({ jsonSchema: { minLength: lengthMin, maxLength: lengthMax } }),
   )
 }
 
@@ -98,6 +104,7 @@ export function list<S extends v.GenericSchema>(item: S, countMax: number) {
       (items) => items.length <= countMax,
       (issue) => problem`has ${issue.input.length} items, expected at most ${countMax}`,
     ),
+    v.metadata({ jsonSchema: { maxItems: countMax } }),
   )
 }
 
@@ -110,6 +117,14 @@ export function mapOf<S extends v.GenericSchema>(value: S) {
       () => problem`a list is not an object`,
     ),
   )
+}
+
+/** A union whose member is selected by looking at the input, so that errors come from that member alone. */
+export function selected<const S extends v.GenericSchema>(
+  options: readonly S[],
+  select: (input: unknown) => S,
+): v.LazySchema<S> & { readonly options: readonly S[] } {
+  return Object.assign(v.lazy(select), { options })
 }
 
 export function isObject(value: unknown): value is object {

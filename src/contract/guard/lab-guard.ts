@@ -14,6 +14,7 @@ import {
   numberWithin,
   problem,
   record,
+  selected,
   shown,
   text,
   wholeNumber,
@@ -76,7 +77,9 @@ const bounds = { min: v.exactOptional(number), max: v.exactOptional(number) }
 /** One of two shapes, told apart by the key `note`. */
 function measureOrNote<M extends v.ObjectEntries, N extends v.ObjectEntries>(ofMeasure: M, ofNote: N) {
   const [measureRecord, noteRecord] = [record(ofMeasure), record(ofNote)]
-  return v.lazy((given) => (isObject(given) && 'note' in given ? noteRecord : measureRecord))
+  return selected([measureRecord, noteRecord], (given) =>
+    isObject(given) && 'note' in given ? noteRecord : measureRecord,
+  )
 }
 
 const help = { help: v.exactOptional(localised) }
@@ -118,12 +121,12 @@ const checkKinds = [
 ] as const satisfies readonly LabCheck['kind'][]
 
 const ratioCheck = measureOrNote({ ...ratio, ...measure }, { ...ratio, ...noted })
-const check = v.lazy((given) =>
+const check = selected([plainCheck, ratioCheck], (given) =>
   isObject(given) && 'kind' in given && given.kind === 'ratio' ? ratioCheck : plainCheck,
 )
 
 /** Whole, or what differs from a preset: judged when both are put together. */
-const experiment = v.record(
+export const labExperimentGuard = v.record(
   v.string(),
   v.unknown(),
   (issue) => problem`${shown(issue.input)} is not an experiment`,
@@ -155,7 +158,7 @@ const stepGuard = v.variant(
       kind: v.literal('experiment'),
       id,
       text: localised,
-      experiment,
+      experiment: labExperimentGuard,
       checks: list(check, 50),
       hint: localised,
       free: v.exactOptional(list(name, 100)),
@@ -173,6 +176,7 @@ const stepGuard = v.variant(
 
 /** A lab.json as teachers write it; the host completes it. */
 export const labGuard = record({
+  $schema: v.exactOptional(text(2_000)),
   format: v.literal(
     2,
     (issue) => problem`${shown(issue.input)} is not known, expected 2, the format of this version`,
@@ -186,7 +190,7 @@ export const labGuard = record({
   steps: list(stepGuard, 100),
   keep: localised,
   reading: v.optional(list(record({ title: localised, source: text(1_000) }), 50), []),
-  yourWay: v.exactOptional(experiment),
+  yourWay: v.exactOptional(labExperimentGuard),
 })
 export type LabFile = v.InferOutput<typeof labGuard>
 

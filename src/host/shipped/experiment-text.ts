@@ -17,7 +17,8 @@ export function parseExperiment(text: string): Experiment {
 export function validExperiment(value: unknown): Experiment {
   if (Array.isArray(value)) throw new Refusal(phrase`the experiment is a list, expected an object.`)
   refuseNewerFormat(value, 1)
-  const reading = experimentOf(guarded(experimentGuard, value))
+  const { $schema: _, ...file } = guarded(experimentGuard, value)
+  const reading = experimentOf(file)
   if (reading.kind === 'refused') throw new Refusal(reading.sentence)
   return reading.experiment
 }

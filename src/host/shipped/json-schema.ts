@@ -1,0 +1,102 @@
+/** JSON Schemas (draft 7) of experiment and lab files, generated from their validators and the protocol cards. */
+import { toJsonSchema, type ConversionConfig, type JsonSchema } from '@valibot/to-json-schema'
+import * as v from 'valibot'
+import { experimentGuard } from '../../contract/guard/experiment-guard.ts'
+import { labExperimentGuard, labGuard } from '../../contract/guard/lab-guard.ts'
+import { cards } from '../../core/protocol/cards.ts'
+import { namedOn, type Card, type ConfigField } from '../../core/protocol/contract.ts'
+
+export const schemaKinds = ['experiment', 'lab'] as const
+export type SchemaKind = (typeof schemaKinds)[number]
+
+const draft = 'http://json-schema.org/draft-07/schema#'
+
+/**
+ * The schema accepts every valid file. Rules that relate several fields (a target that exists, a fault that ends after
+ * it begins) are left to the validators.
+ */
+export function jsonSchemaOf(kind: SchemaKind): JsonSchema {
+  if (kind === 'experiment') return { $schema: draft, title: 'Faultline experiment', ...experimentSchema() }
+  const lab = converted(labGuard)
+  return {
+    $schema: draft,
+    title: 'Faultline lab',
+    ...lab,
+    definitions: { experiment: labExperimentSchema() },
+  }
+}
+
+function experimentSchema(): JsonSchema {
+  const shape = converted(experimentGuard)
+  return {
+    ...shape,
+    properties: { ...shape.properties, protocol: { enum: cards.map(({ id }) => id) } },
+    allOf: cards.map(protocolConstraints),
+  }
+}
+
+/** In a lab, an experiment may name a preset and give only what differs from it, at any depth. */
+function labExperimentSchema(): JsonSchema {
+  const schema = withOptionalFields(experimentSchema())
+  return { ...schema, properties: { preset: { type: 'string' }, ...schema.properties } }
+}
+
+/** Lists replace those of a preset whole, so their items keep their required fields. */
+function withOptionalFields({ required: _, ...schema }: JsonSchema): JsonSchema {
+  const optional = (part: JsonSchema | boolean): JsonSchema | boolean =>
+    typeof part === 'boolean' ? part : withOptionalFields(part)
+  const { properties, anyOf } = schema
+  return {
+    ...schema,
+    ...(properties && {
+      properties: Object.fromEntries(
+        Object.entries(properties).map(([name, part]) => [name, optional(part)]),
+      ),
+    }),
+    ...(anyOf && { anyOf: anyOf.map(optional) }),
+  }
+}
+
+function protocolConstraints(card: Card): JsonSchema {
+  const settings = Object.fromEntries(card.configFields.map((field) => [field.name, settingSchema(field)]))
+  const properties: JsonSchema['properties'] = {
+    // The minimum does not apply to an unsafe experiment.
+    nodes: { type: 'integer', minimum: 1, maximum: card.nodeCount.max, default: card.nodeCount.default },
+    config: { type: 'object', properties: settings, additionalProperties: false },
+    mutant: { enum: [null, ...namedOn(card, 'mutant')] },
+    workload: { type: 'object', properties: { kind: { enum: [...card.workloads] } } },
+  }
+  return {
+    if: { properties: { protocol: { const: card.id } }, required: ['protocol'] },
+    then: { properties },
+  }
+}
+
+function settingSchema(field: ConfigField): JsonSchema {
+  if (field.kind === 'flag') return { type: 'boolean', default: field.default }
+  if (field.kind === 'choice') return { enum: [...field.choices], default: field.default }
+  return { type: 'number', minimum: field.min, maximum: field.max, default: field.default }
+}
+
+function converted(guard: v.GenericSchema): JsonSchema {
+  const { $schema: _, definitions: __, $defs: ___, ...schema } = toJsonSchema(guard, conversion)
+  return schema
+}
+
+const conversion: ConversionConfig = {
+  typeMode: 'input',
+  ignoreActions: ['check'],
+  overrideAction: ({ valibotAction, jsonSchema }) => {
+    if (valibotAction.type !== 'metadata') return undefined
+    const { metadata } = valibotAction as v.MetadataAction<unknown, { readonly jsonSchema: JsonSchema }>
+    const { jsonSchema: _, ...converted } = jsonSchema as JsonSchema & { readonly jsonSchema?: unknown }
+    return { ...converted, ...metadata.jsonSchema }
+  },
+  overrideSchema: ({ valibotSchema }) => {
+    if (valibotSchema === labExperimentGuard) return { $ref: '#/definitions/experiment' }
+    if (valibotSchema.type === 'custom') return {}
+    if (valibotSchema.type !== 'lazy') return undefined
+    const { options } = valibotSchema as typeof valibotSchema & { readonly options: v.GenericSchema[] }
+    return { anyOf: options.map(converted) }
+  },
+}

@@ -1,0 +1,86 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { Ajv } from 'ajv'
+import { describe, expect, it } from 'vitest'
+import { labOf } from '../../../src/host/labs/lab-file.ts'
+import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { jsonSchemaOf, schemaKinds } from '../../../src/host/shipped/json-schema.ts'
+import { readPresets } from '../../../src/host/shipped/presets.ts'
+
+const root = new URL('../../../', import.meta.url)
+const textAt = (path: string) => readFileSync(new URL(path, root), 'utf8')
+const jsonAt = (path: string) => JSON.parse(textAt(path)) as Record<string, unknown>
+const pathsIn = (folder: string) => readdirSync(new URL(folder, root)).map((name) => `${folder}/${name}`)
+
+const ajv = new Ajv()
+const isExperiment = ajv.compile(jsonSchemaOf('experiment'))
+const isLab = ajv.compile(jsonSchemaOf('lab'))
+const raft = { name: 'Example', protocol: 'raft' }
+const crash = { kind: 'crash', target: 'n1', atMs: 0 }
+
+describe('the experiment schema', () => {
+  it('accepts every preset and every regression experiment', () => {
+    const files = [
+      ...pathsIn('resources/presets').map((path) => jsonAt(path).experiment as Record<string, unknown>),
+      ...pathsIn('test/unit/findings/experiments').map(jsonAt),
+    ]
+    expect(files.length).toBeGreaterThan(70)
+    for (const file of files) expect(isExperiment(file) ? [] : [file.name, isExperiment.errors]).toEqual([])
+  })
+
+  it.each([
+    ['an unknown key', { node: 3 }],
+    ['an unknown protocol', { protocol: 'zab' }],
+    ['a setting of another protocol', { config: { requestMs: 100 } }],
+    ['a setting out of range', { config: { heartbeatMs: 1 } }],
+    ['an unknown injected bug', { mutant: 'forgets-everything' }],
+    ['a workload that the protocol does not serve', { workload: { kind: 'members' } }],
+    ['a fraction of a client', { workload: { clients: 1.5 } }],
+    ['a rate of zero', { workload: { ratePerSecond: 0 } }],
+    ['an empty name', { name: '' }],
+    ['an unknown fault', { faults: [{ ...crash, kind: 'flood' }] }],
+    ['a fault without a target', { faults: [{ kind: 'crash', atMs: 0 }] }],
+    ['a probability above 1', { faults: [{ kind: 'loss', links: 'all', probability: 2, atMs: 0 }] }],
+    [
+      'a delay without an amount',
+      { deeds: [{ kind: 'intercept', next: {}, how: { kind: 'delay' }, atMs: 0 }] },
+    ],
+  ])('rejects %s, as the validator does', (_, change) => {
+    expect(isExperiment({ ...raft, faults: [crash] })).toBe(true)
+    expect(isExperiment({ ...raft, ...change })).toBe(false)
+    expect(() => validExperiment({ ...raft, ...change })).toThrow()
+  })
+
+  it('may be named by a file without becoming part of the experiment', () => {
+    const file = { $schema: './experiment.schema.json', ...raft }
+    expect(isExperiment(file)).toBe(true)
+    expect(validExperiment(file)).toEqual(validExperiment(raft))
+  })
+})
+
+describe('the lab schema', () => {
+  const paths = pathsIn('resources/labs').filter((path) => !path.includes('.'))
+  const lab = jsonAt('resources/labs/leader-dies/lab.json')
+  const withExperiment = (experiment: object) => ({ ...lab, yourWay: experiment })
+
+  it('accepts every shipped lab', () => {
+    expect(paths.length).toBeGreaterThan(15)
+    for (const path of paths)
+      expect(isLab(jsonAt(`${path}/lab.json`)) ? [] : [path, isLab.errors]).toEqual([])
+  })
+
+  it('checks the experiments inside a lab, which may be partial', () => {
+    expect(isLab(withExperiment({ preset: 'leader-dies', detector: { timeoutMs: 900 } }))).toBe(true)
+    expect(isLab(withExperiment({ preset: 'leader-dies', node: 3 }))).toBe(false)
+    expect(isLab(withExperiment({ preset: 'leader-dies', faults: [{ kind: 'crash' }] }))).toBe(false)
+  })
+
+  it('may be named by a file without changing the revision of the lab', () => {
+    const hashOf = (file: object) =>
+      labOf(JSON.stringify(file), { presets: readPresets(), folder: null }).hash
+    expect(hashOf({ $schema: './lab.schema.json', ...lab })).toBe(hashOf(lab))
+  })
+})
+
+it.each(schemaKinds)('the shipped %s schema is current (rewrite it with faultline schema)', (kind) => {
+  expect(jsonAt(`resources/schemas/${kind}.schema.json`)).toEqual(jsonSchemaOf(kind))
+})
