@@ -18,6 +18,7 @@ import type {
   SessionState,
 } from '../../contract/session.ts'
 import { lab } from '../api/lab.ts'
+import { batched, messageBatch } from './frame-batch.ts'
 import { heardAfter, type HeardMark } from './heard-messages.ts'
 import { joined } from './joined-events.ts'
 
@@ -52,18 +53,7 @@ export const useSession = defineStore('session', () => {
   /** The run that was put away last: a frame of it that was still on its way does not bring it back. */
   let putAwayId: string | null = null
 
-  /** Where drawing takes longer than a frame lasts, all that have come are seen at once: the picture may stutter, not fall behind. */
-  function listen(): () => void {
-    let come: SessionFrame[] = []
-    return lab().listen('session', (frame) => {
-      if (come.push(frame) > 1) return
-      setTimeout(() => {
-        const frames = come
-        come = []
-        frames.forEach(see)
-      })
-    })
-  }
+  const listen = (): (() => void) => lab().listen('session', batched(see))
 
   /** Catches up with a run that is on the bench already. */
   async function load(): Promise<void> {
@@ -76,8 +66,16 @@ export const useSession = defineStore('session', () => {
     measures.value ??= frame.measures
   }
 
-  function see(frame: SessionFrame): void {
-    if (frame.state.runId === putAwayId) return
+  /** Watchers see only the last value that a ref had within a tick, so the frames' messages are published once. */
+  function see(...frames: readonly SessionFrame[]): void {
+    const wanted = frames.filter((frame) => frame.state.runId !== putAwayId)
+    wanted.forEach(apply)
+    const batch = messageBatch(wanted.filter((frame) => frame.state.runId === state.value?.runId))
+    messages.value = batch.messages
+    retold.value = batch.retold
+  }
+
+  function apply(frame: SessionFrame): void {
     if (frame.state.runId !== state.value?.runId) clear()
     state.value = frame.state
     for (const { node, view } of nodes.value) if (view !== null) fallen.set(node, view)
@@ -86,8 +84,6 @@ export const useSession = defineStore('session', () => {
     else if (frame.state.phase === 'running') nodes.value = frame.nodes
     // It was over before this page came.
     else if (frame.state.phase === 'done' && nodes.value.length === 0) nodes.value = frame.nodes
-    messages.value = frame.messages
-    retold.value = frame.retold
     heard.value = heardAfter(heard.value, frame)
     if (frame.verdicts !== null) verdicts.value = frame.verdicts
     if (frame.measures !== null) measures.value = frame.measures
