@@ -74,7 +74,7 @@ async function beside(page: Page, bench: Workbench, file: string): Promise<void>
   await expect(page.locator('tr[data-run]')).toHaveCount(2)
   for (const box of await page.getByRole('checkbox').all()) await box.check()
   await bench.button('runs.compare').click()
-  await expect(page.getByText(/^They part at/)).toBeVisible()
+  await expect(page.getByText(/^The runs diverge at/)).toBeVisible()
 }
 
 for (const theme of ['dark', 'light'] as const) {

@@ -26,7 +26,7 @@ test('Each client says what it asked last, and how long it waits or waited', () 
       .join(' ')
       .trim(),
   )
-  expect(rows).toEqual(['c1 read x → 7 12 ms', 'c2 read x waits 0.50 s', 'c3'])
+  expect(rows).toEqual(['c1 read x → 7 12 ms', 'c2 read x waiting 0.50 s', 'c3'])
 })
 
 test('More than nine clients are one row that says how many wait', () => {
@@ -36,7 +36,7 @@ test('More than nine clients are one row that says how many wait', () => {
   useSession().see(frame({ state: state({ experiment: many }), events }))
   const list = mounted(ClientList, { dock: clientDock(64, 5, 960, 316) })
   expect(list.text()).toContain('64 clients')
-  expect(list.text()).toContain('2 wait up to 0.90 s')
+  expect(list.text()).toContain('2 waiting, up to 0.90 s')
 })
 
 test('An operation written by hand goes to the cluster as that client, and its answer comes back', async () => {
@@ -56,7 +56,7 @@ test('An operation written by hand goes to the cluster as that client, and its a
     await flushPromises()
   }
   await say('wirte x 5')
-  expect(document.querySelector('.ask [role=alert]')?.textContent).toContain('Not understood')
+  expect(document.querySelector('.ask [role=alert]')?.textContent).toContain('Not a valid operation')
   expect(lab.asked).toEqual([])
   await say('write x 5')
   const operation = { f: 'write', key: 'x', value: 5 } as const

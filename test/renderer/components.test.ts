@@ -406,7 +406,7 @@ describe('The library', () => {
     lab.tell('library', { kind: 'recovering', name: 'Old', part: 0.25 })
     await flushPromises()
     const work = page.find('[data-testid=library-work]')
-    expect(work.text()).toBe('Recovering Old, which was interrupted')
+    expect(work.text()).toBe('Recovering the interrupted run Old')
     expect(work.find('progress').attributes('value')).toBe('0.25')
     lab.tell('library', { kind: 'importing', name: 'New', part: 0.5 })
     await flushPromises()

@@ -59,7 +59,7 @@ describe('The folded feed', () => {
     await flushPromises()
     const times = page.find('[data-testid=times]')
     expect(times.attributes('aria-label')).toMatch(
-      /^× 3 –[\d.]+: 3 times, from [\d.]+ to [\d.]+ s; show each$/,
+      /^× 3 –[\d.]+: 3 times between [\d.]+ s and [\d.]+ s\. Click to list them\.$/,
     )
     expect(times.attributes('aria-expanded')).toBe('false')
     await times.trigger('click')

@@ -66,7 +66,7 @@ async function courses() {
 test('from a moment of a simulated run the way to a broken rule is told, and opened as a run', async () => {
   const lab = labThatForesees(broken)
   const { page, button } = await courses()
-  const look = button('What can go wrong from here?')
+  const look = button('Explore from here')
   expect(look.attributes('disabled')).toBeDefined()
   useReplay().seek(2_440_000)
   await flushPromises()
@@ -77,7 +77,7 @@ test('from a moment of a simulated run the way to a broken rule is told, and ope
     expect.stringContaining('The timer election of n2 goes off'),
     expect.stringContaining('VoteResponse of n4 reaches n2'),
   ])
-  await button('Open it as a run').trigger('click')
+  await button('Open as a branch').trigger('click')
   await flushPromises()
   expect(lab.asked).toContainEqual({ channel: 'runs.branch', parameters: ['run-1', 2_440_000, change] })
 })
@@ -87,7 +87,7 @@ test('where nothing was found it is said whether every order was tried', async (
   const { page, button } = await courses()
   useReplay().seek(1_000_000)
   await flushPromises()
-  await button('What can go wrong from here?').trigger('click')
+  await button('Explore from here').trigger('click')
   await flushPromises()
   expect(page.find('[data-testid=foresight]').text()).toContain('there are more than could be looked at')
 })

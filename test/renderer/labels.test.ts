@@ -60,7 +60,7 @@ describe('A label', () => {
     useDraft().addFault({ kind: 'crash', target: 'n1', ...when })
     expect(mounted(RunTitle).find('[data-label]').exists()).toBe(false)
     useDraft().addFault({ kind: 'byzantine', target: 'n1', behaviour: 'mute', ...when })
-    expect(mounted(RunTitle).find('[data-label=beyond]').text()).toBe('beyond the fault model')
+    expect(mounted(RunTitle).find('[data-label=beyond]').text()).toBe('outside the fault model')
   })
 
   test('stands in the list of runs, in Chinese too', async () => {

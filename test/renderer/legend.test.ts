@@ -9,10 +9,10 @@ test('The legend names what messages are for, and signs of life have no marks un
   const legend = mounted(MessageLegend, props)
   const buttons = legend.findAll('button')
   expect(buttons.map((button) => [button.text(), button.attributes('aria-pressed')])).toEqual([
-    ['request', 'true'],
-    ['vote', 'true'],
-    ['copy', 'true'],
-    ['catch-up', 'true'],
-    ['sign of life', 'false'],
+    ['Request', 'true'],
+    ['Vote', 'true'],
+    ['Replication', 'true'],
+    ['Catch-up', 'true'],
+    ['Heartbeat', 'false'],
   ])
 })

@@ -83,7 +83,7 @@ test('A press on an entry says whose wish it was, who has it and what the client
     'write x 44',
     'c4',
     '0.400',
-    'At n3',
+    'Status on n3',
     'on disk',
     '2 of 3: n2 n3',
     'unknown outcome',
@@ -119,7 +119,7 @@ test('A light recording says that it kept no state, and which setting keeps it',
   await useReplay().open('run-1')
   const face = mounted(LogsFace)
   await flushPromises()
-  expect(face.text()).toContain('Recording: every message')
+  expect(face.text()).toContain('Record the next run in full')
   expect(lab.asked.map(({ channel }) => channel)).not.toContain('runs.moment')
 })
 
@@ -133,13 +133,13 @@ test('Earlier entries come by a press or by the wheel, and stay while new ones a
   await flushPromises()
   const last = (): string => face.findAll('thead th').at(-1)!.text()
   expect(last()).toBe('50')
-  await face.find('[aria-label="Earlier columns"]').trigger('click')
+  await face.find('[aria-label="Earlier entries"]').trigger('click')
   expect(last()).toBe('40')
   await face.find('table').trigger('wheel', { deltaX: -100 })
   expect(last()).toBe('38')
   see([...log.slice(1), { ...committed, index: 51 }])
   await flushPromises()
   expect(last()).toBe('38')
-  for (let i = 0; i < 2; i++) await face.find('[aria-label="Later columns"]').trigger('click')
+  for (let i = 0; i < 2; i++) await face.find('[aria-label="Later entries"]').trigger('click')
   expect(last()).toBe('51')
 })

@@ -46,7 +46,7 @@ test('The inspector of a recorded run shows what the node held at the moment tha
   replay.seek(31_700_000)
   await nextTick()
   // What is known is of another moment.
-  expect(inspector.text()).toContain('stepped up to this moment')
+  expect(inspector.text()).toContain('Replaying the nodes')
   await flushPromises()
   expect(inspector.text()).toContain('31700')
   await inspector.findAll('[role=tab]')[2]!.trigger('mousedown', { button: 0 })
@@ -61,7 +61,7 @@ test('It says plainly what a light recording cannot tell, and asks for nothing',
   useSelection().node = 'n1'
   const inspector = mounted(NodeInspector)
   await flushPromises()
-  expect(inspector.text()).toContain('was recorded lightly')
+  expect(inspector.text()).toContain('a light recording omits')
   expect(lab.asked.map(({ channel }) => channel)).not.toContain('runs.moment')
 })
 

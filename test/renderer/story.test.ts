@@ -26,7 +26,7 @@ import { experiment, frame, state, summary, trace, verdict } from './samples.ts'
 test('a run that broke off says why', () => {
   onLab()
   useSession().see(frame({ state: state({ phase: 'failed', problem: 'The disk is full.' }) }))
-  expect(mounted(ToldLines).text()).toBe('The run broke offThe disk is full.')
+  expect(mounted(ToldLines).text()).toBe('The run failedThe disk is full.')
 })
 
 test('a run in which a node stopped by itself has not broken off', () => {

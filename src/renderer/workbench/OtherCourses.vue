@@ -135,7 +135,7 @@ async function shrink(): Promise<void> {
     </div>
     <ForesightPart />
     <section v-if="decision !== null">
-      <h3 class="part">{{ t('story.decided') }}</h3>
+      <h3 class="part">{{ t('story.decidedTitle') }}</h3>
       <p v-if="decision.why !== null" class="said">{{ say(decision.why) }}</p>
       <ul>
         <li v-for="{ atUs, event, meaning } in decision.turns" :key="meaning.key">

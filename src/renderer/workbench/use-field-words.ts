@@ -1,16 +1,13 @@
 import { useI18n } from 'vue-i18n'
 
-/** The members of messages in plain words: those that many protocols have are known, others are taken apart. */
+/** Labels for message fields: the paper's name where it differs from the field's own, which is shown otherwise. */
 export function useFieldWords(): {
   readonly nameOf: (name: string) => string
   readonly valueOf: (value: string | number | boolean) => string
 } {
   const words = useI18n()
   return {
-    nameOf: (name) =>
-      words.te(`field.${name}`)
-        ? words.t(`field.${name}`)
-        : name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`),
+    nameOf: (name) => (words.te(`field.${name}`) ? words.t(`field.${name}`) : name),
     valueOf: (value) =>
       typeof value === 'boolean' ? words.t(value ? 'message.yes' : 'message.no') : String(value),
   }
