@@ -1,6 +1,6 @@
 /** JSON Schemas (draft 7) of experiment and lab files, generated from their validators and the protocol cards. */
 import { toJsonSchema, type ConversionConfig, type JsonSchema } from '@valibot/to-json-schema'
-import * as v from 'valibot'
+import type * as v from 'valibot'
 import { experimentGuard } from '../../contract/guard/experiment-guard.ts'
 import { labExperimentGuard, labGuard } from '../../contract/guard/lab-guard.ts'
 import { cards } from '../../core/protocol/cards.ts'

@@ -9,7 +9,7 @@ const reference = readFileSync(new URL('../../../docs/experiments.md', import.me
 /** Every property name and enumerated value of a JSON Schema. */
 function namesIn(schema: unknown): string[] {
   if (typeof schema !== 'object' || schema === null) return []
-  return Object.entries(schema).flatMap(([keyword, value]) => {
+  return Object.entries(schema as Record<string, object>).flatMap(([keyword, value]) => {
     if (keyword === 'properties') return [...Object.keys(value), ...Object.values(value).flatMap(namesIn)]
     return keyword === 'enum' || keyword === 'const' ? [value].flat().map(String) : namesIn(value)
   })
