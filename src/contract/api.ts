@@ -22,6 +22,7 @@ import type {
   HistoryProblem,
   HistoryProgress,
   HistoryQuestion,
+  HistoryReadChoices,
   HistorySample,
   HistorySource,
   OpenedHistory,
@@ -220,7 +221,11 @@ export interface LabApi {
   /** The next bytes of the file, base64, in order. */
   'histories.send'(upload: string, content: string): Promise<void>
   /** Reads a history and holds it open in place of the one before. A file that is no history is an answer, not a refusal. */
-  'histories.open'(source: HistorySource, format: HistoryFormat): Promise<OpenedHistory | HistoryProblem>
+  'histories.open'(
+    source: HistorySource,
+    format: HistoryFormat,
+    choices?: HistoryReadChoices,
+  ): Promise<OpenedHistory | HistoryProblem>
   /** Operations of the open history with `index` in [from, from + limit). */
   'histories.operations'(from: number, limit: number): Promise<readonly CarriedOperation[]>
   /** Judges the open history; one verdict a check, in the model's order. */

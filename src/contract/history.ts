@@ -1,3 +1,4 @@
+import type { ColumnMap, ReadingReport } from '../core/history/reading-report.ts'
 import type { RecordedHistory, RecordedOperation } from '../core/history/recorded-history.ts'
 import type { Sentence } from '../core/model/sentence.ts'
 import type { Localised } from './lab.ts'
@@ -15,6 +16,16 @@ export const partBytes = 3 * 1024 * 1024
 /** How a file may be written; `auto` tells by its name and its first bytes. */
 export const historyFormats = ['auto', 'edn', 'jsonl', 'json', 'csv', 'porcupine', 'run'] as const
 export type HistoryFormat = (typeof historyFormats)[number]
+
+export type { ColumnMap, ReadingReport }
+
+/** How to read a file, besides its format. An upload is consumed by opening it: send it again to change these. */
+export interface HistoryReadChoices {
+  /** Overrides the recognition of columns by name, as `check --map` does. */
+  readonly map?: ColumnMap
+  /** As `check --lenient`: accepts a truncated file, and processes that continue after an unknown outcome. */
+  readonly lenient?: boolean
+}
 
 /** An operation as it travels: JSON knows no infinity, so a return that never came is null. */
 export type CarriedOperation = Omit<RecordedOperation, 'return'> & { readonly return: number | null }
@@ -50,6 +61,8 @@ export interface OpenedHistory {
   /** The line on which time goes back, or null, and whether the times were taken all the same or the order of the entries. */
   readonly timeFallsLine: number | null
   readonly isByTimes: boolean
+  /** How the file was read: dialect, columns, notes and first rows. */
+  readonly reading?: ReadingReport
   readonly bands: readonly HistoryBand[]
   /** A run of the lab brings the verdicts that it was given; null: not judged yet. */
   readonly verdicts: readonly Verdict[] | null
@@ -73,6 +86,8 @@ export interface HistoryProblem {
   readonly column: number | null
   /** The line itself, shortened around the column, where it is text that can be shown. */
   readonly excerpt: string | null
+  /** How far the file was read; absent where it was refused before any text was seen. */
+  readonly reading?: ReadingReport
 }
 
 /** What is asked of an opened history. */

@@ -15,6 +15,7 @@ import { guarded } from './guarded.ts'
 import {
   historyFormatGuard,
   historyQuestionGuard,
+  historyReadChoicesGuard,
   historySourceGuard,
   partLengthMax,
 } from './history-guard.ts'
@@ -195,6 +196,7 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
   'histories.open': [
     ['source', historySourceGuard],
     ['format', historyFormatGuard],
+    ['choices', v.optional(historyReadChoicesGuard)],
   ],
   'histories.operations': [
     ['from', offset],

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { historyFormats, partBytes } from '../history.ts'
-import { choice, id, list, numberWithin, problem, record, shown, text } from './field.ts'
+import { choice, flag, id, list, numberWithin, problem, record, shown, text } from './field.ts'
 
 /** A part of a file as base64. */
 export const partLengthMax = partBytes * (4 / 3)
@@ -16,6 +16,11 @@ export const historySourceGuard = v.variant(
   ],
   (issue) => problem`${shown(issue.input)} is not a source, expected upload, sample or run`,
 )
+
+export const historyReadChoicesGuard = record({
+  map: v.exactOptional(v.record(text(1000, 1), text(100, 1))),
+  lenient: v.exactOptional(flag()),
+})
 
 export const historyQuestionGuard = record({
   model: id,

@@ -1,0 +1,85 @@
+import type { Sentence } from '../model/sentence.ts'
+import type { HistoryFormat } from './history-format.ts'
+
+/** `operations`: one record holds an operation's call and return. `events`: one record each, as in Jepsen. */
+export type RecordLayout = 'operations' | 'events'
+
+/** The fields of a record. `layoutFields` says which ones each layout has. */
+export type HistoryField =
+  | 'process'
+  | 'type'
+  | 'f'
+  | 'key'
+  | 'value'
+  | 'output'
+  | 'call'
+  | 'return'
+  | 'time'
+  | 'outcome'
+  | 'index'
+  | 'txn'
+  | 'outputKnown'
+
+/** The fields that a column can be mapped to, in the order in which to offer them. */
+export const layoutFields: { readonly [layout in RecordLayout]: readonly HistoryField[] } = {
+  operations: ['process', 'f', 'key', 'value', 'output', 'call', 'return', 'outcome', 'txn', 'outputKnown'],
+  events: ['process', 'type', 'f', 'key', 'value', 'output', 'time', 'index'],
+}
+
+export const timeUnits = ['ns', 'us', 'ms', 's'] as const
+export type TimeUnit = (typeof timeUnits)[number]
+
+/**
+ * The user's mapping from column (or JSON or EDN field) name to target. A target is a field (`key`), a time field with
+ * a unit (`call_ms`, `return_ms`, `time_us`), or `ignore`. Columns that are not listed are recognised by name.
+ */
+export type ColumnMap = { readonly [column: string]: string }
+
+/** A column of a CSV file, or a field of JSON or EDN records. */
+export interface ReadColumn {
+  /** As written in the file, and as `ColumnMap` expects it. A CSV column without a name is `#3`. */
+  readonly name: string
+  /** Null: the column is ignored. */
+  readonly field: HistoryField | null
+  /** Of a time field whose name or mapping gives a unit. */
+  readonly unit: TimeUnit | null
+  /** Why it has that field: its standard name, a synonym, or the user's map. Null where it was not recognised. */
+  readonly source: 'name' | 'synonym' | 'map' | null
+}
+
+export interface CsvDialect {
+  readonly delimiter: string
+  readonly decimalMark: '.' | ','
+  /** The line of the header, from 1. */
+  readonly headerLine: number
+}
+
+/** A record as written: one cell for each of the report's columns, shortened, empty where the record has none. */
+export interface PreviewRow {
+  readonly line: number
+  readonly cells: readonly string[]
+}
+
+/** How a file was read. For a refused file it holds what was known when reading stopped. */
+export interface ReadingReport {
+  /** Null: not recognised. */
+  readonly format: HistoryFormat | null
+  /** Null for a run file. */
+  readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be' | null
+  /** Null unless the format is CSV. */
+  readonly dialect: CsvDialect | null
+  /** Null where records have no named fields (logs, run files): there is nothing to map. */
+  readonly layout: RecordLayout | null
+  /** In the order of the file. */
+  readonly columns: readonly ReadColumn[]
+  /** Names of the columns that hold data and were not read. */
+  readonly ignored: readonly string[]
+  /** Fields for whose absence the file was refused. */
+  readonly missing: readonly HistoryField[]
+  /** Everything that was skipped, renamed or assumed, one sentence each. Show them with the verdict. */
+  readonly notes: readonly Sentence[]
+  /** The first `previewRowsMax` records. */
+  readonly rows: readonly PreviewRow[]
+}
+
+export const previewRowsMax = 10
