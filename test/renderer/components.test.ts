@@ -280,7 +280,11 @@ describe('The evidence', () => {
     useSelection().storyIsOpen = true
     const page = mounted(StorySide)
     await flushPromises()
-    expect(lab.asked).toContainEqual({ channel: 'runs.witness', parameters: ['run-1', 'linearizable'] })
+    useSession().see(frame({ state: useSession().state!, verdicts: structuredClone(useSession().verdicts) }))
+    await flushPromises()
+    expect(lab.asked.filter(({ channel }) => channel === 'runs.witness')).toEqual([
+      { channel: 'runs.witness', parameters: ['run-1', 'linearizable'] },
+    ])
     expect(page.findAll('.witness .bar').map((one) => one.text())).toEqual(['read x → 3'])
   })
 })

@@ -236,7 +236,7 @@ export class Library {
     const { operations, events } = verdict?.witness ?? noWitness
     return {
       operations: file.operations(operations.slice(0, witnessMax)),
-      events: events.slice(0, witnessMax).flatMap((seq) => file.events(seq - 1, 1)),
+      events: file.eventsAt(events.slice(0, witnessMax)),
     }
   }
 

@@ -87,9 +87,8 @@ function asShown(experiment: Experiment): Experiment {
 function proofOf(file: RunFile): readonly TraceEvent[] {
   const violated = file.record.verdicts.filter(({ answer }) => answer === 'illegal')
   const seqs = new Set(violated.flatMap(({ witness }) => witness.events.slice(0, proofMax)))
-  return [...seqs]
-    .sort((a, b) => a - b)
-    .flatMap((seq) => file.events(seq - 1, 1))
+  return file
+    .eventsAt([...seqs].sort((a, b) => a - b))
     .filter(({ kind }) => kind !== 'invoked' && kind !== 'completed')
 }
 

@@ -151,6 +151,8 @@ export interface RunFile {
   readonly operationEvents: Iterable<TraceEvent>
   /** Events with `seq` in (after, after + limit]. */
   events(after: number, limit: number): readonly TraceEvent[]
+  /** The events with these sequence numbers, in the order given. */
+  eventsAt(seqs: readonly number[]): readonly TraceEvent[]
   /** The newest thing of that kind that was kept beside the run up to that moment, or null. */
   kept(kind: string, timeUs: number): Kept | null
   /** Everything of that kind, in the order in which it was kept. */
@@ -206,6 +208,7 @@ export function openRunFile(path: string, trusting?: 'trusting'): RunFile {
         version === 1 ? null : unlessDamaged(() => keptUpTo(database, kind, timeUs), null),
       allKept: (kind) => (version === 1 ? [] : unlessDamaged(() => allKept(database, kind), [])),
       events: (after, limit) => told(() => content.store().events(after, limit)),
+      eventsAt: (seqs) => told(() => content.store().eventsAt(seqs)),
       window: (question) => told(() => content.store().window(question)),
       at: (timeUs) => told(() => content.store().at(timeUs)),
       operations: (places) => told(() => content.store().operations(places)),

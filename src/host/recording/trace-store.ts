@@ -80,26 +80,43 @@ export class TraceStore {
     )
   }
 
-  /** Operations by their places in the history, in that order. */
-  operations(places: readonly number[]): HistoryOperation[] {
-    return [...places].sort((a, b) => a - b).flatMap((place) => this.#operation(place) ?? [])
+  /** The events with these sequence numbers, in the order given. Reads each part at most once. */
+  eventsAt(seqs: readonly number[]): TraceEvent[] {
+    const found = new Map<number, TraceEvent>()
+    for (const part of this.#parts) {
+      const wanted = seqs.filter((seq) => seq >= part.first && seq < part.first + lengthOf(part))
+      if (wanted.length === 0) continue
+      const events = this.#read(part)
+      for (const seq of wanted) found.set(seq, events[seq - part.first]!)
+    }
+    return seqs.flatMap((seq) => found.get(seq) ?? [])
   }
 
-  #operation(place: number): HistoryOperation | null {
-    const from = this.#parts.findLastIndex(({ invoked }) => invoked <= place)
-    const found: TraceEvent[] = []
-    let index = this.#parts[from]?.invoked ?? 0
-    let client: string | null = null
-    for (const part of this.#parts.slice(Math.max(0, from)))
+  /** The operations at these positions of the history, in history order. Reads each part at most once. */
+  operations(places: readonly number[]): HistoryOperation[] {
+    const wanted = new Set(places)
+    const indexes: number[] = []
+    const events: TraceEvent[] = []
+    /** Clients with a wanted operation that has not completed. */
+    const pending = new Set<string>()
+    for (const [i, part] of this.#parts.entries()) {
+      let index = part.invoked
+      const end = this.#parts[i + 1]?.invoked ?? Infinity
+      if (pending.size === 0 && !places.some((place) => place >= part.invoked && place < end)) continue
       for (const event of this.#read(part, ['operations'])) {
-        const isWanted = event.kind === 'invoked' && index++ === place
-        if (!('client' in event) || (event.client !== client && !isWanted)) continue
-        // A client does one thing after the other: where it begins the next one, nothing is known of the end.
-        if (event.kind === 'completed' || isWanted) found.push(event)
-        if (!isWanted) return { ...historyOf(found)[0]!, index: place }
-        client = event.client
+        if (event.kind === 'completed' && pending.delete(event.client)) events.push(event)
+        if (event.kind !== 'invoked') continue
+        // Clients are sequential: once the next operation starts, the previous one cannot complete.
+        pending.delete(event.client)
+        if (wanted.has(index)) {
+          pending.add(event.client)
+          events.push(event)
+          indexes.push(index)
+        }
+        index++
       }
-    return found.length === 0 ? null : { ...historyOf(found)[0]!, index: place }
+    }
+    return historyOf(events).map((operation, i) => ({ ...operation, index: indexes[i]! }))
   }
 
   /**

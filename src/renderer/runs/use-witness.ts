@@ -25,8 +25,10 @@ export function useWitness(verdict: () => Verdict | null): ComputedRef<RunWitnes
       : { id: bench.runId, check }
   })
   watch(
-    question,
-    (asked) => {
+    // Every frame and every reopening brings new verdict objects for the same question.
+    () => JSON.stringify(question.value),
+    () => {
+      const asked = question.value
       recorded.value = nothing
       // A run that was deleted meanwhile has no more to show than its verdict.
       if (asked !== null) ask(asked).catch(() => undefined)

@@ -1,7 +1,8 @@
 import fc from 'fast-check'
-import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { WindowQuestion } from '../../../src/contract/run.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { historyOf } from '../../../src/core/trace/history.ts'
 import { lanes, type Lane } from '../../../src/core/trace/lane.ts'
 import { clusterAt } from '../../../src/core/trace/playback.ts'
 import type { Database } from '../../../src/ground/database.ts'
@@ -60,6 +61,46 @@ test('however it was cut into parts, a store holds what a list would', () => {
     }),
     { numRuns: sampled(100) },
   )
+})
+
+describe('a counterexample', () => {
+  test('has the operations and events that the whole trace has at those positions', () => {
+    const positions = (max: number) => fc.uniqueArray(fc.nat(max + 5), { maxLength: 40 })
+    const length = fc.integer({ min: 1, max: run.events.length })
+    const operationCount = historyOf(run.events).length
+    fc.assert(
+      fc.property(
+        partLengths,
+        length,
+        positions(operationCount),
+        positions(run.events.length),
+        (lengths, count, places, seqs) => {
+          // A truncated trace leaves operations pending.
+          const events = run.events.slice(0, count)
+          const store = stored(lengths, events)
+          expect(store.operations(places)).toEqual(
+            historyOf(events).filter(({ index }) => places.includes(index)),
+          )
+          expect(store.eventsAt(seqs)).toEqual(seqs.flatMap((seq) => events[seq - 1] ?? []))
+        },
+      ),
+      { numRuns: sampled(50) },
+    )
+  })
+
+  test('reads each part at most once, however large it is', () => {
+    const store = stored([500])
+    const partCount = Math.ceil(run.events.length / 500)
+    const reads = vi.spyOn(database, 'rows')
+    store.operations(historyOf(run.events).map(({ index }) => index))
+    expect(reads.mock.calls.length).toBeLessThanOrEqual(partCount)
+    reads.mockClear()
+    store.eventsAt(run.events.map(({ seq }) => seq).reverse())
+    expect(reads).toHaveBeenCalledTimes(partCount)
+    reads.mockClear()
+    store.eventsAt([501, 502])
+    expect(reads).toHaveBeenCalledTimes(1)
+  })
 })
 
 describe('a window', () => {
