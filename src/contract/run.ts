@@ -1,6 +1,8 @@
 import type { DriverKind, Experiment } from '../core/experiment/experiment.ts'
 import type { BranchChange, BranchDifference, RunParent } from '../core/experiment/branch.ts'
 import type { RunLabel } from '../core/experiment/run-label.ts'
+import type { RunSize } from '../core/experiment/shrink.ts'
+import type { Fault } from '../core/model/fault.ts'
 import type { NodeId } from '../core/model/identity.ts'
 import type { Sentence } from '../core/model/sentence.ts'
 import type { Verdict } from '../core/model/verdict.ts'
@@ -46,7 +48,27 @@ export interface RunSummary {
   readonly headline: { readonly en: string; readonly 'zh-CN': string }
   /** First sentence that explains the answer, English and Chinese. */
   readonly sentence: { readonly en: string; readonly 'zh-CN': string }
+  /** Absent unless the run was derived from another one. */
+  readonly origin?: RunOrigin
 }
+
+/** How a run was derived from its parent, which may no longer be in the library. */
+export type RunOrigin =
+  | {
+      readonly kind: 'branch'
+      readonly parentId: string
+      readonly atUs: number
+      readonly difference: BranchDifference
+      /** The branch's fault schedule from `atUs` on. Present when `difference` lacks it for want of the parent's. */
+      readonly schedule?: readonly Fault[]
+    }
+  | {
+      readonly kind: 'shrunk'
+      /** Null in older run files. */
+      readonly parentId: string | null
+      readonly before: RunSize
+      readonly after: RunSize
+    }
 
 /** Which events of a recorded run are wanted. */
 export interface WindowQuestion {

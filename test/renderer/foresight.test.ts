@@ -31,10 +31,10 @@ const broken: Foresight = {
   },
 }
 
-function labThatForesees(found: Foresight): FakeLab {
+function labThatForesees(found: Foresight, driver: 'simulated' | 'live' = 'simulated'): FakeLab {
   const detail = {
     summary: summary({ durationUs: 5_000_000 }),
-    experiment: experiment({ driver: 'simulated' }),
+    experiment: experiment({ driver }),
     fingerprint: '',
     appVersion: '',
     verdicts: [],
@@ -90,4 +90,14 @@ test('where nothing was found it is said whether every order was tried', async (
   await button('Explore from here').trigger('click')
   await flushPromises()
   expect(page.find('[data-testid=foresight]').text()).toContain('there are more than could be looked at')
+})
+
+test('a live run offers a re-run in the simulator in place of exploration', async () => {
+  const lab = labThatForesees({ states: 0, depth: 0, isWhole: true, violation: null }, 'live')
+  const { page, button } = await courses()
+  expect(button('Explore from here')).toBeUndefined()
+  expect(page.text()).toContain('Exploring needs a simulated run.')
+  await button('Re-run in the simulator').trigger('click')
+  await flushPromises()
+  expect(lab.asked).toContainEqual({ channel: 'runs.branch', parameters: ['run-1', 0, {}] })
 })

@@ -137,6 +137,7 @@ const shrunkGuard = record({
     clients: count,
     seconds: amount,
   }),
+  parentId: v.exactOptional(id),
 }) satisfies v.GenericSchema<unknown, ShrunkFrom>
 
 /** What a run file says of its run, except the experiment, measures and events, which have their own guards. */

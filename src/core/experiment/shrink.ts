@@ -24,6 +24,8 @@ export interface ShrunkFrom {
   /** The rule behind it; null: there is none. */
   readonly rule: string | null
   readonly before: RunSize
+  /** The run that was shrunk. Absent in older run files. */
+  readonly parentId?: string
 }
 
 /** Told after every run that was tried. */

@@ -61,7 +61,7 @@ import { recoverRun } from '../recording/recovered-run.ts'
 import { gradeHandIn } from '../labs/hand-in-grading.ts'
 import { handedRun } from '../labs/handed-run.ts'
 import { storyOfRecord } from '../recording/run-story.ts'
-import { summarizeAndClose } from './file-summary.ts'
+import { summarizeAndClose, withResolvedOrigins } from './file-summary.ts'
 import { labRun } from './lab-run.ts'
 import { RunIndex, type IndexEntry } from './run-index.ts'
 import { RunStudies } from './run-studies.ts'
@@ -116,9 +116,10 @@ export class Library {
   list(): RunSummary[] {
     const ids = this.#ids()
     this.#index.retain(ids)
-    return ids
-      .flatMap((id) => this.#look(id).summary ?? [])
-      .sort((a, b) => (a.recordedAt === b.recordedAt ? 0 : a.recordedAt < b.recordedAt ? 1 : -1))
+    const runs = ids.flatMap((id) => this.#look(id).summary ?? [])
+    return withResolvedOrigins(runs, (id) => this.#place(id)).sort((a, b) =>
+      a.recordedAt === b.recordedAt ? 0 : a.recordedAt < b.recordedAt ? 1 : -1,
+    )
   }
 
   /** Files of the library that are no run, or none that this version can read. They can be deleted like any other. */

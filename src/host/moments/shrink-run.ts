@@ -40,7 +40,7 @@ export function breakOf({ experiment, verdicts }: Pick<RecordedRun, 'experiment'
 
 /** The smallest run in which the same promise breaks. Refuses a run that kept all, and one whose break is of real threads alone. */
 export async function shrinkRun(
-  { experiment, verdicts, measures }: Pick<RecordedRun, 'experiment' | 'verdicts' | 'measures'>,
+  { id, experiment, verdicts, measures }: Pick<RecordedRun, 'id' | 'experiment' | 'verdicts' | 'measures'>,
   { signal, onProgress }: ShrinkOptions = {},
 ): Promise<ShrunkRun> {
   const { check, rule } = breakOf({ experiment, verdicts })
@@ -57,7 +57,11 @@ export async function shrinkRun(
   const run = await runExperiment({ ...smallest, ...budget }, signal === undefined ? {} : { signal })
   const before = sizeOf({ ...experiment, faults: allFaults(experiment) }, operationsOf(measures))
   const shrunk = { check, rule, before }
-  return { ...shrunk, after: sizeOf(smallest, operationsOf(run.measures)), run: { ...run, shrunk } }
+  return {
+    ...shrunk,
+    after: sizeOf(smallest, operationsOf(run.measures)),
+    run: { ...run, shrunk: { ...shrunk, parentId: id } },
+  }
 }
 
 function operationsOf({ operations: { ok, fail, info } }: Measures): number {

@@ -11,6 +11,7 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import { speak } from '../../core/words/speak.ts'
 import { sayHeadline } from '../../core/words/story.ts'
+import { originOf } from './run-origin.ts'
 import { storyOfRecord } from './run-story.ts'
 
 /** Stands for the fingerprint of a run in whose middle the lab ended. */
@@ -63,6 +64,7 @@ export function summaryOf(run: RunRecord, eventCount: number, story: Iterable<Tr
   const say = (language: 'en' | 'zh-CN'): string =>
     explaining === undefined ? '' : speak(explaining.sentence, language)
   const { headline } = storyOfRecord(run, story, [])
+  const origin = originOf(run, ok + fail + info)
   return {
     id: run.id,
     name: experiment.name,
@@ -82,6 +84,7 @@ export function summaryOf(run: RunRecord, eventCount: number, story: Iterable<Tr
     headline: { en: sayHeadline(headline, 'en'), 'zh-CN': sayHeadline(headline, 'zh-CN') },
     sentence: { en: say('en'), 'zh-CN': say('zh-CN') },
     ...(overallTone(verdicts) === 'unpromised' ? { promised: false } : {}),
+    ...(origin && { origin }),
     labels: documentLabels(run).map(({ kind, details }) => {
       const text = (language: 'en' | 'zh-CN'): string =>
         details.map((detail) => speak(detail, language)).join(' ')

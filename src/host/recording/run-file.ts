@@ -15,11 +15,13 @@ import type { PlayedCluster } from '../../core/trace/playback.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import { FirstFormat } from './first-format.ts'
 import type { RecordedRun, RunHead, RunRecord, TracedRun } from './recorded-run.ts'
+import { recordedExperiment } from './recording-guard.ts'
 import {
   beginRun,
   interruptedHead,
   allKept,
   keptUpTo,
+  metaOf,
   openRun,
   putNotes,
   RunDraft,
@@ -242,6 +244,16 @@ function* toldEach<T>(all: () => Iterable<T>, path: string): Generator<T, undefi
     yield* all()
   } catch (error) {
     throw contentProblem(error, path)
+  }
+}
+
+/** Only the experiment of a run file, which is cheap in every format. */
+export function readExperiment(path: string): Experiment {
+  const database = onDisk(path, () => openDatabase(path, { mode: 'read' }))
+  try {
+    return recordedExperiment(JSON.parse(metaOf(database)('experiment')))
+  } finally {
+    database.close()
   }
 }
 

@@ -46,6 +46,10 @@ const rows = computed<readonly Row[]>(() => {
   return [first, ...below(root.id, 1)]
 })
 const letterOf = (id: string): string => (id === left ? 'A' : id === right ? 'B' : '')
+function hintOf({ id, isKept, what }: Row): string {
+  if (!isKept) return t('compare.gone')
+  return letterOf(id) === '' ? what : `${what} (${t('compare.shown', { letter: letterOf(id) })})`
+}
 </script>
 
 <template>
@@ -58,7 +62,7 @@ const letterOf = (id: string): string => (id === left ? 'A' : id === right ? 'B'
           type="button"
           :disabled="!row.isKept || letterOf(row.id) !== ''"
           :aria-current="letterOf(row.id) !== '' || undefined"
-          :title="row.isKept ? row.what : t('compare.gone')"
+          :title="hintOf(row)"
           @click="navigation.go({ view: 'compare', left, right: row.id })"
         >
           <span v-if="letterOf(row.id) !== ''" class="letter">{{ letterOf(row.id) }}</span>

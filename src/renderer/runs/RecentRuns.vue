@@ -9,6 +9,7 @@ import { useSpeech } from '../shell/use-speech.ts'
 import { useOpenRun } from '../workbench/use-open-run.ts'
 import { useSelection } from '../workbench/selection.ts'
 import { useRuns } from './runs.ts'
+import { useOriginText } from './use-origin-text.ts'
 import { useRunTitle } from './use-run-title.ts'
 import Icon from '../kit/Icon.vue'
 
@@ -16,6 +17,7 @@ import Icon from '../kit/Icon.vue'
 const { t } = useI18n()
 const { language } = useSpeech()
 const titleOf = useRunTitle()
+const originText = useOriginText()
 const runs = useRuns()
 const openRun = useOpenRun()
 const selection = useSelection()
@@ -65,7 +67,9 @@ async function open(id: string): Promise<void> {
             <span class="hidden-text">{{ t(`answer.${toneOf(run)}`) }}</span>
           </span>
           <span class="what">
-            <span class="name">{{ titleOf(run.name) }}</span>
+            <span class="name"
+              >{{ titleOf(run.name) }}{{ run.origin ? ` · ${originText(run.origin).title}` : '' }}</span
+            >
             <span class="soft small headline">{{ when(run.recordedAt) }} · {{ run.headline[language] }}</span>
           </span>
         </button>

@@ -1,17 +1,25 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import type { RunSummary } from '../../contract/run.ts'
 import { useSpeech } from '../shell/use-speech.ts'
+import { useOriginText } from './use-origin-text.ts'
 import { useRunTitle } from './use-run-title.ts'
 
-/** A run's name and headline as one button. */
-defineProps<{ run: RunSummary }>()
+/** A run's name, origin and headline as one button. `isNested`: its parent, which has the same name, is listed above. */
+const { run, isNested = false } = defineProps<{ run: RunSummary; isNested?: boolean }>()
 const { language } = useSpeech()
 const titleOf = useRunTitle()
+const originText = useOriginText()
+const origin = computed(() => run.origin && originText(run.origin))
+const name = computed(() =>
+  [isNested ? '' : titleOf(run.name), origin.value?.title].filter(Boolean).join(' · '),
+)
 </script>
 
 <template>
   <button class="title" type="button" :title="run.sentence[language]">
-    <span class="name">{{ titleOf(run.name) }}</span>
+    <span class="name">{{ name }}</span>
+    <span v-if="origin?.change" class="change small" :title="origin.change">{{ origin.change }}</span>
     <span class="headline">{{ run.headline[language] }}</span>
   </button>
 </template>
@@ -41,6 +49,10 @@ const titleOf = useRunTitle()
   overflow: hidden;
   text-overflow: ellipsis;
   white-space: nowrap;
+}
+
+.title > .change {
+  white-space: normal;
 }
 
 .headline {

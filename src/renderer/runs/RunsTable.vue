@@ -5,6 +5,7 @@ import type { RunSummary } from '../../contract/run.ts'
 import { anomalyPhrases, percentText, quantity } from '../../core/report/metric-figures.ts'
 import { useDeadlines } from './deadlines.ts'
 import { useMistakeName } from '../experiment/use-mutants.ts'
+import { nestedRuns } from './run-tree.ts'
 import type { SpokenLabel } from './use-run-labels.ts'
 import { useRunTitle } from './use-run-title.ts'
 import { useSorting } from '../kit/use-sorting.ts'
@@ -90,7 +91,7 @@ function labelsOf({ labels = [] }: RunSummary): SpokenLabel[] {
       </tr>
     </thead>
     <tbody>
-      <tr v-for="run in rows" :key="run.id" :data-run="run.id">
+      <tr v-for="{ run, depth } in nestedRuns(rows)" :key="run.id" :data-run="run.id">
         <td class="tick">
           <input
             type="checkbox"
@@ -99,8 +100,8 @@ function labelsOf({ labels = [] }: RunSummary): SpokenLabel[] {
             @change="emit('tick', run.id)"
           />
         </td>
-        <td class="run">
-          <RunLink :run="run" @click="emit('open', run)" />
+        <td class="run" :class="{ nested: depth > 0 }" :style="{ '--depth': Math.min(depth, 5) }">
+          <RunLink :run="run" :is-nested="depth > 0" @click="emit('open', run)" />
           <RunLabels :labels="labelsOf(run)" />
         </td>
         <td class="of-protocol">
@@ -172,6 +173,11 @@ function labelsOf({ labels = [] }: RunSummary): SpokenLabel[] {
 .run {
   max-width: 0;
   width: 44%;
+}
+
+.library .nested {
+  padding-left: calc(8px + var(--depth) * 20px);
+  background: linear-gradient(var(--line-strong) 0 0) calc(var(--depth) * 20px - 6px) / 2px 100% no-repeat;
 }
 
 .about {

@@ -8,6 +8,7 @@ import RunsTable from './RunsTable.vue'
 import UnreadableRuns from './UnreadableRuns.vue'
 import { chooseFile } from '../shell/file-dialog.ts'
 import { useMistakeName } from '../experiment/use-mutants.ts'
+import { useOriginText } from './use-origin-text.ts'
 import { useRunTitle } from './use-run-title.ts'
 import { useNavigation } from '../shell/navigation.ts'
 import { useSpeech } from '../shell/use-speech.ts'
@@ -21,6 +22,7 @@ const { t } = useI18n()
 const { language, word } = useSpeech()
 const mistakeOf = useMistakeName()
 const titleOf = useRunTitle()
+const originText = useOriginText()
 const runs = useRuns()
 const settings = useSettings()
 const openRun = useOpenRun()
@@ -46,6 +48,7 @@ const found = computed(() => {
       t(`bench.${run.driver}`),
       mistakeOf(run),
       run.headline[language.value],
+      ...(run.origin === undefined ? [] : Object.values<string>({ ...originText(run.origin) })),
     ].join(' ')
   return runs.runs.filter((run) => words(run).toLowerCase().includes(text))
 })
@@ -126,10 +129,22 @@ async function dropped(event: DragEvent): Promise<void> {
         <button class="button" type="button" @click="navigation.go({ view: 'campaign' })">
           <Icon name="table" />{{ t('campaign.title') }}
         </button>
-        <button class="button pair" type="button" :disabled="!canCompare" @click="compare">
+        <button
+          class="button pair"
+          type="button"
+          :disabled="!canCompare"
+          :title="canCompare ? undefined : t('runs.compareHint')"
+          @click="compare"
+        >
           <Icon name="compare" />{{ t('runs.compare') }}
         </button>
-        <button class="button" type="button" :disabled="runs.work !== null" @click="choose">
+        <button
+          class="button"
+          type="button"
+          :disabled="runs.work !== null"
+          :title="runs.work === null ? undefined : t('runs.busy')"
+          @click="choose"
+        >
           <Icon name="import" />{{ t('runs.import') }}
         </button>
       </header>

@@ -73,7 +73,12 @@ async function send(): Promise<void> {
                 :placeholder="example"
                 :aria-invalid="isWrong"
               />
-              <button class="button primary" type="submit" :disabled="text.trim() === ''">
+              <button
+                class="button primary"
+                type="submit"
+                :disabled="text.trim() === ''"
+                :title="text.trim() === '' ? t('clients.typeFirst') : undefined"
+              >
                 {{ t('clients.send') }}
               </button>
             </div>

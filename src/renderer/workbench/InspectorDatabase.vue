@@ -122,6 +122,7 @@ onBeforeUnmount(() => {
           class="button narrow"
           type="button"
           :disabled="offset === 0"
+          :title="t(offset === 0 ? 'inspector.firstPage' : 'inspector.previous')"
           :aria-label="t('inspector.previous')"
           @click="show(page.table, Math.max(0, offset - pageLength))"
         >
@@ -133,6 +134,7 @@ onBeforeUnmount(() => {
           class="button narrow"
           type="button"
           :disabled="offset + pageLength >= page.rowCount"
+          :title="t(offset + pageLength >= page.rowCount ? 'inspector.lastPage' : 'inspector.next')"
           :aria-label="t('inspector.next')"
           @click="show(page.table, offset + pageLength)"
         >

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { driverAbilities } from '../../core/experiment/experiment.ts'
+import { isRepeatable } from '../../core/experiment/branch.ts'
 import { decisionOf } from '../../core/report/decision.ts'
 import { secondsText } from '../kit/time-text.ts'
 import { lab } from '../api/lab.ts'
@@ -48,8 +48,12 @@ const hasMutant = computed(
   () => canBranch.value && bench.experiment.mutant !== null && (story.told?.broken.length ?? 0) > 0,
 )
 const canShrink = computed(() => canBranch.value && (story.told?.broken.length ?? 0) > 0)
-/** Real threads cannot be tried in another order. */
-const canLookAhead = computed(() => canBranch.value && driverAbilities[bench.experiment.driver].hasOwnTime)
+/** A live run, and a branch of one, cannot be replayed with another seed or event order. */
+const isSimulated = computed(() =>
+  isRepeatable({ experiment: bench.experiment, parent: replay.detail?.parent }),
+)
+const canLookAhead = computed(() => canBranch.value && isSimulated.value)
+const hintOf = (key: string): string => t(runs.work === null ? key : 'runs.busy')
 const isAtEnd = computed(() => bench.nowUs >= bench.endUs)
 const ifs = computed(() =>
   canBranch.value && !hasMutant.value && bench.protocol !== null && story.told !== null
@@ -93,7 +97,7 @@ async function shrink(): Promise<void> {
 
 <template>
   <div>
-    <div v-if="hasMutant || canShrink || canLookAhead" class="acts">
+    <div v-if="canBranch" class="acts">
       <button
         v-if="hasMutant"
         class="button primary"
@@ -107,7 +111,7 @@ async function shrink(): Promise<void> {
         class="button"
         type="button"
         :disabled="runs.work !== null"
-        :title="t('story.shrinkHint')"
+        :title="hintOf('story.shrinkHint')"
         @click="shrink"
       >
         <Icon name="target" />{{ t('story.shrink') }}
@@ -117,7 +121,7 @@ async function shrink(): Promise<void> {
         class="button"
         type="button"
         :disabled="runs.work !== null"
-        :title="t('story.decidedHint')"
+        :title="hintOf('story.decidedHint')"
         @click="decide"
       >
         <Icon name="wait" />{{ t('story.decided') }}
@@ -127,12 +131,25 @@ async function shrink(): Promise<void> {
         class="button"
         type="button"
         :disabled="runs.work !== null || isAtEnd"
-        :title="t(isAtEnd ? 'story.aheadOfEnd' : 'story.aheadHint')"
+        :title="hintOf(isAtEnd ? 'story.aheadOfEnd' : 'story.aheadHint')"
         @click="lookAhead"
       >
         <Icon name="eye" />{{ t('story.ahead') }}
       </button>
+      <button
+        v-else
+        class="button"
+        type="button"
+        :disabled="runs.work !== null"
+        :title="hintOf('story.rerunHint')"
+        @click="takeOtherCourse(0, {})"
+      >
+        <Icon name="run" />{{ t('story.rerun') }}
+      </button>
     </div>
+    <p v-if="canBranch && !isSimulated" class="said small soft">
+      {{ t(canShrink ? 'story.needsSimulator' : 'story.exploreNeedsSimulator') }}
+    </p>
     <ForesightPart />
     <section v-if="decision !== null">
       <h3 class="part">{{ t('story.decidedTitle') }}</h3>

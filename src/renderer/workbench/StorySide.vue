@@ -19,6 +19,7 @@ import Icon from '../kit/Icon.vue'
 import CheckEvidence from './CheckEvidence.vue'
 import LivenessVerdict from './LivenessVerdict.vue'
 import OtherCourses from './OtherCourses.vue'
+import ShrinkFigures from './ShrinkFigures.vue'
 
 /** Beside the story: why it is impossible, or what was checked, and what to try next. */
 const { t } = useI18n()
@@ -87,6 +88,7 @@ async function note(): Promise<void> {
       <div ref="top" />
       <p v-if="shown === null" class="empty">{{ t('evidence.waiting') }}</p>
       <CheckEvidence v-else :verdict="shown" />
+      <ShrinkFigures />
       <section v-if="broken.length > 0">
         <h3 class="part">{{ t('story.broken') }}</h3>
         <ul>

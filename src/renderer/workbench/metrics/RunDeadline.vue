@@ -21,6 +21,7 @@ const set = (deadlineMs: number | null): Promise<void> =>
     <DeadlineField
       :value="bench.measures?.deadlineMs ?? null"
       :disabled="bench.phase !== 'done'"
+      :title="bench.phase === 'done' ? undefined : t('metrics.afterRun')"
       @change="set"
     />
     <button v-if="deadlines.measuresOf(runId)" class="button quiet" type="button" @click="set(null)">

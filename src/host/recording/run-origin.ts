@@ -1,0 +1,44 @@
+import type { RunOrigin } from '../../contract/run.ts'
+import { branchDifference, type RunParent } from '../../core/experiment/branch.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { sizeOf, type ShrunkFrom } from '../../core/experiment/shrink.ts'
+
+interface DerivedRun {
+  readonly experiment: Experiment
+  readonly parent?: RunParent
+  readonly shrunk?: ShrunkFrom
+}
+
+/** A run's origin as far as its own file records it; null if it was not derived from another run. */
+export function originOf(
+  { experiment, parent, shrunk }: DerivedRun,
+  operationCount: number,
+): RunOrigin | null {
+  if (parent !== undefined) {
+    const { faults: schedule, ...change } = parent.change
+    const difference = branchDifference(experiment, parent.atUs / 1000, change)
+    return {
+      kind: 'branch',
+      parentId: parent.id,
+      atUs: parent.atUs,
+      difference,
+      ...(schedule && { schedule }),
+    }
+  }
+  if (shrunk === undefined) return null
+  const { parentId = null, before } = shrunk
+  return { kind: 'shrunk', parentId, before, after: sizeOf(experiment, operationCount) }
+}
+
+/** Adds the faults that a branch added and removed, if its parent's experiment is available. */
+export function resolvedOrigin(
+  origin: RunOrigin,
+  experimentOf: (id: string) => Experiment | null,
+): RunOrigin {
+  if (origin.kind !== 'branch' || origin.schedule === undefined) return origin
+  const experiment = experimentOf(origin.parentId)
+  if (experiment === null) return origin
+  const { schedule, ...rest } = origin
+  const { added, leftOut } = branchDifference(experiment, origin.atUs / 1000, { faults: schedule })
+  return { ...rest, difference: { ...origin.difference, added, leftOut } }
+}

@@ -1,0 +1,41 @@
+import { useI18n } from 'vue-i18n'
+import type { RunOrigin } from '../../contract/run.ts'
+import type { RunSize } from '../../core/experiment/shrink.ts'
+import { useChangeWords } from '../compare/use-change-words.ts'
+import { secondsText } from '../kit/time-text.ts'
+
+export interface OriginText {
+  /** The kind of derived run, such as "Branch at 4.470 s". */
+  readonly title: string
+  /** What differs from the parent; empty if nothing does. */
+  readonly change: string
+}
+
+const sizeFields = ['nodes', 'operations', 'faults', 'clients', 'messages', 'seconds'] as const
+
+/** The figures that shrinking changed. */
+export function changedSizes(before: RunSize, after: RunSize): (keyof RunSize)[] {
+  return sizeFields.filter((field) => before[field] !== after[field])
+}
+
+export function useOriginText(): (origin: RunOrigin) => OriginText {
+  const { t } = useI18n()
+  const { changed } = useChangeWords()
+  return (origin) => {
+    if (origin.kind === 'shrunk') {
+      const { before, after } = origin
+      const figures = changedSizes(before, after).map(
+        (field) => `${t(`runs.size-${field}`)} ${before[field]} → ${after[field]}`,
+      )
+      return { title: t('runs.shrunk'), change: figures.join(' · ') }
+    }
+    const { atUs, difference, schedule } = origin
+    const { added, leftOut, deeds } = difference
+    const changes = [
+      ...(added.length + leftOut.length + deeds.length > 0 ? [changed(difference)] : []),
+      ...(schedule === undefined ? [] : [t('runs.otherSchedule')]),
+    ]
+    const title = atUs === 0 ? t('runs.rerun') : t('runs.branch', { time: secondsText(atUs) })
+    return { title, change: changes.join(' · ') }
+  }
+}
