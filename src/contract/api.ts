@@ -15,6 +15,7 @@ import type { HandInGrade } from '../core/lab/hand-in.ts'
 import type { Lab, LabCheckResult } from '../core/lab/lab.ts'
 import type { Story } from '../core/words/story.ts'
 import type { CampaignPlan, CampaignState, Setting } from './campaign.ts'
+import type { Draft, StoredDraft } from './draft.ts'
 import type {
   CarriedOperation,
   HistoryFormat,
@@ -95,6 +96,8 @@ export interface LabApi {
   'about.get'(): Promise<About>
   'settings.get'(): Promise<Settings>
   'settings.set'(change: Partial<Settings>): Promise<Settings>
+  'draft.get'(): Promise<StoredDraft>
+  'draft.set'(draft: Draft): Promise<void>
   'presets.list'(): Promise<readonly Preset[]>
 
   /** Puts an experiment on the bench and starts it; a run that is there is stopped and kept if it is done. */

@@ -5,6 +5,8 @@ const channelTable: { readonly [C in Channel]: true } = {
   'about.get': true,
   'settings.get': true,
   'settings.set': true,
+  'draft.get': true,
+  'draft.set': true,
   'presets.list': true,
   'session.start': true,
   'session.get': true,

@@ -9,6 +9,7 @@ export interface DataFolder {
   /** Files of runs that have no end yet. */
   readonly journals: string
   readonly settings: string
+  readonly draft: string
   readonly labs: string
   release(): void
 }
@@ -21,6 +22,7 @@ export function openDataFolder(path: string): DataFolder {
     bin: inside(path, 'bin'),
     journals: inside(path, 'journals'),
     settings: inside(path, 'settings.json'),
+    draft: inside(path, 'draft.json'),
     labs: inside(path, 'labs.json'),
   }
   const release = holdFolder(path, [folder.runs, folder.bin, folder.journals])

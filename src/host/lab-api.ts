@@ -5,6 +5,7 @@ import type { Bench } from './bench/bench.ts'
 import { driverKinds } from './bench/driver-of.ts'
 import type { CampaignDesk } from './campaigns/campaign-desk.ts'
 import type { DataFolder } from './data-folder.ts'
+import { DraftStore } from './draft-store.ts'
 import { parseExperiment, validExperiment } from './shipped/experiment-text.ts'
 import { linkedText, linkOf } from './shipped/experiment-link.ts'
 import type { Histories } from './histories/histories.ts'
@@ -35,6 +36,7 @@ export function labApi(
 ): LabApi {
   const warn = (sentence: string): void => console.warn(`faultline: left out: ${sentence}`)
   const presets = readPresets(warn)
+  const drafts = new DraftStore(folder.draft)
   const about: About = {
     version: appVersion(),
     shell: options.shell,
@@ -46,6 +48,8 @@ export function labApi(
     'about.get': async () => about,
     'settings.get': async () => settings.get(),
     'settings.set': async (change) => settings.set(change),
+    'draft.get': async () => drafts.get(),
+    'draft.set': async (draft) => drafts.set(draft),
     'presets.list': async () => presets,
     'experiments.parse': async (text) => parseExperiment(linkedText(text) ?? text),
     'experiments.link': async (experiment) => linkOf(validExperiment(experiment)),

@@ -1,7 +1,7 @@
 import { isThere, move, readText, writeWhole } from '#ground/files.ts'
 import { formatOf } from '../contract/guard/newer-format.ts'
-import { Refusal } from '../contract/refusal.ts'
-import { phrase } from '../core/model/sentence.ts'
+import { reasonOf, Refusal } from '../contract/refusal.ts'
+import { fill, phrase, type Sentence } from '../core/model/sentence.ts'
 import { onDisk } from '../ground/disk-problem.ts'
 
 export interface StoredFormat<T> {
@@ -18,6 +18,8 @@ export interface StoredFormat<T> {
 export class VersionedFile<T extends object> {
   /** The content at opening; null if the file was absent, invalid or newer. */
   readonly initial: T | null = null
+  /** Why the file was invalid or too new to be used; null if it was usable or absent. */
+  readonly problem: Sentence | null = null
   readonly #path: string
   readonly #format: number
   #formatOnDisk: number
@@ -29,14 +31,14 @@ export class VersionedFile<T extends object> {
     const text = onDisk(path, () => readText(path))
     try {
       this.initial = this.#parse(text, stored)
+      if (this.initial === null) this.problem = this.#tooNew().sentence
     } catch (error) {
       const aside = `${path}.broken`
       onDisk(path, () => move(path, aside))
       this.#formatOnDisk = this.#format
-      console.warn(
-        `faultline: ${path} could not be read and was kept as ${aside}: ${(error as Error).message}`,
-      )
+      this.problem = phrase`${path} could not be read and was kept as ${aside}: ${reasonOf(error)}`
     }
+    if (this.problem !== null) console.warn(`faultline: ${fill(this.problem.key, this.problem.values)}`)
   }
 
   /** Replaces the file atomically. */
@@ -52,10 +54,7 @@ export class VersionedFile<T extends object> {
   #parse(text: string, { migrations, validate }: StoredFormat<T>): T | null {
     const value = JSON.parse(text.replace(/^\uFEFF/, '')) as { readonly format?: unknown }
     this.#formatOnDisk = formatOf(value) ?? 1
-    if (this.#formatOnDisk > this.#format) {
-      console.warn(`faultline: ${this.#tooNew().message}`)
-      return null
-    }
+    if (this.#formatOnDisk > this.#format) return null
     const { format: _, ...content } = value
     const pending = migrations.slice(this.#formatOnDisk - 1)
     return validate(pending.reduce<unknown>((older, migrate) => migrate(older), content))

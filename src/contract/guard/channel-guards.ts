@@ -7,6 +7,7 @@ import { branchGuard } from './branch-guard.ts'
 import { campaignGuard, settingGuard } from './campaign-guard.ts'
 import { commandGuard } from './command-guard.ts'
 import { deedActionGuard } from './deed-guard.ts'
+import { draftGuard } from './draft-guard.ts'
 import { eventKinds } from './event-guard.ts'
 import { deadlineGuard, experimentGuard } from './experiment-guard.ts'
 import { faultGuard } from './fault-guard.ts'
@@ -79,6 +80,8 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
   'about.get': [],
   'settings.get': [],
   'settings.set': [['settings', settingsChangeGuard]],
+  'draft.get': [],
+  'draft.set': [['draft', draftGuard]],
   'presets.list': [],
   'session.start': [['', experimentGuard]],
   'session.get': [],

@@ -1,0 +1,55 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeEach, expect, test, vi } from 'vitest'
+import type { Draft } from '../../../src/contract/draft.ts'
+import { completedExperiment } from '../../../src/core/experiment/experiment-of.ts'
+import { cardOf } from '../../../src/core/protocol/cards.ts'
+import { speak } from '../../../src/core/words/speak.ts'
+import { DraftStore } from '../../../src/host/draft-store.ts'
+import { scratchFolder } from './scratch-folder.ts'
+
+const faults = [{ kind: 'crash', target: 'n9', atMs: 5_000, untilMs: 1_000 }] as const
+const invalid: Draft = {
+  experiment: completedExperiment({ name: '', protocol: 'raft', nodes: 3, faults }, cardOf('raft')),
+  rejected: { 'workload.clients': 'many' },
+}
+
+let path: string
+beforeEach(() => {
+  path = join(scratchFolder(), 'draft.json')
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined)
+  return () => warn.mockRestore()
+})
+
+test('A draft that cannot run is stored whole, with a format number', () => {
+  expect(new DraftStore(path).get()).toEqual({ draft: null, problem: null })
+  new DraftStore(path).set(invalid)
+  expect(new DraftStore(path).get()).toEqual({ draft: invalid, problem: null })
+  expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({ format: 1 })
+})
+
+test.each([
+  ['truncated', '{"format": 1, "experi'],
+  ['null', 'null'],
+  [
+    'of an unknown protocol',
+    JSON.stringify({ ...invalid, experiment: { ...invalid.experiment, protocol: 'zab' } }),
+  ],
+  ['too large to draw', JSON.stringify({ ...invalid, experiment: { ...invalid.experiment, nodes: 1e9 } })],
+])('A draft file that is %s is reported and kept aside', (_, text) => {
+  writeFileSync(path, text)
+  const store = new DraftStore(path)
+  expect(store.get().draft).toBeNull()
+  expect(speak(store.get().problem!, 'en')).toContain('draft.json.broken')
+  store.set(invalid)
+  expect(store.get()).toEqual({ draft: invalid, problem: null })
+  expect(readFileSync(`${path}.broken`, 'utf8')).toBe(text)
+})
+
+test('A draft file of a newer format is reported and never overwritten', () => {
+  writeFileSync(path, '{"format": 2}')
+  const store = new DraftStore(path)
+  expect(speak(store.get().problem!, 'en')).toContain('newer version')
+  expect(() => store.set(invalid)).toThrow('newer version')
+  expect(readFileSync(path, 'utf8')).toBe('{"format": 2}')
+})
