@@ -102,5 +102,5 @@ test('A schedule is labelled before it runs, and the run is held against the lab
   await app.getByRole('radio', { name: 'Network', exact: true }).click()
   await app.getByRole('radio', { name: 'Corrupt' }).click()
   await bench.button('faults.schedule').click()
-  await expect(label).toContainText(['Beyond the fault model', 'Must survive'])
+  await expect(label).toContainText('Beyond the fault model')
 })

@@ -86,7 +86,7 @@ describe('The experiment editor', () => {
     const page = mounted(ExperimentEditor)
     const field = page.findAll('.field').find((one) => one.text().startsWith('Nodes'))!
     await field.find('input').setValue('10000')
-    expect(field.find('[role=alert]').text()).toMatch(/Expected 1 to \d+/)
+    expect(field.find('[role=alert]').text()).toMatch(/whole number from 1 to \d+/)
     expect(useDraft().experiment.nodes).toBe(5)
     await field.find('input').setValue('3')
     expect(field.find('[role=alert]').exists()).toBe(false)
@@ -102,7 +102,7 @@ describe('The experiment editor', () => {
     useDraft().setWorkload({ kind: 'bank' })
     await nextTick()
     expect(field('Keys')).toBeUndefined()
-    await field('Accounts of the bank')!.find('input').setValue('10000')
+    await field('Bank accounts')!.find('input').setValue('10000')
     expect(useDraft().experiment.workload.accounts).toBe(10_000)
   })
 

@@ -331,7 +331,7 @@ describe('The draft', () => {
       mutant: null,
       config: {},
     })
-    expect(draft.protocol?.workloads).toContain(draft.experiment.workload.kind)
+    expect(draft.experiment.workload.kind).toBe('bank')
   })
 })
 

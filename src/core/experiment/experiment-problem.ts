@@ -40,7 +40,7 @@ function budgetProblem(experiment: Experiment, protocol: Card): Sentence | null 
   return isWithin(kind, budget) ? null : phrase`budget: the schedule cannot keep "${budget}": ${reason}`
 }
 
-function nodesProblem(
+export function nodesProblem(
   { nodes, driver, unsafe }: Experiment,
   { nodeCount: { min, max } }: Card,
 ): Sentence | null {
@@ -75,7 +75,7 @@ function deedsProblem(experiment: Experiment, protocol: Card): Sentence | null {
   return null
 }
 
-function checksProblem({ checks, workload }: Experiment, protocol: Card): Sentence | null {
+export function checksProblem({ checks, workload }: Experiment, protocol: Card): Sentence | null {
   if (checks === null) return null
   const fitting = checkNames({
     workload: workload.kind,
@@ -106,7 +106,7 @@ function faultsProblem({ faults, nodes, config, storm }: Experiment, protocol: C
 }
 
 /** An order needs nodes that understand it. */
-function kindProblem(kind: FaultKind, { id, administers }: Card): Sentence | null {
+export function kindProblem(kind: FaultKind, { id, administers }: Card): Sentence | null {
   if (isOffered(kind, administers)) return null
   return phrase`"${kind}" is an order that ${id} does not take, expected one of ${faultKinds.filter((one) => isOffered(one, administers)).join(', ')}`
 }

@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import type { CampaignPlan } from '../../contract/campaign.ts'
 import { settingValues } from '../../core/experiment/setting-value.ts'
 import { cards } from '../../core/protocol/cards.ts'
-import { useDraft } from '../experiment/draft.ts'
+import { useEditor } from '../experiment/editor.ts'
 import { usePresets } from '../experiment/presets.ts'
 import ChoiceField from '../kit/ChoiceField.vue'
 import Icon from '../kit/Icon.vue'
@@ -20,12 +20,12 @@ const emit = defineEmits<{ start: [plan: CampaignPlan]; stop: [] }>()
 const { t } = useI18n()
 const { language } = useSpeech()
 const settingTitle = useSettingTitle()
-const draft = useDraft()
+const editor = useEditor()
 const presets = usePresets()
 const titleOf = useRunTitle()
 
 /** The id of a preset; empty: what is on the workbench, if anything is. */
-const hasDraft = draft.experiment.name !== ''
+const hasDraft = editor.next.name !== ''
 const source = ref(hasDraft ? '' : (presets.presets[0]?.id ?? ''))
 const runs = ref(20)
 const axes = ref([{ path: 'loss', values: '' }])
@@ -34,10 +34,10 @@ const swarm = ref(false)
 const deadlineMs = ref<number | null>(null)
 
 const experiment = computed(
-  () => presets.presets.find(({ id }) => id === source.value)?.experiment ?? draft.experiment,
+  () => presets.presets.find(({ id }) => id === source.value)?.experiment ?? editor.next,
 )
 const sources = computed(() => [
-  ...(hasDraft ? [{ value: '', label: t('campaign.draft', { name: titleOf(draft.experiment.name) }) }] : []),
+  ...(hasDraft ? [{ value: '', label: t('campaign.draft', { name: titleOf(editor.next.name) }) }] : []),
   ...presets.presets.map(({ id, title }) => ({ value: id, label: title[language.value] })),
 ])
 const settings = computed(() => {

@@ -9,16 +9,18 @@ import {
 } from '../../core/workload/policy/client-policy.ts'
 import { usePolicySummary } from './policy-summary.ts'
 import { useDraft } from './draft.ts'
-import ChoiceField from '../kit/ChoiceField.vue'
-import NumberField from '../kit/NumberField.vue'
+import { useEditor } from './editor.ts'
+import DraftChoiceField from './DraftChoiceField.vue'
+import DraftNumberField from './DraftNumberField.vue'
 import SettingsFold from './SettingsFold.vue'
 
 /** How the clients deal with nodes that are slow, silent or gone. */
-const { disabled, open } = defineProps<{ disabled: boolean; open?: boolean }>()
+const { open } = defineProps<{ open?: boolean }>()
 const { t } = useI18n()
 const draft = useDraft()
+const editor = useEditor()
 
-const policy = computed(() => draft.experiment.workload.policy)
+const policy = computed(() => editor.experiment.workload.policy)
 const summary = usePolicySummary(() => policy.value)
 const timeoutChoices = computed(() => [
   { value: 'fixed', label: t('policy.timeoutFixed') },
@@ -63,123 +65,127 @@ function breakerUnit(name: keyof Breaker): string {
 
 <template>
   <SettingsFold :title="t('policy.title')" :summary="summary" :open="open">
-    <ChoiceField
+    <DraftChoiceField
+      path="workload.policy.balance"
       :label="t('policy.balance')"
       :value="policy.balance"
       :choices="balanceChoices"
-      :disabled="disabled"
       @change="(balance) => draft.setPolicy({ balance: balance as ClientPolicy['balance'] })"
     />
-    <ChoiceField
+    <DraftChoiceField
+      path="workload.policy.timeout"
       :label="t('policy.timeout')"
       :value="policy.timeout"
       :choices="timeoutChoices"
-      :disabled="disabled"
       @change="(timeout) => draft.setPolicy({ timeout: timeout as ClientPolicy['timeout'] })"
     />
-    <NumberField
+    <DraftNumberField
+      path="workload.policy.timeoutMs"
       :label="policy.timeout === 'fixed' ? t('policy.timeoutMs') : t('policy.timeoutMsFirst')"
       :value="policy.timeoutMs"
       :min="bounds.timeoutMs[0]"
       :max="Math.min(bounds.timeoutMs[1], policy.giveUpMs)"
       unit="ms"
-      :disabled="disabled"
       @change="(timeoutMs) => timeoutMs !== null && draft.setPolicy({ timeoutMs })"
     />
-    <NumberField
+    <DraftNumberField
+      path="workload.policy.giveUpMs"
       :label="t('policy.giveUpMs')"
+      :hint="t('policy.giveUpHint')"
       :value="policy.giveUpMs"
       :min="Math.max(bounds.giveUpMs[0], policy.timeoutMs)"
       :max="bounds.giveUpMs[1]"
       unit="ms"
-      :disabled="disabled"
       @change="(giveUpMs) => giveUpMs !== null && draft.setPolicy({ giveUpMs })"
     />
-    <NumberField
+    <DraftNumberField
+      path="workload.policy.retries"
       :label="t('policy.retries')"
       :value="policy.retries"
       :min="bounds.retries[0]"
       :max="bounds.retries[1]"
       whole
-      :disabled="disabled"
       @change="(retries) => retries !== null && draft.setPolicy({ retries })"
     />
-    <ChoiceField
+    <DraftChoiceField
+      path="workload.policy.backOff.kind"
       :label="t('policy.backOff')"
       :value="policy.backOff.kind"
       :choices="backOffChoices"
-      :disabled="disabled"
       @change="(kind) => setBackOff({ kind: kind as BackOff['kind'] })"
     />
     <template v-if="policy.backOff.kind !== 'none'">
-      <NumberField
+      <DraftNumberField
+        path="workload.policy.backOff.baseMs"
         :label="t('policy.baseMs')"
         :value="policy.backOff.baseMs"
         :min="bounds.baseMs[0]"
         :max="bounds.baseMs[1]"
         unit="ms"
-        :disabled="disabled"
         @change="(baseMs) => baseMs !== null && setBackOff({ baseMs })"
       />
-      <NumberField
+      <DraftNumberField
         v-if="policy.backOff.kind === 'exponential'"
+        path="workload.policy.backOff.maxMs"
         :label="t('policy.maxMs')"
         :value="policy.backOff.maxMs"
         :min="bounds.maxMs[0]"
         :max="bounds.maxMs[1]"
         unit="ms"
-        :disabled="disabled"
         @change="(maxMs) => maxMs !== null && setBackOff({ maxMs })"
       />
-      <ChoiceField
+      <DraftChoiceField
+        path="workload.policy.backOff.jitter"
         :label="t('policy.jitter')"
         :value="policy.backOff.jitter"
         :choices="jitterChoices"
-        :disabled="disabled"
         @change="(jitter) => setBackOff({ jitter: jitter as BackOff['jitter'] })"
       />
     </template>
-    <ChoiceField
+    <DraftChoiceField
+      path="workload.policy.breaker"
       :label="t('policy.breaker')"
+      :hint="t('policy.breakerHint')"
       :value="String(policy.breaker !== null)"
       :choices="breakerChoices"
-      :disabled="disabled"
       @change="(on) => (on === 'true' ? setBreaker({}) : draft.setPolicy({ breaker: null }))"
     />
     <template v-if="policy.breaker !== null">
-      <NumberField
+      <DraftNumberField
         v-for="name in breakerAmounts"
         :key="name"
+        :path="`workload.policy.breaker.${name}`"
         :label="t(`policy.${name}`)"
         :value="policy.breaker[name]"
         :min="bounds[name][0]"
         :max="bounds[name][1]"
         :unit="breakerUnit(name)"
         :whole="name !== 'openMs'"
-        :disabled="disabled"
         @change="(value) => value !== null && setBreaker({ [name]: value })"
       />
     </template>
-    <NumberField
+    <DraftNumberField
+      path="workload.policy.bulkhead"
       :label="t('policy.bulkhead')"
+      :hint="t('policy.bulkheadHint')"
       :value="policy.bulkhead"
       :min="bounds.bulkhead[0]"
       :max="bounds.bulkhead[1]"
       :placeholder="t('policy.any')"
       optional
       whole
-      :disabled="disabled"
       @change="(bulkhead) => draft.setPolicy({ bulkhead })"
     />
-    <NumberField
+    <DraftNumberField
+      path="workload.policy.hedgeAfterMs"
       :label="t('policy.hedgeAfterMs')"
+      :hint="t('policy.hedgeHint')"
       :value="policy.hedgeAfterMs"
       :min="bounds.hedgeAfterMs[0]"
       :max="bounds.hedgeAfterMs[1]"
       unit="ms"
       :placeholder="t('policy.never')"
       optional
-      :disabled="disabled"
       @change="(hedgeAfterMs) => draft.setPolicy({ hedgeAfterMs })"
     />
   </SettingsFold>

@@ -5,23 +5,25 @@ import type { ConfigField } from '../../core/protocol/contract.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { configWord } from './config-word.ts'
 import { useDraft } from './draft.ts'
-import ChoiceField from '../kit/ChoiceField.vue'
-import NumberField from '../kit/NumberField.vue'
+import { useEditor } from './editor.ts'
+import DraftChoiceField from './DraftChoiceField.vue'
+import DraftNumberField from './DraftNumberField.vue'
 
 /** The protocol's own settings, made from its schema; `only` some of them. */
-const { disabled, only } = defineProps<{ disabled: boolean; only?: readonly string[] }>()
+const { only } = defineProps<{ only?: readonly string[] }>()
 const { t } = useI18n()
 const { word } = useSpeech()
 const draft = useDraft()
+const editor = useEditor()
 const fields = computed(() =>
-  (draft.protocol?.configFields ?? []).filter(({ name }) => only === undefined || only.includes(name)),
+  (editor.protocol?.configFields ?? []).filter(({ name }) => only === undefined || only.includes(name)),
 )
 
 function valueOf(field: ConfigField): number | boolean | string {
-  return draft.experiment.config[field.name] ?? field.default
+  return editor.experiment.config[field.name] ?? field.default
 }
 
-const wordFor = (name: string): string => configWord(word, draft.experiment.protocol, name)
+const wordFor = (name: string): string => configWord(word, editor.experiment.protocol, name)
 
 function choicesOf(field: ConfigField & { kind: 'choice' }): { value: string; label: string }[] {
   return field.choices.map((value) => ({
@@ -38,33 +40,33 @@ function unitOf(name: string): string {
 
 <template>
   <template v-for="field in fields" :key="field.name">
-    <NumberField
+    <DraftNumberField
       v-if="field.kind === 'number'"
+      :path="`config.${field.name}`"
       :label="wordFor(field.name)"
       :value="valueOf(field) as number"
       :min="field.min"
       :max="field.max"
       :unit="unitOf(field.name)"
-      :disabled="disabled"
       @change="(value) => value !== null && draft.setConfig(field.name, value)"
     />
-    <ChoiceField
+    <DraftChoiceField
       v-else-if="field.kind === 'choice'"
+      :path="`config.${field.name}`"
       :label="wordFor(field.name)"
       :value="String(valueOf(field))"
       :choices="choicesOf(field)"
-      :disabled="disabled"
       @change="(value) => draft.setConfig(field.name, value)"
     />
-    <ChoiceField
+    <DraftChoiceField
       v-else
+      :path="`config.${field.name}`"
       :label="wordFor(field.name)"
       :value="String(valueOf(field))"
       :choices="[
         { value: 'true', label: t('editor.on') },
         { value: 'false', label: t('editor.off') },
       ]"
-      :disabled="disabled"
       @change="(value) => draft.setConfig(field.name, value === 'true')"
     />
   </template>

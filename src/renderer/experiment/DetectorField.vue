@@ -11,14 +11,15 @@ import {
 } from '../../core/detect/settings.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useDraft } from './draft.ts'
-import ChoiceField from '../kit/ChoiceField.vue'
-import NumberField from '../kit/NumberField.vue'
+import { useEditor } from './editor.ts'
+import DraftChoiceField from './DraftChoiceField.vue'
+import DraftNumberField from './DraftNumberField.vue'
 
 /** The failure detector beside the nodes, or none. */
-const { disabled } = defineProps<{ disabled: boolean }>()
 const { t } = useI18n()
 const { say } = useSpeech()
 const draft = useDraft()
+const editor = useEditor()
 
 type Amount = keyof typeof detectorBounds
 const amounts: { readonly [kind in DetectorKind]: readonly Amount[] } = {
@@ -27,8 +28,8 @@ const amounts: { readonly [kind in DetectorKind]: readonly Amount[] } = {
   swim: ['intervalMs', 'probeTimeoutMs', 'helpers', 'suspicionFactor'],
 }
 /** A detector beside a protocol that is one would only watch itself. */
-const fits = computed(() => draft.experiment.protocol !== 'membership')
-const detector = computed<DetectorSettings | null>(() => draft.experiment.detector ?? null)
+const fits = computed(() => editor.experiment.protocol !== 'membership')
+const detector = computed<DetectorSettings | null>(() => editor.experiment.detector ?? null)
 const choices = computed(() => [
   { value: '', label: t('detector.none') },
   ...detectorKinds.map((value) => ({ value, label: t(`detector.${value}`) })),
@@ -51,22 +52,23 @@ function setAmount(name: Amount, value: number | null): void {
 
 <template>
   <template v-if="fits">
-    <ChoiceField
+    <DraftChoiceField
+      path="detector.kind"
       :label="t('detector.title')"
       :value="detector?.kind ?? ''"
       :choices="choices"
-      :disabled="disabled"
       @change="choose"
     />
-    <NumberField
+    <DraftNumberField
       v-for="name in shown"
       :key="name"
+      :path="`detector.${name}`"
       :label="t(`detector.${name}`)"
       :value="detector![name]"
       :min="detectorBounds[name][0]"
       :max="detectorBounds[name][1]"
+      :whole="name === 'helpers'"
       :unit="name.endsWith('Ms') ? 'ms' : ''"
-      :disabled="disabled"
       @change="(value) => setAmount(name, value)"
     />
     <p v-if="problem" class="section wrong" role="alert">{{ problem }}</p>

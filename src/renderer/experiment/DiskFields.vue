@@ -12,17 +12,19 @@ import { nodeIds } from '../../core/model/identity.ts'
 import { protectionSentences } from '../../core/words/disk-words.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useDraft } from './draft.ts'
-import ChoiceField from '../kit/ChoiceField.vue'
-import NumberField from '../kit/NumberField.vue'
+import { useEditor } from './editor.ts'
+import DraftChoiceField from './DraftChoiceField.vue'
+import DraftNumberField from './DraftNumberField.vue'
 import SettingsFold from './SettingsFold.vue'
 
 /** What guards the disks of the nodes. */
-const { disabled, open } = defineProps<{ disabled: boolean; open?: boolean }>()
+const { open } = defineProps<{ open?: boolean }>()
 const { t } = useI18n()
 const { say, word } = useSpeech()
 const draft = useDraft()
+const editor = useEditor()
 
-const disk = computed(() => protectionOf(draft.experiment))
+const disk = computed(() => protectionOf(editor.experiment))
 const summary = computed(() =>
   protectionSentences(disk.value)
     .map((one) => say(one))
@@ -30,7 +32,7 @@ const summary = computed(() =>
 )
 /** Nobody, one or all; and whoever else a file names. */
 const mirrorChoices = computed(() => {
-  const nodes = nodeIds(draft.experiment.nodes)
+  const nodes = nodeIds(editor.experiment.nodes)
   const values = new Set(['', ...nodes, nodes.join(' '), disk.value.mirrored.join(' ')])
   return [...values].map((value) => ({ value, label: value || t('disk.nobody') }))
 })
@@ -43,23 +45,24 @@ function set(change: Partial<DiskProtection>): void {
 
 <template>
   <SettingsFold :title="word('disk.title')" :summary="summary" :open="open">
-    <ChoiceField
+    <DraftChoiceField
+      path="disk.checks"
       :label="t('disk.checks')"
       :value="disk.checks"
       :choices="diskChecks.map((value) => ({ value, label: word(`disk.checks.${value}`) }))"
-      :disabled="disabled"
       @change="(checks) => set({ checks: checks as DiskChecks })"
     />
     <p class="about small soft">{{ t(`disk.${disk.checks}`) }}</p>
-    <ChoiceField
+    <DraftChoiceField
+      path="disk.mirrored"
       :label="t('disk.mirrored')"
       :value="disk.mirrored.join(' ')"
       :choices="mirrorChoices"
-      :disabled="disabled"
       @change="(nodes) => set({ mirrored: nodes === '' ? [] : nodes.split(' ') })"
     />
-    <NumberField
+    <DraftNumberField
       v-if="disk.checks !== 'none'"
+      path="disk.scrubMs"
       :label="t('disk.scrubMs')"
       :value="disk.scrubMs"
       :min="scrubBoundsMs[0]"
@@ -67,7 +70,6 @@ function set(change: Partial<DiskProtection>): void {
       unit="ms"
       optional
       :placeholder="t('disk.never')"
-      :disabled="disabled"
       @change="(scrubMs) => set({ scrubMs })"
     />
   </SettingsFold>

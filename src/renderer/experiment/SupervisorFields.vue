@@ -9,18 +9,19 @@ import {
   type SupervisorSettings,
 } from '../../core/recovery/supervisor.ts'
 import { useDraft } from './draft.ts'
-import ChoiceField from '../kit/ChoiceField.vue'
-import NumberField from '../kit/NumberField.vue'
+import { useEditor } from './editor.ts'
+import DraftChoiceField from './DraftChoiceField.vue'
+import DraftNumberField from './DraftNumberField.vue'
 import SettingsFold from './SettingsFold.vue'
 
 /** The supervisor of the nodes, or none. */
-const { disabled } = defineProps<{ disabled: boolean }>()
 const { t } = useI18n()
 const draft = useDraft()
+const editor = useEditor()
 
 type Amount = keyof typeof supervisorBounds
 const amounts: readonly Amount[] = ['intensity', 'periodMs', 'backOffMs', 'backOffMaxMs', 'resetAfterMs']
-const supervisor = computed(() => draft.experiment.supervisor ?? null)
+const supervisor = computed(() => editor.experiment.supervisor ?? null)
 const restartChoices = computed(() => [
   { value: '', label: t('supervisor.none') },
   ...restartPolicies.map((value) => ({ value, label: t(`supervisor.${value}`) })),
@@ -58,31 +59,32 @@ function choose(value: string): void {
 
 <template>
   <SettingsFold :title="t('supervisor.title')" :summary="summary">
-    <ChoiceField
+    <DraftChoiceField
+      path="supervisor.restart"
       :label="t('supervisor.restart')"
       :value="supervisor?.restart ?? ''"
       :choices="restartChoices"
-      :disabled="disabled"
       @change="choose"
     />
     <template v-if="supervisor !== null && supervisor.restart !== 'never'">
-      <ChoiceField
+      <DraftChoiceField
+        path="supervisor.strategy"
         :label="t('supervisor.strategy')"
+        :hint="t('supervisor.strategyHint')"
         :value="supervisor.strategy"
         :choices="strategyChoices"
-        :disabled="disabled"
         @change="(strategy) => set({ strategy: strategy as SupervisorSettings['strategy'] })"
       />
-      <NumberField
+      <DraftNumberField
         v-for="name in amounts"
         :key="name"
+        :path="`supervisor.${name}`"
         :label="t(`supervisor.${name}`)"
         :value="supervisor[name]"
         :min="boundsOf(name, supervisor)[0]"
         :max="boundsOf(name, supervisor)[1]"
         :unit="name === 'intensity' ? '' : 'ms'"
         :whole="name === 'intensity'"
-        :disabled="disabled"
         @change="(value) => value !== null && set({ [name]: value })"
       />
     </template>

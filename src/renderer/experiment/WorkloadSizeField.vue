@@ -3,34 +3,35 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { accountsUsual } from '../../core/model/bank.ts'
 import { useDraft } from './draft.ts'
-import NumberField from '../kit/NumberField.vue'
+import { useEditor } from './editor.ts'
+import DraftNumberField from './DraftNumberField.vue'
 
-/** Over how much the clients' work is spread: accounts of a bank, keys of everything else. */
-const { disabled } = defineProps<{ disabled: boolean }>()
+/** The size of the key space: accounts for the bank workload, keys for all others. */
 const { t } = useI18n()
 const draft = useDraft()
-const workload = computed(() => draft.experiment.workload)
+const editor = useEditor()
+const workload = computed(() => editor.experiment.workload)
 </script>
 
 <template>
-  <NumberField
+  <DraftNumberField
     v-if="workload.kind === 'bank'"
+    path="workload.accounts"
     :label="t('editor.accounts')"
     :value="workload.accounts ?? accountsUsual"
     :min="2"
     :max="10000"
     whole
-    :disabled="disabled"
     @change="(accounts) => accounts !== null && draft.setWorkload({ accounts })"
   />
-  <NumberField
+  <DraftNumberField
     v-else
+    path="workload.keys"
     :label="t('editor.keys')"
     :value="workload.keys"
     :min="1"
-    :max="100"
+    :max="1000"
     whole
-    :disabled="disabled"
     @change="(keys) => keys !== null && draft.setWorkload({ keys })"
   />
 </template>

@@ -1,30 +1,73 @@
+import { useManualRefHistory } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef } from 'vue'
-import { experimentDefaults, type Experiment } from '../../core/experiment/experiment.ts'
+import type { Draft } from '../../contract/draft.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Fault } from '../../core/model/fault.ts'
-import { cards } from '../../core/protocol/cards.ts'
-import type { Card, ConfigValue } from '../../core/protocol/contract.ts'
+import { cardOf } from '../../core/protocol/cards.ts'
+import type { ConfigValue } from '../../core/protocol/contract.ts'
 import type { ClientPolicy } from '../../core/workload/policy/client-policy.ts'
-import { workloadDefaults, type WorkloadSettings } from '../../core/workload/workload.ts'
+import type { WorkloadSettings } from '../../core/workload/workload.ts'
 import { lab } from '../api/lab.ts'
+import { useNavigation } from '../shell/navigation.ts'
 import { useSettings } from '../shell/settings.ts'
+import { blankDraft, withExperiment, withProtocol } from './draft-edits.ts'
 
-/** The experiment that the editor shows and Run starts. Replaced as a whole on every change. */
+const undoStepsMax = 200
+
+/** The experiment being edited, with undo. A lab edits a scratch draft, so that it never changes the user's own. */
 export const useDraft = defineStore('draft', () => {
   const settings = useSettings()
-  const written = shallowRef<Experiment>(blank(cards[0]))
-  /** A lab without live nodes carries out in virtual time what was written for them. */
-  const experiment = computed((): Experiment => {
-    const { drivers } = settings
-    return drivers.includes(written.value.driver) ? written.value : { ...written.value, driver: drivers[0]! }
-  })
-  /** What the lab said against it when it was last tried. */
+  const navigation = useNavigation()
+  const own = shallowRef(blankDraft())
+  const scratch = shallowRef(blankDraft())
+  const history = useManualRefHistory(own, { capacity: undoStepsMax })
+  const isLab = computed(() => navigation.place.view === 'lab')
+  const current = computed(() => (isLab.value ? scratch.value : own.value))
+  const experiment = computed(() => runnableHere(current.value.experiment))
+  /** Why the last experiment file was refused. */
   const problem = ref<string | null>(null)
-  const protocol = computed(() => cards.find(({ id }) => id === experiment.value.protocol) ?? null)
+  let isAmending = false
+
+  /** The web edition has no live driver. */
+  function runnableHere(wanted: Experiment): Experiment {
+    return settings.drivers.includes(wanted.driver) ? wanted : { ...wanted, driver: settings.drivers[0]! }
+  }
+
+  function replace(next: Draft): void {
+    problem.value = null
+    if (JSON.stringify(next) === JSON.stringify(current.value)) return
+    if (isLab.value) return void (scratch.value = next)
+    own.value = next
+    if (isAmending) history.last.value = { ...history.last.value, snapshot: next }
+    else history.commit()
+  }
+
+  /** Takes the stored draft as the start of the undo history. */
+  function restore(stored: Draft): void {
+    own.value = stored
+    history.commit()
+    history.clear()
+  }
+
+  /** Makes the edits part of the latest undo step. */
+  function amend(edits: () => void): void {
+    isAmending = true
+    try {
+      edits()
+    } finally {
+      isAmending = false
+    }
+  }
 
   function set(change: Partial<Experiment>): void {
-    written.value = { ...written.value, ...change }
-    problem.value = null
+    replace(withExperiment(current.value, { ...current.value.experiment, ...change }))
+  }
+
+  /** Keeps text that a number field rejects; null forgets it. */
+  function setRejected(path: string, text: string | null): void {
+    const { [path]: _replaced, ...others } = current.value.rejected
+    replace({ ...current.value, rejected: text === null ? others : { ...others, [path]: text } })
   }
 
   function setWorkload(change: Partial<WorkloadSettings>): void {
@@ -41,29 +84,19 @@ export const useDraft = defineStore('draft', () => {
 
   /** Null: the default, which follows from the latency without faults. */
   function setDeadline(deadlineMs: number | null): void {
-    const { deadlineMs: _replaced, ...rest } = written.value
-    load(deadlineMs === null ? rest : { ...rest, deadlineMs })
+    const { deadlineMs: _replaced, ...rest } = current.value.experiment
+    replace(withExperiment(current.value, deadlineMs === null ? rest : { ...rest, deadlineMs }))
   }
 
-  /** Another protocol brings its own defaults; what the person chose of the rest stays. */
   function setProtocol(id: string): void {
-    const fresh = blank(cards.find((one) => one.id === id))
-    const { seed, durationSeconds, driver } = experiment.value
-    set({ ...fresh, seed, durationSeconds, driver })
+    replace(withExperiment(current.value, withProtocol(current.value.experiment, cardOf(id))))
   }
 
-  function addFault(fault: Fault): void {
-    set({ faults: [...experiment.value.faults, fault].sort((a, b) => a.atMs - b.atMs) })
-  }
-
-  function removeFault(index: number): void {
-    set({ faults: experiment.value.faults.filter((_, i) => i !== index) })
-  }
-
-  function load(other: Experiment): void {
-    written.value = other
-    problem.value = null
-  }
+  const addFault = (fault: Fault): void => set({ faults: [...experiment.value.faults, fault] })
+  const setFault = (index: number, fault: Fault): void =>
+    set({ faults: experiment.value.faults.with(index, fault) })
+  const removeFault = (index: number): void => set({ faults: experiment.value.faults.toSpliced(index, 1) })
+  const load = (other: Experiment): void => replace({ experiment: other, rejected: {} })
 
   /** Reads an experiment file; a refusal becomes `problem` and changes nothing. */
   async function open(text: string): Promise<boolean> {
@@ -76,16 +109,9 @@ export const useDraft = defineStore('draft', () => {
     }
   }
 
-  const edits = { set, setWorkload, setPolicy, setConfig, setProtocol, addFault, removeFault, load, open }
-  return { experiment, problem, protocol, setDeadline, ...edits }
+  const { undo, redo, canUndo, canRedo } = history
+  const state = { own, current, experiment, isLab, problem, runnableHere }
+  const fields = { set, setRejected, setWorkload, setPolicy, setConfig, setDeadline, setProtocol }
+  const whole = { replace, restore, load, open, amend, undo, redo, canUndo, canRedo }
+  return { ...state, ...fields, ...whole, addFault, setFault, removeFault }
 })
-
-function blank(protocol: Card | undefined): Experiment {
-  return {
-    ...experimentDefaults,
-    name: '',
-    protocol: protocol?.id ?? '',
-    nodes: protocol?.nodeCount.default ?? 5,
-    workload: { ...workloadDefaults, kind: protocol?.workloads[0] ?? 'register' },
-  }
-}

@@ -16,7 +16,7 @@ export function usePolicySummary(policy: () => ClientPolicy): ComputedRef<string
     const { balance, timeout, timeoutMs, giveUpMs, retries, backOff, breaker, bulkhead, hedgeAfterMs } =
       policy()
     const parts: (string | null)[] = [
-      balance === usual.balance ? null : `${t('policy.balance')} ${t(`policy.${balances[balance]}`)}`,
+      balance === usual.balance ? null : t(`policy.${balances[balance]}`),
       timeout === 'adaptive' ? t('policy.saidTimeoutAdaptive') : null,
       timeoutMs === usual.timeoutMs ? null : t('policy.saidTimeoutMs', { value: timeoutMs }),
       giveUpMs === usual.giveUpMs ? null : t('policy.saidGiveUpMs', { value: giveUpMs }),

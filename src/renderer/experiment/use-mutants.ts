@@ -2,45 +2,43 @@ import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { namedOn } from '../../core/protocol/contract.ts'
 import type { RunSummary } from '../../contract/run.ts'
-import { useDraft } from './draft.ts'
+import { useEditor } from './editor.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 
-/** The known mistakes that can be planted into the draft's protocol, and what the chosen one means. */
+/** The bugs that can be injected into the editor's protocol, and the description of the chosen one. */
 export function useMutants(): {
   readonly choices: ComputedRef<readonly { readonly value: string; readonly label: string }[]>
   readonly meaning: ComputedRef<string>
 } {
   const { t } = useI18n()
-  const { language, word } = useSpeech()
-  const draft = useDraft()
-  const mutants = computed(() => (draft.protocol === null ? [] : namedOn(draft.protocol, 'mutant')))
-  const about = (name: string): string => word(`${draft.protocol?.id}.mutant.${name}`)
+  const { word } = useSpeech()
+  const editor = useEditor()
+  const titleOf = useMistakeName()
+  const mutants = computed(() => (editor.protocol === null ? [] : namedOn(editor.protocol, 'mutant')))
   return {
-    // Their names are English ones: who reads Chinese is better served by what they mean.
     choices: computed(() => {
-      const { mutant, secret } = draft.experiment
+      const { protocol, mutant, secret } = editor.experiment
       if (mutant !== null && secret !== undefined) return [{ value: mutant, label: word('secret') }]
       return [
         { value: '', label: t('editor.noMutant') },
-        ...mutants.value.map((name) => ({
-          value: name,
-          label: language.value === 'en' ? name : about(name),
-        })),
+        ...mutants.value.map((name) => ({ value: name, label: titleOf({ protocol, mutant: name }) })),
       ]
     }),
     meaning: computed(() => {
-      const { mutant, secret } = draft.experiment
-      return mutant !== null && secret === undefined && mutants.value.includes(mutant) ? about(mutant) : ''
+      const { protocol, mutant, secret } = editor.experiment
+      const isKnown = mutant !== null && secret === undefined && mutants.value.includes(mutant)
+      return isKnown ? word(`${protocol}.mutant.${mutant}`) : ''
     }),
   }
 }
 
-/** The mistake that was planted into a run, as people are told of it; empty: none. */
+/** The title of a run's injected bug; its id if this version has no title for it, and empty if there is none. */
 export function useMistakeName(): (run: Pick<RunSummary, 'protocol' | 'mutant'>) => string {
-  const { language, word } = useSpeech()
+  const { word } = useSpeech()
   return ({ protocol, mutant }) => {
+    if (mutant === null) return ''
     if (mutant === 'secret') return word(mutant)
-    if (mutant === null || language.value === 'en') return mutant ?? ''
-    return word(`${protocol}.mutant.${mutant}`)
+    const key = `${protocol}.mutant.${mutant}.title`
+    return word(key) === key ? mutant : word(key)
   }
 }

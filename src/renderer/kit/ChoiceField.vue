@@ -14,6 +14,8 @@ const { label, value, choices } = defineProps<{
   value: string
   choices: readonly Choice[]
   disabled?: boolean
+  error?: string
+  hint?: string
 }>()
 const emit = defineEmits<{ change: [value: string] }>()
 const id = useId()
@@ -28,9 +30,16 @@ function changed(event: Event): void {
 </script>
 
 <template>
-  <div class="field">
-    <label :for="id" :title="label"><slot>{{ label }}</slot></label>
-    <select :id="id" :value="value" :disabled="disabled" @change="changed">
+  <div class="field" :title="hint || undefined">
+    <label :for="id" :title="hint || label"><slot>{{ label }}</slot></label>
+    <select
+      :id="id"
+      :value="value"
+      :disabled="disabled"
+      :aria-invalid="Boolean(error)"
+      :aria-describedby="error ? `${id}-problem` : undefined"
+      @change="changed"
+    >
       <template v-for="{ name, members } in groups" :key="name">
         <optgroup v-if="name" :label="name">
           <option v-for="choice in members" :key="choice.value" :value="choice.value">
@@ -44,5 +53,6 @@ function changed(event: Event): void {
         </template>
       </template>
     </select>
+    <span v-if="error" :id="`${id}-problem`" class="wrong" role="alert">{{ error }}</span>
   </div>
 </template>

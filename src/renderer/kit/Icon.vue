@@ -5,6 +5,8 @@ type IconName = keyof typeof paths
 const paths = {
   run: 'M4 2.5v11l9-5.5z',
   pause: 'M5 3v10M11 3v10',
+  undo: 'M5.5 3L2.5 6l3 3M2.5 6H10a3.5 3.5 0 0 1 0 7H7',
+  redo: 'M10.5 3l3 3-3 3M13.5 6H6a3.5 3.5 0 0 0 0 7h3',
   step: 'M3 3v10l6-5zM12 3v10',
   finish: 'M4 4h8v8H4z',
   close: 'M3.5 3.5l9 9M12.5 3.5l-9 9',

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, useId, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { numberIn } from './number-text.ts'
 
-/** A number between bounds; what is out of them is said beside it and goes nowhere. */
-const { label, value, min, max, unit, optional, disabled, whole } = defineProps<{
+/** A number within bounds. Other text is marked and emitted as `reject`, never as `change`. */
+const props = defineProps<{
   label: string
   value: number | null
   min: number
@@ -13,33 +14,38 @@ const { label, value, min, max, unit, optional, disabled, whole } = defineProps<
   disabled?: boolean
   whole?: boolean
   placeholder?: string
+  /** Text that was rejected earlier, shown instead of the value. */
+  rejected?: string | null
+  /** A problem that the bounds do not cover. */
+  error?: string
+  hint?: string
 }>()
-const emit = defineEmits<{ change: [value: number | null] }>()
+const emit = defineEmits<{ change: [value: number | null]; reject: [text: string] }>()
 const { t } = useI18n()
 const id = useId()
 const text = ref('')
 watch(
-  () => value,
-  () => (text.value = value === null ? '' : String(value)),
+  () => props.rejected ?? String(props.value ?? ''),
+  (shown) => (text.value = shown),
   { immediate: true },
 )
 
+const number = computed(() => numberIn(text.value, props))
 const problem = computed(() => {
-  if (text.value.trim() === '') return optional ? null : t('editor.range', { min, max })
-  const number = Number(text.value)
-  const isFine =
-    Number.isFinite(number) && number >= min && number <= max && (!whole || Number.isInteger(number))
-  return isFine ? null : t('editor.range', { min, max })
+  const { min, max, whole, error } = props
+  if (number.value !== undefined) return error ?? ''
+  return t(whole ? 'editor.wholeRange' : 'editor.range', { min, max })
 })
 
 function changed(): void {
-  if (problem.value === null) emit('change', text.value.trim() === '' ? null : Number(text.value))
+  if (number.value === undefined) emit('reject', text.value)
+  else emit('change', number.value)
 }
 </script>
 
 <template>
-  <div class="field">
-    <label :for="id" :title="label">{{ label }}</label>
+  <div class="field" :title="hint || undefined">
+    <label :for="id" :title="hint || label">{{ label }}</label>
     <span class="input">
       <input
         :id="id"
@@ -49,12 +55,14 @@ function changed(): void {
         autocomplete="off"
         :disabled="disabled"
         :placeholder="placeholder"
-        :aria-invalid="problem !== null"
+        maxlength="40"
+        :aria-invalid="problem !== ''"
+        :aria-describedby="problem ? `${id}-problem` : undefined"
         @change="changed"
       />
       <span v-if="unit" class="unit small soft">{{ unit }}</span>
     </span>
-    <span v-if="problem" class="wrong" role="alert">{{ problem }}</span>
+    <span v-if="problem" :id="`${id}-problem`" class="wrong" role="alert">{{ problem }}</span>
   </div>
 </template>
 

@@ -50,7 +50,7 @@ async function handIn(): Promise<void> {
 <template>
   <div>
     <Prose :text="step.text[language]" />
-    <LabSettings :free="step.free" :disabled="session.isOn" />
+    <LabSettings :free="step.free" />
     <div class="row">
       <button
         v-if="session.isOn && isMine"

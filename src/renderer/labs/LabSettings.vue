@@ -5,7 +5,7 @@ import ConfigFields from '../experiment/ConfigFields.vue'
 import DiskFields from '../experiment/DiskFields.vue'
 
 /** What the learner may change of an experiment before it runs: nothing else counts, so nothing else is shown. */
-const { free, disabled } = defineProps<{ free: readonly string[]; disabled: boolean }>()
+const { free } = defineProps<{ free: readonly string[] }>()
 const config = computed(() =>
   free.flatMap((path) => (path.startsWith('config.') ? [path.slice('config.'.length)] : [])),
 )
@@ -16,10 +16,10 @@ const hasDisk = computed(() => free.includes('disk'))
 <template>
   <div v-if="config.length > 0 || hasPolicy || hasDisk" class="settings">
     <div v-if="config.length > 0" class="config">
-      <ConfigFields :only="config" :disabled="disabled" />
+      <ConfigFields :only="config" />
     </div>
-    <DiskFields v-if="hasDisk" open :disabled="disabled" />
-    <ClientPolicyFields v-if="hasPolicy" open :disabled="disabled" />
+    <DiskFields v-if="hasDisk" open />
+    <ClientPolicyFields v-if="hasPolicy" open />
   </div>
 </template>
 

@@ -91,7 +91,8 @@ watch(
 /** What is explained stands beside the text, at the moment that it is about. */
 async function showRunOf(experimentId: string): Promise<void> {
   const run = labs.progress.runs[experimentId]
-  if (run === undefined) return makeReady()
+  makeReady()
+  if (run === undefined) return
   await said(() => replay.open(run))
   const atUs = decisiveUs(replay.faultEvents)
   if (atUs !== null) replay.seek(atUs)

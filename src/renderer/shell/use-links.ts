@@ -3,7 +3,6 @@ import { useI18n } from 'vue-i18n'
 import { appLinkPrefix } from '../../contract/link-prefix.ts'
 import { isRepeatable } from '../../core/experiment/branch.ts'
 import { lab } from '../api/lab.ts'
-import { useDraft } from '../experiment/draft.ts'
 import { usePresets } from '../experiment/presets.ts'
 import { useRunExport } from '../runs/use-run-export.ts'
 import { useBench } from '../workbench/bench.ts'
@@ -86,7 +85,6 @@ function useFollowing(): Links['follow'] {
   const notices = useNotices()
   const presets = usePresets()
   const replay = useReplay()
-  const draft = useDraft()
   const { run } = useRunControl()
 
   /** The run of the library that is meant; null: it begins now, on the bench. */
@@ -96,8 +94,7 @@ function useFollowing(): Links['follow'] {
     if (link.atUs !== null) return lab().request('runs.carryOut', experiment, link.run)
     const isKept = link.run !== null && (await lab().request('runs.list')).some(({ id }) => id === link.run)
     if (isKept) return link.run
-    draft.load(experiment)
-    await run()
+    await run(experiment)
     return null
   }
 

@@ -19,7 +19,7 @@ import PresetDescription from './PresetDescription.vue'
 import ScheduleList from '../experiment/ScheduleList.vue'
 import StorySide from './StorySide.vue'
 
-/** What is said beside the picture: settings before a run, events during it, or the inside of what was pressed. */
+/** The side panel: the editor before a run, events during it, or the details of the selected item. */
 const { t } = useI18n()
 const bench = useBench()
 const session = useSession()
@@ -36,7 +36,8 @@ watch(isRunning, (is) => {
 watch(
   () => bench.mode,
   (mode) => {
-    if (mode === 'empty' || (mode !== 'replay' && tab.value === 'notes')) tab.value = 'experiment'
+    const isGone = tab.value === 'notes' ? mode !== 'replay' : tab.value === 'events' && mode === 'empty'
+    if (isGone) tab.value = 'experiment'
   },
 )
 </script>

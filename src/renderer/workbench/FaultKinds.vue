@@ -3,6 +3,7 @@ import { computed, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { faultKinds, isOffered, kindOfFault } from '../../core/fault/kinds/index.ts'
 import type { FaultKind } from '../../core/model/fault.ts'
+import { faultGroups } from '../experiment/fault-edits.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useBench } from './bench.ts'
 
@@ -15,9 +16,7 @@ const bench = useBench()
 const offered = computed(() => faultKinds.filter((kind) => isOffered(kind, bench.protocol?.administers)))
 const kindsOf = (group: string): FaultKind[] =>
   offered.value.filter((kind) => kindOfFault(kind).group === group)
-const groups = computed(() =>
-  ['node', 'network', 'disk', 'clock', 'order'].filter((group) => kindsOf(group).length > 0),
-)
+const groups = computed(() => faultGroups.filter((group) => kindsOf(group).length > 0))
 /** One group at a time: all kinds at once would fill the panel. */
 const shown = computed(() => kindOfFault(props.chosen).group)
 

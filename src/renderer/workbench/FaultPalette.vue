@@ -1,139 +1,101 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed, reactive, shallowRef, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { durationSecondsMax } from '../../core/experiment/experiment.ts'
 import { kindOfFault } from '../../core/fault/kinds/index.ts'
-import type { FaultKind, PartitionShape } from '../../core/model/fault.ts'
-import { offeredSelectors, useFaultChoice } from './use-fault-choice.ts'
-import { secondsText } from '../kit/time-text.ts'
-import { useFaults } from './use-faults.ts'
-import { useSpeech } from '../shell/use-speech.ts'
-import { useBench } from './bench.ts'
+import type { FaultKind } from '../../core/model/fault.ts'
+import EditorLock from '../experiment/EditorLock.vue'
+import FaultFields from '../experiment/FaultFields.vue'
 import { useDraft } from '../experiment/draft.ts'
-import { useSelection } from './selection.ts'
-import { useSession } from './session.ts'
-import ChoiceField from '../kit/ChoiceField.vue'
-import FaultSetting from './FaultSetting.vue'
-import FaultKinds from './FaultKinds.vue'
+import { useEditor } from '../experiment/editor.ts'
+import { defaultAction, targetOf, unlistedNodes } from '../experiment/fault-edits.ts'
+import { offeredSelectors } from '../experiment/fault-targets.ts'
 import Icon from '../kit/Icon.vue'
 import NumberField from '../kit/NumberField.vue'
+import { secondsText } from '../kit/time-text.ts'
+import FaultKinds from './FaultKinds.vue'
+import { useBench } from './bench.ts'
+import { useSelection } from './selection.ts'
+import { useSession } from './session.ts'
+import { useFaults } from './use-faults.ts'
 
+/** Composes a fault, and adds it to the draft or injects it into the shown run. */
 const { t } = useI18n()
-const { word } = useSpeech()
 const bench = useBench()
 const draft = useDraft()
+const editor = useEditor()
 const session = useSession()
 const selection = useSelection()
 const faults = useFaults()
-const { choice, fields, set, isOnLinks, needsTarget, toggleSide, action } = useFaultChoice(() => bench.ids)
+const root = useTemplateRef('root')
 
-const shapes: readonly PartitionShape[] = ['halves', 'isolate', 'one-way', 'bridge', 'ring', 'groups']
-const targetChoices = computed(() => [
-  ...offeredSelectors(bench.protocol).map((value) => ({ value, label: word(`fault.target.${value}`) })),
-  ...bench.ids.map((value) => ({ value, label: value })),
-])
-watch(
-  targetChoices,
-  ([first, ...others]) => {
-    if (![first, ...others].some((one) => one?.value === choice.target)) choice.target = first!.value
-  },
-  { immediate: true },
-)
-const clientChoices = computed(() => [
-  { value: 'everywhere', label: t('faults.clientsEverywhere') },
-  { value: 'home', label: t('faults.clientsHome') },
-])
-const times = [
-  { name: 'fromSeconds', word: 'faults.from', min: 0, max: 3600 },
-  { name: 'forSeconds', word: 'faults.for', min: 0.001, max: 3600 },
-] as const
-const isPast = computed(() => bench.isPast)
-const canSchedule = computed(() => !session.isOn && !isPast.value)
+const defaultTarget = (): string => offeredSelectors(bench.protocol)[0]
+const action = shallowRef(defaultAction('crash', defaultTarget()))
+const seconds = reactive({ from: 5, for: 5 })
+const canSchedule = computed(() => !session.isOn && !bench.isPast)
+const unlisted = computed(() => unlistedNodes(action.value, bench.ids))
+const whyNot = computed(() => {
+  if (faults.canBreak.value) return ''
+  if (!bench.isPast) return t('faults.notRunning')
+  const isAtEnd = bench.nowUs >= bench.experiment.durationSeconds * 1_000_000
+  return t(isAtEnd ? 'faults.atEnd' : 'faults.noBranch')
+})
+
+watch([() => bench.protocol, () => bench.ids.length], () => {
+  action.value = defaultAction(action.value.kind, defaultTarget())
+})
 
 function choose(kind: FaultKind): void {
-  // A round takes everybody; the crash that is chosen after it should not.
-  if (kindOfFault(choice.kind).turns !== undefined) choice.target = targetChoices.value[0]!.value
-  choice.kind = kind
-  if (kindOfFault(kind).turns !== undefined) choice.target = 'all'
-  else if (selection.node !== null) choice.target = selection.node
+  // A rolling restart targets all nodes; the next kind should not inherit that.
+  const kept = kindOfFault(action.value.kind).turns === undefined ? targetOf(action.value) : null
+  action.value = defaultAction(kind, selection.node ?? kept ?? defaultTarget())
 }
 
-function schedule(): void {
-  const atMs = choice.fromSeconds * 1000
-  draft.addFault({ ...action(), atMs, untilMs: atMs + choice.forSeconds * 1000 })
+/** A field that rejects its text still holds its previous value, which must not be submitted in its place. */
+function submit(): void {
+  const invalid = root.value?.querySelector<HTMLElement>('[aria-invalid="true"]') ?? null
+  if (invalid !== null) return invalid.focus()
+  if (!canSchedule.value) return void faults.inject(action.value)
+  const atMs = Math.round(seconds.from * 1000)
+  draft.addFault({ ...action.value, atMs, untilMs: atMs + Math.round(seconds.for * 1000) })
 }
 </script>
 
 <template>
-  <div class="palette">
-    <FaultKinds :chosen="choice.kind" @choose="choose" />
-    <ChoiceField
-      v-if="choice.kind === 'partition'"
-      :label="t('faults.shape')"
-      :value="choice.shape"
-      :choices="shapes.map((value) => ({ value, label: word(`fault.shape.${value}`) }))"
-      @change="(shape) => (choice.shape = shape as PartitionShape)"
-    />
-    <ChoiceField
-      v-if="needsTarget"
-      :label="t(isOnLinks ? 'faults.linksOf' : 'faults.target')"
-      :value="choice.target"
-      :choices="targetChoices"
-      @change="(target) => (choice.target = target)"
-    />
-    <div v-if="choice.kind === 'partition' && choice.shape === 'groups'" class="field">
-      <span class="label">{{ t('faults.side') }}</span>
-      <span class="sides">
-        <button
-          v-for="node in bench.ids"
-          :key="node"
-          class="side mono"
-          type="button"
-          :aria-pressed="choice.firstSide.includes(node)"
-          @click="toggleSide(node)"
-        >
-          {{ node }}
-        </button>
-      </span>
-    </div>
-    <ChoiceField
-      v-if="choice.kind === 'partition'"
-      :label="t('faults.clients')"
-      :value="choice.clients"
-      :choices="clientChoices"
-      @change="(clients) => (choice.clients = clients === 'home' ? 'home' : 'everywhere')"
-    />
-    <template v-for="{ field, value } in fields" :key="field.name">
-      <FaultSetting :field="field" :value="value" @change="(chosen) => set(field.name, chosen)" />
-      <p v-if="field.kind === 'choice'" class="about small soft">
-        {{ word(`${field.words}.about.${value}`) }}
-      </p>
-    </template>
+  <div v-if="canSchedule && editor.isViewing" class="palette locked"><EditorLock /></div>
+  <div v-else ref="root" class="palette">
+    <FaultKinds :chosen="action.kind" @choose="choose" />
+    <FaultFields :action="action" @change="action = $event" />
+    <p v-if="unlisted.length > 0" class="about small warning">
+      {{ t('schedule.unlisted', { nodes: unlisted.join(', ') }) }}
+    </p>
     <template v-if="canSchedule">
       <NumberField
-        v-for="time in times"
-        :key="time.name"
-        :label="t(time.word)"
-        :value="choice[time.name]"
-        :min="time.min"
-        :max="time.max"
+        v-for="name in ['from', 'for'] as const"
+        :key="name"
+        :label="t(`faults.${name}`)"
+        :value="seconds[name]"
+        :min="name === 'from' ? 0 : 0.001"
+        :max="durationSecondsMax"
         unit="s"
-        @change="(value) => value !== null && (choice[time.name] = value)"
+        @change="(value) => value !== null && (seconds[name] = value)"
       />
     </template>
-    <p v-if="isPast" class="about small soft">{{ t('faults.past') }}</p>
+    <p v-else-if="whyNot || bench.isPast" class="about small soft">{{ whyNot || t('faults.past') }}</p>
     <div class="actions">
-      <button v-if="canSchedule" class="button" type="button" @click="schedule">
+      <button v-if="canSchedule" class="button" type="button" @click="submit">
         {{ t('faults.schedule') }}
       </button>
       <button
         v-else
         class="button"
         type="button"
-        :disabled="!faults.canBreak.value"
-        @click="faults.inject(action())"
+        :disabled="whyNot !== ''"
+        :title="whyNot || undefined"
+        @click="submit"
       >
         <Icon name="bolt" />{{
-          isPast ? t('faults.injectThen', { time: secondsText(bench.nowUs) }) : t('faults.injectNow')
+          bench.isPast ? t('faults.injectThen', { time: secondsText(bench.nowUs) }) : t('faults.injectNow')
         }}
       </button>
     </div>
@@ -146,8 +108,7 @@ function schedule(): void {
   border-bottom: 1px solid var(--line);
 }
 
-:deep(.kind),
-.side {
+:deep(.kind) {
   min-height: 24px;
   padding: 0 8px;
   border: 1px solid var(--line-strong);
@@ -155,13 +116,11 @@ function schedule(): void {
   background: transparent;
 }
 
-:deep(.kind:hover),
-.side:hover {
+:deep(.kind:hover) {
   background: var(--hover);
 }
 
-:deep(.kind[aria-checked='true']),
-.side[aria-pressed='true'] {
+:deep(.kind[aria-checked='true']) {
   border-color: var(--fault);
   color: var(--fault);
   font-weight: 600;
@@ -172,14 +131,12 @@ function schedule(): void {
   padding: 0 12px 4px;
 }
 
-.sides {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 4px;
+.locked {
+  padding: 8px 0 0;
 }
 
-.side {
-  padding: 0 6px;
+.warning {
+  color: var(--unknown);
 }
 
 .actions {

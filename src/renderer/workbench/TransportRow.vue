@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { driverAbilities } from '../../core/experiment/experiment.ts'
 import CompareButton from '../compare/CompareButton.vue'
-import { useDraft } from '../experiment/draft.ts'
+import { useEditor } from '../experiment/editor.ts'
 import Hint from '../kit/Hint.vue'
 import Icon from '../kit/Icon.vue'
 import AppLink from '../shell/AppLink.vue'
@@ -27,7 +27,7 @@ const { t } = useI18n()
 const bench = useBench()
 const session = useSession()
 const replay = useReplay()
-const draft = useDraft()
+const editor = useEditor()
 const settings = useSettings()
 const moments = useMoments()
 const control = useRunControl()
@@ -113,8 +113,8 @@ async function setSpeed(event: Event): Promise<void> {
           class="kind"
           type="button"
           role="radio"
-          :aria-checked="draft.experiment.driver === kind"
-          @click="draft.set({ driver: kind })"
+          :aria-checked="editor.next.driver === kind"
+          @click="editor.setDriver(kind)"
         >
           {{ t(`bench.${kind}`) }}
         </button>

@@ -3,9 +3,11 @@ import BenchSide from './BenchSide.vue'
 import LibraryWork from '../runs/LibraryWork.vue'
 import TimeTracks from './TimeTracks.vue'
 import BenchStage from './BenchStage.vue'
+import { useUndoKeys } from '../experiment/use-undo-keys.ts'
 import { useEnding } from './use-ending.ts'
 
 useEnding()
+useUndoKeys()
 </script>
 
 <template>

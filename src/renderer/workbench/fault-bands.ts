@@ -78,5 +78,6 @@ export function plannedBands(schedule: readonly Fault[], nowUs: number, endUs: n
         isPlanned: true,
         isInert: null,
       }))
+      .sort((a, b) => a.fromUs - b.fromUs)
   )
 }

@@ -7,7 +7,6 @@ import { lab } from '../api/lab.ts'
 import { useBeside } from './beside.ts'
 import { openedRun } from './opened-run.ts'
 import { PlayedMessages } from './played-messages.ts'
-import { useDraft } from '../experiment/draft.ts'
 
 /** A recorded run on the bench: the moment that is shown, and what happened around it. */
 export const useReplay = defineStore('replay', () => {
@@ -28,8 +27,6 @@ export const useReplay = defineStore('replay', () => {
     close()
     await run.open(id, (opened) => {
       travelling = new PlayedMessages(id)
-      // The editor shows what ran, ready to be run again.
-      useDraft().load(opened.experiment)
       return (timeUs.value = opened.summary.durationUs)
     })
   }

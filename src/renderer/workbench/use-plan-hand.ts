@@ -48,7 +48,11 @@ export function usePlanHand(): PlanHand {
       kind === band.kind &&
       atMs * 1000 === band.fromUs &&
       (untilMs === null ? bench.endUs : untilMs * 1000) === band.toUs
-    draft.set({ faults: faults.map((fault) => (isIt(fault) ? moved(fault, byMs, grip) : fault)) })
+    const edit = (): void =>
+      draft.set({ faults: faults.map((fault) => (isIt(fault) ? moved(fault, byMs, grip) : fault)) })
+    // A whole drag is one undo step.
+    if (draft.experiment.faults === faults) edit()
+    else draft.amend(edit)
   }
 
   function moved(fault: Fault, byMs: number, grip: 'begin' | 'end' | 'whole'): Fault {
@@ -64,9 +68,7 @@ export function usePlanHand(): PlanHand {
   }
 
   function release(): void {
-    if (held === null) return
     held = null
-    draft.set({ faults: [...draft.experiment.faults].sort((a, b) => a.atMs - b.atMs) })
   }
 
   return { canMove: computed(() => bench.mode === 'empty'), take, move, release }

@@ -1,5 +1,3 @@
-import { useDraft } from '../experiment/draft.ts'
-import { useNavigation } from '../shell/navigation.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useBench } from './bench.ts'
 import { useReplay } from './replay.ts'
@@ -11,19 +9,12 @@ import { useSelection } from './selection.ts'
  */
 export function usePlayhead(): (atUs: number) => Promise<void> {
   const bench = useBench()
-  const draft = useDraft()
   const replay = useReplay()
   const selection = useSelection()
-  const navigation = useNavigation()
   const notices = useNotices()
   return async (atUs) => {
     const isKept = bench.mode === 'session' && bench.phase === 'done'
-    if (isKept && bench.runId !== null) {
-      const chosen = draft.experiment
-      await replay.open(bench.runId).catch(notices.complain)
-      // The next run of a lab begins as the learner set it, without what was done to this one by hand.
-      if (navigation.place.view === 'lab') draft.load(chosen)
-    }
+    if (isKept && bench.runId !== null) await replay.open(bench.runId).catch(notices.complain)
     if (bench.mode === 'replay') replay.seek(atUs)
     // What is still to come cannot be shown.
     selection.pinnedUs = bench.mode === 'replay' || atUs >= bench.ranUs ? null : atUs

@@ -2,6 +2,7 @@ import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { driverAbilities, type Experiment } from '../../core/experiment/experiment.ts'
 import { useDraft } from '../experiment/draft.ts'
+import { useEditor } from '../experiment/editor.ts'
 import { useNavigation } from '../shell/navigation.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useReplay } from './replay.ts'
@@ -14,7 +15,7 @@ export interface RunControl {
   readonly canStep: ComputedRef<boolean>
   readonly canFinish: ComputedRef<boolean>
   readonly isPaused: ComputedRef<boolean>
-  /** Puts the experiment on the bench and starts it, the draft without one. */
+  /** Starts the experiment, by default the one that the editor shows. The draft is not changed. */
   readonly run: (experiment?: Experiment) => Promise<void>
   /** What the space bar does: start, pause or go on, whichever fits. */
   readonly runOrPause: () => Promise<void>
@@ -27,6 +28,7 @@ export function useRunControl(): RunControl {
   const session = useSession()
   const replay = useReplay()
   const draft = useDraft()
+  const editor = useEditor()
   const notices = useNotices()
   const navigation = useNavigation()
   const selection = useSelection()
@@ -51,14 +53,17 @@ export function useRunControl(): RunControl {
   }
 
   async function run(experiment?: Experiment): Promise<void> {
-    if (experiment !== undefined) draft.load(experiment)
-    const wanted = draft.experiment
+    const isDraft = experiment === undefined && !editor.isViewing
+    const rejected = isDraft ? Object.keys(editor.rejected) : []
+    if (rejected.length > 0)
+      return notices.complain(t('editor.correctFirst', { fields: rejected.join(', ') }))
+    const wanted = draft.runnableHere(experiment ?? editor.next)
     const named = wanted.name === '' ? { ...wanted, name: t('bench.unnamed') } : wanted
     selection.clear()
     replay.close()
     // A lab has a bench of its own.
     if (navigation.place.view !== 'lab') navigation.go({ view: 'workbench' })
-    if (!(await said(() => session.start(named)))) draft.problem = notices.notices.at(-1)?.text ?? null
+    await said(() => editor.start(named, isDraft))
   }
 
   async function runOrPause(): Promise<void> {

@@ -1,0 +1,58 @@
+<script setup lang="ts">
+import { watchEffect } from 'vue'
+import NumberField from '../kit/NumberField.vue'
+import { numberIn, type NumberBounds } from '../kit/number-text.ts'
+import { useDraft } from './draft.ts'
+import { useEditor } from './editor.ts'
+import { useFieldState } from './use-field-state.ts'
+
+interface Props extends NumberBounds {
+  /** The value's path in the experiment. */
+  readonly path: string
+  readonly label: string
+  readonly value: number | null
+  readonly hint?: string
+}
+
+/** A number of the draft. Text that the field rejects is kept in the draft, and prevents a run until it is corrected. */
+const props = defineProps<Props>()
+const emit = defineEmits<{ change: [value: number | null] }>()
+const draft = useDraft()
+const editor = useEditor()
+const { error, lockReason } = useFieldState(() => props.path)
+
+function accept(value: number | null): void {
+  const before = draft.current
+  if (value !== props.value) emit('change', value)
+  const forget = (): void => draft.setRejected(props.path, null)
+  if (draft.current === before) forget()
+  else draft.amend(forget)
+}
+
+// Rejected text becomes valid when another edit widens the bounds.
+watchEffect(
+  () => {
+    const text = editor.rejected[props.path]
+    const value = text === undefined ? undefined : numberIn(text, props)
+    if (value !== undefined) draft.amend(() => accept(value))
+  },
+  { flush: 'post' },
+)
+</script>
+
+<template>
+  <NumberField
+    :label="label"
+    :value="value"
+    :min="min"
+    :max="max"
+    :whole="whole ?? false"
+    :optional="optional ?? false"
+    :rejected="editor.rejected[path] ?? null"
+    :error="error"
+    :hint="lockReason || hint || ''"
+    :disabled="lockReason !== ''"
+    @change="accept"
+    @reject="draft.setRejected(path, $event)"
+  />
+</template>

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { useI18n } from 'vue-i18n'
+import { useBench } from '../workbench/bench.ts'
+import { useEditor } from './editor.ts'
+import { useLockReason } from './use-field-state.ts'
+import { useShowDraft } from './use-show-draft.ts'
+
+/** Says why the editor is read-only, and offers the ways to an editable experiment. */
+const { t } = useI18n()
+const bench = useBench()
+const editor = useEditor()
+const reason = useLockReason()
+const showDraft = useShowDraft()
+</script>
+
+<template>
+  <div v-if="editor.lock !== null" class="lock" data-testid="editor-lock">
+    <p class="small">{{ reason }}</p>
+    <button
+      v-if="editor.isViewing"
+      class="button"
+      type="button"
+      :title="t('editor.editCopyHint')"
+      @click="showDraft({ experiment: bench.experiment, rejected: {} })"
+    >
+      {{ t('editor.editCopy') }}
+    </button>
+    <button class="button" type="button" @click="showDraft()">
+      {{ t(editor.lock === 'running' ? 'editor.finishAndEdit' : 'editor.backToDraft') }}
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.lock {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px;
+  margin: 4px 12px 8px;
+  padding: 8px;
+  border: 1px solid var(--line);
+  border-radius: 4px;
+  background: var(--ground);
+}
+
+.lock p {
+  width: 100%;
+  margin: 0;
+}
+</style>

@@ -1,0 +1,107 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { clockFaultWarning } from '../../core/experiment/clock-migration.ts'
+import Icon from '../kit/Icon.vue'
+import { fileName } from '../kit/file-name.ts'
+import { chooseFile, saveFile } from '../shell/file-dialog.ts'
+import { useNotices } from '../shell/notices.ts'
+import { useSpeech } from '../shell/use-speech.ts'
+import { useBench } from '../workbench/bench.ts'
+import { useSession } from '../workbench/session.ts'
+import { useDraft } from './draft.ts'
+import { useEditor } from './editor.ts'
+import { useLockReason } from './use-field-state.ts'
+import { useNewExperiment } from './use-new-experiment.ts'
+
+const { t } = useI18n()
+const { say } = useSpeech()
+const bench = useBench()
+const draft = useDraft()
+const editor = useEditor()
+const session = useSession()
+const notices = useNotices()
+const lockReason = useLockReason()
+const newExperiment = useNewExperiment()
+
+const steps = computed(() =>
+  (['undo', 'redo'] as const).map((name) => {
+    const isPossible = name === 'undo' ? draft.canUndo : draft.canRedo
+    return { name, whyNot: lockReason.value || (isPossible ? '' : t(`editor.${name}Nothing`)) }
+  }),
+)
+
+async function open(): Promise<void> {
+  const file = await chooseFile('.json,application/json')
+  if (file === null || !(await draft.open(await file.text()))) return
+  if (!session.isOn) editor.closeRun()
+  const warning = clockFaultWarning(draft.experiment)
+  notices.say(warning === null ? t('editor.opened', { name: file.name }) : say(warning))
+}
+
+/** Saves the experiment of the shown run, with everything injected by hand; without a run, the draft. */
+function save(): void {
+  const rejected = Object.keys(editor.rejected)
+  if (rejected.length > 0) return notices.complain(t('editor.correctFirst', { fields: rejected.join(', ') }))
+  // An experiment file needs a name.
+  const experiment = { ...bench.experiment, name: bench.experiment.name || t('bench.unnamed') }
+  const name = fileName(bench.experiment.name || 'experiment', 'json')
+  const content = `${JSON.stringify(experiment, null, 2)}\n`
+  saveFile({ name, mediaType: 'application/json', encoding: 'utf8', content })
+}
+</script>
+
+<template>
+  <div class="tools">
+    <button class="button new" type="button" :title="t('editor.newHint')" @click="newExperiment">
+      {{ t('editor.new') }}
+    </button>
+    <button
+      class="button quiet narrow"
+      type="button"
+      :disabled="session.isOn"
+      :aria-label="t('editor.open')"
+      :title="session.isOn ? lockReason : t('editor.openHint')"
+      @click="open"
+    >
+      <Icon name="open" />
+    </button>
+    <button
+      class="button quiet narrow"
+      type="button"
+      :aria-label="t('editor.save')"
+      :title="t('editor.saveHint')"
+      @click="save"
+    >
+      <Icon name="save" />
+    </button>
+    <button
+      v-for="{ name, whyNot } in steps"
+      :key="name"
+      class="button quiet narrow"
+      type="button"
+      :disabled="whyNot !== ''"
+      :aria-label="t(`editor.${name}`)"
+      :title="whyNot || t(`editor.${name}Hint`)"
+      @click="draft[name]()"
+    >
+      <Icon :name="name" />
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.tools {
+  position: sticky;
+  top: 0;
+  z-index: 1;
+  display: flex;
+  gap: 4px;
+  padding: 6px 12px;
+  background: var(--panel);
+}
+
+.new {
+  margin-right: auto;
+}
+</style>

@@ -1,0 +1,161 @@
+<script setup lang="ts">
+import { computed, type Component } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { FaultField } from '../../core/fault/kinds/kind-of-fault.ts'
+import type { FaultAction, PartitionShape } from '../../core/model/fault.ts'
+import ChoiceField from '../kit/ChoiceField.vue'
+import NumberField from '../kit/NumberField.vue'
+import { useSpeech } from '../shell/use-speech.ts'
+import { useBench } from '../workbench/bench.ts'
+import { useFaultText } from '../workbench/use-fault-text.ts'
+import DraftChoiceField from './DraftChoiceField.vue'
+import DraftNumberField from './DraftNumberField.vue'
+import PartitionGroups from './PartitionGroups.vue'
+import { linkEnds, settingsOf, shownNumber, targetOf, withSetting, withShape } from './fault-edits.ts'
+import { offeredSelectors } from './fault-targets.ts'
+
+/** The targets and settings of a fault of any kind. With a `path`, the fault is part of the draft. */
+const { action, path } = defineProps<{ action: FaultAction; path?: string }>()
+const emit = defineEmits<{ change: [action: FaultAction] }>()
+const { t } = useI18n()
+const { word } = useSpeech()
+const textOf = useFaultText()
+const bench = useBench()
+
+const NumberInput: Component = path === undefined ? NumberField : DraftNumberField
+const ChoiceInput: Component = path === undefined ? ChoiceField : DraftChoiceField
+const shapes: readonly PartitionShape[] = ['halves', 'isolate', 'one-way', 'bridge', 'ring', 'groups']
+const singleLink = 'single link'
+const target = computed(() => targetOf(action))
+const ends = computed(() => ('links' in action ? linkEnds(action.links) : null))
+const targets = computed(() =>
+  choices([...offeredSelectors(bench.protocol), ...bench.ids], target.value, textOf),
+)
+const links = computed(() => [
+  { value: 'all', label: t('faults.allLinks') },
+  ...(bench.ids.length > 1 || ends.value !== null ? [{ value: singleLink, label: t('faults.oneLink') }] : []),
+  ...targets.value
+    .filter(({ value }) => value !== 'all')
+    .map(({ value, label }) => ({ value, label: t('faults.linksOf', { target: label }) })),
+])
+
+/** The current value is always a choice, so that a fault which no longer fits still shows what it says. */
+function choices(values: readonly string[], current: string | null, labelOf: (value: string) => string) {
+  return [...new Set([...values, current ?? values[0]!])].map((value) => ({ value, label: labelOf(value) }))
+}
+
+/** The props and the handler of the field for that member of the fault. */
+function bind(
+  name: string,
+  label: string,
+  value: number | string,
+  change = (next: never) => set(name, next),
+) {
+  return { label, value, onChange: change, ...(path !== undefined && { path: `${path}.${name}` }) }
+}
+
+function set(name: string, value: number | string): void {
+  emit('change', withSetting(action, name, value))
+}
+
+function setShape(shape: PartitionShape): void {
+  if (action.kind === 'partition')
+    emit('change', withShape(action, shape, bench.ids, offeredSelectors(bench.protocol)[0]))
+}
+
+function setLinks(value: string): void {
+  set('links', value === singleLink ? bench.ids.slice(0, 2).join('-') : value)
+}
+
+/** Choosing the node at the other end swaps the ends. */
+function setEnd(end: 'from' | 'arrow' | 'to', value: string): void {
+  const before = ends.value!
+  const { from, arrow, to }: typeof before = { ...before, [end]: value }
+  set('links', from === to ? before.to + arrow + before.from : from + arrow + to)
+}
+
+function numberProps(field: FaultField & { readonly kind: 'number' }, value: number) {
+  const isShare = field.unit === 'share'
+  const change = (next: number): void =>
+    set(field.name, isShare ? Number((next / 100).toPrecision(12)) : next)
+  return {
+    ...bind(field.name, word(`fault.field.${field.name}`), shownNumber(field, value), change),
+    min: shownNumber(field, field.min),
+    max: shownNumber(field, field.max),
+    unit: isShare ? '%' : field.unit,
+  }
+}
+
+function settingChoices(field: FaultField, value: string) {
+  if (field.kind === 'choice') return choices(field.choices, value, (one) => word(`${field.words}.${one}`))
+  return choices(
+    ['', ...Object.keys(bench.protocol?.tables ?? {})],
+    value,
+    (one) => one || word('fault.anyTable'),
+  )
+}
+</script>
+
+<template>
+  <ChoiceInput
+    v-if="action.kind === 'partition'"
+    v-bind="bind('shape', t('faults.shape'), action.shape, setShape)"
+    :choices="choices(shapes, null, textOf)"
+  />
+  <ChoiceInput
+    v-if="'links' in action"
+    v-bind="bind('links', t('faults.links'), target ?? singleLink, setLinks)"
+    :choices="links"
+  />
+  <ChoiceInput
+    v-else-if="target !== null"
+    v-bind="bind('target', t('faults.target'), target)"
+    :choices="targets"
+  />
+  <template v-if="ends !== null">
+    <ChoiceInput
+      v-for="end in ['from', 'to'] as const"
+      :key="end"
+      v-bind="bind(end, t(`faults.link-${end}`), ends[end], (node) => setEnd(end, node))"
+      :choices="choices(bench.ids, ends[end], String)"
+    />
+    <ChoiceInput
+      v-bind="bind('arrow', t('faults.direction'), ends.arrow, (arrow) => setEnd('arrow', arrow))"
+      :choices="[
+        { value: '-', label: t('faults.bothWays') },
+        { value: '>', label: t('faults.oneWay') },
+      ]"
+    />
+  </template>
+  <template v-if="action.kind === 'partition'">
+    <PartitionGroups
+      v-if="action.shape === 'groups'"
+      :groups="action.groups ?? []"
+      :in-draft="path !== undefined"
+      @change="(groups) => action.kind === 'partition' && emit('change', { ...action, groups })"
+    />
+    <ChoiceInput
+      v-bind="bind('clients', t('faults.clients'), action.clients ?? 'everywhere')"
+      :choices="[
+        { value: 'everywhere', label: t('faults.clientsEverywhere') },
+        { value: 'home', label: t('faults.clientsHome') },
+      ]"
+    />
+  </template>
+  <template v-for="{ field, value } in settingsOf(action)" :key="`${action.kind} ${field.name}`">
+    <NumberInput v-if="field.kind === 'number'" v-bind="numberProps(field, Number(value))" />
+    <ChoiceInput
+      v-else
+      v-bind="bind(field.name, word(`fault.field.${field.name}`), value)"
+      :choices="settingChoices(field, String(value))"
+    />
+    <p v-if="field.kind === 'choice'" class="about small soft">{{ word(`${field.words}.about.${value}`) }}</p>
+  </template>
+</template>
+
+<style scoped>
+.about {
+  margin: 0;
+  padding: 0 12px 4px;
+}
+</style>

@@ -1,0 +1,111 @@
+<script setup lang="ts">
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { budgets, type Budget } from '../../core/model/budget.ts'
+import { deedSentences } from '../../core/words/deed-words.ts'
+import { useSpeech } from '../shell/use-speech.ts'
+import DraftChoiceField from './DraftChoiceField.vue'
+import FaultRow from './FaultRow.vue'
+import ScheduleRow from './ScheduleRow.vue'
+import { useDraft } from './draft.ts'
+import { useEditor } from './editor.ts'
+import { defaultAction } from './fault-edits.ts'
+import { offeredSelectors } from './fault-targets.ts'
+
+/** The faults, interventions and random faults of the editor's experiment. `afterMs` hides those that have begun. */
+const { afterMs = -1, canAdd } = defineProps<{ afterMs?: number; canAdd?: boolean }>()
+const { t } = useI18n()
+const { word, sayAll } = useSpeech()
+const draft = useDraft()
+const editor = useEditor()
+const list = useTemplateRef('list')
+
+const faults = computed(() => editor.experiment.faults)
+const openIndex = ref<number | null>(null)
+/** Indexes by start time. The order is frozen while a row is open, so that the row does not move while it is edited. */
+const order = computed<number[]>((before) => {
+  if (openIndex.value !== null && before?.length === faults.value.length) return before
+  return [...faults.value.keys()].sort((a, b) => faults.value[a]!.atMs - faults.value[b]!.atMs)
+})
+const shown = computed(() => order.value.filter((index) => faults.value[index]!.atMs > afterMs))
+const deeds = computed(() =>
+  (editor.experiment.deeds ?? [])
+    .map((deed, index) => ({ index, atMs: deed.atMs, text: sayAll(deedSentences(deed, false)) }))
+    .filter(({ atMs }) => atMs > afterMs),
+)
+const storm = computed(() => {
+  const { storm } = editor.experiment
+  if (storm === null) return ''
+  const kinds = storm.kinds.map((kind) => word(`fault.kind.${kind}`)).join(', ')
+  return t('schedule.storm', { kinds, interval: storm.meanIntervalMs, duration: storm.meanDurationMs })
+})
+
+watch(
+  () => faults.value.length,
+  () => (openIndex.value = null),
+  { flush: 'sync' },
+)
+
+async function add(): Promise<void> {
+  const quarterMs = Math.round(draft.experiment.durationSeconds * 250)
+  const action = defaultAction('crash', offeredSelectors(editor.protocol)[0])
+  draft.addFault({ ...action, atMs: quarterMs, untilMs: 2 * quarterMs })
+  openIndex.value = faults.value.length - 1
+  await nextTick()
+  const row = list.value?.querySelector('.open')
+  row?.querySelector('select')?.focus({ preventScroll: true })
+  row?.scrollIntoView({ block: 'center' })
+}
+</script>
+
+<template>
+  <h2 class="section">{{ t('schedule.planned') }}</h2>
+  <p v-if="shown.length + deeds.length === 0 && storm === ''" class="note soft small">
+    {{ t(afterMs < 0 ? 'schedule.nothing' : 'schedule.nothingLeft') }}
+  </p>
+  <ul ref="list">
+    <FaultRow
+      v-for="index in shown"
+      :key="index"
+      :fault="faults[index]!"
+      :index="index"
+      :is-open="index === openIndex"
+      @toggle="openIndex = index === openIndex ? null : index"
+    />
+    <ScheduleRow
+      v-for="{ index, atMs, text } in deeds"
+      :key="`deed ${index}`"
+      :path="`deeds[${index}]`"
+      :name="text"
+      @remove="draft.set({ deeds: (draft.experiment.deeds ?? []).toSpliced(index, 1) })"
+    >
+      <p class="note">
+        <span class="small soft">{{ t('unit.seconds', { value: Number((atMs / 1000).toFixed(3)) }) }}</span>
+        {{ text }}
+      </p>
+    </ScheduleRow>
+    <ScheduleRow v-if="storm" path="storm" :name="storm" @remove="draft.set({ storm: null })">
+      <p class="note">{{ storm }}</p>
+    </ScheduleRow>
+  </ul>
+  <DraftChoiceField
+    v-if="storm !== '' || editor.experiment.budget !== undefined"
+    path="budget"
+    :label="word('budget.title')"
+    :value="editor.experiment.budget ?? 'beyond-fault-model'"
+    :choices="budgets.map((value) => ({ value, label: word(`budget.${value}`) }))"
+    @change="(budget) => draft.set({ budget: budget as Budget })"
+  />
+  <p v-if="canAdd && editor.lock === null" class="note">
+    <button class="button" type="button" @click="add">{{ t('schedule.add') }}</button>
+  </p>
+</template>
+
+<style scoped>
+.note {
+  min-width: 0;
+  margin: 0;
+  padding: 4px 12px;
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,49 @@
+import { configProblem, mutantProblem } from '../../core/experiment/config-problem.ts'
+import { deedProblem } from '../../core/experiment/deed-problem.ts'
+import { detectorProblem } from '../../core/experiment/detector-problem.ts'
+import { protectionProblem } from '../../core/experiment/disk-problem.ts'
+import {
+  checksProblem,
+  experimentProblem,
+  kindProblem,
+  nodesProblem,
+} from '../../core/experiment/experiment-problem.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { faultProblem } from '../../core/experiment/fault-problem.ts'
+import type { Sentence } from '../../core/model/sentence.ts'
+import type { Card } from '../../core/protocol/contract.ts'
+
+export interface DraftProblem {
+  /** As in an experiment file: `nodes`, `faults[2].target`. */
+  readonly path: string
+  readonly message: Sentence
+}
+
+/** Why the host would refuse the experiment. The host stops at the first problem; the editor marks every field and row. */
+export function draftProblems(experiment: Experiment, card: Card): readonly DraftProblem[] {
+  const { faults, deeds = [], mutant, storm } = experiment
+  const found = [
+    ...located(nodesProblem(experiment, card)),
+    ...located(mutantProblem(mutant, card)),
+    ...located(configProblem(experiment, card)),
+    ...faults.flatMap((fault, i) => {
+      const message = kindProblem(fault.kind, card)
+      if (message !== null) return [{ path: `faults[${i}].kind`, message }]
+      return located(faultProblem(fault, experiment, card), `faults[${i}].`)
+    }),
+    ...(storm?.kinds ?? []).flatMap((kind) => located(kindProblem(kind, card), 'storm')),
+    ...deeds.flatMap((deed, i) => located(deedProblem(deed, experiment, card), `deeds[${i}].`)),
+    ...located(checksProblem(experiment, card)),
+    ...located(detectorProblem(experiment, card)),
+    ...located(protectionProblem(experiment)),
+  ]
+  return found.length > 0 ? found : located(experimentProblem(experiment, card))
+}
+
+/** Splits `path: message`, which `phrase` keeps as two values. */
+function located(problem: Sentence | null, prefix = ''): DraftProblem[] {
+  if (problem === null) return []
+  const { 0: path, 1: message } = problem.values
+  const hasPath = problem.key === '{0}: {1}' && typeof path === 'string' && typeof message === 'object'
+  return [hasPath ? { path: prefix + path, message } : { path: prefix, message: problem }]
+}

@@ -1,0 +1,81 @@
+import { defineStore } from 'pinia'
+import { computed, ref, shallowRef, watch } from 'vue'
+import type { Draft } from '../../contract/draft.ts'
+import type { DriverKind, Experiment } from '../../core/experiment/experiment.ts'
+import { cards } from '../../core/protocol/cards.ts'
+import { useBench } from '../workbench/bench.ts'
+import { useReplay } from '../workbench/replay.ts'
+import { useSelection } from '../workbench/selection.ts'
+import { useSession } from '../workbench/session.ts'
+import { draftProblems } from './draft-problems.ts'
+import { useDraft } from './draft.ts'
+
+interface Launch {
+  readonly runId: string | null
+  /** As it was started, without the faults that were injected by hand. */
+  readonly experiment: Experiment
+  /** Null unless the run was started from the user's draft. */
+  readonly draft: Draft | null
+}
+
+/** The experiment that the editor shows: the draft, or read-only that of a preset, link or recorded run on the workbench. */
+export const useEditor = defineStore('editor', () => {
+  const draft = useDraft()
+  const bench = useBench()
+  const session = useSession()
+  const replay = useReplay()
+  const selection = useSelection()
+  const latest = shallowRef<Launch | null>(null)
+  /** Raised to scroll the form into view, where it is below the stage. */
+  const wantsReveal = ref(false)
+  const launch = computed(() => (latest.value?.runId === bench.runId ? latest.value : null))
+
+  const isViewing = computed(
+    () => !draft.isLab && bench.mode !== 'empty' && launch.value?.draft !== draft.own,
+  )
+  /** Why nothing can be edited; null if the draft can. */
+  const lock = computed(() => {
+    if (session.isOn) return 'running'
+    return isViewing.value ? 'viewing' : null
+  })
+  const experiment = computed(() => (isViewing.value ? bench.experiment : draft.experiment))
+  const protocol = computed(() => cards.find(({ id }) => id === experiment.value.protocol) ?? null)
+  const rejected = computed(() => (isViewing.value ? {} : draft.current.rejected))
+  const problems = computed(() =>
+    isViewing.value || protocol.value === null ? [] : draftProblems(experiment.value, protocol.value),
+  )
+  /** The experiment that Run starts. */
+  const next = computed(() =>
+    isViewing.value ? draft.runnableHere(launch.value?.experiment ?? bench.experiment) : draft.experiment,
+  )
+
+  async function start(wanted: Experiment, isDraft: boolean): Promise<void> {
+    const source = isDraft && !draft.isLab ? draft.own : null
+    await session.start(wanted)
+    latest.value = { runId: session.state?.runId ?? null, experiment: wanted, draft: source }
+  }
+
+  function setDriver(driver: DriverKind): void {
+    if (!isViewing.value) return draft.set({ driver })
+    latest.value = { runId: bench.runId, experiment: { ...next.value, driver }, draft: null }
+  }
+
+  /** Takes a finished or recorded run off the workbench, which then previews the draft. The run stays in the library. */
+  function closeRun(): void {
+    replay.close()
+    if (session.state !== null) session.putAway()
+    selection.clear()
+  }
+
+  // Once the draft is edited, its finished run no longer shows it.
+  watch(
+    () => draft.own,
+    (_, before) => {
+      if (launch.value?.draft === before && !session.isOn) closeRun()
+    },
+    { flush: 'sync' },
+  )
+
+  const shown = { experiment, protocol, rejected, problems, next, isViewing, lock }
+  return { ...shown, wantsReveal, start, setDriver, closeRun }
+})

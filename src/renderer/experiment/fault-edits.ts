@@ -1,0 +1,95 @@
+import { kindOfFault } from '../../core/fault/kinds/index.ts'
+import type { FaultField, FaultGroup } from '../../core/fault/kinds/kind-of-fault.ts'
+import type { FaultAction, FaultKind, PartitionShape } from '../../core/model/fault.ts'
+import type { NodeId } from '../../core/model/identity.ts'
+
+export type Partition = FaultAction & { readonly kind: 'partition' }
+type Value = number | string
+
+/** In the order in which forms offer them. */
+export const faultGroups: readonly FaultGroup[] = ['node', 'network', 'disk', 'clock', 'order']
+
+/** A fault of that kind with its default settings. A rolling restart ignores `target` and takes all nodes. */
+export function defaultAction(kind: FaultKind, target: string): FaultAction {
+  const { strikes, fields = [] } = kindOfFault(kind)
+  const isRolling = 'turns' in kindOfFault(kind)
+  if (strikes === 'sides') return { kind: 'partition', shape: 'halves', clients: 'everywhere' }
+  const settings = fields
+    .filter(({ isForFiles, onlyFor, usual }) => isForFiles !== true && onlyFor === undefined && usual !== '')
+    .map(({ name, usual }) => [name, usual])
+  const aim = strikes === 'links' ? { links: target } : { target: isRolling ? 'all' : target }
+  return { kind, ...aim, ...Object.fromEntries(settings) } as FaultAction
+}
+
+/** The settings that apply to the fault, with their effective values. */
+export function settingsOf(action: FaultAction): { readonly field: FaultField; readonly value: Value }[] {
+  const given: Partial<Record<string, unknown>> = { ...action }
+  const all = (kindOfFault(action.kind).fields ?? [])
+    .filter(({ name, isForFiles }) => isForFiles !== true || name in given)
+    .map((field) => ({ field, value: (given[field.name] ?? field.otherwise ?? field.usual) as Value }))
+  return all.filter(
+    ({ field }) => field.onlyFor === undefined || all.some(({ value }) => value === field.onlyFor),
+  )
+}
+
+/** An empty value removes the setting. */
+export function withSetting<A extends FaultAction>(action: A, name: string, value: Value): A {
+  const entries = Object.entries({ ...action, [name]: value })
+  return Object.fromEntries(entries.filter(([, one]) => one !== '')) as unknown as A
+}
+
+export function hasTarget({ shape }: Pick<Partition, 'shape'>): boolean {
+  return shape === 'isolate' || shape === 'one-way'
+}
+
+/** The partition with another shape, and with the target or the groups that this shape needs. */
+export function withShape(
+  { target, groups: _groups, ...rest }: Partition,
+  shape: PartitionShape,
+  nodes: readonly NodeId[],
+  targetDefault: string,
+): Partition {
+  if (hasTarget({ shape })) return { ...rest, shape, target: target ?? targetDefault }
+  if (shape !== 'groups') return { ...rest, shape }
+  const half = Math.floor(nodes.length / 2)
+  return { ...rest, shape, groups: [nodes.slice(0, half), nodes.slice(half)] }
+}
+
+/** Moves the node into that group, or out of it if it is there already. Empty groups at the end are removed. */
+export function toggledGroups(
+  groups: readonly (readonly NodeId[])[],
+  index: number,
+  node: NodeId,
+): NodeId[][] {
+  const next = Array.from({ length: Math.max(groups.length, index + 1) }, (_, i) => {
+    const others = (groups[i] ?? []).filter((one) => one !== node)
+    const joins = i === index && groups[i]?.includes(node) !== true
+    return joins ? [...others, node].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })) : others
+  })
+  return next.slice(0, next.findLastIndex((group) => group.length > 0) + 1)
+}
+
+/** The nodes that a partition into groups leaves out. Each of them is isolated from all others. */
+export function unlistedNodes(action: FaultAction, nodes: readonly NodeId[]): readonly NodeId[] {
+  if (action.kind !== 'partition' || action.shape !== 'groups') return []
+  const listed = (action.groups ?? []).flat()
+  return nodes.filter((node) => !listed.includes(node))
+}
+
+/** The node or selector that the fault aims at; null for a single link and for partitions without a target. */
+export function targetOf(action: FaultAction): string | null {
+  if (action.kind === 'partition') return hasTarget(action) ? (action.target ?? null) : null
+  if ('links' in action) return linkEnds(action.links) === null ? action.links : null
+  return action.target
+}
+
+/** Splits `n1-n2` and `n1>n2`; null for a selector or a node. */
+export function linkEnds(links: string): { from: NodeId; arrow: string; to: NodeId } | null {
+  const [, from, arrow, to] = /^(\w+)([->])(\w+)$/.exec(links) ?? []
+  return from === undefined ? null : { from, arrow: arrow!, to: to! }
+}
+
+/** A number as a form shows it: a probability in percent. */
+export function shownNumber(field: FaultField & { readonly kind: 'number' }, value: number): number {
+  return field.unit === 'share' ? Number((value * 100).toPrecision(12)) : value
+}

@@ -1,0 +1,49 @@
+import { watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { Draft } from '../../contract/draft.ts'
+import { lab } from '../api/lab.ts'
+import { useNotices } from '../shell/notices.ts'
+import { useSpeech } from '../shell/use-speech.ts'
+import { useDraft } from './draft.ts'
+
+/** Saves the draft through the host after every edit. `restore` loads the stored one; nothing is saved before it has. */
+export function useDraftStorage(): { readonly restore: () => Promise<void> } {
+  const { t } = useI18n()
+  const { say } = useSpeech()
+  const draft = useDraft()
+  const notices = useNotices()
+  /** The draft last sent to the host, or read from it. Null until `restore` has finished. */
+  let sent: Draft | null = null
+  let isSaving = false
+  let isFailing = false
+
+  /** One request at a time, so that an older draft cannot overtake a newer one. A lasting failure is reported once. */
+  async function save(): Promise<void> {
+    if (isSaving || sent === null || sent === draft.own) return
+    isSaving = true
+    sent = draft.own
+    try {
+      await lab().request('draft.set', sent)
+      isFailing = false
+    } catch (error) {
+      if (!isFailing) notices.complain(t('editor.notSaved', { reason: (error as Error).message }))
+      isFailing = true
+    }
+    isSaving = false
+    await save()
+  }
+
+  async function restore(): Promise<void> {
+    try {
+      const { draft: stored, problem } = await lab().request('draft.get')
+      if (problem !== null) notices.complain(t('editor.notRestored', { reason: say(problem) }))
+      if (stored !== null) draft.restore(stored)
+    } catch (error) {
+      notices.complain(t('editor.notRestored', { reason: (error as Error).message }))
+    }
+    sent = draft.own
+  }
+
+  watch(() => draft.own, save)
+  return { restore }
+}

@@ -1,0 +1,72 @@
+import { useI18n } from 'vue-i18n'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { isDistance } from '../../core/fault/distance.ts'
+import { isAfterEnd } from '../../core/fault/unreached-faults.ts'
+import type { Fault } from '../../core/model/fault.ts'
+import { nodeIds } from '../../core/model/identity.ts'
+import { sentence } from '../../core/model/sentence.ts'
+import { cardOf } from '../../core/protocol/cards.ts'
+import { useSpeech } from '../shell/use-speech.ts'
+import { useFaultText } from '../workbench/use-fault-text.ts'
+import { hasTarget, linkEnds, settingsOf, shownNumber, targetOf, unlistedNodes } from './fault-edits.ts'
+import { isLeaderSelector } from './fault-targets.ts'
+
+export interface FaultSummary {
+  readonly time: string
+  readonly kind: string
+  readonly target: string
+  readonly settings: string
+  /** Ways in which a valid fault probably does not do what was meant. */
+  readonly warnings: readonly string[]
+}
+
+/** Describes a scheduled fault with all of its values. */
+export function useFaultSummary(): (fault: Fault, experiment: Experiment) => FaultSummary {
+  const { t } = useI18n()
+  const { word, say } = useSpeech()
+  const textOf = useFaultText()
+
+  function target(fault: Fault): string {
+    if (fault.kind === 'partition') {
+      if (fault.shape === 'groups') return (fault.groups ?? []).map((group) => group.join(' ')).join(' | ')
+      return textOf(hasTarget(fault) ? `${fault.shape} ${fault.target}` : fault.shape)
+    }
+    if (!('links' in fault)) return textOf(fault.target)
+    const ends = linkEnds(fault.links)
+    if (ends !== null) return `${ends.from} ${ends.arrow === '>' ? '→' : '↔'} ${ends.to}`
+    return fault.links === 'all' ? t('faults.allLinks') : t('faults.linksOf', { target: textOf(fault.links) })
+  }
+
+  function settings(fault: Fault): string[] {
+    if (fault.kind === 'partition') return fault.clients === 'home' ? [t('faults.clientsHomeSummary')] : []
+    return settingsOf(fault).map(({ field, value }) => {
+      const name = word(`fault.field.${field.name}`)
+      if (field.kind === 'choice') return `${name} ${word(`${field.words}.${value}`)}`
+      if (field.kind === 'table') return `${name} ${value || word('fault.anyTable')}`
+      return `${name} ${shownNumber(field, Number(value))}\u00a0${field.unit === 'share' ? '%' : field.unit}`
+    })
+  }
+
+  function warnings(fault: Fault, { nodes, protocol, durationSeconds }: Experiment): string[] {
+    const card = cardOf(protocol)
+    const unlisted = unlistedNodes(fault, nodeIds(nodes))
+    const aimsAtLeader = isLeaderSelector(targetOf(fault))
+    return [
+      isAfterEnd(fault, durationSeconds) && say(sentence('fault.afterEnd', { seconds: durationSeconds })),
+      unlisted.length > 0 && t('schedule.unlisted', { nodes: unlisted.join(', ') }),
+      aimsAtLeader && card.leaderless === true && t('schedule.noLeader'),
+      aimsAtLeader && card.leadsBriefly === true && t('schedule.briefLeader'),
+    ].filter((warning) => warning !== false)
+  }
+
+  return (fault, experiment) => {
+    const [from, to] = [fault.atMs, fault.untilMs ?? 0].map((ms) => Number((ms / 1000).toFixed(3)))
+    return {
+      time: t(fault.untilMs === null ? 'schedule.fromTime' : 'schedule.span', { from, to }),
+      kind: isDistance(fault) ? t('editor.latency') : word(`fault.kind.${fault.kind}`),
+      target: target(fault),
+      settings: settings(fault).join(' · '),
+      warnings: warnings(fault, experiment),
+    }
+  }
+}

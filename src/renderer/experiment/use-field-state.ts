@@ -1,0 +1,27 @@
+import { computed, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useSpeech } from '../shell/use-speech.ts'
+import { useEditor } from './editor.ts'
+
+/** Why the editor is read-only; empty if it is not. */
+export function useLockReason(): ComputedRef<string> {
+  const { t } = useI18n()
+  const editor = useEditor()
+  return computed(() => (editor.lock === null ? '' : t(`editor.locked-${editor.lock}`)))
+}
+
+/** `error` is the problem at or below that path of the experiment; empty if there is none. */
+export function useFieldState(path: () => string): {
+  readonly error: ComputedRef<string>
+  readonly lockReason: ComputedRef<string>
+} {
+  const { say } = useSpeech()
+  const editor = useEditor()
+  const error = computed(() => {
+    const found = editor.problems.find(
+      (problem) => problem.path.startsWith(path()) && /^($|[.[])/.test(problem.path.slice(path().length)),
+    )
+    return found === undefined ? '' : say(found.message)
+  })
+  return { error, lockReason: useLockReason() }
+}

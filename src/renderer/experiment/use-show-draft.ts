@@ -1,0 +1,58 @@
+import { until } from '@vueuse/core'
+import { useI18n } from 'vue-i18n'
+import type { Draft } from '../../contract/draft.ts'
+import { useNavigation } from '../shell/navigation.ts'
+import { useNotices } from '../shell/notices.ts'
+import { useSelection } from '../workbench/selection.ts'
+import { useSession } from '../workbench/session.ts'
+import { useStageFace } from '../workbench/stage-faces.ts'
+import { blankDraft } from './draft-edits.ts'
+import { useDraft } from './draft.ts'
+import { useEditor } from './editor.ts'
+
+/**
+ * Opens the editor on the draft, with its preview on the stage. A run in progress is finished and saved first. A
+ * `replacement` takes the draft's place in one undo step. Errors are shown as notices.
+ */
+export function useShowDraft(): (replacement?: Draft) => Promise<void> {
+  const { t } = useI18n()
+  const draft = useDraft()
+  const editor = useEditor()
+  const session = useSession()
+  const selection = useSelection()
+  const stage = useStageFace()
+  const navigation = useNavigation()
+  const notices = useNotices()
+
+  /** False if another run was started meanwhile. */
+  async function finishRun(): Promise<boolean> {
+    const { runId, phase } = session.state!
+    if (phase !== 'finishing' && phase !== 'judging') await session.finish()
+    await until(() => !session.isOn || session.state?.runId !== runId).toBe(true)
+    if (session.state?.runId === runId && session.state.phase === 'done') notices.say(t('editor.runSaved'))
+    return !session.isOn
+  }
+
+  function replace(replacement: Draft): void {
+    const before = draft.own
+    draft.replace(replacement)
+    if (draft.own === before || JSON.stringify(before) === JSON.stringify(blankDraft())) return
+    notices.say(t('editor.replaced'), { label: t('editor.undo'), run: () => void show(before) })
+  }
+
+  async function show(replacement?: Draft): Promise<void> {
+    navigation.go({ view: 'workbench' })
+    try {
+      if (session.isOn && !(await finishRun())) return
+      editor.closeRun()
+      if (replacement !== undefined && !draft.isLab) replace(replacement)
+      selection.turnTo('experiment')
+      editor.wantsReveal = true
+      await stage.show('cluster')
+    } catch (problem) {
+      notices.complain(problem)
+    }
+  }
+
+  return show
+}

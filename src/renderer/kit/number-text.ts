@@ -1,0 +1,17 @@
+export interface NumberBounds {
+  readonly min: number
+  readonly max: number
+  readonly whole?: boolean
+  /** An empty field is valid. */
+  readonly optional?: boolean
+}
+
+/** The number that the text of a field stands for. Null: validly empty. Undefined: invalid. */
+export function numberIn(
+  text: string,
+  { min, max, whole, optional }: NumberBounds,
+): number | null | undefined {
+  if (text.trim() === '') return optional === true ? null : undefined
+  const number = Number(text)
+  return number >= min && number <= max && (whole !== true || Number.isInteger(number)) ? number : undefined
+}

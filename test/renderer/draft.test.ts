@@ -1,0 +1,260 @@
+import { flushPromises, type DOMWrapper, type VueWrapper } from '@vue/test-utils'
+import { afterEach, describe, expect, test } from 'vitest'
+import { defineComponent, h } from 'vue'
+import type { Draft, StoredDraft } from '../../src/contract/draft.ts'
+import type { Experiment } from '../../src/core/experiment/experiment.ts'
+import { faultKinds } from '../../src/core/fault/kinds/index.ts'
+import { phrase } from '../../src/core/model/sentence.ts'
+import ExperimentEditor from '../../src/renderer/experiment/ExperimentEditor.vue'
+import { useDraft } from '../../src/renderer/experiment/draft.ts'
+import { defaultAction } from '../../src/renderer/experiment/fault-edits.ts'
+import { useDraftStorage } from '../../src/renderer/experiment/use-draft-storage.ts'
+import { useUndoKeys } from '../../src/renderer/experiment/use-undo-keys.ts'
+import { useNavigation } from '../../src/renderer/shell/navigation.ts'
+import { useNotices } from '../../src/renderer/shell/notices.ts'
+import { useBench } from '../../src/renderer/workbench/bench.ts'
+import { useSession } from '../../src/renderer/workbench/session.ts'
+import { useRunControl, type RunControl } from '../../src/renderer/workbench/use-run-control.ts'
+import { fakeLab, type FakeLab } from './fake-lab.ts'
+import { mounted, onLab } from './mounted.ts'
+import { experiment, frame, state } from './samples.ts'
+
+let page: VueWrapper
+let control: RunControl
+let lab: FakeLab
+afterEach(() => page.unmount())
+
+/** The editor as the app sets it up, over a host that holds that draft. */
+async function start(stored: Partial<StoredDraft> = {}, save = () => Promise.resolve()): Promise<void> {
+  let runs = 0
+  lab = onLab(
+    fakeLab({
+      'draft.get': () => Promise.resolve({ draft: null, problem: null, ...stored }),
+      'draft.set': save,
+      'settings.set': () => Promise.resolve({ language: 'en', theme: 'dark', layout: {} }),
+      'session.start': (started) => Promise.resolve(state({ runId: `run-${++runs}`, experiment: started })),
+      'session.finish': () => Promise.resolve(),
+    }),
+  )
+  page = mounted(
+    defineComponent(() => {
+      control = useRunControl()
+      useUndoKeys()
+      void useDraftStorage().restore()
+      return () => h(ExperimentEditor)
+    }),
+  )
+  await flushPromises()
+}
+
+const startWith = (change: Partial<Experiment>): Promise<void> =>
+  start({ draft: { experiment: experiment(change), rejected: {} } })
+const sent = (channel: string): unknown[] =>
+  lab.asked.filter((one) => one.channel === channel).map(({ parameters }) => parameters[0])
+const notices = (): string[] => useNotices().notices.map(({ text }) => text)
+const rows = (): DOMWrapper<Element>[] => page.findAll('.scheduled')
+const field = (label: string): DOMWrapper<Element> =>
+  page.findAll('.field').find((one) => one.find('label, .label').text() === label)!
+
+async function enter(label: string, value: string): Promise<void> {
+  await field(label).find('input, select').setValue(value)
+  await flushPromises()
+}
+
+async function click(name: string, within: Pick<VueWrapper, 'findAll'> = page): Promise<void> {
+  const buttons = within.findAll('button')
+  await buttons.find((one) => (one.attributes('aria-label') ?? one.text()) === name)!.trigger('click')
+  await flushPromises()
+}
+
+async function endRun(): Promise<void> {
+  const session = useSession()
+  session.see(frame({ state: { ...session.state!, phase: 'done' } }))
+  await flushPromises()
+}
+
+const crash = { kind: 'crash', target: 'n5', atMs: 4_000, untilMs: 8_000 } as const
+const preset = experiment({ name: 'preset', nodes: 5, faults: [crash] })
+
+describe('The draft', () => {
+  test('is untouched by running a preset, which Run repeats, until a copy is asked for', async () => {
+    await startWith({ name: 'mine', nodes: 7 })
+    await control.run(preset)
+    await endRun()
+    expect(field('Nodes').get('input').element).toMatchObject({ value: '5', disabled: true })
+    expect(field('Nodes').attributes('title')).toContain('read-only')
+    await control.run()
+    await endRun()
+    expect(sent('session.start')).toEqual([preset, preset])
+    expect(useDraft().experiment).toMatchObject({ name: 'mine', nodes: 7 })
+    expect(sent('draft.set')).toEqual([])
+
+    await click('Edit a copy')
+    expect(useBench()).toMatchObject({ mode: 'empty', experiment: preset })
+    await click('Undo')
+    expect(useDraft().experiment).toMatchObject({ name: 'mine', nodes: 7 })
+  })
+
+  test('is untouched by a lab', async () => {
+    await startWith({ name: 'mine' })
+    useNavigation().go({ view: 'lab', id: 'any' })
+    useDraft().load(preset)
+    useDraft().setConfig('heartbeatMs', 20)
+    expect(useBench().experiment.name).toBe('preset')
+    useNavigation().go({ view: 'workbench' })
+    await flushPromises()
+    expect(useBench().experiment).toEqual(experiment({ name: 'mine' }))
+    expect(sent('draft.set')).toEqual([])
+  })
+
+  test('replaces its finished run on the stage when it is edited', async () => {
+    await start()
+    await control.run()
+    await endRun()
+    expect(useBench().mode).toBe('session')
+    await enter('Nodes', '3')
+    expect(useBench()).toMatchObject({ mode: 'empty', ids: ['n1', 'n2', 'n3'] })
+  })
+
+  test('is clean after New experiment, which first saves a run in progress and can be undone by key', async () => {
+    await startWith({ name: 'mine', faults: [{ ...crash, target: 'n1' }] })
+    await control.run()
+    await click('New experiment')
+    expect(sent('session.finish')).toHaveLength(1)
+    expect(useBench().mode).toBe('session')
+    await endRun()
+    expect(useBench()).toMatchObject({ mode: 'empty', verdicts: null, experiment: { name: '', faults: [] } })
+    window.dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true }))
+    expect(useDraft().experiment.name).toBe('mine')
+    window.dispatchEvent(new KeyboardEvent('keydown', { key: 'Z', ctrlKey: true, shiftKey: true }))
+    expect(useDraft().experiment.name).toBe('')
+  })
+
+  test('keeps faults, latency, clients and rate under another protocol, and names what it resets', async () => {
+    await startWith({ name: 'mine', nodes: 5, faults: [crash], config: { preVote: false } })
+    await enter('Link latency', '20')
+    await enter('Clients', '2')
+    await enter('Request rate', '7')
+    await enter('Protocol', 'paxos')
+    expect(useDraft().experiment).toMatchObject({
+      name: 'mine',
+      nodes: 5,
+      workload: { kind: 'decree', clients: 2, ratePerSecond: 7 },
+      faults: [{ kind: 'delay', links: 'all', meanMs: 20, jitterMs: 0, atMs: 0, untilMs: null }, crash],
+    })
+    expect(useDraft().experiment.config).toEqual({})
+    expect(notices()).toEqual([expect.stringMatching(/: Workload, pre-?vote/i)])
+  })
+
+  test('keeps an invalid value over a restart, marks its field and does not run', async () => {
+    await start()
+    await enter('Nodes', 'many')
+    const stored = sent('draft.set').at(-1) as Draft
+    page.unmount()
+    await start({ draft: stored })
+    expect(field('Nodes').get('input[aria-invalid=true]').element).toMatchObject({ value: 'many' })
+    await control.run()
+    expect(notices()).toEqual(['Correct the invalid values first: nodes'])
+    await enter('Nodes', '3')
+    await control.run()
+    expect(sent('session.start')).toMatchObject([{ nodes: 3 }])
+  })
+
+  test('accepts a rejected value once another edit allows it, in one undo step', async () => {
+    await startWith({ protocol: 'two-phase-commit', nodes: 4 })
+    await enter('Nodes', '2')
+    await enter('Allow unsafe settings', 'on')
+    expect(useDraft().own).toMatchObject({ experiment: { nodes: 2, unsafe: true }, rejected: {} })
+    await click('Undo')
+    expect(useDraft().own).toMatchObject({ experiment: { nodes: 4 }, rejected: { nodes: '2' } })
+  })
+
+  test('of a shrunk run opens without an error', async () => {
+    const workload = { ...experiment().workload, ratePerSecond: 0.0001, clients: 1 }
+    await startWith({ workload, durationSeconds: 0.3 })
+    expect(page.findAll('.wrong').map((one) => one.text())).toEqual([])
+  })
+
+  test('reports an unusable file, and a failure to save only once', async () => {
+    await start({ problem: phrase`It is too new.` }, () => Promise.reject(new Error('It is too new.')))
+    await enter('Nodes', '3')
+    await enter('Nodes', '4')
+    expect(notices()).toEqual([
+      'The stored draft could not be restored. It is too new.',
+      'The draft could not be saved. It is too new.',
+    ])
+  })
+})
+
+describe('A fault row', () => {
+  test('shows and edits the values of its fault', async () => {
+    const loss = { kind: 'loss', links: 'n1>n2', probability: 0.005, atMs: 1_500, untilMs: null } as const
+    await startWith({ nodes: 3, faults: [loss] })
+    expect(rows()[0]!.text()).toMatch(/from 1\.5 s.*n1 → n2.*0\.5\s%/)
+    await page.get('.summary').trigger('click')
+    await enter('To', 'n3')
+    await enter('Direction', '-')
+    await enter('End', '2.3')
+    await rows()[0]!.get('input').setValue('7')
+    expect(useDraft().experiment.faults).toEqual([
+      { ...loss, links: 'n1-n3', probability: 0.07, untilMs: 2_300 },
+    ])
+  })
+
+  test.each(faultKinds)('of the kind %s has a translated label for every field', async (kind) => {
+    await startWith({ faults: [{ ...defaultAction(kind, 'n1'), atMs: 0, untilMs: 1_000 }] })
+    await page.get('.summary').trigger('click')
+    expect(rows()[0]!.text()).not.toMatch(/faults?\.\w|undefined|NaN/)
+    expect(field('End').get('input').element.value).toBe('1')
+  })
+
+  test('is flagged, not dropped, when its target or its kind no longer fits', async () => {
+    const transfer = { ...crash, kind: 'transfer-leadership', target: 'n1' } as const
+    await startWith({ nodes: 5, faults: [crash, transfer, { ...crash, target: 'leader' }] })
+    await enter('Nodes', '4')
+    await enter('Protocol', 'dynamo')
+    expect(useDraft().experiment.faults).toHaveLength(3)
+    expect(rows().map((row) => row.findAll('.wrong, .warning').map((one) => one.text()))).toEqual([
+      [expect.stringContaining('n5')],
+      [expect.stringContaining('transfer-leadership')],
+      [expect.stringContaining('has no leader')],
+    ])
+  })
+
+  test('warns of the nodes that a partition does not list, until they join a group', async () => {
+    const groups = [
+      ['n1', 'n2'],
+      ['n3', 'n4', 'n5'],
+    ]
+    await startWith({
+      nodes: 7,
+      faults: [{ kind: 'partition', shape: 'groups', groups, atMs: 0, untilMs: null }],
+    })
+    expect(page.get('.warning').text()).toContain('n6, n7')
+    await page.get('.summary').trigger('click')
+    await click('n6', field('Group 1'))
+    await click('n7', field('Group 3'))
+    expect(useDraft().experiment.faults).toMatchObject([{ groups: [['n1', 'n2', 'n6'], groups[1], ['n7']] }])
+    expect(page.find('.warning').exists()).toBe(false)
+  })
+
+  test('keeps its invalid value when a row above it is removed', async () => {
+    await startWith({ nodes: 5, faults: [{ ...crash, target: 'n1' }, crash] })
+    await page.findAll('.summary')[1]!.trigger('click')
+    await enter('Start', '-1')
+    await click('Remove Crash n1')
+    expect(useDraft().own.rejected).toEqual({ 'faults[0].atMs': '-1' })
+    await click('Remove Crash n5')
+    expect(useDraft().own.rejected).toEqual({})
+  })
+
+  test.each([
+    ['raft', 'the leader'],
+    ['pbft', 'the primary'],
+    ['two-phase-commit', 'the coordinator'],
+  ])('under %s calls the leader “%s”', async (protocol, name) => {
+    await startWith({ faults: [{ ...crash, target: 'leader' }] })
+    await enter('Protocol', protocol)
+    expect(rows()[0]!.text()).toContain(`Crash ${name}`)
+  })
+})

@@ -1,0 +1,35 @@
+import { globSync, readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { budgetOf } from '../../src/core/experiment/all-faults.ts'
+import type { ExperimentFile } from '../../src/core/experiment/experiment-file.ts'
+import { completedExperiment } from '../../src/core/experiment/experiment-of.ts'
+import { experimentProblem } from '../../src/core/experiment/experiment-problem.ts'
+import { runLabels } from '../../src/core/experiment/run-label.ts'
+import { cardOf, cards } from '../../src/core/protocol/cards.ts'
+import { withProtocol } from '../../src/renderer/experiment/draft-edits.ts'
+import { draftProblems } from '../../src/renderer/experiment/draft-problems.ts'
+
+const presets = globSync('resources/presets/*.json').map((path) => {
+  const { experiment } = JSON.parse(readFileSync(path, 'utf8')) as { experiment: ExperimentFile }
+  return completedExperiment({ ...experiment, name: path }, cardOf(experiment.protocol))
+})
+
+test.each(cards)(
+  'Under $id every preset keeps its faults, and is flagged exactly if the host would refuse it',
+  (card) => {
+    expect(presets.length).toBeGreaterThan(0)
+    for (const preset of presets) {
+      const changed = withProtocol(preset, card)
+      const paths = draftProblems(changed, card).map(({ path }) => path)
+      expect(changed.faults).toEqual(preset.faults)
+      expect(paths.length > 0, preset.name).toBe(experimentProblem(changed, card) !== null)
+      expect(
+        paths.filter((path) => /^($|config|mutant|workload\.kind|checks|detector)/.test(path)),
+        preset.name,
+      ).toEqual([])
+      // The preview works these out for a draft that cannot run, too.
+      const kinds = changed.faults.map(({ kind }) => kind)
+      expect(() => [budgetOf(changed), runLabels(changed, card, kinds)], preset.name).not.toThrow()
+    }
+  },
+)
