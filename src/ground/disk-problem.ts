@@ -6,7 +6,7 @@ export function diskProblem(error: unknown, path: string): unknown {
   const code = (error as { code?: unknown } | null)?.code
   if (typeof code !== 'string') return error
   if (code === 'ENOSPC' || code === 'SQLITE_FULL' || code === 'EDQUOT')
-    return new Refusal(phrase`${path}: the disk is full, nothing that was there was changed.`)
+    return new Refusal(phrase`${path}: the disk is full; existing files were not changed.`)
   if (code === 'EBUSY' || code === 'SQLITE_BUSY')
     return new Refusal(phrase`${path}: another program is using this file. Close it there and try again.`)
   // Windows reports both causes with this code when the target of a rename cannot be replaced.
@@ -22,11 +22,11 @@ export function diskProblem(error: unknown, path: string): unknown {
   if (code === 'EEXIST') return new Refusal(phrase`${path}: there is a file of this name, expected a folder.`)
   if (code === 'EFBIG' || code === 'EIO' || code.startsWith('SQLITE_IOERR'))
     return new Refusal(
-      phrase`${path}: the disk does not take it (${code}), nothing that was there was changed.`,
+      phrase`${path}: the write failed (${code}); existing files were not changed.`,
     )
   if (code === 'SQLITE_NOTADB' || code.startsWith('SQLITE_CORRUPT'))
     return new Refusal(phrase`${path}: this file is damaged: ${(error as Error).message}.`)
-  if (code === 'ENAMETOOLONG') return new Refusal(phrase`${path}: this name is too long for the disk.`)
+  if (code === 'ENAMETOOLONG') return new Refusal(phrase`${path}: this file name is too long.`)
   if (code === 'EISDIR') return new Refusal(phrase`${path}: this is a folder, expected a file.`)
   return error
 }

@@ -71,7 +71,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
       .guard(clearUp(library, folder))
       .catch((error: Error) => console.warn(`faultline: ${error.message}`))
     const bench = new Bench(folder, tell('session'))
-    const warn = (sentence: string): void => console.warn(`faultline: left out: ${sentence}`)
+    const warn = (sentence: string): void => console.warn(`faultline: skipped: ${sentence}`)
     const histories = new Histories(folder, (id) => library.call('history', id), tell('history'), warn)
     const uploads = new Uploads(inside(folder.path, 'arriving-runs'))
     const campaigns = new CampaignDesk(inside(folder.path, 'last.campaign'), tell('campaign'))

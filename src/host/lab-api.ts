@@ -34,7 +34,7 @@ export function labApi(
   histories: Histories,
   campaigns: CampaignDesk,
 ): LabApi {
-  const warn = (sentence: string): void => console.warn(`faultline: left out: ${sentence}`)
+  const warn = (sentence: string): void => console.warn(`faultline: skipped: ${sentence}`)
   const presets = readPresets(warn)
   const drafts = new DraftStore(folder.draft)
   const about: About = {

@@ -40,7 +40,7 @@ async function answer<E>(
   event: E,
   parameters: string,
 ): Promise<BridgeAnswer> {
-  if (!door.isOwnSender(event)) return { error: "Only the lab's own page is answered." }
+  if (!door.isOwnSender(event)) return { error: "Only requests from Faultline's own window are accepted." }
   try {
     const value = await door.host.request(channel, JSON.parse(parameters))
     door.onDone(channel, value)
@@ -48,6 +48,6 @@ async function answer<E>(
   } catch (error) {
     if (error instanceof Refusal) return { error: error.message }
     console.error(error)
-    return { error: `The lab failed: ${(error as Error).message}` }
+    return { error: `Internal error: ${(error as Error).message}` }
   }
 }

@@ -33,7 +33,7 @@ async function answer(channel: string, parameters: string): Promise<BridgeAnswer
   } catch (error) {
     if (error instanceof Refusal) return { error: error.message }
     console.error(error)
-    return { error: `The lab failed: ${(error as Error).message}` }
+    return { error: `Internal error: ${(error as Error).message}` }
   }
 }
 

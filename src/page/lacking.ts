@@ -14,6 +14,6 @@ export function lacking(language: Language): string | null {
   if (missing.length === 0) return null
   const list = missing.join(', ')
   return language === 'en'
-    ? `This browser has no ${list}, which Faultline needs: take a newer one, or install the app.`
-    : `这个浏览器没有 ${list}，而 Faultline 需要它：请换用较新的浏览器，或安装应用。`
+    ? `This browser does not support ${list}, which Faultline needs: use a newer browser, or install the desktop app.`
+    : `这个浏览器不支持 Faultline 所需的 ${list}：请换用较新的浏览器，或安装桌面应用。`
 }

@@ -128,7 +128,7 @@ export class RedisLink {
 
   #onUnresponsive(): void {
     if (!this.#isOpen || this.#patience !== null) return
-    this.#tell(`${this.name} does not answer: waiting for it.`)
+    this.#tell(`${this.name} is not responding: retrying.`)
     this.#patience = this.#failAfter(this.#awayMsMax)
   }
 
@@ -141,7 +141,7 @@ export class RedisLink {
 
   #onReady(): void {
     if (!this.#isOpen || this.#patience === null) return
-    this.#tell(`${this.name} answers again.`)
+    this.#tell(`${this.name} is responding again.`)
     clearTimeout(this.#patience)
     this.#patience = null
   }

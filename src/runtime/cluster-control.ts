@@ -110,7 +110,7 @@ export class ClusterControl implements Calls {
     this.#exchange.join(this.#book.clientThread, this.#clients, this.#startNs)
     this.#openGate()
     await Promise.all(this.#seats.map((seat) => seat.settled))
-    if (this.#ending !== null) throw new Error('The cluster was stopped before it was up.')
+    if (this.#ending !== null) throw new Error('The cluster was stopped during startup.')
     this.#clients.post({ kind: 'begin' })
     this.#faults.schedule(this.#data.faults)
     this.#deeds.schedule(this.#data.deeds ?? [])
@@ -119,7 +119,7 @@ export class ClusterControl implements Calls {
   }
 
   inject(fault: Fault): string {
-    if (this.#phase !== 'running') throw new Error('The run is ending: faults cannot begin any more.')
+    if (this.#phase !== 'running') throw new Error('The run is ending: no more faults can be injected.')
     return this.#faults.inject(fault)
   }
 
@@ -128,10 +128,10 @@ export class ClusterControl implements Calls {
   }
 
   async act(deed: DeedAction, still: Still | null): Promise<Deed> {
-    if (this.#phase !== 'running') throw new Error('The working time is over: it is too late to do that.')
+    if (this.#phase !== 'running') throw new Error('The workload has ended: no more faults or interventions are accepted.')
     const atMs = this.#clock.nowUs() / 1000
     const done = await this.#deeds.act(deed, still)
-    if (typeof done === 'string') throw new Error(`Nothing was done: ${done}.`)
+    if (typeof done === 'string') throw new Error(`The intervention had no effect: ${done}.`)
     return { ...done, atMs }
   }
 

@@ -4,7 +4,7 @@ import { ClusterControl } from './cluster-control.ts'
 import { answerCalls } from './call-answering.ts'
 import type { Call, ClusterData, ClusterReport } from './host-message.ts'
 
-const host = required(parentPort, 'The cluster is controlled from a worker thread.')
+const host = required(parentPort, 'The cluster controller must run in a worker thread.')
 const report = (message: ClusterReport): void => host.postMessage(message)
 const answer = answerCalls(() => new ClusterControl(workerData as ClusterData, report), report)
 host.on('message', (call: Call) => void answer(call))

@@ -12,14 +12,14 @@ export function prepareFolder(folder: string, nodes: readonly NodeId[]): void {
   try {
     mkdirSync(folder, { recursive: true })
   } catch (error) {
-    throw new Error(`The data folder ${folder} cannot be made: ${(error as NodeJS.ErrnoException).code}.`, {
+    throw new Error(`The data folder ${folder} cannot be created: ${(error as NodeJS.ErrnoException).code}.`, {
       cause: error,
     })
   }
   const taken = nodes.find((node) => existsSync(databaseFile(folder, node)))
   if (taken !== undefined)
     throw new Error(
-      `The data folder ${folder} already holds ${taken}.db of another run; give an empty folder.`,
+      `The data folder ${folder} already contains ${taken}.db from another run; choose an empty folder.`,
     )
 }
 

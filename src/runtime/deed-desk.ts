@@ -42,7 +42,7 @@ export class DeedDesk {
     const { seat, postToClients } = this.#setup
     switch (deed.kind) {
       case 'administer': {
-        if (!seat(deed.node).isUp) return `${deed.node} is down and takes no command`
+        if (!seat(deed.node).isUp) return `${deed.node} is down and cannot receive a command`
         seat(deed.node).administer(deed.command)
         return deed
       }

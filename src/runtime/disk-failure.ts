@@ -8,7 +8,7 @@ export function diskFailure(node: NodeId, error: Error): { sentence: string; rea
   if (code === 'SQLITE_FULL')
     return { sentence: `The disk of ${node} is full: ${consequence}.`, reason: diskStops.full }
   const what = code.startsWith('SQLITE_IOERR')
-    ? `The disk of ${node} fails (${code})`
-    : `The database of ${node} refuses to commit (${code}: ${error.message})`
+    ? `The disk of ${node} failed (${code})`
+    : `The database of ${node} failed to commit (${code}: ${error.message})`
   return { sentence: `${what}: ${consequence}.`, reason: diskStops.failed }
 }

@@ -52,7 +52,7 @@ export class LiveCluster {
     })
     this.ended.catch(() => undefined)
     this.#worker.on('message', (report: ClusterReport) => this.#onReport(report))
-    this.#worker.on('error', (error: Error) => (this.#problem ??= `The cluster broke down: ${error.message}`))
+    this.#worker.on('error', (error: Error) => (this.#problem ??= `The cluster failed: ${error.message}`))
     this.#worker.once('exit', () => this.#refuseAll())
   }
 

@@ -276,7 +276,7 @@ export class NodeSeat {
 
   #onError(incarnation: number, error: Error): void {
     if (this.#life?.incarnation !== incarnation || !this.#isWanted) return
-    this.#giveUp(`${this.id} stopped by a mistake in its program: ${error.message}`, error.message)
+    this.#giveUp(`${this.id} stopped because of an internal error: ${error.message}`, error.message)
   }
 
   #giveUp(sentence: string, reason: string): void {

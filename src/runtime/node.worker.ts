@@ -4,7 +4,7 @@ import { NodeThread } from './node-thread.ts'
 import type { NodeOrder, NodeReport, NodeThreadData } from './thread-message.ts'
 import { threadProtocol } from './thread-protocol.ts'
 
-const control = required(parentPort, 'A node is a worker thread.')
+const control = required(parentPort, 'A node must run in a worker thread.')
 const data = workerData as NodeThreadData
 const report = (message: NodeReport): void => control.postMessage(message)
 const protocol = await threadProtocol(data.protocol)

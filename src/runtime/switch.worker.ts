@@ -3,7 +3,7 @@ import { required } from '../core/base/assert.ts'
 import { SwitchThread } from './switch-thread.ts'
 import type { SwitchOrder, SwitchReport, ThreadData } from './thread-message.ts'
 
-const control = required(parentPort, 'The switch is a worker thread.')
+const control = required(parentPort, 'The switch must run in a worker thread.')
 const report = (message: SwitchReport): void => control.postMessage(message)
 const thread = new SwitchThread(workerData as ThreadData, report)
 control.on('message', (order: SwitchOrder) => thread.obey(order))

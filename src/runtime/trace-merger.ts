@@ -106,7 +106,7 @@ export class TraceMerger {
   }
 
   #source(number: number): Source {
-    return required(this.#sources[number], `There is no source ${number} of happenings.`)
+    return required(this.#sources[number], `There is no event source ${number}.`)
   }
 
   #pull(source: Source): void {

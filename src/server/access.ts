@@ -23,10 +23,10 @@ type Asked = Pick<IncomingMessage, 'headers'>
 export function refusedAccess(request: Asked, port: number): string | null {
   const names = [`127.0.0.1:${port}`, `localhost:${port}`]
   const { host, origin, 'sec-fetch-site': site, 'sec-fetch-mode': mode } = request.headers
-  if (host === undefined || !names.includes(host)) return 'This address is not served here.'
+  if (host === undefined || !names.includes(host)) return 'This host name is not allowed.'
   const isForeign = origin !== undefined && !names.some((name) => origin === `http://${name}`)
   const isEmbedded = (site === 'cross-site' || site === 'same-site') && mode !== 'navigate'
-  return isForeign || isEmbedded ? 'Requests of other pages are not answered.' : null
+  return isForeign || isEmbedded ? 'Cross-origin requests are not allowed.' : null
 }
 
 /** Whether the request comes from the lab's own page, or from somebody who has the printed address. */

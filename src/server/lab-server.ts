@@ -99,11 +99,11 @@ function listen(server: Server, port: number): Promise<number> {
       if (error.code === 'EADDRINUSE')
         reject(
           new Refusal(
-            phrase`Port ${port} is in use: choose another one with --port, or none for any free port.`,
+            phrase`Port ${port} is in use: choose another with --port, or omit --port to use any free port.`,
           ),
         )
       else if (error.code === 'EACCES')
-        reject(new Refusal(phrase`Port ${port} may not be opened by this user.`))
+        reject(new Refusal(phrase`This user has no permission to listen on port ${port}.`))
       else reject(error)
     })
     server.listen(port, '127.0.0.1', () => resolve((server.address() as AddressInfo).port))
@@ -119,7 +119,7 @@ async function answer(door: Door, request: IncomingMessage, response: ServerResp
     if (request.errored !== null) return
     console.error(error)
     if (response.headersSent) response.destroy()
-    else reply(response, 500, { error: `The lab failed: ${(error as Error).message}` })
+    else reply(response, 500, { error: `Internal error: ${(error as Error).message}` })
   }
 }
 
@@ -133,16 +133,16 @@ async function answerAsked(door: Door, request: IncomingMessage, response: Serve
   const problem = refusedAccess(request, door.port)
   if (problem !== null) return say(response, 403, problem)
   const url = addressOf(door, request)
-  if (url === null) return say(response, 400, 'This is no address.')
+  if (url === null) return say(response, 400, 'The URL is invalid.')
   const isKnown = knowsToken(request, url, door)
   if (!(isKnown ? door.known : door.strangers).take()) return say(response, 429, 'Too many requests.')
   if (url.pathname.startsWith('/api/')) return answerRequest(door, request, response, url)
   if (request.method !== 'GET' && request.method !== 'HEAD')
-    return say(response, 405, 'Only GET is served here.')
+    return say(response, 405, 'Only GET is allowed here.')
   if (url.pathname === '/' || url.pathname === '/index.html') {
     // The page gets the token only when whoever asks knows it: from the printed address, or from an earlier visit.
     if (isKnown || door.invitation.admits(url, request.socket)) return answerPage(door, response)
-    return say(response, 403, 'Open the whole address that Faultline printed, with its token.')
+    return say(response, 403, 'Open the full URL that Faultline printed, including its token.')
   }
   const run = runOfAddress(url.pathname)
   if (run !== null)
@@ -157,7 +157,7 @@ async function answerAsked(door: Door, request: IncomingMessage, response: Serve
 
 async function answerPage(door: Door, response: ServerResponse): Promise<void> {
   const page = await staticFile(door.pages, 'index.html')
-  if (page === null) return say(response, 500, 'The screens are not built: run npm run build first.')
+  if (page === null) return say(response, 500, 'The user interface is not built: run npm run build first.')
   const meta = `<meta name="faultline-token" content="${door.token}">`
   response.setHeader('Content-Type', page.mediaType)
   response.setHeader('Cache-Control', 'no-store')
@@ -191,17 +191,17 @@ async function answerRequest(
   response: ServerResponse,
   url: URL,
 ): Promise<void> {
-  if (request.method !== 'POST') return say(response, 405, 'Requests are sent by POST.')
+  if (request.method !== 'POST') return say(response, 405, 'API requests must use POST.')
   const header = request.headers['x-faultline-token']
   if (!isToken(typeof header === 'string' ? header : null, door.token))
     return reply(response, 403, {
-      error: 'The token of this start is missing or wrong: open the printed address again.',
+      error: 'The session token is missing or wrong: open the URL that Faultline printed again.',
     })
   const channel = url.pathname.slice('/api/'.length)
   door.pending.add(response)
   response.once('close', () => door.pending.delete(response))
   const text = await bodyOf(request, bodyBytesMax)
-  if (text === null) return reply(response, 413, { error: 'The request is too long.' })
+  if (text === null) return reply(response, 413, { error: 'The request is too large.' })
   try {
     const value = await door.host.request(channel, parsed(text))
     reply(response, 200, value === undefined ? {} : { value })

@@ -7,5 +7,5 @@ const brokenOff: readonly (string | undefined)[] = ['ECONNRESET', 'ECONNABORTED'
  */
 export function lastWords(error: NodeJS.ErrnoException): string | null {
   if (brokenOff.includes(error.code)) return null
-  return `${error.stack ?? String(error)}\nfaultline: The lab ended by a mistake of its own. The next start recovers a run that was under way.\n`
+  return `${error.stack ?? String(error)}\nfaultline: Stopped because of an internal error. A run that was in progress is recovered at the next start.\n`
 }

@@ -24,7 +24,7 @@ test('A run and the one that went on from it otherwise stand side by side, and e
     page.getByRole('region', { name: /^A: / }),
     page.getByRole('region', { name: /^B: / }),
   ]
-  await expect(page.getByText(/^The runs diverge at 3\.0\d\d s\. .*crashed on purpose/)).toBeVisible()
+  await expect(page.getByText(/^The runs diverge at 3\.0\d\d s\. .*Crash injected on/)).toBeVisible()
   await bench.button('compare.next').click()
   const clusterOf = (half: typeof before) => half.getByRole('img')
   await expect(clusterOf(branch)).toHaveAccessibleName(new RegExp(t('topology.crashed')))
@@ -61,5 +61,5 @@ test('While a run goes on its past is looked into, a message tells its causes, a
   await page.getByRole('radio', { name: t('stage.cluster'), exact: true }).click()
   await bench.choose(leader, 'faults.crash')
   await bench.button('compare.beside').click()
-  await expect(page.getByText(/^The runs diverge at 1\.20\d s\. .*crashed on purpose/)).toBeVisible()
+  await expect(page.getByText(/^The runs diverge at 1\.20\d s\. .*Crash injected on/)).toBeVisible()
 })

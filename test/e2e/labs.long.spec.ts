@@ -200,7 +200,7 @@ test('The end of a lab: what to keep, the next one, and a file that the teacher 
   await bench.button('labs.chooseFiles').click()
   await (await chooser).setFiles([file, half])
   await expect(app.getByRole('row', { name: /^Ada/ })).toContainText(t('labs.progress', { done: 4, of: 4 }))
-  await expect(app.getByRole('alert')).toContainText('half.handin: this file is cut short')
+  await expect(app.getByRole('alert')).toContainText('half.handin: this file is truncated')
 })
 
 test('A whole lab by keyboard alone: no step loses the place, and every key that is asked for does what it says', async ({

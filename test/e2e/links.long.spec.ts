@@ -58,7 +58,7 @@ test('A link that was cut off, and one to a million nodes, are refused where the
 }) => {
   const notices = app.getByRole('list', { name: t('app.notices') })
   await openLink(app, typed(app, linkTo('leader-dies').slice(0, -30)))
-  await expect(notices).toContainText('cut off or changed')
+  await expect(notices).toContainText('truncated or corrupted')
   await openLink(app, typed(app, linkTo('leader-dies', { nodes: 1_000_000 })))
   await expect(notices).toContainText(/nodes: 1000000/)
   await openLink(app, typed(app, 'https://page.example/#lab=leader-dies'))

@@ -70,7 +70,7 @@ test('A second lab on the same data says why it does not start', async () => {
   await first.until(1)
   const second = new HiddenWindow({ appPath, dataFolder })
   expect(await second.until(1)).toEqual([
-    expect.stringContaining('another Faultline is using this data folder'),
+    expect.stringContaining('another Faultline process is using this data folder'),
   ])
   expect(await second.exitCode).toBe(1)
   expect(await first.close()).toBe(0)

@@ -189,7 +189,7 @@ describe('The schedule', () => {
     onLab()
     useDraft().load(experiment({ durationSeconds: 10, faults: [crashAt(4_000), crashAt(10_000)] }))
     const planned = mounted(ScheduleList).findAll('li')
-    expect(planned.map((one) => one.text().includes('not reached: the run ends at 10 s'))).toEqual([
+    expect(planned.map((one) => one.text().includes('not injected: the run ends at 10 s'))).toEqual([
       false,
       true,
     ])
@@ -199,7 +199,7 @@ describe('The schedule', () => {
     onLab()
     const faults = [crashAt(4_000)]
     useSession().see(frame({ state: state({ phase: 'done', experiment: experiment({ faults }) }) }))
-    expect(mounted(ScheduleList).find('[data-testid=unreached]').text()).toContain('not reached')
+    expect(mounted(ScheduleList).find('[data-testid=unreached]').text()).toContain('not injected')
   })
 
   test('heals what lasts', async () => {

@@ -14,7 +14,7 @@ test('The editor shows the settings of the chosen detector, and says which rule 
   draft.set({ detector: { ...detectorDefaults, timeoutMs: 80 } })
   await nextTick()
   expect(page.text()).toContain('Suspicion timeout')
-  expect(page.text()).toContain('must be longer than the interval of 100 ms')
+  expect(page.text()).toContain('must be longer than the heartbeat interval of 100 ms')
   page.unmount()
 })
 

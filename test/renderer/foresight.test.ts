@@ -74,8 +74,8 @@ test('from a moment of a simulated run the way to a broken rule is told, and ope
   await flushPromises()
   expect(lab.asked).toContainEqual({ channel: 'runs.lookAhead', parameters: ['run-1', 2_440_000, 8] })
   expect(page.findAll('.steps li').map((one) => one.text())).toEqual([
-    expect.stringContaining('The timer election of n2 goes off'),
-    expect.stringContaining('VoteResponse of n4 reaches n2'),
+    expect.stringContaining('The election timer of n2 fires'),
+    expect.stringContaining('n2 receives VoteResponse from n4'),
   ])
   await button('Open as a branch').trigger('click')
   await flushPromises()
@@ -89,7 +89,7 @@ test('where nothing was found it is said whether every order was tried', async (
   await flushPromises()
   await button('Explore from here').trigger('click')
   await flushPromises()
-  expect(page.find('[data-testid=foresight]').text()).toContain('there are more than could be looked at')
+  expect(page.find('[data-testid=foresight]').text()).toContain('the search stopped at its limit')
 })
 
 test('a live run offers a re-run in the simulator in place of exploration', async () => {

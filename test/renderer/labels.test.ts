@@ -37,7 +37,7 @@ describe('The fault palette', () => {
     const page = mounted(FaultPalette)
     const press = page.findAll('.kind').find((one) => one.text() === 'Byzantine')!
     await press.trigger('click')
-    expect(page.text()).toContain('It claims logs, votes and copies that it does not have.')
+    expect(page.text()).toContain('It claims log entries, votes and replicated data that it does not have.')
     await page.find('.actions button').trigger('click')
     expect(useDraft().experiment.faults).toEqual([
       { kind: 'byzantine', target: 'leader', behaviour: 'lie', atMs: 5000, untilMs: 10000 },

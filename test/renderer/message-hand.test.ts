@@ -120,7 +120,7 @@ test('in a recorded run a message tells why it was sent, and is changed in a run
   const side = mounted(BenchSide)
   useSelection().open(arrived)
   await flushPromises()
-  expect(side.text()).toContain('RequestVote of n2 reaches n3')
+  expect(side.text()).toContain('n3 receives RequestVote from n2')
   expect(side.text()).toContain('n2 starts')
   await side
     .findAll('button')
@@ -146,5 +146,5 @@ test('a step says what it did', async () => {
   const arrived = { ...vote, fate: 'delivered' } as const
   session.see(frame({ state: { ...paused, nowUs: 1_010_000 }, retold: [arrived] }))
   await flushPromises()
-  expect(told.text()).toContain('VoteResponse of n3 reaches n2')
+  expect(told.text()).toContain('n2 receives VoteResponse from n3')
 })

@@ -93,7 +93,7 @@ describe('The story of a run', () => {
       'n1 won the election and leads term 1.',
       'n1, the leader, crashes.',
       'n3 won the election and leads term 2.',
-      'The run is over.',
+      'The run ends.',
     ])
     expect(moments[1]!.find('svg').attributes('aria-label')).toBe('n1 crashed, n2, n3')
     expect(moments[2]!.find('svg').attributes('aria-label')).toBe('n1 crashed, n2, n3 leader')

@@ -166,7 +166,7 @@ describe.skipIf(program === undefined)('a campaign past one machine', () => {
     expect([await early.code, await whole.code]).toEqual([0, 130])
     expect(whole.told).toContain('--resume')
     redis.resume()
-    await late.tells(/answers again/)
+    await late.tells(/is responding again/)
     expect(await reportOf(campaign(experimentFile, '--seeds', '1..3'))).toMatchObject({ passed: 3 })
   })
 

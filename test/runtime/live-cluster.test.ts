@@ -79,7 +79,7 @@ test('a folder that holds databases of another run is refused and left as it is'
   await trial.acknowledged(10)
   await trial.finish()
   const { rowCount } = await trial.cluster.table('n1', 'log', 0, 1)
-  await expect(LiveCluster.start(trial.setup)).rejects.toThrow(/already holds n1\.db of another run/)
+  await expect(LiveCluster.start(trial.setup)).rejects.toThrow(/already contains n1\.db from another run/)
   expect((await trial.cluster.table('n1', 'log', 0, 1)).rowCount).toBe(rowCount)
 })
 
@@ -87,7 +87,7 @@ test('a data folder that cannot be made is refused with its path', async () => {
   trial = await LiveTrial.start()
   const dataFolder = join(trial.setup.dataFolder, 'n1.db', 'below-a-file')
   await expect(LiveCluster.start({ ...trial.setup, dataFolder })).rejects.toThrow(
-    `The data folder ${dataFolder} cannot be made: ENOTDIR.`,
+    `The data folder ${dataFolder} cannot be created: ENOTDIR.`,
   )
 })
 
@@ -95,7 +95,7 @@ test('a node whose program is wrong stops with a sentence, the others go on, and
   trial = await LiveTrial.start({ mutant: 'stumbles' })
   await trial.next((event) => event.kind === 'crashed' && event.node === 'n1')
   expect(trial.problems).toEqual([
-    'n1 stopped by a mistake in its program: The ledger stumbles over entry 20.',
+    'n1 stopped because of an internal error: The ledger stumbles over entry 20.',
   ])
   await trial.next((event) => event.kind === 'delivered' && event.from === 'n2' && event.to === 'n3')
   const started = trial.next((event) => event.kind === 'started' && event.node === 'n1')

@@ -153,14 +153,14 @@ test('while a run stands still hands reach every message that is on its way', as
   await cluster.act({ kind: 'handle', message: dropped!.id, how: { kind: 'drop' } })
   await expect(
     cluster.act({ kind: 'handle', message: dropped!.id, how: { kind: 'deliver' } }),
-  ).rejects.toThrow(`Nothing was done: message ${dropped!.id} is not on its way.`)
+  ).rejects.toThrow(`The intervention had no effect: message ${dropped!.id} is not in flight.`)
   await cluster.act({ kind: 'handle', message: held!.id, how: { kind: 'hold' } })
   await cluster.act({ kind: 'handle', message: doubled!.id, how: { kind: 'double', afterMs: 1 } })
   const how = { kind: 'edit', members: { term: 0 } } as const
   await cluster.act({ kind: 'handle', message: edited!.id, how })
   await expect(
     cluster.act({ kind: 'handle', message: untouched!.id, how: { kind: 'edit', members: { term: 'x' } } }),
-  ).rejects.toThrow(/cannot be changed so: term: "x" is of another kind, expected one like \d/)
+  ).rejects.toThrow(/cannot be edited: term: "x" has the wrong type, expected a value like \d/)
   const reach = await cluster.underWay()
   expect(reach.messages.find(({ id }) => id === held!.id)).toMatchObject({ dueUs: null })
   expect(reach.messages.filter(({ id }) => id === doubled!.id)).toHaveLength(2)
@@ -213,10 +213,10 @@ test('what cannot be done is refused with what is there', async () => {
   const [node] = await followers()
   const { cluster } = trial
   await expect(cluster.act({ kind: 'fire', node, timer: 'lunch' })).rejects.toThrow(
-    `Nothing was done: ${node} has set no timer "lunch", only election.`,
+    `The intervention had no effect: ${node} has no pending timer "lunch"; pending timers: election.`,
   )
   await cluster.inject({ kind: 'crash', target: node, atMs: 0, untilMs: null })
   await expect(cluster.act({ kind: 'administer', node, command: { kind: 'snapshot' } })).rejects.toThrow(
-    `Nothing was done: ${node} is down and takes no command.`,
+    `The intervention had no effect: ${node} is down and cannot receive a command.`,
   )
 })

@@ -24,7 +24,7 @@ test('Reading stops when the history exceeds the limit', async () => {
   function* lines(): Generator<string> {
     for (let i = 0; i < 1_000_000; i++) yield event(i, 'invoke', 'write', i)
   }
-  await expect(openWithOneMb(lines())).rejects.toThrow('The memory allowed (1 MiB) was used up.')
+  await expect(openWithOneMb(lines())).rejects.toThrow('The memory limit (1 MiB) was reached.')
 })
 
 test('A search that exceeds the limit answers unknown', async () => {

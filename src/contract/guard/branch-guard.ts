@@ -16,7 +16,7 @@ const messageChange = v.pipe(
   }),
   v.check(
     ({ message, next }) => (message === undefined) !== (next === undefined),
-    () => problem`names no message or two of them, expected either message (on its way) or next (to come)`,
+    () => problem`expected exactly one of message (in flight) and next (not sent yet)`,
   ),
 )
 

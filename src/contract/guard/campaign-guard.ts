@@ -5,7 +5,7 @@ import { flag, list, problem, record, shown, text, wholeNumber } from './field.t
 const value = v.union(
   [v.number(), v.string(), v.boolean(), v.null()],
   (issue) =>
-    problem`${shown(issue.input)} is no value of a setting, expected a number, a text, true, false or null`,
+    problem`${shown(issue.input)} is not a valid setting, expected a number, a string, a boolean or null`,
 )
 const seed = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 

@@ -51,7 +51,7 @@ const libraryFile = v.pipe(
   text(250, 1),
   v.check(
     (name) => !/[/\\:\0]/.test(name),
-    (issue) => problem`${shown(issue.input)} is not an id, expected the name of a file of the library`,
+    (issue) => problem`${shown(issue.input)} is not a run id, expected the name of a file in the run library`,
   ),
 )
 

@@ -17,7 +17,7 @@ export const configGuard = inOrder(
   mapOf(
     v.union(
       [v.number(), v.boolean(), v.string()],
-      (issue) => problem`${shown(issue.input)} is not a number, a text, true or false`,
+      (issue) => problem`${shown(issue.input)} is not a number, a string or a boolean`,
     ),
   ),
 )
@@ -33,7 +33,7 @@ export const handlingGuard = v.variant(
     record({ kind: v.literal('edit'), members }),
   ],
   (issue) =>
-    problem`${shown(issue.input)} is nothing that can be done to a message, expected an object whose kind is hold, deliver, drop, delay, double or edit`,
+    problem`${shown(issue.input)} is not a message action, expected an object whose kind is hold, deliver, drop, delay, double or edit`,
 ) satisfies v.GenericSchema<unknown, Handling>
 
 export const patternGuard = record({
@@ -48,7 +48,7 @@ export const patternGuard = record({
 export const someMessages = v.union(
   [wholeNumber(1, Number.MAX_SAFE_INTEGER), patternGuard],
   (issue) =>
-    problem`${shown(issue.input)} means no message, expected its number in the trace or a pattern like { "type": "AppendEntries", "to": "n3" }`,
+    problem`${shown(issue.input)} does not select a message, expected its number in the trace or a pattern like { "type": "AppendEntries", "to": "n3" }`,
 )
 
 const actions = {
@@ -76,7 +76,7 @@ function deedsWith(when: v.ObjectEntries) {
     'kind',
     Object.entries(actions).map(([kind, own]) => record({ kind: v.literal(kind), ...own, ...when })) as never,
     (issue) =>
-      problem`${shown(issue.input)} is not a deed, expected one of ${Object.keys(actions).join(', ')}`,
+      problem`${shown(issue.input)} is not an intervention, expected one of ${Object.keys(actions).join(', ')}`,
   ) as unknown
 }
 

@@ -64,7 +64,7 @@ const workload = record({
         numberWithin(0, 100_000),
         v.check(
           (rate) => rate > 0,
-          () => problem`0 is out of range, expected more than 0 to 100000, or null for as fast as it goes`,
+          () => problem`0 is out of range, expected more than 0 and at most 100000, or null for unlimited`,
         ),
         v.metadata({ jsonSchema: { exclusiveMinimum: 0 } }),
       ),

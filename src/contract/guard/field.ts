@@ -28,7 +28,7 @@ export function record<const E extends v.ObjectEntries>(entries: E) {
   const known = Object.keys(entries)
   return v.strictObject(entries, (issue) => {
     if (issue.expected === 'never') return problem`unknown key, ${nearestKey(String(issue.input), known)}`
-    if (issue.path !== undefined) return problem`missing, and it has no default`
+    if (issue.path !== undefined) return problem`missing required field`
     return problem`${shown(issue.input)} is not an object, expected ${known.join(', ')}`
   })
 }
@@ -65,7 +65,7 @@ export function numberWithin(from: number, to: number) {
 /** A text of at most that many characters. */
 export function text(lengthMax: number, lengthMin = 0) {
   return v.pipe(
-    v.string((issue) => problem`${shown(issue.input)} is not a text`),
+    v.string((issue) => problem`${shown(issue.input)} is not a string`),
     v.check(
       (value) => value.length >= lengthMin && value.length <= lengthMax,
       (issue) => problem`has ${issue.input.length} characters, expected ${lengthMin} to ${lengthMax}`,
@@ -80,7 +80,7 @@ export const id = v.pipe(
   v.check(
     (value) => /^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(value),
     (issue) =>
-      problem`${shown(issue.input)} is not an id, expected letters, digits, points, dashes and underscores`,
+      problem`${shown(issue.input)} is not an id, expected letters, digits, dots, hyphens and underscores`,
   ),
 )
 

@@ -28,7 +28,7 @@ const fileName = v.pipe(
   v.check(
     (given) => !/[/\\:\0]/.test(given),
     (issue) =>
-      problem`${shown(issue.input)} is not a file of the lab's folder, expected a name without a path`,
+      problem`${shown(issue.input)} is not a file in the lab's folder, expected a name without a path`,
   ),
 )
 
@@ -64,7 +64,7 @@ const noted = {
   note: name,
   node: v.exactOptional(name),
   where: v.exactOptional(
-    mapOf(v.union([v.string(), v.number(), v.boolean()], problem`expected a text, a number, true or false`)),
+    mapOf(v.union([v.string(), v.number(), v.boolean()], problem`expected a string, a number or a boolean`)),
   ),
   during,
   take: v.exactOptional(choice(['count', 'sum', 'max', 'last', 'afterMs', 'nodes'])),

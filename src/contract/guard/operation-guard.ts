@@ -16,7 +16,7 @@ const step = v.custom<Step>(
     typeof value[1] === 'string' &&
     (value[0] === 'r') === (value[2] === null),
   (issue) =>
-    problem`${shown(issue.input)} is not a step, expected ["r", key, null], ["w", key, value] or ["append", key, value]`,
+    problem`${shown(issue.input)} is not a micro-operation, expected ["r", key, null], ["w", key, value] or ["append", key, value]`,
 )
 const operations = {
   read: { key },

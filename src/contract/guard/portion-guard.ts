@@ -16,7 +16,7 @@ export const portionGuard = record({
   places: list(
     v.tuple(
       [count, count],
-      (issue) => problem`${shown(issue.input)} is no run, expected its cell and its seed`,
+      (issue) => problem`${shown(issue.input)} does not identify a run, expected its cell and its seed`,
     ),
     runsMax,
   ) satisfies v.GenericSchema<unknown, readonly SeedPlace[]>,

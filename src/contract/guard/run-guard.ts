@@ -32,7 +32,7 @@ const json = v.unknown() as v.GenericSchema<unknown, Json>
 export const sentenceGuard = record({
   key: text(10_000),
   values: mapOf(
-    v.union([v.string(), v.number()], (issue) => problem`${shown(issue.input)} is not a text or a number`),
+    v.union([v.string(), v.number()], (issue) => problem`${shown(issue.input)} is not a string or a number`),
   ),
 }) satisfies v.GenericSchema<unknown, Sentence>
 

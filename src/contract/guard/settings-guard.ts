@@ -4,7 +4,7 @@ import { choice, mapOf, problem, record, shown } from './field.ts'
 
 const layoutValue = v.union(
   [v.number(), v.string(), v.boolean()],
-  (issue) => problem`${shown(issue.input)} is not a number, a text, true or false`,
+  (issue) => problem`${shown(issue.input)} is not a number, a string or a boolean`,
 )
 
 const language = choice(['en', 'zh-CN'])

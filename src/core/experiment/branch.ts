@@ -104,7 +104,7 @@ export function branchProblem(
   protocol: Card,
 ): Sentence | null {
   const early = (timeMs: number): Sentence | null =>
-    timeMs < atMs ? phrase`atMs: ${timeMs} lies before the moment of the branch, ${atMs}` : null
+    timeMs < atMs ? phrase`atMs: ${timeMs} is before the branch point, ${atMs}` : null
   for (const [index, fault] of (change.faults ?? []).entries()) {
     const problem = early(fault.atMs) ?? faultProblem(fault, experiment, protocol)
     if (problem !== null) return phrase`faults[${index}].${problem}`

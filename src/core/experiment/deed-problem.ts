@@ -33,12 +33,12 @@ export function deedProblem(deed: DeedAction, experiment: Experiment, protocol: 
     case 'administer': {
       const { administers = [], id } = protocol
       if (!administers.includes(deed.command.kind))
-        return phrase`command.kind: ${id} takes no "${deed.command.kind}", expected ${administers.length === 0 ? phrase`no command at all` : phrase`one of ${administers.join(', ')}`}`
+        return phrase`command.kind: ${id} does not support "${deed.command.kind}", expected ${administers.length === 0 ? phrase`no commands` : phrase`one of ${administers.join(', ')}`}`
       return unknown('node', deed.node, nodes)
     }
     case 'configure': {
       if (!driverAbilities[experiment.driver].canConfigure)
-        return phrase`kind: "configure" needs virtual time, expected another deed, or the simulated driver`
+        return phrase`kind: "configure" is not available in a live run, expected another intervention or the simulated driver`
       const config = { ...experiment.config, ...deed.config }
       return (
         mutantProblem(deed.mutant ?? null, protocol) ?? configProblem({ ...experiment, config }, protocol)
@@ -48,7 +48,7 @@ export function deedProblem(deed: DeedAction, experiment: Experiment, protocol: 
       const { kind } = experiment.workload
       const { f } = deed.operation
       if (!asked[kind].includes(f))
-        return phrase`operation.f: "${f}" does not belong to ${kind}, expected one of ${asked[kind].join(', ')}`
+        return phrase`operation.f: "${f}" is not an operation of ${kind}, expected one of ${asked[kind].join(', ')}`
       return stepsProblem(deed.operation, kind) ?? unknown('client', deed.client, clients)
     }
     case 'fire':
@@ -77,7 +77,7 @@ function stepsProblem(operation: Operation, workload: WorkloadId): Sentence | nu
   const write = workload === 'list-append' ? 'append' : 'w'
   const place = operation.steps.findIndex(([f]) => f !== 'r' && f !== write)
   if (place === -1) return null
-  return phrase`operation.steps[${place}]: "${operation.steps[place]![0]}" does not belong to ${workload}, expected r or ${write}`
+  return phrase`operation.steps[${place}]: "${operation.steps[place]![0]}" is not an operation of ${workload}, expected r or ${write}`
 }
 
 function unknown(place: string, name: Address, known: readonly Address[]): Sentence | null {

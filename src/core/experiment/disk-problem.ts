@@ -13,7 +13,7 @@ export function protectionProblem(experiment: Experiment): Sentence | null {
   if (stranger !== undefined)
     return phrase`disk.mirrored: "${stranger}" does not exist, the last node is n${experiment.nodes}`
   if (scrubMs === null || checks !== 'none') return null
-  return phrase`disk.scrubMs: scrubbing finds nothing without checksums, expected null or other disk.checks`
+  return phrase`disk.scrubMs: scrubbing needs checksums, expected null or a different disk.checks`
 }
 
 /** Why a fault of disks has nothing to strike there, or null. */
@@ -24,7 +24,7 @@ export function diskFaultProblem(
 ): Sentence | null {
   if (!diskFaults.includes(fault.kind)) return null
   if (card.isDiskless?.(completeConfig(card.configFields, config)) === true)
-    return phrase`kind: "${fault.kind}" needs a disk, and with these settings the nodes of ${card.id} have none`
+    return phrase`kind: "${fault.kind}" needs a disk, but ${card.id} nodes have none with these settings`
   const tables = Object.keys(card.tables)
   if (!('table' in fault) || tables.includes(fault.table)) return null
   return phrase`table: "${fault.table}" does not exist, expected one of ${tables.join(', ')}`

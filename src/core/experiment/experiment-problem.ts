@@ -37,7 +37,7 @@ function budgetProblem(experiment: Experiment, protocol: Card): Sentence | null 
   const { budget } = experiment
   if (budget === undefined) return null
   const { kind, reason } = faultBudget(experiment, protocol)
-  return isWithin(kind, budget) ? null : phrase`budget: the schedule cannot keep "${budget}": ${reason}`
+  return isWithin(kind, budget) ? null : phrase`budget: the fault schedule exceeds the budget "${budget}": ${reason}`
 }
 
 export function nodesProblem(
@@ -51,13 +51,13 @@ export function nodesProblem(
     return phrase`nodes: ${nodes} is out of range, expected ${min} to ${max}${nodes >= 1 && nodes < min ? hint : ''}`
   const { nodesMax } = driverAbilities[driver]
   if (nodes <= nodesMax) return null
-  return phrase`nodes: ${nodes} is too many for a live run, a thread each, expected ${min} to ${nodesMax}; the simulated driver takes up to ${max}`
+  return phrase`nodes: ${nodes} is too many for a live run (one thread per node), expected ${min} to ${nodesMax}; the simulated driver supports up to ${max}`
 }
 
 function workloadProblem({ workload }: Experiment, protocol: Card): Sentence | null {
   if (!protocol.workloads.includes(workload.kind)) {
     const kinds = protocol.workloads.join(', ')
-    return phrase`workload.kind: "${workload.kind}" is not served by ${protocol.id}, expected one of ${kinds}`
+    return phrase`workload.kind: "${workload.kind}" is not supported by ${protocol.id}, expected one of ${kinds}`
   }
   const { timeoutMs, giveUpMs } = workload.policy
   if (giveUpMs < timeoutMs)
@@ -83,10 +83,10 @@ export function checksProblem({ checks, workload }: Experiment, protocol: Card):
     copies: protocol.restMs !== undefined,
   })
   if (checks.length === 0)
-    return phrase`checks: empty, expected null for all or some of ${fitting.join(', ')}`
+    return phrase`checks: empty, expected null (all) or a subset of ${fitting.join(', ')}`
   for (const [index, check] of checks.entries()) {
     if (!fitting.includes(check))
-      return phrase`checks[${index}]: "${check}" does not fit ${protocol.id} with ${workload.kind}, expected one of ${fitting.join(', ')}`
+      return phrase`checks[${index}]: "${check}" does not apply to ${protocol.id} with ${workload.kind}, expected one of ${fitting.join(', ')}`
   }
   return null
 }
@@ -108,5 +108,5 @@ function faultsProblem({ faults, nodes, config, storm }: Experiment, protocol: C
 /** An order needs nodes that understand it. */
 export function kindProblem(kind: FaultKind, { id, administers }: Card): Sentence | null {
   if (isOffered(kind, administers)) return null
-  return phrase`"${kind}" is an order that ${id} does not take, expected one of ${faultKinds.filter((one) => isOffered(one, administers)).join(', ')}`
+  return phrase`"${kind}" is not a command that ${id} supports, expected one of ${faultKinds.filter((one) => isOffered(one, administers)).join(', ')}`
 }

@@ -47,7 +47,7 @@ function partitionProblem(
     if (problem !== null) return problem
   }
   if ((fault.shape === 'isolate' || fault.shape === 'one-way') && fault.target === undefined)
-    return phrase`target: missing, a partition of shape ${fault.shape} needs one`
+    return phrase`target: missing, required for a partition of shape ${fault.shape}`
   if (nodes.length < nodesMin[fault.shape])
     return phrase`shape: ${fault.shape} needs at least ${nodesMin[fault.shape]} nodes, the experiment has ${nodes.length}`
   return fault.shape === 'groups' ? groupsProblem(fault.groups, nodes) : null
@@ -57,7 +57,7 @@ function groupsProblem(
   groups: readonly (readonly NodeId[])[] | undefined,
   nodes: readonly NodeId[],
 ): Sentence | null {
-  if (groups === undefined) return phrase`groups: missing, a partition of shape groups needs them`
+  if (groups === undefined) return phrase`groups: missing, required for a partition of shape groups`
   if (groups.every((group) => group.length === 0))
     return phrase`groups: empty, expected the nodes of at least one side`
   const seen = new Set<NodeId>()
@@ -66,7 +66,7 @@ function groupsProblem(
       if (!nodes.includes(node))
         return phrase`groups[${index}]: "${node}" does not exist, expected ${nodeNames(nodes)}`
       if (seen.has(node))
-        return phrase`groups[${index}]: ${node} stands in two groups, expected each node once`
+        return phrase`groups[${index}]: ${node} is in two groups, expected each node once`
       seen.add(node)
     }
   }

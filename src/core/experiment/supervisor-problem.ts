@@ -11,5 +11,5 @@ export function supervisorProblem(supervisor: SupervisorSettings | null): Senten
   }
   const { backOffMs, backOffMaxMs } = supervisor
   if (backOffMaxMs >= backOffMs) return null
-  return phrase`supervisor.backOffMaxMs: ${backOffMaxMs} is shorter than the first wait (backOffMs ${backOffMs})`
+  return phrase`supervisor.backOffMaxMs: ${backOffMaxMs} is shorter than the initial backoff (backOffMs ${backOffMs})`
 }

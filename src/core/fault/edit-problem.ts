@@ -5,7 +5,7 @@ import type { Message } from '../model/message.ts'
 export function editProblem(message: Message, members: { readonly [name: string]: Json }): string | null {
   const known = message as unknown as { readonly [name: string]: Json }
   for (const [name, value] of Object.entries(members)) {
-    if (name === 'type') return 'type: a message cannot become another one, drop it instead'
+    if (name === 'type') return 'type: the type of a message cannot be changed; drop the message instead'
     const problem = valueProblem(known[name], value)
     if (problem !== null) return `${name}${problem}`
   }
@@ -14,10 +14,10 @@ export function editProblem(message: Message, members: { readonly [name: string]
 
 /** Nodes read messages without looking twice: a value must be of the same make. Null stands for all that may be absent. */
 function valueProblem(known: Json | undefined, value: Json): string | null {
-  if (known === undefined) return ': the message has no such member'
+  if (known === undefined) return ': the message has no such field'
   if (known === null || value === null) return null
   if (typeof known !== typeof value || Array.isArray(known) !== Array.isArray(value))
-    return `: ${JSON.stringify(value)} is of another kind, expected one like ${JSON.stringify(known)}`
+    return `: ${JSON.stringify(value)} has the wrong type, expected a value like ${JSON.stringify(known)}`
   if (typeof known !== 'object' || typeof value !== 'object') return null
   if (Array.isArray(known))
     return known.length === 0 ? null : firstProblem(value, () => (known as readonly Json[])[0])

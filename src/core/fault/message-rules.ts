@@ -63,12 +63,12 @@ export function meantOf<M extends Mail & { readonly id: number }>(
   if (typeof which !== 'number') {
     const { skip = 0, count = 1 } = which
     const meant = fitting(which, how, mails).slice(skip, count === null ? undefined : skip + count)
-    return meant.length > 0 ? meant : 'no such message is on its way'
+    return meant.length > 0 ? meant : 'no matching message is in flight'
   }
   const mail = mails.find(({ id }) => id === which)
-  if (mail === undefined) return `message ${which} is not on its way`
+  if (mail === undefined) return `message ${which} is not in flight`
   const problem = how.kind === 'edit' ? editProblem(mail.message, how.members) : null
-  return problem === null ? [mail] : `message ${which} cannot be changed so: ${problem}`
+  return problem === null ? [mail] : `message ${which} cannot be edited: ${problem}`
 }
 
 /** One of them by what it is: in another run it has another number. */

@@ -20,7 +20,7 @@ export function labProblems(lab: Lab, notesOf: NotesOf): Sentence[] {
   const ids = lab.steps.map(({ id }) => id)
   return lab.steps.flatMap((step, index) => {
     const isTwice = ids.indexOf(step.id) < index
-    const problem = isTwice ? phrase`id: another step is called ${step.id}` : stepProblem(step, lab, notesOf)
+    const problem = isTwice ? phrase`id: duplicate step id ${step.id}` : stepProblem(step, lab, notesOf)
     return problem === null ? [] : [phrase`steps[${index}].${problem}`]
   })
 }
@@ -39,7 +39,7 @@ function stepProblem(step: LabStep, lab: Lab, notesOf: NotesOf): Sentence | null
       return experimentProblem(step, lab, notesOf)
     case 'explanation':
       if (experimentOf(lab, step.about) === null)
-        return phrase`about: "${step.about}" is no experiment of this lab, expected ${experimentsOf(lab)}`
+        return phrase`about: "${step.about}" is not an experiment of this lab, expected ${experimentsOf(lab)}`
       return holesProblem('text', step.text, step.about, lab)
   }
 }
@@ -50,13 +50,13 @@ function optionsProblem(
 ): Sentence | null {
   const ids = options.map(({ id }) => id)
   if (!ids.includes(correct))
-    return phrase`correct: "${correct}" is no option, expected one of ${ids.join(', ')}`
+    return phrase`correct: "${correct}" is not an option, expected one of ${ids.join(', ')}`
   for (const [index, { id, why }] of options.entries()) {
-    if (ids.indexOf(id) < index) return phrase`options[${index}].id: another option is called ${id}`
+    if (ids.indexOf(id) < index) return phrase`options[${index}].id: duplicate option id ${id}`
     if (id === correct && why !== null)
-      return phrase`options[${index}].why: the right option needs no refutation`
+      return phrase`options[${index}].why: the correct option must not have a refutation`
     if (kind === 'question' && id !== correct && why === null)
-      return phrase`options[${index}].why: missing; who chooses a wrong option is told why it is wrong`
+      return phrase`options[${index}].why: missing; every wrong option needs an explanation of why it is wrong`
     const problem = why === null ? null : holesProblem(`options[${index}].why`, why, null, lab)
     if (problem !== null) return problem
   }
@@ -73,7 +73,7 @@ function estimateProblem({ fact }: EstimateStep, lab: Lab, notesOf: NotesOf): Se
     own === undefined
       ? numericFacts.some((one) => one === name)
       : isNumber(own, notesOf(experiment.experiment))
-  return isANumber ? null : phrase`fact: ${fact} is no number`
+  return isANumber ? null : phrase`fact: ${fact} is not a number`
 }
 
 /** Of the facts that every run has. */
@@ -92,7 +92,7 @@ function experimentProblem(step: ExperimentStep, lab: Lab, notesOf: NotesOf): Se
   if (against !== null) {
     const earlier = lab.steps.slice(0, lab.steps.indexOf(step))
     if (!earlier.some(({ id, kind }) => id === against && kind === 'experiment'))
-      return phrase`against: "${against}" is no experiment before this one`
+      return phrase`against: "${against}" is not an earlier experiment step`
   }
   for (const [index, path] of free.entries()) {
     const problem = pathProblem(path, experiment)
@@ -100,7 +100,7 @@ function experimentProblem(step: ExperimentStep, lab: Lab, notesOf: NotesOf): Se
   }
   for (const [name, quantity] of Object.entries(facts)) {
     if (factNames.includes(name))
-      return phrase`facts.${name}: every run has a fact of that name, expected another one`
+      return phrase`facts.${name}: this name is taken by a built-in fact, expected another name`
     const problem = quantityProblem(quantity, notesOf(experiment))
     if (problem !== null) return phrase`facts.${name}.${problem}`
   }
@@ -121,7 +121,7 @@ function checkProblem(
       return verdictProblem(check.check, experiment)
     case 'ratio':
       if (against === null)
-        return phrase`kind: a ratio needs a step with "against": the run that this one is held against`
+        return phrase`kind: a ratio needs a step with "against", which names the baseline run`
       return numberProblem(check, notes)
     case 'measure':
     case 'noted':
@@ -137,7 +137,7 @@ function numberProblem(
 ): Sentence | null {
   const problem = quantityProblem(check, notes) ?? boundsProblem(check)
   if (problem !== null) return problem
-  return isNumber(check, notes) ? null : phrase`take: this is no number, and a check needs one`
+  return isNumber(check, notes) ? null : phrase`take: this value is not numeric, but the check needs a number`
 }
 
 function verdictProblem(name: string, { protocol, workload }: ExperimentStep['experiment']): Sentence | null {
@@ -148,7 +148,7 @@ function verdictProblem(name: string, { protocol, workload }: ExperimentStep['ex
     invariants: namedOn(card, 'invariant').map((id) => ({ id })),
   })
   if (name === 'any' || made.includes(name)) return null
-  return phrase`check: "${name}" is not made of such a run, expected any or one of ${made.join(', ')}`
+  return phrase`check: the check "${name}" does not apply to this run, expected any or one of ${made.join(', ')}`
 }
 
 /** Of `config.timeoutMs` all but what is free with it must exist: settings by the system's card, the rest in the experiment. */
@@ -157,7 +157,7 @@ function pathProblem(path: string, experiment: Experiment): Sentence | null {
   if (first === 'config' && rest.length > 0) {
     const names = cardOf(experiment.protocol).configFields.map(({ name }) => name)
     if (rest.length === 1 && names.includes(rest[0]!)) return null
-    return phrase`"${path}" does not exist, expected config.… of ${names.join(', ')}`
+    return phrase`"${path}" does not exist, expected config.NAME with one of ${names.join(', ')}`
   }
   let members: unknown = { deeds: [], disk: {}, ...experiment }
   for (const name of [first!, ...rest]) {
@@ -183,10 +183,10 @@ function factProblem(hole: string, about: string | null, lab: Lab): Sentence | n
   const [named, fact] = stepAndFact(hole)
   const step = named ?? about
   if (step === null)
-    return phrase`which run is meant? Expected step.fact with a step of ${experimentsOf(lab)}`
+    return phrase`the run is ambiguous, expected step.fact with one of the steps ${experimentsOf(lab)}`
   const experiment = experimentOf(lab, step)
   if (experiment === null)
-    return phrase`"${step}" is no experiment of this lab, expected ${experimentsOf(lab)}`
+    return phrase`"${step}" is not an experiment of this lab, expected ${experimentsOf(lab)}`
   const known = [...factNames, ...Object.keys(experiment.facts)]
   return known.includes(fact) ? null : phrase`there is no fact ${fact}, expected one of ${known.join(', ')}`
 }

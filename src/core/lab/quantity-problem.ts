@@ -8,20 +8,20 @@ export function quantityProblem(quantity: Quantity, notes: NoteTable): Sentence 
   if ('measure' in quantity) return null
   const { note, where = {}, take = 'count', field, percentOf } = quantity
   const fields = Object.hasOwn(notes, note) ? notes[note]! : null
-  if (fields === null) return phrase`note: "${note}" is written by no node, expected one of ${list(notes)}`
+  if (fields === null) return phrase`note: no node emits "${note}", expected one of ${list(notes)}`
   for (const [name, value] of Object.entries(where)) {
     const type = fields[name]
     if (type === undefined)
       return phrase`where.${name}: "${note}" has no such field, expected one of ${list(fields)}`
-    if (type !== typeOf(value)) return phrase`where.${name}: ${JSON.stringify(value)} is no ${type}`
+    if (type !== typeOf(value)) return phrase`where.${name}: ${JSON.stringify(value)} is not of type ${type}`
   }
   const ofField = take === 'sum' || take === 'max' || take === 'last'
   if (!ofField)
     return field === undefined && percentOf === undefined
       ? null
-      : phrase`take: "${take}" needs no field, expected sum, max or last`
+      : phrase`take: "${take}" takes no field, expected sum, max or last`
   if (field === undefined)
-    return phrase`field: missing; "${take}" is taken of a field, one of ${list(fields)}`
+    return phrase`field: missing; "${take}" needs a field, one of ${list(fields)}`
   return (
     fieldProblem('field', field, quantity, fields) ??
     (percentOf === undefined ? null : fieldProblem('percentOf', percentOf, quantity, fields))
@@ -38,7 +38,7 @@ function fieldProblem(
   if (type === undefined)
     return phrase`${key}: "${note}" has no field ${name}, expected one of ${list(fields)}`
   if (type === 'number' || (type === 'text' && take === 'last' && key === 'field')) return null
-  return phrase`${key}: ${name} of "${note}" is no number`
+  return phrase`${key}: ${name} of "${note}" is not a number`
 }
 
 /** Whether it is a number, and not the name of a node or another word. */
@@ -52,7 +52,7 @@ export function boundsProblem({ min, max }: Bounds): Sentence | null {
   if (min === undefined && max === undefined) return phrase`min: missing, expected min, max or both`
   return min === undefined || max === undefined || min <= max
     ? null
-    : phrase`min: ${min} is above max, which is ${max}`
+    : phrase`min: ${min} is greater than max, which is ${max}`
 }
 
 function typeOf(value: string | number | boolean): 'number' | 'text' | 'flag' {

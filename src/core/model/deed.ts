@@ -54,7 +54,7 @@ export function timerProblem(
 ): string | null {
   return set.includes(timer)
     ? null
-    : `${node} has set no timer "${timer}", only ${set.join(', ') || 'none at all'}`
+    : `${node} has no pending timer "${timer}"; pending timers: ${set.join(', ') || 'none'}`
 }
 
 /** A deed with its time, in milliseconds since the run's start: a schedule of them makes the run repeatable. */

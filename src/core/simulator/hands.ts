@@ -36,7 +36,7 @@ export class Hands {
     const { nodes } = this.#reach
     switch (deed.kind) {
       case 'administer':
-        return nodes.get(deed.node)!.isUp ? null : `${deed.node} is down and takes no command`
+        return nodes.get(deed.node)!.isUp ? null : `${deed.node} is down and cannot receive a command`
       case 'fire':
         return timerProblem(deed, [...nodes.get(deed.node)!.moment.timers.keys()])
       case 'handle': {
@@ -45,7 +45,7 @@ export class Hands {
       }
       case 'configure': {
         const fixed = [...new Set([...nodes.values()].flatMap((node) => node.fixedOf(deed)))]
-        return fixed.length === 0 ? null : `${fixed.join(', ')} cannot change while nodes run`
+        return fixed.length === 0 ? null : `${fixed.join(', ')} cannot be changed while the nodes are running`
       }
       case 'ask':
       case 'intercept':

@@ -59,8 +59,6 @@ export const campaignPhrases = {
   // Looks into recorded runs.
   'The run was closed.': '这次运行已关闭。',
   'There is no event {0} in this run, expected 1 to {1}.': '这次运行中没有事件 {0}，应为 1 到 {1}。',
-  'There is no moment {0} s in this run, expected 0 to {1}.':
-    '这次运行中没有 {0} 秒这个时刻，应为 0 到 {1}。',
   'No node': '没有节点',
   '{0} has decided nothing up to {1} s.': '到 {1} 秒为止 {0} 没有做出任何决定。',
   'This run broke no promise, so nothing can be found out about that.':

@@ -98,11 +98,11 @@ export const checkProperties: PropertyTable = {
     en: [
       'Consensus',
       'all clients learn the same proposed value for each decree',
-      'clients learned different values, or one that nobody proposed',
+      'clients learned different values, or one that was never proposed',
     ],
     'zh-CN': [
       '共识',
-      '对每条法令，所有客户端得知同一个被提议过的值',
+      '对每个决议，所有客户端得知同一个被提议过的值',
       '客户端得知了不同的值，或无人提议过的值',
     ],
   },

@@ -22,7 +22,7 @@ export const toldWords: Words = {
     'told.asksToLead': '{nodes} {count:is|are} trying to become leader. Requests that need a leader wait.',
     'told.nobodyLeads': 'No leader is running. Requests that need one wait.',
     'told.without': '{nodes} {count:is|are} not running: watch which clients are still served.',
-    'told.calm': 'All nodes are up. Press one of them, or a link, to break it.',
+    'told.calm': 'All nodes are up. Click a node or a link to inject a fault.',
   },
   'zh-CN': {
     'told.began': '{count} 个节点开始运行',
@@ -30,7 +30,7 @@ export const toldWords: Words = {
     'told.earlier': '{seconds} 秒时：{text}',
     'told.allDown': '全部 {count} 个节点都停止了',
     'told.early': '{node} 在状态持久化之前就发送了 {message}',
-    'told.early.watch': '如果恰在此时宕机，其他节点所依赖的状态就会丢失。',
+    'told.early.watch': '如果恰在此时崩溃，其他节点所依赖的状态就会丢失。',
     'told.quorum': '没有 {nodes}，{count} 个节点中仍有 {up} 个在运行，满足法定人数。',
     'told.noQuorum': '不足法定人数：{count} 个节点中只有 {up} 个在运行，无法提交新的操作。',
     'told.groupQuorum': '{name} 组的 {count} 个副本中有 {up} 个在运行，仍满足法定人数。',
@@ -42,6 +42,6 @@ export const toldWords: Words = {
     'told.asksToLead': '{nodes} 正在争取成为领导者。需要领导者的请求只能等待。',
     'told.nobodyLeads': '当前没有运行中的领导者。需要领导者的请求只能等待。',
     'told.without': '{nodes} 未在运行：观察哪些客户端仍得到服务。',
-    'told.calm': '所有节点都在运行。点击节点或链路即可破坏它。',
+    'told.calm': '所有节点都在运行。点击节点或链路即可注入故障。',
   },
 }

@@ -12,9 +12,9 @@ export const versionPhrases: { readonly [english: string]: string } = {
   'The link names a run with fingerprint {0}, but this build produces {1}: events and results may differ from the shared run.':
     '链接指向指纹为 {0} 的运行，而当前构建产生的是 {1}：事件和结果可能与分享的运行不同。',
   'This campaign was begun with {0}, this program has {1}; runs of two builds cannot be combined, so start a new campaign.':
-    '这次批量运行开始时的构建是 {0}，当前是 {1}；两个构建的运行不能合并统计，请开始新的批量运行。',
+    '这次批量实验开始时的构建是 {0}，当前是 {1}；两个构建的运行不能合并统计，请开始新的批量实验。',
   'this campaign has format {0}, expected at most {1}; open it with a newer Faultline.':
-    '这个批量运行文件的格式为 {0}，最高支持 {1}；请用更新的 Faultline 打开。',
+    '这个批量实验文件的格式为 {0}，最高支持 {1}；请用更新的 Faultline 打开。',
   '{0} is not known, expected {1}. Upgrade Faultline to open this file.':
     '{0} 未知，应为 {1}。请升级 Faultline 后再打开这个文件。',
   'a newer version of Faultline wrote this file (format {0}), so it is left unchanged. Upgrade Faultline, or choose another data folder with --data.':

@@ -27,7 +27,7 @@ export function startLive(experiment: Experiment, tracePort: Port, listener: Dri
   })
   thread.onFailure((error) => {
     abandon(error)
-    if (!isStopped) listener.onFailure(`The cluster broke down: ${error.message}`)
+    if (!isStopped) listener.onFailure(`The cluster failed: ${error.message}`)
   })
   return {
     pace: null,

@@ -107,9 +107,9 @@ export class PacedSimulation {
     const problem = deedProblem(deed, experiment, protocolOf(experiment.protocol))
     if (problem !== null) throw new Refusal(phrase`deed.${problem}`)
     this.#toGap(phrase`do that`)
-    if (this.isFinishing) throw new Refusal(phrase`The working time is over: it is too late to do that.`)
+    if (this.isFinishing) throw new Refusal(phrase`The workload has ended: no more faults or interventions are accepted.`)
     const vain = this.#simulation.problemOf(deed)
-    if (vain !== null) throw new Refusal(phrase`Nothing was done: ${vain}.`)
+    if (vain !== null) throw new Refusal(phrase`The intervention had no effect: ${vain}.`)
     this.#simulation.act(deed)
     this.#schedule.onDeed({ ...deed, atMs: this.#simulation.nowUs / 1000 })
   }

@@ -31,7 +31,7 @@ export function holdFolder(path: string, inner: readonly string[]): () => void {
     const release = heldFile(join(path, 'lock'))
     if (release !== null) return release
     throw new Refusal(
-      phrase`${path}: another Faultline is using this data folder, close it or name another folder with --data.`,
+      phrase`${path}: another Faultline process is using this data folder. Close it, or choose another folder with --data.`,
     )
   })
 }

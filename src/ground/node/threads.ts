@@ -46,7 +46,7 @@ export function startThread(name: string, from: string, options: ThreadOptions =
 
 /** What a thread has: the way to whoever started it, and what it was given. */
 export function thisThread(): { readonly port: Port; readonly data: unknown } {
-  return { port: required(parentPort, 'This runs on a thread of its own.'), data: workerData }
+  return { port: required(parentPort, 'This module must run in a worker thread.'), data: workerData }
 }
 
 /** Two ports; what goes in at one comes out at the other. */

@@ -19,7 +19,7 @@ export function unpackText(bytes: Uint8Array): string {
   let length = 0
   const inflate = new Inflate((chunk, isLast) => {
     length += chunk.length
-    if (length > textBytesMax) throw new RangeError(`A text of more than ${textBytesMax} bytes.`)
+    if (length > textBytesMax) throw new RangeError(`The text is longer than ${textBytesMax} bytes.`)
     text += decoder.decode(chunk, { stream: !isLast })
   })
   for (let from = 0; from < bytes.length; from += pieceBytes)

@@ -120,7 +120,7 @@ export async function copy(from: string, to: string): Promise<void> {
 
 /** A program of the person's own has no place in a page. */
 export async function exportOf(path: string): Promise<unknown> {
-  throw new Refusal(phrase`${path}: a model of your own is a program, which only the terminal runs.`)
+  throw new Refusal(phrase`${path}: a custom model is executable code and can be loaded only from the command line.`)
 }
 
 function keep(path: string, bytes: Uint8Array<ArrayBuffer>): void {
@@ -135,6 +135,6 @@ function part({ content }: StoredFile, from: number, to: number): Uint8Array {
 
 function found(path: string): StoredFile {
   const file = fileAt(path)
-  if (file === undefined) throw Object.assign(new Error(`${path} is not there.`), { code: 'ENOENT' })
+  if (file === undefined) throw Object.assign(new Error(`${path} does not exist.`), { code: 'ENOENT' })
   return file
 }

@@ -81,7 +81,7 @@ export function begin({ data, files, port }: Birth): void {
 
 /** What a thread has: the way to whoever started it, and what it was given. */
 export function thisThread(): { readonly port: Port; readonly data: unknown } {
-  return required(self, 'This runs on a thread of its own.')
+  return required(self, 'This module must run in a worker thread.')
 }
 
 /** Two ports; what goes in at one comes out at the other. */

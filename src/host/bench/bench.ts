@@ -24,7 +24,7 @@ export class Bench {
   }
 
   get running(): Session {
-    if (this.#session === null) throw new Refusal(phrase`There is no run on the bench: start one first.`)
+    if (this.#session === null) throw new Refusal(phrase`There is no run on the workbench: start one first.`)
     return this.#session
   }
 

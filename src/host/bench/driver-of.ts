@@ -13,7 +13,7 @@ export const driverKinds = Object.keys(drivers) as DriverKind[]
 export function driverOf(kind: DriverKind): DriverEntry {
   const driver = drivers[kind]
   if (driver === undefined)
-    throw new Refusal(phrase`Live nodes need threads and disks of their own, which only the app has.`)
+    throw new Refusal(phrase`Live runs need threads and disk access, which the web edition does not have.`)
   return driver
 }
 
@@ -21,6 +21,6 @@ export function driverOf(kind: DriverKind): DriverEntry {
 export function signaturesOf({ driver, protocol, nodes, seed }: Experiment): (node: NodeId) => Authenticator {
   const known = drivers[driver]
   if (known === undefined && cardOf(protocol).family === 'byzantine')
-    throw new Refusal(phrase`Live nodes signed their messages, which only the app can do again.`)
+    throw new Refusal(phrase`This live run has signed messages, which the web edition cannot replay.`)
   return (known ?? driverOf('simulated')).signatures(nodeIds(nodes), seed)
 }

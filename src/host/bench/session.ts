@@ -103,7 +103,7 @@ export class Session {
   }
 
   async act(deed: DeedAction): Promise<void> {
-    this.#expect(['running', 'paused'], phrase`do anything to it`)
+    this.#expect(['running', 'paused'], phrase`intervene`)
     await this.#driver.act(deed)
   }
 
@@ -231,18 +231,18 @@ export class Session {
   #expect(phases: readonly SessionState['phase'][], what: Sentence): void {
     const { phase } = this.#state
     if (!phases.includes(phase))
-      throw new Refusal(phrase`The run is ${phase}: it is not the time to ${what}.`)
+      throw new Refusal(phrase`The run is ${phase}: cannot ${what} now.`)
   }
 
   #paceTo(what: Sentence): Pace {
     const { pace } = this.#driver
     if (pace === null)
-      throw new Refusal(phrase`A live run keeps real time: only a simulated run can ${what}.`)
+      throw new Refusal(phrase`A live run follows real time: only a simulated run can ${what}.`)
     return pace
   }
 
   #expectDriver(): void {
     if (this.#isOver || this.#state.phase === 'failed')
-      throw new Refusal(phrase`The run has ended: its nodes are gone.`)
+      throw new Refusal(phrase`The run has ended: its nodes have shut down.`)
   }
 }

@@ -155,7 +155,7 @@ export class Histories {
 
   #opened(): { readonly history: OpenHistory; readonly place: Place } {
     if (this.#open === null || this.#open.history.isGone)
-      throw new Refusal(phrase`The history is not open any more: open it again.`)
+      throw new Refusal(phrase`The history is no longer open: open it again.`)
     return this.#open
   }
 

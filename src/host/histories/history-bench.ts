@@ -104,7 +104,7 @@ export class HistoryBench {
       )
     if (request.level !== null && !names.includes('transactions'))
       throw new Refusal(
-        phrase`level: only the check transactions has levels, and of ${model.id} it is not made`,
+        phrase`level: only the transactions check has isolation levels, and it does not apply to ${model.id}`,
       )
     const endMs = performance.now() + request.budgetSeconds * 1000
     const verdicts: Verdict[] = []
@@ -181,8 +181,8 @@ export class HistoryBench {
     const fitting = this.#fitting
     throw new Refusal(
       fitting.length === 0
-        ? phrase`${this.#name}: no model knows all its operations (${names}), expected those of one of ${historyModels.map(({ id }) => id).join(', ')}.`
-        : phrase`${this.#name}: more than one model fits its operations (${names}), expected one of ${fitting.join(', ')} to be named as the model.`,
+        ? phrase`${this.#name}: no model supports all its operations (${names}), expected those of one of ${historyModels.map(({ id }) => id).join(', ')}.`
+        : phrase`${this.#name}: more than one model fits its operations (${names}); choose one of ${fitting.join(', ')}.`,
     )
   }
 
@@ -234,10 +234,10 @@ function beginningWith(
 ): RecordedHistory {
   if (wanted === null) return history
   if (begins === undefined)
-    throw new Refusal(phrase`initial: the model ${id} always begins the same, expected none.`)
+    throw new Refusal(phrase`initial: the model ${id} has a fixed initial value, expected none.`)
   const initial = initialValue(wanted)
   if (initial === undefined || !begins.fits(initial))
-    throw new Refusal(phrase`initial: found ${wanted}, but the model ${id} begins with ${begins.name}.`)
+    throw new Refusal(phrase`initial: found ${wanted}, but the initial value of the model ${id} must be ${begins.name}.`)
   return { ...history, initial, isInitialGuessed: false }
 }
 

@@ -145,7 +145,7 @@ export class MemoryReached extends Refusal {
 
 /** How the thread says so, if it still can. */
 export function memoryText(memoryMb: number): string {
-  return `The memory allowed (${memoryMb} MiB) was used up.`
+  return `The memory limit (${memoryMb} MiB) was reached.`
 }
 
 /** How long a check may take to notice that it shall stop, before its thread is ended. */

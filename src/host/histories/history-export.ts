@@ -25,7 +25,7 @@ export function exportHistory(
   const problem = format === 'edn' ? ednHistoryProblem(history) : null
   if (problem !== null) throw new Refusal(phrase`${path}: this history cannot be written as EDN: ${problem}.`)
   if (!replaces && isThere(path))
-    throw new Refusal(phrase`${path}: this file exists, it is replaced only with --force.`)
+    throw new Refusal(phrase`${path}: this file exists; use --force to replace it.`)
   writeWhole(path, inPieces(format === 'edn' ? ednHistory(history) : collectionHistory(history)))
 }
 

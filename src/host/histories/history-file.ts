@@ -70,7 +70,7 @@ export async function readHistory(
   const { head, all } = archive === null ? outer : await peek(archive, 16)
   if (lettersOf(head).startsWith('SQLite format 3')) return readRun(name, all, options)
   if (options.format === 'run')
-    throw new Refusal(phrase`${name}: found no run file (.faultline), expected one.`)
+    throw new Refusal(phrase`${name}: this is not a run file (.faultline).`)
   refuseForeign(name, head)
   const reader = new HistoryReader({ ...options, format: options.format })
   records = () => reader.recordCount
@@ -94,11 +94,11 @@ function refuseForeign(name: string, head: Uint8Array): void {
   const magic = lettersOf(head)
   const found =
     magic.startsWith('\xff\xfe') || magic.startsWith('\xfe\xff')
-      ? phrase`UTF-16, expected a text in UTF-8`
+      ? phrase`UTF-16, expected UTF-8 text`
       : magic.startsWith('PK\x03\x04')
-        ? phrase`a zip archive, expected the history itself, or gzip`
+        ? phrase`a zip archive, expected a plain or gzipped history`
         : magic.startsWith('(\xb5/\xfd')
-          ? phrase`a zstd archive, expected the history itself, or gzip`
+          ? phrase`a zstd archive, expected a plain or gzipped history`
           : null
   if (found !== null) throw new Refusal(phrase`${name}: line 1, column 1: found ${found}.`)
 }

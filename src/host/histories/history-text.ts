@@ -58,7 +58,7 @@ export class Gunzipped implements Chunks {
         bytes += chunk.length
         if (bytes > unpackedMbFree * 1e6 && bytes > unpackedRatioMax * read)
           throw new Refusal(
-            phrase`${this.#name}: this gzip archive holds more than ${unpackedMbFree} MB and more than ${unpackedRatioMax} times its own size, expected a recorded history. If it is one, unpack it first.`,
+            phrase`${this.#name}: this gzip archive expands to more than ${unpackedMbFree} MB and more than ${unpackedRatioMax} times its size. If it really is a history, decompress it first.`,
           )
         yield chunk
       }
@@ -101,7 +101,7 @@ function decoded(
     const before = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes).split('\ufffd')[0]!
     const { line, column } = placeIn({ text: before, ...start }, before.length)
     throw new Refusal(
-      phrase`${name}: line ${line}, column ${column}: found bytes that are not UTF-8, expected a text in UTF-8.`,
+      phrase`${name}: line ${line}, column ${column}: found invalid bytes, expected UTF-8 text.`,
     )
   }
 }

@@ -25,6 +25,6 @@ export async function modelOfFile(path: string): Promise<HistoryModel> {
   }
   if (exported === undefined) throw new Refusal(phrase`${path}: found no default export, expected a model.`)
   const problem = customModelProblem(exported)
-  if (problem !== null) throw new Refusal(phrase`${path}: found no model: ${problem}.`)
+  if (problem !== null) throw new Refusal(phrase`${path}: the default export is not a model: ${problem}.`)
   return customObject(exported as CustomModel)
 }

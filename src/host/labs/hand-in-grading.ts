@@ -44,9 +44,9 @@ function parsed(text: string): unknown {
   } catch {
     // The kind comes first in the file, so that half of one is known as such.
     if (text.slice(0, 100).includes(handInKind))
-      throw new Refusal(phrase`this file is cut short: ask for it again`)
+      throw new Refusal(phrase`this file is truncated: ask the student to submit it again`)
   }
-  throw new Refusal(phrase`this is not what a learner handed in for a lab`)
+  throw new Refusal(phrase`this is not a lab submission`)
 }
 
 /** Carries every run out again and judges what comes out. `file`: as the teacher knows it. `labs`: current revisions first. */

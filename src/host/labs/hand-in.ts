@@ -24,10 +24,10 @@ export async function handIn(
       handed[id] = await call('handedRun', run)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
-      throw new Refusal(phrase`${id}: ${error.sentence} Run this step once more, then hand in.`)
+      throw new Refusal(phrase`${id}: ${error.sentence} Run this step again, then submit.`)
     }
   }
-  if (Object.keys(handed).length === 0) throw new Refusal(phrase`${lab.id}: there is no run to hand in yet.`)
+  if (Object.keys(handed).length === 0) throw new Refusal(phrase`${lab.id}: there is no run to submit yet.`)
   const content: HandIn = {
     kind: 'faultline-hand-in',
     format: 1,

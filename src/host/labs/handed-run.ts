@@ -14,7 +14,7 @@ export function handedRun(path: string): HandedRun {
   try {
     const { id, appVersion, fingerprint, experiment } = run.record
     if (fingerprint === interrupted)
-      throw new Refusal(phrase`${id}: the lab ended in the middle of this run.`)
+      throw new Refusal(phrase`${id}: Faultline exited during this run.`)
     return {
       id,
       appVersion,

@@ -149,7 +149,7 @@ function historyAt(
   }
   if (folder === null)
     throw new Refusal(
-      phrase`${place}.file: ${file!} lies beside the lab: put its whole folder among your labs`,
+      phrase`${place}.file: ${file!} is a separate file: copy the lab's whole folder into your labs folder`,
     )
   const path = inside(folder, file!)
   if (!isThere(path)) throw new Refusal(phrase`${place}.file: ${path} does not exist`)

@@ -107,7 +107,7 @@ function labOf(folder: string, handedIn: readonly string[], labs: readonly Lab[]
   const candidates = labIds(current.length > 0 ? current : fitting)
   if (candidates.length === 1) return findLab(labs, candidates[0]!)
   const ids = labIds(labs).join(', ')
-  throw new Refusal(phrase`${folder}: it is not clear which lab this is, name it with --lab: one of ${ids}.`)
+  throw new Refusal(phrase`${folder}: cannot tell which lab this is; use --lab with one of ${ids}.`)
 }
 
 function experimentIds(lab: Lab): string[] {

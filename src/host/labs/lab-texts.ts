@@ -50,11 +50,11 @@ function completeText(text: WrittenText, place: string, { languages, problems }:
     const tag = tagIn(text[language] ?? '')
     if (text[language] === undefined) problems.push(phrase`${place}: ${language} is missing`)
     else if (tag !== null)
-      problems.push(phrase`${place}.${language}: ${tag} is HTML, expected Markdown; code stands between \``)
+      problems.push(phrase`${place}.${language}: ${tag} is HTML, expected Markdown; enclose code in \``)
   }
   const more = (Object.keys(text) as Language[]).find((language) => !languages.includes(language))
   if (more !== undefined)
-    problems.push(phrase`${place}: ${more} is there, but the lab's title speaks ${languages.join(', ')} only`)
+    problems.push(phrase`${place}: ${more} is present, but the lab's title is only in ${languages.join(', ')}`)
   const first = text[languages[0]!] ?? ''
   return { en: text.en ?? first, 'zh-CN': text['zh-CN'] ?? first }
 }

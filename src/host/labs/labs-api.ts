@@ -158,7 +158,7 @@ function learnersApi(
       const lab = shelf.find(id)
       if (isPersonal(lab) && sameName(student) !== sameName(shelf.student))
         throw new Refusal(
-          phrase`These are the runs of ${shelf.student || phrase`nobody`}: this lab is another one for everybody.`,
+          phrase`These runs belong to ${shelf.student || phrase`an unnamed student`}: each student gets a different variant of this lab.`,
         )
       return handIn(lab, progress.of(lab.id), student, library)
     },

@@ -55,7 +55,7 @@ export function knownLabs(
   const shipped = readLabs(refused, shippedFolder, presets)
   const own = readLabs(refused, ownLabsFolder(dataFolder), presets).filter(({ id }) => {
     if (!isShipped(id)) return true
-    refused(`${inside(ownLabsFolder(dataFolder), id)}: the app has a lab of that name, expected another id`)
+    refused(`${inside(ownLabsFolder(dataFolder), id)}: a built-in lab has this id, expected another id`)
     return false
   })
   return [...shipped, ...own]
@@ -73,7 +73,7 @@ export function isShipped(id: string): boolean {
 /** Puts a lab.json into the user's own folder of labs; nothing changes when it is none. */
 export function keepLab(text: string, dataFolder: string): Lab {
   const lab = labOf(text, { presets: readPresets(() => undefined), folder: null })
-  if (isShipped(lab.id)) throw new Refusal(phrase`id: the app has a lab ${lab.id}, expected another id`)
+  if (isShipped(lab.id)) throw new Refusal(phrase`id: a built-in lab has the id ${lab.id}, expected another id`)
   const folder = inside(ownLabsFolder(dataFolder), lab.id)
   onDisk(folder, () => makeFolder(folder))
   writeWhole(inside(folder, labFileName), text)

@@ -20,7 +20,7 @@ export async function carryOut(experiment: Experiment, runs: string, known?: str
   const options = { onProgress, signal: tooLong.signal }
   const run = await runExperiment(simulated, options).catch((error: unknown) => {
     if (!tooLong.signal.aborted) throw error
-    throw new Refusal(phrase`This run is too long to be carried out at once: start it on the workbench.`)
+    throw new Refusal(phrase`This run is too long to compute in advance: start it on the workbench.`)
   })
   const id = known ?? run.id
   writeRunFile(inside(runs, id + runEnding), { ...run, id })

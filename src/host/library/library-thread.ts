@@ -31,7 +31,7 @@ export function startLibrary(
     call,
     async close() {
       isClosed = true
-      serving.abandon(new Refusal(phrase`The lab is closing.`))
+      serving.abandon(new Refusal(phrase`Faultline is shutting down.`))
       await serving.end()
     },
   }
@@ -52,7 +52,7 @@ function beginThread(
     serving.isGone = true
     const isTooLarge = error instanceof OutOfMemory
     serving.abandon(
-      isTooLarge ? new Refusal(phrase`This run needs more memory than the library has.`) : error,
+      isTooLarge ? new Refusal(phrase`Loading this run exceeds the memory limit.`) : error,
     )
     heard({ kind: 'idle' })
   })

@@ -255,7 +255,7 @@ export class Library {
   /** Until the lab is closed. */
   restore(id: string): RunSummary | null {
     const path = inside(this.#folders.bin, id + ending)
-    if (!isThere(path)) throw new Refusal(phrase`There is no run ${id} in the bin.`)
+    if (!isThere(path)) throw new Refusal(phrase`There is no run ${id} in the trash.`)
     this.#move(path, this.#place(id))
     return this.#look(id).summary
   }
@@ -414,7 +414,7 @@ export class Library {
   #keep(arrived: string, { record }: RunFile): RunSummary {
     const { id, recordedAt, fingerprint } = record
     if (Date.parse(recordedAt) > Date.now() + dayMs)
-      throw new Refusal(phrase`${arrived}: recordedAt: ${recordedAt} lies in the future.`)
+      throw new Refusal(phrase`${arrived}: recordedAt: ${recordedAt} is in the future.`)
     const path = this.#place(id)
     const present = isThere(path) ? this.#look(id) : null
     // A broken file does not stand in the way of a whole one.
@@ -423,7 +423,7 @@ export class Library {
       const other = openRunFile(path, 'trusting')
       other.close()
       if (other.record.fingerprint !== fingerprint || other.record.recordedAt !== recordedAt)
-        throw new Refusal(phrase`${arrived}: another run with the id ${id} is in the library already.`)
+        throw new Refusal(phrase`${arrived}: the library already has a different run with the id ${id}.`)
       return summarizeAndClose(this.#read(path))
     }
     dropExtras(arrived)

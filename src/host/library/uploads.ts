@@ -83,7 +83,7 @@ export class Uploads {
   }
 
   #of(id: string): Upload {
-    if (this.#upload?.id !== id) throw new Refusal(phrase`There is no upload ${id}: begin it again.`)
+    if (this.#upload?.id !== id) throw new Refusal(phrase`There is no upload ${id}: upload the file again.`)
     return this.#upload
   }
 }

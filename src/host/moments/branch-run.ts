@@ -65,7 +65,7 @@ async function beginningOf(
 function checkMoment({ durationSeconds }: Experiment, atUs: number): void {
   if (atUs >= 0 && atUs < durationSeconds * 1_000_000) return
   throw new Refusal(
-    phrase`${atUs / 1_000_000} s is no moment to branch at, expected one from 0 s to before ${durationSeconds} s, when the working time of this run is over.`,
+    phrase`Cannot branch at ${atUs / 1_000_000} s, expected a time from 0 s to before ${durationSeconds} s, when the workload ends.`,
   )
 }
 
@@ -87,7 +87,7 @@ function checkEffect(events: readonly TraceEvent[], changes: readonly Deed[]): v
     const deed = JSON.stringify(event.deed)
     if (wanted.includes(deed))
       throw new Refusal(
-        phrase`At ${event.timeUs / 1_000_000} s there is nothing to which this can be done: ${deed}.`,
+        phrase`At ${event.timeUs / 1_000_000} s the intervention has no target: ${deed}.`,
       )
   }
 }

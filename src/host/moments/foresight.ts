@@ -68,12 +68,12 @@ export async function foresightOf(
 function refuseMoment(record: RunRecord, experiment: Experiment, atUs: number): void {
   if (!isRepeatable(record))
     throw new Refusal(
-      phrase`This run had real threads, which cannot be tried in another order: expected a simulated run.`,
+      phrase`A live run cannot be explored, expected a simulated run.`,
     )
   const endUs = record.durationUs
   if (!(atUs >= 0 && atUs <= endUs))
     throw new Refusal(
-      phrase`There is no moment ${atUs / 1_000_000} s in this run, expected 0 to ${endUs / 1_000_000}.`,
+      phrase`${atUs / 1_000_000} s is outside this run, expected 0 to ${endUs / 1_000_000}.`,
     )
   const isBetrayed = allFaults(experiment).some(
     ({ kind, atMs, untilMs }) =>
@@ -81,7 +81,7 @@ function refuseMoment(record: RunRecord, experiment: Experiment, atUs: number): 
   )
   if (isBetrayed)
     throw new Refusal(
-      phrase`At ${atUs / 1_000_000} s there is a traitor, and nobody can foresee what that will say.`,
+      phrase`At ${atUs / 1_000_000} s a node is Byzantine, and exploration cannot enumerate its messages.`,
     )
 }
 

@@ -14,7 +14,7 @@ import { signaturesOf } from '../bench/driver-of.ts'
 export function repeatable({ experiment }: Pick<RunRecord, 'experiment'>): Experiment {
   const problem = experimentProblem(experiment, protocolOf(experiment.protocol))
   if (problem === null) return experiment
-  throw new Refusal(phrase`This lab cannot carry this run out again: experiment.${problem}.`)
+  throw new Refusal(phrase`This version of Faultline cannot replay this run: experiment.${problem}.`)
 }
 
 /**

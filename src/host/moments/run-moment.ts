@@ -35,7 +35,7 @@ export async function steppedRun(
   const { durationUs = Infinity } = file.record
   if (atUs < 0 || atUs > durationUs)
     throw new Refusal(
-      phrase`There is no moment ${atUs / 1_000_000} s in this run, expected 0 to ${durationUs / 1_000_000}.`,
+      phrase`${atUs / 1_000_000} s is outside this run, expected 0 to ${durationUs / 1_000_000}.`,
     )
   return inspectedTo(file, atUs, options)
 }
@@ -70,7 +70,7 @@ export function momentLines(
     ]),
     ...timers.map(({ node, timer, dueUs }) => `timer: ${timer} of ${node} in ${inMs(dueUs)} ms`),
     ...underWay.map(
-      ({ seq, from, to, message }) => `under way: ${message.type} from ${from} to ${to} (event ${seq})`,
+      ({ seq, from, to, message }) => `in flight: ${message.type} from ${from} to ${to} (event ${seq})`,
     ),
   ]
 }

@@ -64,10 +64,10 @@ export class EventGuard {
     if (event.seq !== seq)
       throw new Refusal(phrase`${place}.seq: ${event.seq} is out of order, expected ${seq}`)
     if (event.timeUs < this.#endUs)
-      throw new Refusal(phrase`${place}.timeUs: ${event.timeUs} lies before the event before it`)
+      throw new Refusal(phrase`${place}.timeUs: ${event.timeUs} is earlier than the previous event`)
     if (event.kind === 'invoked') this.#open.add(`${event.client}/${event.op}`)
     else if (event.kind === 'completed' && !this.#open.delete(`${event.client}/${event.op}`))
-      throw new Refusal(phrase`${place}: operation ${event.op} of ${event.client} ends, but it never began`)
+      throw new Refusal(phrase`${place}: operation ${event.op} of ${event.client} completes without an invocation`)
     this.#length = seq
     this.#endUs = event.timeUs
     return event

@@ -33,7 +33,7 @@ export function recoverRun(left: string, path: string, tell: (progress: LibraryP
         tell({ kind: 'recovering', name, part: event.seq / trace.length })
     }
     const recovered = { ...experiment, name: `${name} (recovered)` }
-    const notes = 'The lab ended during this run; everything up to that moment was recovered.'
+    const notes = 'Faultline exited during this run; everything recorded until then was recovered.'
     const end = { experiment: recovered, fingerprint: interrupted, durationUs: judge.seenUs, notes }
     file.end({ ...file.head, ...end, ...judge.judgement() }, path)
     return true

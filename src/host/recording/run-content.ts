@@ -118,7 +118,7 @@ export function openRun(database: Database): RunContent {
   checkTables(database, tables)
   const meta = metaOf(database)
   if (meta('contentHash', '') === '')
-    throw new Refusal(phrase`this run has no end: the lab ended in the middle of it`)
+    throw new Refusal(phrase`this run is incomplete: Faultline exited while it was running`)
   const record = recordedRun({
     ...recordTexts(meta),
     verdicts: JSON.parse(meta('verdicts')),
@@ -167,7 +167,7 @@ export function changedContent(): Refusal {
 
 export function checkLength(found: number, expected: number): void {
   if (found !== expected)
-    throw new Refusal(phrase`this run file is cut short: ${found} events of ${expected}`)
+    throw new Refusal(phrase`this run file is truncated: ${found} events of ${expected}`)
 }
 
 type Meta = (name: string, otherwise?: string) => string

@@ -325,7 +325,7 @@ export function checkedVersion(path: string): number {
   const version = header.getUint32(60)
   if (version > formatVersion)
     throw new Refusal(
-      phrase`${path}: this run file has format ${version}, newer than this lab, which reads up to ${formatVersion}. Upgrade Faultline to open it.`,
+      phrase`${path}: this run file has format ${version}, but this version reads formats up to ${formatVersion}. Upgrade Faultline to open it.`,
     )
   return version
 }
@@ -336,7 +336,7 @@ function contentProblem(error: unknown, path: string): Refusal {
   const found = foundBySqlite(error)
   return new Refusal(
     found === null
-      ? phrase`${path}: this run file is damaged or cut short.`
-      : phrase`${path}: this run file is damaged or cut short: ${found}.`,
+      ? phrase`${path}: this run file is damaged or truncated.`
+      : phrase`${path}: this run file is damaged or truncated: ${found}.`,
   )
 }

@@ -133,7 +133,7 @@ export class TraceStore {
         sorted[lane].every((event) => laneOf(event, () => lane === 'story') === lane)
       const expected = partOf(standing, sorted, part.hashes)
       if (!lanes.every(inLane) || JSON.stringify(part) !== JSON.stringify(expected))
-        throw new Refusal(phrase`what it says of the events from ${part.first} on does not fit them`)
+        throw new Refusal(phrase`the index of the events from ${part.first} on does not match them`)
       standing = standingAfter(standing, sorted)
       yield guard.length
     }

@@ -13,7 +13,7 @@ export function linkOf(experiment: Experiment): string {
   const packed = base64Of(pack(JSON.stringify(experiment)))
   const link = version + packed.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')
   if (link.length > lengthMax)
-    throw new Refusal(phrase`Too much was done to this run for a link: take it home as a file.`)
+    throw new Refusal(phrase`This experiment is too large for a link: export it as a file.`)
   return link
 }
 
@@ -23,10 +23,10 @@ export function linkedText(address: string): string | null {
   if (link === null) return null
   if (link.length > lengthMax)
     throw new Refusal(
-      phrase`This link has ${link.length} characters, and Faultline makes none with more than ${lengthMax}: ask for it once more.`,
+      phrase`This link has ${link.length} characters, but a Faultline link has at most ${lengthMax}: ask the sender for a new one.`,
     )
   if (/^[2-9]/.test(link))
-    throw new Refusal(phrase`This link comes from a newer Faultline: take the newest version to open it.`)
+    throw new Refusal(phrase`This link was created by a newer version of Faultline: upgrade to open it.`)
   try {
     if (!/^[\w-]+$/.test(link)) throw new SyntaxError('other letters')
     const packed = link.slice(version.length).replaceAll('-', '+').replaceAll('_', '/')
@@ -34,7 +34,7 @@ export function linkedText(address: string): string | null {
     JSON.parse(text)
     return text
   } catch {
-    throw new Refusal(phrase`This link was cut off or changed: copy all of it once more.`)
+    throw new Refusal(phrase`This link is truncated or corrupted: copy the whole link again.`)
   }
 }
 

@@ -33,8 +33,8 @@ export function parseJson(text: string): unknown {
     const isWritten = !/(?![\t\r\n])\p{Cc}|\uFFFD/u.test(text)
     throw new Refusal(
       isWritten
-        ? phrase`This is not JSON text: ${(error as Error).message}.`
-        : phrase`This is not JSON text.`,
+        ? phrase`This is not valid JSON: ${(error as Error).message}.`
+        : phrase`This is not valid JSON.`,
     )
   }
 }

@@ -82,8 +82,8 @@ describe('a detector beside another protocol', () => {
   })
 
   it.each([
-    [{ kind: 'heartbeat', timeoutMs: 100, intervalMs: 100 }, 'must be longer than the interval'],
-    [{ kind: 'swim', intervalMs: 50 }, 'three times the probe time-out'],
+    [{ kind: 'heartbeat', timeoutMs: 100, intervalMs: 100 }, 'must be longer than the heartbeat interval'],
+    [{ kind: 'swim', intervalMs: 50 }, 'three times the probe timeout'],
     [{ kind: 'phi', threshold: 99 }, 'detector.threshold: 99 is out of range, expected 1 to 20'],
   ] as const)('refuses %j with the rule', (detector, said) => {
     expect(refusalText(experimentOf({ ...file, detector }))).toContain(said)
@@ -93,7 +93,7 @@ describe('a detector beside another protocol', () => {
     const beside = { ...file, detector: { kind: 'heartbeat', timeoutMs: 80 } } as const
     const alone = { name: 'alone', protocol: 'membership', config: { timeoutMs: 80 } }
     for (const wanted of [beside, alone]) {
-      expect(refusalText(experimentOf(wanted))).toContain('must be longer than the interval of 100 ms')
+      expect(refusalText(experimentOf(wanted))).toContain('must be longer than the heartbeat interval of 100 ms')
       expect(experimentOf({ ...wanted, unsafe: true }).kind).toBe('experiment')
     }
   })
@@ -103,12 +103,12 @@ describe('a detector beside another protocol', () => {
       experimentOf({ name: 'many', protocol: 'membership', nodes: 60, driver })
     expect(many('simulated').kind).toBe('experiment')
     expect(refusalText(many('live'))).toBe(
-      'nodes: 60 is too many for a live run, a thread each, expected 2 to 20; the simulated driver takes up to 100',
+      'nodes: 60 is too many for a live run (one thread per node), expected 2 to 20; the simulated driver supports up to 100',
     )
   })
 
   it('is refused beside membership, which is one itself', () => {
     const reading = experimentOf({ name: 'twice', protocol: 'membership', detector: { kind: 'phi' } })
-    expect(refusalText(reading)).toBe('detector: membership is one itself, expected null')
+    expect(refusalText(reading)).toBe('detector: the membership protocol is itself a failure detector, expected null')
   })
 })

@@ -59,7 +59,7 @@ describe('durable before send (D0)', () => {
     const verdict = verdictOf(new DiskScript().wrote(1, 1, 5).synced(2, 1).promised(3, 5))
     expect(verdict.answer).toBe('ok')
     expect(english(verdict.sentence)).toBe(
-      'All 1 messages that promise something left only when it was safe on disk.',
+      'All 1 messages that depend on durable state were sent after that state was fsynced.',
     )
   })
 
@@ -67,11 +67,11 @@ describe('durable before send (D0)', () => {
     const verdict = verdictOf(new DiskScript().wrote(1, 1, 5).promised(2, 5).synced(3, 1))
     expect(verdict.answer).toBe('illegal')
     expect(english(verdict.sentence)).toBe(
-      'n1 sent Promise to n2 at 0.002 s before what it promises was safe on its disk: term 5, the disk holds 0 (rule TEST-1).',
+      'n1 sent Promise to n2 at 0.002 s before the state it depends on was durable: term 5, the disk holds 0 (rule TEST-1).',
     )
     expect(verdict.witness.events).toEqual([1, 2])
     expect(english(verdict.witness.reasons[0]!)).toBe(
-      'Write 1 of n1, handed to the disk at 0.001 s, was not safe yet.',
+      'Write 1 of n1, issued at 0.001 s, had not been fsynced.',
     )
   })
 
@@ -110,7 +110,7 @@ describe('durable before send (D0)', () => {
   it('cannot be judged from a light recording', () => {
     const verdict = verdictOf(new DiskScript().write('c1', 1, 0, 1))
     expect(verdict.answer).toBe('unknown')
-    expect(english(verdict.sentence)).toContain('The recording is light')
+    expect(english(verdict.sentence)).toContain('a light recording omits')
   })
 
   it('says unknown when the bound is reached', () => {

@@ -33,7 +33,7 @@ describe('the judge of histories from anywhere', () => {
       const { answer, sentence } = judgeHistory({ ...early, ...over }, kvModel)[0]!
       return `${answer} ${speak(sentence, 'en')}`
     }
-    expect(verdict({ isInitialGuessed: true })).toMatch(/^unknown .*With 0 in place of null/)
+    expect(verdict({ isInitialGuessed: true })).toMatch(/^unknown .*With 0 instead of null/)
     expect(verdict({ initial: 0 })).toMatch(/^ok/)
     expect(verdict({ initial: null })).toMatch(/^illegal/)
     // No first value helps a read that comes too late for it.
@@ -51,16 +51,16 @@ describe('the judge of histories from anywhere', () => {
 
   it('says entry 12 of a history whose times are entries of a log, in both languages', () => {
     const { sentence } = judgeHistory(history(operation(6, { output: 7 })), kvModel)[0]!
-    expect(speak(sentence, 'en')).toBe('p0 saw 7 in x at entry 13, a value that nobody ever wrote.')
-    expect(speak(sentence, 'zh-CN')).toBe('p0 在第 13 条从 x 看到 7，但从来没有人写过这个值。')
+    expect(speak(sentence, 'en')).toBe('p0 observed 7 in x at entry 13, but that value was never written.')
+    expect(speak(sentence, 'zh-CN')).toBe('p0 在第 13 条从 x 读到 7，但该值从未被写入。')
     const lone = judgeHistory(history(operation(6, { output: 7, key: null })), kvModel)[0]!
-    expect(speak(lone.sentence, 'en')).toContain('saw 7 in the object')
+    expect(speak(lone.sentence, 'en')).toContain('observed 7 in the object')
   })
 
   it.each([
-    ['two operations with one number', [{}, { index: 0 }], 'two operations have the number 0'],
-    ['a call at no time', [{}, { call: NaN }], 'operation 1 has no time of call'],
-    ['a return at no time', [{}, { return: NaN }], 'operation 1 is acknowledged but has no time of return'],
+    ['two operations with one number', [{}, { index: 0 }], 'two operations have the index 0'],
+    ['a call at no time', [{}, { call: NaN }], 'operation 1 has no invocation time'],
+    ['a return at no time', [{}, { return: NaN }], 'operation 1 is acknowledged but has no completion time'],
     [
       'an acknowledged one that never returned',
       [{ return: Infinity }],
@@ -69,12 +69,12 @@ describe('the judge of histories from anywhere', () => {
     [
       'a return before its call',
       [{}, { return: 1 }],
-      'operation 1 returned at entry 1, before its call at entry 2',
+      'operation 1 returned at entry 1, before its invocation at entry 2',
     ],
     [
       'a process that does two things at a time',
       [{ return: 5 }, {}],
-      'p0 began operation 1 at entry 2 while',
+      'p0 invoked operation 1 at entry 2 while',
     ],
   ])('cannot judge %s', (_, changes, expected) => {
     const broken = history(...changes.map((over, index) => operation(index, over)))

@@ -58,7 +58,7 @@ describe('the judge', () => {
     const verdict = judge({ ...setup, checks: ['T1'] }, twoTimers().trace())[0]!
     expect(verdict.sentence).toEqual(sentence('test.too-many', { max: 1 }))
     expect(verdict.witness.events).toEqual([3, 4])
-    expect(english(verdict.witness.reasons[0]!)).toBe('It guards rule TEST-2 of the protocol.')
+    expect(english(verdict.witness.reasons[0]!)).toBe('The invariant checks rule TEST-2 of the protocol.')
   })
 
   it('makes only the checks that are asked for, in that order', () => {
@@ -69,13 +69,13 @@ describe('the judge', () => {
   it('answers unknown to a check that does not fit', () => {
     const verdict = judge({ ...setup, checks: ['bank'] }, twoTimers().trace())[0]!
     expect(verdict.answer).toBe('unknown')
-    expect(english(verdict.sentence)).toBe('The check bank does not fit this protocol and workload.')
+    expect(english(verdict.sentence)).toBe('The check bank does not apply to this protocol and workload.')
   })
 
   it('judges clients but not nodes when the recording is light', () => {
     const verdicts = judge(setup, new HistoryScript().write('c1', 1, 0, 1).trace())
     expect(verdicts.map(({ answer }) => answer)).toEqual(['ok', 'unknown', 'unknown', 'unknown'])
-    expect(english(verdicts[2]!.sentence)).toContain('The recording is light')
+    expect(english(verdicts[2]!.sentence)).toContain('a light recording omits')
   })
 
   it('does not call a run ok in which no operation succeeded', () => {
@@ -83,7 +83,7 @@ describe('the judge', () => {
     const [verdict] = judge({ ...setup, checks: ['linearizable'] }, script.trace())
     expect(verdict!.answer).toBe('unknown')
     expect(english(verdict!.sentence)).toBe(
-      'Not decided: no operation succeeded (of 1), so there is no answer to judge.',
+      'Not decided: no operation succeeded (of 1), so there is no result to check.',
     )
   })
 

@@ -67,7 +67,7 @@ describe('acknowledged additions are never lost', () => {
 
   it('lets nothing appear that nobody added, nor before it was asked for, nor after it certainly failed', () => {
     expect(english(verdictOf(new HistoryScript().readSet('c2', [9], 10, 20)).sentence)).toBe(
-      'c2 found 9 in s at 0.020 s, which nobody had added by then.',
+      'c2 found 9 in s at 0.020 s, but it had not been added by then.',
     )
     expect(verdictOf(new HistoryScript().readSet('c2', [1], 0, 5).add('c1', 1, 10, 20)).answer).toBe(
       'illegal',

@@ -55,6 +55,6 @@ describe.each([
   it.each([null, 5, [5], [['r', 'x']]])('cannot be judged by the answer %j', (value) => {
     const verdict = judged(workload, new HistoryScript().ok('c1', reads, 0, 1, value))
     expect(verdict.answer).toBe('unknown')
-    expect(english(verdict.sentence)).toContain('operation 0 (txn) has an answer of the wrong kind')
+    expect(english(verdict.sentence)).toContain('operation 0 (txn) has a result of the wrong type')
   })
 })

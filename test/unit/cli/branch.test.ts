@@ -107,7 +107,7 @@ test('operations and messages are changed at their own times', async () => {
 })
 
 test.each([
-  [7, {}, /^faultline: 7 s is no moment to branch at, expected one from 0 s to before 6 s/],
+  [7, {}, /^faultline: Cannot branch at 7 s, expected a time from 0 s to before 6 s/],
   [1, '{"mutant": ', /change\.json: .*JSON/],
   [1, { mutants: null }, /change\.json: mutants: unknown key/],
   [1, { mutant: 'none' }, /^faultline: mutant: "none" does not exist in raft/],
@@ -115,11 +115,11 @@ test.each([
   [
     1,
     { faults: [{ kind: 'crash', target: 'n2', atMs: 500 }] },
-    /faults\[0\]\.atMs: 500 lies before the moment/,
+    /faults\[0\]\.atMs: 500 is before the branch point/,
   ],
-  [1, { messages: [{ how: { kind: 'drop' } }] }, /messages\[0\]: names no message or two of them/],
-  [1, { messages: [{ message: 9_999_999, how: { kind: 'drop' } }] }, /At 1 s there is nothing to which this/],
-  [1, { config: { initialVoters: 3 } }, /At 1 s there is nothing to which this can be done/],
+  [1, { messages: [{ how: { kind: 'drop' } }] }, /messages\[0\]: expected exactly one of message/],
+  [1, { messages: [{ message: 9_999_999, how: { kind: 'drop' } }] }, /At 1 s the intervention has no target/],
+  [1, { config: { initialVoters: 3 } }, /At 1 s the intervention has no target/],
 ])('a branch at %s s with %j is refused in one sentence', async (seconds, change, sentence) => {
   expect(await branch(seconds, change, 'refused.faultline')).toBe(1)
   expect(printed.err.split('\n').find((line) => line.startsWith('faultline:'))).toMatch(sentence)

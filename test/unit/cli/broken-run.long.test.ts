@@ -55,9 +55,9 @@ test('Figure 8: many runs find the rule broken, the lost entry is foreseen, and 
   expect(await runCommandLine(report, quiet)).toBe(0)
   const html = readFileSync(at('why.html'), 'utf8')
   for (const { text } of story) expect(html).toContain(text)
-  expect(html).toContain(`This is the smallest run in which ${check} breaks`)
-  expect(html).toContain('When it was decided')
-  expect(html).toContain('From here on it breaks in every future')
+  expect(html).toContain(`This run was shrunk and still violates ${check}`)
+  expect(html).toContain('Point of no return')
+  expect(html).toContain('Point of no return: from here every sampled schedule fails')
 })
 
 test('a live run is found again in virtual time and shrunk, and only that one has a moment of no return', async () => {

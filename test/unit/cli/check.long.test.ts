@@ -88,12 +88,12 @@ test.each([
   [
     'a level that nothing is held against',
     ['good.edn', '--level', 'serializable'],
-    'level: only the check transactions has levels',
+    'level: only the transactions check has isolation levels',
   ],
   ['a format that it is not', ['good.edn', '--format', 'json'], 'good.edn: line 1, column 2: found'],
-  ['no run file', ['good.edn', '--format', 'run'], 'found no run file'],
+  ['no run file', ['good.edn', '--format', 'run'], 'this is not a run file'],
   ['a budget of nothing', ['good.edn', '--budget', '0'], '--budget: 0 is out of range'],
-  ['a module that is no model', ['good.edn', '--model', './no-model.mjs'], 'found no model: name must be'],
+  ['a module that is no model', ['good.edn', '--model', './no-model.mjs'], 'the default export is not a model: name must be'],
 ])('%s ends with 1 and one sentence', async (_, [name, ...options], sentence) => {
   file('good.edn', good)
   file('half.edn', good.slice(0, -4))
@@ -119,7 +119,7 @@ test('a model of the user is run, and one that never ends is unknown with the bo
   expect(await faultline('check', file('stale.edn', stale), '--model', model)).toBe(2)
   const endless = file('endless.mjs', "export default { name: 'endless', init: 0, step() { for (;;); } }")
   expect(await faultline('check', join(folder, 'good.edn'), '--model', endless, '--budget', '0.1')).toBe(3)
-  expect(printed.out).toContain('unknown linearizable: Not decided: the time allowed was up.')
+  expect(printed.out).toContain('unknown linearizable: Not decided: the time limit was reached.')
 })
 
 test('memory that does not suffice is unknown, and no crash', async () => {
@@ -128,7 +128,7 @@ test('memory that does not suffice is unknown, and no crash', async () => {
     (_, i) => `{"process":${i},"type":"invoke","f":"write","value":[${i}]}`,
   )
   expect(await faultline('check', file('wide.jsonl', lines.join('\n')), '--memory', '64')).toBe(3)
-  expect(printed.out).toContain('Not decided: the memory allowed was used up')
+  expect(printed.out).toContain('Not decided: the memory limit was reached')
 })
 
 test('the models are listed with their operations and checks', async () => {
@@ -153,7 +153,7 @@ test('a history is converted, and a file that is there stays', async () => {
     '',
   ])
   expect(await faultline('convert', join(folder, 'in.csv'), out)).toBe(1)
-  expect(printed.err).toContain('this file exists, it is replaced only with --force')
+  expect(printed.err).toContain('this file exists; use --force to replace it')
   expect(await faultline('convert', join(folder, 'in.csv'), out, '--force', '--to', 'jsonl')).toBe(0)
   expect(readFileSync(out, 'utf8')).toContain('"format":"history/1"')
   expect(await faultline('convert', join(folder, 'in.csv'), join(folder, 'out.txt'))).toBe(1)
@@ -198,7 +198,7 @@ test('what was there at first can be said, and only of what can begin with it', 
   )
   const first = file('first.edn', good.split('\n').slice(2).join('\n').replace(':value 1', ':value 0'))
   expect(await faultline('check', first)).toBe(3)
-  expect(printed.out).toContain('With 0 in place of null every answer is explained')
+  expect(printed.out).toContain('With 0 instead of null, every result is explained')
   expect(await faultline('check', first, '--initial', '0')).toBe(0)
   expect(await faultline('check', first, '--initial', 'null')).toBe(2)
   expect(await faultline('check', early, '--initial', '0')).toBe(2)
@@ -209,7 +209,7 @@ test('what was there at first can be said, and only of what can begin with it', 
   )
   expect(await faultline('check', counter, '--model', 'counter', '--initial', '3')).toBe(0)
   expect(await faultline('check', counter, '--model', 'counter', '--initial', 'three')).toBe(1)
-  expect(printed.err).toContain('found three, but the model counter begins with a whole number')
+  expect(printed.err).toContain('found three, but the initial value of the model counter must be a whole number')
 })
 
 test('a system that never answered is not called ok', async () => {

@@ -300,7 +300,7 @@ describe('bad input ends with 1 and one sentence', () => {
   })
 
   test.each([
-    ['bytes', '\u0001\uFFFDg\u001b[31m', 'This is not JSON text.'],
+    ['bytes', '\u0001\uFFFDg\u001b[31m', 'This is not valid JSON.'],
     [
       'a run file',
       'SQLite format 3\0',
@@ -465,7 +465,7 @@ describe('faultline labs check', () => {
       faults: done.faults,
     })
     expect(await faultline('labs', 'check', handed, '--json')).toBe(2)
-    expect(printed.out).toContain('protocol is multi-paxos, and should be raft.')
+    expect(printed.out).toContain('protocol is multi-paxos, but should be raft.')
     const empty = join(folder, 'empty')
     mkdirSync(empty)
     expect(await faultline('labs', 'check', empty, '--lab', 'leader-dies')).toBe(2)
@@ -475,13 +475,13 @@ describe('faultline labs check', () => {
   test('does not pass a run with fewer nodes than the lab has: only faults and seed are the learner’s', async () => {
     const handed = await handIn('leader-dies', 'crash', { ...done, nodes: 3 })
     expect(await faultline('labs', 'check', handed)).toBe(2)
-    expect(printed.out).toContain('nodes is 3, and should be 5.')
+    expect(printed.out).toContain('nodes is 3, but should be 5.')
   })
 
   test('names a file that is no hand-in, and prints the others', async () => {
     writeFileSync(join(folder, 'ada.handin'), '{"kind":"faultline-hand-in","student":"A')
     expect(await faultline('labs', 'check', folder, '--json')).toBe(1)
-    expect(printed.err).toContain('ada.handin: this file is cut short: ask for it again')
+    expect(printed.err).toContain('ada.handin: this file is truncated: ask the student to submit it again')
     expect(json()).toMatchObject({ grades: [], refused: [{}], questions: [] })
   })
 
@@ -492,6 +492,6 @@ describe('faultline labs check', () => {
     const unnamed = join(folder, 'unnamed')
     mkdirSync(unnamed)
     expect(await faultline('labs', 'check', unnamed)).toBe(1)
-    expect(printed.err).toContain('it is not clear which lab this is, name it with --lab')
+    expect(printed.err).toContain('cannot tell which lab this is; use --lab')
   })
 })

@@ -63,8 +63,8 @@ test('what nobody could foresee is refused in a sentence', async () => {
     expect(printed.err).toContain(sentence)
   }
   await refused('expected a simulated run', 'live', '1')
-  await refused('There is no moment 99 s in this run', 'run', '99')
+  await refused('99 s is outside this run', 'run', '99')
   await refused('steps: 0 is out of range, expected a whole number from 1 to 30', 'run', '1', '0')
   await refused('steps: 1000000 is out of range', 'run', '1', '1000000')
-  await refused('At 1.2 s there is a traitor', 'betrayed', '1.2')
+  await refused('At 1.2 s a node is Byzantine', 'betrayed', '1.2')
 })

@@ -111,8 +111,8 @@ describe('moment', () => {
   })
 
   test.each([
-    ['beyond the end', 'run', '99', 'There is no moment 99 s in this run, expected 0 to'],
-    ['before the start', 'run', '-1', 'There is no moment -1 s in this run'],
+    ['beyond the end', 'run', '99', '99 s is outside this run, expected 0 to'],
+    ['before the start', 'run', '-1', '-1 s is outside this run'],
     ['of a light recording', 'light', '1', 'was recorded lightly'],
     ['of a run that is not there', 'nowhere', '1', 'neither a run file nor the id'],
   ])('refuses one %s in a sentence', async (_, name, at, sentence) => {
@@ -145,18 +145,18 @@ describe('causes', () => {
     printed.out = ''
     expect(await faultline('causes', file('run'), String(event.seq))).toBe(0)
     const vote = causes.events.find((one) => one.kind === 'sent' && one.message.type === 'VoteResponse')!
-    expect(printed.out).toMatch(/It followed from:\n +\d+ +\d\.\d+ s +The timer election of n\d goes off\n/)
+    expect(printed.out).toMatch(/Causes:\n +\d+ +\d\.\d+ s +The election timer of n\d fires\n/)
     expect(printed.out).toMatch(new RegExp(` ${vote.seq} .*VoteResponse`))
     expect(printed.out).not.toMatch(/trace\.|restep\./)
     expect(await faultline('causes', file('run'), String(event.seq), '--language', 'zh-CN')).toBe(0)
-    expect(printed.out).toContain('它的起因：')
+    expect(printed.out).toContain('原因：')
   })
 
   test('tells what a fault did', async () => {
     const crash = readRunFile(file('run')).events.find(({ kind }) => kind === 'injected')!
     expect(await faultline('causes', file('run'), String(crash.seq))).toBe(0)
-    expect(printed.out).toMatch(/n1: crashed on purpose\n.*\nFrom it followed:\n.* n1 is down\n/)
-    expect(printed.out).toMatch(/ [A-Z]\w+ of \w+ never reaches n1: nobody is there/)
+    expect(printed.out).toMatch(/Crash injected on n1\n.*\nEffects:\n.* n1 is down\n/)
+    expect(printed.out).toMatch(/ [A-Z]\w+ from \w+ to n1 is dropped: the receiver is down/)
     expect(printed.out).not.toContain('Message')
   })
 
@@ -224,6 +224,6 @@ test.each([
   ]) {
     printed.err = ''
     expect(await faultline(command[0]!, file('invented'), ...command.slice(1))).toBe(1)
-    expect(printed.err).toContain(`This lab cannot carry this run out again: ${said}`)
+    expect(printed.err).toContain(`This version of Faultline cannot replay this run: ${said}`)
   }
 })

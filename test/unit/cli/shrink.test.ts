@@ -32,13 +32,13 @@ test('the smallest run is written, breaks the same, and is told in a few moments
   })
   expect(found.before).toMatchObject({ faults: 1, nodes: 3 })
   expect(found.story.length).toBeLessThanOrEqual(8)
-  expect(found.story.map(({ text }) => text)).toContain('All nodes crash. What was only in memory is gone.')
+  expect(found.story.map(({ text }) => text)).toContain('All nodes crash and lose their volatile state.')
   printed.out = ''
   expect(await faultline('replay', at('small.faultline'), '--json')).toBe(0)
   printed.out = ''
   await faultline('report', at('small.faultline'), '--format', 'md')
   expect(printed.out).toMatch(
-    /smallest run in which linearizable breaks: 1 of 1 fault and 1 of \d+ operations are left/,
+    /was shrunk and still violates linearizable: 1 of 1 fault and 1 of \d+ operations remain/,
   )
 })
 

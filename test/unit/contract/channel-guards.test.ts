@@ -28,7 +28,7 @@ const messages = { fromUs: 0, untilUs: 9, node: null, countMax: 10 }
 
 test.each<[Channel, unknown[], string | RegExp]>([
   ['runs.open', ['../settings.json'], /^id: "\.\.\/settings\.json" is not an id/],
-  ['runs.delete', ['a/b'], /^id: "a\/b" is not an id/],
+  ['runs.delete', ['a/b'], /^id: "a\/b" is not a run id/],
   ['runs.messages', ['a', { ...messages, fromUs: -1 }], /^question\.fromUs: -1 is out of range/],
   [
     'runs.messages',

@@ -47,7 +47,7 @@ describe('a refusal names the path, the value and what was expected', () => {
       { ...least, workload: { kinds: 'kv' } },
       'workload.kinds: unknown key, did you mean kind?',
     ],
-    ['a missing name', { protocol: 'raft' }, 'name: missing, and it has no default'],
+    ['a missing name', { protocol: 'raft' }, 'name: missing required field'],
     ['a wrong type', { ...least, nodes: '3' }, 'nodes: "3" is not a number, expected a whole number'],
     ['no nodes', { ...least, nodes: 0 }, /^nodes: 0 is out of range, expected 1 to \d+$/],
     ['ten thousand nodes', { ...least, nodes: 10_000 }, /^nodes: 10000 is out of range, expected 1 to \d+$/],
@@ -80,7 +80,7 @@ describe('a refusal names the path, the value and what was expected', () => {
     [
       'a workload that the protocol does not serve',
       { ...least, protocol: 'two-phase-commit', workload: { kind: 'register' } },
-      /^workload\.kind: "register" is not served by two-phase-commit, expected one of bank/,
+      /^workload\.kind: "register" is not supported by two-phase-commit, expected one of bank/,
     ],
     [
       'a bank with one account',
@@ -90,7 +90,7 @@ describe('a refusal names the path, the value and what was expected', () => {
     [
       'transactions where nothing orders them',
       { ...least, protocol: 'dynamo', workload: { kind: 'list-append' } },
-      /^workload\.kind: "list-append" is not served by dynamo, expected one of /,
+      /^workload\.kind: "list-append" is not supported by dynamo, expected one of /,
     ],
     [
       'a target that does not exist',
@@ -119,7 +119,7 @@ describe('a refusal names the path, the value and what was expected', () => {
         nodes: 3,
         faults: [{ kind: 'partition', shape: 'groups', groups: [['n1'], ['n1', 'n2']], atMs: 0 }],
       },
-      'faults[0].groups[1]: n1 stands in two groups, expected each node once',
+      'faults[0].groups[1]: n1 is in two groups, expected each node once',
     ],
     [
       'a partition without sides',
@@ -134,7 +134,7 @@ describe('a refusal names the path, the value and what was expected', () => {
     [
       'an isolation of nobody',
       { ...least, faults: [{ kind: 'partition', shape: 'isolate', atMs: 0 }] },
-      'faults[0].target: missing, a partition of shape isolate needs one',
+      'faults[0].target: missing, required for a partition of shape isolate',
     ],
     [
       'a kind of fault that does not exist',
@@ -151,7 +151,7 @@ describe('a refusal names the path, the value and what was expected', () => {
     [
       'a check that does not exist',
       { ...least, checks: ['linearizable', 'linearisable'] },
-      /^checks\[1\]: "linearisable" does not fit raft with [a-z]+, expected one of linearizable, durable-before-send/,
+      /^checks\[1\]: "linearisable" does not apply to raft with [a-z]+, expected one of linearizable, durable-before-send/,
     ],
     ['a list', [], 'the experiment is a list, expected an object.'],
     ['a number', 7, /^7 is not an object, expected format, name, protocol/],
@@ -164,10 +164,10 @@ describe('a refusal names the path, the value and what was expected', () => {
   })
 
   test.each([
-    [['append', 'x', 1], '"append" does not belong to rw-register, expected r or w'],
-    [['w', 'x', null], 'a list of 3 is not a step, expected ["r", key, null], ["w", key, value] or'],
-    [['r', 'x', 1], 'a list of 3 is not a step'],
-    ['r x', '"r x" is not a step'],
+    [['append', 'x', 1], '"append" is not an operation of rw-register, expected r or w'],
+    [['w', 'x', null], 'a list of 3 is not a micro-operation, expected ["r", key, null], ["w", key, value] or'],
+    [['r', 'x', 1], 'a list of 3 is not a micro-operation'],
+    ['r x', '"r x" is not a micro-operation'],
   ])('the step %j of a transaction', (step, sentence) => {
     const operation = { f: 'txn', steps: [['r', 'x', null], step] }
     const deeds = [{ kind: 'ask', client: 'c1', operation, atMs: 5 }]
@@ -178,7 +178,7 @@ describe('a refusal names the path, the value and what was expected', () => {
   })
 
   test('text that is not JSON', () => {
-    expect(() => parseExperiment('{"name": "x",')).toThrow(/^This is not JSON text: /)
+    expect(() => parseExperiment('{"name": "x",')).toThrow(/^This is not valid JSON: /)
   })
 
   test('a key that would reach the prototype', () => {

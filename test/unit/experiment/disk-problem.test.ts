@@ -10,7 +10,7 @@ test.each([
     'faults[0].table: "logs" does not exist, expected one of hardState, log, snapshot',
   ],
   [{ disk: { mirrored: ['n9'] } }, 'disk.mirrored: "n9" does not exist'],
-  [{ disk: { checks: 'none', scrubMs: 500 } }, 'scrubbing finds nothing without checksums'],
+  [{ disk: { checks: 'none', scrubMs: 500 } }, 'scrubbing needs checksums'],
   [{ disk: { checks: 'crc' } }, 'none, checksums, ledger'],
 ])('%j is refused', (members, said) => {
   expect(() => validExperiment({ name: 'disks', protocol: 'raft', ...members })).toThrow(said)

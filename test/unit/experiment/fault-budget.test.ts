@@ -109,7 +109,7 @@ describe('a budget', () => {
   test('that the schedule cannot keep is refused', () => {
     const experiment = planned({ nodes: 3, budget: 'must-survive', faults: timed(crash('majority')) })
     expect(refusalText(experimentOf(experiment))).toBe(
-      'budget: the schedule cannot keep "must-survive": At 2.0 s up to 2 of 3 nodes cannot be counted on, and Raft may need them.',
+      'budget: the fault schedule exceeds the budget "must-survive": At 2.0 s up to 2 of 3 nodes may be unavailable, and Raft may need them.',
     )
   })
 
@@ -130,7 +130,7 @@ describe('the outcome', () => {
     const run = judged(stopped)
     expect(budgetOutcome(budgetOf(stopped), ...run).isKept).toBe(true)
     expect(speak(budgetOutcome(budgetOf(planned({})), ...run).sentence, 'en')).toMatch(
-      /^Not kept: nobody was served for [34]/,
+      /^Failed: no client was served for [34]/,
     )
   })
 

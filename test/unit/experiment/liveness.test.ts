@@ -31,7 +31,7 @@ describe('a stall within the fault model', () => {
     const file = { ...stalling, budget: 'must-survive' } as const
     const stalled = await run(file)
     expect(overallAnswer(stalled.verdicts)).toBe('illegal')
-    expect(toldBudget(stalled, 'en').text).toContain('Not kept: nobody was served')
+    expect(toldBudget(stalled, 'en').text).toContain('Failed: no client was served')
     expect(runSeed(planned(file))).toMatchObject({ answer: 'illegal', violations: [{ check: 'liveness' }] })
     expect(livenessOf(await run({ ...file, mutant: null })).answer).toBe('ok')
   })

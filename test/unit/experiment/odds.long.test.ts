@@ -35,7 +35,7 @@ test('a lost message that decides it is named, and not the next thing that peopl
   const found = await turningPoints(experiment, [check])
   expect(found!.certain).toMatchObject({ kind: 'dropped', timeUs: 3_317_404 })
   const { event } = decisionOf(found!, () => null).turns.at(-1)!
-  expect(speak(event[0]!, 'en')).toBe('Expire of n5 never reaches n1: lost on the way')
+  expect(speak(event[0]!, 'en')).toBe('Expire from n5 to n1 is dropped: packet loss')
 })
 
 test('where luck has no part it was so from the beginning', async () => {

@@ -58,7 +58,7 @@ describe('the labels of a run', () => {
     const [label] = runLabels(ofRaft({ config: {}, nodes: 3 }), raft, [], 812)
     expect(label?.kind).toBe('busy')
     expect(speak(label!.details[0]!, 'en')).toBe(
-      'Nodes waited up to 0.8 s for a processor: elections and time-outs may be the machine’s doing.',
+      'Nodes waited up to 0.8 s for a CPU, so machine load may have caused timeouts and elections.',
     )
     expect(speak(label!.details[0]!, 'zh-CN')).toContain('0.8 秒')
   })
@@ -81,7 +81,7 @@ describe('an order in the schedule', () => {
   it('is refused where no node understands it', () => {
     const fault = { kind: 'promote', target: 'n1', atMs: 0, untilMs: null } as const
     expect(refusal({ name: 'e', protocol: 'raft', faults: [fault] })).toMatch(
-      /^faults\[0\]\.kind: "promote" is an order that raft does not take, expected one of crash, /,
+      /^faults\[0\]\.kind: "promote" is not a command that raft supports, expected one of crash, /,
     )
     const handOver = { ...fault, kind: 'transfer-leadership' } as const
     expect(refusal({ name: 'e', protocol: 'raft', faults: [handOver] })).toBeNull()

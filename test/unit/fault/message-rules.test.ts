@@ -47,9 +47,9 @@ test('of messages on their way one is meant by its number, or those that fit', (
     return typeof meant === 'string' ? meant : meant.map(({ id }) => id)
   }
   expect(ids(3)).toEqual([3])
-  expect(ids(7)).toBe('message 7 is not on its way')
+  expect(ids(7)).toBe('message 7 is not in flight')
   expect(ids({ to: 'n3', skip: 1, count: null })).toEqual([3, 4])
-  expect(ids({ type: 'Commit' })).toBe('no such message is on its way')
+  expect(ids({ type: 'Commit' })).toBe('no matching message is in flight')
 })
 
 test('what is named by its number is found in another run by what it is', () => {

@@ -39,7 +39,7 @@ test('a folder that is not there is made, with places for runs, bin and journals
 test('a second lab on the same folder gets one sentence, and may come when the first has gone', () => {
   const path = scratchFolder()
   const first = openDataFolder(path)
-  const sentence = `${path}: another Faultline is using this data folder, close it or name another folder with --data.`
+  const sentence = `${path}: another Faultline process is using this data folder. Close it, or choose another folder with --data.`
   expect(() => openDataFolder(path)).toThrow(sentence)
   first.release()
   openDataFolder(path).release()
@@ -61,7 +61,7 @@ test('what a lab that was killed had half written is gone at the next start, and
 test('the lock of another process holds, and goes with that process however it ends', async () => {
   const path = scratchFolder()
   const other = await holder(path)
-  expect(() => openDataFolder(path)).toThrow(/another Faultline is using this data folder/)
+  expect(() => openDataFolder(path)).toThrow(/another Faultline process is using this data folder/)
   other.kill('SIGKILL')
   await once(other, 'exit')
   openDataFolder(path).release()

@@ -198,26 +198,26 @@ test('what cannot be done is refused with what is there, and leaves no trace', (
     }
   }
   expect(refusal({ kind: 'handle', message: 999_999, how: { kind: 'drop' } })).toBe(
-    'Nothing was done: message 999999 is not on its way.',
+    'The intervention had no effect: message 999999 is not in flight.',
   )
   expect(refusal({ kind: 'fire', node: 'n1', timer: 'lunch' })).toMatch(
-    /^Nothing was done: n1 has set no timer "lunch", only \w+/,
+    /^The intervention had no effect: n1 has no pending timer "lunch"; pending timers: \w+/,
   )
   expect(refusal({ kind: 'fire', node: 'n9', timer: 'election' })).toBe(
     'deed.node: "n9" does not exist, expected n1 to n3',
   )
   expect(refusal({ kind: 'configure', config: { speed: 3 } })).toMatch(/^deed\.config\.speed: unknown key/)
   expect(refusal({ kind: 'configure', config: { initialVoters: 1 } })).toBe(
-    'Nothing was done: initialVoters cannot change while nodes run.',
+    'The intervention had no effect: initialVoters cannot be changed while the nodes are running.',
   )
   expect(refusal({ kind: 'ask', client: 'c1', operation: { f: 'read-log', key: 'x' } })).toBe(
-    'deed.operation.f: "read-log" does not belong to register, expected one of read, write, cas',
+    'deed.operation.f: "read-log" is not an operation of register, expected one of read, write, cas',
   )
   while (paced.underWay().messages.length === 0) paced.advance(1, never)
   const [message] = paced.underWay().messages
   const members = { type: 'Nonsense' }
   expect(refusal({ kind: 'handle', message: message!.id, how: { kind: 'edit', members } })).toMatch(
-    /cannot be changed so: type: a message cannot become another one/,
+    /cannot be edited: type: the type of a message cannot be changed/,
   )
   expect(seen.some((event) => event.kind === 'intervened')).toBe(false)
   expect(paced.frame().experiment.deeds).toBeUndefined()

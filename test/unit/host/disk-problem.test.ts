@@ -6,11 +6,11 @@ const coded = (code: string): Error => Object.assign(new Error('from the system'
 
 test.each([
   ['SQLITE_NOMEM', /not enough memory/],
-  ['ENOSPC', /the disk is full, nothing that was there was changed/],
+  ['ENOSPC', /the disk is full; existing files were not changed/],
   ['EROFS', /no permission to write here/],
-  ['EFBIG', /the disk does not take it \(EFBIG\), nothing that was there was changed/],
-  ['SQLITE_IOERR_WRITE', /the disk does not take it \(SQLITE_IOERR_WRITE\)/],
-  ['ENAMETOOLONG', /this name is too long/],
+  ['EFBIG', /the write failed \(EFBIG\); existing files were not changed/],
+  ['SQLITE_IOERR_WRITE', /the write failed \(SQLITE_IOERR_WRITE\)/],
+  ['ENAMETOOLONG', /this file name is too long/],
   ['SQLITE_CORRUPT_INDEX', /this file is damaged: from the system/],
   ['EISDIR', /this is a folder, expected a file/],
 ])('a disk that says %s is refused in one sentence with the path', (code, sentence) => {

@@ -28,11 +28,11 @@ test('A file is no link', () => {
 describe('Refused in a sentence is a link that', () => {
   const whole = linkOf(first!.experiment)
   test.each([
-    ['was cut off', whole.slice(0, -20), /cut off or changed/],
-    ['ends where it begins', '', /cut off or changed/],
-    ['was changed', whole.replace(/.{40}$/, 'A'.repeat(40)), /cut off or changed/],
-    ['is no base64', `${whole}*`, /cut off or changed/],
-    ['comes from a newer version', `2${whole.slice(1)}`, /newer Faultline/],
+    ['was cut off', whole.slice(0, -20), /truncated or corrupted/],
+    ['ends where it begins', '', /truncated or corrupted/],
+    ['was changed', whole.replace(/.{40}$/, 'A'.repeat(40)), /truncated or corrupted/],
+    ['is no base64', `${whole}*`, /truncated or corrupted/],
+    ['comes from a newer version', `2${whole.slice(1)}`, /newer version of Faultline/],
     ['is too long', `1${'A'.repeat(10_000)}`, /10001 characters/],
   ])('%s', (_, x, sentence) => {
     expect(() => linkedText(addressOf(x))).toThrow(sentence)
@@ -50,7 +50,7 @@ describe('Refused in a sentence is a link that', () => {
       timer: `${(i * 104_729) % 9973}`,
       atMs: (i * 15_485_863) % 12_000,
     }))
-    expect(() => linkOf({ ...first!.experiment, deeds })).toThrow(/take it home as a file/)
+    expect(() => linkOf({ ...first!.experiment, deeds })).toThrow(/export it as a file/)
   })
 })
 

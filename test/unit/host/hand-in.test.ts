@@ -127,7 +127,7 @@ describe('a class hands in', () => {
   test('a run that was changed in the file is found by carrying it out again', () => {
     expect(gradeOf('=1+1').passed).toBe(false)
     expect(remarksOn('=1+1')).toContain(
-      'The run of step 2 (crash) does not come out as it was handed in: somebody changed the file.',
+      'The replay of step 2 (crash) differs from the submitted run: the file was modified.',
     )
   })
 
@@ -168,27 +168,27 @@ describe('a class hands in', () => {
   })
 
   test('a run that was copied is found with both who have it, whatever it is called', () => {
-    expect(remarksOn('Ada')).toEqual(['A run of it is also in cleo.'])
-    expect(remarksOn('Cleo')).toEqual(['A run of it is also in ada.'])
+    expect(remarksOn('Ada')).toEqual(['One of its runs is also in cleo.'])
+    expect(remarksOn('Cleo')).toEqual(['One of its runs is also in ada.'])
   })
 
   test('for an older lab is judged by the lab of today, and says so', () => {
     expect(gradeOf('Eve').passed).toBe(true)
-    expect(remarksOn('Eve')).toEqual(['The lab has changed since. It was judged as the lab is here.'])
+    expect(remarksOn('Eve')).toEqual(['The lab has changed since this submission. It was graded against the current lab.'])
   })
 
   test('and what is no hand-in, or of a lab that is not here, is named and stops nobody', () => {
     expect(refusedLines(grading, 'en')).toEqual([
-      'fay: this file is cut short: ask for it again',
-      'gil: this is not what a learner handed in for a lab',
+      'fay: this file is truncated: ask the student to submit it again',
+      'gil: this is not a lab submission',
       'hal: There is no lab how-to-cook, expected one of small.',
     ])
-    expect(refusedLines(grading, 'zh-CN')[0]).toBe('fay: 这个文件不完整：请让对方重新提交')
+    expect(refusedLines(grading, 'zh-CN')[0]).toBe('fay: 这个文件不完整：请让学生重新提交')
   })
 
   test('and a teacher reads what most got wrong as the class did', () => {
     expect(classLines(grading, [lab], 'en').at(-1)).toBe(
-      '2 of 5 were wrong first, A small lab, “What happens?” (prediction): 3 × A pause; 2 × Loss',
+      '2 of 5 answered wrongly at first, A small lab, “What happens?” (prediction): 3 × A pause; 2 × Loss',
     )
   })
 
@@ -226,7 +226,7 @@ test('whoever hands in twice has copied from nobody, and is counted once', async
     {},
   )
   expect(grades.map(({ remarks }) => remarks.map((one) => speak(one, 'en')))).toEqual([
-    ['The same person handed in again: second.'],
+    ['The same student submitted again: second.'],
     [],
   ])
   expect(questions).toMatchObject([{ count: 1 }])

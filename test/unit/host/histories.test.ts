@@ -82,14 +82,14 @@ describe('A history that somebody sends', () => {
     const answer = await histories.open({ kind: 'upload', id }, 'auto')
     expect(answer).toMatchObject({ kind: 'refused', line: 6, excerpt: '{:type :ok, :process 0, :f :wri' })
     expect(speak((answer as HistoryProblem).sentence, 'en')).toMatch(/^torn\.edn: line 6, column \d+: .*\.$/)
-    await expect(histories.operations(0, 10)).rejects.toThrow('The history is not open any more')
+    await expect(histories.operations(0, 10)).rejects.toThrow('The history is no longer open')
   })
 
   test('in parts to an upload that is over is refused', async () => {
     const id = await uploaded('mine.edn', lines)
     await histories.upload('another.edn')
     await expect(histories.send(id, '')).rejects.toThrow(`There is no upload ${id}`)
-    await expect(histories.open({ kind: 'upload', id }, 'auto')).rejects.toThrow('begin it again')
+    await expect(histories.open({ kind: 'upload', id }, 'auto')).rejects.toThrow('upload the file again')
   })
 })
 

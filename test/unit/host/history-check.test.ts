@@ -62,7 +62,7 @@ test.each([
   [
     'binary junk',
     Buffer.from([0x7b, 0x0a, 0x20, 0xff, 0xfe, 0]),
-    'given: line 2, column 2: found bytes that are not UTF-8',
+    'given: line 2, column 2: found invalid bytes',
   ],
   ['half a line', stale.slice(0, -10), 'given: line 4, column 1: found half a record'],
   ['half an archive', gzipSync(stale).subarray(0, 60), 'the file was cut'],

@@ -16,7 +16,7 @@ async function unpackedBytes(archive: Buffer): Promise<number> {
 test('an archive that was made to fill the disk is refused with the limit, long before it does', async () => {
   const bomb = gzipSync(Buffer.alloc(100_000_000))
   await expect(unpackedBytes(bomb)).rejects.toThrow(
-    'a.gz: this gzip archive holds more than 64 MB and more than 200 times its own size, expected a recorded history. If it is one, unpack it first.',
+    'a.gz: this gzip archive expands to more than 64 MB and more than 200 times its size. If it really is a history, decompress it first.',
   )
 })
 

@@ -113,7 +113,7 @@ describe('a simulated run on the bench', () => {
 
   test('refuses what is not the time for, or not possible', async () => {
     await expect(host.request('session.finish', [])).rejects.toThrow(
-      'There is no run on the bench: start one first.',
+      'There is no run on the workbench: start one first.',
     )
     await expect(host.request('session.start', [{ ...quick, nodes: 0 }])).rejects.toThrow(
       /^nodes: 0 is out of range/,
@@ -132,7 +132,7 @@ test('a live run has threads and disks, takes faults, and is in the library at t
   const done = inPhase('done')
   await host.request('session.start', [{ ...quick, driver: 'live', durationSeconds: 60, faults: [] }])
   await frameWith((frame) => frame.nodes.some((node) => node.view?.leads === true))
-  await expect(host.request('session.step', [])).rejects.toThrow(/^A live run keeps real time/)
+  await expect(host.request('session.step', [])).rejects.toThrow(/^A live run follows real time/)
   // Measures grow with the run: they come once each and not with every frame.
   const isMeasured = ({ measures }: SessionFrame): boolean => measures !== null
   const first = await frameWith(isMeasured)

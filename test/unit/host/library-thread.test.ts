@@ -33,6 +33,6 @@ test('a question that is too much for the library’s thread fails, and the next
   expect(await library.call('list')).toEqual([2])
   await library.close()
   expect(threads[1]!.isOver).toBe(true)
-  await expect(library.call('list')).rejects.toThrow('The lab is closing.')
+  await expect(library.call('list')).rejects.toThrow('Faultline is shutting down.')
   expect(threads).toHaveLength(2)
 })

@@ -58,7 +58,7 @@ test('any moment of a run shows what its nodes held, whichever was asked for bef
     expect(rows.at(-1)?.key).toBe(rowCount)
   }
   expect(moments[3]!.nodes.map(({ view }) => view?.log.length ?? 0).some((length) => length > 3)).toBe(true)
-  await expect(library.moment(run.id, 10 ** 9)).rejects.toThrow('There is no moment 1000 s in this run')
+  await expect(library.moment(run.id, 10 ** 9)).rejects.toThrow('1000 s is outside this run')
   const late = library.moment(run.id, 200_000)
   library.delete(run.id)
   await expect(late).rejects.toThrow()
@@ -199,7 +199,7 @@ test('a deleted run can be brought back', () => {
   expect(library.list()).toMatchObject([{ id: run.id }])
   library.delete(run.id)
   library.emptyBin()
-  expect(() => library.restore(run.id)).toThrow(`There is no run ${run.id} in the bin.`)
+  expect(() => library.restore(run.id)).toThrow(`There is no run ${run.id} in the trash.`)
 })
 
 test('a file is known by its own name, whatever run is inside', () => {
@@ -241,7 +241,7 @@ describe('a run file that comes from elsewhere', () => {
 
   test('takes the place of a broken one with its id, but never that of another run', async () => {
     await expect(library.take(arriving({ ...run, fingerprint: 'another' }))).rejects.toThrow(
-      `holiday.faultline: another run with the id ${run.id} is in the library already.`,
+      `holiday.faultline: the library already has a different run with the id ${run.id}.`,
     )
     expect(library.open(run.id).fingerprint).toBe(run.fingerprint)
     writeFileSync(join(runs, `${run.id}.faultline`), 'broken')
@@ -278,15 +278,15 @@ describe('a run file that comes from elsewhere', () => {
     [
       'a name that is an object',
       ({ experiment }) => ({ experiment: { ...experiment, name: { a: 1 } } }),
-      'experiment.name: an object is not a text.',
+      'experiment.name: an object is not a string.',
     ],
     ['a date far ahead', () => ({ recordedAt: '9999-01-01T00:00:00.000Z' }), 'recordedAt: 9999-01-01T'],
     ['a date that is none', () => ({ recordedAt: 'yesterday' }), 'recordedAt: "yesterday" is not a date, '],
-    ['no measures', () => ({ measures: {} }), 'measures.operations: missing, and it has no default.'],
+    ['no measures', () => ({ measures: {} }), 'measures.operations: missing required field.'],
     [
       'a verdict that is none',
       () => ({ verdicts: [{ check: 1, answer: 'ok' }] }),
-      'verdicts[0].check: 1 is not a text.',
+      'verdicts[0].check: 1 is not a string.',
     ],
     [
       'an event of no kind',
@@ -296,12 +296,12 @@ describe('a run file that comes from elsewhere', () => {
     [
       'an event without its node',
       ({ events }) => ({ events: [{ kind: 'wiped', seq: 1, timeUs: 0 } as never, ...events.slice(1)] }),
-      'event 1.node: missing, and it has no default.',
+      'event 1.node: missing required field.',
     ],
     [
       'time that goes back',
       ({ events }) => ({ events: events.with(-1, { ...events.at(-1)!, timeUs: 1 }) }),
-      'lies before the event before it.',
+      'is earlier than the previous event.',
     ],
     [
       'an answer that nobody asked for',

@@ -20,13 +20,13 @@ describe('the labs of a teacher', () => {
 
   test('take the place of none of the app', () => {
     const folder = scratchFolder()
-    expect(() => keepLab(text, folder)).toThrow('id: the app has a lab leader-dies, expected another id')
+    expect(() => keepLab(text, folder)).toThrow('id: a built-in lab has the id leader-dies, expected another id')
     const copied = join(folder, 'labs', 'leader-dies')
     mkdirSync(copied, { recursive: true })
     writeFileSync(join(copied, 'lab.json'), text)
     const refused: string[] = []
     expect(knownLabs(folder, (sentence) => refused.push(sentence))).toHaveLength(shipped.length)
-    expect(refused).toEqual([`${copied}: the app has a lab of that name, expected another id`])
+    expect(refused).toEqual([`${copied}: a built-in lab has this id, expected another id`])
   })
 
   test('do not hide each other when one is broken', () => {
@@ -37,6 +37,6 @@ describe('the labs of a teacher', () => {
     writeFileSync(join(broken, 'lab.json'), '{')
     const refused: string[] = []
     expect(knownLabs(folder, (sentence) => refused.push(sentence)).at(-1)!.id).toBe('my-lab')
-    expect(refused[0]).toMatch(/broken.lab\.json: This is not JSON text/)
+    expect(refused[0]).toMatch(/broken.lab\.json: This is not valid JSON/)
   })
 })

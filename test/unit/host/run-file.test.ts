@@ -90,7 +90,7 @@ describe('a run file that cannot be trusted is refused in one sentence', () => {
   test('one that is cut short', () => {
     writeRunFile(path, run)
     truncateSync(path, Math.floor(statSync(path).size / 2))
-    expect(() => readRunFile(path)).toThrow(`${path}: this run file is damaged or cut short: `)
+    expect(() => readRunFile(path)).toThrow(`${path}: this run file is damaged or truncated: `)
   })
 
   test('an empty one', () => {
@@ -115,7 +115,7 @@ describe('a run file that cannot be trusted is refused in one sentence', () => {
     writeRunFile(path, run)
     change('PRAGMA user_version = 4')
     expect(() => readRunFile(path)).toThrow(
-      `${path}: this run file has format 4, newer than this lab, which reads up to 3.`,
+      `${path}: this run file has format 4, but this version reads formats up to 3.`,
     )
   })
 
@@ -164,7 +164,7 @@ describe('when the disk is full', () => {
   test('the sentence says so, nothing is left behind, and the older file stays', () => {
     writeRunFile(path, { ...run, notes: 'old' })
     expect(() => writeRunFile(path, run, 10)).toThrow(
-      `${path}: the disk is full, nothing that was there was changed.`,
+      `${path}: the disk is full; existing files were not changed.`,
     )
     expect(readdirSync(folder)).toEqual(['run.faultline'])
     expect(readRunFile(path).notes).toBe('old')

@@ -52,6 +52,6 @@ test.skipIf(!existsSync('/dev/full'))('a full disk is told in one sentence', () 
     problem = diskProblem(error, 'settings.json')
   }
   expect((problem as Error).message).toBe(
-    'settings.json: the disk is full, nothing that was there was changed.',
+    'settings.json: the disk is full; existing files were not changed.',
   )
 })

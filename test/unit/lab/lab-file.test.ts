@@ -66,12 +66,12 @@ const mistakes: readonly [what: string, changes: Members, sentence: string | Reg
   [
     'a text in a language that the title has not',
     { 'steps.2.hint.zh-CN': '两个都要' },
-    "steps[2].hint: zh-CN is there, but the lab's title speaks en only",
+    "steps[2].hint: zh-CN is present, but the lab's title is only in en",
   ],
   [
     'a script in its Markdown',
     { 'steps.3.text.en': 'See <script>alert(1)</script>' },
-    'steps[3].text.en: <script> is HTML, expected Markdown; code stands between `',
+    'steps[3].text.en: <script> is HTML, expected Markdown; enclose code in `',
   ],
   [
     'an unknown check',
@@ -81,7 +81,7 @@ const mistakes: readonly [what: string, changes: Members, sentence: string | Reg
   [
     'a note that no node writes',
     { 'steps.2.checks.0': { kind: 'noted', note: 'preempted', min: 1 } },
-    /^steps\[2\]\.checks\[0\]\.note: "preempted" is written by no node, expected one of role, repairing, whole, restored/,
+    /^steps\[2\]\.checks\[0\]\.note: no node emits "preempted", expected one of role, repairing, whole, restored/,
   ],
   [
     'a field that a note has not',
@@ -91,12 +91,12 @@ const mistakes: readonly [what: string, changes: Members, sentence: string | Reg
   [
     'a judge who does not judge such runs',
     { 'steps.2.checks.2.check': 'bank' },
-    /^steps\[2\]\.checks\[2\]\.check: "bank" is not made of such a run, expected any or one of linearizable/,
+    /^steps\[2\]\.checks\[2\]\.check: the check "bank" does not apply to this run, expected any or one of linearizable/,
   ],
   [
     'bounds that nothing can meet',
     { 'steps.2.checks.1.max': 10 },
-    'steps[2].checks[1].min: 2000 is above max, which is 10',
+    'steps[2].checks[1].min: 2000 is greater than max, which is 10',
   ],
   [
     'a ratio to nothing',
@@ -106,7 +106,7 @@ const mistakes: readonly [what: string, changes: Members, sentence: string | Reg
   [
     'a setting that does not exist',
     { 'steps.2.free': ['config.patience'] },
-    /^steps\[2\]\.free\[0\]: "config.patience" does not exist, expected config\.… of heartbeatMs/,
+    /^steps\[2\]\.free\[0\]: "config.patience" does not exist, expected config\.NAME with one of heartbeatMs/,
   ],
   [
     'an experiment that cannot be',
@@ -126,18 +126,18 @@ const mistakes: readonly [what: string, changes: Members, sentence: string | Reg
   [
     'an estimate of what is no number',
     { 'steps.1.fact': 'crash.newLeader' },
-    'steps[1].fact: crash.newLeader is no number',
+    'steps[1].fact: crash.newLeader is not a number',
   ],
   [
     'a question that leaves people alone with a wrong answer',
     { 'steps.0.kind': 'question', 'steps.0.options.0.why': undefined },
-    'steps[0].options[0].why: missing; who chooses a wrong option is told why it is wrong',
+    'steps[0].options[0].why: missing; every wrong option needs an explanation of why it is wrong',
   ],
-  ['two steps of one name', { 'steps.1.id': 'how-many' }, 'steps[1].id: another step is called how-many'],
+  ['two steps of one name', { 'steps.1.id': 'how-many' }, 'steps[1].id: duplicate step id how-many'],
   [
     'a file that came without its folder',
     { 'steps.3': { ...history, file: 'a.edn' } },
-    'steps[3].file: a.edn lies beside the lab: put its whole folder among your labs',
+    'steps[3].file: a.edn is a separate file: copy the lab\'s whole folder into your labs folder',
   ],
 ]
 

@@ -59,7 +59,7 @@ export const learners: {
       right: { hands: crashTheCoordinator },
       strays: [
         { who: 'only watches', hands: watch(6), told: /yet: Crash/ },
-        { who: 'crashes a participant instead', hands: crashAFollower, told: /but n\d was leading/ },
+        { who: 'crashes a participant instead', hands: crashAFollower, told: /but n\d was the leader/ },
       ],
     },
   },
@@ -90,7 +90,7 @@ export const learners: {
         {
           who: 'lets one node propose only',
           set: ({ config }) => ({ config: { ...config, proposers: 1 } }),
-          told: /config\.proposers is 1, and should be 2/,
+          told: /config\.proposers is 1, but should be 2/,
         },
       ],
     },
@@ -100,7 +100,7 @@ export const learners: {
       right: { hands: crashTheLeader(5) },
       strays: [
         { who: 'only watches', hands: watch(6), told: /yet: Crash/ },
-        { who: 'crashes a follower instead', hands: crashAFollower, told: /but n\d was leading/ },
+        { who: 'crashes a follower instead', hands: crashAFollower, told: /but n\d was the leader/ },
       ],
     },
   },
@@ -112,7 +112,7 @@ export const learners: {
         {
           who: 'leaves the leader with the majority',
           hands: cutOffTheLeader(2),
-          told: /but n\d was leading/,
+          told: /but n\d was the leader/,
         },
         { who: 'crashes the leader instead', hands: crashTheLeader(3), told: /yet: Partition/ },
       ],

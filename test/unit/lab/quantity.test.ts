@@ -31,21 +31,21 @@ describe('a check over a number', () => {
   test('says what it was and what is asked for', () => {
     const operations = { kind: 'measure', measure: 'operations' } as const
     expect(said({ ...operations, min: 3 })).toBe('+ Operations: 3.')
-    expect(said({ ...operations, min: 4 })).toBe('- Operations: 3. At least 4 is asked for.')
-    expect(said({ ...operations, max: 2 })).toBe('- Operations: 3. At most 2 is asked for.')
+    expect(said({ ...operations, min: 4 })).toBe('- Operations: 3. At least 4 is required.')
+    expect(said({ ...operations, max: 2 })).toBe('- Operations: 3. At most 2 is allowed.')
   })
 
   test('can mean the time of the fault only: who led when it began is no change of leader', () => {
     const during = { kind: 'measure', during: 'fault' } as const
-    expect(said({ ...during, measure: 'operations', max: 1 })).toBe('+ Operations while the fault lasted: 1.')
+    expect(said({ ...during, measure: 'operations', max: 1 })).toBe('+ Operations during the fault: 1.')
     expect(said({ ...during, measure: 'leaderChanges', min: 1, max: 1 })).toMatch(/^\+/)
   })
 
   test('counts what nodes noted, of one node, about one, and in time', () => {
     const suspected = { kind: 'noted', note: 'suspected', min: 1 } as const
-    expect(said(suspected)).toBe('+ Nodes noted “suspected”: 2.')
+    expect(said(suspected)).toBe('+ Nodes logged “suspected”: 2.')
     expect(said({ ...suspected, where: { peer: 'n4' } })).toBe(
-      '- Nodes noted “suspected (peer n4)”: 0. At least 1 is asked for.',
+      '- Nodes logged “suspected (peer n4)”: 0. At least 1 is required.',
     )
     expect(said({ ...suspected, node: 'n3', max: 1 })).toMatch(/^\+ .*: 1\.$/)
     expect(said({ ...suspected, take: 'afterMs', max: 500 })).toMatch(/^\+ .*: 400\.$/)
@@ -57,11 +57,11 @@ describe('a check over a number', () => {
       .notes(2300, 'n3', note('suspected'))
     const ratio = { kind: 'ratio', note: 'suspected', max: 0.2 } as const
     expect(said(ratio, calm)).toBe(
-      '- suspected: 2, in the run before 4. That is 0.5 times as much; at most 0.2 times is asked for.',
+      '- suspected: 2, against 4 in the baseline run. The ratio is 0.5; at most 0.2 is allowed.',
     )
     expect(said({ ...ratio, max: 0.5 }, calm)).toMatch(/^\+/)
     const alone = evaluateChecks([ratio], story().run())
-    expect(speak(alone.items[0]!.sentence, 'en')).toContain('Hand in that one first.')
+    expect(speak(alone.items[0]!.sentence, 'en')).toContain('Submit the baseline run first.')
   })
 
   test('gives the help of the lab to whoever missed it, and to nobody else', () => {

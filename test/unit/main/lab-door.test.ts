@@ -51,7 +51,7 @@ describe('the door of the main process', () => {
 
   test('does nothing for a sender that is not the own page, on any channel', async () => {
     for (const channel of handlers.keys())
-      expect(await ask(channel, 'foreign', [])).toEqual({ error: "Only the lab's own page is answered." })
+      expect(await ask(channel, 'foreign', [])).toEqual({ error: "Only requests from Faultline's own window are accepted." })
     expect(request).not.toHaveBeenCalled()
   })
 
@@ -61,7 +61,7 @@ describe('the door of the main process', () => {
     expect(await ask('lab:runs.open', 'own', ['x'])).toEqual({ error: 'No such run.' })
     expect(told).not.toHaveBeenCalled()
     request.mockRejectedValueOnce(new Error('a bug'))
-    expect(await ask('lab:runs.open', 'own', ['x'])).toEqual({ error: 'The lab failed: a bug' })
+    expect(await ask('lab:runs.open', 'own', ['x'])).toEqual({ error: 'Internal error: a bug' })
     expect(told).toHaveBeenCalledOnce()
     told.mockRestore()
   })

@@ -154,7 +154,7 @@ describe('An experiment with a supervisor', () => {
     [{ intensity: 1_001 }, 'supervisor.intensity: 1001 is out of range, expected 0 to 1000'],
     [
       { backOffMs: 500, backOffMaxMs: 100 },
-      'supervisor.backOffMaxMs: 100 is shorter than the first wait (backOffMs 500)',
+      'supervisor.backOffMaxMs: 100 is shorter than the initial backoff (backOffMs 500)',
     ],
   ])('%j is refused: %s', (supervisor, sentence) => {
     expect(refusalText(experimentOf({ ...file, supervisor }))).toBe(sentence)

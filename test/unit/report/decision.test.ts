@@ -22,19 +22,19 @@ const about = (decided: NonNullable<ReportDocument['decided']>): ReportDocument 
 test('a report draws the futures that would have ended well, and names the two events that decided it', () => {
   const found: TurningPoints = { curve, likely: event('n2', 1200), certain: event('n3', 2651), types: {} }
   const html = renderReport(about(found), 'html', 'en')
-  const part = html.slice(html.indexOf('When it was decided'), html.indexOf('Checked:'))
+  const part = html.slice(html.indexOf('Point of no return'), html.indexOf('Checked:'))
   expect(part).toMatch(/1\.200<.*n2 starts again.*most futures.*2\.651<.*n3 starts again.*every future/)
   expect(part).toMatch(/<path class="line" d="M40 22L[\d.]+ 76L/)
   const markdown = renderReport(about(found), 'md', 'zh-CN')
-  expect(markdown).toContain('从这里起，所有未来都会出错')
+  expect(markdown).toContain('不可逆点：从此处起，所有采样的调度都会失败')
   expect(markdown).toContain('| 0.000 | 100 |')
   expect(JSON.parse(renderReport(about(found), 'json', 'en')).decided.certain).toMatchObject({ node: 'n3' })
 })
 
 test('where it cannot be told a report says why, and without a question it says nothing', () => {
   const late = renderReport(about({ why: sentence('report.decidedLate', { seconds: 15 }) }), 'md', 'en')
-  expect(late).toContain('It would take more than 15 s to find out.')
+  expect(late).toContain('Not computed: it would take more than 15 s.')
   const fated = { curve: curve.slice(2), likely: null, certain: null, types: {} }
-  expect(renderReport(about(fated), 'html', 'en')).toContain('luck has no part in it')
-  expect(renderReport(sampleDocument(), 'html', 'en')).not.toContain('When it was decided')
+  expect(renderReport(about(fated), 'html', 'en')).toContain('Every sampled schedule fails')
+  expect(renderReport(sampleDocument(), 'html', 'en')).not.toContain('Point of no return')
 })

@@ -51,7 +51,7 @@ describe('The report of a coordinator that dies after prepare', () => {
       '4.0 n1, the coordinator, crashes.',
       '4.4 n3 voted yes on transaction 1.50 and hears no decision: a2 stays locked.',
       '4.4 n2 voted yes on transaction 1.50 and hears no decision: a4 stays locked.',
-      '8.0 n1 starts again with what its disk holds.',
+      '8.0 n1 restarts and recovers from its disk.',
       '8.1 n3 learns from n1 that 1.50 aborted, after 4.2 s in doubt.',
       '8.2 The outage ends.',
       '10.0 n1, the coordinator, crashes.',
@@ -68,11 +68,11 @@ describe('The report of a coordinator that dies after prepare', () => {
 
   test('says in plain words what was checked, and what one run cannot show', () => {
     const { title, held, rest, promised, limits } = checkedOf(document, 'en')
-    expect(title).toBe('Checked: 9 of 9 guarantees held')
+    expect(title).toBe('Checks: 9 of 9 guarantees held')
     expect(held[0]).toBe('Bank invariant held: transfers neither create nor destroy money.')
     expect(held.at(-1)).toBe('6 more held: see “Checks in detail”.')
     expect(rest).toEqual([])
-    expect(promised).toBe('Two-phase commit does not promise to serve while a node fails.')
+    expect(promised).toBe('Two-phase commit does not guarantee availability while a node is down.')
     expect(limits).toHaveLength(2)
   })
 
@@ -103,7 +103,7 @@ test('Evidence has its time, its operations as bars, and each rule in words', as
   expect(all.every(({ atUs }) => atUs !== null)).toBe(true)
   for (const format of ['html', 'md'] as const) {
     const report = renderReport(document, format, 'en')
-    expect(report.split('What happened')[0]).toMatch(/Verdict: [^.]*Linearizability violated/)
+    expect(report.split('Timeline')[0]).toMatch(/Verdict: [^.]*Linearizability violated/)
     expect(report).toContain('Definition: every operation appears to take effect')
     expect(report.split('Checks in detail').at(-1)).toContain('Log Durability (R10) violated')
   }
@@ -141,7 +141,7 @@ describe('Three printed pages are enough before the data', () => {
     expect(evidence!.reasons).toEqual([])
     // Of some it is known only that they are there.
     const [longer] = evidenceOf(broken([sentence('check.more', { count: 30 })]), 'en')
-    expect(longer!.finding).toMatch(/And 44 more of the kind\.$/)
+    expect(longer!.finding).toMatch(/And 44 more of the same kind\.$/)
   })
 
   test('however often the same fault struck: those that differ in their times only are one line', () => {

@@ -53,7 +53,7 @@ describe('the HTML report', () => {
   test('is written in Chinese too', () => {
     const chinese = renderReport(document, 'html', 'zh-CN')
     expect(chinese).toContain('lang="zh-CN"')
-    expect(chinese).toContain('n2 宕机')
+    expect(chinese).toContain('n2 崩溃')
     expect(chinese).not.toMatch(/report\.[a-z]+/)
   })
 })
@@ -69,8 +69,8 @@ test('no label of a report is missing its word', () => {
 test('every report with words says that the machine was busy, and JSON how long nodes waited', () => {
   const busy = { ...document, measures: { ...document.measures, processorWaitMs: 812 } }
   for (const format of ['html', 'md', 'edn'] as const) {
-    expect(renderReport(busy, format, 'en')).toContain('Nodes waited up to 0.8 s for a processor')
-    expect(renderReport(document, format, 'en')).not.toContain('for a processor')
+    expect(renderReport(busy, format, 'en')).toContain('Nodes waited up to 0.8 s for a CPU')
+    expect(renderReport(document, format, 'en')).not.toContain('for a CPU')
   }
   expect(JSON.parse(renderReport(busy, 'json', 'en'))).toMatchObject({
     labels: [{ kind: 'busy' }],

@@ -194,7 +194,7 @@ describe('a request', () => {
     expect(JSON.parse((await post('refused', '[]')).text)).toEqual({ error: 'No, because.' })
     const broken = await post('broken', '[]')
     expect(broken.status).toBe(500)
-    expect(JSON.parse(broken.text)).toEqual({ error: 'The lab failed: a bug' })
+    expect(JSON.parse(broken.text)).toEqual({ error: 'Internal error: a bug' })
     expect(told).toHaveBeenCalledOnce()
     told.mockRestore()
   })
@@ -271,7 +271,7 @@ describe('the stream', () => {
 
 test('a port in use is told in one sentence', async () => {
   await expect(startLabServer(host, { port: Number(address.port), pages: folder })).rejects.toThrow(
-    `Port ${address.port} is in use: choose another one with --port, or none for any free port.`,
+    `Port ${address.port} is in use: choose another with --port, or omit --port to use any free port.`,
   )
 })
 

@@ -9,6 +9,6 @@ test('a connection that broke where nobody listened does not end the lab', () =>
 test('a mistake ends it, with its place and what becomes of the run', () => {
   const words = lastWords(new TypeError('x is not a function'))
   expect(words).toContain('last-resort.test.ts')
-  expect(words).toContain('The next start recovers a run that was under way.')
+  expect(words).toContain('A run that was in progress is recovered at the next start.')
   expect(lastWords(Object.assign(new Error('no space'), { code: 'ENOSPC' }))).not.toBeNull()
 })

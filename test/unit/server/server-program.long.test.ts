@@ -64,7 +64,7 @@ test('a second one on the same data folder says so in one sentence and fails', a
   expect(await second.ended).toBe(1)
   expect(second.printed).toEqual({
     out: '',
-    err: `faultline: ${folder}: another Faultline is using this data folder, close it or name another folder with --data.\n`,
+    err: `faultline: ${folder}: another Faultline process is using this data folder. Close it, or choose another folder with --data.\n`,
   })
   first.child.kill('SIGTERM')
   await first.ended
@@ -78,7 +78,7 @@ test('a port in use is told in one sentence, and the data folder is free again',
   const { printed, ended } = program('--port', String(port))
   expect(await ended).toBe(1)
   expect(printed.err).toBe(
-    `faultline: Port ${port} is in use: choose another one with --port, or none for any free port.\n`,
+    `faultline: Port ${port} is in use: choose another with --port, or omit --port to use any free port.\n`,
   )
   blocker.close()
 })

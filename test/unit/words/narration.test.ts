@@ -41,15 +41,15 @@ describe('The word lists', () => {
 describe('The event feed', () => {
   test('names the node and the reason', () => {
     expect(said({ kind: 'crashed', node: 'n3', incarnation: 1, lost: [7, 8] })).toBe(
-      'n3 is down and loses 2 writes that were not yet safe on disk',
+      'n3 is down and loses 2 unsynced writes',
     )
-    expect(said({ kind: 'paused', node: 'n3' }, 'zh-CN')).toBe('n3 停住不动')
+    expect(said({ kind: 'paused', node: 'n3' }, 'zh-CN')).toBe('n3 暂停')
   })
 
   test('says what a fault did when it ends, and that an inert one proved nothing', () => {
     const effect = { ...noEffect, messagesCut: 42, nodeDownUs: 3_200_000 }
     expect(said({ kind: 'healed', fault: 'f1', faultKind: 'partition', effect })).toBe(
-      'The network is whole again · 42 messages cut · 3.2 s of node time lost',
+      'Partition healed · 42 messages blocked · 3.2 s of node downtime',
     )
     const threeDown = { ...noEffect, nodeDownUs: 3_000_000 }
     expect(speak(effectSentences(threeDown, 3)[0]!, 'en')).toBe('3 nodes down for 1.0 s')
@@ -59,27 +59,27 @@ describe('The event feed', () => {
 
   test('says when a fault found nobody', () => {
     expect(said(injected({ kind: 'crash', target: 'leader' }))).toBe(
-      'The fault f1 finds no target and does nothing',
+      'Fault f1 has no target and no effect',
     )
   })
 
   test('puts a selector of links into words', () => {
     const loss = (links: string) => injected({ kind: 'loss', links, probability: 0.5 })
-    expect(said(loss('all'))).toBe('Messages get lost on links of all nodes')
+    expect(said(loss('all'))).toBe('Messages are lost on the links of all nodes')
     expect(said(loss('all'), 'zh-CN')).toBe('全部的链路开始丢失消息')
     expect(said(loss('leader'), 'zh-CN')).toBe('领导者的链路开始丢失消息')
-    expect(said(loss('n1-n2'))).toBe('Messages get lost on links of n1-n2')
+    expect(said(loss('n1-n2'))).toBe('Messages are lost on the links of n1-n2')
   })
 
   test('says how a partition parts the nodes, in either language', () => {
     const cut = (shape: PartitionShape, sides: string[][], targets: string[] = []) =>
       injected({ kind: 'partition', shape }, targets, sides)
-    expect(said(cut('halves', [['n2'], ['n1', 'n3']]))).toBe('The network is cut: n2 | n1 n3')
+    expect(said(cut('halves', [['n2'], ['n1', 'n3']]))).toBe('Network partition: n2 | n1 n3')
     expect(said(cut('ring', [['n1', 'n2', 'n3']]), 'zh-CN')).toBe(
-      '网络被切成环，每个节点只能听到相邻节点：n1 n2 n3',
+      '环形分区，每个节点只能与相邻节点通信：n1 n2 n3',
     )
     expect(said(cut('one-way', [['n2', 'n3'], ['n1']], ['n1']))).toBe(
-      'n1: can send, but hears nobody any more',
+      'One-way partition: n1 can send but not receive',
     )
   })
 
@@ -91,11 +91,11 @@ describe('The event feed', () => {
       targets,
       text,
     })
-    expect(said(first('partition', [], 'n2 | n1 n3'))).toBe('The network is cut: n2 | n1 n3')
-    expect(said(first('byzantine', ['n1'], 'n1 lie'))).toBe('n1 turns traitor: lies about itself')
-    expect(said(first('delay', ['n1'], 'leader'))).toBe('Messages are delayed on links of n1')
+    expect(said(first('partition', [], 'n2 | n1 n3'))).toBe('Network partition: n2 | n1 n3')
+    expect(said(first('byzantine', ['n1'], 'n1 lie'))).toBe('n1 becomes Byzantine and misreports its state')
+    expect(said(first('delay', ['n1'], 'leader'))).toBe('Messages are delayed on the links of n1')
     expect(said(first('partition', ['n1'], 'n2 n3 -x-> n1'), 'zh-CN')).toBe(
-      'n1 还能发送，但再也听不到任何节点',
+      '单向分区：n1 可以发送，但无法接收',
     )
   })
 
@@ -106,7 +106,7 @@ describe('The event feed', () => {
 
   test('tells a change of role even when its protocol does not explain it', () => {
     const note = { kind: 'role', role: 'raft.role.leader', leads: true, epoch: 4 }
-    expect(said({ kind: 'noted', node: 'n2', note })).toBe('n2 now leads: leader')
+    expect(said({ kind: 'noted', node: 'n2', note })).toBe('n2 becomes leader')
   })
 })
 

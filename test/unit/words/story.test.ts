@@ -61,7 +61,7 @@ describe('A run is told', () => {
       'n hears no leader and asks whether it could win an election.',
       'n won the election and leads term 2.',
       'The outage ends.',
-      'n starts again with what its disk holds.',
+      'n restarts and recovers from its disk.',
     ])
   })
 
@@ -70,9 +70,9 @@ describe('A run is told', () => {
     const story = storyOf(run)
     expect(headline(story)).toBe('An acknowledged write was lost.')
     const told = moments(story)
-    expect(told[0]).toMatch(/^first: n\d sends \w+ to n\d before the state behind it is on disk\.$/)
-    expect(told).toContain('All nodes crash. What was only in memory is gone.')
-    expect(told.at(-1)).toMatch(/^seen: c\d reads k\d+ and gets nothing\.$/)
+    expect(told[0]).toMatch(/^first: n\d sends \w+ to n\d before the state it depends on is durable\.$/)
+    expect(told).toContain('All nodes crash and lose their volatile state.')
+    expect(told.at(-1)).toMatch(/^seen: c\d reads k\d+ and gets no value\.$/)
     // Until the evidence has come the same is said, and the moments are those of the cluster.
     const early = storyOf({ ...run, proof: [] })
     expect(early.moments.some(({ tag }) => tag === 'seen')).toBe(false)

@@ -63,7 +63,7 @@ test('too few nodes are said before anything else, and a system without leaders 
   const quiet = [seen('n1', 'follower'), seen('n2', 'follower'), seen('n3', 'follower')]
   expect(said([], quiet, cardOf('dynamo'))).toEqual([
     '3 of 3 nodes are up',
-    'All nodes are up. Press one of them, or a link, to break it.',
+    'All nodes are up. Click a node or a link to inject a fault.',
   ])
 })
 

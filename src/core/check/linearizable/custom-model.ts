@@ -62,15 +62,15 @@ export function customModelProblem(value: unknown): string | null {
   if (typeof value !== 'object' || value === null) return 'a model is an object with name, init and step'
   const model = value as { readonly [name: string]: unknown }
   if (typeof model['name'] !== 'string' || model['name'] === '')
-    return 'name must be a text that is not empty'
+    return 'name must be a non-empty string'
   if (!('init' in model) || !isJson(model['init'])) return 'init must be a JSON value'
   for (const part of optionalFunctions) {
     if (model[part] !== undefined && typeof model[part] !== 'function') return `${part} must be a function`
   }
   if ((model['step'] === undefined) === (model['steps'] === undefined))
-    return 'one of step and steps must be there, and not both'
+    return 'exactly one of step and steps is required'
   if (model['operations'] !== undefined && typeof model['operations'] !== 'string')
-    return 'operations must be a text'
+    return 'operations must be a string'
   if (model['ownerAware'] !== undefined && typeof model['ownerAware'] !== 'boolean')
     return 'ownerAware must be true or false'
   return null
@@ -102,7 +102,7 @@ export function searchedModel(
   const keyOfState = (state: Json): string => {
     if (custom.key === undefined) return canonicalJson(state)
     const text: unknown = called('key', null, () => custom.key?.(state))
-    if (typeof text !== 'string') throw new CustomModelFault('key', null, 'it gave no text')
+    if (typeof text !== 'string') throw new CustomModelFault('key', null, 'it did not return a string')
     return text
   }
   return {
@@ -138,7 +138,7 @@ function moveOf(
 function followers(custom: CustomModel, state: Json, operation: CustomOperation): States {
   if (custom.steps !== undefined) {
     const found: unknown = called('steps', operation.index, () => custom.steps?.(state, operation))
-    if (!Array.isArray(found)) throw new CustomModelFault('steps', operation.index, 'it gave no list')
+    if (!Array.isArray(found)) throw new CustomModelFault('steps', operation.index, 'it did not return a list')
     return found.map((after: unknown) => checked('steps', operation.index, after))
   }
   const found: unknown = called('step', operation.index, () => custom.step?.(state, operation))
@@ -146,7 +146,7 @@ function followers(custom: CustomModel, state: Json, operation: CustomOperation)
 }
 
 function checked(part: string, index: number, state: unknown): Json {
-  if (!isJson(state)) throw new CustomModelFault(part, index, 'it gave a state that is not a JSON value')
+  if (!isJson(state)) throw new CustomModelFault(part, index, 'it returned a state that is not a JSON value')
   return frozen(state)
 }
 

@@ -89,7 +89,7 @@ function describedBy(object: SequentialObject, { index }: TimedOperation): strin
   const text: unknown = called('describe', index, () =>
     object.model.describe?.(object.operation(index), null),
   )
-  if (typeof text !== 'string') throw new CustomModelFault('describe', index, 'it gave no text')
+  if (typeof text !== 'string') throw new CustomModelFault('describe', index, 'it did not return a string')
   return text
 }
 

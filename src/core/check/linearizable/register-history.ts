@@ -30,9 +30,9 @@ export const kvModel: HistoryModel = objectModel({
   words: {
     en: {
       title: 'key-value',
-      operations: 'read, write, cas [from, to], append (to a text), each with a key',
+      operations: 'read, write, cas [from, to], append (to a string), each with a key',
     },
-    'zh-CN': { title: '键值', operations: 'read、write、cas [from, to]、append（追加到文本），各带一个键' },
+    'zh-CN': { title: '键值', operations: 'read、write、cas [from, to]、append（追加到字符串），各带一个键' },
   },
   operations: { ...operations, append: {} },
   begins: anything,

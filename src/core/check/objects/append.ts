@@ -3,15 +3,15 @@ import { list, orNull, type ValueShape } from './operation-shape.ts'
 
 const listOrText: ValueShape = {
   fits: (value) => list.fits(value) || typeof value === 'string',
-  name: 'a list or a text',
+  name: 'a list or a string',
 }
 
 /** One list that only grows, or several if the operations have keys; texts, where the history begins or answers with one. */
 export const appendObject = objectModel({
   id: 'append',
   words: {
-    en: { title: 'append-only list', operations: 'append, read (the whole list, or the whole text)' },
-    'zh-CN': { title: '只追加列表', operations: 'append、read（整个列表，或整段文本）' },
+    en: { title: 'append-only list', operations: 'append, read (the whole list or string)' },
+    'zh-CN': { title: '只追加列表', operations: 'append、read（整个列表或字符串）' },
   },
   operations: { append: {}, read: { output: orNull(listOrText) } },
   begins: listOrText,

@@ -49,7 +49,7 @@ function part(
 ): string | number {
   const name: unknown = called('partition', operation.index, () => partition(operation))
   if (typeof name === 'string' || typeof name === 'number') return name
-  throw new CustomModelFault('partition', operation.index, 'it gave neither a text nor a number')
+  throw new CustomModelFault('partition', operation.index, 'it returned neither a string nor a number')
 }
 
 function guarded(name: string, check: HistoryCheck, model: CustomModel): HistoryCheck {
@@ -78,6 +78,6 @@ function expected(model: CustomModel, operation: RecordedOperation): string | nu
     const found: unknown = model.expected(customOperation(model, operation))
     return typeof found === 'string' ? found : null
   } catch {
-    return 'the model could not say what'
+    return 'the model gave no description'
   }
 }

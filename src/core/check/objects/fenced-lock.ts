@@ -8,7 +8,7 @@ export const fencedLockObject = objectModel({
   words: {
     en: {
       title: 'lock with fencing tokens',
-      operations: 'acquire (answers with a token), release, expire, use token (false when refused)',
+      operations: 'acquire (returns a token), release, expire, use token (false if rejected)',
     },
     'zh-CN': {
       title: '带防护令牌的锁',

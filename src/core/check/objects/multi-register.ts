@@ -19,7 +19,7 @@ function isStep(value: Json): boolean {
 export const multiRegisterObject = objectModel({
   id: 'multi-register',
   words: {
-    en: { title: 'several registers', operations: 'txn, a list of [read or write, key, value]' },
+    en: { title: 'multi-register', operations: 'txn, a list of [read or write, key, value]' },
     'zh-CN': { title: '多寄存器', operations: 'txn，即 [read 或 write, 键, 值] 的列表' },
   },
   operations: { txn: { input: steps, output: steps } },

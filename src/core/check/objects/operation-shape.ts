@@ -23,7 +23,7 @@ export function expectedOf(
   if (shape === undefined) return `${listed(Object.keys(shapes))} was expected`
   if (shape.input?.fits(input) === false) return `${f} takes ${shape.input.name}`
   const isAnswered = outcome === 'ok' && outputKnown
-  if (isAnswered && shape.output?.fits(output) === false) return `${f} answers with ${shape.output.name}`
+  if (isAnswered && shape.output?.fits(output) === false) return `${f} returns ${shape.output.name}`
   return null
 }
 

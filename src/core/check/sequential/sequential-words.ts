@@ -4,38 +4,38 @@ import type { Words } from '../../model/sentence.ts'
 export const sequentialWords: Words = {
   en: {
     'sequential.ok':
-      'Sequentially consistent: one order of all {count} {count:operation|operations} keeps the order of each of the {processes} {processes:process|processes} and explains every answer (keys: {keys}).',
+      'Sequentially consistent: one order of all {count} {count:operation|operations} respects the program order of {processes} {processes:process|processes} and explains every result (keys: {keys}).',
     'sequential.linearizable':
-      'Sequentially consistent, and more: the {count} {count:operation|operations} are linearizable (keys: {keys}, processes: {processes}).',
+      'Sequentially consistent, because the {count} {count:operation|operations} {count:is|are} linearizable (keys: {keys}, processes: {processes}).',
     'sequential.no-order':
-      'Not sequentially consistent: every order of the {count} {count:operation|operations} that keeps the order of each of the {processes} {processes:process|processes} makes some answer wrong (keys: {keys}).',
+      'Not sequentially consistent: no order of the {count} {count:operation|operations} respects the program order of {processes} {processes:process|processes} and explains every result (keys: {keys}).',
     'sequential.circle':
-      'Not sequentially consistent: {count} operations would each have to come before the next, in a circle.',
-    'sequential.unwritten': 'Not sequentially consistent: {who} saw what nobody ever wrote ({operation}).',
-    'sequential.edge.process': '{who} did “{first}” before “{second}”.',
-    'sequential.edge.wr': '“{first}” of {who} comes before “{second}” of {other}, which saw it.',
+      'Not sequentially consistent: {count} operations form a dependency cycle.',
+    'sequential.unwritten': 'Not sequentially consistent: {who} observed a value that was never written ({operation}).',
+    'sequential.edge.process': '{who} executed “{first}” before “{second}”.',
+    'sequential.edge.wr': '“{first}” by {who} precedes “{second}” by {other}, which observed it.',
     'sequential.edge.ww':
-      '“{first}” of {who} comes before “{second}” of {other}: it comes before “{read}” of {reader}, which saw the latter.',
+      '“{first}” by {who} precedes “{second}” by {other}: it precedes “{read}” by {reader}, which observed the latter.',
     'sequential.edge.rw':
-      '“{first}” of {who} comes before “{second}” of {other}, which replaced what it saw.',
+      '“{first}” by {who} precedes “{second}” by {other}, which overwrote the value it observed.',
     'sequential.no-real-time':
-      'Not decided: the recording says nothing of real time, without which no history is linearizable or not. Ask for the check sequential.',
+      'Not decided: the history has no real-time order, which linearizability requires. Use the check sequential instead.',
   },
   'zh-CN': {
     'sequential.ok':
-      '顺序一致：存在一个包含全部 {count} 个操作的顺序，它保持 {processes} 个进程各自的先后，并能解释每个返回值（键数：{keys}）。',
+      '顺序一致：全部 {count} 个操作存在一个符合 {processes} 个进程的程序顺序且能解释每个结果的排列（键数：{keys}）。',
     'sequential.linearizable':
-      '顺序一致，而且更强：这 {count} 个操作是可线性化的（键数：{keys}，进程数：{processes}）。',
+      '顺序一致，因为这 {count} 个操作是可线性化的（键数：{keys}，进程数：{processes}）。',
     'sequential.no-order':
-      '不满足顺序一致：凡是保持 {processes} 个进程各自先后的排列，都会使这 {count} 个操作中的某个返回值出错（键数：{keys}）。',
-    'sequential.circle': '不满足顺序一致：有 {count} 个操作必须依次排在下一个之前，形成了环。',
-    'sequential.unwritten': '不满足顺序一致：{who} 看到了从来没有人写过的值（{operation}）。',
-    'sequential.edge.process': '{who} 先做了“{first}”，后做“{second}”。',
+      '不满足顺序一致：这 {count} 个操作不存在符合 {processes} 个进程的程序顺序且能解释每个结果的排列（键数：{keys}）。',
+    'sequential.circle': '不满足顺序一致：{count} 个操作构成依赖环。',
+    'sequential.unwritten': '不满足顺序一致：{who} 读到了从未写入过的值（{operation}）。',
+    'sequential.edge.process': '{who} 先执行“{first}”，后执行“{second}”。',
     'sequential.edge.wr': '{who} 的“{first}”在 {other} 的“{second}”之前，因为后者看到了它。',
     'sequential.edge.ww':
       '{who} 的“{first}”在 {other} 的“{second}”之前：它排在 {reader} 的“{read}”之前，而后者看到的是第二个写入。',
-    'sequential.edge.rw': '{who} 的“{first}”在 {other} 的“{second}”之前，因为后者替换了它所看到的值。',
+    'sequential.edge.rw': '{who} 的“{first}”在 {other} 的“{second}”之前，因为后者覆盖了它读到的值。',
     'sequential.no-real-time':
-      '未能判定：记录中没有真实时间，因此谈不上是否可线性化。请改用检查项 sequential。',
+      '未能判定：历史中没有实时顺序，而线性一致性需要它。请改用 sequential 检查。',
   },
 }

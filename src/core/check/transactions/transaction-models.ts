@@ -14,9 +14,9 @@ export const listAppendModel: HistoryModel = {
   words: {
     en: {
       title: 'list-append transactions',
-      operations: 'txn with steps ["append", key, value] and ["r", key, list]',
+      operations: 'txn with micro-operations ["append", key, value] and ["r", key, list]',
     },
-    'zh-CN': { title: '列表追加事务', operations: 'txn，步骤为 ["append", 键, 值] 与 ["r", 键, 列表]' },
+    'zh-CN': { title: '列表追加事务', operations: 'txn，微操作为 ["append", 键, 值] 与 ["r", 键, 列表]' },
   },
   checks: { transactions: lists },
   onRequest: [],
@@ -29,9 +29,9 @@ export const rwRegisterModel: HistoryModel = {
   words: {
     en: {
       title: 'read-write transactions',
-      operations: 'txn with steps ["w", key, value] and ["r", key, value]',
+      operations: 'txn with micro-operations ["w", key, value] and ["r", key, value]',
     },
-    'zh-CN': { title: '读写寄存器事务', operations: 'txn，步骤为 ["w", 键, 值] 与 ["r", 键, 值]' },
+    'zh-CN': { title: '读写寄存器事务', operations: 'txn，微操作为 ["w", 键, 值] 与 ["r", 键, 值]' },
   },
   begins: anything,
   checks: { transactions: registerCheck, ...isolationChecks },

@@ -10,11 +10,11 @@ export const pnCounterModel = workloadModel({
   id: 'pn-counter',
   words: {
     en: {
-      title: 'counter that may lag behind',
-      operations: 'add n, increment, decrement, read; the last read of each process counts',
+      title: 'eventually consistent counter',
+      operations: 'add n, increment, decrement, read; the final read of each process is checked',
     },
     'zh-CN': {
-      title: '允许滞后的计数器',
+      title: '最终一致计数器',
       operations: 'add n、increment、decrement、read；以每个进程的最后一次读取为准',
     },
   },

@@ -8,12 +8,12 @@ export const setFullModel = workloadModel({
   id: 'set-full',
   words: {
     en: {
-      title: 'set that may lag behind',
+      title: 'eventually consistent set',
       operations:
-        'add (or broadcast), remove, read (the list of all elements); stale reads are told, not held against it',
+        'add (or broadcast), remove, read (the list of all elements); stale reads are reported but allowed',
     },
     'zh-CN': {
-      title: '允许滞后的集合',
+      title: '最终一致集合',
       operations: 'add（或 broadcast）、remove、read（列出全部元素）；陈旧读取会报告，但不算违规',
     },
   },

@@ -7,11 +7,11 @@ export const totalQueueModel = workloadModel({
   id: 'total-queue',
   words: {
     en: {
-      title: 'queue in any order',
-      operations: 'enqueue, dequeue (null when empty), drain (the list of all that was left)',
+      title: 'unordered queue',
+      operations: 'enqueue, dequeue (null when empty), drain (the list of all remaining elements)',
     },
     'zh-CN': {
-      title: '不论顺序的队列',
+      title: '无序队列',
       operations: 'enqueue、dequeue（空队列返回 null）、drain（列出剩下的全部元素）',
     },
   },

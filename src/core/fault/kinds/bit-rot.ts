@@ -17,16 +17,16 @@ export const bitRot: KindOfFault<'bit-rot'> = {
   words: {
     en: {
       name: 'Bit rot',
-      about: 'One bit of one row flips. Without a checksum the node believes the new value.',
+      about: 'Flips one bit of one stored row. Without checksums, the node uses the corrupt value.',
       begins: '{targets}: a bit flips on the disk',
-      ends: 'No more bits flip',
+      ends: 'The bit rot fault ends',
       had: 'A bit flipped on the disk of {nodes}',
     },
     'zh-CN': {
       name: '位衰减',
-      about: '某一行里有一个比特翻转。没有校验和，节点就会相信这个新值。',
+      about: '翻转已存储的某一行中的一个比特。没有校验和时，节点会使用损坏的值。',
       begins: '{targets} 的磁盘上有一个比特翻转',
-      ends: '不再有比特翻转',
+      ends: '位衰减故障结束',
       had: '{nodes} 的磁盘上有比特翻转',
     },
   },

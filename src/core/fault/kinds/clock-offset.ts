@@ -14,20 +14,20 @@ export const clockOffset: KindOfFault<'clock-offset'> = {
   fields: [shift('aheadMs'), drift],
   words: {
     en: {
-      name: 'Wrong time of day',
+      name: 'Clock skew',
       about:
-        'The wall clock is ahead or behind, and may drift further. Healing sets it right in one jump. Time-outs do not notice.',
-      begins: '{targets}: the wall clock shows a wrong time',
-      ends: 'The wall clock is set right',
-      had: 'The wall clock of {nodes} was wrong',
+        'The wall clock is ahead or behind, and may drift further. Healing steps it back to the correct time. Timeouts are not affected.',
+      begins: '{targets}: the wall clock is skewed',
+      ends: 'The wall clock is corrected',
+      had: 'The wall clock of {nodes} was skewed',
       more: { 'fault.field.aheadMs': 'Ahead by' },
     },
     'zh-CN': {
-      name: '时间偏差',
+      name: '时钟偏差',
       about: '墙上时钟偏快或偏慢，还可能继续漂移；恢复时一步校准。超时不受影响。',
-      begins: '{targets} 的墙上时钟显示错误的时间',
+      begins: '{targets} 的墙上时钟出现偏差',
       ends: '墙上时钟已校准',
-      had: '{nodes} 的墙上时钟不准',
+      had: '{nodes} 的墙上时钟出现偏差',
       more: { 'fault.field.aheadMs': '超前' },
     },
   },

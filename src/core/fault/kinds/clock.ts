@@ -22,22 +22,22 @@ export const clock: KindOfFault<'clock'> = {
   fields: [shift('offsetMs'), drift, { ...milliseconds('leapMs', 0, null), isForFiles: true }],
   words: {
     en: {
-      name: 'Clock',
+      name: 'Clock jump and drift',
       about:
-        'A jump, ahead or back, moves only the wall clock, which stamps writes. Drift makes the monotonic clock go faster or slower too, and with it time-outs and leases.',
-      begins: '{targets}: the clock goes wrong',
-      ends: 'The clock goes at its usual rate again',
-      had: 'The clock of {nodes} went wrong',
-      more: { 'fault.field.offsetMs': 'Jumps by', 'fault.field.driftPercent': 'Goes faster by' },
+        'A jump moves only the wall clock, which timestamps writes. Drift also changes the rate of the monotonic clock, and so affects timeouts and leases.',
+      begins: '{targets}: the clock jumps or drifts',
+      ends: 'The clock runs at its normal rate again',
+      had: 'The clock of {nodes} jumped or drifted',
+      more: { 'fault.field.offsetMs': 'Jump', 'fault.field.driftPercent': 'Drift' },
     },
     'zh-CN': {
-      name: '时钟',
+      name: '时钟跳变与漂移',
       about:
         '向前或向后的跳变只改变墙上时钟，写入的时间戳来自它。漂移还会让单调时钟走快或走慢，超时和租约随之改变。',
-      begins: '{targets} 的时钟出错',
+      begins: '{targets} 的时钟跳变或漂移',
       ends: '时钟恢复正常速率',
-      had: '{nodes} 的时钟出错',
-      more: { 'fault.field.offsetMs': '跳变', 'fault.field.driftPercent': '走快' },
+      had: '{nodes} 的时钟跳变或漂移',
+      more: { 'fault.field.offsetMs': '跳变', 'fault.field.driftPercent': '漂移' },
     },
   },
   draw: ({ chance, node }) => ({

@@ -15,17 +15,17 @@ export const crash: KindOfFault<'crash'> = {
   words: {
     en: {
       name: 'Crash',
-      about: 'The process ends at once; what was not yet on its disk is gone. Healing starts it again.',
-      begins: '{targets}: crashed on purpose',
-      ends: 'The crash is over',
+      about: 'Kills the process: volatile state and unsynced writes are lost. Healing restarts it.',
+      begins: 'Crash injected on {targets}',
+      ends: 'The crash fault ends',
       had: '{nodes} crashed',
     },
     'zh-CN': {
-      name: '宕机',
-      about: '进程立即终止，尚未落盘的内容丢失；恢复后重新启动。',
-      begins: '{targets} 被人为宕机',
-      ends: '宕机结束',
-      had: '{nodes} 宕机',
+      name: '崩溃',
+      about: '立即终止进程，易失状态和未持久化的写入丢失；恢复时重新启动。',
+      begins: '向 {targets} 注入崩溃',
+      ends: '崩溃故障结束',
+      had: '{nodes} 崩溃',
     },
   },
   // Now and then everybody at once: what was acknowledged must be on some disk.

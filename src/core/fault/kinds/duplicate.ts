@@ -15,12 +15,12 @@ export const duplicate: KindOfFault<'duplicate'> = {
     en: {
       name: 'Duplicate',
       about: 'Each message on these links is delivered twice with the given probability.',
-      begins: 'Messages are doubled on links of {text}',
-      ends: 'Messages are no longer doubled',
+      begins: 'Messages are duplicated on the links of {text}',
+      ends: 'Messages are no longer duplicated',
       had: 'Messages were duplicated',
     },
     'zh-CN': {
-      name: '重复',
+      name: '重复发送',
       about: '这些链路上的每条消息都以给定概率送达两次。',
       begins: '{text} 的链路开始重复消息',
       ends: '消息不再重复',

@@ -19,16 +19,16 @@ export const fullDisk: KindOfFault<'full-disk'> = {
     en: {
       name: 'Full disk',
       about:
-        'The disk takes no more writes. A node that needs one stops: it can promise nothing any more. Healing makes room and starts it again.',
+        'The disk rejects writes. A node that needs to write halts, because it cannot make its state durable. Healing frees space and restarts it.',
       begins: '{targets}: the disk is full',
-      ends: 'There is room on the disk again',
+      ends: 'The disk has free space again',
       had: 'The disk of {nodes} was full',
     },
     'zh-CN': {
       name: '磁盘已满',
-      about: '磁盘不再接受写入。需要写入的节点会停止，因为它再也无法作出承诺；恢复后腾出空间并重新启动。',
+      about: '磁盘拒绝写入。需要写入的节点因无法持久化状态而停止；恢复时释放空间并重启节点。',
       begins: '{targets} 的磁盘已满',
-      ends: '磁盘又有了空间',
+      ends: '磁盘空间已释放',
       had: '{nodes} 的磁盘已满',
     },
   },

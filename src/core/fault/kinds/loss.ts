@@ -15,7 +15,7 @@ export const loss: KindOfFault<'loss'> = {
     en: {
       name: 'Loss',
       about: 'Each message on these links is lost with the given probability.',
-      begins: 'Messages get lost on links of {text}',
+      begins: 'Messages are lost on the links of {text}',
       ends: 'Messages are no longer lost',
       had: 'The network dropped messages',
     },

@@ -16,18 +16,18 @@ export const lostSync: KindOfFault<'lost-sync'> = {
   damage: { noticedBy: 'ledger', sparesMirror: false },
   words: {
     en: {
-      name: 'Lying disk',
+      name: 'Ignored fsync',
       about:
-        'The disk says that everything is safe and keeps it in its cache. If the node crashes while this lasts, all that it wrote since is gone.',
-      begins: '{targets}: the disk only says that writes are safe',
-      ends: 'What the disk had in its cache is really safe',
+        'The disk acknowledges fsync but keeps the data in its volatile cache. If the node crashes during the fault, all writes since it began are lost.',
+      begins: '{targets}: the disk ignores fsync',
+      ends: 'The disk flushes its cache and honours fsync again',
       had: 'The {count:disk|disks} of {nodes} ignored fsync',
     },
     'zh-CN': {
-      name: '撒谎的磁盘',
-      about: '磁盘声称一切都已落盘，其实只放在缓存里。如果节点在此期间宕机，此后写入的内容全部丢失。',
-      begins: '{targets} 的磁盘只是声称写入已落盘',
-      ends: '磁盘缓存里的内容真正落盘了',
+      name: '忽略 fsync',
+      about: '磁盘确认了 fsync，却只把数据留在易失缓存中。如果节点在故障期间崩溃，故障开始以来的写入全部丢失。',
+      begins: '{targets} 的磁盘忽略 fsync',
+      ends: '磁盘刷新缓存，fsync 恢复正常',
       had: '{nodes} 的磁盘忽略了 fsync',
     },
   },

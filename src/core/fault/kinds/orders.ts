@@ -46,10 +46,10 @@ export const transferLeadership: KindOfFault<'transfer-leadership'> = {
   words: {
     en: {
       name: 'Transfer leadership',
-      about: 'The leader is asked to hand over to this node.',
-      begins: 'The leader is asked to hand over to {targets}',
-      ends: 'The hand-over request is done with',
-      had: 'The lead was handed over',
+      about: 'Asks the leader to transfer leadership to this node.',
+      begins: 'The leader is asked to transfer leadership to {targets}',
+      ends: 'The leadership transfer request ends',
+      had: 'Leadership was transferred',
     },
     'zh-CN': {
       name: '移交领导权',
@@ -69,9 +69,9 @@ export const addMember: KindOfFault<'add-member'> = {
   words: {
     en: {
       name: 'Add member',
-      about: 'The leader is asked to take this node into the cluster.',
+      about: 'Asks the leader to add this node to the cluster.',
       begins: 'The leader is asked to add {targets}',
-      ends: 'The request to add a member is done with',
+      ends: 'The request to add a member ends',
       had: 'A node joined',
     },
     'zh-CN': {
@@ -92,9 +92,9 @@ export const addLearner: KindOfFault<'add-learner'> = {
   words: {
     en: {
       name: 'Add learner',
-      about: 'The leader is asked to let this node copy the log without a vote.',
+      about: 'Asks the leader to add this node as a learner, which replicates the log but does not vote.',
       begins: 'The leader is asked to add {targets} as a learner',
-      ends: 'The request to add a learner is done with',
+      ends: 'The request to add a learner ends',
       had: 'A learner joined',
     },
     'zh-CN': {
@@ -115,9 +115,9 @@ export const removeMember: KindOfFault<'remove-member'> = {
   words: {
     en: {
       name: 'Remove member',
-      about: 'The leader is asked to take this node out of the cluster.',
+      about: 'Asks the leader to remove this node from the cluster.',
       begins: 'The leader is asked to remove {targets}',
-      ends: 'The request to remove a member is done with',
+      ends: 'The request to remove a member ends',
       had: 'A node left',
     },
     'zh-CN': {
@@ -139,17 +139,17 @@ export const promote: KindOfFault<'promote'> = {
   words: {
     en: {
       name: 'Promote',
-      about: 'The node itself is told to take over, whoever leads: fail-over by hand.',
-      begins: '{targets}: told to take over',
-      ends: 'The order to take over is done with',
-      had: 'A node was told to take over',
+      about: 'Manual failover: tells this node to take over, regardless of the current leader.',
+      begins: 'Manual failover to {targets} is requested',
+      ends: 'The promotion request ends',
+      had: 'A manual failover was requested',
     },
     'zh-CN': {
       name: '提升为主',
-      about: '直接命令该节点接管，不管现在谁领导：手动故障切换。',
-      begins: '命令 {targets} 接管',
-      ends: '接管命令已处理',
-      had: '一个节点被要求接手',
+      about: '手动故障转移：命令该节点接管，不论当前的领导者是谁。',
+      begins: '请求手动故障转移到 {targets}',
+      ends: '提升请求已处理',
+      had: '请求了手动故障转移',
     },
   },
   draw,

@@ -14,15 +14,15 @@ export const pause: KindOfFault<'pause'> = {
   words: {
     en: {
       name: 'Pause',
-      about: 'The process stands still and keeps its memory. Healing lets it go on.',
-      begins: '{targets}: paused on purpose',
-      ends: 'The pause is over',
+      about: 'Suspends the process, like a long garbage collection pause; it keeps its memory. Healing resumes it.',
+      begins: 'Pause injected on {targets}',
+      ends: 'The pause ends',
       had: '{nodes} {count:was|were} paused',
     },
     'zh-CN': {
       name: '暂停',
-      about: '进程停住不动，但保留内存；恢复后继续运行。',
-      begins: '{targets} 被人为暂停',
+      about: '挂起进程，如同长时间的垃圾回收停顿；内存状态保留，恢复后继续运行。',
+      begins: '向 {targets} 注入暂停',
       ends: '暂停结束',
       had: '{nodes} 暂停',
     },

@@ -19,22 +19,22 @@ export const reorder: KindOfFault<'reorder'> = {
   words: {
     en: {
       name: 'Reorder',
-      about: 'Some messages are held back, so that later ones overtake them.',
-      begins: 'Messages overtake each other on links of {text}',
-      ends: 'Messages keep their order again',
+      about: 'Delays some messages, so that later ones arrive first.',
+      begins: 'Messages are reordered on the links of {text}',
+      ends: 'Messages are no longer reordered',
       had: 'Messages were reordered',
       more: {
-        'fault.field.windowMs': 'Held back up to',
+        'fault.field.windowMs': 'Reorder window',
       },
     },
     'zh-CN': {
       name: '乱序',
-      about: '部分消息被扣留，后发的消息会先到。',
+      about: '延迟部分消息，使后发的消息先到。',
       begins: '{text} 的链路上消息开始乱序',
-      ends: '消息恢复按序到达',
+      ends: '消息不再乱序',
       had: '消息乱序',
       more: {
-        'fault.field.windowMs': '最多扣留',
+        'fault.field.windowMs': '乱序窗口',
       },
     },
   },

@@ -18,19 +18,19 @@ export const rollback: KindOfFault<'rollback'> = {
   damage: { noticedBy: 'ledger', sparesMirror: false },
   words: {
     en: {
-      name: "Yesterday's disk",
+      name: 'Disk rollback',
       about:
-        'When this ends the node restarts with its disk as it was when this began: somebody put a backup in its place.',
-      begins: '{targets}: a backup is made of the disk',
-      ends: 'The node comes back with its backup',
-      had: '{nodes} came back with an old disk',
+        'When the fault ends, the node restarts with its disk as it was when the fault began, as if an old backup had been restored.',
+      begins: '{targets}: the disk is backed up',
+      ends: 'The node restarts from the old backup',
+      had: 'The disk of {nodes} was rolled back',
     },
     'zh-CN': {
-      name: '昨天的磁盘',
-      about: '结束时节点重新启动，磁盘回到本故障开始时的样子：有人换上了备份。',
+      name: '磁盘回滚',
+      about: '故障结束时节点重启，磁盘回到故障开始时的状态，如同恢复了旧备份。',
       begins: '{targets} 的磁盘被备份',
-      ends: '节点带着备份回来',
-      had: '{nodes} 带着旧磁盘回来',
+      ends: '节点从旧备份重启',
+      had: '{nodes} 的磁盘被回滚',
     },
   },
   draw: ({ node }) => ({ target: node() }),

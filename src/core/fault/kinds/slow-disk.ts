@@ -15,16 +15,16 @@ export const slowDisk: KindOfFault<'slow-disk'> = {
   words: {
     en: {
       name: 'Slow disk',
-      about: 'Every sync takes longer. Whatever waits for the disk waits with it.',
+      about: 'Every fsync takes longer, which delays everything that waits for durability.',
       begins: '{targets}: the disk is slow',
-      ends: 'The disk is as fast as before',
+      ends: 'Disk latency returns to normal',
       had: 'The disk of {nodes} was slow',
     },
     'zh-CN': {
       name: '磁盘变慢',
-      about: '每次落盘都要更久，等待磁盘的一切也随之等待。',
+      about: '每次 fsync 耗时更长，所有等待持久化的操作随之延迟。',
       begins: '{targets} 的磁盘变慢',
-      ends: '磁盘恢复原来的速度',
+      ends: '磁盘延迟恢复正常',
       had: '{nodes} 的磁盘变慢',
     },
   },

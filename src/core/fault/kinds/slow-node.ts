@@ -15,24 +15,24 @@ export const slowNode: KindOfFault<'slow-node'> = {
   akinTo: 'delay',
   words: {
     en: {
-      name: 'Slow',
+      name: 'Slow node',
       about:
-        'The processor needs that long for each message, one after the other. The node is not dead, and others must tell the difference.',
-      begins: '{targets}: each message takes the processor longer',
-      ends: 'The processor is as fast as before',
+        'The node processes messages one at a time, each for the given time. It is still alive, but its peers may suspect it.',
+      begins: '{targets}: message processing slows down',
+      ends: 'Processing speed returns to normal',
       had: '{nodes} {count:was|were} slow',
       more: {
-        'fault.field.stepMs': 'For each message',
+        'fault.field.stepMs': 'Time per message',
       },
     },
     'zh-CN': {
-      name: '变慢',
-      about: '处理器逐条处理消息，每条都要这么久。节点并没有死，其他节点必须分辨出这一点。',
-      begins: '{targets} 处理每条消息都更久',
-      ends: '处理器恢复原来的速度',
+      name: '慢节点',
+      about: '节点逐条处理消息，每条耗时为给定值。它仍然存活，但可能被其他节点怀疑。',
+      begins: '{targets} 处理消息变慢',
+      ends: '处理速度恢复正常',
       had: '{nodes} 变慢',
       more: {
-        'fault.field.stepMs': '每条消息',
+        'fault.field.stepMs': '每条消息耗时',
       },
     },
   },

@@ -20,16 +20,16 @@ export const tornWrite: KindOfFault<'torn-write'> = {
     en: {
       name: 'Torn write',
       about:
-        'The power fails, and of the last write only some sectors of 512 bytes are on the disk, though it was called safe. The rest is zeros.',
-      begins: '{targets}: the power fails, and tears the last write',
-      ends: 'No more writes are torn',
+        'On a power failure, only some 512-byte sectors of the last write reach the disk, although it was reported durable. The rest reads as zeros.',
+      begins: '{targets}: a power failure tears the last write',
+      ends: 'The torn write fault ends',
       had: 'A write of {nodes} was torn',
     },
     'zh-CN': {
       name: '写入撕裂',
-      about: '断电了。最后一次写入虽已声称落盘，却只有部分 512 字节的扇区写到磁盘上，其余全是零。',
+      about: '断电时，最后一次写入虽已报告持久化，却只有部分 512 字节的扇区写入磁盘，其余为零。',
       begins: '{targets} 断电，最后一次写入被撕裂',
-      ends: '不再有写入被撕裂',
+      ends: '写入撕裂故障结束',
       had: '{nodes} 的一次写入被撕裂',
     },
   },

@@ -19,16 +19,16 @@ export const writeError: KindOfFault<'write-error'> = {
     en: {
       name: 'Write error',
       about:
-        'Every sync ends with an error. The node stops rather than try again: after a failed sync nobody knows what is on the disk.',
+        'Every fsync fails. The node halts instead of retrying, because the disk contents are unknown after a failed fsync.',
       begins: '{targets}: writes to the disk fail',
-      ends: 'The disk takes writes again',
+      ends: 'The disk accepts writes again',
       had: 'Writes to the disk of {nodes} failed',
     },
     'zh-CN': {
       name: '写入错误',
-      about: '每次落盘都以错误告终。节点选择停止而不是重试：落盘失败之后，谁也不知道磁盘上有什么。',
+      about: '每次 fsync 都失败。节点停止而不是重试，因为 fsync 失败后磁盘内容是未知的。',
       begins: '{targets} 的磁盘写入失败',
-      ends: '磁盘又能写入了',
+      ends: '磁盘恢复可写',
       had: '{nodes} 的磁盘写入失败',
     },
   },

@@ -26,7 +26,7 @@ export const anomalyFigures: FigureSource = {
       'figure.lostWrites': '总计 {loss}。',
       'figure.divergent': '结束时副本仍有 {count} 个键不一致。',
       'figure.staleReads': '出现 {count} 次陈旧读，最多落后 {time}。',
-      'figure.decrees': '{all} 条法令中有 {count} 条向客户端返回了不同的值。',
+      'figure.decrees': '{all} 个决议中有 {count} 个向客户端返回了不同的值。',
       'figure.duplicates': '{count} 次追加生效了不止一次：只有去重才能安全地重试。',
     },
   },

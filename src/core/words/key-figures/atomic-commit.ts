@@ -30,7 +30,7 @@ export const atomicCommitFigures: FigureSource = {
     },
     'zh-CN': {
       'figure.split':
-        '节点发现 {count} 个事务在一处提交、在另一处中止：只有无响应的节点确实已宕机，三阶段提交才是安全的。',
+        '节点发现 {count} 个事务在一处提交、在另一处中止：只有无响应的节点确实已崩溃，三阶段提交才是安全的。',
       'figure.split.clause': '{count} 个事务既被提交又被中止',
       'figure.blocked':
         '{count} 个事务处于未决状态，最长阻塞 {time}：投了赞成票的参与者在得知决定前必须一直持有锁。',

@@ -30,13 +30,13 @@ export const detectionFigures: FigureSource = {
       'figure.detection': 'A real crash was detected after {time} on average.',
     },
     'zh-CN': {
-      'figure.suspicions.heartbeat': '检测器产生了 {count} 次误判；固定超时会把丢失或迟到的心跳当成宕机。',
+      'figure.suspicions.heartbeat': '检测器产生了 {count} 次误判；固定超时会把丢失或迟到的心跳当成崩溃。',
       'figure.suspicions.phi': '检测器产生了 {count} 次误判；心跳不规律时，phi 累积检测会等待更久。',
-      'figure.suspicions.swim': '检测器产生了 {count} 次误判；SWIM 依靠间接探测区分链路故障与宕机。',
+      'figure.suspicions.swim': '检测器产生了 {count} 次误判；SWIM 依靠间接探测区分链路故障与崩溃。',
       'figure.suspicions.paused':
-        '检测器产生了 {count} 次误判，其中 {paused} 次针对暂停的节点：它无法区分暂停与宕机。',
+        '检测器产生了 {count} 次误判，其中 {paused} 次针对暂停的节点：它无法区分暂停与崩溃。',
       'figure.suspicions.clause': '检测器误判 {count} 次',
-      'figure.detection': '真正的宕机平均在 {time} 后被检测到。',
+      'figure.detection': '真正的崩溃平均在 {time} 后被检测到。',
     },
   },
 }

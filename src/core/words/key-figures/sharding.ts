@@ -38,7 +38,7 @@ export const shardingFigures: FigureSource = {
       'figure.placement.mod-n': '哈希取模',
       'figure.placement.range': '范围分区',
       'figure.ownerDown':
-        '分片不是复制：{owners} 个所有者中有 {count} 个宕机时，请求其键的客户端只能等待，可用性为 {share} %。',
+        '分片不是复制：{owners} 个所有者中有 {count} 个崩溃时，请求其键的客户端只能等待，可用性为 {share} %。',
       'figure.ownerDown.clause': '{owners} 个所有者中有 {count} 个的键不可用',
     },
   },

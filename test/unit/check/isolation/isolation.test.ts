@@ -20,11 +20,11 @@ describe('the judges of isolation levels', () => {
     const verdict = judge('serializable', ...skew)
     expect(verdict.answer).toBe('illegal')
     expect(say(verdict.sentence)).toBe(
-      'serializable does not hold: each of these 2 must come before the next, in a circle: T1 (p1) → T2 (p2) → T1 (p1).',
+      'serializable does not hold: these 2 transactions form a dependency cycle: T1 (p1) → T2 (p2) → T1 (p1).',
     )
     expect(verdict.witness.cycle?.map((edge) => say(edge.sentence))).toEqual([
-      'T1 (p1) read x as 1, which T2 (p2) replaced: so T1 (p1) before T2 (p2).',
-      'T2 (p2) read y as 1, which T1 (p1) replaced: so T2 (p2) before T1 (p1).',
+      'T1 (p1) read x as 1, which T2 (p2) overwrote, so T1 (p1) precedes T2 (p2).',
+      'T2 (p2) read y as 1, which T1 (p1) overwrote, so T2 (p2) precedes T1 (p1).',
     ])
     expect(verdict.witness.operations).toEqual([0, 1, 2])
   })

@@ -64,7 +64,7 @@ describe('histories that some order explains', () => {
   it('says how much was judged', () => {
     const { sentence } = verdictOf(new HistoryScript().write('c1', 1, 0, 1).read('c1', null, 2, 3, 'y'))
     expect(english(sentence)).toBe(
-      'Linearizable: some order explains the answers of all 2 operations (keys: 2).',
+      'Linearizable: a valid linearization exists for all 2 operations (keys: 2).',
     )
   })
 })
@@ -86,11 +86,11 @@ describe('contradictions and their sentences', () => {
     expect(verdict.witness.operations).toEqual([0, 1, 3])
     expect(verdict.witness.events).toHaveLength(6)
     expect(verdict.witness.reasons.map(english)).toEqual([
-      'c1 wrote 1: asked at 0.000 s, acknowledged at 0.010 s.',
-      'c2 wrote 2: asked at 0.020 s, acknowledged at 0.030 s.',
-      'c3 read 1: asked at 0.040 s, answered at 0.050 s.',
-      'Once 2 stood in x, 1 could only return by being written again, and it was written once.',
-      'The longest order that explains the answers has length 3 and leaves 2 in x; none lets c3 see 1 there, as it did by 0.050 s.',
+      'c1 wrote 1: invoked at 0.000 s, acknowledged at 0.010 s.',
+      'c2 wrote 2: invoked at 0.020 s, acknowledged at 0.030 s.',
+      'c3 read 1: invoked at 0.040 s, returned at 0.050 s.',
+      'Once x held 2, only another write could restore 1, and it was written only once.',
+      'The longest linearizable prefix has length 3 and leaves 2 in x; no order lets c3 observe 1, as it did by 0.050 s.',
     ])
     expect(verdict.witness).toMatchObject({ order: [0, 1, 2], blocked: 3 })
     expect(verdict.witness.data).toEqual({ key: 'x', keysRefuted: ['x'], isMinimal: true })
@@ -115,12 +115,12 @@ describe('contradictions and their sentences', () => {
       'Lost write: the write of 1 to x was acknowledged to c1 at 0.010 s, but is missing from the read by c2 at 0.020 s, which returned the older null.',
     )
     expect(witness.operations).toEqual([0, 1])
-    expect(english(witness.reasons.at(-2)!)).toBe('Once 1 stood in x, nobody wrote null again.')
+    expect(english(witness.reasons.at(-2)!)).toBe('Once x held 1, null was never written again.')
   })
 
   it('a value that nobody wrote', () => {
     const { sentence, witness } = verdictOf(new HistoryScript().write('c1', 1, 0, 10).read('c2', 7, 20, 30))
-    expect(english(sentence)).toBe('c2 saw 7 in x at 0.030 s, a value that nobody ever wrote.')
+    expect(english(sentence)).toBe('c2 observed 7 in x at 0.030 s, but that value was never written.')
     expect(witness.operations).toEqual([1])
   })
 
@@ -128,12 +128,12 @@ describe('contradictions and their sentences', () => {
     const script = new HistoryScript()
       .fail('c1', { f: 'write', key: 'x', value: 7 }, 0, 10)
       .read('c2', 7, 20, 30)
-    expect(english(verdictOf(script).sentence)).toContain('a value that nobody ever wrote')
+    expect(english(verdictOf(script).sentence)).toContain('that value was never written')
   })
 
   it('a read before its write', () => {
     const { sentence } = verdictOf(new HistoryScript().read('c2', 1, 0, 10).write('c1', 1, 20, 30))
-    expect(english(sentence)).toBe('c2 saw 1 in x at 0.010 s, before c1 even asked to write it at 0.020 s.')
+    expect(english(sentence)).toBe('c2 observed 1 in x at 0.010 s, before c1 invoked its write at 0.020 s.')
   })
 
   it('a value that went back in time between two reads', () => {
@@ -150,7 +150,7 @@ describe('contradictions and their sentences', () => {
       new HistoryScript().write('c1', 1, 0, 1).cas('c2', 1, 2, true, 2, 10).cas('c3', 1, 3, true, 2, 10),
     )
     expect(english(sentence)).toBe(
-      'c2 and c3 both found 1 in x and replaced it, though it stood there only once.',
+      'c2 and c3 both succeeded in a compare-and-set from 1 on x, although it held that value only once.',
     )
     expect(witness.operations).toEqual([1, 2])
   })
@@ -175,10 +175,10 @@ describe('contradictions and their sentences', () => {
     )
     expect(answer).toBe('illegal')
     expect(english(sentence)).toBe(
-      'c2 asked from 0.002 s to 0.010 s to replace 1 in x and was told that another value stood there, though 1 stood there all that time.',
+      'A compare-and-set from 1 on x by c2 failed, although the value was 1 throughout, from 0.002 s to 0.010 s.',
     )
     expect(witness.reasons.map(english)[1]).toBe(
-      'c2 wanted to replace 1 by 2 and found another value: asked at 0.002 s, answered at 0.010 s.',
+      'The compare-and-set from 1 to 2 by c2 failed: invoked at 0.002 s, returned at 0.010 s.',
     )
   })
 
@@ -192,8 +192,8 @@ describe('contradictions and their sentences', () => {
         .read('c5', 3, 110, 120)
         .read('c6', 4, 110, 120),
     )
-    expect(english(sentence)).toBe('No order of these 4 operations on x explains all their answers.')
-    expect(witness.reasons.map(english).join()).toContain('without any one of them an order exists')
+    expect(english(sentence)).toBe('No order of these 4 operations on x explains all their results.')
+    expect(witness.reasons.map(english).join()).toContain('removing any one leaves a valid order')
   })
 
   it('a value that came back though many wrote it before, and the swap under way that did not help', () => {
@@ -208,13 +208,13 @@ describe('contradictions and their sentences', () => {
       .read('c3', 1, 250, 260)
     const { sentence, witness } = verdictOf(script)
     expect(english(sentence)).toBe(
-      'c3 saw 1 in x from 0.250 s on, though c1 had shown 2 to stand there by 0.240 s and nobody can have written 1 in between.',
+      'c3 observed 1 in x at 0.250 s or later, although c1 had established 2 by 0.240 s and no write of 1 can have taken effect in between.',
     )
     expect(witness).toMatchObject({ operations: [24, 25], blocked: 25, data: { isMinimal: true } })
     expect(witness.reasons.map(english).slice(2)).toEqual([
-      'Whatever x held at 0.230 s and whichever of the other operations since then took effect, every order of these 2 that respects their times makes one answer wrong; without any one of them an order exists.',
-      'The longest order that explains the answers has length 22 and leaves 2 in x; none lets c3 see 1 there, as it did by 0.260 s.',
-      'The swap of 9 for 1 by c5 cannot be placed before c3: 2 stands in x and not 9.',
+      'Whatever x held at 0.230 s, and whichever later operations took effect, no order of these 2 operations respects real time and explains their results; removing any one leaves a valid order.',
+      'The longest linearizable prefix has length 22 and leaves 2 in x; no order lets c3 observe 1, as it did by 0.260 s.',
+      'The compare-and-set from 9 to 1 by c5 cannot precede c3: x holds 2, not 9.',
     ])
   })
 
@@ -275,7 +275,7 @@ describe('contradictions and their sentences', () => {
     const model = historyModels.find(({ id }) => id === 'stack')!
     const alone = new Recorded().ok('p0', 'pop', null, 7, 0, 1).history()
     const { sentence, witness } = judgeHistory(alone, model)[0]!
-    expect(speak(sentence, 'en')).toBe('Nothing explains the answer that p0 got from the object at entry 1.')
+    expect(speak(sentence, 'en')).toBe('No linearization explains the result that p0 got from the object at entry 1.')
     expect(witness.operations).toEqual([0])
   })
 
@@ -299,7 +299,7 @@ describe('histories that cannot be judged', () => {
       1,
     )
     expect(answer).toBe('unknown')
-    expect(english(sentence)).toBe('Not decided: the bound of 1 steps was reached.')
+    expect(english(sentence)).toBe('Not decided: the limit of 1 steps was reached.')
   })
 
   it('stops when somebody cancels', () => {
@@ -321,16 +321,16 @@ describe('histories that cannot be judged', () => {
 
   it('names the assumption that the history breaks', () => {
     expect(broken({ returnUs: 500 })).toBe(
-      'The history cannot be judged: operation 0 returned at 0.000500 s, before its call at 0.001 s.',
+      'The history cannot be checked: operation 0 returned at 0.000500 s, before its invocation at 0.001 s.',
     )
-    expect(broken({ index: 0 }, 1)).toBe('The history cannot be judged: two operations have the number 0.')
-    expect(broken({ returnUs: null })).toContain('acknowledged but has no time of return')
-    expect(broken({ callUs: NaN })).toContain('no time of call')
+    expect(broken({ index: 0 }, 1)).toBe('The history cannot be checked: two operations have the index 0.')
+    expect(broken({ returnUs: null })).toContain('acknowledged but has no completion time')
+    expect(broken({ callUs: NaN })).toContain('no invocation time')
     expect(broken({ operation: { f: 'cas', key: 'x', from: 1, to: 2 }, value: 'yes' })).toContain(
-      'an answer of the wrong kind',
+      'a result of the wrong type',
     )
     expect(broken({ client: 'c1', process: 1, callUs: 5_000 }, 1)).toContain(
-      'while its process was still waiting for another',
+      'while another operation of its process was pending',
     )
   })
 })

@@ -159,7 +159,7 @@ const cases: readonly Case[] = [
     ],
   },
   {
-    title: 'several registers',
+    title: 'multi-register',
     object: { kind: 'multi-register', initial: { x: 0 } },
     verbs: [
       {

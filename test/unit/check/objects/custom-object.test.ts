@@ -88,7 +88,7 @@ describe('a model that a user wrote', () => {
       },
       'no such state',
     ],
-    ['gives no JSON', (): number => NaN, 'it gave a state that is not a JSON value'],
+    ['gives no JSON', (): number => NaN, 'it returned a state that is not a JSON value'],
   ])('that %s decides nothing and says why', (_, step, problem) => {
     const script = new Recorded().ok('a', 'increment', null, true, 0, 1)
     const { answer, sentence } = verdictOf({ ...bounded, step }, script)
@@ -105,7 +105,7 @@ describe('a model that a user wrote', () => {
     }
     const script = new Recorded().ok('a', 'increment', null, false, 0, 1)
     expect(verdictOf(model, script).witness.reasons.map(english)).toContain(
-      'a: increment said false, asked at entry 0, answered at entry 1.',
+      'a: increment said false, invoked at entry 0, returned at entry 1.',
     )
   })
 
@@ -135,10 +135,10 @@ describe('a model that a user wrote', () => {
 
   it.each([
     [null, 'a model is an object with name, init and step'],
-    [{ name: '', init: 0 }, 'name must be a text that is not empty'],
+    [{ name: '', init: 0 }, 'name must be a non-empty string'],
     [{ name: 'x', init: NaN }, 'init must be a JSON value'],
     [{ name: 'x', init: 0, step: 1 }, 'step must be a function'],
-    [{ name: 'x', init: 0 }, 'one of step and steps must be there, and not both'],
+    [{ name: 'x', init: 0 }, 'exactly one of step and steps is required'],
     [{ ...bounded, ownerAware: 'yes' }, 'ownerAware must be true or false'],
     [bounded, null],
   ])('is looked at before it is used: %j', (value, problem) => {

@@ -49,7 +49,7 @@ describe('objects beyond registers', () => {
     const { answer, sentence, witness } = verdictOf('kv', script)
     expect([answer, english(sentence)]).toEqual([
       'illegal',
-      'k shrank: d read less at entry 6 than c had already read by entry 5.',
+      'k shrank: d read a shorter value at entry 6 than c had read by entry 5.',
     ])
     expect(witness.operations).toEqual([3, 4])
     expect(witness.data).toMatchObject({ isMinimal: true })
@@ -65,7 +65,7 @@ describe('objects beyond registers', () => {
   it('lock: what has no argument is told without one', () => {
     const script = new Recorded().ok('a', 'acquire', null, null, 0, 1).ok('b', 'acquire', null, null, 2, 3)
     expect(speak(verdictOf('mutex', script).witness.reasons[0]!, 'en')).toBe(
-      'a: acquire, asked at entry 0, answered at entry 1.',
+      'a: acquire, invoked at entry 0, returned at entry 1.',
     )
   })
 
@@ -76,19 +76,19 @@ describe('objects beyond registers', () => {
       .ok('b', 'dequeue', null, 2, 4, 5, 'q')
       .ok('b', 'dequeue', null, 1, 6, 7, 'q')
     expect(told('queue', script)).toBe(
-      '2 overtook 1 in q: 1 was in by entry 1, before 2 was even asked for at entry 2; yet b took 2 by entry 5, and b asked for what turned out to be 1 only at entry 6.',
+      'FIFO order violated in q: 1 was enqueued by entry 1, before the enqueue of 2 began at entry 2, but b dequeued 2 by entry 5, and b began to dequeue 1 only at entry 6.',
     )
   })
 
   it('queue: an element that is lost, found twice, from nowhere or from the future', () => {
     const two = (): Recorded =>
       new Recorded().ok('a', 'enqueue', 1, null, 0, 1, 'q').ok('a', 'enqueue', 2, null, 2, 3, 'q')
-    expect(told('queue', two().ok('b', 'dequeue', null, 2, 4, 5, 'q'))).toContain('1 is lost from q')
+    expect(told('queue', two().ok('b', 'dequeue', null, 2, 4, 5, 'q'))).toContain('1 was lost from q')
     expect(
       told('queue', two().ok('b', 'dequeue', null, 1, 4, 5, 'q').ok('c', 'dequeue', null, 1, 6, 7, 'q')),
-    ).toContain('1 left q twice')
-    expect(told('queue', two().ok('b', 'dequeue', null, 3, 4, 5, 'q'))).toContain('which nobody ever put in')
-    expect(told('queue', two().ok('b', 'dequeue', null, 2, 0, 1, 'q'))).toContain('before a even asked')
+    ).toContain('1 was dequeued from q twice')
+    expect(told('queue', two().ok('b', 'dequeue', null, 3, 4, 5, 'q'))).toContain('it was never enqueued')
+    expect(told('queue', two().ok('b', 'dequeue', null, 2, 0, 1, 'q'))).toContain('before a invoked its enqueue')
   })
 
   it('queue: called empty while it never was', () => {
@@ -98,7 +98,7 @@ describe('objects beyond registers', () => {
       .ok('b', 'dequeue', null, 1, 7, 8, 'q')
       .ok('c', 'dequeue', null, null, 3, 9, 'q')
     expect(told('queue', script)).toBe(
-      'c was told between entry 3 and entry 9 that q is empty, though at every moment of that time one of these was in it: 1, 2.',
+      'c found q empty between entry 3 and entry 9, although it held at least one of these throughout: 1, 2.',
     )
   })
 
@@ -128,13 +128,13 @@ describe('objects beyond registers', () => {
       .ok('b', 'append', 2, null, 0, 9, 'l')
       .ok('c', 'read', null, [1, 2], 1, 3, 'l')
       .ok('d', 'read', null, [2, 1], 1, 3, 'l')
-    expect(told('append', lists)).toContain('neither answer is the beginning of the other')
+    expect(told('append', lists)).toContain('neither is a prefix of the other')
     const texts = new Recorded()
       .ok('a', 'append', 'x ', null, 0, 9, 'l')
       .ok('c', 'read', null, 'x ', 1, 3, 'l')
       .ok('c', 'read', null, '', 4, 5, 'l')
     expect(told('append', texts, '')).toBe(
-      'l shrank: c read less at entry 4 than c had already read by entry 3.',
+      'l shrank: c read a shorter value at entry 4 than c had read by entry 3.',
     )
     expect(verdictOf('kv', texts, '').answer).toBe('illegal')
   })
@@ -145,7 +145,7 @@ describe('objects beyond registers', () => {
       .ok('a', 'release', null, null, 2, 3, 'm')
       .ok('b', 'acquire', null, null, 4, 5, 'm')
       .ok('c', 'acquire', null, null, 6, 7, 'm')
-    expect(told('mutex', script)).toContain('c was granted m by entry 7 while it was still held: b had been')
+    expect(told('mutex', script)).toContain('c acquired m by entry 7 while it was still held: b had acquired')
     const { witness } = verdictOf('mutex', script)
     expect(witness.operations).toEqual([2, 3])
     expect(verdictOf('mutex', script.open('b', 'release', null, 6, 'm')).answer).toBe('ok')
@@ -156,7 +156,7 @@ describe('objects beyond registers', () => {
       .ok('a', 'acquire', null, null, 0, 1, 'm')
       .ok('a', 'release', null, null, 2, 3, 'm')
       .ok('b', 'release', null, null, 4, 5, 'm')
-    expect(told('mutex', script)).toContain('b released m by entry 5, but nobody held it')
+    expect(told('mutex', script)).toContain('b released m by entry 5, but it was not held')
   })
 
   it('fenced-lock: a token that does not rise and a late holder that is let in', () => {
@@ -172,7 +172,7 @@ describe('objects beyond registers', () => {
     expect(verdictOf('fenced-lock', script(33, true)).answer).toBe('illegal')
   })
 
-  it('set, stack, counter and several registers', () => {
+  it('set, stack, counter and multi-register', () => {
     const set = new Recorded().ok('a', 'add', 1, null, 0, 1).ok('a', 'remove', 1, true, 2, 3)
     expect(verdictOf('set', set.ok('b', 'read', null, [], 4, 5)).answer).toBe('ok')
     expect(verdictOf('set', set.ok('b', 'read', null, [1], 6, 7)).answer).toBe('illegal')
@@ -193,12 +193,12 @@ describe('objects beyond registers', () => {
 
   it.each([
     ['queue', 'enqueue', null, null, 'enqueue takes a value other than null'],
-    ['set', 'read', null, 5, 'read answers with a list'],
-    ['counter', 'read', null, 'five', 'read answers with a whole number'],
+    ['set', 'read', null, 5, 'read returns a list'],
+    ['counter', 'read', null, 'five', 'read returns a whole number'],
     ['multi-register', 'txn', [['swap', 'x', 1]], [], 'txn takes a list of [read or write, key, value]'],
     ['mutex', 'write', 1, null, 'acquire or release was expected'],
-    ['fenced-lock', 'acquire', null, 'a', 'acquire answers with a whole number'],
-    ['append', 'read', null, 7, 'read answers with a list or a text or null'],
+    ['fenced-lock', 'acquire', null, 'a', 'acquire returns a whole number'],
+    ['append', 'read', null, 7, 'read returns a list or a string or null'],
   ])('%s: says what it expected in place of %s', (id, f, input, output, expected) => {
     const model = historyModels.find((one) => one.id === id)!
     const history = new Recorded().ok('a', f, input, output, 0, 1).history()

@@ -152,12 +152,12 @@ describe('sequential consistency', () => {
     const verdict = verdictOf(both)
     expect(verdict.answer).toBe('illegal')
     expect(english(verdict.sentence)).toBe(
-      'Not sequentially consistent: 4 operations would each have to come before the next, in a circle.',
+      'Not sequentially consistent: 4 operations form a dependency cycle.',
     )
     expect(verdict.witness.cycle?.map((edge) => edge.kind).sort()).toEqual(['process', 'process', 'rw', 'rw'])
-    expect(verdict.witness.reasons.map(english)).toContain('a did “write x 1” before “read y → null”.')
+    expect(verdict.witness.reasons.map(english)).toContain('a executed “write x 1” before “read y → null”.')
     expect(verdict.witness.reasons.map(english)).toContain(
-      '“read y → null” of a comes before “write y 1” of b, which replaced what it saw.',
+      '“read y → null” by a precedes “write y 1” by b, which overwrote the value it observed.',
     )
   })
 
@@ -173,7 +173,7 @@ describe('sequential consistency', () => {
   it('names the value that nobody wrote, and the bound', () => {
     const script = new Recorded().ok('a', 'read', null, 7, 0, 1, 'x')
     expect(english(verdictOf(script).sentence)).toBe(
-      'Not sequentially consistent: a saw what nobody ever wrote (read x → 7).',
+      'Not sequentially consistent: a observed a value that was never written (read x → 7).',
     )
     expect(verdictOf(script, 'kv', 0).answer).toBe('unknown')
   })
@@ -185,7 +185,7 @@ describe('sequential consistency', () => {
       checks: ['linearizable', 'sequential'],
     })
     expect(linearizable?.answer).toBe('unknown')
-    expect(english(linearizable!.sentence)).toContain('nothing of real time')
+    expect(english(linearizable!.sentence)).toContain('no real-time order')
     expect(sequential?.answer).toBe('ok')
   })
 })

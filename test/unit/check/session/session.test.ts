@@ -58,7 +58,7 @@ describe('the judges of session guarantees say', () => {
   it('that a later write was visible without an earlier one of its session', () => {
     const lines = ['a write x 1', 'a write y 2', 'b read y 2', 'b read x null']
     expect(say(judge('monotonic-writes', ...lines).sentence)).toBe(
-      'Monotonic writes does not hold: T3 (b) read x as null, though its session had seen what came after 1 in the session of T0 (a).',
+      'Monotonic writes does not hold: T3 (b) read x as null, although its session had observed a write that follows 1 in the session of T0 (a).',
     )
     expect(judge('monotonic-reads', ...lines).answer).toBe('ok')
   })

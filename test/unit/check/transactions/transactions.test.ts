@@ -31,10 +31,10 @@ describe('the judge of transactions', () => {
     const verdict = judge(writeSkew)
     expect(says(verdict)).toEqual([
       'illegal',
-      'G2-item (write skew): each of 2 transactions comes before the next, several because they read what the next replaced: T0 (p0) → T1 (p1) → T0 (p0).',
+      'G2-item (write skew): 2 transactions form a cycle with several anti-dependencies: T0 (p0) → T1 (p1) → T0 (p0).',
       'So strict-serializable does not hold. Ruled out: repeatable-read, and all stronger levels. Still possible: strong-snapshot-isolation.',
-      'T0 (p0) read x as [], without the 2 that T1 (p1) appended: so T0 (p0) before T1 (p1).',
-      'T1 (p1) read y as [], without the 1 that T0 (p0) appended: so T1 (p1) before T0 (p0).',
+      'T0 (p0) read x as [], without the 2 that T1 (p1) appended, so T0 (p0) precedes T1 (p1).',
+      'T1 (p1) read y as [], without the 1 that T0 (p0) appended, so T1 (p1) precedes T0 (p0).',
     ])
     expect(verdict.witness.cycle!.map(({ from, to, kind }) => [from, to, kind])).toEqual([
       [0, 1, 'rw'],
@@ -49,10 +49,10 @@ describe('the judge of transactions', () => {
     const verdict = judge(transactionHistory('list-append', lines))
     expect(says(verdict)).toEqual([
       'illegal',
-      'Lost update: T0 (p0) and T1 (p1) both read x as [] and both replaced it, so one of the two did not see the other.',
+      'Lost update: T0 (p0) and T1 (p1) both read x as [] and both overwrote it, so one missed the update of the other.',
       expect.stringMatching('Ruled out: cursor-stability, update-atomic'),
-      'T1 (p1) read x as [], without the 1 that T0 (p0) appended: so T1 (p1) before T0 (p0).',
-      'T0 (p0) appended 1 to x and T1 (p1) appended 2 next, as T2 (p2) saw in [1 2]: so T0 (p0) before T1 (p1).',
+      'T1 (p1) read x as [], without the 1 that T0 (p0) appended, so T1 (p1) precedes T0 (p0).',
+      'T0 (p0) appended 1 to x and T1 (p1) appended 2 next, as T2 (p2) observed in [1 2], so T0 (p0) precedes T1 (p1).',
     ])
     expect(verdict.witness.cycle).toHaveLength(2)
     expect(verdict.witness.operations).toEqual([0, 1, 2])
@@ -76,7 +76,7 @@ describe('the judge of transactions', () => {
     })
     expect(says(judge(transactionHistory('list-append', stale, 'session')))).toEqual([
       'ok',
-      'Nothing speaks against strong-session-serializable: 3 transactions with 2 dependencies, no anomaly and no cycle.',
+      'No violation of strong-session-serializable: 3 transactions with 2 dependencies, no anomaly and no cycle.',
     ])
     const own = ['p0 append x 1', 'p0 r x []', 'p2 r x [1]']
     expect(judge(transactionHistory('list-append', own, 'session')).witness.data).toMatchObject({
@@ -89,7 +89,7 @@ describe('the judge of transactions', () => {
     const history = transactionHistory('list-append', ['p0 append x 1', 'p1 r x [1]'], 'session')
     expect(says(judge(history, 'strict-serializable'))).toEqual([
       'unknown',
-      'Nothing was found, but the times that strict-serializable depends on were not recorded, so it cannot be judged.',
+      'Not decided: no anomaly was found, but strict-serializable depends on real-time order, which was not recorded.',
     ])
   })
 
@@ -102,10 +102,10 @@ describe('the judge of transactions', () => {
     ])
     expect(says(judge(history))).toEqual([
       'illegal',
-      'Cyclic versions: what is known of the order of x contradicts itself: 1 < 2 < 1.',
+      'Cyclic versions: the inferred version order of x has a cycle: 1 < 2 < 1.',
       expect.stringMatching('Ruled out: strong-snapshot-isolation, and all stronger levels.'),
-      'T0 (p0), which left x as 1, was over before T1 (p1) began, which met it as 2: so 1 is older than 2.',
-      'T2 (p2), which left x as 2, was over before T3 (p3) began, which met it as 1: so 2 is older than 1.',
+      'T0 (p0) left x as 1 and completed before T1 (p1), which observed 2, began, so 1 precedes 2.',
+      'T2 (p2) left x as 2 and completed before T3 (p3), which observed 1, began, so 2 precedes 1.',
     ])
     expect(judge(history, 'serializable').answer).toBe('ok')
   })
@@ -129,10 +129,10 @@ describe('the judge of transactions', () => {
     ])
     expect(says(judge(history, 'strong-snapshot-isolation'))).toEqual([
       'illegal',
-      'strong-snapshot-isolation does not hold: each of these 2 must come before the next, in a circle: T1 (p1) → T3 (p3) → T1 (p1).',
+      'strong-snapshot-isolation does not hold: these 2 transactions form a dependency cycle: T1 (p1) → T3 (p3) → T1 (p1).',
       'So strong-snapshot-isolation does not hold. Ruled out: strong-snapshot-isolation, and all stronger levels. Still possible: strong-session-serializable, strong-read-committed.',
-      'T3 (p3) read x as it was in the beginning, and T1 (p1) wrote it: so T3 (p3) before T1 (p1).',
-      'T0 (p0) had returned at entry 2, before T3 (p3) was called at entry 6.',
+      'T3 (p3) read the initial value of x, and T1 (p1) wrote it, so T3 (p3) precedes T1 (p1).',
+      'T0 (p0) returned at entry 2, before T3 (p3) was invoked at entry 6.',
     ])
     expect(judge(history, 'serializable').answer).toBe('ok')
   })
@@ -151,7 +151,7 @@ describe('the judge of transactions', () => {
     const history = transactionHistory('rw-register', ['p0 w x 1', 'p1 w x 1', 'p2 r x 1'])
     expect(says(judge(history))).toEqual([
       'unknown',
-      'Not decided: T0 (p0) and T1 (p1) both wrote 1 to x, so nobody can tell whose value a read saw.',
+      'Not decided: T0 (p0) and T1 (p1) both wrote 1 to x, so a read of it cannot be attributed to one writer.',
     ])
   })
 
@@ -164,7 +164,7 @@ describe('the judge of transactions', () => {
     const history = transactionHistory('rw-register', ['p0 r x 7'])
     expect(says(judge(history))).toEqual([
       'unknown',
-      'Not decided: T0 (p0) read x as 7, but nobody in this recording wrote 7. It was there before, or it came out of nowhere.',
+      'Not decided: T0 (p0) read x as 7, but this history has no write of 7. It is either an initial value or a garbage read.',
     ])
   })
 
@@ -177,7 +177,7 @@ describe('the judge of transactions', () => {
 
   it('knows no other levels than its own', () => {
     expect(says(judge(writeSkew, 'immaculate'))[1]).toMatch(
-      'There is no isolation level immaculate. Known are: read-uncommitted,',
+      'There is no isolation level immaculate, expected one of read-uncommitted,',
     )
   })
 

@@ -18,13 +18,13 @@ describe('a bank', () => {
         { a: 5, b: 5 },
         { a: 10, b: 0 },
       ]),
-    ).toBe('ok: All 2 readings show the same 2 accounts with a total of 10, none below zero.')
+    ).toBe('ok: All 2 reads show the same 2 accounts with a total of 10 and no negative balance.')
     expect(
       bank([
         { a: 5, b: 5 },
         { a: 5, b: 4 },
       ]),
-    ).toBe('illegal [0 1]: p0 read at entry 3 balances that add up to 9 instead of 10.')
+    ).toBe('illegal [0 1]: The balances that p0 read at entry 3 add up to 9 instead of 10.')
     expect(bank([{ a: 5, b: 5 }], { a: 1, b: 1 })).toMatch(/^illegal \[0\]/)
   })
 
@@ -34,20 +34,20 @@ describe('a bank', () => {
         { a: 5, b: 5 },
         { a: 11, b: -1 },
       ]),
-    ).toBe('illegal [1]: p0 read at entry 3 a balance of -1 on b.')
-    expect(bank([{ a: 5, b: 5 }, { a: 10 }])).toMatch(/^illegal \[0 1\]: p0 read no balance of b at entry 3/)
+    ).toBe('illegal [1]: p0 read a negative balance of -1 for b at entry 3.')
+    expect(bank([{ a: 5, b: 5 }, { a: 10 }])).toMatch(/^illegal \[0 1\]: The read by p0 at entry 3 has no balance for b/)
     expect(
       bank([
         { a: 5, b: 5 },
         { a: 10, b: null },
       ]),
-    ).toMatch(/^illegal \[0 1\]: p0 read no balance of b/)
+    ).toMatch(/^illegal \[0 1\]: The read by p0 at .* has no balance for b/)
     expect(
       bank([
         { a: 5, b: 5 },
         { a: 5, b: 5, c: 0 },
       ]),
-    ).toMatch(/^illegal \[0 1\]: .* a balance of c, an account/)
+    ).toMatch(/^illegal \[0 1\]: .* a balance for the unknown account c/)
   })
 
   it('says nothing without a reading', () => {
@@ -82,7 +82,7 @@ describe('a long fork', () => {
       [0, null],
     ])
     expect(told(ask('long-fork', 'long-fork', script.history()))).toBe(
-      'illegal [0 1]: A long fork: p0 saw key 0 written and key 1 not yet, p1 saw key 1 written and key 0 not yet.',
+      'illegal [0 1]: Long fork: p0 observed the write to key 0 but not to key 1, and p1 observed the write to key 1 but not to key 0.',
     )
   })
 
@@ -117,7 +117,7 @@ describe('a long fork', () => {
       [1, 2],
     ])
     expect(told(ask('long-fork', 'long-fork', script.history()))).toMatch(
-      /^unknown: Not decided: p0 saw 1 in key 0 and p1 2/,
+      /^unknown: Not decided: p0 read 1 from key 0 and p1 2/,
     )
   })
 
@@ -155,7 +155,7 @@ describe('the order of a bank, where it is asked for', () => {
 
   it('finds an acknowledged transfer that a later reading does not show', () => {
     expect(order(moved().ok('p1', 'read', null, { a: 5, b: 5 }, 4, 5), { a: 5, b: 5 })).toBe(
-      'illegal [0 1]: The transfer a→b 3 was acknowledged to p0 at entry 3, but is missing from the read by p1 at entry 5, which returned 5 for a. a was opened with 5. Between the two, 1 transfer on a must have happened and 0 others may have. Without a→b 3, acknowledged to p0 at entry 3, the reading would fit.',
+      'illegal [0 1]: The transfer a→b 3 was acknowledged to p0 at entry 3, but is missing from the read by p1 at entry 5, which returned 5 for a. The initial balance of a was 5. Between the two, 1 transfer on a must have taken effect, and 0 more may have. The read is consistent only without a→b 3, acknowledged to p0 at entry 3.',
     )
     expect(order(moved().ok('p1', 'read', null, { a: 2, b: 8 }, 4, 5), { a: 5, b: 5 })).toMatch(/^ok/)
   })

@@ -56,7 +56,7 @@ describe('a counter shows what was added', () => {
         .ok('p3', 'read', null, value, 6, 7)
     for (const value of [7, 10, 11, 14]) expect(bounds(script(value))).toMatch(/^ok/)
     expect(bounds(script(12))).toBe(
-      'illegal [1 2 3]: p3 read 12 from the counter at entry 6, after every change: the acknowledged ones make 10, and no choice of the 2 of unknown outcome leads from there to 12.',
+      'illegal [1 2 3]: p3 read 12 from the counter at entry 6, after all updates: the acknowledged ones add up to 10, and no subset of the 2 with unknown outcome gives 12.',
     )
   })
 
@@ -152,7 +152,7 @@ describe('the copies of a counter', () => {
     )
 
   it('may differ by a change of unknown outcome that took effect between the reads', () => {
-    expect(converged(0)).toMatch(/^unknown: Not decided: p2 and p3 read the object differently/)
+    expect(converged(0)).toMatch(/^unknown: Not decided: the final reads of the object by p2 and p3 differ/)
     expect(converged(1)).toMatch(/^ok/)
     expect(converged(3)).toMatch(/^illegal/)
   })

@@ -42,13 +42,13 @@ const sent = (): Log => new Log().send('p0', 'a', 0).send('p0', 'b', 2).send('p0
 describe('a log of topics with offsets', () => {
   it('is whole when everything is polled in order, with gaps between offsets and some not yet polled', () => {
     expect(sent().poll('p1', [0, 'a'], [2, 'b']).said).toBe(
-      'ok: The log is whole and was read in order: 1 topics, 3 messages acknowledged, 2 polled, 1 at the ends of topics never polled.',
+      'ok: The log is complete and was read in order: 1 topic, 3 messages acknowledged, 2 polled, 1 at the ends of topics never polled.',
     )
   })
 
   it('has lost a message when a later one was polled and this one never', () => {
     expect(sent().poll('p1', [2, 'b'], [5, 'c']).said).toBe(
-      'illegal [0 3]: "a" is lost from t: it was acknowledged to p0 at offset 0, p1 polled "c" at the later offset 5, and nobody ever polled "a".',
+      'illegal [0 3]: "a" was lost from t: it was acknowledged to p0 at offset 0 but never polled, although p1 polled "c" at the later offset 5.',
     )
   })
 
@@ -57,7 +57,7 @@ describe('a log of topics with offsets', () => {
       /^illegal \[1 3\]: Offset 2 of t holds two messages: "b" for p0 and "x" for p1\./,
     )
     expect(sent().poll('p1', [0, 'a'], [2, 'b'], [3, 'b']).said).toMatch(
-      /^illegal \[1 3\]: "b" stands twice in t: at offset 2 for p0 and at offset 3 for p1\./,
+      /^illegal \[1 3\]: "b" appears twice in t: at offset 2 for p0 and at offset 3 for p1\./,
     )
   })
 
@@ -70,13 +70,13 @@ describe('a log of topics with offsets', () => {
   it('lets no process go back or leave messages out, between polls and inside of one', () => {
     const all = (): Log => sent().poll('p9', [0, 'a'], [2, 'b'], [5, 'c'])
     expect(all().poll('p1', [2, 'b']).poll('p1', [0, 'a']).said).toBe(
-      'illegal [4 5]: p1 went back in t: it polled "a" at offset 0 after "b" at offset 2.',
+      'illegal [4 5]: Non-monotonic poll of t: p1 polled "a" at offset 0 after "b" at offset 2.',
     )
     expect(all().poll('p1', [0, 'a']).poll('p1', [5, 'c']).said).toBe(
-      'illegal [1 4 5]: p1 left out messages of t: after "a" at offset 0 it polled "c" at offset 5, past "b" at offset 2.',
+      'illegal [1 4 5]: p1 skipped messages of t: after "a" at offset 0 it polled "c" at offset 5, missing "b" at offset 2.',
     )
-    expect(all().poll('p1', [2, 'b'], [2, 'b']).said).toMatch(/^illegal \[4\]: p1 went back/)
-    expect(all().poll('p1', [0, 'a'], [5, 'c']).said).toMatch(/^illegal \[1 4\]: p1 left out/)
+    expect(all().poll('p1', [2, 'b'], [2, 'b']).said).toMatch(/^illegal \[4\]: Non-monotonic poll of t: p1/)
+    expect(all().poll('p1', [0, 'a'], [5, 'c']).said).toMatch(/^illegal \[1 4\]: p1 skipped/)
   })
 
   it('lets a process start anywhere once it is assigned anew, and move at any time when it subscribes', () => {
@@ -88,7 +88,7 @@ describe('a log of topics with offsets', () => {
 
   it('keeps the messages of one process in the order in which it sent them', () => {
     expect(new Log().send('p0', 'a', 3).send('p0', 'b', 1).said).toBe(
-      'illegal [0 1]: The messages of p0 stand in t in the wrong order: "b", sent after "a", was given offset 1, not above 3.',
+      'illegal [0 1]: The messages of p0 are out of order in t: "b" was sent after "a", but its offset 1 is not greater than 3.',
     )
     expect(new Log().send('p0', 'a', 3).send('p1', 'b', 1).said).toMatch(/^ok/)
   })
@@ -107,7 +107,7 @@ describe('a log of topics with offsets', () => {
       1,
     )
     expect(told(ask('log', 'log', recorded.history()))).toMatch(
-      /^illegal \[0\]: The messages of p0 stand in 1/,
+      /^illegal \[0\]: The messages of p0 are out of order in 1/,
     )
   })
 })
@@ -120,11 +120,11 @@ describe('a log that is read whole', () => {
 
   it('has every acknowledged append once, and those of one process in its order', () => {
     expect(whole(1, 2)).toBe(
-      'ok: The topics are complete and in order: 2 appends acknowledged, 1 last reads.',
+      'ok: The topics are complete and in order: 2 appends acknowledged, 1 final reads.',
     )
     expect(whole(2)).toMatch(/^illegal \[0 2\]: Lost write: p0 appended 1 to the log/)
-    expect(whole(2, 1)).toMatch(/^illegal \[0 1 2\]: p1 found 1 in the log behind a later append/)
+    expect(whole(2, 1)).toMatch(/^illegal \[0 1 2\]: p1 found 1 in the log after a later append/)
     expect(whole(1, 2, 2)).toMatch(/^illegal \[1 2\]: p1 found 2 twice/)
-    expect(whole(1, 2, 3)).toMatch(/^illegal \[2\]: p1 found 3 in the log, which nobody had appended/)
+    expect(whole(1, 2, 3)).toMatch(/^illegal \[2\]: p1 found 3 in the log, but it had not been appended/)
   })
 })

@@ -25,7 +25,7 @@ describe('a set loses nothing that was known to be in it', () => {
       .ok('p1', 'read', null, [], 10, 13)
       .ok('p1', 'read', null, [1], 14, 15)
     expect(setOf(script)).toBe(
-      'ok: No acknowledged addition was lost: 1 acknowledged, 0 of them never read afterwards; 1 were missing from a read that began later and then there again.',
+      'ok: No acknowledged addition was lost: 1 acknowledged, 0 of them never read afterwards; 1 were missing from a stale read and appeared later.',
     )
     expect(setOf(script, 'fresh')).toBe(
       'illegal [0 1]: Stale read: p1 read the set at entry 10 without 1, which had been acknowledged to p0 at entry 1.',
@@ -55,7 +55,7 @@ describe('a set loses nothing that was known to be in it', () => {
       .fail('p0', 'add', 'b', 2, 3)
       .ok('p1', 'read', null, ['a', 'a', 'b'], 4, 5)
     expect(setOf(script)).toBe(
-      'illegal [1 2]: p1 found "b" in the set at entry 5, which nobody had added by then. p1 found "a" 2 times in the set at entry 5.',
+      'illegal [1 2]: p1 found "b" in the set at entry 5, but it had not been added by then. p1 found "a" 2 times in the set at entry 5.',
     )
   })
 
@@ -69,11 +69,11 @@ describe('a set loses nothing that was known to be in it', () => {
 
   it('cannot judge a set that nobody read, nor find losses where nobody recorded an order', () => {
     expect(setOf(new Recorded().ok('p0', 'add', 1, null, 0, 1))).toBe(
-      'unknown: Not decided: nobody read the set.',
+      'unknown: Not decided: the set was never read.',
     )
     const lost = new Recorded().ok('p0', 'add', 1, null, 0, 1).ok('p1', 'read', null, [], 2, 3)
     expect(told(ask('set-full', 'set', lost.history(null, 'session')))).toMatch(
-      /^unknown: Not decided: nothing is wrong/,
+      /^unknown: Not decided: no order-independent anomaly/,
     )
     const foreign = new Recorded().ok('p1', 'read', null, [9], 2, 3)
     expect(told(ask('set-full', 'set', foreign.history(null, 'session')))).toMatch(
@@ -92,7 +92,7 @@ describe('a set loses nothing that was known to be in it', () => {
       .ok('p1', 'read', null, [1], 2, 3)
       .ok('p2', 'read', null, [], 2, 3)
     expect(setOf(script, 'converged')).toBe(
-      'illegal [1 2]: The copies of the object did not become equal: p1 reads 1 element that p2 does not (1), p2 reads 0 that p1 does not (–).',
+      'illegal [1 2]: The replicas of the object did not converge: p1 read 1 element that p2 did not (1), and p2 read 0 that p1 did not (–).',
     )
     expect(setOf(new Recorded().ok('p0', 'add', 1, null, 0, 1), 'converged')).toMatch(/^unknown/)
   })
