@@ -18,7 +18,7 @@ export interface ChartPoint {
   readonly atUs: number
   /** Null is a gap. */
   readonly value: number | null
-  /** Where the true value lies, as far as is known; absent: there. */
+  /** The confidence interval of a sampled value, drawn as an error bar. */
   readonly range?: readonly [low: number, high: number]
 }
 
@@ -57,13 +57,22 @@ export function renderChart({ caption, description, endUs, axes, lines, bands, r
     ),
     ...bandLabels(bands, x),
     ...axes.map((axis, i) => valueAxis(axis, i === 0 ? 'left' : 'right')),
-    ...secondsOnAxis(0, endUs).map((seconds) =>
-      words('tick', x(seconds * 1_000_000), height - 5, `${seconds} s`, 'middle'),
-    ),
+    timeAxis(endUs, x),
     rest === undefined ? '' : restLabel(x(rest.fromUs), rest.label),
     ...lines.map((one) => renderLine(one, x, axes[one.axis]!)),
   ]
   return `<figure class="wide" tabindex="0">${picture(description, height, content.join(''))}<figcaption>${text(caption)}${legend(lines)}</figcaption></figure>`
+}
+
+function timeAxis(endUs: number, x: TimeScale): string {
+  const ticks = secondsOnAxis(0, endUs).map((seconds) => {
+    const at = x(seconds * 1_000_000)
+    return (
+      line('axis', at, plot.bottom, at, plot.bottom + 3) +
+      words('tick', at, height - 5, `${seconds} s`, 'middle')
+    )
+  })
+  return line('axis', plot.left, plot.bottom, plot.right, plot.bottom) + ticks.join('')
 }
 
 function restLabel(from: number, label: string): string {
@@ -83,7 +92,7 @@ function valueAxis(axis: ChartSetup['axes'][number], side: 'left' | 'right'): st
     const y = yOf(axis, tick)
     return (side === 'left' ? line('grid', plot.left, y, plot.right, y) : '') + label(y + 4, tickLabel(tick))
   })
-  return label(11, axis.unit) + ticks.join('')
+  return line('axis', plot[side], plot.top, plot[side], plot.bottom) + label(11, axis.unit) + ticks.join('')
 }
 
 /** Each band's letter, with its title if that fits before the next band. Letters that would overlap stand side by side. */
@@ -99,8 +108,11 @@ function bandLabels(bands: readonly ChartBand[], x: TimeScale): string[] {
 }
 
 function renderLine({ points, style }: ChartLine, x: TimeScale, axis: ValueAxis): string {
-  const ranges = points.flatMap(({ atUs, range }) =>
-    range === undefined ? [] : line('lane', x(atUs), yOf(axis, range[0]), x(atUs), yOf(axis, range[1])),
+  const ranges = points.flatMap(({ atUs, value, range }) =>
+    range === undefined || value === null
+      ? []
+      : line('lane', x(atUs), yOf(axis, range[0]), x(atUs), yOf(axis, range[1])) +
+        `<circle cx="${round(x(atUs))}" cy="${round(yOf(axis, value))}" r="2.5" fill="var(--${style.colour})"/>`,
   )
   const placed = points.map(({ atUs, value }) =>
     value === null ? null : { x: x(atUs), y: yOf(axis, value) },

@@ -58,8 +58,8 @@ export function toldDecision(
       ...turns.map(({ atUs, event, meaning }) => ({ atUs, text: [...event, meaning].map(say).join(' · ') })),
     ],
     curve: decided.curve.map(({ atUs, broken, futures }) => {
-      const [low, high] = shareRange(futures - broken, futures)
-      return { atUs, value: (100 * (futures - broken)) / futures, range: [100 * low, 100 * high] }
+      const [low, high] = shareRange(broken, futures)
+      return { atUs, value: (100 * broken) / futures, range: [100 * low, 100 * high] }
     }),
   }
 }

@@ -8,9 +8,9 @@ import { toldDecision } from './decision.ts'
 import { overallTone, reproduceCommand, tone, workUntilUs, type ReportDocument } from './document.ts'
 import { evidenceOf, type Evidence } from './evidence.ts'
 import { barsMax, renderProofBars } from './proof-bars.ts'
-import { renderMetrics } from './metrics-section.ts'
+import { faultBands, renderMetrics } from './metrics-section.ts'
 import { aboutFields } from './run-about.ts'
-import { reportStyle } from './style.ts'
+import { pageFooterStyle, reportStyle } from './style.ts'
 import { text } from './svg.ts'
 import {
   faultColumns,
@@ -35,10 +35,11 @@ import { verdictsBySeverity, verdictsTable, verdictSummary } from './verdict-sum
 export function renderHtml(document: ReportDocument, language: Language): string {
   const account = accountOf(document, language)
   const title = text(account.title)
+  const footer = `${setupLine(document, account.troubles, language)} · ${document.fingerprint}`
   return [
     `<!doctype html><html lang="${language}"><head><meta charset="utf-8">`,
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
-    `<meta name="viewport" content="width=device-width"><title>${title}</title><style>${reportStyle}</style></head><body><main>`,
+    `<meta name="viewport" content="width=device-width"><title>${title}</title><style>${reportStyle}\n${pageFooterStyle(footer)}</style></head><body><main>`,
     byline(document, language),
     `<h1>${title}</h1><p class="lead ${overallTone(document.verdicts)}">${text(account.lead)}</p>`,
     `<p class="verdict ${overallTone(document.verdicts)}">${text(verdictSummary(document, language))}</p>`,
@@ -48,11 +49,10 @@ export function renderHtml(document: ReportDocument, language: Language): string
     asked(document, language),
     happened(document, account, language),
     evidence(document, language),
-    decided(document, language),
+    decided(document, account, language),
     checked(document, language),
-    `<p class="setup">${text(setupLine(document, account.troubles, language))} · <span class="mono">${text(document.fingerprint)}</span></p>`,
     details(document, account, language),
-    '</main></body></html>\n',
+    `<footer>${text(footer)}</footer></main></body></html>\n`,
   ].join('')
 }
 
@@ -96,21 +96,29 @@ function happened(document: ReportDocument, account: Account, language: Language
 const hatchedKey =
   '<svg class="mark" viewBox="0 0 20 10" width="20" height="10" aria-hidden="true"><rect class="waits" x="0.5" y="0.5" width="19" height="9"/></svg>'
 
-function decided(document: ReportDocument, language: Language): string {
+function decided(document: ReportDocument, { troubles }: Account, language: Language): string {
   const told = toldDecision(document, language)
   if (told === null) return ''
   const { lines, curve } = told
   const caption = label('decidedCurve', language)
+  const endUs = workUntilUs(document)
+  const style = { colour: 'violation', dash: [], mark: 'area' } as const
   const drawn =
     curve.length === 0
       ? ''
       : renderChart({
-          caption,
+          caption: together(
+            [
+              speak(sentence('result.sentence', { text: caption }), language),
+              label('decidedRange', language),
+            ],
+            language,
+          ),
           description: caption,
-          endUs: workUntilUs(document),
+          endUs,
           axes: [{ ...percentAxis, unit: '%' }],
-          bands: [],
-          lines: [{ name: '', style: { colour: 'ink', dash: [], mark: 'line' }, axis: 0, points: curve }],
+          bands: faultBands(troubles, endUs),
+          lines: [{ name: '', style, axis: 0, points: curve }],
         })
   const said = lines.map(({ atUs, text: one }) => moment(atUs, text(one))).join('')
   return section('decided', `<ol class="story">${said}</ol>${drawn}`, language)
@@ -170,7 +178,7 @@ function checked(document: ReportDocument, language: Language): string {
 function details(document: ReportDocument, { troubles }: Account, language: Language): string {
   const faults = faultsTable(document, troubles, language)
   const columns = faultColumns.map((name) => (name === '' ? '' : label(name, language)))
-  const experiment = JSON.stringify(document.experiment, null, 2)
+  const experiment = compactJson(document.experiment)
   const isNeeded = document.situation?.isUnchanged !== true
   return [
     document.notes === '' ? '' : section('notes', `<p class="notes">${text(document.notes)}</p>`, language),
@@ -201,6 +209,16 @@ function details(document: ReportDocument, { troubles }: Account, language: Lang
       language,
     ),
   ].join('')
+}
+
+/** One top-level field per line, with spaces at which a long line can wrap. */
+function compactJson(value: object): string {
+  const fields = Object.entries(value)
+    .filter(([, field]) => field !== undefined)
+    .map(
+      ([key, field]) => `  ${JSON.stringify(key)}: ${JSON.stringify(field, null, 1).replace(/\n */g, ' ')}`,
+    )
+  return `{\n${fields.join(',\n')}\n}`
 }
 
 /** Every check, violations first. Invariants that held have no finding, so they form a compact list. */

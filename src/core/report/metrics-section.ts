@@ -1,6 +1,6 @@
 import type { Language } from '../model/sentence.ts'
 import { speak, wordOf } from '../words/speak.ts'
-import { renderChart, type ChartSetup } from './chart.ts'
+import { renderChart, type ChartBand, type ChartSetup } from './chart.ts'
 import type { ReportDocument } from './document.ts'
 import { chartVertices, lineStyles, metricChart, metricIds, type MetricChart } from './metric-charts.ts'
 import { figuresText, metricFigures, unmeasuredNotes, type Figure } from './metric-figures.ts'
@@ -13,9 +13,7 @@ export function renderMetrics(
   troubles: readonly NamedTrouble[],
   language: Language,
 ): string {
-  const bands = troubles.flatMap(({ letter, title, atUs, untilUs }) =>
-    letter === null ? [] : [{ letter, title, fromUs: atUs, untilUs: untilUs ?? endUs }],
-  )
+  const bands = faultBands(troubles, endUs)
   const rest = { fromUs: experiment.durationSeconds * 1_000_000, label: wordOf('metric.noLoad', language) }
   return metricIds
     .map((id) => {
@@ -37,6 +35,13 @@ export function renderMetrics(
       return `<div class="metric" data-metric="${id}"><h3>${title}</h3>${totals(figures, language)}${drawn}</div>`
     })
     .join('')
+}
+
+/** The lettered faults as bands behind a chart that ends at `endUs`. */
+export function faultBands(troubles: readonly NamedTrouble[], endUs: number): ChartBand[] {
+  return troubles.flatMap(({ letter, title, atUs, untilUs }) =>
+    letter === null ? [] : [{ letter, title, fromUs: atUs, untilUs: untilUs ?? endUs }],
+  )
 }
 
 function totals(figures: readonly Figure[], language: Language): string {

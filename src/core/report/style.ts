@@ -1,10 +1,13 @@
+const fontFamilies =
+  '"Noto Sans", system-ui, "Segoe UI", Roboto, "Noto Sans CJK SC", "PingFang SC", "Microsoft YaHei", sans-serif'
+
 /** The report's style sheet: readable on a screen, on a phone and on paper, where colour may be missing. */
 export const reportStyle = `
 :root { color-scheme: light dark; --ink: #161c22; --dim: #4f5b67; --paper: #fff; --line: #d5dbe1; --strong: #98a5b3; --band: #eceff2; --accent: #0a5dc2; --second: #8a4600; --ok: #116329; --bad: #b3261e; --unknown: #6b5900; --series-3: #7440b8; }
 :root { --series-1: var(--accent); --series-2: var(--second); --violation: var(--bad); --text-soft: var(--dim); }
 @media (prefers-color-scheme: dark) { :root { --ink: #e6edf3; --dim: #a3aeb9; --paper: #0f1419; --line: #30363d; --strong: #5c6875; --band: #1d242c; --accent: #6cb0ff; --second: #f0a45d; --ok: #56d364; --bad: #ff8078; --unknown: #e3b341; --series-3: #c9a6ff; } }
 * { box-sizing: border-box; }
-body { margin: 0; background: var(--paper); color: var(--ink); font: 13px/20px "Noto Sans", system-ui, "Segoe UI", Roboto, "Noto Sans CJK SC", "PingFang SC", "Microsoft YaHei", sans-serif; }
+body { margin: 0; background: var(--paper); color: var(--ink); font: 13px/20px ${fontFamilies}; }
 main { max-width: 768px; margin: 0 auto; padding: 32px 24px; }
 p, ol, figure { margin: 0; }
 h1 { margin: 24px 0 0; font-size: 26px; line-height: 34px; } h2 { margin: 0 0 4px; font-size: 13px; } h3 { margin: 0 0 2px; font-size: 13px; }
@@ -14,7 +17,7 @@ section { margin: 24px 0 0; }
 .label { margin: 0 0 12px; padding: 2px 8px; border-left: 3px solid var(--second); font-weight: 600; } .label::first-letter { text-transform: uppercase; }
 .asked, .checked { display: grid; gap: 24px 32px; } .asked { grid-template-columns: repeat(auto-fit, minmax(160px, 1fr)); margin-top: 0; padding: 12px 0; border: solid var(--ink); border-width: 1px 0; } .checked { grid-template-columns: 3fr 2fr; }
 .asked p, .notes { white-space: pre-line; overflow-wrap: anywhere; }
-.setup { margin-top: 20px; padding-top: 8px; border-top: 1px solid var(--line); color: var(--dim); font-size: 11px; }
+footer { margin-top: 20px; padding-top: 8px; border-top: 1px solid var(--line); color: var(--dim); font-size: 11px; }
 .story { padding: 0; list-style: none; } .story li { display: grid; grid-template-columns: 64px 1fr; padding: 2px 0; } .tag { padding: 0 4px; border: 1px solid var(--ink); border-radius: 2px; font-size: 11px; white-space: nowrap; }
 table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; } th { color: var(--dim); font-weight: 600; text-align: left; } td, th { padding: 4px 12px 4px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
 .rules { columns: 2; column-gap: 32px; margin: 4px 0 0; padding: 0; list-style: none; } .rules li { break-inside: avoid; } .rules .mono { white-space: nowrap; } .checks .mono { white-space: nowrap; } .checks + h3 { margin-top: 12px; }
@@ -34,14 +37,14 @@ svg text { fill: var(--ink); font-size: 11px; } svg .tick { fill: var(--dim); } 
 .lane { stroke: var(--strong); } .lane.leads { stroke: var(--ink); stroke-width: 4; } .lane.down, .lane.paused { stroke: var(--ink); stroke-width: 1.5; stroke-dasharray: 1.5 4; } .waits { fill: url(#waits); stroke: var(--ink); stroke-width: 0.8; } .hatch { fill: var(--dim); } .hatch-ground { fill: var(--paper); } .answered { fill: var(--dim); }
 .bar { fill: var(--band); stroke: var(--ink); } .bar.info { stroke-dasharray: 4 3; } .bar.fail { stroke: var(--strong); }
 .node { fill: var(--paper); stroke: var(--ink); stroke-width: 1.6; } .node.hit { stroke-dasharray: 5 3; stroke-width: 2.4; }
-@page { size: A4; margin: 12mm 16mm; }
+@page { size: A4; margin: 12mm 16mm 16mm; }
 @media print {
   :root { color-scheme: light; --ink: #161c22; --dim: #4f5b67; --paper: #fff; --line: #d5dbe1; --strong: #98a5b3; --band: #eceff2; --second: #8a4600; --ok: #116329; --bad: #b3261e; --unknown: #6b5900; --accent: #0a5dc2; --series-3: #7440b8; }
-  main { max-width: none; padding: 0; } h1 { margin-top: 8px; } section { margin-top: 14px; } .lead { margin-bottom: 14px; } .setup { margin-top: 12px; } h2, h3 { break-after: avoid; } tr, li { break-inside: avoid; }
+  main { max-width: none; padding: 0; } h1 { margin-top: 8px; } section { margin-top: 14px; } .lead { margin-bottom: 14px; } footer { display: none; } h2, h3, p:has(+ table, + pre) { break-after: avoid; } tr, li { break-inside: avoid; }
   body { font-size: 12px; line-height: 18px; } td, th { padding-top: 2px; padding-bottom: 2px; } .rules { font-size: 11px; line-height: 15px; }
   .story li { padding: 1px 0; } .side .facts td { padding: 0 12px 0 0; } svg.topology { width: 160px; }
   section > .facts tbody { display: grid; grid-template-columns: 1fr 1fr; column-gap: 32px; } section > .facts td { width: auto; border: 0; }
-  details { break-before: page; } .facts, .checked { break-inside: avoid; } details::details-content { content-visibility: visible; } .data { columns: 3; border: 0; padding: 0; font-size: 9px; line-height: 12px; }
+  summary { display: none; } .facts, .checked, .data { break-inside: avoid; } details::details-content { content-visibility: visible; } .data { font-size: 9px; line-height: 12px; }
 }
 @media (max-width: 640px) {
   main { padding: 16px; } h1 { font-size: 22px; line-height: 28px; } .checked { grid-template-columns: 1fr; } .side { flex-direction: column; }
@@ -49,3 +52,10 @@ svg text { fill: var(--ink); font-size: 11px; } svg .tick { fill: var(--dim); } 
   .checks tr, .faults tr { display: block; padding: 6px 0; border-bottom: 1px solid var(--line); } .checks td, .faults td { display: inline; padding: 0 8px 0 0; border: 0; } .checks td:last-child { display: block; } .faults thead { display: none; } .rules { columns: 1; } .change td, .change th { white-space: nowrap; }
 }
 `.trim()
+
+/** A footer on every printed page: `footer` on the left, the page number on the right. */
+export function pageFooterStyle(footer: string): string {
+  // The text comes from a run file, so everything that could end the string or the style element is escaped.
+  const escaped = footer.replace(/[^\p{L}\p{N} ·,]/gu, (char) => `\\${char.codePointAt(0)!.toString(16)} `)
+  return `@page { color: #4f5b67; font: 9px ${fontFamilies}; @bottom-left { content: "${escaped}"; } @bottom-right { content: counter(page) " / " counter(pages); } }`
+}

@@ -31,7 +31,7 @@ export function setupTable(document: ReportDocument, language: Language): Table 
     [label('nodes', language), String(experiment.nodes)],
     [
       label('workload', language),
-      `${wordOf(`workload.${workload.kind}`, language)}, ${workload.clients} × ${label('client', language)}${rate}`,
+      `${wordOf(`workload.${workload.kind}`, language)}, ${say('clients', workload.clients, language)}${rate}`,
     ],
     ...(experiment.disk === undefined && document.measures.damage === undefined
       ? []
@@ -175,7 +175,7 @@ export function label(name: string, language: Language): string {
   return wordOf(`report.${name}`, language)
 }
 
-function say(key: string, value: string, language: Language): string {
+function say(key: string, value: string | number, language: Language): string {
   return speak(sentence(`report.${key}`, { value }), language)
 }
 

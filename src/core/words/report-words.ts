@@ -42,7 +42,7 @@ export const reportWords: Words = {
     'report.recovery': 'Recovery (ms)',
     'report.reproduce': 'How to reproduce',
     'report.reproduceText':
-      'Save the experiment below as experiment.json and run the command. A simulated run gives the same fingerprint; a live run follows the same schedule on real threads and disks.',
+      'With Faultline installed, save the experiment below as experiment.json and run this command. A simulated run of the same version gives the same fingerprint; a live run follows the same fault schedule on real threads and disks.',
     'report.notes': 'Notes',
     'report.operation': 'Operation',
     'report.client': 'Client',
@@ -57,7 +57,7 @@ export const reportWords: Words = {
     'report.answer': 'Result',
     'report.finding': 'Details',
     'report.reproduceSituation':
-      'Every lab of this version has this situation. A simulated run gives the same fingerprint; one on real threads follows the same schedule.',
+      'This experiment is a built-in preset: open it under Presets, or run this command with Faultline installed. A simulated run of the same version and seed gives the same fingerprint; a live run follows the same fault schedule.',
     'report.experiment': 'Experiment file',
     'report.question': 'Question',
     'report.prediction': 'Prediction',
@@ -75,7 +75,8 @@ export const reportWords: Words = {
       'This run was shrunk and still violates {check}: {faults} of {faultsBefore} {faultsBefore:fault|faults} and {operations} of {operationsBefore} {operationsBefore:operation|operations} remain.',
     'report.decided': 'Point of no return',
     'report.decidedCurve':
-      'Sampled schedules without a violation (%), when delays, timeouts and disk timing are randomized again from that time',
+      'Sampled schedules with a violation (%), when delays, timeouts and disk timing are randomized again from that time',
+    'report.decidedRange': 'Error bars show 95 % confidence intervals.',
     'report.decidedLate': 'Not computed: it would take more than {seconds} s.',
     'report.decidedOther': 'Not available: the replay differs from the recorded run.',
     'report.checked': 'Checks: {held} of {count} {count:guarantee|guarantees} held',
@@ -88,13 +89,15 @@ export const reportWords: Words = {
     'report.limits': 'Limitations',
     'report.limit.one': 'One run shows that a behaviour is possible, not that it always occurs.',
     'report.limit.simulated': 'The same experiment and seed reproduce the same run.',
-    'report.limit.live': 'A live run is not deterministic: the same fault schedule may give a different result.',
+    'report.limit.live':
+      'A live run is not deterministic: the same fault schedule may give a different result.',
     'report.tolerates':
       '{protocol} stays available while at most {count} of {nodes} nodes {count:fails|fail}.',
     'report.toleratesNone': '{protocol} does not guarantee availability while a node is down.',
     'report.driver.live': 'live',
     'report.driver.simulated': 'simulated',
     'report.size': '{nodes} nodes, {clients} {clients:client|clients}',
+    'report.clients': '{value} {value:client|clients}',
     'report.seedOf': 'seed {seed}',
     'report.lasting': '{kind} throughout',
     'report.history.operations': 'operations',
@@ -147,7 +150,7 @@ export const reportWords: Words = {
     'report.recovery': '恢复时间（毫秒）',
     'report.reproduce': '如何复现',
     'report.reproduceText':
-      '将下面的实验保存为 experiment.json，然后运行命令。模拟运行会得到相同的指纹；实时运行会在真实的线程和磁盘上按同样的时间表进行。',
+      '安装 Faultline 后，将下面的实验保存为 experiment.json 并运行此命令。同一版本的模拟运行会得到相同的指纹；实时运行会在真实的线程和磁盘上执行同样的故障计划。',
     'report.notes': '备注',
     'report.operation': '操作',
     'report.client': '客户端',
@@ -162,7 +165,7 @@ export const reportWords: Words = {
     'report.answer': '结论',
     'report.finding': '详情',
     'report.reproduceSituation':
-      '这个版本的实验室都带有这个场景。模拟运行会得到相同的指纹；真实线程上的运行会按同样的时间表进行。',
+      '该实验是内置预设：可在“预设”中打开，或在安装 Faultline 后运行此命令。版本和种子相同时，模拟运行会得到相同的指纹；实时运行会执行同样的故障计划。',
     'report.experiment': '实验文件',
     'report.question': '问题',
     'report.prediction': '预测',
@@ -172,13 +175,15 @@ export const reportWords: Words = {
     'report.tag.cause': '原因',
     'report.tag.first': '首次违反',
     'report.tag.seen': '在此观察到',
-    'report.hatched': '斜线：节点处于未决状态；最下一行为失败或耗时超过 {seconds} 秒的请求。粗线：该节点是领导者。',
+    'report.hatched':
+      '斜线：节点处于未决状态；最下一行为失败或耗时超过 {seconds} 秒的请求。粗线：该节点是领导者。',
     'report.transfers': '转账',
     'report.requests': '请求',
     'report.smallest':
       '这次运行经过最小化，仍违反 {check}：{faultsBefore} 个故障中剩下 {faults} 个，{operationsBefore} 个操作中剩下 {operations} 个。',
     'report.decided': '不可逆点',
-    'report.decidedCurve': '从该时刻起重新随机化延迟、超时和磁盘时序后，未出现违反的采样调度（%）',
+    'report.decidedCurve': '从该时刻起重新随机化延迟、超时和磁盘时序后，出现违反的采样调度（%）',
+    'report.decidedRange': '误差线表示 95% 置信区间。',
     'report.decidedLate': '未计算：耗时将超过 {seconds} 秒。',
     'report.decidedOther': '无法计算：重放与记录的运行不同。',
     'report.checked': '检查：{count} 项保证中有 {held} 项成立',
@@ -197,6 +202,7 @@ export const reportWords: Words = {
     'report.driver.live': '实时',
     'report.driver.simulated': '模拟',
     'report.size': '{nodes} 个节点，{clients} 个客户端',
+    'report.clients': '{value} 个客户端',
     'report.seedOf': '种子 {seed}',
     'report.lasting': '始终有{kind}',
     'report.history.operations': '个操作',

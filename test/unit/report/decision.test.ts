@@ -19,15 +19,18 @@ const about = (decided: NonNullable<ReportDocument['decided']>): ReportDocument 
   decided,
 })
 
-test('a report draws the futures that would have ended well, and names the two events that decided it', () => {
+test('a report charts the share of failing schedules and names the two turning points', () => {
   const found: TurningPoints = { curve, likely: event('n2', 1200), certain: event('n3', 2651), types: {} }
   const html = renderReport(about(found), 'html', 'en')
-  const part = html.slice(html.indexOf('Point of no return'), html.indexOf('Checked:'))
-  expect(part).toMatch(/1\.200<.*n2 starts again.*most futures.*2\.651<.*n3 starts again.*every future/)
-  expect(part).toMatch(/<path class="line" d="M40 22L[\d.]+ 76L/)
+  const part = html.slice(html.indexOf('Point of no return'), html.indexOf('Checks:'))
+  expect(part).toMatch(/1\.200<.*n2 restarts.*most sampled.*2\.651<.*n3 restarts.*every sampled/)
+  expect(part).toMatch(/<path class="line" d="M40 130L[\d.]+ 76L[\d.]+ 22"/)
+  expect(part.match(/<circle /g)).toHaveLength(curve.length)
+  expect(part).toContain('<line class="axis" x1="40" y1="22" x2="40" y2="130"/>')
+  expect(part).toContain('<line class="axis" x1="40" y1="130" x2="680" y2="130"/>')
   const markdown = renderReport(about(found), 'md', 'zh-CN')
   expect(markdown).toContain('不可逆点：从此处起，所有采样的调度都会失败')
-  expect(markdown).toContain('| 0.000 | 100 |')
+  expect(markdown).toContain('| 0.000 | 0 |')
   expect(JSON.parse(renderReport(about(found), 'json', 'en')).decided.certain).toMatchObject({ node: 'n3' })
 })
 

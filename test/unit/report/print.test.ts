@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest'
+import { renderReport } from '../../../src/core/report/report.ts'
+import { sampleDocument } from './sample-document.ts'
+
+test('printed pages are numbered, and the footer ends the document', () => {
+  const document = sampleDocument()
+  const html = renderReport(document, 'html', 'en')
+  expect(html).toContain('@bottom-right { content: counter(page) " / " counter(pages); }')
+  expect(html).toMatch(new RegExp(`@bottom-left { content: "[^"]*seed 7 · ${document.fingerprint}"`))
+  expect(html).toContain(`${document.fingerprint}</footer></main>`)
+})
+
+test('text from a run file cannot break out of the printed footer', () => {
+  const html = renderReport({ ...sampleDocument(), fingerprint: '"}</style>' }, 'html', 'en')
+  expect(html).toContain(String.raw`· \22 \7d \3c \2f style\3e ";`)
+  expect(html.match(/<\/style>/g)).toHaveLength(1)
+})
+
+test('the experiment is printed one field per line and parses back', () => {
+  const document = sampleDocument()
+  const experiment = { ...document.experiment, name: 'two  spaces\n and a line break' }
+  const html = renderReport({ ...document, experiment }, 'html', 'en')
+  const json = /<pre class="data">(.*?)<\/pre>/s.exec(html)![1]!.replaceAll('&quot;', '"')
+  expect(JSON.parse(json)).toEqual(experiment)
+  expect(json.split('\n')).toHaveLength(Object.keys(experiment).length + 2)
+})
