@@ -21,9 +21,7 @@ export function diskProblem(error: unknown, path: string): unknown {
   if (code === 'SQLITE_NOMEM') return new Refusal(phrase`${path}: there is not enough memory for this file.`)
   if (code === 'EEXIST') return new Refusal(phrase`${path}: there is a file of this name, expected a folder.`)
   if (code === 'EFBIG' || code === 'EIO' || code.startsWith('SQLITE_IOERR'))
-    return new Refusal(
-      phrase`${path}: the write failed (${code}); existing files were not changed.`,
-    )
+    return new Refusal(phrase`${path}: the write failed (${code}); existing files were not changed.`)
   if (code === 'SQLITE_NOTADB' || code.startsWith('SQLITE_CORRUPT'))
     return new Refusal(phrase`${path}: this file is damaged: ${(error as Error).message}.`)
   if (code === 'ENAMETOOLONG') return new Refusal(phrase`${path}: this file name is too long.`)

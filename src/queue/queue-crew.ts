@@ -51,7 +51,9 @@ export function queueCrew(link: RedisLink, tell: (sentence: string) => void): Se
     const begin = async (): Promise<void> => {
       await Promise.all([queue.waitUntilReady(), events.waitUntilReady(), renewPresence(link)])
       if ((await nullIfDenied(queue.getWorkersCount())) === 0)
-        tell(`No worker is connected to ${link.name} yet: start campaign-worker with the same --queue on any machine.`)
+        tell(
+          `No worker is connected to ${link.name} yet: start campaign-worker with the same --queue on any machine.`,
+        )
       portions.fill()
       await portions.whole
     }

@@ -35,7 +35,10 @@ export class AddressBook {
   }
 
   nodeOf(thread: number): NodeId {
-    return required(this.nodes[thread], `Thread ${thread} is not a node; there are ${this.nodes.length} nodes.`)
+    return required(
+      this.nodes[thread],
+      `Thread ${thread} is not a node; there are ${this.nodes.length} nodes.`,
+    )
   }
 
   /** Place of a directed link among all links. */

@@ -128,7 +128,8 @@ export class ClusterControl implements Calls {
   }
 
   async act(deed: DeedAction, still: Still | null): Promise<Deed> {
-    if (this.#phase !== 'running') throw new Error('The workload has ended: no more faults or interventions are accepted.')
+    if (this.#phase !== 'running')
+      throw new Error('The workload has ended: no more faults or interventions are accepted.')
     const atMs = this.#clock.nowUs() / 1000
     const done = await this.#deeds.act(deed, still)
     if (typeof done === 'string') throw new Error(`The intervention had no effect: ${done}.`)

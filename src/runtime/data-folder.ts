@@ -12,9 +12,12 @@ export function prepareFolder(folder: string, nodes: readonly NodeId[]): void {
   try {
     mkdirSync(folder, { recursive: true })
   } catch (error) {
-    throw new Error(`The data folder ${folder} cannot be created: ${(error as NodeJS.ErrnoException).code}.`, {
-      cause: error,
-    })
+    throw new Error(
+      `The data folder ${folder} cannot be created: ${(error as NodeJS.ErrnoException).code}.`,
+      {
+        cause: error,
+      },
+    )
   }
   const taken = nodes.find((node) => existsSync(databaseFile(folder, node)))
   if (taken !== undefined)

@@ -303,7 +303,8 @@ export class NodeLoop {
     recorder.publish()
     try {
       const code = shared.diskError(node)
-      if (code !== null) throw Object.assign(new Error('the disk rejected the write'), { code, isInjected: true })
+      if (code !== null)
+        throw Object.assign(new Error('the disk rejected the write'), { code, isInjected: true })
       if (!disk.commit(this.#gate.writes, this.#gate.written)) return false
       shared.waitFor(node, 'syncDelayUs')
     } catch (error) {

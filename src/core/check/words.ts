@@ -23,7 +23,8 @@ export const checkWords: Words = {
     ...transactionsWords.en,
     'entry {number}': 'entry {number}',
     'key {number}': 'key {number}',
-    'check.light': 'Not decided: this check needs messages, timers and disk writes, which a light recording omits.',
+    'check.light':
+      'Not decided: this check needs messages, timers and disk writes, which a light recording omits.',
     'check.bound': 'Not decided: the limit of {steps} steps was reached.',
     'check.bound.time': 'Not decided: the time limit was reached after {steps} steps.',
     'check.bound.memory': 'Not decided: the memory limit was reached after {steps} steps.',
@@ -53,8 +54,7 @@ export const checkWords: Words = {
       'All {messages} messages that depend on durable state were sent after that state was fsynced.',
     'durable-before-send.violated':
       '{node} sent {message} to {to} at {time} before the state it depends on was durable: {missing} (rule {rule}).',
-    'durable-before-send.unsafe':
-      'Write {version} of {node}, issued at {time}, had not been fsynced.',
+    'durable-before-send.unsafe': 'Write {version} of {node}, issued at {time}, had not been fsynced.',
     'invariant.ok': '{id} held in all {events} events (rule {rule}).',
     'invariant.rule': 'The invariant checks rule {rule} of the protocol.',
   },

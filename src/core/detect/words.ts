@@ -48,7 +48,8 @@ export const detectorWords: Words = {
   en: {
     'detector.note.silent': '{node} suspects {peer}: no message from it for {ms} ms',
     'detector.note.phi': '{node} suspects {peer}: phi is {phi} after {ms} ms of silence',
-    'detector.note.unanswered': '{node} suspects {peer}: no Ack to a direct probe or to {helpers} indirect {helpers:probe|probes}',
+    'detector.note.unanswered':
+      '{node} suspects {peer}: no Ack to a direct probe or to {helpers} indirect {helpers:probe|probes}',
     'detector.note.warned': '{node} suspects {peer} after gossip from {by}',
     'detector.note.heard': '{node} no longer suspects {peer}: a message from it arrived',
     'detector.note.trusted':

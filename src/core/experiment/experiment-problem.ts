@@ -37,7 +37,9 @@ function budgetProblem(experiment: Experiment, protocol: Card): Sentence | null 
   const { budget } = experiment
   if (budget === undefined) return null
   const { kind, reason } = faultBudget(experiment, protocol)
-  return isWithin(kind, budget) ? null : phrase`budget: the fault schedule exceeds the budget "${budget}": ${reason}`
+  return isWithin(kind, budget)
+    ? null
+    : phrase`budget: the fault schedule exceeds the budget "${budget}": ${reason}`
 }
 
 export function nodesProblem(

@@ -65,8 +65,7 @@ function groupsProblem(
     for (const node of group) {
       if (!nodes.includes(node))
         return phrase`groups[${index}]: "${node}" does not exist, expected ${nodeNames(nodes)}`
-      if (seen.has(node))
-        return phrase`groups[${index}]: ${node} is in two groups, expected each node once`
+      if (seen.has(node)) return phrase`groups[${index}]: ${node} is in two groups, expected each node once`
       seen.add(node)
     }
   }

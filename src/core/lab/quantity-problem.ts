@@ -20,8 +20,7 @@ export function quantityProblem(quantity: Quantity, notes: NoteTable): Sentence 
     return field === undefined && percentOf === undefined
       ? null
       : phrase`take: "${take}" takes no field, expected sum, max or last`
-  if (field === undefined)
-    return phrase`field: missing; "${take}" needs a field, one of ${list(fields)}`
+  if (field === undefined) return phrase`field: missing; "${take}" needs a field, one of ${list(fields)}`
   return (
     fieldProblem('field', field, quantity, fields) ??
     (percentOf === undefined ? null : fieldProblem('percentOf', percentOf, quantity, fields))

@@ -10,7 +10,8 @@ export const labWords: Words = {
     'lab.check.fault-leader.no': 'This fault has not been injected yet: {fault}.',
     'lab.check.fail-over.yes': '{new} took over from {old} after {ms} ms.',
     'lab.check.fail-over.no': 'No other node became leader after the fault. Wait until one does.',
-    'lab.check.served-after-fault.yes': 'During the fault, {count} new {count:operation|operations} {count:was|were} acknowledged.',
+    'lab.check.served-after-fault.yes':
+      'During the fault, {count} new {count:operation|operations} {count:was|were} acknowledged.',
     'lab.check.served-after-fault.no':
       'No new operation was acknowledged during the fault. Keep it active until clients are served again.',
     'lab.check.minority-silent.yes': 'The minority ({side}) acknowledged nothing while it was isolated.',
@@ -60,14 +61,14 @@ export const labWords: Words = {
       '{what}{of}{when}: {here}, against {there} in the baseline run. Submit the baseline run first.',
     'lab.step': 'step {number} ({id})',
     'lab.hand-in.no-run': 'No run was submitted for {step}.',
-    'lab.hand-in.changed':
-      'The replay of {step} differs from the submitted run: the file was modified.',
+    'lab.hand-in.changed': 'The replay of {step} differs from the submitted run: the file was modified.',
     'lab.hand-in.live': 'The run of {step} is a live run, so it cannot be verified.',
     'lab.hand-in.other-version-failed':
       'The run of {step} comes from another version of Faultline and may have passed there. Grade it with that version, or ask for a new run.',
     'lab.hand-in.other-version':
       'The run of {step} comes from another version of Faultline. It was rerun with this version, and the new run was graded.',
-    'lab.hand-in.older-lab': 'The lab has changed since this submission. It was graded against the current lab.',
+    'lab.hand-in.older-lab':
+      'The lab has changed since this submission. It was graded against the current lab.',
     'lab.hand-in.earlier-revision':
       'Graded against the earlier revision of the lab that this work was done for.',
     'lab.hand-in.copied': 'One of its runs is also in {file}.',
@@ -75,8 +76,7 @@ export const labWords: Words = {
     'lab.during.fault': ' during the fault',
     'lab.noted.detector-silent': 'Suspicions of silent nodes',
     'lab.noted.detector-trusted': 'Suspicions withdrawn',
-    'lab.noted.discarded.count.mayHaveBeenAcknowledged=true':
-      'Acknowledged writes discarded',
+    'lab.noted.discarded.count.mayHaveBeenAcknowledged=true': 'Acknowledged writes discarded',
     'lab.noted.fenced': 'Stale writes rejected by fencing',
     'lab.noted.hinted': 'Hinted writes',
     'lab.noted.measured': 'Rebalancings',
@@ -145,8 +145,7 @@ export const labWords: Words = {
     'lab.check.noted.high': '节点记录了“{what}”{when}：{value}。要求至多 {max}。',
     'lab.check.noted.none': '没有节点记录“{what}”{when}。',
     'lab.check.ratio.yes': '{what}{of}{when}：{here}，基线运行为 {there}。',
-    'lab.check.ratio.low':
-      '{what}{of}{when}：{here}，基线运行为 {there}，即 {value} 倍；要求至少 {min} 倍。',
+    'lab.check.ratio.low': '{what}{of}{when}：{here}，基线运行为 {there}，即 {value} 倍；要求至少 {min} 倍。',
     'lab.check.ratio.high':
       '{what}{of}{when}：{here}，基线运行为 {there}，即 {value} 倍；要求至多 {max} 倍。',
     'lab.check.ratio.none': '{what}{of}{when}：{here}，基线运行为 {there}。请先提交基线运行。',
@@ -156,7 +155,8 @@ export const labWords: Words = {
     'lab.hand-in.live': '{step} 是实时运行，无法验证。',
     'lab.hand-in.other-version-failed':
       '{step} 的运行来自另一个版本的 Faultline，在该版本中可能已通过。请用该版本评分，或请对方重新运行。',
-    'lab.hand-in.other-version': '{step} 的运行来自另一个版本的 Faultline。已用当前版本重新运行，并据此评分。',
+    'lab.hand-in.other-version':
+      '{step} 的运行来自另一个版本的 Faultline。已用当前版本重新运行，并据此评分。',
     'lab.hand-in.older-lab': '实验在提交之后有改动，已按当前的实验评分。',
     'lab.hand-in.earlier-revision': '已按完成这份作业时的旧版实验评分。',
     'lab.hand-in.copied': '其中一次运行也出现在 {file} 中。',

@@ -10,7 +10,8 @@ export const restepWords: Words = {
     'restep.apart':
       'Event {seq}, {kind} {node}: {place} is {recorded} in the first run and {expected} in the second',
     'restep.surplus': 'Event {seq}, {kind} of {node}: the replay produces no such event',
-    'restep.missing': 'Event {seq}, {kind} of {node}: the replay first produces {expected}, which was not recorded',
+    'restep.missing':
+      'Event {seq}, {kind} of {node}: the replay first produces {expected}, which was not recorded',
     'restep.timer': 'Event {seq}: the timer {expected} of {node} fired, but it is not due in the replay',
     'restep.tripped':
       'Event {seq}, {kind} of {node}: the replay fails before this event ({expected}), but the recorded node continued',

@@ -15,8 +15,7 @@ export const budgetWords: Words = {
     'budget.gone':
       'At {seconds} s up to {count} of {nodes} nodes may be unavailable, and {protocol} may need {count:it|them}.',
     'budget.home': 'At {seconds} s some clients may reach only nodes that cannot serve them.',
-    'budget.supervisor':
-      'At {seconds} s the supervisor may stop other nodes along with the failed one.',
+    'budget.supervisor': 'At {seconds} s the supervisor may stop other nodes along with the failed one.',
     'budget.early': 'At {seconds} s a node fails, possibly before another is ready to take over.',
     'budget.order': 'At {seconds} s an operator command changes which nodes are required.',
     'budget.load': 'From {seconds} s messages are queued, and the delay depends on the load.',
@@ -26,15 +25,15 @@ export const budgetWords: Words = {
       'At {seconds} s a link loses up to {percent} % of its messages, so healthy nodes may be suspected.',
     'budget.late':
       'At {seconds} s each step may be delayed by {late} ms, and several steps must fit within a timeout of {timeout} ms.',
-    'budget.clocks': 'At {seconds} s clock rates differ so much that timeouts may fire too early or too late.',
+    'budget.clocks':
+      'At {seconds} s clock rates differ so much that timeouts may fire too early or too late.',
     'budget.unsure': 'With these settings {protocol} has no recovery bound.',
     'budget.fewRetries':
       '{protocol} tolerates these faults, but the clients retry too few times to be sure of reaching a node that serves, so no recovery bound applies.',
     'budget.hands': 'Interventions affect messages, timers or nodes.',
     'budget.meddled': 'Interventions change messages or settings during the run.',
     'budget.traitors': 'Up to {count} of {nodes} nodes may be Byzantine, more than {protocol} tolerates.',
-    'budget.drift':
-      'Clock rates may differ by {percent} %, but {protocol} assumes at most {allowed} %.',
+    'budget.drift': 'Clock rates may differ by {percent} %, but {protocol} assumes at most {allowed} %.',
     'budget.needs.checksums': '{kind}: {protocol} cannot detect this without checksums.',
     'budget.needs.ledger': '{kind}: {protocol} cannot detect this without a write ledger.',
     'budget.onlyCopy': 'In {protocol} one damaged disk may hold the only copy of a write.',
@@ -43,11 +42,13 @@ export const budgetWords: Words = {
     'budget.outcome.paused': 'Passed: no guarantee was violated, and the longest outage was {seconds} s.',
     'budget.outcome.broken': 'Failed: safety was violated within the fault model.',
     'budget.outcome.stopped': 'Failed: no client was served for {seconds} s.',
-    'budget.outcome.busy': 'Not decided: no client was served for {seconds} s, but the machine was overloaded.',
+    'budget.outcome.busy':
+      'Not decided: no client was served for {seconds} s, but the machine was overloaded.',
     'budget.outcome.unserved': 'Not decided: no request was served.',
     'budget.outcome.unknown': 'Not decided: some checks were inconclusive.',
     'budget.outcome.broke': 'A guarantee was violated, which is possible beyond the fault model.',
-    'budget.outcome.lucky': 'No guarantee was violated in this run, but none is assured beyond the fault model.',
+    'budget.outcome.lucky':
+      'No guarantee was violated in this run, but none is assured beyond the fault model.',
     'liveness.steady': 'Service never stalled.',
     'liveness.resumed':
       'The longest stall lasted {seconds} s; the recovery bound is {bound} s after each fault.',
@@ -75,16 +76,14 @@ export const budgetWords: Words = {
     'budget.whole': '没有节点失效，其余故障都在超时的余量之内：服务最多可以中断 {seconds} 秒。',
     'budget.borne':
       '{nodes} 个节点中可能有 {count} 个不可用，{protocol} 能够容忍：每次故障后服务最多可以中断 {seconds} 秒。',
-    'budget.gone':
-      '第 {seconds} 秒时 {nodes} 个节点中最多有 {count} 个不可用，而 {protocol} 可能需要它们。',
+    'budget.gone': '第 {seconds} 秒时 {nodes} 个节点中最多有 {count} 个不可用，而 {protocol} 可能需要它们。',
     'budget.home': '第 {seconds} 秒时，有些客户端可能只连得上无法为它们服务的节点。',
     'budget.supervisor': '第 {seconds} 秒时，监督者可能连同失效的节点一起停止其他节点。',
     'budget.early': '第 {seconds} 秒时有节点失效，而接替者可能尚未就绪。',
     'budget.order': '第 {seconds} 秒时，运维命令改变了所需的节点。',
     'budget.load': '从第 {seconds} 秒起消息开始排队，延迟取决于负载。',
     'budget.partial': '第 {seconds} 秒时网络发生部分分区，各节点对哪些节点可达可能判断不一。',
-    'budget.loss':
-      '第 {seconds} 秒时一条链路最多丢失 {percent} % 的消息，正常节点可能被误判为失效。',
+    'budget.loss': '第 {seconds} 秒时一条链路最多丢失 {percent} % 的消息，正常节点可能被误判为失效。',
     'budget.late': '第 {seconds} 秒时每一步都可能延迟 {late} 毫秒，而 {timeout} 毫秒的超时内要完成多步。',
     'budget.clocks': '第 {seconds} 秒时各时钟速率相差太大，超时可能过早或过晚触发。',
     'budget.unsure': '在这些设置下，{protocol} 没有恢复时限。',

@@ -44,7 +44,8 @@ export const experimentPhrases = {
   '{0} is not a string or a number': '{0} 不是字符串或数字',
   '{0} is not a number, a string or a boolean': '{0} 不是数字、字符串或布尔值',
   'expected a string, a number or a boolean': '应为字符串、数字或布尔值',
-  '{0} does not identify a run, expected its cell and its seed': '{0} 不能标识一次运行，应为它的参数组合和种子',
+  '{0} does not identify a run, expected its cell and its seed':
+    '{0} 不能标识一次运行，应为它的参数组合和种子',
   '{0} is not a valid setting, expected a number, a string, a boolean or null':
     '{0} 不是有效的设置值，应为数字、字符串、布尔值或 null',
   '{0} is not an id, expected letters, digits, dots, hyphens and underscores':
@@ -75,7 +76,8 @@ export const experimentPhrases = {
   'the fault schedule exceeds the budget "{0}": {1}': '故障计划超出了预算“{0}”：{1}',
   'empty, expected null (all) or a subset of {0}': '为空，应为 null（全部），或 {0} 中的若干项',
   '"{0}" does not apply to {1} with {2}, expected one of {3}': '“{0}”不适用于 {1} 的 {2}，应为 {3} 之一',
-  'the membership protocol is itself a failure detector, expected null': 'membership 本身就是故障检测器，应为 null',
+  'the membership protocol is itself a failure detector, expected null':
+    'membership 本身就是故障检测器，应为 null',
   '"{0}" is not a command that {1} supports, expected one of {2}': '{1} 不支持命令“{0}”，应为 {2} 之一',
   '{0} is not a time, expected milliseconds from 0 to {1} or null':
     '{0} 不是时间，应为 0 到 {1} 毫秒，或 null',
@@ -140,7 +142,8 @@ export const experimentPhrases = {
   '"{0}" is not an option, expected one of {1}': '“{0}”不是选项，应为 {1} 之一',
   'duplicate option id {0}': '选项 id {0} 重复',
   'the correct option must not have a refutation': '正确选项不应带有错误解析',
-  'missing; every wrong option needs an explanation of why it is wrong': '缺少；每个错误选项都需要说明错在哪里',
+  'missing; every wrong option needs an explanation of why it is wrong':
+    '缺少；每个错误选项都需要说明错在哪里',
   '{0} is not a number': '{0} 不是数字',
   'this name is taken by a built-in fact, expected another name': '该名称已被内置指标使用，请换一个名称',
   'a ratio needs a step with "against", which names the baseline run':
@@ -148,7 +151,8 @@ export const experimentPhrases = {
   'this value is not numeric, but the check needs a number': '该值不是数字，而检查需要数字',
   'the check "{0}" does not apply to this run, expected any or one of {1}':
     '检查“{0}”不适用于这次运行，应为 any 或 {1} 之一',
-  '"{0}" does not exist, expected config.NAME with one of {1}': '“{0}”不存在，应为 config.NAME，其中 NAME 为 {1} 之一',
+  '"{0}" does not exist, expected config.NAME with one of {1}':
+    '“{0}”不存在，应为 config.NAME，其中 NAME 为 {1} 之一',
   'the run is ambiguous, expected step.fact with one of the steps {0}':
     '无法确定是哪次运行，应写成 step.fact，其中步骤为 {0} 之一',
   'there is no fact {0}, expected one of {1}': '没有指标 {0}，应为 {1} 之一',

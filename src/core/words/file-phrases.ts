@@ -12,8 +12,7 @@ export const filePhrases = {
     '没有写入权限。请修改权限，或使用可写文件夹中的副本。',
   'this file or its folder does not exist or cannot be opened.': '这个文件或它的文件夹不存在，或无法打开。',
   'there is a file of this name, expected a folder.': '已有同名文件，应为文件夹。',
-  'the write failed ({0}); existing files were not changed.':
-    '写入失败（{0}），原有文件没有改动。',
+  'the write failed ({0}); existing files were not changed.': '写入失败（{0}），原有文件没有改动。',
   'this file is damaged: {0}.': '这个文件已损坏：{0}。',
   'another program is using this file. Close it there and try again.':
     '其他程序正在使用此文件。请在该程序中关闭后重试。',
@@ -29,14 +28,16 @@ export const filePhrases = {
   'Port {0} is in use: choose another with --port, or omit --port to use any free port.':
     '端口 {0} 已被占用：请用 --port 换一个，或不指定以使用任意空闲端口。',
   'This user has no permission to listen on port {0}.': '当前用户无权监听端口 {0}。',
-  'a custom model is executable code and can be loaded only from the command line.': '自定义模型是可执行代码，只能从命令行加载。',
+  'a custom model is executable code and can be loaded only from the command line.':
+    '自定义模型是可执行代码，只能从命令行加载。',
 
   // Requests of the page.
   'There is no channel {0}.': '没有通道 {0}。',
   'The parameters are not JSON, expected a list.': '参数不是 JSON，应为列表。',
   'expected a list of {0} parameters': '应为 {0} 个参数的列表',
   'found {0} parameters, expected {1}': '有 {0} 个参数，应为 {1} 个',
-  '{0} is not a run id, expected the name of a file in the run library': '{0} 不是运行 id，应为运行记录中的文件名',
+  '{0} is not a run id, expected the name of a file in the run library':
+    '{0} 不是运行 id，应为运行记录中的文件名',
   'There is no upload {0}: upload the file again.': '找不到上传 {0}：请重新上传文件。',
 
   // Links.
@@ -46,7 +47,8 @@ export const filePhrases = {
     '这个链接有 {0} 个字符，而 Faultline 链接最多 {1} 个：请让发送者重新提供。',
   'This link was created by a newer version of Faultline: upgrade to open it.':
     '这个链接由更新版本的 Faultline 生成：请升级后再打开。',
-  'This link is truncated or corrupted: copy the whole link again.': '这个链接不完整或已损坏：请重新完整复制。',
+  'This link is truncated or corrupted: copy the whole link again.':
+    '这个链接不完整或已损坏：请重新完整复制。',
   'This run is too long to compute in advance: start it on the workbench.':
     '这次运行太长，无法预先计算：请在工作台上启动。',
 
@@ -65,7 +67,7 @@ export const filePhrases = {
   'The run has ended: it is too late to {0}.': '运行已结束：无法再{0}。',
   'inject a fault': '注入故障',
   'heal a fault': '解除故障',
-  'intervene': '干预',
+  intervene: '干预',
   'do that': '这样做',
   'change the speed of': '改变速度',
   pause: '暂停',
@@ -85,7 +87,8 @@ export const filePhrases = {
   'this run file is damaged or truncated: {0}.': '这个运行文件已损坏或不完整：{0}。',
   'this run file is truncated: {0} events of {1}': '这个运行文件不完整：{1} 个事件中只有 {0} 个',
   'this run file is damaged: it has no {0}': '这个运行文件已损坏：没有 {0}',
-  'this run is incomplete: Faultline exited while it was running': '这次运行不完整：Faultline 在运行途中退出了',
+  'this run is incomplete: Faultline exited while it was running':
+    '这次运行不完整：Faultline 在运行途中退出了',
   'its tables are not those of a run file': '其中的表不是运行文件的表',
   'the content of this run file was changed: its hash does not match':
     '这个运行文件的内容被改动过：哈希值不符',
@@ -108,7 +111,8 @@ export const filePhrases = {
   'Cannot branch at {0} s, expected a time from 0 s to before {1} s, when the workload ends.':
     '无法在 {0} 秒处创建分支，应从 0 秒起且早于负载结束的 {1} 秒。',
   'At {0} s the intervention has no target: {1}.': '在 {0} 秒处干预没有目标：{1}。',
-  'This version of Faultline cannot replay this run: experiment.{0}.': '当前版本的 Faultline 无法重放这次运行：experiment.{0}。',
+  'This version of Faultline cannot replay this run: experiment.{0}.':
+    '当前版本的 Faultline 无法重放这次运行：experiment.{0}。',
 
   // Histories.
   'The history is no longer open: open it again.': '这段历史已关闭：请重新打开。',
@@ -136,7 +140,8 @@ export const filePhrases = {
   'only the transactions check has isolation levels, and it does not apply to {0}':
     '只有 transactions 检查有隔离级别，而它不适用于 {0}',
   'the model {0} has a fixed initial value, expected none.': '模型 {0} 的初始值是固定的，不应指定。',
-  'found {0}, but the initial value of the model {1} must be {2}.': '{0} 不符合要求：模型 {1} 的初始值应为 {2}。',
+  'found {0}, but the initial value of the model {1} must be {2}.':
+    '{0} 不符合要求：模型 {1} 的初始值应为 {2}。',
   'There is no sample {0}, expected one of {1}.': '没有示例 {0}，应为 {1} 之一。',
   '{0} is not a source, expected upload, sample or run': '{0} 不是来源，应为 upload、sample 或 run',
   'this history cannot be written as EDN: {0}.': '这段历史不能写成 EDN：{0}。',
@@ -152,7 +157,8 @@ export const filePhrases = {
   '{0} is not an answer': '{0} 不是答案',
   'this file is truncated: ask the student to submit it again': '这个文件不完整：请让学生重新提交',
   'this is not a lab submission': '这不是提交的实验作业',
-  '{0} is not known, expected 1: a newer version of Faultline wrote this file': '{0} 未知，应为 1：它来自更新版本的 Faultline',
+  '{0} is not known, expected 1: a newer version of Faultline wrote this file':
+    '{0} 未知，应为 1：它来自更新版本的 Faultline',
   'this run has more than {0} events': '这次运行超过 {0} 个事件',
   'there is no run to submit yet.': '还没有可以提交的运行。',
   'Faultline exited during this run.': 'Faultline 在这次运行途中退出了。',
@@ -189,10 +195,8 @@ export const filePhrases = {
   'there is no run file {0}': '没有运行文件 {0}',
 
   // Looking ahead.
-  'A live run cannot be explored, expected a simulated run.':
-    '实时运行无法进行状态空间探索，应为模拟运行。',
-  '{0} s is outside this run, expected 0 to {1}.':
-    '{0} 秒超出了这次运行的范围，应为 0 到 {1}。',
+  'A live run cannot be explored, expected a simulated run.': '实时运行无法进行状态空间探索，应为模拟运行。',
+  '{0} s is outside this run, expected 0 to {1}.': '{0} 秒超出了这次运行的范围，应为 0 到 {1}。',
   'At {0} s a node is Byzantine, and exploration cannot enumerate its messages.':
     '{0} 秒时存在拜占庭节点，状态空间探索无法枚举它的消息。',
   '{0} is out of range, expected a whole number from {1} to {2}.': '{0} 超出范围，应为 {1} 到 {2} 的整数。',

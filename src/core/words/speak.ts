@@ -11,7 +11,9 @@ export function speak(sentence: Sentence, language: Language): string {
   const values = Object.fromEntries(
     Object.entries(sentence.values).map(([name, value]) => [
       name,
-      typeof value === 'object' ? speak(value, language) : (words[value] ?? numbered(words, value) ?? value),
+      typeof value === 'object'
+        ? speak(value, language)
+        : (words[value] ?? numbered(words, value) ?? disambiguated(words, name, value)),
     ]),
   )
   return closed(fill(words[sentence.key] ?? translated(sentence.key, language), values))
@@ -20,6 +22,13 @@ export function speak(sentence: Sentence, language: Language): string {
 /** Templates part a value from Chinese words by a space, which a value in Chinese does not want. */
 function closed(text: string): string {
   return text.replace(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
+}
+
+/** Counters are named c1, c2, … like the clients, so such a key is labelled, also inside an operation's text. */
+function disambiguated(words: Words['en'], name: string, value: string | number): string | number {
+  if (typeof value === 'number') return value
+  if (name === 'key' && /^c\d+$/.test(value)) return fill(words['key {number}']!, { number: value })
+  return value.replace(/^(read|increment) (?=c\d+\b)/, '$1 key ')
 }
 
 function numbered(words: Words['en'], value: string | number): string | null {

@@ -22,7 +22,8 @@ export function startSimulated(experiment: Experiment, tracePort: Port, listener
   })
   thread.onFailure((error) => {
     abandon(error)
-    if (!isStopped) listener.onFailure(`The simulation stopped because of an internal error: ${error.message}`)
+    if (!isStopped)
+      listener.onFailure(`The simulation stopped because of an internal error: ${error.message}`)
   })
   return {
     pace: {

@@ -120,7 +120,9 @@ export async function copy(from: string, to: string): Promise<void> {
 
 /** A program of the person's own has no place in a page. */
 export async function exportOf(path: string): Promise<unknown> {
-  throw new Refusal(phrase`${path}: a custom model is executable code and can be loaded only from the command line.`)
+  throw new Refusal(
+    phrase`${path}: a custom model is executable code and can be loaded only from the command line.`,
+  )
 }
 
 function keep(path: string, bytes: Uint8Array<ArrayBuffer>): void {

@@ -230,8 +230,7 @@ export class Session {
 
   #expect(phases: readonly SessionState['phase'][], what: Sentence): void {
     const { phase } = this.#state
-    if (!phases.includes(phase))
-      throw new Refusal(phrase`The run is ${phase}: cannot ${what} now.`)
+    if (!phases.includes(phase)) throw new Refusal(phrase`The run is ${phase}: cannot ${what} now.`)
   }
 
   #paceTo(what: Sentence): Pace {

@@ -237,7 +237,9 @@ function beginningWith(
     throw new Refusal(phrase`initial: the model ${id} has a fixed initial value, expected none.`)
   const initial = initialValue(wanted)
   if (initial === undefined || !begins.fits(initial))
-    throw new Refusal(phrase`initial: found ${wanted}, but the initial value of the model ${id} must be ${begins.name}.`)
+    throw new Refusal(
+      phrase`initial: found ${wanted}, but the initial value of the model ${id} must be ${begins.name}.`,
+    )
   return { ...history, initial, isInitialGuessed: false }
 }
 

@@ -69,8 +69,7 @@ export async function readHistory(
   const archive = outer.head[0] === 0x1f && outer.head[1] === 0x8b ? new Gunzipped(outer.all, name) : null
   const { head, all } = archive === null ? outer : await peek(archive, 16)
   if (lettersOf(head).startsWith('SQLite format 3')) return readRun(name, all, options)
-  if (options.format === 'run')
-    throw new Refusal(phrase`${name}: this is not a run file (.faultline).`)
+  if (options.format === 'run') throw new Refusal(phrase`${name}: this is not a run file (.faultline).`)
   refuseForeign(name, head)
   const reader = new HistoryReader({ ...options, format: options.format })
   records = () => reader.recordCount

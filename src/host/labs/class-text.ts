@@ -43,7 +43,11 @@ export function classLines(
     if (step === null || rightCount === null || rightCount === count) return []
     const said = answers.map((one) => `${one.count} × ${answerText(step, one.answer, language)}`).join('; ')
     const [title, question] = [titleOf(lab, labs, language), questionName(step, language)]
-    return [say(phrase`${count - rightCount} of ${count} answered wrongly at first, ${title}, ${question}: ${said}`)]
+    return [
+      say(
+        phrase`${count - rightCount} of ${count} answered wrongly at first, ${title}, ${question}: ${said}`,
+      ),
+    ]
   })
   return [...people, ...wrong]
 }

@@ -13,8 +13,7 @@ export function handedRun(path: string): HandedRun {
   const run = openRunFile(path)
   try {
     const { id, appVersion, fingerprint, experiment } = run.record
-    if (fingerprint === interrupted)
-      throw new Refusal(phrase`${id}: Faultline exited during this run.`)
+    if (fingerprint === interrupted) throw new Refusal(phrase`${id}: Faultline exited during this run.`)
     return {
       id,
       appVersion,

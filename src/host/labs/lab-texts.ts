@@ -54,7 +54,9 @@ function completeText(text: WrittenText, place: string, { languages, problems }:
   }
   const more = (Object.keys(text) as Language[]).find((language) => !languages.includes(language))
   if (more !== undefined)
-    problems.push(phrase`${place}: ${more} is present, but the lab's title is only in ${languages.join(', ')}`)
+    problems.push(
+      phrase`${place}: ${more} is present, but the lab's title is only in ${languages.join(', ')}`,
+    )
   const first = text[languages[0]!] ?? ''
   return { en: text.en ?? first, 'zh-CN': text['zh-CN'] ?? first }
 }

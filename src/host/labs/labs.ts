@@ -73,7 +73,8 @@ export function isShipped(id: string): boolean {
 /** Puts a lab.json into the user's own folder of labs; nothing changes when it is none. */
 export function keepLab(text: string, dataFolder: string): Lab {
   const lab = labOf(text, { presets: readPresets(() => undefined), folder: null })
-  if (isShipped(lab.id)) throw new Refusal(phrase`id: a built-in lab has the id ${lab.id}, expected another id`)
+  if (isShipped(lab.id))
+    throw new Refusal(phrase`id: a built-in lab has the id ${lab.id}, expected another id`)
   const folder = inside(ownLabsFolder(dataFolder), lab.id)
   onDisk(folder, () => makeFolder(folder))
   writeWhole(inside(folder, labFileName), text)

@@ -51,9 +51,7 @@ function beginThread(
   thread.onFailure((error) => {
     serving.isGone = true
     const isTooLarge = error instanceof OutOfMemory
-    serving.abandon(
-      isTooLarge ? new Refusal(phrase`Loading this run exceeds the memory limit.`) : error,
-    )
+    serving.abandon(isTooLarge ? new Refusal(phrase`Loading this run exceeds the memory limit.`) : error)
     heard({ kind: 'idle' })
   })
   return serving

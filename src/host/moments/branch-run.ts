@@ -86,8 +86,6 @@ function checkEffect(events: readonly TraceEvent[], changes: readonly Deed[]): v
     if (event.kind !== 'intervened' || event.isVain !== true) continue
     const deed = JSON.stringify(event.deed)
     if (wanted.includes(deed))
-      throw new Refusal(
-        phrase`At ${event.timeUs / 1_000_000} s the intervention has no target: ${deed}.`,
-      )
+      throw new Refusal(phrase`At ${event.timeUs / 1_000_000} s the intervention has no target: ${deed}.`)
   }
 }

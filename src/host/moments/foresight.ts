@@ -67,14 +67,10 @@ export async function foresightOf(
 
 function refuseMoment(record: RunRecord, experiment: Experiment, atUs: number): void {
   if (!isRepeatable(record))
-    throw new Refusal(
-      phrase`A live run cannot be explored, expected a simulated run.`,
-    )
+    throw new Refusal(phrase`A live run cannot be explored, expected a simulated run.`)
   const endUs = record.durationUs
   if (!(atUs >= 0 && atUs <= endUs))
-    throw new Refusal(
-      phrase`${atUs / 1_000_000} s is outside this run, expected 0 to ${endUs / 1_000_000}.`,
-    )
+    throw new Refusal(phrase`${atUs / 1_000_000} s is outside this run, expected 0 to ${endUs / 1_000_000}.`)
   const isBetrayed = allFaults(experiment).some(
     ({ kind, atMs, untilMs }) =>
       kind === 'byzantine' && atMs * 1000 <= atUs && (untilMs ?? Infinity) * 1000 > atUs,

@@ -67,7 +67,9 @@ export class EventGuard {
       throw new Refusal(phrase`${place}.timeUs: ${event.timeUs} is earlier than the previous event`)
     if (event.kind === 'invoked') this.#open.add(`${event.client}/${event.op}`)
     else if (event.kind === 'completed' && !this.#open.delete(`${event.client}/${event.op}`))
-      throw new Refusal(phrase`${place}: operation ${event.op} of ${event.client} completes without an invocation`)
+      throw new Refusal(
+        phrase`${place}: operation ${event.op} of ${event.client} completes without an invocation`,
+      )
     this.#length = seq
     this.#endUs = event.timeUs
     return event

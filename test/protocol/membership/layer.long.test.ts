@@ -93,7 +93,9 @@ describe('a detector beside another protocol', () => {
     const beside = { ...file, detector: { kind: 'heartbeat', timeoutMs: 80 } } as const
     const alone = { name: 'alone', protocol: 'membership', config: { timeoutMs: 80 } }
     for (const wanted of [beside, alone]) {
-      expect(refusalText(experimentOf(wanted))).toContain('must be longer than the heartbeat interval of 100 ms')
+      expect(refusalText(experimentOf(wanted))).toContain(
+        'must be longer than the heartbeat interval of 100 ms',
+      )
       expect(experimentOf({ ...wanted, unsafe: true }).kind).toBe('experiment')
     }
   })
@@ -109,6 +111,8 @@ describe('a detector beside another protocol', () => {
 
   it('is refused beside membership, which is one itself', () => {
     const reading = experimentOf({ name: 'twice', protocol: 'membership', detector: { kind: 'phi' } })
-    expect(refusalText(reading)).toBe('detector: the membership protocol is itself a failure detector, expected null')
+    expect(refusalText(reading)).toBe(
+      'detector: the membership protocol is itself a failure detector, expected null',
+    )
   })
 })

@@ -93,7 +93,11 @@ test.each([
   ['a format that it is not', ['good.edn', '--format', 'json'], 'good.edn: line 1, column 2: found'],
   ['no run file', ['good.edn', '--format', 'run'], 'this is not a run file'],
   ['a budget of nothing', ['good.edn', '--budget', '0'], '--budget: 0 is out of range'],
-  ['a module that is no model', ['good.edn', '--model', './no-model.mjs'], 'the default export is not a model: name must be'],
+  [
+    'a module that is no model',
+    ['good.edn', '--model', './no-model.mjs'],
+    'the default export is not a model: name must be',
+  ],
 ])('%s ends with 1 and one sentence', async (_, [name, ...options], sentence) => {
   file('good.edn', good)
   file('half.edn', good.slice(0, -4))
@@ -209,7 +213,9 @@ test('what was there at first can be said, and only of what can begin with it', 
   )
   expect(await faultline('check', counter, '--model', 'counter', '--initial', '3')).toBe(0)
   expect(await faultline('check', counter, '--model', 'counter', '--initial', 'three')).toBe(1)
-  expect(printed.err).toContain('found three, but the initial value of the model counter must be a whole number')
+  expect(printed.err).toContain(
+    'found three, but the initial value of the model counter must be a whole number',
+  )
 })
 
 test('a system that never answered is not called ok', async () => {

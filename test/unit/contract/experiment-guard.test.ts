@@ -165,7 +165,10 @@ describe('a refusal names the path, the value and what was expected', () => {
 
   test.each([
     [['append', 'x', 1], '"append" is not an operation of rw-register, expected r or w'],
-    [['w', 'x', null], 'a list of 3 is not a micro-operation, expected ["r", key, null], ["w", key, value] or'],
+    [
+      ['w', 'x', null],
+      'a list of 3 is not a micro-operation, expected ["r", key, null], ["w", key, value] or',
+    ],
     [['r', 'x', 1], 'a list of 3 is not a micro-operation'],
     ['r x', '"r x" is not a micro-operation'],
   ])('the step %j of a transaction', (step, sentence) => {

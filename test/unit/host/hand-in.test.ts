@@ -174,7 +174,9 @@ describe('a class hands in', () => {
 
   test('for an older lab is judged by the lab of today, and says so', () => {
     expect(gradeOf('Eve').passed).toBe(true)
-    expect(remarksOn('Eve')).toEqual(['The lab has changed since this submission. It was graded against the current lab.'])
+    expect(remarksOn('Eve')).toEqual([
+      'The lab has changed since this submission. It was graded against the current lab.',
+    ])
   })
 
   test('and what is no hand-in, or of a lab that is not here, is named and stops nobody', () => {

@@ -20,7 +20,9 @@ describe('the labs of a teacher', () => {
 
   test('take the place of none of the app', () => {
     const folder = scratchFolder()
-    expect(() => keepLab(text, folder)).toThrow('id: a built-in lab has the id leader-dies, expected another id')
+    expect(() => keepLab(text, folder)).toThrow(
+      'id: a built-in lab has the id leader-dies, expected another id',
+    )
     const copied = join(folder, 'labs', 'leader-dies')
     mkdirSync(copied, { recursive: true })
     writeFileSync(join(copied, 'lab.json'), text)

@@ -62,7 +62,9 @@ test('a run whose lab ended just before it came into the library is there as it 
 
 test('a run without an end is refused wherever a whole one is expected', async () => {
   const { path } = await interrupted()
-  expect(() => openRunFile(path)).toThrow(`${path}: this run is incomplete: Faultline exited while it was running.`)
+  expect(() => openRunFile(path)).toThrow(
+    `${path}: this run is incomplete: Faultline exited while it was running.`,
+  )
 })
 
 test('a run in which nothing had happened yet goes', async () => {

@@ -51,7 +51,5 @@ test.skipIf(!existsSync('/dev/full'))('a full disk is told in one sentence', () 
   } catch (error) {
     problem = diskProblem(error, 'settings.json')
   }
-  expect((problem as Error).message).toBe(
-    'settings.json: the disk is full; existing files were not changed.',
-  )
+  expect((problem as Error).message).toBe('settings.json: the disk is full; existing files were not changed.')
 })

@@ -137,7 +137,7 @@ const mistakes: readonly [what: string, changes: Members, sentence: string | Reg
   [
     'a file that came without its folder',
     { 'steps.3': { ...history, file: 'a.edn' } },
-    'steps[3].file: a.edn is a separate file: copy the lab\'s whole folder into your labs folder',
+    "steps[3].file: a.edn is a separate file: copy the lab's whole folder into your labs folder",
   ],
 ]
 

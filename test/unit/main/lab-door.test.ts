@@ -51,7 +51,9 @@ describe('the door of the main process', () => {
 
   test('does nothing for a sender that is not the own page, on any channel', async () => {
     for (const channel of handlers.keys())
-      expect(await ask(channel, 'foreign', [])).toEqual({ error: "Only requests from Faultline's own window are accepted." })
+      expect(await ask(channel, 'foreign', [])).toEqual({
+        error: "Only requests from Faultline's own window are accepted.",
+      })
     expect(request).not.toHaveBeenCalled()
   })
 

@@ -58,9 +58,7 @@ describe('The event feed', () => {
   })
 
   test('says when a fault found nobody', () => {
-    expect(said(injected({ kind: 'crash', target: 'leader' }))).toBe(
-      'Fault f1 has no target and no effect',
-    )
+    expect(said(injected({ kind: 'crash', target: 'leader' }))).toBe('Fault f1 has no target and no effect')
   })
 
   test('puts a selector of links into words', () => {

@@ -5,8 +5,7 @@ export const isolationWords: Words = {
   en: {
     'isolation.ok':
       '{level} holds for {count} {count:transaction|transactions} with {reads} external {reads:read|reads}.',
-    'isolation.cycle':
-      '{level} does not hold: these {count} transactions form a dependency cycle: {chain}.',
+    'isolation.cycle': '{level} does not hold: these {count} transactions form a dependency cycle: {chain}.',
     'isolation.choices':
       '{level} does not hold: no order of the transactions satisfies these {count} {count:constraint|constraints} together.',
     'isolation.choice.read':
@@ -17,7 +16,8 @@ export const isolationWords: Words = {
       'Every way of satisfying them creates a cycle; removing any one of them leaves a valid order.',
     'isolation.choices.circle': 'Every way of satisfying them creates a cycle.',
     'isolation.edge.session': '{before} precedes {after} in the same session.',
-    'isolation.edge.read': '{after} read {key} as {value}, which {before} wrote, so {before} precedes {after}.',
+    'isolation.edge.read':
+      '{after} read {key} as {value}, which {before} wrote, so {before} precedes {after}.',
     'isolation.edge.newer':
       '{reader} read {key} as {value} from {after}, although {before}, which also wrote {key}, precedes {reader}, so {before} precedes {after}.',
     'isolation.edge.overwrite':
@@ -33,8 +33,7 @@ export const isolationWords: Words = {
       'Not decided: {second} wrote {value} to {key}, which is also its initial value, so a read of it is ambiguous.',
     'isolation.unrepeatable': '{reader} read two versions of {key}: {first} and {second}.',
     'isolation.fault.never-written': '{reader} read {key} as {value}, but that value was never written.',
-    'isolation.fault.aborted':
-      '{reader} read {key} as {value}, written by {writer}, which aborted (G1a).',
+    'isolation.fault.aborted': '{reader} read {key} as {value}, written by {writer}, which aborted (G1a).',
     'isolation.fault.intermediate':
       '{reader} read {key} as {value}, an intermediate write of {writer}, which wrote {key} again (G1b).',
     'isolation.fault.own-write':

@@ -61,8 +61,7 @@ const optionalFunctions = ['step', 'steps', 'partition', 'describe', 'key', 'exp
 export function customModelProblem(value: unknown): string | null {
   if (typeof value !== 'object' || value === null) return 'a model is an object with name, init and step'
   const model = value as { readonly [name: string]: unknown }
-  if (typeof model['name'] !== 'string' || model['name'] === '')
-    return 'name must be a non-empty string'
+  if (typeof model['name'] !== 'string' || model['name'] === '') return 'name must be a non-empty string'
   if (!('init' in model) || !isJson(model['init'])) return 'init must be a JSON value'
   for (const part of optionalFunctions) {
     if (model[part] !== undefined && typeof model[part] !== 'function') return `${part} must be a function`
@@ -138,7 +137,8 @@ function moveOf(
 function followers(custom: CustomModel, state: Json, operation: CustomOperation): States {
   if (custom.steps !== undefined) {
     const found: unknown = called('steps', operation.index, () => custom.steps?.(state, operation))
-    if (!Array.isArray(found)) throw new CustomModelFault('steps', operation.index, 'it did not return a list')
+    if (!Array.isArray(found))
+      throw new CustomModelFault('steps', operation.index, 'it did not return a list')
     return found.map((after: unknown) => checked('steps', operation.index, after))
   }
   const found: unknown = called('step', operation.index, () => custom.step?.(state, operation))

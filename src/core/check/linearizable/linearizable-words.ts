@@ -6,7 +6,8 @@ export const linearizableWords: Words = {
     'linearizable.ok':
       'Linearizable: a valid linearization exists for all {count} {count:operation|operations} (keys: {keys}).',
     'linearizable.the-object': 'the object',
-    'linearizable.never-written': '{reader} observed {value} in {key} at {time}, but that value was never written.',
+    'linearizable.never-written':
+      '{reader} observed {value} in {key} at {time}, but that value was never written.',
     'linearizable.read-before-write':
       '{reader} observed {value} in {key} at {time}, before {writer} invoked its write at {time2}.',
     'linearizable.taken-twice':
@@ -32,7 +33,8 @@ export const linearizableWords: Words = {
       'Whatever {key} held at {since}, and whichever later operations took effect, no order of these {count} operations respects real time and explains their results; removing any one leaves a valid order.',
     'linearizable.because.from-start':
       'Whichever other operations took effect, no order of these {count} operations on {key} respects real time and explains their results; removing any one leaves a valid order.',
-    'linearizable.no-order.alone': 'No linearization explains the result that {who} got from {key} at {time}.',
+    'linearizable.no-order.alone':
+      'No linearization explains the result that {who} got from {key} at {time}.',
     'linearizable.no-order': 'No order of these {count} operations on {key} explains all their results.',
     'linearizable.set.impossible':
       '{reader} read elements from {key} by {time} that were never in it at the same time.',
@@ -47,12 +49,14 @@ export const linearizableWords: Words = {
     'linearizable.step.write.open': '{who} invoked a write of {value} at {call}; the outcome is unknown.',
     'linearizable.step.cas':
       '{who} changed {from} to {to} by compare-and-set: invoked at {call}, acknowledged at {return}.',
-    'linearizable.step.cas.open': '{who} invoked a compare-and-set from {from} to {to} at {call}; the outcome is unknown.',
+    'linearizable.step.cas.open':
+      '{who} invoked a compare-and-set from {from} to {to} at {call}; the outcome is unknown.',
     'linearizable.step.cas-failed':
       'The compare-and-set from {from} to {to} by {who} failed: invoked at {call}, returned at {return}.',
     'linearizable.step.add': '{who} added {value}: invoked at {call}, acknowledged at {return}.',
     'linearizable.step.add.open': '{who} invoked an addition of {value} at {call}; the outcome is unknown.',
-    'linearizable.step.read-set': '{who} read {count} {count:element|elements}: invoked at {call}, returned at {return}.',
+    'linearizable.step.read-set':
+      '{who} read {count} {count:element|elements}: invoked at {call}, returned at {return}.',
     'linearizable.step.described': '{who}: {text}, invoked at {call}, returned at {return}.',
     'linearizable.step.described.open': '{who}: {text}, invoked at {call}; the outcome is unknown.',
     'linearizable.step.other': '{who}: {f}, invoked at {call}, returned at {return}.',
@@ -110,8 +114,7 @@ export const linearizableWords: Words = {
     'linearizable.step.write.open': '{who} 在 {call} 请求写入 {value}；结果未知。',
     'linearizable.step.cas': '{who} 通过比较并交换把 {from} 改为 {to}：{call} 调用，{return} 确认。',
     'linearizable.step.cas.open': '{who} 在 {call} 调用从 {from} 到 {to} 的比较并交换；结果未知。',
-    'linearizable.step.cas-failed':
-      '{who} 从 {from} 到 {to} 的比较并交换失败：{call} 调用，{return} 返回。',
+    'linearizable.step.cas-failed': '{who} 从 {from} 到 {to} 的比较并交换失败：{call} 调用，{return} 返回。',
     'linearizable.step.add': '{who} 添加 {value}：{call} 调用，{return} 确认。',
     'linearizable.step.add.open': '{who} 在 {call} 请求添加 {value}；结果未知。',
     'linearizable.step.read-set': '{who} 读到 {count} 个元素：{call} 调用，{return} 返回。',

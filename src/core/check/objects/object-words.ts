@@ -11,7 +11,8 @@ export const objectWords: Words = {
       '{who} released {key} by {time}, but it was not held: every acquisition invoked by then had already been released.',
     'objects.mutex.because':
       'This follows from all earlier operations together: acquisitions and releases must alternate.',
-    'objects.list.impossible': '{reader} read a value of {key} by {time} that no sequence of the appends produces.',
+    'objects.list.impossible':
+      '{reader} read a value of {key} by {time} that no sequence of the appends produces.',
     'objects.list.forked':
       '{reader} (by {time}) and {other} (by {time2}) read incompatible values of {key}: neither is a prefix of the other, or they contradict real-time order.',
     'objects.list.shrunk':
@@ -39,8 +40,7 @@ export const objectWords: Words = {
     'custom.broken-at': '未能判定：模型 {model} 的 {part} 在操作 {index} 处出错：{problem}。',
     'objects.mutex.held':
       '{who} 在 {time} 之前获得了 {key}，而它仍被占用：{other} 在 {time2} 之前已获得它，此前调用的每次释放都对应更早的加锁。',
-    'objects.mutex.free':
-      '{who} 在 {time} 之前释放了 {key}，但它并未被持有：此前调用的每次加锁都已被释放。',
+    'objects.mutex.free': '{who} 在 {time} 之前释放了 {key}，但它并未被持有：此前调用的每次加锁都已被释放。',
     'objects.mutex.because': '这由此前的全部操作共同推出：加锁与释放必须交替出现。',
     'objects.list.impossible': '{reader} 在 {time} 之前读到的 {key} 不可能由任何追加得到。',
     'objects.list.forked':

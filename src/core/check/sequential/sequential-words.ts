@@ -9,9 +9,9 @@ export const sequentialWords: Words = {
       'Sequentially consistent, because the {count} {count:operation|operations} {count:is|are} linearizable (keys: {keys}, processes: {processes}).',
     'sequential.no-order':
       'Not sequentially consistent: no order of the {count} {count:operation|operations} respects the program order of {processes} {processes:process|processes} and explains every result (keys: {keys}).',
-    'sequential.circle':
-      'Not sequentially consistent: {count} operations form a dependency cycle.',
-    'sequential.unwritten': 'Not sequentially consistent: {who} observed a value that was never written ({operation}).',
+    'sequential.circle': 'Not sequentially consistent: {count} operations form a dependency cycle.',
+    'sequential.unwritten':
+      'Not sequentially consistent: {who} observed a value that was never written ({operation}).',
     'sequential.edge.process': '{who} executed “{first}” before “{second}”.',
     'sequential.edge.wr': '“{first}” by {who} precedes “{second}” by {other}, which observed it.',
     'sequential.edge.ww':
@@ -35,7 +35,6 @@ export const sequentialWords: Words = {
     'sequential.edge.ww':
       '{who} 的“{first}”在 {other} 的“{second}”之前：它排在 {reader} 的“{read}”之前，而后者看到的是第二个写入。',
     'sequential.edge.rw': '{who} 的“{first}”在 {other} 的“{second}”之前，因为后者覆盖了它读到的值。',
-    'sequential.no-real-time':
-      '未能判定：历史中没有实时顺序，而线性一致性需要它。请改用 sequential 检查。',
+    'sequential.no-real-time': '未能判定：历史中没有实时顺序，而线性一致性需要它。请改用 sequential 检查。',
   },
 }

@@ -20,8 +20,7 @@ export const transactionsWords: Words = {
       'So {level} does not hold. Ruled out: {refuted}, and all stronger levels. Still possible: {possible}.',
     'transactions.levels.strongest':
       'So {level} does not hold. Ruled out: {refuted}. Still possible: {possible}.',
-    'transactions.levels.none':
-      'So {level} does not hold. Ruled out: {refuted}, and therefore every level.',
+    'transactions.levels.none': 'So {level} does not hold. Ruled out: {refuted}, and therefore every level.',
     'transactions.cycle.G0':
       '{anomaly} (write cycle): {count} transactions form a cycle of write-write dependencies: {chain}.',
     'transactions.cycle.G1c':
@@ -62,8 +61,7 @@ export const transactionsWords: Words = {
       'One process observed {key} as {older} in {first} and then as {value} in {second}, so {older} precedes {value}.',
     'transactions.older.realtime':
       '{first} left {key} as {older} and completed before {second}, which observed {value}, began, so {older} precedes {value}.',
-    'transactions.edge.process':
-      'The same process executed {before} and then {after}.',
+    'transactions.edge.process': 'The same process executed {before} and then {after}.',
     'transactions.edge.realtime': '{before} returned at {time}, before {after} was invoked at {time2}.',
     'transactions.edge.wr':
       '{before} wrote {value} to {key}, and {after} read it, so {before} precedes {after}.',
@@ -75,7 +73,8 @@ export const transactionsWords: Words = {
       '{before} appended {older} to {key}; the longest list observed is {seen} ({witness}), without the {value} that {after} appended, so {before} precedes {after}.',
     'transactions.edge.rw.list':
       '{before} read {key} as {seen}, without the {value} that {after} appended, so {before} precedes {after}.',
-    'transactions.edge.ww.initial': '{after} overwrote the initial value of {key}, so {before} precedes {after}.',
+    'transactions.edge.ww.initial':
+      '{after} overwrote the initial value of {key}, so {before} precedes {after}.',
     'transactions.edge.ww.read':
       '{before} wrote {older} to {key}, and {after} read it before writing {value}, so {before} precedes {after}.',
     'transactions.edge.ww.process':
@@ -107,14 +106,11 @@ export const transactionsWords: Words = {
       '未能判定：没有发现违反 {level} 之处，但版本顺序只有部分已知，且该级别没有完备的搜索算法。',
     'transactions.levels.none': '因此 {level} 不成立。已排除：{refuted}，所有级别随之全部排除。',
     'transactions.cycle.G0': '{anomaly}（写循环）：{count} 个事务构成写-写依赖环：{chain}。',
-    'transactions.cycle.G1c':
-      '{anomaly}（循环信息流）：{count} 个事务构成依赖环：{chain}。',
-    'transactions.cycle.G-single':
-      '{anomaly}（读偏斜）：{count} 个事务构成含一条反依赖的环：{chain}。',
+    'transactions.cycle.G1c': '{anomaly}（循环信息流）：{count} 个事务构成依赖环：{chain}。',
+    'transactions.cycle.G-single': '{anomaly}（读偏斜）：{count} 个事务构成含一条反依赖的环：{chain}。',
     'transactions.cycle.G-nonadjacent':
       '{anomaly}（任何快照都无法解释）：{count} 个事务构成环，其中的反依赖互不相邻：{chain}。',
-    'transactions.cycle.G2-item':
-      '{anomaly}（写偏斜）：{count} 个事务构成含多条反依赖的环：{chain}。',
+    'transactions.cycle.G2-item': '{anomaly}（写偏斜）：{count} 个事务构成含多条反依赖的环：{chain}。',
     'transactions.internal':
       '内部不一致：{transaction} 读到 {key} 为 {seen}，但按它自己先前的操作应为 {expected}。',
     'transactions.future-read': '读到未来：{transaction} 在自己写入 {value} 之前就读到 {key} 为 {seen}。',

@@ -25,7 +25,8 @@ export const workloadWords: Words = {
       '{element} vanished from {key}: {other} had read it by {time2}, but {reader} no longer found it at {time}.',
     'set.unexpected': '{reader} found {element} in {key} at {time}, but it had not been added by then.',
     'set.duplicate': '{reader} found {element} {count} times in {key} at {time}.',
-    'counter.ok': 'No increment was lost: {acknowledged} acknowledged, {reads} {reads:read|reads} within bounds.',
+    'counter.ok':
+      'No increment was lost: {acknowledged} acknowledged, {reads} {reads:read|reads} within bounds.',
     'counter.lost':
       'Lost write: given the increments acknowledged by {time}, {key} is at least {low}, but {reader} read {found}: {off} is missing.',
     'counter.stale':
@@ -42,8 +43,10 @@ export const workloadWords: Words = {
       'Not decided: {left} acknowledged {left:element|elements} {left:was|were} never dequeued, and the queue may not have been drained.',
     'queue.lost':
       '{value} was lost from {key}: its enqueue was acknowledged to {writer} at {time2}, it was never dequeued, and {reader} found the queue empty at {time}.',
-    'queue.unexpected': '{reader} dequeued {value} from {key} by {time}, but it had not been enqueued by then.',
-    'queue.duplicate': '{value} was dequeued {taken} times from {key}, but enqueued {given} {given:time|times}.',
+    'queue.unexpected':
+      '{reader} dequeued {value} from {key} by {time}, but it had not been enqueued by then.',
+    'queue.duplicate':
+      '{value} was dequeued {taken} times from {key}, but enqueued {given} {given:time|times}.',
     'unique-ids.ok': 'All {given} {given:identifier|identifiers} {given:is|are} unique.',
     'unique-ids.duplicate': '{id} was issued twice: to {first} at {time} and to {other} at {time2}.',
     'offset-log.ok':
@@ -54,8 +57,7 @@ export const workloadWords: Words = {
       'Offset {offset} of {key} holds two messages: {value} for {who} and {value2} for {other}.',
     'offset-log.duplicate':
       '{value} appears twice in {key}: at offset {offset} for {who} and at offset {offset2} for {other}.',
-    'offset-log.unexpected':
-      '{reader} polled {value} from {key}, but it was never sent, or its send failed.',
+    'offset-log.unexpected': '{reader} polled {value} from {key}, but it was never sent, or its send failed.',
     'offset-log.poll-back':
       'Non-monotonic poll of {key}: {other} polled {value2} at offset {offset2} after {value} at offset {offset}.',
     'offset-log.poll-skip':
@@ -92,8 +94,7 @@ export const workloadWords: Words = {
     'workload.the-counter': '该计数器',
     'workload.the-queue': '该队列',
     'workload.the-log': '该日志',
-    'check.assumption.no-order':
-      '未能判定：没有发现与顺序无关的异常，而该历史没有实时顺序。',
+    'check.assumption.no-order': '未能判定：没有发现与顺序无关的异常，而该历史没有实时顺序。',
     'set.ok': '没有丢失任何已确认的添加：共确认 {acknowledged} 个，其中 {neverRead} 个此后从未被读取。',
     'set.ok-stale':
       '没有丢失任何已确认的添加：共确认 {acknowledged} 个，其中 {neverRead} 个此后从未被读取；有 {stale} 个曾在较晚开始的读取中缺失，之后又出现。',

@@ -30,8 +30,7 @@ export const byzantine: KindOfFault<'byzantine'> = {
   words: {
     en: {
       name: 'Byzantine',
-      about:
-        'The node runs the protocol correctly, but its outgoing messages deviate in the chosen way.',
+      about: 'The node runs the protocol correctly, but its outgoing messages deviate in the chosen way.',
       begins: '{targets} becomes Byzantine and {behaviour}',
       ends: 'The Byzantine behaviour ends',
       had: '{nodes} became Byzantine',

@@ -41,7 +41,8 @@ export const corrupt: KindOfFault<'corrupt'> = {
         'fault.checksum.about.none': 'The receiver accepts corrupt messages.',
         'fault.checksum.about.parity': 'Misses about half of all corruptions.',
         'fault.checksum.about.sum': 'Misses changes that cancel each other out.',
-        'fault.checksum.about.crc32': 'Misses one corruption in four billion, so corruption turns into message loss.',
+        'fault.checksum.about.crc32':
+          'Misses one corruption in four billion, so corruption turns into message loss.',
         'fault.effect.messagesCaught': '{count} of them caught by the checksum',
       },
     },

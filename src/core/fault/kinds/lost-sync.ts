@@ -25,7 +25,8 @@ export const lostSync: KindOfFault<'lost-sync'> = {
     },
     'zh-CN': {
       name: '忽略 fsync',
-      about: '磁盘确认了 fsync，却只把数据留在易失缓存中。如果节点在故障期间崩溃，故障开始以来的写入全部丢失。',
+      about:
+        '磁盘确认了 fsync，却只把数据留在易失缓存中。如果节点在故障期间崩溃，故障开始以来的写入全部丢失。',
       begins: '{targets} 的磁盘忽略 fsync',
       ends: '磁盘刷新缓存，fsync 恢复正常',
       had: '{nodes} 的磁盘忽略了 fsync',

@@ -31,8 +31,7 @@ export const partition: KindOfFault<'partition'> = {
         'fault.shape.bridge': 'Bridge',
         'fault.shape.ring': 'Majorities ring',
         'fault.shape.groups': 'Custom groups',
-        'fault.injected.ring':
-          'Ring partition, in which each node reaches only its neighbours: {text}',
+        'fault.injected.ring': 'Ring partition, in which each node reaches only its neighbours: {text}',
         'fault.injected.oneWay': 'One-way partition: {targets} can send but not receive',
       },
     },

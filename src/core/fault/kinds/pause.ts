@@ -14,7 +14,8 @@ export const pause: KindOfFault<'pause'> = {
   words: {
     en: {
       name: 'Pause',
-      about: 'Suspends the process, like a long garbage collection pause; it keeps its memory. Healing resumes it.',
+      about:
+        'Suspends the process, like a long garbage collection pause; it keeps its memory. Healing resumes it.',
       begins: 'Pause injected on {targets}',
       ends: 'The pause ends',
       had: '{nodes} {count:was|were} paused',

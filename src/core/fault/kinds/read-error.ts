@@ -19,7 +19,8 @@ export const readError: KindOfFault<'read-error'> = {
   words: {
     en: {
       name: 'Read error',
-      about: 'The node restarts and cannot read its disk. It stays down instead of starting with empty state.',
+      about:
+        'The node restarts and cannot read its disk. It stays down instead of starting with empty state.',
       begins: '{targets}: the disk cannot be read',
       ends: 'The disk can be read again',
       had: 'The disk of {nodes} could not be read',

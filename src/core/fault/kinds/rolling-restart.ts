@@ -17,8 +17,7 @@ export const rollingRestart: KindOfFault<'rolling-restart'> = {
   words: {
     en: {
       name: 'Rolling restart',
-      about:
-        'Restarts the nodes one at a time, as in an upgrade. Healing ends the sequence early.',
+      about: 'Restarts the nodes one at a time, as in an upgrade. Healing ends the sequence early.',
       begins: 'Rolling restart of {targets}',
       ends: 'The rolling restart ends',
       had: 'Nodes were restarted one at a time',

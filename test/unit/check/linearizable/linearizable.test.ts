@@ -275,7 +275,9 @@ describe('contradictions and their sentences', () => {
     const model = historyModels.find(({ id }) => id === 'stack')!
     const alone = new Recorded().ok('p0', 'pop', null, 7, 0, 1).history()
     const { sentence, witness } = judgeHistory(alone, model)[0]!
-    expect(speak(sentence, 'en')).toBe('No linearization explains the result that p0 got from the object at entry 1.')
+    expect(speak(sentence, 'en')).toBe(
+      'No linearization explains the result that p0 got from the object at entry 1.',
+    )
     expect(witness.operations).toEqual([0])
   })
 

@@ -88,7 +88,9 @@ describe('objects beyond registers', () => {
       told('queue', two().ok('b', 'dequeue', null, 1, 4, 5, 'q').ok('c', 'dequeue', null, 1, 6, 7, 'q')),
     ).toContain('1 was dequeued from q twice')
     expect(told('queue', two().ok('b', 'dequeue', null, 3, 4, 5, 'q'))).toContain('it was never enqueued')
-    expect(told('queue', two().ok('b', 'dequeue', null, 2, 0, 1, 'q'))).toContain('before a invoked its enqueue')
+    expect(told('queue', two().ok('b', 'dequeue', null, 2, 0, 1, 'q'))).toContain(
+      'before a invoked its enqueue',
+    )
   })
 
   it('queue: called empty while it never was', () => {

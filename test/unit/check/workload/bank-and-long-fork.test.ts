@@ -35,7 +35,9 @@ describe('a bank', () => {
         { a: 11, b: -1 },
       ]),
     ).toBe('illegal [1]: p0 read a negative balance of -1 for b at entry 3.')
-    expect(bank([{ a: 5, b: 5 }, { a: 10 }])).toMatch(/^illegal \[0 1\]: The read by p0 at entry 3 has no balance for b/)
+    expect(bank([{ a: 5, b: 5 }, { a: 10 }])).toMatch(
+      /^illegal \[0 1\]: The read by p0 at entry 3 has no balance for b/,
+    )
     expect(
       bank([
         { a: 5, b: 5 },
@@ -117,7 +119,7 @@ describe('a long fork', () => {
       [1, 2],
     ])
     expect(told(ask('long-fork', 'long-fork', script.history()))).toMatch(
-      /^unknown: Not decided: p0 read 1 from key 0 and p1 2/,
+      /^unknown: Not decided: p0 read 1 from key 0 and p1 read 2/,
     )
   })
 

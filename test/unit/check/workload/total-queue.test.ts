@@ -73,9 +73,7 @@ describe('identifiers', () => {
       .ok('p0', 'generate', null, { a: 1, b: [2] }, 0, 1)
       .ok('p1', 'generate', null, '{"a":1,"b":[2]}', 2, 3)
       .open('p3', 'generate', null, 3)
-    expect(told(ask('unique-ids', 'unique-ids', script.history()))).toBe(
-      'ok: All 2 identifiers are unique.',
-    )
+    expect(told(ask('unique-ids', 'unique-ids', script.history()))).toBe('ok: All 2 identifiers are unique.')
     script.ok('p2', 'generate', null, { b: [2], a: 1 }, 4, 5)
     expect(told(ask('unique-ids', 'unique-ids', script.history()))).toBe(
       'illegal [0 3]: {"a":1,"b":[2]} was issued twice: to p0 at entry 1 and to p2 at entry 5.',
