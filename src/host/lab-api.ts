@@ -107,7 +107,8 @@ function runsApi(
     'runs.unreadable': () => call('unreadable'),
     'runs.open': (id) => call('open', id),
     'runs.events': async (id, after, limit) => (await call('events', id, after, limit)).map(inFirstNotation),
-    'runs.window': (id, question) => call('window', id, question),
+    'runs.window': async (id, question) =>
+      (await bench.soFar(id)?.('window', question)) ?? call('window', id, question),
     'runs.moment': async (id, timeUs) =>
       (await bench.soFar(id)?.('moment', timeUs)) ?? call('moment', id, timeUs),
     'runs.copies': async (id, timesUs) =>

@@ -98,7 +98,7 @@ export class Workbench {
 
   /** Chooses from the menu of a node. */
   async choose(node: string, key: string): Promise<void> {
-    await this.node(node).click()
+    await this.node(node).click({ button: 'right' })
     await this.page.getByRole('menuitem', { name: new RegExp(`^${t(key)}( [A-Z])?$`) }).click()
     await expect(this.page.getByRole('menu')).toHaveCount(0)
   }

@@ -60,7 +60,7 @@ test('a pressed message says what it holds and how far it is, and hands can take
   await flushPromises()
   expect(side.text()).toContain('VoteResponse')
   expect(side.text()).toMatch(/granted\s*yes/)
-  expect(side.text()).toContain('10 ms of 20 ms behind it')
+  expect(side.text()).toContain('in flight: 10 ms of 20 ms')
   await side
     .findAll('button')
     .find((button) => button.text() === 'Hold')!
@@ -69,7 +69,7 @@ test('a pressed message says what it holds and how far it is, and hands can take
   // Meanwhile it has arrived: the panel stays, and hands are on the next one like it.
   useSession().see(frame({ retold: [{ ...vote, fate: 'delivered' }] }))
   await flushPromises()
-  expect(side.text()).toContain('arrived after 20 ms')
+  expect(side.text()).toContain('delivered after 20 ms')
   await side
     .findAll('button')
     .find((button) => button.text() === 'Drop')!

@@ -101,7 +101,7 @@ test('What is broken in the past of a run goes on from there as another one, wit
     channel: 'runs.branch',
     parameters: ['run-1', 3_000_000, { faults: [...later, crash] }],
   })
-  expect([replay.detail?.summary.id, replay.timeUs, replay.isPlaying]).toEqual(['run-1', 3_000_000, true])
+  expect([replay.detail?.summary.id, replay.timeUs, replay.isPlaying]).toEqual(['run-1', 3_000_000, false])
   replay.seek(Infinity)
   expect(faults.canBreak.value).toBe(false)
 })

@@ -1,4 +1,10 @@
-import type { MessageQuestion, RunCauses, RunMoment } from '../../contract/run.ts'
+import type {
+  EventWindow,
+  MessageQuestion,
+  RunCauses,
+  RunMoment,
+  WindowQuestion,
+} from '../../contract/run.ts'
 import type { MessageSample } from '../../contract/session.ts'
 import { messageMarks } from './message-marks.ts'
 import { MomentDesk } from './moment-desk.ts'
@@ -11,6 +17,7 @@ export type RunSoFar = {
   readonly copies: (timesUs: readonly number[]) => Promise<readonly number[] | null>
   readonly causes: (seq: number) => Promise<RunCauses | null>
   readonly messages: (question: MessageQuestion) => Promise<MessageSample | null>
+  readonly window: (question: WindowQuestion) => Promise<EventWindow | null>
 }
 
 interface Writer {
@@ -36,5 +43,6 @@ export function runSoFar(writer: Writer): RunSoFar {
     copies: (timesUs) => unlessKept(() => desk.copies(writer.path, timesUs)),
     causes: (seq) => unlessKept(() => desk.causes(writer.path, seq)),
     messages: (question) => unlessKept(() => messageMarks(writer.written(), question)),
+    window: (question) => unlessKept(() => writer.written().window(question)),
   }
 }

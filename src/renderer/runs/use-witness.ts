@@ -38,10 +38,14 @@ export function useWitness(verdict: () => Verdict | null): ComputedRef<RunWitnes
   return computed(() => {
     if (question.value !== null) return recorded.value
     const { operations, events } = verdict()?.witness ?? nothing
+    const places = operations as readonly number[]
+    // Indexes count from the start of the run. A part of a counterexample would mislead, so it is all or nothing.
+    const { count } = session.expired
+    const held = places.some((index) => index < count) ? [] : historyOf(completeOnly(session.operations))
     return {
-      operations: historyOf(completeOnly(session.operations)).filter(({ index }) =>
-        (operations as readonly number[]).includes(index),
-      ),
+      operations: held
+        .map((one) => ({ ...one, index: one.index + count }))
+        .filter(({ index }) => places.includes(index)),
       events: session.story.filter(({ seq }) => (events as readonly number[]).includes(seq)),
     }
   })

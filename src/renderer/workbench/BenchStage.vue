@@ -65,7 +65,7 @@ const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.
     </header>
     <div ref="shown" class="shown">
       <component :is="pictures[stage.face]" class="picture" :class="{ upper: isBoth }" />
-      <SpaceTimeFace v-if="isBoth" class="picture" />
+      <SpaceTimeFace v-if="isBoth" class="picture" has-own-axis />
     </div>
   </div>
 </template>

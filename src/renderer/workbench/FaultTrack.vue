@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import type { TraceEvent } from '../../core/trace/event.ts'
+import { deedSentences } from '../../core/words/deed-words.ts'
 import { together, type FaultBand } from './fault-bands.ts'
 import { secondsText } from '../kit/time-text.ts'
 import { useTimeView } from './time-view.ts'
@@ -8,10 +10,19 @@ import { usePlanHand } from './use-plan-hand.ts'
 import { useFaultText } from './use-fault-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 
-const { bands, nowUs } = defineProps<{ bands: readonly FaultBand[]; nowUs: number }>()
+const {
+  bands,
+  events = [],
+  nowUs,
+} = defineProps<{
+  bands: readonly FaultBand[]
+  /** Interventions among them get a mark. */
+  events?: readonly TraceEvent[]
+  nowUs: number
+}>()
 const { t } = useI18n()
 const view = useTimeView()
-const { word } = useSpeech()
+const { word, sayAll } = useSpeech()
 const textOf = useFaultText()
 const plan = usePlanHand()
 const lanesMax = 4
@@ -29,6 +40,21 @@ const laid = computed(() => {
 })
 const shown = computed(() => laid.value.filter((band) => view.isShown(band.fromUs, band.toUs)))
 const laneCount = computed(() => Math.max(1, ...laid.value.map((band) => band.lane + 1)))
+
+/** Interventions have a lane of their own below the faults. Each label may extend to the next mark. */
+const marks = computed(() => {
+  const all = events.filter((event) => event.kind === 'intervened')
+  return all.map(({ seq, timeUs, deed, isVain }, index) => ({
+    seq,
+    fromUs: timeUs,
+    toUs: all[index + 1]?.timeUs ?? Infinity,
+    lane: bands.length === 0 ? 0 : laneCount.value,
+    isVain,
+    label: sayAll(deedSentences(deed, isVain === true)),
+  }))
+})
+const shownMarks = computed(() => marks.value.filter(({ fromUs }) => view.isShown(fromUs, fromUs)))
+const heightPx = computed(() => Math.max(laneCount.value, (marks.value[0]?.lane ?? 0) + 1) * 18 + 10)
 
 function place(band: { fromUs: number; toUs: number; lane: number }): Record<string, string> {
   return { ...view.boxOf(band.fromUs, band.toUs), top: `${6 + band.lane * 18}px` }
@@ -53,7 +79,7 @@ function labelOf(band: FaultBand): string {
 </script>
 
 <template>
-  <div class="track-row" :style="{ height: `${laneCount * 18 + 10}px` }">
+  <div class="track-row" :style="{ height: `${heightPx}px` }">
     <span class="caption">{{ t('tracks.faults') }}</span>
     <div class="lane">
       <span
@@ -66,6 +92,17 @@ function labelOf(band: FaultBand): string {
         v-on="plan.canMove.value ? handlesOf(band) : {}"
       >
         <span class="label">{{ labelOf(band) }}</span>
+      </span>
+      <span
+        v-for="mark in shownMarks"
+        :key="mark.seq"
+        class="band intervention"
+        :class="{ inert: mark.isVain }"
+        :style="place(mark)"
+        :title="`${mark.label} · ${secondsText(mark.fromUs)} s`"
+        data-testid="intervention"
+      >
+        <span class="label">{{ mark.label }}</span>
       </span>
     </div>
   </div>
@@ -98,6 +135,12 @@ function labelOf(band: FaultBand): string {
   border-left: 2px dashed var(--fault);
   background: transparent;
   line-height: 14px;
+}
+
+.band.intervention {
+  padding-left: 10px;
+  background: conic-gradient(from 240deg at 100% 50%, var(--fault) 60deg, transparent 0) 0 50% / 7px 8px
+    no-repeat;
 }
 
 .band.free {

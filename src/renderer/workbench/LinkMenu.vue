@@ -12,8 +12,10 @@ import { useI18n } from 'vue-i18n'
 import type { FaultAction } from '../../core/model/fault.ts'
 import { touchedLinks } from '../../core/fault/trouble.ts'
 import { useFaults } from './use-faults.ts'
+import { useObstacle } from './use-obstacle.ts'
 import type { LinkPress } from './use-topology.ts'
 import { useBench } from './bench.ts'
+import ObstacleLabel from './ObstacleLabel.vue'
 
 const press = defineModel<LinkPress | null>({ required: true })
 const { t } = useI18n()
@@ -21,7 +23,8 @@ const bench = useBench()
 const faults = useFaults()
 
 const links = computed(() => (press.value === null ? '' : `${press.value.from}-${press.value.to}`))
-const { canBreak } = faults
+const obstacle = useObstacle()
+const healObstacle = computed(() => obstacle.value ?? (bench.isPast ? t('bench.whyPast') : null))
 const here = computed(() =>
   bench.faults.filter((fault) => {
     const touched = touchedLinks(fault, bench.ids)
@@ -58,11 +61,13 @@ function close(isOpen: boolean): void {
     <DropdownMenuPortal>
       <DropdownMenuContent class="menu" :reference="anchor" :collision-padding="8">
         <DropdownMenuLabel class="menu-label mono">{{ press?.from }} – {{ press?.to }}</DropdownMenuLabel>
+        <ObstacleLabel :text="obstacle" />
         <DropdownMenuItem
           v-for="choice in choices"
           :key="choice.word"
           class="menu-item"
-          :disabled="!canBreak || bench.isPast"
+          :disabled="obstacle !== null"
+          :title="obstacle"
           @select="faults.inject(choice.action)"
         >
           {{ t(choice.word, { from: press?.from ?? '', to: press?.to ?? '' }) }}
@@ -73,7 +78,8 @@ function close(isOpen: boolean): void {
             v-for="fault in here"
             :key="fault.id"
             class="menu-item"
-            :disabled="!canBreak"
+            :disabled="healObstacle !== null"
+            :title="healObstacle"
             @select="faults.heal(fault.id)"
           >
             {{ t('faults.healOne', { fault: fault.id }) }}

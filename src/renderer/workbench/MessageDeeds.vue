@@ -12,12 +12,17 @@ const bench = useBench()
 const hand = useMessageHand()
 const { nameOf } = useFieldWords()
 
-const simple: readonly { readonly word: string; readonly how: Handling }[] = [
-  { word: 'message.hold', how: { kind: 'hold' } },
-  { word: 'message.drop', how: { kind: 'drop' } },
-  { word: 'message.double', how: { kind: 'double', afterMs: 50 } },
-  { word: 'message.deliver', how: { kind: 'deliver' } },
-]
+const simple = computed<readonly { readonly word: string; readonly how: Handling }[]>(() => {
+  const others = [
+    { word: 'message.drop', how: { kind: 'drop' } },
+    { word: 'message.double', how: { kind: 'double', afterMs: 50 } },
+  ] as const
+  const deliver = { kind: 'deliver' } as const
+  return hand.isHeld.value
+    ? [{ word: 'message.release', how: deliver }, ...others]
+    : [{ word: 'message.hold', how: { kind: 'hold' } }, ...others, { word: 'message.deliver', how: deliver }]
+})
+const isUnedited = computed(() => Object.keys(edited.value).length === 0)
 const isOpen = ref(false)
 const delayMs = ref(100)
 /** Numbers and truths can be changed; the inside of a list or of another message cannot. */
@@ -32,8 +37,8 @@ watch(
   () => (edited.value = {}),
 )
 const note = computed(() => {
-  if (!hand.canAct.value || hand.mark.value === null) return ''
-  if (bench.isPast) return t('message.branches')
+  if (!hand.canAct.value || hand.mark.value === null) return hand.obstacle.value ?? ''
+  if (bench.isPast) return t(bench.mode === 'replay' ? 'message.branches' : 'message.stopsAndBranches')
   return hand.isUnderWay.value ? '' : t('message.gone', { ...hand.mark.value })
 })
 
@@ -48,11 +53,12 @@ function edit(name: string, event: Event): void {
     <div class="row">
       <button
         v-for="(one, i) in simple"
-        :key="one.word"
+        :key="i"
         class="button"
         :class="{ primary: i === 0 }"
         type="button"
         :disabled="!hand.canAct.value"
+        :title="hand.obstacle.value ?? t(`${one.word}Hint`)"
         @click="hand.act(one.how)"
       >
         {{ t(one.word) }}
@@ -97,7 +103,8 @@ function edit(name: string, event: Event): void {
         <button
           class="button"
           type="submit"
-          :disabled="!hand.canAct.value || Object.keys(edited).length === 0"
+          :disabled="!hand.canAct.value || isUnedited"
+          :title="hand.obstacle.value ?? (isUnedited ? t('message.whyUnedited') : undefined)"
         >
           {{ t('message.change') }}
         </button>
@@ -118,6 +125,7 @@ function edit(name: string, event: Event): void {
 
 .row {
   display: flex;
+  flex-wrap: wrap;
   align-items: center;
   gap: 6px;
   min-height: 28px;

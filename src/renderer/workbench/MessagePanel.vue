@@ -29,7 +29,7 @@ const selection = useSelection()
 const causes = useCauses()
 const goTo = usePlayhead()
 const { nameOf, valueOf } = useFieldWords()
-const { mark, isUnderWay } = useMessageHand()
+const { mark, isUnderWay, isHeld } = useMessageHand()
 useSameMessage()
 
 const shownMax = 3
@@ -45,6 +45,7 @@ const way = computed(() => {
   if (mark.value === null) return ''
   const { sentUs, endUs, fate } = mark.value
   const gone = durationText(Math.max(0, bench.nowUs - sentUs))
+  if (isHeld.value) return t('message.heldFor', { gone })
   if (endUs === null) return t('message.waiting', { gone })
   const whole = durationText(endUs - sentUs)
   if (isUnderWay.value) return t('message.behind', { gone, whole })

@@ -12,6 +12,7 @@ import InspectorDatabase from './InspectorDatabase.vue'
 import InspectorLog from './InspectorLog.vue'
 import InspectorMessages from './InspectorMessages.vue'
 import InspectorState from './InspectorState.vue'
+import NodeActions from './NodeActions.vue'
 
 const { t } = useI18n()
 const { word, say } = useSpeech()
@@ -52,6 +53,7 @@ const epoch = computed(() => {
         <Icon name="close" />
       </button>
     </header>
+    <NodeActions :node="node" />
     <TabsRoot v-model="tab" class="tabs body">
       <TabsList class="tab-list" :aria-label="t('inspector.title')">
         <TabsTrigger class="tab" value="state">{{ t('inspector.state') }}</TabsTrigger>

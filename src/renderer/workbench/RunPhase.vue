@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import { useBench } from './bench.ts'
 import { useOpenRun } from './use-open-run.ts'
 import { useSession } from './session.ts'
@@ -15,6 +16,8 @@ const keptId = computed(() => (bench.mode === 'session' && bench.phase === 'done
 const text = computed(() => {
   if (bench.mode === 'replay') return t('bench.recorded')
   if (bench.pastUs !== null) return t('bench.lookingBack')
+  // A notice goes away, and nobody watches a sandbox for an hour.
+  if (bench.phase === 'done' && isOpenEnded(bench.experiment)) return t('phase.limit')
   return bench.phase === null ? t('bench.notStarted') : t(`phase.${bench.phase}`)
 })
 </script>

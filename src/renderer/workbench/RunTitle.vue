@@ -2,6 +2,9 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { isDistance } from '../../core/fault/distance.ts'
+import { useFamily } from '../compare/family.ts'
+import { useChangeWords } from '../compare/use-change-words.ts'
+import { secondsText } from '../kit/time-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useRunLabels } from '../runs/use-run-labels.ts'
 import { useRunTitle } from '../runs/use-run-title.ts'
@@ -24,6 +27,16 @@ const about = computed(() => {
   const links = faults.filter(isDistance).map(({ meanMs }) => t('bench.links', { count: meanMs }))
   return [system, t('bench.nodes', { count: nodes }), ...links, t(`bench.${driver}`)].join(' · ')
 })
+const family = useFamily()
+const { changed } = useChangeWords()
+/** Null: the run is not a branch. */
+const branch = computed(() => {
+  const parent = replay.detail?.parent
+  if (parent === undefined) return null
+  const time = secondsText(parent.atUs)
+  const known = family.tree?.branches.find(({ id }) => id === bench.runId)
+  return { label: t('bench.branch', { time }), change: known === undefined ? '' : changed(known.difference) }
+})
 const labelsOf = useRunLabels()
 /** What happened; before a run, what is planned. */
 const labels = computed(() => {
@@ -36,7 +49,16 @@ const labels = computed(() => {
 <template>
   <div class="run">
     <h1 class="name" :title="name">{{ name }}</h1>
-    <span class="about soft" :title="about">{{ about }}</span>
+    <span v-if="branch === null" class="about soft" :title="about">{{ about }}</span>
+    <span
+      v-else
+      class="about branch"
+      :title="[branch.label, branch.change, about].join('\n')"
+      data-testid="branch"
+    >
+      <strong>{{ branch.label }}</strong>
+      <span class="soft">{{ branch.change }}</span>
+    </span>
     <RunLabels :labels="labels" />
     <button
       v-if="bench.mode === 'replay'"
@@ -75,6 +97,23 @@ const labels = computed(() => {
   overflow: hidden;
   text-overflow: ellipsis;
   white-space: nowrap;
+}
+
+/* Two lines, so that the change fits beside the name. */
+.branch {
+  flex-shrink: 1;
+  font-size: var(--size-small);
+  line-height: 15px;
+}
+
+.branch > * {
+  display: block;
+  overflow: hidden;
+  text-overflow: ellipsis;
+}
+
+.branch strong {
+  color: var(--accent);
 }
 
 /* A label takes two lines before the verdict is pushed out. */

@@ -75,7 +75,7 @@ const tints = computed(() =>
         :style="view.boxOf(tint.fromUs, tint.toUs)"
       />
     </div>
-    <FaultTrack :bands="bands" :now-us="run.ranUs" />
+    <FaultTrack :bands="bands" :events="run.faultEvents" :now-us="run.ranUs" />
     <LeaderTrack v-if="run.protocol?.leaderless !== true" :run="run" />
     <RequestTrack v-if="hasRequests" :run="run" />
     <LineTrack

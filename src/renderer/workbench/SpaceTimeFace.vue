@@ -8,6 +8,8 @@ import { lookToken, nodeLook } from './node-look.ts'
 import { useSelection } from './selection.ts'
 import { laneHeight, laneY, timeX } from './space-time.ts'
 import { axisEdgesPx } from '../kit/time-axis.ts'
+import AxisRuler from '../kit/AxisRuler.vue'
+import { useDetailView, useTimeView } from './time-view.ts'
 import { useNodeWords } from './use-node-words.ts'
 import { useShownNodes } from './use-shown-nodes.ts'
 import { useSpaceTime } from './use-space-time.ts'
@@ -15,7 +17,12 @@ import { useSpaceTimeHand } from './use-space-time-hand.ts'
 import MessageLegend from './MessageLegend.vue'
 
 /** When things happened and who heard of them: a lane a node, a line a message from its sending to where it ended. */
+const { hasOwnAxis } = defineProps<{
+  /** Below the cluster the diagram zooms on its own, so that the tracks keep showing the run. */
+  hasOwnAxis?: boolean
+}>()
 const { t } = useI18n()
+const view = hasOwnAxis ? useDetailView() : useTimeView()
 const bench = useBench()
 const selection = useSelection()
 const words = useNodeWords()
@@ -23,8 +30,8 @@ const nodes = useShownNodes()
 const frame = ref<HTMLElement | null>(null)
 const canvas = ref<HTMLCanvasElement | null>(null)
 
-const { plot, messages, near, oneOf } = useSpaceTime(canvas, frame)
-const hand = useSpaceTimeHand(frame, messages)
+const { plot, messages, near, oneOf } = useSpaceTime(canvas, frame, view)
+const hand = useSpaceTimeHand(frame, messages, view)
 
 const lanes = computed(() =>
   bench.ids.map((id) => {
@@ -52,6 +59,7 @@ const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>
 
 <template>
   <div class="whole">
+    <AxisRuler v-if="hasOwnAxis" :axis="view" :at="bench.nowUs" :flag="secondsText(bench.nowUs)" />
     <section
       ref="frame"
       class="frame"

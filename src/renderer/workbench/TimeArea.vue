@@ -18,7 +18,7 @@ const selection = useSelection()
 const view = useTimeView()
 const area = ref<HTMLElement | null>(null)
 const hand = useAxisHand(area)
-const goTo = usePlayhead()
+const goTo = usePlayhead({ zooms: false })
 
 const lines = computed(() =>
   [

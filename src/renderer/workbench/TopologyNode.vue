@@ -13,6 +13,7 @@ import { useBench } from './bench.ts'
 import { useSelection } from './selection.ts'
 import Icon from '../kit/Icon.vue'
 import NodeMenu from './NodeMenu.vue'
+import { openContextMenu } from './open-context-menu.ts'
 
 const {
   id,
@@ -71,15 +72,6 @@ const position = computed(() => ({
   height: `${radius * 2}px`,
 }))
 const colour = computed(() => ({ color: `var(--${lookToken(look.value)})` }))
-
-/** A press shows the node's faults: what a right press does, under the circle for the keyboard. */
-function openMenu(event: Event): void {
-  selection.node = id
-  const element = event.currentTarget as HTMLElement
-  const box = element.getBoundingClientRect()
-  const at = { clientX: box.left + box.width / 2, clientY: box.bottom - 6 }
-  element.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true, ...at }))
-}
 </script>
 
 <template>
@@ -92,11 +84,10 @@ function openMenu(event: Event): void {
         :data-look="look"
         :aria-label="label"
         :title="hint || undefined"
-        aria-haspopup="menu"
         :style="position"
-        @click="openMenu"
-        @keydown.enter.prevent="openMenu"
-        @keydown.f10.shift.prevent="openMenu"
+        @click="selection.inspect(id)"
+        @contextmenu="selection.node = id"
+        @keydown.f10.shift.prevent="openContextMenu"
         @pointerdown.stop
       >
         <span v-if="!idIsBelow" class="id mono" :class="look">{{ id }}</span>

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { driverAbilities } from '../../core/experiment/experiment.ts'
+import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import CompareButton from '../compare/CompareButton.vue'
 import { useEditor } from '../experiment/editor.ts'
 import Hint from '../kit/Hint.vue'
@@ -12,6 +13,7 @@ import { useNavigation } from '../shell/navigation.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useSettings } from '../shell/settings.ts'
 import { useBench } from './bench.ts'
+import KeepRunningButton from './KeepRunningButton.vue'
 import { useReplay } from './replay.ts'
 import RunPhase from './RunPhase.vue'
 import { useSelection } from './selection.ts'
@@ -31,7 +33,7 @@ const editor = useEditor()
 const settings = useSettings()
 const moments = useMoments()
 const control = useRunControl()
-const goTo = usePlayhead()
+const goTo = usePlayhead({ zooms: false })
 const selection = useSelection()
 const navigation = useNavigation()
 const { canBreak } = useFaults()
@@ -55,6 +57,11 @@ const main = computed(() => {
   return session.isOn ? 'pause' : 'run'
 })
 const canPress = computed(() => isReplay.value || control.canRun.value || control.canPause.value)
+const busyReason = computed(() => t(bench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping'))
+const canStep = computed(() => bench.isPast || control.canStep.value)
+const stepReason = computed(() => (control.canPause.value ? t('bench.whyRunning') : busyReason.value))
+/** At the end of a run there is nothing left to branch; the cluster can be kept running instead. */
+const offersBranch = computed(() => bench.isPast && canBreak.value)
 
 async function goOn(): Promise<void> {
   await keep().catch(useNotices().complain)
@@ -77,7 +84,7 @@ async function setSpeed(event: Event): Promise<void> {
       type="button"
       :disabled="!canPress"
       :aria-label="t(`bench.${main}`)"
-      :title="t(main === 'pause' ? 'bench.pauseHint' : `bench.${main}`)"
+      :title="canPress ? t(main === 'pause' ? 'bench.pauseHint' : `bench.${main}`) : busyReason"
       @click="control.runOrPause()"
     >
       <Icon :name="main === 'pause' ? 'pause' : 'run'" />
@@ -90,15 +97,22 @@ async function setSpeed(event: Event): Promise<void> {
       <button
         class="button"
         type="button"
-        :disabled="!bench.isPast && !control.canStep.value"
+        :disabled="!canStep"
+        :title="canStep ? undefined : stepReason"
         @click="bench.isPast ? moments.go(1) : control.step()"
       >
         <Icon name="step" /><span class="word">{{ t('bench.step') }}</span>
       </button>
     </Hint>
     <Hint v-if="session.isOn && !isReplay" :text="t('bench.finishHint')">
-      <button class="button" type="button" :disabled="!control.canFinish.value" @click="control.finish()">
-        <Icon name="finish" />{{ t('bench.finish') }}
+      <button
+        class="button"
+        type="button"
+        :disabled="!control.canFinish.value"
+        :title="control.canFinish.value ? undefined : busyReason"
+        @click="control.finish()"
+      >
+        <Icon name="finish" />{{ t(isOpenEnded(bench.experiment) ? 'bench.stop' : 'bench.finish') }}
       </button>
     </Hint>
     <span class="clock mono" data-testid="clock">{{ clockText(bench.nowUs) }}</span>
@@ -142,14 +156,12 @@ async function setSpeed(event: Event): Promise<void> {
     </select>
     <slot />
     <CompareButton v-if="isReplay && navigation.place.view === 'workbench'" />
-    <Hint
-      v-if="isReplay || (bench.isPast && canBreak)"
-      :text="t(isReplay ? 'bench.goOnHint' : 'bench.finishFirst')"
-    >
-      <button class="button" type="button" :disabled="!canBreak" @click="goOn">
+    <Hint v-if="offersBranch" :text="t(isReplay ? 'bench.goOnHint' : 'bench.finishFirst')">
+      <button class="button" type="button" @click="goOn">
         <Icon name="fork" /><span class="word">{{ t('bench.goOn') }}</span>
       </button>
     </Hint>
+    <KeepRunningButton v-else-if="navigation.place.view === 'workbench'" />
   </div>
 </template>
 

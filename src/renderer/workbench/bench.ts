@@ -19,6 +19,9 @@ import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
 import { happenings } from './timed-run.ts'
 
+/** The time axis shows this much of a longer run while it is running. */
+export const slidingWindowUs = 20_000_000
+
 /** What stands on the bench: a run that goes on or is over, a recorded run, or nothing but the draft. */
 export const useBench = defineStore('bench', () => {
   const session = useSession()
@@ -49,7 +52,9 @@ export const useBench = defineStore('bench', () => {
     mode.value === 'replay' ? replay.detail!.summary.durationUs : (session.state?.nowUs ?? 0),
   )
   /** The moment that is looked back at while the run goes on; null: the newest one is shown. */
-  const pastUs = computed(() => (mode.value === 'session' && session.isOn ? selection.pinnedUs : null))
+  const pastUs = computed(() =>
+    mode.value === 'session' && (session.isOn || replay.isSaving) ? selection.pinnedUs : null,
+  )
   const isPast = computed(() => mode.value === 'replay' || pastUs.value !== null)
   /** The run whose recording tells of the shown moment; null: frames do, or nobody. */
   const pastRunId = computed(() => (isPast.value ? runId.value : null))
@@ -59,7 +64,11 @@ export const useBench = defineStore('bench', () => {
   /** Where the time axis ends. */
   const endUs = computed(() => {
     if (mode.value === 'replay') return Math.max(1, replay.endUs)
-    return Math.max(experiment.value.durationSeconds * 1_000_000, ranUs.value)
+    const plannedUs = Math.max(experiment.value.durationSeconds * 1_000_000, ranUs.value)
+    if (mode.value === 'empty') return plannedUs
+    // The axis of a long run grows with it, in whole seconds, and leaves room ahead of the playhead.
+    const aheadUs = Math.ceil((ranUs.value + slidingWindowUs / 8) / 1_000_000) * 1_000_000
+    return Math.min(plannedUs, Math.max(slidingWindowUs, aheadUs))
   })
   const recordedFaults = computed(() => (mode.value === 'replay' ? replay.faultEvents : session.story))
   const distances = computed(() => distancesTold(experiment.value.faults, recordedFaults.value))

@@ -21,12 +21,14 @@ const nothing: EventWindow = { before: { nodes: [], faults: [] }, events: [], of
 export interface OpenedRun {
   readonly detail: ShallowRef<RunDetail | null>
   readonly story: ShallowRef<EventWindow>
-  /** Beginnings and ends of faults, of the whole run. */
+  /** At least the starts and ends of faults and the interventions, of the whole run. */
   readonly faultEvents: ShallowRef<readonly TraceEvent[]>
   readonly isLoading: Ref<boolean>
   readonly endUs: ComputedRef<number>
   /** `begin` says which moment of it is looked at first. */
   readonly open: (id: string, begin: (opened: RunDetail) => number) => Promise<void>
+  /** Opens a branch of the open run without a gap: the parent has the same past, and is shown until the branch is loaded. */
+  readonly switchTo: OpenedRun['open']
   /** Has the story around that moment, as soon as it was fetched. */
   readonly lookAt: (atUs: number) => void
   readonly close: () => void
@@ -38,15 +40,23 @@ export function openedRun(): OpenedRun {
   const faultEvents = shallowRef<readonly TraceEvent[]>([])
   const isLoading = ref(false)
 
-  async function open(id: string, begin: (opened: RunDetail) => number): Promise<void> {
+  function open(id: string, begin: (opened: RunDetail) => number): Promise<void> {
     close()
+    return switchTo(id, begin)
+  }
+
+  async function switchTo(id: string, begin: (opened: RunDetail) => number): Promise<void> {
     const opened = await lab().request('runs.open', id)
     detail.value = opened
     isLoading.value = true
     try {
       await look({ id, atUs: begin(opened) })
       if (!isShown(id)) return
-      const question: WindowQuestion = { ...wholeStory, nearUs: null, kinds: ['injected', 'healed'] }
+      const question: WindowQuestion = {
+        ...wholeStory,
+        nearUs: null,
+        kinds: ['injected', 'healed', 'intervened'],
+      }
       const faults = isWhole() ? story.value : await lab().request('runs.window', id, question)
       if (isShown(id)) faultEvents.value = faults.events
     } finally {
@@ -79,5 +89,5 @@ export function openedRun(): OpenedRun {
   }
 
   const endUs = computed(() => detail.value?.summary.durationUs ?? 0)
-  return { detail, story, faultEvents, isLoading, endUs, open, lookAt, close }
+  return { detail, story, faultEvents, isLoading, endUs, open, switchTo, lookAt, close }
 }

@@ -8,7 +8,6 @@ import { lab } from '../api/lab.ts'
 import { newest } from '../kit/newest.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useBench } from './bench.ts'
-import { useReplay } from './replay.ts'
 import { useSession } from './session.ts'
 
 /** Of a recorded run so many events around the shown moment are held. */
@@ -18,21 +17,24 @@ const eventsMax = 4_000
 export const useOperations = defineStore('operations', () => {
   const bench = useBench()
   const session = useSession()
-  const replay = useReplay()
   const recorded = shallowRef<EventWindow | null>(null)
+  /** The run whose recording is read: a saved run, or a running one at a moment whose operations have expired. */
+  const recordedId = computed(() =>
+    bench.mode === 'replay' || bench.nowUs <= session.expired.untilUs ? bench.runId : null,
+  )
 
   const look = newest(async (id: string) => {
     const found = await lab().request('runs.window', id, {
       fromUs: 0,
       untilUs: Number.MAX_SAFE_INTEGER,
       countMax: eventsMax,
-      nearUs: Math.round(replay.timeUs),
+      nearUs: Math.round(bench.nowUs),
       lanes: ['operations'],
       kinds: null,
       node: null,
     })
     // Another run was opened, or this one closed, while the answer was on its way.
-    if (replay.detail?.summary.id === id) recorded.value = found
+    if (recordedId.value === id) recorded.value = found
   })
 
   function isHeld(atUs: number): boolean {
@@ -41,22 +43,18 @@ export const useOperations = defineStore('operations', () => {
     return events.length === of || (atUs >= events[0]!.timeUs && atUs <= events.at(-1)!.timeUs)
   }
 
+  watch(recordedId, () => (recorded.value = null), { flush: 'sync' })
   watch(
-    () => replay.detail?.summary.id,
-    () => (recorded.value = null),
-    { flush: 'sync' },
-  )
-  watch(
-    () => [replay.detail, replay.timeUs] as const,
-    ([detail, timeUs]) => {
-      if (detail !== null && !isHeld(timeUs)) look(detail.summary.id).catch(useNotices().complain)
+    () => [recordedId.value, bench.nowUs] as const,
+    ([id, timeUs]) => {
+      if (id !== null && !isHeld(timeUs)) look(id).catch(useNotices().complain)
     },
     { immediate: true },
   )
 
   /** In their order. In a recorded run some of them may lie behind the shown moment. */
   const events = computed<readonly TraceEvent[]>(() =>
-    bench.mode === 'replay' ? (recorded.value?.events ?? []) : session.operations,
+    recordedId.value !== null ? (recorded.value?.events ?? []) : session.operations,
   )
   return { events }
 })

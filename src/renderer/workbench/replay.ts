@@ -16,6 +16,8 @@ export const useReplay = defineStore('replay', () => {
   const timeUs = ref(0)
   const isPlaying = ref(false)
   const speed = ref(1)
+  /** A run in progress is being stopped and saved so that it can be branched; the shown moment stays meanwhile. */
+  const isSaving = ref(false)
   /** What travelled since the moment shown before, while it plays. */
   const messages = shallowRef<MessageSample>({ sample: [], of: 0 })
   const isOpen = computed(() => detail.value !== null)
@@ -23,11 +25,12 @@ export const useReplay = defineStore('replay', () => {
   const endUs = computed(() => Math.max(run.endUs.value, beside.endUs))
   let travelling: PlayedMessages | null = null
 
-  async function open(id: string): Promise<void> {
+  /** Opens a run at `atUs`, by default at its end. */
+  async function open(id: string, atUs?: number): Promise<void> {
     close()
     await run.open(id, (opened) => {
       travelling = new PlayedMessages(id)
-      return (timeUs.value = opened.summary.durationUs)
+      return (timeUs.value = atUs ?? opened.summary.durationUs)
     })
   }
 
@@ -36,13 +39,18 @@ export const useReplay = defineStore('replay', () => {
     if (detail.value?.summary.id === id) detail.value = { ...detail.value, ...written }
   }
 
-  /** Goes on from the shown moment with something changed; the new run takes the place of this one on the bench. */
+  /** Creates a branch at the shown moment and shows it in place of this run, paused at the same moment. */
   async function branch(change: BranchChange): Promise<void> {
     const atUs = Math.round(timeUs.value)
-    const { id } = await lab().request('runs.branch', detail.value!.summary.id, atUs, change)
-    await open(id)
-    seek(atUs)
-    isPlaying.value = true
+    const parentId = detail.value!.summary.id
+    isPlaying.value = false
+    const { id } = await lab().request('runs.branch', parentId, atUs, change)
+    // The user has opened something else meanwhile; the branch is in Runs.
+    if (detail.value?.summary.id !== parentId) return
+    await run.switchTo(id, () => {
+      travelling = new PlayedMessages(id)
+      return (timeUs.value = atUs)
+    })
   }
 
   function close(): void {
@@ -71,5 +79,5 @@ export const useReplay = defineStore('replay', () => {
   }
 
   const shown = { detail, story, faultEvents, isLoading, timeUs, isPlaying, speed, messages, isOpen, endUs }
-  return { ...shown, open, noted, branch, close, seek, advance, togglePlaying }
+  return { ...shown, isSaving, open, noted, branch, close, seek, advance, togglePlaying }
 })

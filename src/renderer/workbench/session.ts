@@ -21,12 +21,15 @@ import { lab } from '../api/lab.ts'
 import { batched, messageBatch } from './frame-batch.ts'
 import { heardAfter, type HeardMark } from './heard-messages.ts'
 import { joined } from './joined-events.ts'
+import { expiredCount, withRecentNotes } from './retention.ts'
+import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 
 const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'paused', 'finishing']
 
 /** Of a long run only the newest events are kept here; the run file has them all. */
 const storyMax = 20_000
 const operationEventsMax = 100_000
+const noneExpired: { readonly count: number; readonly untilUs: number } = { count: 0, untilUs: -Infinity }
 
 /** The run on the bench, as its frames tell it. */
 export const useSession = defineStore('session', () => {
@@ -40,6 +43,8 @@ export const useSession = defineStore('session', () => {
   const story = shallowRef<readonly TraceEvent[]>([])
   /** What the clients did. */
   const operations = shallowRef<readonly TraceEvent[]>([])
+  /** The operations that were dropped from the front of `operations`, and the time of the last dropped event. */
+  const expired = shallowRef(noneExpired)
   const messages = shallowRef<MessageSample>({ sample: [], of: 0 })
   /** Messages told before, of whose end more is known now. */
   const retold = shallowRef<readonly MessageMark[]>([])
@@ -96,8 +101,19 @@ export const useSession = defineStore('session', () => {
     const explain: Explain = (note, node) => protocol?.explain(note, node) ?? null
     const told = events.filter((event) => narrate(event, explain).length > 0)
     const done = events.filter((event) => event.kind === 'invoked' || event.kind === 'completed')
-    if (told.length > 0) story.value = joined(story.value, told).slice(-storyMax)
-    if (done.length > 0) operations.value = joined(operations.value, done).slice(-operationEventsMax)
+    const isSandbox = state.value !== null && isOpenEnded(state.value.experiment)
+    if (told.length > 0) {
+      const all = joined(story.value, told)
+      story.value = (isSandbox ? withRecentNotes(all) : all).slice(-storyMax)
+    }
+    if (done.length > 0) {
+      const all = joined(operations.value, done)
+      const first = Math.max(all.length - operationEventsMax, isSandbox ? expiredCount(all) : 0)
+      operations.value = all.slice(first)
+      if (first === 0) return
+      const count = all.slice(0, first).filter(({ kind }) => kind === 'invoked').length
+      expired.value = { count: expired.value.count + count, untilUs: all[first - 1]!.timeUs }
+    }
   }
 
   function clear(): void {
@@ -107,6 +123,7 @@ export const useSession = defineStore('session', () => {
     measures.value = null
     story.value = []
     operations.value = []
+    expired.value = noneExpired
     heard.value = []
   }
 
@@ -142,5 +159,5 @@ export const useSession = defineStore('session', () => {
 
   const commands = { start, inject, heal, healAll, pause, resume, step, setSpeed, finish, discard, act }
   const picture = { state, nodes, fallen, verdicts, measures, story, operations, messages, retold, heard }
-  return { ...picture, isOn, acceptsFaults, ...commands, listen, load, see, putAway }
+  return { ...picture, expired, isOn, acceptsFaults, ...commands, listen, load, see, putAway }
 })

@@ -68,6 +68,8 @@ export interface SpaceTimeView {
   readonly ranUs: number
   /** So many messages a mark stands for. */
   readonly each: number
+  /** Nothing is folded while at most this many messages are in view. */
+  readonly unfoldedMax?: number
 }
 
 /** Where the messages of a span stand. Thousands of them are placed anew in every picture of a run that goes on. */
@@ -75,18 +77,18 @@ export function spaceTime(
   marks: readonly MessageMark[],
   plot: Plot,
   purposes: MessagePurposes,
-  { ranUs, each }: SpaceTimeView,
+  { ranUs, each, unfoldedMax = 0 }: SpaceTimeView,
 ): SpaceTime {
   const { fromUs, untilUs } = plot.span
   const usPerPx = (untilUs - fromUs) / (plot.width - axisEdgesPx.left - axisEdgesPx.right)
   const lookOf = looksOf(purposes)
   const lineOf = linesOn(plot, lookOf, ranUs)
+  const inView = marks.filter(({ sentUs, endUs }) => sentUs <= untilUs && (endUs ?? ranUs) >= fromUs)
+  if (inView.length * each <= unfoldedMax) return { lines: inView.map(lineOf), folds: [] }
   const columns = new Columns(plot, usPerPx)
   const lines: MessageLine[] = []
-  for (const mark of marks) {
-    const endUs = mark.endUs ?? ranUs
-    if (mark.sentUs > untilUs || endUs < fromUs) continue
-    if (endUs - mark.sentUs < foldedPx * usPerPx) columns.add(mark)
+  for (const mark of inView) {
+    if ((mark.endUs ?? ranUs) - mark.sentUs < foldedPx * usPerPx) columns.add(mark)
     else lines.push(lineOf(mark))
   }
   const { alone, many } = columns.parted(ranUs)

@@ -1,7 +1,7 @@
 import type { Ref } from 'vue'
 import { axisEdgesPx, rollAxis } from '../kit/time-axis.ts'
 import { useSelection } from './selection.ts'
-import { useTimeView } from './time-view.ts'
+import { useTimeView, type TimeView } from './time-view.ts'
 import { usePlayhead } from './use-playhead.ts'
 
 export interface AxisHand {
@@ -29,10 +29,10 @@ export function useAxisHand(
   area: Ref<HTMLElement | null>,
   press: (event: PointerEvent) => boolean = () => false,
   { edgesPx, scroller }: AxisLayout = { edgesPx: axisEdgesPx, scroller: () => area.value!.parentElement },
+  view: TimeView = useTimeView(),
 ): AxisHand {
   const selection = useSelection()
-  const view = useTimeView()
-  const goTo = usePlayhead()
+  const goTo = usePlayhead({ zooms: false })
   /** Where pointers are pressed down. */
   const down = new Map<number, number>()
   let held: { readonly x: number; lastX: number; isDrag: boolean } | null = null

@@ -17,7 +17,7 @@ export function useEnding(): void {
     () => (bench.mode === 'session' ? bench.phase : null),
     (phase, before) => {
       const went = before === 'running' || before === 'paused' || before === 'finishing'
-      if (went && (phase === 'judging' || phase === 'done')) openStory()
+      if (went && !replay.isSaving && (phase === 'judging' || phase === 'done')) openStory()
     },
   )
   watch(

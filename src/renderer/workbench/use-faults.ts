@@ -8,6 +8,7 @@ import { useNotices } from '../shell/notices.ts'
 import { useReplay } from './replay.ts'
 import { useSession } from './session.ts'
 import { useKeptPast } from './use-kept-past.ts'
+import { useObstacleKey } from './use-obstacle.ts'
 import type { StrokeCut } from '../analysis/stroke-cut.ts'
 
 export interface Faults {
@@ -37,6 +38,7 @@ export function useFaults(): Faults {
   const bench = useBench()
   const breaking = useBreaking()
   const notices = useNotices()
+  const obstacle = useObstacleKey()
 
   async function said(work: () => Promise<unknown>): Promise<boolean> {
     try {
@@ -75,7 +77,7 @@ export function useFaults(): Faults {
   }
 
   return {
-    canBreak: breaking.canBreak,
+    canBreak: computed(() => obstacle.value === null),
     inject,
     heal: (id) => said(() => session.heal(id)),
     healAll: () => said(() => session.healAll()),
@@ -88,21 +90,16 @@ export function useFaults(): Faults {
 }
 
 /** Breaks something now; in the past now is the shown moment, and the run goes on from there as another one. */
-function useBreaking(): Pick<Faults, 'canBreak'> & {
+function useBreaking(): {
   readonly inject: (action: FaultAction) => Promise<unknown>
   readonly ask: (client: ClientId, operation: Operation) => Promise<unknown>
 } {
   const session = useSession()
   const bench = useBench()
   const replay = useReplay()
-  const { canBranch, keep } = useKeptPast()
+  const { keep } = useKeptPast()
   const begun = (action: FaultAction, atMs: number): Fault => ({ ...action, atMs, untilMs: null })
   return {
-    canBreak: computed(() =>
-      bench.isPast
-        ? canBranch.value && bench.nowUs < bench.experiment.durationSeconds * 1_000_000
-        : session.acceptsFaults,
-    ),
     async inject(action) {
       if (!bench.isPast) await session.inject(begun(action, 0))
       else if (await keep()) {

@@ -2,10 +2,9 @@ import { until } from '@vueuse/core'
 import { computed, type ComputedRef } from 'vue'
 import { useNavigation } from '../shell/navigation.ts'
 import { useBench } from './bench.ts'
+import { useReplay } from './replay.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
-import { useTimeView } from './time-view.ts'
-import { usePlayhead } from './use-playhead.ts'
 
 interface KeptPast {
   /** A past moment is shown, of a run that another one can be branched off. */
@@ -19,8 +18,7 @@ export function useKeptPast(): KeptPast {
   const session = useSession()
   const selection = useSelection()
   const navigation = useNavigation()
-  const view = useTimeView()
-  const goTo = usePlayhead()
+  const replay = useReplay()
 
   // The end of a lab's run is the learner's answer: nothing gives it on the side.
   const canFinish = (): boolean => session.acceptsFaults && navigation.place.view !== 'lab'
@@ -29,12 +27,15 @@ export function useKeptPast(): KeptPast {
   async function keep(): Promise<boolean> {
     const { pastUs } = bench
     if (pastUs !== null && canFinish()) {
-      const shown = view.window
-      await session.finish()
-      await until(() => session.isOn).toBe(false)
-      await goTo(pastUs)
-      view.show(shown)
-      selection.storyIsOpen = false
+      replay.isSaving = true
+      try {
+        await session.finish()
+        await until(() => session.isOn).toBe(false)
+        if (bench.phase === 'done') await replay.open(bench.runId!, pastUs)
+      } finally {
+        replay.isSaving = false
+      }
+      selection.pinnedUs = null
     }
     return bench.mode === 'replay'
   }

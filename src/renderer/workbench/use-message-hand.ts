@@ -1,14 +1,17 @@
 import { computed, watch, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
 import type { MessageMark } from '../../contract/session.ts'
 import type { Handling, MessagePattern } from '../../core/model/deed.ts'
 import { lab } from '../api/lab.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useBench } from './bench.ts'
+import { isHeldAt } from './held-message.ts'
 import { useReplay } from './replay.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
 import { useUnderWay } from './under-way.ts'
 import { useKeptPast } from './use-kept-past.ts'
+import { useObstacle } from './use-obstacle.ts'
 
 interface ChosenMessage {
   /** With what is known of it by now. */
@@ -19,6 +22,9 @@ interface ChosenMessage {
 
 export interface MessageHand extends ChosenMessage {
   readonly canAct: ComputedRef<boolean>
+  /** Why `canAct` is false, for the user. */
+  readonly obstacle: ComputedRef<string | null>
+  readonly isHeld: ComputedRef<boolean>
   /**
    * Does that to the message. One of a run that goes on may be gone: then to the next one like it. In the past it is
    * done while the message is on its way, and the run goes on from there as another one.
@@ -52,7 +58,9 @@ export function useMessageHand(): MessageHand {
   const replay = useReplay()
   const notices = useNotices()
   const underWay = useUnderWay()
-  const { canBranch, keep } = useKeptPast()
+  const selection = useSelection()
+  const { t } = useI18n()
+  const { keep } = useKeptPast()
   const { mark, isUnderWay } = useChosenMessage()
 
   /** When hands reach it in a recorded run: now, else half way. */
@@ -60,12 +68,21 @@ export function useMessageHand(): MessageHand {
     const { sentUs, endUs } = mark.value ?? { sentUs: 0, endUs: 0 }
     return isUnderWay.value ? bench.nowUs : Math.floor((sentUs + (endUs ?? sentUs)) / 2)
   })
-  const canAct = computed(() => {
-    if (mark.value === null) return false
-    if (!bench.isPast) return session.acceptsFaults
-    // What was cut at once was never on its way.
-    const wasOnItsWay = (mark.value.endUs ?? Infinity) - mark.value.sentUs > 1
-    return canBranch.value && wasOnItsWay && reachedUs.value < bench.experiment.durationSeconds * 1_000_000
+  const runObstacle = useObstacle(() => reachedUs.value)
+  const obstacle = computed(() => {
+    if (mark.value === null) return null
+    const wasInFlight = (mark.value.endUs ?? Infinity) - mark.value.sentUs > 1
+    return bench.isPast && !wasInFlight ? t('message.whyNeverInFlight') : runObstacle.value
+  })
+  const canAct = computed(() => mark.value !== null && obstacle.value === null)
+  const isHeld = computed(() => {
+    const chosen = mark.value
+    if (chosen === null || !isUnderWay.value) return false
+    // A paused run knows exactly.
+    if (underWay.known !== null)
+      return underWay.known.messages.some(({ id, dueUs }) => id === chosen.id && dueUs === null)
+    const workloadEndUs = bench.experiment.durationSeconds * 1_000_000
+    return isHeldAt(chosen, bench.faultEvents, { atUs: bench.nowUs, workloadEndUs })
   })
 
   /** Null where not all of them are known. */
@@ -79,9 +96,12 @@ export function useMessageHand(): MessageHand {
   }
 
   async function act(how: Handling): Promise<void> {
-    if (mark.value === null || !canAct.value) return
+    if (mark.value === null) return
+    if (obstacle.value !== null) return notices.say(obstacle.value)
     try {
       if (bench.isPast) {
+        // Once the run is saved, only the selection knows the message.
+        selection.message = mark.value
         if (!(await keep())) return
         const message = named(mark.value, await allUnderWay())
         replay.seek(reachedUs.value)
@@ -95,7 +115,7 @@ export function useMessageHand(): MessageHand {
     }
   }
 
-  return { mark, isUnderWay, canAct, act }
+  return { mark, isUnderWay, isHeld, canAct, obstacle, act }
 }
 
 const kindOf = ({ type, from, to }: MessageMark): MessagePattern => ({ type, from, to })

@@ -18,8 +18,9 @@ export function useOtherCourse(): (atUs: number, change: BranchChange) => Promis
     try {
       await replay.branch(change)
       selection.clear()
+      // A what-if asks for the outcome, so it plays.
+      replay.isPlaying = atUs > 0
       if (atUs > 0) return
-      replay.isPlaying = false
       replay.seek(replay.endUs)
       selection.storyIsOpen = true
     } catch (problem) {

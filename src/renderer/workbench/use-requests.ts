@@ -20,8 +20,9 @@ export function useRequests(
   span: () => Span,
 ): ComputedRef<readonly Request[] | null> {
   const session = useSession()
-  // Frames carry only a sample of a busy run's operations; the recording has them all.
-  const recordedId = (): string | null => (run().phase === 'done' ? run().runId : null)
+  // Frames carry only a sample of a busy run's operations, and old ones expire; the recording has them all.
+  const recordedId = (): string | null =>
+    run().phase === 'done' || span().fromUs <= session.expired.untilUs ? run().runId : null
   /** A request that overlaps the span may start or end this far outside it. */
   const marginUs = (): number => run().experiment.workload.policy.giveUpMs * 1000
   const recorded = shallowRef<(EventWindow & { readonly id: string }) | null>(null)

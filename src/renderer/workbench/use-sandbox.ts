@@ -6,7 +6,7 @@ import { useNotices } from '../shell/notices.ts'
 import { useSettings } from '../shell/settings.ts'
 import { useBench } from './bench.ts'
 import { useReplay } from './replay.ts'
-import { defaultCluster, sandboxOf } from './sandbox.ts'
+import { defaultCluster, sandboxOf } from '../../core/experiment/sandbox.ts'
 import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
 
@@ -45,7 +45,9 @@ export function useSandbox(): Sandbox {
 
   return {
     start: () => run({ ...defaultCluster, name: t('bench.sandbox') }),
-    canKeepRunning: computed(() => bench.phase === 'done' && !session.isOn && navigation.place.view !== 'lab'),
+    canKeepRunning: computed(
+      () => bench.phase === 'done' && !session.isOn && navigation.place.view !== 'lab',
+    ),
     keepRunning: () => run(bench.experiment),
   }
 }

@@ -2,7 +2,7 @@ import { ref, type Ref } from 'vue'
 import type { Point } from './node-layout.ts'
 import { useSelection } from './selection.ts'
 import { foldAt, messageAt, type SpaceTime } from './space-time.ts'
-import { useTimeView } from './time-view.ts'
+import type { TimeView } from './time-view.ts'
 import { useAxisHand, type AxisHand } from './use-axis-hand.ts'
 
 export interface SpaceTimeHand extends AxisHand {
@@ -11,9 +11,12 @@ export interface SpaceTimeHand extends AxisHand {
 }
 
 /** The pointer on messages over time: a press opens one, or looks closer at those that are folded. */
-export function useSpaceTimeHand(frame: Ref<HTMLElement | null>, messages: Ref<SpaceTime>): SpaceTimeHand {
+export function useSpaceTimeHand(
+  frame: Ref<HTMLElement | null>,
+  messages: Ref<SpaceTime>,
+  view: TimeView,
+): SpaceTimeHand {
   const selection = useSelection()
-  const view = useTimeView()
   const isOnMark = ref(false)
 
   /** What a press at that point does; null: it means the moment. */
@@ -28,11 +31,13 @@ export function useSpaceTimeHand(frame: Ref<HTMLElement | null>, messages: Ref<S
     return { x: clientX - left, y: clientY - top }
   }
 
-  const hand = useAxisHand(frame, (event) => {
+  function click(event: PointerEvent): boolean {
     const act = meantBy(pointOf(event))
     act?.()
     return act !== null
-  })
+  }
+
+  const hand = useAxisHand(frame, click, undefined, view)
   return {
     ...hand,
     isOnMark,

@@ -17,7 +17,8 @@ import { useSelection } from './selection.ts'
 import { useSession } from './session.ts'
 import { useShownPurposes } from './shown-purposes.ts'
 import { spaceTime, type Plot, type SpaceTime } from './space-time.ts'
-import { useTimeView } from './time-view.ts'
+import type { TimeView } from './time-view.ts'
+import { useMessageFocus } from './use-message-focus.ts'
 import { useSpanMessages } from './use-span-messages.ts'
 
 export interface SpaceTimeCanvas {
@@ -30,20 +31,22 @@ export interface SpaceTimeCanvas {
 }
 
 const nearMax = 40
+/** Up to this many messages are drawn as lines even if they are nearly vertical, as those of a local live cluster are. */
+const unfoldedMax = 250
 
 /** The picture of messages over time; drawn again, once a frame, when anything in it changes. */
 export function useSpaceTime(
   canvas: Ref<HTMLCanvasElement | null>,
   frame: Ref<HTMLElement | null>,
+  view: TimeView,
 ): SpaceTimeCanvas {
   const bench = useBench()
-  const view = useTimeView()
   const selection = useSelection()
   const causes = useCauses()
   const settings = useSettings()
   const { width, height } = useElementSize(frame)
   const { hidden } = useShownPurposes()
-  const sample = useSpanMessages()
+  const sample = useSpanMessages(view)
   const lanes = useLanes()
 
   const plot = computed<Plot>(() => ({
@@ -53,16 +56,17 @@ export function useSpaceTime(
     span: view.span,
   }))
   const purposes = computed(() => cardOf(bench.experiment.protocol).messages)
-  const marks = computed(() =>
-    sample.value.sample.filter(({ type }) => !hidden.value.has(purposeOf(purposes.value, type).purpose)),
-  )
+  const isShown = ({ type }: MessageMark): boolean =>
+    !hidden.value.has(purposeOf(purposes.value, type).purpose)
+  const marks = computed(() => sample.value.sample.filter(isShown))
+  useMessageFocus(view, isShown)
   const each = computed(() => sample.value.of / Math.max(1, sample.value.sample.length))
   /** Marks that move on with the run are nothing for the keyboard. */
   const standsStill = computed(
     () => bench.mode === 'replay' || bench.pastUs !== null || bench.phase === 'paused',
   )
   const messages = computed(() =>
-    spaceTime(marks.value, plot.value, purposes.value, { ranUs: bench.ranUs, each: each.value }),
+    spaceTime(marks.value, plot.value, purposes.value, { ranUs: bench.ranUs, each: each.value, unfoldedMax }),
   )
   let request = 0
 

@@ -6,7 +6,7 @@ import { useNotices } from '../shell/notices.ts'
 import { useBench } from './bench.ts'
 import { heardWithin } from './heard-messages.ts'
 import { useSession } from './session.ts'
-import { useTimeView, type Span } from './time-view.ts'
+import type { Span, TimeView } from './time-view.ts'
 
 /** More lines than these nobody can follow. */
 const shownMax = 4_000
@@ -16,10 +16,9 @@ interface Answer extends MessageSample, Span {
 }
 
 /** The messages of the part of the run that the time axis shows; of a part that still grows, those that were heard of. */
-export function useSpanMessages(): ComputedRef<MessageSample> {
+export function useSpanMessages(view: TimeView): ComputedRef<MessageSample> {
   const bench = useBench()
   const session = useSession()
-  const view = useTimeView()
   const answer = shallowRef<Answer | null>(null)
   const runId = computed(() => {
     const isWritten = bench.phase === 'done' || view.span.untilUs < bench.ranUs

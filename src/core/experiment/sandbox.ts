@@ -1,6 +1,6 @@
-import { durationSecondsMax, experimentDefaults, type Experiment } from '../../core/experiment/experiment.ts'
-import { linkConditions } from '../../core/model/link-condition.ts'
-import { workloadDefaults } from '../../core/workload/workload.ts'
+import { durationSecondsMax, experimentDefaults, type Experiment } from './experiment.ts'
+import { linkConditions } from '../model/link-condition.ts'
+import { workloadDefaults } from '../workload/workload.ts'
 
 /** The cluster of the default sandbox. Its links are slow enough for messages to be seen in flight. */
 export const defaultCluster: Experiment = {

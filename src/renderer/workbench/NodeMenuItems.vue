@@ -1,0 +1,19 @@
+<script setup lang="ts">
+import { ContextMenuItem } from 'reka-ui'
+import type { NodeAction } from './use-node-actions.ts'
+
+defineProps<{ actions: readonly NodeAction[] }>()
+</script>
+
+<template>
+  <ContextMenuItem
+    v-for="action in actions"
+    :key="action.label"
+    class="menu-item"
+    :disabled="action.obstacle !== null"
+    :title="action.obstacle ?? action.about"
+    @select="action.run()"
+  >
+    {{ action.label }}<span v-if="action.shortcut" class="key" aria-hidden="true">{{ action.shortcut }}</span>
+  </ContextMenuItem>
+</template>

@@ -1,0 +1,19 @@
+import { watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { durationSecondsMax } from '../../core/experiment/experiment.ts'
+import { isOpenEnded } from '../../core/experiment/sandbox.ts'
+import { useNotices } from '../shell/notices.ts'
+import { useSession } from './session.ts'
+
+/** Tells the user, on whatever screen, when a run has ended because it reached the limit on run length. */
+export function useLimitNotice(): void {
+  const { t } = useI18n()
+  const session = useSession()
+  const notices = useNotices()
+  watch(
+    () => session.state?.phase === 'done' && isOpenEnded(session.state.experiment),
+    (reached) => {
+      if (reached) notices.say(t('bench.limitReached', { minutes: durationSecondsMax / 60 }))
+    },
+  )
+}

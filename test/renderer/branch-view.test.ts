@@ -1,0 +1,104 @@
+import { flushPromises } from '@vue/test-utils'
+import { describe, expect, test } from 'vitest'
+import type { MessageMark } from '../../src/contract/session.ts'
+import type { Handling } from '../../src/core/model/deed.ts'
+import { isHeldAt } from '../../src/renderer/workbench/held-message.ts'
+import { messageWindowUs } from '../../src/renderer/workbench/message-window.ts'
+import MessagePanel from '../../src/renderer/workbench/MessagePanel.vue'
+import { useReplay } from '../../src/renderer/workbench/replay.ts'
+import RunTitle from '../../src/renderer/workbench/RunTitle.vue'
+import { useSelection } from '../../src/renderer/workbench/selection.ts'
+import { useTimeView } from '../../src/renderer/workbench/time-view.ts'
+import TimeTracks from '../../src/renderer/workbench/TimeTracks.vue'
+import { fakeLab } from './fake-lab.ts'
+import { mounted, onLab } from './mounted.ts'
+import { runDetail, summary, trace } from './samples.ts'
+
+const pattern = { type: 'Accept', from: 'n1', to: 'n2' }
+const accept: MessageMark = {
+  id: 7,
+  seq: 2,
+  ...pattern,
+  says: {},
+  sentUs: 990_000,
+  endUs: 1_010_000,
+  fate: 'delivered',
+}
+const handling = (kind: 'hold' | 'deliver', atMs: number) =>
+  ({
+    kind: 'intervened',
+    deed: { kind: 'handle', message: pattern, how: { kind } satisfies Handling },
+    atMs,
+  }) as const
+
+test('holding a message in the past opens a branch that is paused at the same moment and zoom', async () => {
+  const hold = handling('hold', 1_000)
+  const parent = { id: 'run-1', fingerprint: 'f', liveUs: 0, atUs: 1_000_000, change: {} }
+  const branch = runDetail({ summary: summary({ id: 'run-2', durationUs: 60_000_000 }), parent })
+  const difference = { added: [], leftOut: [], deeds: [{ ...hold.deed, atMs: 1_000 }] }
+  const root = { id: 'run-1', name: 'sample', answer: 'ok' } as const
+  const branches = [{ ...root, id: 'run-2', of: 'run-1', atUs: 1_000_000, difference, isKept: true }]
+  onLab(
+    fakeLab({
+      'runs.open': (id) => Promise.resolve(id === 'run-2' ? branch : runDetail()),
+      'runs.branch': () => Promise.resolve(branch.summary),
+      'runs.family': (id) => Promise.resolve({ root, branches: id === 'run-2' ? branches : [] }),
+      'runs.window': (id) => {
+        const events = id === 'run-2' ? trace(hold) : []
+        return Promise.resolve({ before: { nodes: [], faults: [] }, events, of: events.length })
+      },
+      'runs.messages': (id) =>
+        Promise.resolve({ sample: [id === 'run-2' ? { ...accept, endUs: 20_000_000 } : accept], of: 1 }),
+    }),
+  )
+  const replay = useReplay()
+  await replay.open('run-1', 1_000_000)
+  const view = useTimeView()
+  view.show({ from: 900_000, to: 1_100_000 })
+  useSelection().open(accept)
+  const [panel, title, tracks] = [mounted(MessagePanel), mounted(RunTitle), mounted(TimeTracks)]
+  const first = panel.get('.deeds button')
+  expect(first.text()).toBe('Hold')
+  await first.trigger('click')
+  await flushPromises()
+  expect(replay).toMatchObject({ detail: branch, timeUs: 1_000_000, isPlaying: false })
+  expect(view.span).toEqual({ fromUs: 900_000, untilUs: 1_100_000 })
+  expect(title.text()).toMatch(/Branch at 1.000 s.*Accept/)
+  expect(tracks.get('[data-testid=intervention]').text()).toContain('Accept')
+  expect(panel.text()).toContain('held, sent 10 ms ago')
+  expect(first.text()).toBe('Release')
+})
+
+describe('A message is held', () => {
+  const at = (atMs: number) => ({ atUs: atMs * 1000, workloadEndUs: 20_000_000 })
+
+  test('from the hold to its release', () => {
+    const events = trace(handling('hold', 1_000), handling('deliver', 3_000))
+    const released = { ...accept, endUs: 3_000_000 }
+    const held = [995, 1_000, 2_999, 3_000].map((ms) => isHeldAt(released, events, at(ms)))
+    expect(held).toEqual([false, true, true, false])
+  })
+
+  test('unless it only matches the same pattern and arrives on time', () => {
+    expect(isHeldAt(accept, trace(handling('hold', 1_000)), at(1_005))).toBe(false)
+  })
+})
+
+describe('The window of a space-time diagram', () => {
+  const sentEvery = (gapUs: number, latencyUs: number): MessageMark[] =>
+    Array.from({ length: 101 }, (_, i) => ({
+      ...accept,
+      id: i,
+      sentUs: i * gapUs,
+      endUs: i * gapUs + latencyUs,
+    }))
+
+  test('spans five round trips on a busy network', () => {
+    expect(messageWindowUs(sentEvery(1_000, 20_000), 50_000, 'still')).toBe(5 * 2 * 20_000)
+  })
+
+  test('reaches the nearest eight messages on an idle one', () => {
+    // At the middle message: itself, three on each side, and one that is four gaps away.
+    expect(messageWindowUs(sentEvery(50_000, 200), 2_500_000, 'still')).toBe(2 * (4 * 50_000 + 200))
+  })
+})

@@ -1,0 +1,170 @@
+import { flushPromises } from '@vue/test-utils'
+import { describe, expect, test } from 'vitest'
+import { defineComponent } from 'vue'
+import type { Experiment } from '../../src/core/experiment/experiment.ts'
+import { useDraft } from '../../src/renderer/experiment/draft.ts'
+import { useWitness } from '../../src/renderer/runs/use-witness.ts'
+import { useNavigation } from '../../src/renderer/shell/navigation.ts'
+import { useNotices } from '../../src/renderer/shell/notices.ts'
+import NodeActions from '../../src/renderer/workbench/NodeActions.vue'
+import { useOperations } from '../../src/renderer/workbench/operations.ts'
+import { withRecentNotes } from '../../src/renderer/workbench/retention.ts'
+import { useSelection } from '../../src/renderer/workbench/selection.ts'
+import { useSession } from '../../src/renderer/workbench/session.ts'
+import { useTimeView } from '../../src/renderer/workbench/time-view.ts'
+import TransportRow from '../../src/renderer/workbench/TransportRow.vue'
+import { useLimitNotice } from '../../src/renderer/workbench/use-limit-notice.ts'
+import { fakeLab } from './fake-lab.ts'
+import { mounted, onLab } from './mounted.ts'
+import { experiment, frame, nodeFrame, state, trace, verdict } from './samples.ts'
+
+const second = 1_000_000
+const sandbox = experiment({ durationSeconds: 3_600 })
+
+async function runTo(seconds: number, running: Experiment = sandbox): Promise<void> {
+  useSession().see(frame({ state: state({ experiment: running, nowUs: seconds * second }) }))
+  await flushPromises()
+}
+
+test('Keep running starts the same cluster without its scheduled faults and leaves the draft alone', async () => {
+  const lab = onLab(
+    fakeLab({
+      'session.start': (given) => Promise.resolve(state({ runId: 'run-2', experiment: given })),
+    }),
+  )
+  const links = { kind: 'delay', links: 'all', meanMs: 20, jitterMs: 0, atMs: 0, untilMs: null } as const
+  const crash = { kind: 'crash', target: 'n1', atMs: 1_000, untilMs: null } as const
+  const preset = experiment({ driver: 'simulated', nodes: 7, faults: [links, crash] })
+  useNavigation().go({ view: 'workbench' })
+  useSession().see(frame({ state: state({ phase: 'done', experiment: preset }) }))
+  const draft = useDraft().experiment
+  const buttons = mounted(TransportRow).findAll('button')
+  await buttons.find((button) => button.text() === 'Keep running')!.trigger('click')
+  const started = lab.asked.find(({ channel }) => channel === 'session.start')!
+  expect(started.parameters).toEqual([{ ...preset, faults: [links], durationSeconds: 3_600 }])
+  expect(useDraft().experiment).toEqual(draft)
+})
+
+test('a run that reaches the limit says so; one that is stopped earlier does not', async () => {
+  onLab()
+  mounted(defineComponent({ setup: () => (useLimitNotice(), () => null) }))
+  await runTo(5)
+  useSession().see(frame({ state: state({ phase: 'done', experiment: experiment({ durationSeconds: 5 }) }) }))
+  await flushPromises()
+  expect(useNotices().notices).toEqual([])
+  useSession().see(frame({ state: state({ runId: 'run-2', phase: 'done', experiment: sandbox }) }))
+  await flushPromises()
+  expect(useNotices().notices.map(({ text }) => text)).toEqual([
+    'The run reached the limit of 60 minutes. It was stopped and saved in Runs.',
+  ])
+})
+
+describe('The time axis of a long run', () => {
+  test('shows 20 s and slides with the data', async () => {
+    onLab()
+    const view = useTimeView()
+    await runTo(3)
+    expect(view.span).toEqual({ fromUs: 0, untilUs: 20 * second })
+    for (let seconds = 4; seconds <= 100; seconds++) {
+      await runTo(seconds)
+      expect(view.lengthUs).toBe(20 * second)
+      expect(view.isShown(seconds * second, seconds * second)).toBe(true)
+    }
+    expect(view.shareOf(100 * second)).toBeCloseTo(0.9, 1)
+  })
+
+  test('stays where the user has moved it', async () => {
+    onLab()
+    await runTo(100)
+    const view = useTimeView()
+    view.move(-1)
+    const { span } = view
+    await runTo(101)
+    expect(view.span).toEqual(span)
+  })
+})
+
+describe('What the page keeps of a sandbox', () => {
+  /** One read per second for ten minutes; each returns its own index in the history. */
+  function readForTenMinutes(): void {
+    const events = trace(
+      ...Array.from({ length: 600 }, (_, i) => {
+        const one = { client: 'c1', process: 0, op: i + 1 }
+        return [
+          { kind: 'invoked', ...one, operation: { f: 'read', key: 'x' }, atMs: i * 1000 },
+          { kind: 'completed', ...one, outcome: 'ok', value: i, atMs: i * 1000 + 10 },
+        ] as const
+      }).flat(),
+    )
+    for (let i = 0; i < events.length; i += 20) {
+      const some = events.slice(i, i + 20)
+      useSession().see(
+        frame({ state: state({ experiment: sandbox, nowUs: some.at(-1)!.timeUs }), events: some }),
+      )
+    }
+  }
+
+  test('the operations of the last minute; older ones are read from the recording', async () => {
+    const old = trace({
+      kind: 'invoked',
+      client: 'c1',
+      process: 0,
+      op: 1,
+      operation: { f: 'read', key: 'x' },
+    })
+    onLab(
+      fakeLab({
+        'runs.window': () => Promise.resolve({ before: { nodes: [], faults: [] }, events: old, of: 1 }),
+      }),
+    )
+    readForTenMinutes()
+    const operations = useOperations()
+    expect(operations.events).toHaveLength(2 * 60)
+    useSelection().pinnedUs = 5 * second
+    await flushPromises()
+    expect(operations.events).toEqual(old)
+  })
+
+  test('a counterexample still names the right operations, or none', () => {
+    onLab()
+    readForTenMinutes()
+    const opsOf = (operations: readonly number[]): readonly unknown[] =>
+      useWitness(() => ({
+        ...verdict('linearizable', 'illegal'),
+        witness: { operations, events: [] },
+      })).value.operations.map(({ value }) => value)
+    expect(opsOf([590, 595])).toEqual([590, 595])
+    expect(opsOf([5, 595])).toEqual([])
+  })
+
+  test('the latest thousand notes, and every crash', () => {
+    const notes = Array.from(
+      { length: 1_200 },
+      () => ({ kind: 'noted', node: 'n1', note: { kind: 'voted' } }) as const,
+    )
+    const story = trace({ kind: 'crashed', node: 'n1' }, ...notes)
+    expect(withRecentNotes(story)).toEqual([story[0], ...story.slice(-1_000)])
+  })
+})
+
+describe('The actions of a node', () => {
+  test('inject a fault, and say why one is disabled', async () => {
+    const lab = onLab(fakeLab({ 'session.inject': () => Promise.resolve('f1') }))
+    await runTo(1)
+    const [crash, pause] = mounted(NodeActions, { node: 'n2' }).findAll('button')
+    await crash!.trigger('click')
+    expect(lab.asked.at(-1)!.parameters).toEqual([{ kind: 'crash', target: 'n2', atMs: 0, untilMs: null }])
+    useSession().see(frame({ nodes: [nodeFrame('n2', { up: false, view: null })] }))
+    await flushPromises()
+    expect(crash!.text()).toBe('Restart')
+    expect(pause!.attributes()).toMatchObject({ disabled: '', title: 'n2 has crashed.' })
+  })
+
+  test('say what to do after the run has ended', () => {
+    onLab()
+    useSession().see(frame({ state: state({ phase: 'done' }) }))
+    const actions = mounted(NodeActions, { node: 'n2' })
+    expect(actions.findAll('button:disabled')).toHaveLength(3)
+    expect(actions.text()).toContain('The run has ended. Click an earlier moment')
+  })
+})

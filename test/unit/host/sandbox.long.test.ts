@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest'
+import type { SessionState } from '../../../src/contract/session.ts'
+import { defaultCluster, isOpenEnded, sandboxOf } from '../../../src/core/experiment/sandbox.ts'
+import { createHost, type Host } from '../../../src/host/host.ts'
+import { scratchFolder } from './scratch-folder.ts'
+
+/** One nearly idle node, so that an hour is little work. */
+const sandbox = sandboxOf({
+  ...defaultCluster,
+  name: 'Sandbox',
+  driver: 'simulated',
+  nodes: 1,
+  config: { heartbeatMs: 1_000, electionTimeoutMs: 2_000 },
+  workload: { ...defaultCluster.workload, clients: 1, ratePerSecond: 1 },
+})
+
+function stateWhen(host: Host, isIt: (state: SessionState) => boolean): Promise<SessionState> {
+  return new Promise((resolve) => host.listen('session', ({ state }) => isIt(state) && resolve(state)))
+}
+
+test('a sandbox answers for its past while it runs, and is saved when it reaches the limit on run length', async () => {
+  const host = await createHost({ dataFolder: scratchFolder(), shell: 'browser' })
+  try {
+    const done = stateWhen(host, ({ phase }) => phase === 'done' || phase === 'failed')
+    const { runId } = await host.api['session.start'](sandbox)
+    await host.api['session.setSpeed'](100)
+    await stateWhen(host, ({ nowUs }) => nowUs > 200_000_000)
+    const question = {
+      fromUs: 0,
+      untilUs: 30_000_000,
+      countMax: 1_000,
+      nearUs: null,
+      kinds: null,
+      node: null,
+    }
+    const early = await host.api['runs.window'](runId, { ...question, lanes: ['operations'] })
+    const state = await done
+    expect(state.phase).toBe('done')
+    expect(isOpenEnded(state.experiment)).toBe(true)
+    const [saved] = await host.api['runs.list']()
+    expect(saved).toMatchObject({ id: runId, answer: 'ok' })
+    expect(saved!.durationUs).toBeGreaterThanOrEqual(3_600_000_000)
+    const recorded = await host.api['runs.window'](runId, { ...question, lanes: ['operations'] })
+    expect(early.events.length).toBeGreaterThan(0)
+    expect(early.events).toEqual(recorded.events)
+  } finally {
+    await host.close()
+  }
+})
