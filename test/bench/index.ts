@@ -14,6 +14,7 @@ import { liveBench } from './live-bench.ts'
 import { pageBench } from './page-bench.ts'
 import { pageEditionBench } from './page-edition-bench.ts'
 import { recordingBench } from './recording-bench.ts'
+import { sandboxBench } from './sandbox-bench.ts'
 import { simulatorBench } from './simulator-bench.ts'
 import { startBench } from './start-bench.ts'
 import { timeBench } from './time-bench.ts'
@@ -38,6 +39,7 @@ const benches: { readonly [name: string]: Bench } = {
     await pageEditionBench(tell)
     await pageBench(tell)
   },
+  sandbox: sandboxBench,
   detectors: detectorsBench,
   transactions: transactionsBench,
   checkers: checkersBench,

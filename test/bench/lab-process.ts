@@ -11,6 +11,7 @@ const built = fileURLToPath(new URL('../../out/main/server.js', import.meta.url)
 export interface LabProcess {
   readonly pid: number
   readonly folder: string
+  readonly process: ChildProcess
   /** The address that it prints. */
   readonly address: Promise<URL>
   /** Ends it and removes its folder. */
@@ -18,11 +19,17 @@ export interface LabProcess {
 }
 
 /** `folder`: what it finds there; without one it finds nothing. */
-export function startLab(folder = mkdtempSync(join(tmpdir(), 'faultline-bench-'))): LabProcess {
-  const lab = spawn(process.execPath, [built, '--data', folder], { stdio: ['ignore', 'pipe', 'inherit'] })
+export function startLab(
+  folder = mkdtempSync(join(tmpdir(), 'faultline-bench-')),
+  nodeFlags: readonly string[] = [],
+): LabProcess {
+  const lab = spawn(process.execPath, [...nodeFlags, built, '--data', folder], {
+    stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
+  })
   return {
     pid: lab.pid ?? 0,
     folder,
+    process: lab,
     address: addressOf(lab),
     async end() {
       const gone = new Promise((resolve) => lab.once('exit', resolve))
