@@ -1,3 +1,4 @@
+import { presetNamed } from '../../contract/preset.ts'
 import type { ReportFormat } from '../../contract/run.ts'
 import { joinedWindows, turningPointQuestions } from '../../contract/turning-points.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
@@ -93,10 +94,13 @@ function proofOf(file: RunFile): readonly TraceEvent[] {
 }
 
 function situationOf(experiment: Experiment): Situation | undefined {
-  const preset = readPresets(() => undefined).find((one) => one.experiment.name === experiment.name)
+  const preset = presetNamed(
+    experiment.name,
+    readPresets(() => undefined),
+  )
   if (preset === undefined) return undefined
-  const { driver, seed } = experiment
-  const asItCame = { ...preset.experiment, driver, seed }
+  const { name, driver, seed } = experiment
+  const asItCame = { ...preset.experiment, name, driver, seed }
   return { id: preset.id, title: preset.title, isUnchanged: textOf(asItCame) === textOf(experiment) }
 }
 

@@ -1,3 +1,4 @@
+import { presetNamed } from '../../contract/preset.ts'
 import { usePresets } from '../experiment/presets.ts'
 import { useLabs } from '../labs/labs.ts'
 import { useSettings } from '../shell/settings.ts'
@@ -8,7 +9,7 @@ export function useRunTitle(): (name: string) => string {
   const labs = useLabs()
   const settings = useSettings()
   return (name) => {
-    const preset = presets.presets.find(({ experiment }) => experiment.name === name)
+    const preset = presetNamed(name, presets.presets)
     // A lab's run is called after it and the step.
     const lab = labs.cards.find(({ title }) => name.startsWith(`${title.en}: `))
     return (preset ?? lab)?.title[settings.language] ?? name

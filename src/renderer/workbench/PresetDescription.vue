@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { presetNamed } from '../../contract/preset.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
 import type { Json } from '../../core/base/json.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -14,9 +15,7 @@ const { language } = useSpeech()
 const bench = useBench()
 const presets = usePresets()
 
-const preset = computed(() =>
-  presets.presets.find(({ experiment }) => experiment.name === bench.experiment.name),
-)
+const preset = computed(() => presetNamed(bench.experiment.name, presets.presets))
 const isModified = computed(
   () => preset.value !== undefined && setupOf(preset.value.experiment) !== setupOf(bench.experiment),
 )

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { presetNamed } from '../../../src/contract/preset.ts'
 import { isRoleNote } from '../../../src/core/model/note.ts'
 import { overallTone } from '../../../src/core/report/document.ts'
 import { readPresets } from '../../../src/host/shipped/presets.ts'
@@ -10,7 +11,7 @@ const presets = readPresets((sentence) => refused.push(sentence))
 const simulated = (id: string): ReturnType<typeof runExperiment> =>
   runExperiment({ ...presets.find((preset) => preset.id === id)!.experiment, driver: 'simulated' })
 
-test('every preset is valid, and the six situations that everybody should see come first', () => {
+test('every preset is valid, and the six presets that everybody should see come first', () => {
   expect(refused).toEqual([])
   expect(presets.length).toBeGreaterThanOrEqual(8)
   expect(presets.slice(0, 6).map((preset) => preset.id)).toEqual([
@@ -21,6 +22,22 @@ test('every preset is valid, and the six situations that everybody should see co
     'slow-follower',
     'lost-write',
   ])
+})
+
+test('every preset has keywords in both languages, and its experiment is named after its title', () => {
+  for (const { id, title, keywords, experiment } of presets) {
+    expect(keywords?.en.length, id).toBeGreaterThanOrEqual(3)
+    expect(keywords?.['zh-CN'].length, id).toBeGreaterThanOrEqual(3)
+    expect(experiment.name).toBe(title.en)
+  }
+})
+
+test('a run is traced to its preset by its current name or by the name in an earlier release', () => {
+  expect(presetNamed('A traitor in Raft', presets)?.id).toBe('raft-with-a-traitor')
+  expect(presetNamed('Raft: Byzantine leader', presets)?.id).toBe('raft-with-a-traitor')
+  expect(presetNamed('My experiment', presets)).toBeUndefined()
+  const names = presets.flatMap(({ experiment, formerName }) => [experiment.name, formerName ?? []].flat())
+  expect(new Set(names).size).toBe(names.length)
 })
 
 test('every preset has a lesson to check', () => {
@@ -37,7 +54,7 @@ describe.each(presets)('$id', (preset) => {
   })
 })
 
-test('the situations show what their stories tell', async () => {
+test('the presets show what their descriptions say', async () => {
   const died = await simulated('leader-dies')
   expect(died.measures.leaderChanges).toBeGreaterThanOrEqual(1)
 

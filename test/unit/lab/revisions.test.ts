@@ -48,7 +48,11 @@ describe.each(releases)('release %s', (release) => {
       .slice(0, releases.indexOf(release) + 1)
       .reduce((later, one) => presetsOfRelease(one, later), readPresets(fail))
     for (const [id, hash] of Object.entries(hashes.presets)) {
-      const experiment = presets.find((preset) => preset.id === id)?.experiment ?? null
+      const preset = presets.find((one) => one.id === id)
+      // A lab never inherits the name, so a preset may be renamed.
+      const experiment = preset
+        ? { ...preset.experiment, name: preset.formerName ?? preset.experiment.name }
+        : null
       expect(hashOf(canonicalJson(experiment as Json)), advice(`presets/${id}.json`)).toBe(hash)
     }
   })

@@ -39,7 +39,7 @@ describe('The report of a coordinator that dies after prepare', () => {
   })
 
   test('begins with the verdict and its price', () => {
-    expect(account.title).toBe('2PC: the coordinator dies after prepare')
+    expect(account.title).toBe('2PC: coordinator crash after Prepare')
     expect(account.lead).toMatch(
       /^n1 crashed twice, participants blocked for up to 4\.2 s, and safety held\./,
     )
@@ -85,7 +85,7 @@ describe('The report of a coordinator that dies after prepare', () => {
   test('has its title and its words in Chinese too, and who made it and why', () => {
     const about = { author: '林伟', question: 'Q & A?', prediction: '', conclusion: '只能等待' }
     const html = renderReport({ ...document, about }, 'html', 'zh-CN')
-    expect(html).toContain('<h1>两阶段提交：协调者在准备之后宕机</h1>')
+    expect(html).toContain('<h1>2PC：协调者在 Prepare 之后崩溃</h1>')
     expect(html).toContain('林伟 · ')
     expect(html).toContain('<h2>问题</h2><p>Q &amp; A?</p>')
     expect(html).not.toContain('<h2>预测</h2>')
