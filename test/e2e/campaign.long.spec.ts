@@ -3,14 +3,11 @@ import { axeOffences } from './axe.ts'
 import { t } from './screen-words.ts'
 import { Workbench } from './workbench.ts'
 
-test('A campaign over loss and election time-out is stopped, and goes on after the page was loaded again', async ({
+test('A campaign over loss and election timeout is stopped, and goes on after the page was loaded again', async ({
   app,
 }) => {
   const bench = new Workbench(app)
-  const open = async (): Promise<void> => {
-    await bench.button('app.runs').click()
-    await bench.button('campaign.title').click()
-  }
+  const open = (): Promise<void> => bench.button('app.campaign').click()
   await open()
   await app.getByLabel(t('campaign.seeds')).fill('10000')
   await app.getByLabel(t('campaign.varyToo')).selectOption('config.electionTimeoutMs')

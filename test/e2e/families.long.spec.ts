@@ -34,11 +34,11 @@ test('The search field finds a situation by its system, and Enter runs the first
   app,
 }) => {
   const field = app.getByRole('searchbox', { name: t('start.find') })
-  await field.fill('byzantine primary lies')
+  await field.fill('byzantine primary equivocating')
   await expect(app.locator('[data-preset]')).toHaveAttribute('data-preset', 'pbft-equivocating-primary')
   await field.press('Escape')
   await expect(app.locator('[data-preset]')).toHaveCount(0)
-  await field.fill('lock fenced')
+  await field.fill('lock fencing')
   await field.press('Enter')
   await expect(app.locator('.node:not([data-look=idle])').first()).toBeVisible()
 })

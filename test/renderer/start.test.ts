@@ -1,13 +1,15 @@
-import { readdirSync } from 'node:fs'
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, describe, expect, test } from 'vitest'
 import type { Preset } from '../../src/contract/preset.ts'
 import PresetQuestions from '../../src/renderer/experiment/PresetQuestions.vue'
-import { hasAllWords, questions } from '../../src/renderer/experiment/preset-questions.ts'
+import { questions } from '../../src/renderer/experiment/preset-questions.ts'
 import { usePresets } from '../../src/renderer/experiment/presets.ts'
+import { useSettings } from '../../src/renderer/shell/settings.ts'
 import { fakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
+import { presetQueries } from './preset-queries.ts'
 import { experiment, state } from './samples.ts'
+import { shippedPresets } from './shipped-presets.ts'
 
 afterEach(() => document.body.replaceChildren())
 
@@ -23,17 +25,25 @@ const some = [
   preset('paxos-duel', 'paxos'),
 ]
 
-test('Each situation that comes with the lab belongs to exactly one question', () => {
-  const shipped = readdirSync('resources/presets').map((name) => name.replace(/\.json$/, ''))
-  expect(Object.values(questions).flat().toSorted()).toEqual(shipped.toSorted())
+test('Each preset belongs to exactly one topic', () => {
+  expect(Object.values(questions).flat().toSorted()).toEqual(shippedPresets.map(({ id }) => id).toSorted())
 })
 
-test('A situation is found by all words in any order and case', () => {
-  expect(hasAllWords('slow PBFT', ['PBFT', 'a slow primary'])).toBe(true)
-  expect(hasAllWords('slow raft', ['PBFT', 'a slow primary'])).toBe(false)
+describe.each(['en', 'zh-CN'] as const)('With the interface in %s', (language) => {
+  test.each(presetQueries)('“%s” and “%s” list %s first', async (english, chinese, id) => {
+    onLab()
+    useSettings().settings = { ...useSettings().settings, language }
+    usePresets().presets = shippedPresets
+    const page = mounted(PresetQuestions, {}, language)
+    for (const query of [english, chinese]) {
+      await page.find('[data-testid=find-preset]').setValue(query)
+      expect(page.find('[data-preset]').attributes('data-preset'), query).toBe(id)
+    }
+    page.unmount()
+  })
 })
 
-describe('The questions', () => {
+describe('The topics', () => {
   function opened() {
     const lab = onLab(fakeLab({ 'session.start': (given) => Promise.resolve(state({ experiment: given })) }))
     usePresets().presets = some
@@ -42,26 +52,26 @@ describe('The questions', () => {
   const shown = (page: ReturnType<typeof opened>['page']): (string | undefined)[] =>
     page.findAll('[data-preset]').map((row) => row.attributes('data-preset'))
 
-  test('say how many situations answer them, open their list in place, and close it again', async () => {
+  test('show their number of presets, open their list in place, and close it again', async () => {
     const { page } = opened()
     expect(shown(page)).toEqual([])
     const slow = page.find('[data-question=slow]')
-    expect(slow.text()).toBe('What if everything is slow?2')
+    expect(slow.text()).toBe('Delays, retries and livelock2')
     await slow.trigger('click')
     expect(shown(page)).toEqual(['pbft-slow-primary', 'paxos-duel'])
-    await page.find('[aria-label="Back to all questions"]').trigger('click')
+    await page.find('[aria-label="Back to all topics"]').trigger('click')
     expect(page.findAll('[data-question]')).toHaveLength(9)
   })
 
-  test('give way to a search by system, family or question; Enter runs the first hit', async () => {
+  test('give way to a search by system, family or topic; Enter runs the first hit', async () => {
     const { lab, page } = opened()
     const field = page.find('[data-testid=find-preset]')
     await field.setValue('byzantine')
     expect(shown(page)).toEqual(['pbft-slow-primary'])
-    expect(page.find('[role=status]').text()).toBe('1 of 4 situations')
+    expect(page.find('[role=status]').text()).toBe('1 of 4 presets')
     await field.setValue('no such thing')
-    expect(page.text()).toContain('No situation has all these words.')
-    await field.setValue('machine dies')
+    expect(page.text()).toContain('No preset matches this search.')
+    await field.setValue('crashes failover')
     await field.trigger('keydown', { key: 'Enter' })
     await flushPromises()
     expect(lab.asked.find(({ channel }) => channel === 'session.start')?.parameters).toEqual([

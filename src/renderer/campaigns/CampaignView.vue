@@ -3,7 +3,6 @@ import { computed, onBeforeUnmount, onMounted } from 'vue'
 import { useI18n } from 'vue-i18n'
 import Icon from '../kit/Icon.vue'
 import { useRunTitle } from '../runs/use-run-title.ts'
-import { useNavigation } from '../shell/navigation.ts'
 import { useNotices } from '../shell/notices.ts'
 import CampaignCells from './CampaignCells.vue'
 import CampaignForm from './CampaignForm.vue'
@@ -14,7 +13,6 @@ import { useCampaigns } from './campaigns.ts'
 const { t } = useI18n()
 const titleOf = useRunTitle()
 const campaigns = useCampaigns()
-const navigation = useNavigation()
 const notices = useNotices()
 let stopListening = (): void => undefined
 
@@ -54,14 +52,6 @@ onBeforeUnmount(() => stopListening())
   <div class="page">
     <div class="page-body">
       <header class="page-head">
-        <button
-          class="button quiet narrow"
-          type="button"
-          :aria-label="t('app.runs')"
-          @click="navigation.go({ view: 'runs' })"
-        >
-          <Icon name="back" />
-        </button>
         <h1>{{ t('campaign.title') }}</h1>
       </header>
       <p class="soft about">{{ t('campaign.about') }}</p>

@@ -11,13 +11,12 @@ import { usePresets } from './presets.ts'
 import Icon from '../kit/Icon.vue'
 import MiniCluster, { type SentMark } from '../workbench/MiniCluster.vue'
 
-/** One button, and beside it what will be seen. */
+/** The button that runs the first preset, and a preview of its simulated run. */
 const { t } = useI18n()
 const presets = usePresets()
 const { run } = useRunControl()
 const settings = useSettings()
 
-/** A lab without presets has nothing to promise. */
 const first = computed(() => presets.presets.find(({ id }) => id === 'leader-dies') ?? presets.presets[0])
 
 const role = (name: string, leads = false) =>
@@ -46,14 +45,14 @@ const scenes = [
   {
     at: '4.0',
     word: 'dies',
-    nodes: cluster({ ...dead, n2: { role: role('candidate') } }),
-    sent: [vote('n3', 'n2', true), vote('n4', 'n2', true), vote('n2', 'n1', false)],
+    nodes: cluster({ ...dead, n3: { role: role('candidate') } }),
+    sent: [vote('n2', 'n3', true), vote('n4', 'n3', true), vote('n3', 'n1', false)],
   },
   {
-    at: '4.4',
+    at: '4.5',
     word: 'goesOn',
-    nodes: cluster({ ...dead, n2: { role: role('leader', true) } }),
-    sent: copies('n2', ['n1', 'n3', 'n4']),
+    nodes: cluster({ ...dead, n3: { role: role('leader', true) } }),
+    sent: copies('n3', ['n1', 'n2', 'n4']),
   },
 ]
 </script>
@@ -63,12 +62,7 @@ const scenes = [
     <div>
       <h1>{{ t('start.title') }}</h1>
       <p class="lead">{{ t(settings.isPage ? 'start.leadPage' : 'start.lead') }}</p>
-      <button
-        class="button primary big"
-        type="button"
-        :disabled="!first"
-        @click="first && run(first.experiment)"
-      >
+      <button v-if="first" class="button primary big" type="button" @click="run(first.experiment)">
         <Icon name="run" />{{ t('start.seeLeaderDie') }}
       </button>
       <span v-if="first" class="soft after">{{

@@ -1,22 +1,20 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import type { Preset } from '../../contract/preset.ts'
-import { cards } from '../../core/protocol/cards.ts'
-import type { Card } from '../../core/protocol/contract.ts'
-import { hasAllWords, presetsFor, questionIds, type Question } from './preset-questions.ts'
+import { search } from '../kit/search.ts'
+import { presetsFor, questionIds, type Question } from './preset-questions.ts'
 import { useNavigation } from '../shell/navigation.ts'
-import { useSpeech } from '../shell/use-speech.ts'
 import { useReplay } from '../workbench/replay.ts'
 import { useSelection } from '../workbench/selection.ts'
 import { useRunControl } from '../workbench/use-run-control.ts'
 import { usePresets } from './presets.ts'
+import { usePresetTexts } from './use-preset-texts.ts'
 import Icon from '../kit/Icon.vue'
 import PresetRow from './PresetRow.vue'
 
-/** Every situation by the question that it answers, one press each, and a field that finds any of them. */
+/** The presets by topic, and a search field for them. */
 const { t } = useI18n()
-const { language, word } = useSpeech()
+const textsOf = usePresetTexts()
 const { run } = useRunControl()
 const navigation = useNavigation()
 const presets = usePresets()
@@ -37,36 +35,11 @@ const icons = {
 } as const satisfies { readonly [question in Question]: string }
 const isSeeking = computed(() => sought.value.trim() !== '')
 const shown = computed(() => {
-  if (isSeeking.value)
-    return presets.presets.filter((preset) => hasAllWords(sought.value.trim(), texts(preset)))
+  if (isSeeking.value) return search(sought.value, presets.presets, textsOf).map(({ item }) => item)
   return opened.value === null ? [] : presetsFor(opened.value, presets.presets)
 })
 
-function protocolOf(preset: Preset): Card | undefined {
-  return cards.find(({ id }) => id === preset.experiment.protocol)
-}
-
-function titleOf(preset: Preset): string {
-  const protocol = protocolOf(preset)
-  return protocol === undefined ? preset.experiment.protocol : word(protocol.title)
-}
-
-/** What a person may remember of a situation. */
-function texts(preset: Preset): readonly string[] {
-  const family = protocolOf(preset)?.family
-  const question = questionIds.find((one) => presetsFor(one, [preset]).length > 0)
-  return [
-    preset.id,
-    preset.title[language.value],
-    preset.story[language.value],
-    titleOf(preset),
-    family === undefined ? '' : t(`family.${family}`),
-    question === undefined ? '' : t(`question.${question}`),
-    t(`expected.${preset.expected}`),
-  ]
-}
-
-/** A list is longer than the questions: it gets the room of what stands above. */
+/** Scrolls the section to the top, because a topic's list is longer than the list of topics. */
 async function open(question: Question): Promise<void> {
   opened.value = question
   await nextTick()
@@ -136,7 +109,7 @@ async function setUp(): Promise<void> {
       </button>
       <ul>
         <li v-for="preset in shown" :key="preset.id">
-          <PresetRow :preset="preset" :protocol="titleOf(preset)" @run="run(preset.experiment)" />
+          <PresetRow :preset="preset" :protocol="textsOf(preset).protocol" @run="run(preset.experiment)" />
         </li>
       </ul>
     </template>

@@ -4,7 +4,7 @@ import type { Preset } from '../../contract/preset.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import Icon from '../kit/Icon.vue'
 
-/** One situation: what happens in it and how it should end; a press runs it. */
+/** A preset's title, description and expected verdict. A click runs it. */
 const { preset, protocol } = defineProps<{
   preset: Preset
   /** The protocol's name. */

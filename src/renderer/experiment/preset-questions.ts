@@ -1,6 +1,6 @@
 import type { Preset } from '../../contract/preset.ts'
 
-/** What people come with, and the situations that answer it, the plainest first. Each situation belongs to one question. */
+/** The topics of the start screen and their presets, the simplest first. Each preset belongs to one topic. */
 export const questions = {
   dies: [
     'leader-dies',
@@ -84,16 +84,7 @@ export const questions = {
 export type Question = keyof typeof questions
 export const questionIds = Object.keys(questions) as readonly Question[]
 
-/** The situations of a question that came with this lab. */
+/** The installed presets of a topic. */
 export function presetsFor(question: Question, presets: readonly Preset[]): readonly Preset[] {
   return questions[question].flatMap((id) => presets.filter((preset) => preset.id === id))
-}
-
-/** Whether every word that is sought occurs somewhere in these texts, whatever the case. */
-export function hasAllWords(sought: string, texts: readonly string[]): boolean {
-  const text = texts.join(' ').toLowerCase()
-  return sought
-    .toLowerCase()
-    .split(/\s+/)
-    .every((word) => text.includes(word))
 }

@@ -2,7 +2,7 @@
 import { useI18n } from 'vue-i18n'
 import Hint from './Hint.vue'
 
-/** A word of the field with its definition on hover or focus. `name` is its key in the glossary. */
+/** A technical term that shows its glossary definition on hover or focus. `name` is its key in the glossary. */
 const { name } = defineProps<{ name: string }>()
 const { t } = useI18n()
 </script>

@@ -126,9 +126,6 @@ async function dropped(event: DragEvent): Promise<void> {
           :placeholder="t('runs.find')"
           @keydown.escape="sought = ''"
         />
-        <button class="button" type="button" @click="navigation.go({ view: 'campaign' })">
-          <Icon name="table" />{{ t('campaign.title') }}
-        </button>
         <button
           class="button pair"
           type="button"

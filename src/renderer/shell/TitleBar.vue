@@ -11,10 +11,16 @@ const { t } = useI18n()
 const navigation = useNavigation()
 
 const places = [
+  { view: 'start', also: [] },
   { view: 'workbench', also: ['compare'] },
-  { view: 'runs', also: ['campaign'] },
+  { view: 'runs', also: [] },
+  { view: 'campaign', also: [] },
   { view: 'analysis', also: [] },
   { view: 'labs', also: ['lab', 'class'] },
+] as const
+const tools = [
+  { view: 'glossary', icon: 'book' },
+  { view: 'settings', icon: 'settings' },
 ] as const
 const view = computed(() => navigation.place.view)
 const hasBench = computed(() => view.value === 'workbench' || view.value === 'lab')
@@ -23,19 +29,14 @@ function isHere(place: (typeof places)[number]): boolean {
   return place.view === view.value || (place.also as readonly string[]).includes(view.value)
 }
 
-function go(to: 'start' | (typeof places)[number]['view'] | 'settings'): void {
+function go(to: (typeof places | typeof tools)[number]['view']): void {
   navigation.go({ view: to })
 }
 </script>
 
 <template>
   <header class="bar">
-    <button
-      class="brand"
-      type="button"
-      :aria-current="view === 'start' ? 'page' : undefined"
-      @click="go('start')"
-    >
+    <button class="brand" type="button" @click="go('start')">
       {{ t('app.name') }}
     </button>
     <nav class="nav" :aria-label="t('app.navigation')">
@@ -64,15 +65,15 @@ function go(to: 'start' | (typeof places)[number]['view'] | 'settings'): void {
         <Icon name="command" />
       </button>
     </Hint>
-    <Hint :text="t('app.settings')">
+    <Hint v-for="tool in tools" :key="tool.view" :text="t(`app.${tool.view}`)">
       <button
         class="button quiet narrow"
         type="button"
-        :aria-label="t('app.settings')"
-        :aria-current="view === 'settings' ? 'page' : undefined"
-        @click="go('settings')"
+        :aria-label="t(`app.${tool.view}`)"
+        :aria-current="view === tool.view ? 'page' : undefined"
+        @click="go(tool.view)"
       >
-        <Icon name="settings" />
+        <Icon :name="tool.icon" />
       </button>
     </Hint>
   </header>
@@ -120,7 +121,8 @@ function go(to: 'start' | (typeof places)[number]['view'] | 'settings'): void {
 
 .nav {
   display: flex;
-  padding-right: 8px;
+  padding-right: 4px;
+  margin-right: 4px;
   border-right: 1px solid var(--line);
 }
 
@@ -132,7 +134,18 @@ function go(to: 'start' | (typeof places)[number]['view'] | 'settings'): void {
   font-size: var(--size-text);
 }
 
-@media (width < 600px) {
+/* The run's title needs the room. */
+@media (1000px <= width < 1440px) {
+  .place {
+    padding: 0 6px;
+  }
+
+  .bar {
+    gap: 4px;
+  }
+}
+
+@media (width < 1000px) {
   .bar {
     flex-wrap: wrap;
     gap: 0 2px;
@@ -144,28 +157,42 @@ function go(to: 'start' | (typeof places)[number]['view'] | 'settings'): void {
   /* The run gets a line of its own. */
   .bar :deep(.run) {
     flex-basis: 100%;
-    order: 1;
+    order: 2;
     height: 40px;
     padding: 0 12px;
   }
 
-  /* Its name and its verdict whole are worth more than three beginnings. */
+  .nav {
+    padding: 0;
+    margin: 0;
+    border: 0;
+  }
+
+  .place {
+    padding: 0 5px;
+  }
+}
+
+@media (width < 600px) {
+  .brand {
+    height: 36px;
+    margin-right: auto;
+  }
+
+  /* The run's name and verdict matter more than its settings. */
   .bar :deep(.about) {
     display: none;
   }
 
   .nav {
-    padding: 0;
-    border: 0;
-  }
-
-  /* Without a keyboard the screens say the same. */
-  .palette {
-    display: none;
+    flex-basis: 100%;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    order: 1;
   }
 
   .place {
-    padding: 0 5px;
+    padding: 0 4px;
   }
 }
 </style>

@@ -11,11 +11,12 @@ export type Place =
   | { readonly view: 'compare'; readonly left: string; readonly right: string }
   | { readonly view: 'labs' }
   | { readonly view: 'lab'; readonly id: string }
-  /** What a class handed in. */
+  /** The submissions of a class. */
   | { readonly view: 'class' }
+  | { readonly view: 'glossary'; readonly query?: string }
   | { readonly view: 'settings' }
 
-/** Where the person is in the lab. */
+/** The current screen, and the dialogs that are open above it. */
 export const useNavigation = defineStore('navigation', () => {
   const place = shallowRef<Place>({ view: 'start' })
   const paletteIsOpen = ref(false)

@@ -1,0 +1,39 @@
+import { useI18n } from 'vue-i18n'
+import type { Preset } from '../../contract/preset.ts'
+import { cards } from '../../core/protocol/cards.ts'
+import type { SearchTexts } from '../kit/search.ts'
+import { useSpeech } from '../shell/use-speech.ts'
+import { presetsFor, questionIds } from './preset-questions.ts'
+
+export interface PresetTexts extends SearchTexts {
+  /** The title of its protocol. */
+  readonly protocol: string
+}
+
+/** The texts under which a preset is found. Titles and keywords count in both languages, whichever is displayed. */
+export function usePresetTexts(): (preset: Preset) => PresetTexts {
+  const { t } = useI18n()
+  const { language, word } = useSpeech()
+  return (preset) => {
+    const { id, title, story, keywords, formerName, expected, experiment } = preset
+    const card = cards.find((one) => one.id === experiment.protocol)
+    const protocol = card === undefined ? experiment.protocol : word(card.title)
+    const topics = questionIds.filter((topic) => presetsFor(topic, [preset]).length > 0)
+    // Interleaved, so that a keyword's position counts the same in either language.
+    const ranked = Object.values(keywords ?? {})
+      .flatMap((list) => [...list.entries()])
+      .sort(([a], [b]) => a - b)
+      .map(([, keyword]) => keyword)
+    return {
+      protocol,
+      names: [...Object.values(title), ...ranked, id, protocol],
+      details: [
+        story[language.value],
+        formerName ?? '',
+        card === undefined ? '' : t(`family.${card.family}`),
+        ...topics.map((topic) => t(`question.${topic}`)),
+        t(`expected.${expected}`),
+      ],
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import { globSync, readFileSync } from 'node:fs'
+import { flushPromises, type VueWrapper } from '@vue/test-utils'
+import { afterEach, expect, test } from 'vitest'
+import type { Language } from '../../src/core/model/sentence.ts'
+import { usePresets } from '../../src/renderer/experiment/presets.ts'
+import GlossaryView from '../../src/renderer/glossary/GlossaryView.vue'
+import { relatedPresets } from '../../src/renderer/glossary/related-presets.ts'
+import { screenWords } from '../../src/renderer/locales/messages.ts'
+import { fakeLab } from './fake-lab.ts'
+import { mounted, onLab } from './mounted.ts'
+import { state } from './samples.ts'
+import { shippedPresets } from './shipped-presets.ts'
+
+afterEach(() => document.body.replaceChildren())
+
+const { terms = {}, glossary = {} } = screenWords('en')
+
+async function searched(query: string, language: Language = 'en'): Promise<VueWrapper> {
+  usePresets().presets = shippedPresets
+  const page = mounted(GlossaryView, {}, language)
+  await page.find('input[type=search]').setValue(query)
+  return page
+}
+
+test('every term has a label and a definition, and its related presets exist', () => {
+  expect(Object.keys(glossary)).toEqual(Object.keys(terms))
+  expect(Object.keys(terms)).toEqual(expect.arrayContaining(Object.keys(relatedPresets)))
+  const ids = shippedPresets.map(({ id }) => id)
+  expect(ids).toEqual(expect.arrayContaining(Object.values(relatedPresets).flat()))
+})
+
+test('every tooltip term is in the glossary', () => {
+  const names = globSync('src/renderer/**/*.vue').flatMap((path) =>
+    [...readFileSync(path, 'utf8').matchAll(/<Term\s[^>]*?(?<!:)name="(\w+)"/g)].map((match) => match[1]!),
+  )
+  expect(names).toContain('mutant')
+  expect(Object.keys(terms)).toEqual(expect.arrayContaining(names))
+})
+
+test.each([
+  ['en', 'split-brain', 'Split brain'],
+  ['en', '脑裂', 'Split brain'],
+  ['zh-CN', '脑裂', '脑裂 Split brain'],
+  ['zh-CN', 'quorum', '法定人数 Quorum'],
+  ['zh-CN', 'paxos', 'Paxos'],
+] as const)('in %s, “%s” lists “%s” first', async (language, query, label) => {
+  onLab()
+  expect((await searched(query, language)).find('dt').text()).toBe(label)
+})
+
+test('a related preset runs with one click', async () => {
+  const lab = onLab(fakeLab({ 'session.start': (experiment) => Promise.resolve(state({ experiment })) }))
+  await (await searched('consistent hashing')).find('[data-term=consistentHashing] button').trigger('click')
+  await flushPromises()
+  expect(lab.asked.find(({ channel }) => channel === 'session.start')?.parameters[0]).toMatchObject({
+    protocol: 'sharding',
+    config: { placement: 'ring' },
+  })
+})

@@ -1,0 +1,20 @@
+/** Textbook terms, and the preset that a search for each must list first. */
+export const presetQueries: readonly (readonly [english: string, chinese: string, preset: string])[] = [
+  ['split brain', '脑裂', 'primary-backup-old-primary'],
+  ['CAP', 'CAP 定理', 'minority-cut-off'],
+  ['eventual consistency', '最终一致性', 'dynamo-weak-quorums'],
+  ['linearizability', '线性一致性', 'stale-read'],
+  ['consistent hashing', '一致性哈希', 'sharding-ring'],
+  ['vector clock', '向量时钟', 'dynamo-siblings'],
+  ['failover', '故障切换', 'leader-dies'],
+  ['timeout', '超时', 'membership-lossy-time-out'],
+  ['backoff', '退避', 'paxos-back-off'],
+  ['corruption', '数据损坏', 'rot-one-copy'],
+  ['clock skew', '时钟偏差', 'multi-primary-last-writer-wins'],
+  ['gossip', '流言协议', 'membership-one-bad-link'],
+  ['blocking', '阻塞', 'two-phase-commit-coordinator-dies'],
+  ['livelock', '活锁', 'paxos-duel'],
+  ['fsync', '刷盘', 'lying-disks'],
+  ['stale read', '陈旧读', 'stale-read'],
+  ['fencing token', '防护令牌', 'lease-lock-fencing'],
+]
