@@ -116,6 +116,16 @@ describe('The draft', () => {
     expect(useBench()).toMatchObject({ mode: 'empty', ids: ['n1', 'n2', 'n3'] })
   })
 
+  test('takes over a fault that was injected into its run only when asked to', async () => {
+    await startWith({ nodes: 5 })
+    await control.run()
+    useSession().see(frame({ state: state({ runId: 'run-1', experiment: preset }) }))
+    await endRun()
+    expect(useDraft().experiment.faults).toEqual([])
+    await click('Edit a copy')
+    expect(useDraft().experiment.faults).toEqual([crash])
+  })
+
   test('is clean after New experiment, which first saves a run in progress and can be undone by key', async () => {
     await startWith({ name: 'mine', faults: [{ ...crash, target: 'n1' }] })
     await control.run()

@@ -1,23 +1,29 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import type { Experiment } from '../../core/experiment/experiment.ts'
 import { useBench } from '../workbench/bench.ts'
 import { useEditor } from './editor.ts'
 import { useLockReason } from './use-field-state.ts'
 import { useShowDraft } from './use-show-draft.ts'
 
-/** Says why the editor is read-only, and offers the ways to an editable experiment. */
+/** Says why the editor is read-only or differs from the shown run, and offers the ways to an editable experiment. */
 const { t } = useI18n()
 const bench = useBench()
 const editor = useEditor()
 const reason = useLockReason()
 const showDraft = useShowDraft()
+
+const scheduleLength = ({ faults, deeds = [] }: Experiment): number => faults.length + deeds.length
+/** The draft was run, and the run got faults or interventions by hand. */
+const hasAdditions = computed(() => scheduleLength(bench.experiment) > scheduleLength(editor.experiment))
 </script>
 
 <template>
-  <div v-if="editor.lock !== null" class="lock" data-testid="editor-lock">
-    <p class="small">{{ reason }}</p>
+  <div v-if="editor.lock !== null || hasAdditions" class="lock" data-testid="editor-lock">
+    <p class="small">{{ reason || t('editor.additions') }}</p>
     <button
-      v-if="editor.isViewing"
+      v-if="editor.isViewing || hasAdditions"
       class="button"
       type="button"
       :title="t('editor.editCopyHint')"
@@ -25,7 +31,7 @@ const showDraft = useShowDraft()
     >
       {{ t('editor.editCopy') }}
     </button>
-    <button class="button" type="button" @click="showDraft()">
+    <button v-if="editor.lock !== null" class="button" type="button" @click="showDraft()">
       {{ t(editor.lock === 'running' ? 'editor.finishAndEdit' : 'editor.backToDraft') }}
     </button>
   </div>

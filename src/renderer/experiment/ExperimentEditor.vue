@@ -177,6 +177,11 @@ function resetSettings(before: Experiment, after: Experiment): string[] {
 </template>
 
 <style scoped>
+/* Keyboard focus must not end up below the toolbar or the list of problems. */
+.editor :deep(:is(input, select, button, summary)) {
+  scroll-margin-block: 44px;
+}
+
 .faults {
   margin: 8px 0 4px;
   padding-bottom: 6px;

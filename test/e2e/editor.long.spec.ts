@@ -1,0 +1,24 @@
+import { expect, test } from './app.fixture.ts'
+import { axeOffences } from './axe.ts'
+import { t } from './screen-words.ts'
+import { Workbench } from './workbench.ts'
+
+test('A partition is added in the editor, flagged while it does not fit, and run', async ({ app }) => {
+  const bench = new Workbench(app)
+  const field = (key: string) => app.locator('form').getByLabel(t(key), { exact: true })
+  await bench.setUp('simulated', 2)
+  await field('editor.protocol').selectOption('multi-paxos')
+  await bench.button('schedule.add').click()
+  await field('faults.kind').selectOption('partition')
+  await field('faults.shape').selectOption('groups')
+  await field('editor.nodes').fill('4')
+  await field('editor.nodes').press('Enter')
+  await expect(app.locator('.scheduled.invalid')).toContainText('n5')
+  expect(await axeOffences(app)).toEqual([])
+  await app.keyboard.press('Control+z')
+  await expect(field('editor.nodes')).toHaveValue('5')
+  await bench.button('bench.run').click()
+  await bench.untilKept()
+  await bench.side('faults.title')
+  await expect(app.locator('button.over')).toContainText('n1 n2 | n3 n4 n5')
+})
