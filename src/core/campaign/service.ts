@@ -82,14 +82,14 @@ export class Service {
     for (const [client, asked] of this.#open) this.#complain(client, asked, nowUs)
     const { wholeUs, recoveryUs } = this.#terms
     if (this.#repairing.size > 0 && nowUs > wholeUs + recoveryUs + repairUs)
-      this.#problem ??= `${this.#since()} at ${seconds(nowUs)} these have not repaired their disks: ${[...this.#repairing].join(', ')}.`
+      this.#problem ??= `${this.#since()} at ${seconds(nowUs)} these nodes had not repaired their disks: ${[...this.#repairing].join(', ')}.`
     // Clients that give up slowly may not collect enough refusals in time.
     if (
       nowUs >= this.endUs &&
       this.#served.size === 0 &&
       [...this.#refusals.values()].some((count) => count > 1)
     )
-      this.#problem ??= `${this.#since()} no change had succeeded at ${seconds(nowUs)}.`
+      this.#problem ??= `${this.#since()} no update had succeeded by ${seconds(nowUs)}.`
     return this.#problem !== null || this.isRestored || nowUs >= this.endUs
   }
 
@@ -146,7 +146,7 @@ export class Service {
     const { wholeUs, recoveryUs, patienceUs, isPartial, isContended } = this.#terms
     const sinceUs = Math.max(atUs, wholeUs + recoveryUs, isContended === true ? this.#lastSuccessUs : 0)
     if (isPartial || !this.#mustSucceed(asked) || nowUs - sinceUs < patienceUs) return
-    this.#problem ??= `${this.#since()} ${client} asked at ${seconds(atUs)} to ${operation.f} and had no answer at ${seconds(nowUs)}.`
+    this.#problem ??= `${this.#since()} ${client} invoked ${operation.f} at ${seconds(atUs)} and had no response by ${seconds(nowUs)}.`
   }
 
   #onSuccess(client: ClientId, operation: Operation): void {
@@ -175,7 +175,7 @@ export class Service {
 
   #since(): string {
     const { wholeUs, recoveryUs } = this.#terms
-    return `All faults but the permanent ones ended at ${seconds(wholeUs)}, and clients are to be served from ${seconds(wholeUs + recoveryUs)} on, but`
+    return `All transient faults ended at ${seconds(wholeUs)}, and clients must be served from ${seconds(wholeUs + recoveryUs)} on, but`
   }
 }
 

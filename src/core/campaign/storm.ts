@@ -290,7 +290,7 @@ function differences(simulation: Simulation): string | null {
     )
   if (new Set(members.map(({ decided }) => decided)).size < 2) return null
   const counts = members.map(({ node, decided }) => `${node} ${decided}`).join(', ')
-  return `All faults ended long ago, nobody writes, and the members have not decided the same: ${counts}.`
+  return `All faults have ended and writes have stopped, but the members' decisions still differ: ${counts}.`
 }
 
 /** The demand for service after a storm; none where clients may be at a node that does not serve, or after faults beyond the model. */

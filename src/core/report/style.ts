@@ -44,7 +44,7 @@ svg text { fill: var(--ink); font-size: 11px; } svg .tick { fill: var(--dim); } 
   body { font-size: 12px; line-height: 18px; } td, th { padding-top: 2px; padding-bottom: 2px; } .rules { font-size: 11px; line-height: 15px; }
   .story li { padding: 1px 0; } .side .facts td { padding: 0 12px 0 0; } svg.topology { width: 160px; }
   section > .facts tbody { display: grid; grid-template-columns: 1fr 1fr; column-gap: 32px; } section > .facts td { width: auto; border: 0; }
-  summary { display: none; } .facts, .checked, .data { break-inside: avoid; } details::details-content { content-visibility: visible; } .data { font-size: 9px; line-height: 12px; }
+  summary { display: none; } .facts, .checked, .data { break-inside: avoid; } details::details-content { content-visibility: visible; } .data { white-space: normal; font-size: 9px; line-height: 12px; }
 }
 @media (max-width: 640px) {
   main { padding: 16px; } h1 { font-size: 22px; line-height: 28px; } .checked { grid-template-columns: 1fr; } .side { flex-direction: column; }

@@ -92,7 +92,7 @@ export const reportWords: Words = {
     'report.limit.live':
       'A live run is not deterministic: the same fault schedule may give a different result.',
     'report.tolerates':
-      '{protocol} stays available while at most {count} of {nodes} nodes {count:fails|fail}.',
+      '{protocol} tolerates the failure of {count} of {nodes} nodes.',
     'report.toleratesNone': '{protocol} does not guarantee availability while a node is down.',
     'report.driver.live': 'live',
     'report.driver.simulated': 'simulated',
@@ -197,7 +197,7 @@ export const reportWords: Words = {
     'report.limit.one': '一次运行只说明可能发生什么，不说明总是如此。',
     'report.limit.simulated': '相同的实验和种子会得到相同的运行。',
     'report.limit.live': '实时运行是不确定的：同样的故障计划可能得到不同的结果。',
-    'report.tolerates': '{protocol} 在 {nodes} 个节点中至多 {count} 个失效时保持可用。',
+    'report.tolerates': '{protocol} 可容忍 {nodes} 个节点中的 {count} 个失效。',
     'report.toleratesNone': '{protocol} 不保证在有节点失效时可用。',
     'report.driver.live': '实时',
     'report.driver.simulated': '模拟',

@@ -33,7 +33,7 @@ export function runLines(
   const summary = summaryText(storyOfRun(run), language)
   return [
     `${name}: ${protocol}${mutant === null ? '' : ` (${mutant})`}, ${driver}, seed ${seed}`,
-    ...labelLines(run, language).map((label) => `mind: ${label}`),
+    ...labelLines(run, language).map((label) => `warning: ${label}`),
     summary.headline,
     ...summary.lines,
     '',

@@ -52,7 +52,7 @@ describe('service after a storm', () => {
     watch.ask('c1', write, 3.9, null)
     expect(watch.isOver(5.4)).toBe(false)
     expect(watch.isOver(5.5)).toBe(true)
-    expect(watch.service.problem).toContain('c1 asked at 3.90 s to write and had no answer at 5.50 s')
+    expect(watch.service.problem).toContain('c1 invoked write at 3.90 s and had no response by 5.50 s')
   })
 
   it('names what was refused twelve times after the stated time', () => {
@@ -91,14 +91,14 @@ describe('service after a storm', () => {
     watch.ask('c2', write, 5.3, 5.4)
     expect(watch.isOver(5.8)).toBe(false)
     expect(watch.isOver(6)).toBe(true)
-    expect(watch.service.problem).toContain('c1 asked at 5.00 s')
+    expect(watch.service.problem).toMatch(/c1 invoked \w+ at 5\.00 s/)
   })
 
   it('is violated when the time is up and the few operations all failed', () => {
     const watch = new Watch()
     for (const at of [6, 10, 14]) watch.ask('c1', write, at, at + 0.1, 'fail')
     expect(watch.isOver(17)).toBe(true)
-    expect(watch.service.problem).toContain('no change had succeeded')
+    expect(watch.service.problem).toContain('no update had succeeded')
   })
 
   it('forgives refusals after which the same succeeds', () => {
