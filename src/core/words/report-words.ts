@@ -91,8 +91,7 @@ export const reportWords: Words = {
     'report.limit.simulated': 'The same experiment and seed reproduce the same run.',
     'report.limit.live':
       'A live run is not deterministic: the same fault schedule may give a different result.',
-    'report.tolerates':
-      '{protocol} tolerates the failure of {count} of {nodes} nodes.',
+    'report.tolerates': '{protocol} tolerates the failure of {count} of {nodes} nodes.',
     'report.toleratesNone': '{protocol} does not guarantee availability while a node is down.',
     'report.driver.live': 'live',
     'report.driver.simulated': 'simulated',
