@@ -22,7 +22,7 @@ test('A discarded run leaves the bench free; the next one is followed and looked
   await bench.leaderId()
   const elected = await bench.anotherLeaderThan(await bench.crashLeader())
   await expect(
-    bench.feed.getByRole('listitem').filter({ hasText: `${elected} won the election` }),
+    bench.feed.getByRole('listitem').filter({ hasText: `${elected} is elected leader` }),
   ).toBeInViewport()
   await bench.verdict.click()
   await expect(bench.evidence).toBeVisible()

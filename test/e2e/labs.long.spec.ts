@@ -150,8 +150,8 @@ test('Two proposers: the same settings fail again, a random wait passes, and bot
   )
 
   await app
-    .getByRole('combobox', { name: 'After losing a duel' })
-    .selectOption({ label: 'wait a random time' })
+    .getByRole('combobox', { name: 'Backoff after preemption' })
+    .selectOption({ label: 'randomized backoff' })
   await letItEnd(bench, true)
   await bench.button('labs.next').click()
   await expect(app.getByRole('main')).toContainText(/so does the other: \d+ times in your run/)
@@ -174,9 +174,7 @@ test('The end of a lab: what to keep, the next one, and a file that the teacher 
   await letItEnd(bench, true)
   await bench.button('labs.next').click()
   await guess()
-  await app
-    .getByRole('combobox', { name: 'A key belongs to' })
-    .selectOption({ label: 'the next point on a hash ring' })
+  await app.getByRole('combobox', { name: 'Placement' }).selectOption({ label: 'consistent hashing (ring)' })
   await letItEnd(bench, true)
   await bench.button('labs.next').click()
   await expect(

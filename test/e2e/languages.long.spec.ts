@@ -12,7 +12,7 @@ test('The lab speaks Chinese as soon as it is asked to, and still does after it 
   await app.reload()
   await expect(app.getByRole('button', { name: '看一次领导者宕机' })).toBeEnabled()
   await new Workbench(app).runPreset('leader-dies')
-  await expect(app.getByTestId('feed')).toContainText('赢得选举')
+  await expect(app.getByTestId('feed')).toContainText('当选')
   await app.getByRole('button', { name: '设置' }).click()
   await app.getByLabel('English').check()
   await expect(app.getByRole('heading', { name: 'Settings' })).toBeVisible()

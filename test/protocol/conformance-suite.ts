@@ -105,7 +105,7 @@ function wordTests(protocol: Protocol): void {
       title,
       summary,
       ...invariants.map((one) => one.title),
-      ...mutants.map((one) => one.description),
+      ...mutants.flatMap((one) => [one.description, `${one.description}.title`]),
     ]
     expect(keys.filter((key) => en[key] === undefined)).toEqual([])
   })
@@ -306,5 +306,5 @@ function checkSentence(protocol: Protocol, said: Sentence | null, source: string
 
 /** The names in a text's `{name}` holes, in order. */
 function holes(text: string): string[] {
-  return [...new Set([...text.matchAll(/\{(\w+)\}/g)].map((match) => match[1]!))].sort()
+  return [...new Set([...text.matchAll(/\{(\w+(?::txid)?)\}/g)].map((match) => match[1]!))].sort()
 }

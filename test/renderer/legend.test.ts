@@ -4,15 +4,40 @@ import { mounted, onLab } from './mounted.ts'
 
 const props = { protocol: 'raft', oneOf: 1, perSecond: 9, isStill: false }
 
-test('The legend names what messages are for, and signs of life have no marks until they are asked for', () => {
+test('The legend names the protocol’s messages, and hides heartbeats by default', () => {
   onLab()
   const legend = mounted(MessageLegend, props)
   const buttons = legend.findAll('button')
   expect(buttons.map((button) => [button.text(), button.attributes('aria-pressed')])).toEqual([
     ['Request', 'true'],
-    ['Vote', 'true'],
-    ['Replication', 'true'],
-    ['Catch-up', 'true'],
-    ['Heartbeat', 'false'],
+    ['RequestVote…', 'true'],
+    ['AppendEntries…', 'true'],
+    ['InstallSnapshot…', 'true'],
+    ['Heartbeat…', 'false'],
   ])
+})
+
+test.each([
+  ['paxos', ['Request', 'Prepare, Promise', 'Accept, Accepted…', 'Chosen', 'Pull']],
+  [
+    'pbft',
+    [
+      'Request',
+      'VIEW-CHANGE…',
+      'PRE-PREPARE, PREPARE',
+      'COMMIT, CHECKPOINT',
+      'State, RepairRequest…',
+      'Status',
+    ],
+  ],
+])('The legend of %s uses the names of its paper', (protocol, labels) => {
+  onLab()
+  const buttons = mounted(MessageLegend, { ...props, protocol }).findAll('button')
+  expect(buttons.map((button) => button.text())).toEqual(labels)
+})
+
+test('A legend entry’s tooltip explains every message that it covers', () => {
+  onLab()
+  const accept = mounted(MessageLegend, { ...props, protocol: 'paxos' }).findAll('button')[2]!
+  expect(accept.attributes('title')).toMatch(/\nAccept – Phase 2a.*\nAccepted – Phase 2b.*\nNack – Rejection/)
 })

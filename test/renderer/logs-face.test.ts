@@ -95,7 +95,7 @@ test('A press on an entry says whose wish it was, who has it and what the client
 test('A system that keeps nothing says so', () => {
   onLab()
   useSession().see(frame({ state: state({ experiment: experiment({ protocol: 'membership' }) }) }))
-  expect(mounted(LogsFace).text()).toContain('Members keep no data')
+  expect(mounted(LogsFace).text()).toContain('Members store no application data')
 })
 
 test('At a moment of a recorded run one question serves all who ask, and a dead node shows what its disk keeps', async () => {

@@ -59,7 +59,7 @@ test('a pressed message says what it holds and how far it is, and hands can take
   useSelection().open(vote)
   await flushPromises()
   expect(side.text()).toContain('VoteResponse')
-  expect(side.text()).toMatch(/granted\s*yes/)
+  expect(side.text()).toMatch(/voteGranted\s*yes/)
   expect(side.text()).toContain('in flight: 10 ms of 20 ms')
   await side
     .findAll('button')

@@ -90,9 +90,9 @@ describe('The story of a run', () => {
     const page = mounted(StoryFace)
     const moments = page.findAll('.moment')
     expect(moments.map((one) => one.find('.says').text())).toEqual([
-      'n1 won the election and leads term 1.',
+      'n1 is elected leader for term 1.',
       'n1, the leader, crashes.',
-      'n3 won the election and leads term 2.',
+      'n3 is elected leader for term 2.',
       'The run ends.',
     ])
     expect(moments[1]!.find('svg').attributes('aria-label')).toBe('n1 crashed, n2, n3')
@@ -121,7 +121,7 @@ test('A caption that has become false is replaced at once while the run goes on'
     frame({ state: state({ phase: 'running', nowUs: 1_100_000 }), nodes, events: seen })
   useSession().see(running(events.slice(0, 4)))
   const caption = mounted(ToldLines).find('strong')
-  expect(caption.text()).toMatch(/^n1 won the election/)
+  expect(caption.text()).toMatch(/^n1 is elected leader/)
   useSession().see(running(events.slice(4, 6)))
   await flushPromises()
   expect(caption.text()).toBe('n1 is down')

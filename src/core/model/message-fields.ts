@@ -2,12 +2,14 @@ import type { Json } from '../base/json.ts'
 import type { Message } from './message.ts'
 import { operationText } from './operation-text.ts'
 import type { Operation } from './operation.ts'
+import { txidText } from './transaction-name.ts'
 
 /** What a message says, briefly: numbers and truths as they are, everything else as a text. What it leaves open is absent. */
 export interface MessageFields {
   readonly [name: string]: string | number | boolean
 }
 
+const txidFields = new Set(['txid', 'floor'])
 const textMax = 60
 /** More members of a list than these are only counted. */
 const listedMax = 5
@@ -18,7 +20,7 @@ export function fieldsOf(message: Message): MessageFields {
   const within =
     typeof inner === 'object' && inner !== null && 'type' in inner ? (inner as unknown as Message) : null
   const own = Object.entries(members).flatMap(([name, value]) => {
-    const said = briefly(value)
+    const said = txidFields.has(name) && typeof value === 'string' ? txidText(value) : briefly(value)
     return said === null ? [] : [[name, said] as const]
   })
   return {

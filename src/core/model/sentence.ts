@@ -1,3 +1,5 @@
+import { txidText } from './transaction-name.ts'
+
 /** The languages that the lab speaks. */
 export type Language = 'en' | 'zh-CN'
 
@@ -46,14 +48,17 @@ function numbered(texts: readonly string[]): string {
   return texts.reduce((text, next, index) => `${text}{${index - 1}}${next}`)
 }
 
+const holes = /\{(\w+)(?::(\w+)\|(\w+)|:(txid))?\}/g
+
 /**
  * Puts the values into a text with `{name}` holes; a hole without a value stays visible, and a value that is a phrase is said as it was
- * written. `{count:operation|operations}` is the word that goes with the number.
+ * written. `{count:operation|operations}` is the word that goes with the number; `{name:txid}` displays transaction ids.
  */
 export function fill(text: string, values: Sentence['values']): string {
-  return text.replace(/\{(\w+)(?::(\w+)\|(\w+))?\}/g, (hole, name: string, one?: string, many?: string) => {
+  return text.replace(holes, (hole, name: string, one?: string, many?: string, txid?: string) => {
     const value = values[name]
     if (one !== undefined) return value === 1 ? one : many!
-    return typeof value === 'object' ? fill(value.key, value.values) : String(value ?? hole)
+    const filled = typeof value === 'object' ? fill(value.key, value.values) : String(value ?? hole)
+    return txid === undefined ? filled : txidText(filled)
   })
 }

@@ -4,6 +4,11 @@
  */
 export type Txid = string
 
+/** Displays the transaction ids in a text as `T3-17`, which cannot be mistaken for a time in seconds. */
+export function txidText(text: string): string {
+  return text.replace(/\b(\d+)\.(\d+)\b/g, 'T$1-$2')
+}
+
 /** Below zero when `a` began before `b`. */
 export function compareTxids(a: Txid, b: Txid): number {
   const [dotA, dotB] = [a.indexOf('.'), b.indexOf('.')]

@@ -8,6 +8,7 @@ import type { Formation } from '../model/formation.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { AdminCommand, Input } from '../model/input.ts'
 import type { Message } from '../model/message.ts'
+import type { PaperNames } from '../model/message-names.ts'
 import type { NoteTable } from '../model/note.ts'
 import type { MessagePurposes } from '../model/purpose.ts'
 import type { LogKind, NodeView } from '../model/node-view.ts'
@@ -182,10 +183,13 @@ export interface Card {
   /**
    * Words for people in both languages: titles, roles, facts, notes, messages, troubles. Its invariants and the known
    * mistakes are named here and nowhere else on the card, as `raft.invariant.R1` and `raft.mutant.quorum-is-half`.
+   * An injected bug also has a short title, `raft.mutant.quorum-is-half.title`.
    */
   readonly words: Words
-  /** What each kind of its messages is for: that gives them their looks. Clients' messages go without saying. */
+  /** What each kind of its messages is for: that gives them their looks. Clients' messages are implied. The legend names them in this order. */
   readonly messages: MessagePurposes
+  /** Absent: the wire names of its messages and fields are the paper's. */
+  readonly paperNames?: PaperNames
   readonly tables: TableSpec
   /** Whether its nodes write nothing with these settings; absent: they do. */
   isDiskless?(config: Config): boolean
@@ -240,7 +244,9 @@ export interface Protocol<S = unknown, M extends Message = Message> extends Card
 /** Ids of the invariants, or names of the known mistakes, that a card has words for. */
 export function namedOn({ id, words }: Card, kind: 'invariant' | 'mutant'): string[] {
   const start = `${id}.${kind}.`
-  return Object.keys(words.en).flatMap((key) => (key.startsWith(start) ? [key.slice(start.length)] : []))
+  return Object.keys(words.en)
+    .filter((key) => key.startsWith(start) && !key.endsWith('.title'))
+    .map((key) => key.slice(start.length))
 }
 
 /** The configuration with every field: given values over defaults. */

@@ -1,8 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { purposeOf, purposes } from '../../core/model/purpose.ts'
+import { messageName, messageTypesFor } from '../../core/model/message-names.ts'
+import { purposes } from '../../core/model/purpose.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
+import { useSpeech } from '../shell/use-speech.ts'
 import MessageMark from './MessageMark.vue'
 import { useShownPurposes } from './shown-purposes.ts'
 
@@ -14,15 +16,42 @@ const { protocol, oneOf, perSecond, isStill } = defineProps<{
   isStill: boolean
 }>()
 const { t } = useI18n()
+const { word } = useSpeech()
 const { hidden, toggle } = useShownPurposes()
 
-/** What this system's messages are for, and those of its clients. */
-const known = computed(() => {
-  const { messages } = cardOf(protocol)
-  const own = new Set(Object.keys(messages).map((type) => purposeOf(messages, type).purpose))
-  return purposes.filter((purpose) => purpose === 'request' || own.has(purpose))
+/** A label names the first message type, and as many more as fit into this many characters. */
+const labelLengthMax = 20
+
+/** One entry per purpose that the protocol's messages or its clients' requests have. */
+const entries = computed(() => {
+  const card = cardOf(protocol)
+  return purposes.flatMap((purpose) => {
+    const types = messageTypesFor(card, purpose)
+    if (types.length === 0 && purpose !== 'request') return []
+    const names = types.map((type) => messageName(card, type))
+    const kind = t(`purpose.${purpose}`)
+    return {
+      purpose,
+      label: purpose === 'request' ? kind : labelOf(names),
+      tooltip: [kind, ...types.map((type, i) => explanationOf(type, names[i]!))].join('\n'),
+    }
+  })
 })
-const example = computed(() => known.value.find((purpose) => purpose !== 'request') ?? 'request')
+const example = computed(
+  () => entries.value.find(({ purpose }) => purpose !== 'request')?.purpose ?? 'request',
+)
+
+/** The prefix of a wrapped message (`Raft.AppendEntries`) appears in the tooltip only. */
+function labelOf(names: readonly string[]): string {
+  const short = names.map((name) => name.slice(name.indexOf('.') + 1))
+  const fitting = short.filter((_, i) => i === 0 || short.slice(0, i + 1).join(', ').length <= labelLengthMax)
+  return fitting.join(', ') + (fitting.length < names.length ? '…' : '')
+}
+
+function explanationOf(type: string, name: string): string {
+  const meaning = word(`${protocol}.message.${type}`)
+  return meaning.startsWith(name) ? meaning : `${name} – ${meaning}`
+}
 </script>
 
 <template>
@@ -32,14 +61,15 @@ const example = computed(() => known.value.find((purpose) => purpose !== 'reques
     <template v-else>
       <span v-if="oneOf > 1" class="soft">{{ t('topology.sampled', { count: oneOf }) }}</span>
       <button
-        v-for="purpose in known"
+        v-for="{ purpose, label, tooltip } in entries"
         :key="purpose"
         type="button"
         class="purpose"
+        :title="tooltip"
         :aria-pressed="!hidden.has(purpose)"
         @click="toggle(purpose)"
       >
-        <MessageMark v-if="!hidden.has(purpose)" :purpose="purpose" />{{ t(`purpose.${purpose}`) }}
+        <MessageMark v-if="!hidden.has(purpose)" :purpose="purpose" />{{ label }}
       </button>
       <span class="purpose"><MessageMark :purpose="example" is-answer />{{ t('purpose.hollow') }}</span>
     </template>

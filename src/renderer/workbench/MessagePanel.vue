@@ -28,7 +28,7 @@ const bench = useBench()
 const selection = useSelection()
 const causes = useCauses()
 const goTo = usePlayhead()
-const { nameOf, valueOf } = useFieldWords()
+const { typeName, nameOf, valueOf } = useFieldWords()
 const { mark, isUnderWay, isHeld } = useMessageHand()
 useSameMessage()
 
@@ -87,7 +87,7 @@ const unknown = computed(() => {
   <section v-if="mark !== null" class="panel" :aria-label="t('message.title')">
     <header class="panel-head">
       <MessageMark v-bind="look" />
-      <strong class="type" :title="mark.type">{{ mark.type }}</strong>
+      <strong class="type" :title="mark.type">{{ typeName }}</strong>
       <span class="mono">{{ mark.from }} → {{ mark.to }}</span>
       <button
         class="button quiet narrow close"

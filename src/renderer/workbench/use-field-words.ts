@@ -1,14 +1,25 @@
+import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { fieldName, messageName } from '../../core/model/message-names.ts'
+import { cardOf } from '../../core/protocol/cards.ts'
+import { useBench } from './bench.ts'
+import { useSelection } from './selection.ts'
 
-/** Labels for message fields: the paper's name where it differs from the field's own, which is shown otherwise. */
+/** The selected message's type and fields under the names of the protocol's paper. */
 export function useFieldWords(): {
-  readonly nameOf: (name: string) => string
+  readonly typeName: ComputedRef<string>
+  readonly nameOf: (field: string) => string
   readonly valueOf: (value: string | number | boolean) => string
 } {
-  const words = useI18n()
+  const { t } = useI18n()
+  const bench = useBench()
+  const selection = useSelection()
+  const card = computed(() => cardOf(bench.experiment.protocol))
+  const type = computed(() => selection.message?.type ?? '')
   return {
-    nameOf: (name) => (words.te(`field.${name}`) ? words.t(`field.${name}`) : name),
+    typeName: computed(() => messageName(card.value, type.value)),
+    nameOf: (field) => fieldName(card.value, type.value, field),
     valueOf: (value) =>
-      typeof value === 'boolean' ? words.t(value ? 'message.yes' : 'message.no') : String(value),
+      typeof value === 'boolean' ? t(value ? 'message.yes' : 'message.no') : String(value),
   }
 }

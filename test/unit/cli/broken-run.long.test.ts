@@ -34,7 +34,7 @@ test('Figure 8: many runs find the rule broken, the lost entry is foreseen, and 
   const moment = [at('broken.faultline'), '--at', '2.44', '--steps', '8', '--out', at('found.faultline')]
   const ahead = await faultline<ShownForesight>('explore', ...moment)
   expect(ahead.code).toBe(2)
-  expect(ahead.said.violation!.sentence).toContain('without the entry that was committed at index 23')
+  expect(ahead.said.violation!.sentence).toContain('without the committed entry at index 23')
 
   const shrunk = await faultline<{
     readonly check: string

@@ -37,7 +37,7 @@ test('what can go wrong is told event by event, and the exit code says so', asyn
   expect(depth).toBeLessThanOrEqual(8)
   expect(violation).toMatchObject({ check: 'R4', rule: 'RAFT-9' })
   expect(violation!.steps.length).toBeLessThanOrEqual(8)
-  expect(violation!.steps.at(-1)!.then).toEqual(['n2 won the election and leads term 7'])
+  expect(violation!.steps.at(-1)!.then).toEqual(['n2 is elected leader for term 7'])
 })
 
 test('the way is kept as a run that breaks the same rule', async () => {

@@ -49,13 +49,13 @@ describe('The report of a coordinator that dies after prepare', () => {
   test('tells who was in doubt, about what, until when, and that it happened again', () => {
     expect(account.moments.map(({ atUs, text }) => `${(atUs / 1_000_000).toFixed(1)} ${text}`)).toEqual([
       '4.0 n1, the coordinator, crashes.',
-      '4.4 n3 voted yes on transaction 1.50 and hears no decision: a2 stays locked.',
-      '4.4 n2 voted yes on transaction 1.50 and hears no decision: a4 stays locked.',
+      '4.4 n3 is in doubt: it voted yes on T1-50 and has no decision. a2 stays locked.',
+      '4.4 n2 is in doubt: it voted yes on T1-50 and has no decision. a4 stays locked.',
       '8.0 n1 restarts and recovers from its disk.',
-      '8.1 n3 learns from n1 that 1.50 aborted, after 4.2 s in doubt.',
+      '8.1 n3 learns from n1 that T1-50 aborted, after 4.2 s in doubt.',
       '8.2 The outage ends.',
       '10.0 n1, the coordinator, crashes.',
-      '13.1 n3 learns from n1 that 2.33 aborted, after 3.2 s in doubt.',
+      '13.1 n3 learns from n1 that T2-33 aborted, after 3.2 s in doubt.',
     ])
   })
 

@@ -58,8 +58,8 @@ describe('A run is told', () => {
     )
     expect(moments(story).map((text) => text.replaceAll(/n\d/g, 'n'))).toEqual([
       'n, the leader, crashes.',
-      'n hears no leader and asks whether it could win an election.',
-      'n won the election and leads term 2.',
+      'n’s election timeout fires; it starts a pre-vote.',
+      'n is elected leader for term 2.',
       'The outage ends.',
       'n restarts and recovers from its disk.',
     ])

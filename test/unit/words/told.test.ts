@@ -91,18 +91,18 @@ test('a transaction is in doubt only until the participant learns the decision o
     noteAt(ms, 'n3', { kind: 'blocked', about, accounts: ['a1'], writes: [], restored: false })
   const learned = noteAt(4459, 'n3', { kind: 'unblocked', about: '1.51' })
   const [happened, watch] = caption(blocked(4400, '1.50'), blocked(4450, '1.51'), learned)
-  expect(happened).toContain('1.50')
-  expect(watch).toMatch(/^Commit or abort\?/)
+  expect(happened).toContain('T1-50')
+  expect(watch).toMatch(/^The other nodes block/)
   expect(caption(blocked(4450, '1.51'), learned)).toEqual([
     'n1 is down',
     'n1 is not running: requests that need it wait or fail.',
   ])
-  expect(caption(blocked(4450, '1.51'), { ...crash, ...at(5000) })[1]).not.toMatch(/^Commit or abort/)
+  expect(caption(blocked(4450, '1.51'), { ...crash, ...at(5000) })[1]).not.toMatch(/^The other nodes block/)
 })
 
 test('a node that has stepped down is not said to lead', () => {
   const elected = noteAt(4200, 'n1', { ...follows, role: 'raft.role.leader', leads: true })
-  expect(said([crash, elected], cluster(3, 'n1', 'n3'))[0]).toMatch(/^n1 won the election/)
+  expect(said([crash, elected], cluster(3, 'n1', 'n3'))[0]).toMatch(/^n1 is elected leader/)
   expect(said([crash, elected, late], cluster(3, '', 'n3'))[0]).toBe('n3 is down')
 })
 

@@ -4,6 +4,7 @@ import { row, type DiskImage, type DurableWrite } from '../../model/durable.ts'
 import type { Response } from '../../model/envelope.ts'
 import type { Message } from '../../model/message.ts'
 import { compareTxids, type Txid } from '../../model/transaction-name.ts'
+import { txidText } from '../../model/transaction-name.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { MessageOf } from './messages.ts'
 import type { AnyNode, AnyParticipant } from './state.ts'
@@ -78,14 +79,14 @@ export function epochMissing({ txid }: About, disk: DiskImage): string | null {
 export function voteMissing(message: MessageOf<'Vote'>, disk: DiskImage): string | null {
   const { txid, vote } = message
   const isPrepared = has(disk, 'prepared', txid) || has(disk, 'decisions', txid)
-  return vote === 'yes' && !isPrepared ? `PREPARED record of ${txid}` : lifeMissing(message, disk)
+  return vote === 'yes' && !isPrepared ? `PREPARED record of ${txidText(txid)}` : lifeMissing(message, disk)
 }
 
 /** A participant's COMMIT record. */
 export function commitMissing({ txid }: About, disk: DiskImage): string | null {
   const floor = row(disk, 'node', 'floor')
   const isOver = typeof floor === 'string' && compareTxids(txid, floor) < 0
-  return isOver || has(disk, 'decisions', txid) ? null : `COMMIT record of ${txid}`
+  return isOver || has(disk, 'decisions', txid) ? null : `COMMIT record of ${txidText(txid)}`
 }
 
 /** The coordinator's COMMIT record. A reading and a refusal promise nothing that a crash could take back. */

@@ -2,7 +2,7 @@
 import { shownStore, type LogRow, type NodeView } from '../../model/node-view.ts'
 import { askedText } from '../../model/operation-text.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
-import type { Txid } from '../../model/transaction-name.ts'
+import { txidText, type Txid } from '../../model/transaction-name.ts'
 import { coordinatorOf } from './membership.ts'
 import { recentMax, type AnyCoordinator, type AnyNode, type AnyParticipant, type Doubt } from './state.ts'
 import { writeText } from './votes.ts'
@@ -103,12 +103,12 @@ function logOf({ recent }: AnyNode, open: readonly LogRow[]): LogRow[] {
     text,
     status: decision === 'commit' ? 'applied' : 'decided',
   }))
-  return [...over, ...open].slice(-recentMax)
+  return [...over, ...open].slice(-recentMax).map((row) => ({ ...row, index: txidText(String(row.index)) }))
 }
 
 function factsOf({ dialect }: AnyNode, facts: { readonly [name: string]: string }): NodeView['facts'] {
   return Object.entries(facts).map(([name, value]) => ({
     label: `${dialect.protocol}.fact.${name}`,
-    value: value === '' ? '–' : value,
+    value: value === '' ? '–' : txidText(value),
   }))
 }

@@ -1,6 +1,7 @@
 import { tablesWithin } from '../../model/durable.ts'
 import { without } from '../../model/identity.ts'
 import { sentence } from '../../model/sentence.ts'
+import { paperNamesWithin } from '../../model/message-names.ts'
 import { purposesWithin, type MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
 import { raftCard } from '../raft/card.ts'
@@ -67,6 +68,7 @@ export const consensusLockCard: Card = {
   promises: () => ['counter'],
   words,
   messages: { ...messages, ...purposesWithin('Raft', raftCard.messages) },
+  paperNames: paperNamesWithin('Raft', raftCard.paperNames),
   // `cells`: value and highest token of each key, at the resource. `worker`: the number of its last session.
   tables: { ...tablesWithin([lockGroupName], raftCard.tables), cells: 'name', worker: 'name' },
   log: { holds: 'entries', epoch: 't', tables: ['lock.log'] },

@@ -67,7 +67,7 @@ export const durability: readonly DurabilityRule[] = [
       const { lock, owner, token } = message as MessageOf<'Released'>
       const lease = leaseOn(disk, lock)
       // A doubled request may have been granted the lock once more meanwhile.
-      return lease?.owner === owner && lease.token <= token ? `that ${owner} gave ${lock} back` : null
+      return lease?.owner === owner && lease.token <= token ? `the release of ${lock} by ${owner}` : null
     },
   },
   { message: 'Stored', rule: 'LL-6', missing: cellMissing },
@@ -78,7 +78,7 @@ export const durability: readonly DurabilityRule[] = [
     missing(message, disk) {
       const { key, highest } = message as MessageOf<'Fenced'>
       const cell = row(disk, 'cells', key) as { highest: number } | null
-      return (cell?.highest ?? 0) >= highest ? null : `the fence ${highest} of ${key}`
+      return (cell?.highest ?? 0) >= highest ? null : `highest token ${highest} of ${key}`
     },
   },
 ]

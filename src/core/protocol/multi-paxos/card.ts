@@ -59,6 +59,7 @@ export const multiPaxosCard: Card = {
   administers: ['snapshot'],
   words,
   messages,
+  paperNames: { 'Promise.votes': 'accepted', 'RepairResponse.votes': 'accepted' },
   tables,
   log: { holds: 'entries', tables: ['slots'] },
   configProblem,

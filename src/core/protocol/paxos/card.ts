@@ -62,6 +62,7 @@ export const paxosCard: Card = {
   leadsBriefly: true,
   words,
   messages,
+  paperNames: { 'Promise.vote': 'accepted' },
   tables,
   log: { holds: 'entries', tables: ['acceptor'], isKeptWhileOpen: true },
   configProblem,

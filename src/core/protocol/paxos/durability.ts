@@ -46,5 +46,5 @@ function voteMissing(message: Message, disk: DiskImage): string | null {
 function placeMissing(message: Message, disk: DiskImage): string | null {
   const { upTo } = message as MessageOf<'Chosen'>
   if (upTo === null || row(disk, 'learned', upTo) !== null) return null
-  return `place ${upTo} of what was learned is empty on disk`
+  return `learned value number ${upTo} is not on disk`
 }

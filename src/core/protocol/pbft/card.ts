@@ -3,7 +3,7 @@ import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
 import { faultsOf, settingsOf, tables } from './state.ts'
 import type { PbftMessage } from './messages.ts'
-import { explain, words } from './words.ts'
+import { explain, paperNames, words } from './words.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'tolerated', default: 0, min: 0, max: 4 },
@@ -54,6 +54,7 @@ export const pbftCard: Card = {
   sessions: true,
   words,
   messages,
+  paperNames,
   tables,
   log: { holds: 'entries', epoch: 'v', tables: ['log'] },
   configProblem,

@@ -12,7 +12,7 @@ export const durability: readonly DurabilityRule[] = [
   ),
   rule('Ping', 'PB-9', ({ view, position, damagedIn }: MessageOf<'Ping'>, disk) => {
     const initialised = Number(row(disk, 'node', 'initialised') ?? 0)
-    if (initialised < view) return `the word that it is ready in view ${view}`
+    if (initialised < view) return `the record that it is initialized in view ${view}`
     return initialised > view || damagedIn !== undefined ? null : recordMissing(position.index, disk)
   }),
   rule('Replicate', 'PB-9', ({ view, after, records }: MessageOf<'Replicate'>, disk) =>

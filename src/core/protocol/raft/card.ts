@@ -1,4 +1,5 @@
 import { sentence, type Sentence } from '../../model/sentence.ts'
+import type { PaperNames } from '../../model/message-names.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
 import type { RaftMessage } from './messages.ts'
@@ -23,10 +24,10 @@ const configFields: readonly ConfigField[] = [
 ]
 
 const messages = {
-  PreVote: 'vote',
-  PreVoteResponse: 'vote answer',
   RequestVote: 'vote',
   VoteResponse: 'vote answer',
+  PreVote: 'vote',
+  PreVoteResponse: 'vote answer',
   TimeoutNow: 'vote',
   TransferRequest: 'request',
   ReadIndex: 'request',
@@ -40,6 +41,25 @@ const messages = {
   Heartbeat: 'life',
   HeartbeatResponse: 'life answer',
 } satisfies MessagePurposes<RaftMessage>
+
+/** Figure 2 of the paper. */
+const paperNames: PaperNames = {
+  'PreVote.lastIndex': 'lastLogIndex',
+  'PreVote.lastTerm': 'lastLogTerm',
+  'PreVoteResponse.granted': 'voteGranted',
+  'RequestVote.lastIndex': 'lastLogIndex',
+  'RequestVote.lastTerm': 'lastLogTerm',
+  'RequestVote.transfer': 'leadershipTransfer',
+  'VoteResponse.granted': 'voteGranted',
+  'AppendEntries.prevIndex': 'prevLogIndex',
+  'AppendEntries.prevTerm': 'prevLogTerm',
+  'AppendEntries.commit': 'leaderCommit',
+  'AppendResponse.prevIndex': 'prevLogIndex',
+  'AppendResponse.match': 'matchIndex',
+  'Heartbeat.commit': 'leaderCommit',
+  'InstallResponse.match': 'matchIndex',
+  'ReadIndexResponse.index': 'readIndex',
+}
 
 export const raftCard: Card = {
   id: 'raft',
@@ -74,6 +94,7 @@ export const raftCard: Card = {
   administers: ['transferLeadership', 'addMember', 'addLearner', 'removeMember', 'snapshot'],
   words,
   messages,
+  paperNames,
   tables: { hardState: 'name', log: 'index', snapshot: 'name' },
   log: { holds: 'entries', epoch: 't', tables: ['log'] },
   configProblem,

@@ -1,6 +1,7 @@
 import { tablesWithin } from '../../model/durable.ts'
 import { without } from '../../model/identity.ts'
 import { sentence } from '../../model/sentence.ts'
+import { paperNamesWithin } from '../../model/message-names.ts'
 import { purposesWithin, type MessagePurposes } from '../../model/purpose.ts'
 import type { Card, ConfigField } from '../contract.ts'
 import { raftCard } from '../raft/card.ts'
@@ -64,6 +65,11 @@ export const shardedCommitCard: Card = {
   sessions: true,
   words,
   messages: { ...messages, ...purposesWithin('Raft', raftCard.messages) },
+  paperNames: {
+    'Prepare.floor': 'lowWatermark',
+    'Prepare.reading': 'readOnly',
+    ...paperNamesWithin('Raft', raftCard.paperNames),
+  },
   // Of the coordinator's group and of the shards that may be. All that two-phase commit must remember is in there.
   tables: tablesWithin(['c', 's1', 's2', 's3', 's4'], raftCard.tables),
   log: { holds: 'transactions' },

@@ -2,7 +2,7 @@ import { unreachable } from '../../base/unreachable.ts'
 import { shownStore, type LogRow, type NodeView } from '../../model/node-view.ts'
 import { askedText } from '../../model/operation-text.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
-import { compareTxids, type Txid } from '../../model/transaction-name.ts'
+import { compareTxids, txidText, type Txid } from '../../model/transaction-name.ts'
 import { isCoordinatorPart } from './membership.ts'
 import type { Decision } from './messages.ts'
 import { coordinatorDataOf, nested, shardDataOf, type Command, type Part, type ShardedNode } from './state.ts'
@@ -56,7 +56,7 @@ function factsOf(node: ShardedNode, part: Part): NodeView['facts'] {
   const { name, members } = part.group
   const fact = (label: string, value: string | number): NodeView['facts'][number] => ({
     label: `sharded-commit.fact.${label}`,
-    value: String(value),
+    value: txidText(String(value)),
   })
   const { state } = part.member
   const common = [
@@ -97,7 +97,10 @@ function transactionsOf(parts: readonly Part[]): LogRow[] {
       rows.set(command.txid, isRefused ? { ...row, epoch: 'REFUSED', status: 'decided' } : row)
     })
   }
-  return [...rows.values()].sort((a, b) => compareTxids(String(a.index), String(b.index))).slice(-logRowsMax)
+  return [...rows.values()]
+    .sort((a, b) => compareTxids(String(a.index), String(b.index)))
+    .slice(-logRowsMax)
+    .map((row) => ({ ...row, index: txidText(String(row.index)) }))
 }
 
 /** What is in the log and not applied is not settled: a majority may lack it. */

@@ -23,7 +23,7 @@ export const durability: readonly DurabilityRule[] = [
     rule: 'SHARD-5',
     missing(message, disk) {
       const { number } = (message as MessageOf<'Handover'>).bundle
-      return numberOn(disk) < number ? `the word that it has left configuration ${number - 1}` : null
+      return numberOn(disk) < number ? `the record that it has left configuration ${number - 1}` : null
     },
   },
   {

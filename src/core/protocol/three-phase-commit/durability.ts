@@ -1,5 +1,5 @@
 import { row, type DiskImage } from '../../model/durable.ts'
-import type { Txid } from '../../model/transaction-name.ts'
+import { txidText, type Txid } from '../../model/transaction-name.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import {
   answerMissing,
@@ -23,7 +23,7 @@ export const durability: readonly DurabilityRule[] = [
   needs('PreCommit', 'NBC-3', ({ txid }: MessageOf<'PreCommit'>, disk) =>
     ['precommits', 'commits', 'prepared'].some((name) => has(disk, name, txid))
       ? null
-      : `PRECOMMIT record of ${txid}`,
+      : `PRECOMMIT record of ${txidText(txid)}`,
   ),
   needs('PreCommitAck', 'NBC-8', ({ txid, logged }: MessageOf<'PreCommitAck'>, disk) =>
     logged ? stageMissing(txid, 'pre-committed', disk) : null,
@@ -42,7 +42,7 @@ export const durability: readonly DurabilityRule[] = [
 /** The stage goes with the PREPARED record when the transaction is over. */
 function stageMissing(txid: Txid, stage: Stage, disk: DiskImage): string | null {
   const isThere = row(disk, 'stages', txid) === stage || !has(disk, 'prepared', txid)
-  return isThere ? null : `${stage} record of ${txid}`
+  return isThere ? null : `${stage} record of ${txidText(txid)}`
 }
 
 /** A COMMIT record, the coordinator's or a participant's. */

@@ -2,6 +2,7 @@ import type { TableSpec } from '../../model/durable.ts'
 import { sentence } from '../../model/sentence.ts'
 import { coordinatorOf } from '../atomic-commitment/membership.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
+import { commitmentPaperNames } from '../atomic-commitment/words.ts'
 import type { Card, ConfigField } from '../contract.ts'
 import type { TwoPhaseMessage } from './messages.ts'
 import { explain, words } from './words.ts'
@@ -73,6 +74,7 @@ export const twoPhaseCommitCard: Card = {
   sessions: false,
   words,
   messages,
+  paperNames: commitmentPaperNames('Prepare'),
   tables,
   log: { holds: 'transactions', tables: ['prepared'], isKeptWhileOpen: true },
   formation: ({ nodes }) => ({ middle: coordinatorOf(nodes) }),

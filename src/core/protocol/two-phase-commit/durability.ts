@@ -7,6 +7,7 @@ import {
   needs,
   voteMissing,
 } from '../atomic-commitment/log.ts'
+import { txidText } from '../../model/transaction-name.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { MessageOf } from './messages.ts'
 
@@ -17,7 +18,7 @@ export const durability: readonly DurabilityRule[] = [
   needs('Prepare', 'TPC-12', epochMissing),
   needs('Vote', 'TPC-2', voteMissing),
   needs('Commit', 'TPC-3', ({ txid }: MessageOf<'Commit'>, disk) =>
-    has(disk, 'commits', txid) ? null : `COMMIT record of ${txid}`,
+    has(disk, 'commits', txid) ? null : `COMMIT record of ${txidText(txid)}`,
   ),
   needs('Ack', 'TPC-4', commitMissing),
   needs('Outcome', 'TPC-9', (message: MessageOf<'Outcome'>, disk) =>

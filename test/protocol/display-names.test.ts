@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest'
+import { fieldsOf } from '../../src/core/model/message-fields.ts'
+import { fieldName } from '../../src/core/model/message-names.ts'
+import type { Note } from '../../src/core/model/effect.ts'
+import { cardOf } from '../../src/core/protocol/cards.ts'
+import { speak } from '../../src/core/words/speak.ts'
+
+test.each([
+  ['raft', 'AppendEntries'],
+  ['sharded-commit', 'Raft.AppendEntries'],
+  ['consensus-lock', 'Raft.AppendEntries'],
+])('%s names the fields of %s as in Figure 2 of the Raft paper', (protocol, type) => {
+  const wireNames = ['term', 'prevIndex', 'prevTerm', 'entries', 'commit']
+  expect(wireNames.map((field) => fieldName(cardOf(protocol), type, field))).toEqual([
+    'term',
+    'prevLogIndex',
+    'prevLogTerm',
+    'entries',
+    'leaderCommit',
+  ])
+})
+
+test.each(['two-phase-commit', 'three-phase-commit'])(
+  '%s reports a commit once, at the coordinator',
+  (protocol) => {
+    const decided = {
+      kind: 'decided',
+      txid: '1.78',
+      decision: 'commit',
+      reason: null,
+      writes: [],
+      by: 'votes',
+      without: [],
+    }
+    const explain = (at: string) => cardOf(protocol).explain({ ...decided, at } as Note, 'n1')
+    expect(speak(explain('coordinator')!, 'en')).toBe('n1 commits T1-78.')
+    expect(speak(explain('coordinator')!, 'zh-CN')).toBe('n1 提交 T1-78。')
+    expect(explain('participant')).toBeNull()
+  },
+)
+
+test('Transaction ids in a message cannot be mistaken for times', () => {
+  const prepare = { type: 'Prepare', txid: '2.10', floor: '1.78', life: 1 }
+  expect(fieldsOf(prepare)).toEqual({ txid: 'T2-10', floor: 'T1-78', life: 1 })
+})
+
+test('No sentence of a commit protocol shows a bare transaction id', () => {
+  for (const protocol of ['two-phase-commit', 'three-phase-commit', 'sharded-commit']) {
+    const { words } = cardOf(protocol)
+    const texts = [...Object.values(words.en), ...Object.values(words['zh-CN'])]
+    expect(texts.filter((text) => /\{(txids?|holder)\}/.test(text))).toEqual([])
+  }
+})
