@@ -306,5 +306,5 @@ function checkSentence(protocol: Protocol, said: Sentence | null, source: string
 
 /** The names in a text's `{name}` holes, in order. */
 function holes(text: string): string[] {
-  return [...new Set([...text.matchAll(/\{(\w+(?::txid)?)\}/g)].map((match) => match[1]!))].sort()
+  return [...new Set([...text.matchAll(/\{(\w+)(?::txid)?\}/g)].map((match) => match[1]!))].sort()
 }
