@@ -9,7 +9,7 @@ import {
 import { deadlineGuard } from '../contract/guard/experiment-guard.ts'
 import { guarded } from '../contract/guard/guarded.ts'
 import { Refusal } from '../contract/refusal.ts'
-import { phrase } from '../core/model/sentence.ts'
+import { phrase, type Language } from '../core/model/sentence.ts'
 import { coreCount } from '../ground/node/threads.ts'
 import { Campaign, estimatedSeconds, type CampaignOptions } from '../host/campaigns/campaign.ts'
 import { campaignReport } from '../host/campaigns/campaign-text.ts'
@@ -18,24 +18,18 @@ import { axisOf } from '../host/campaigns/setting-text.ts'
 import { speak } from '../core/words/speak.ts'
 import { readPresets } from '../host/shipped/presets.ts'
 import { campaignLines } from './campaign-lines.ts'
-import {
-  budgetOption,
-  checkedWorkers,
-  collected,
-  languageOption,
-  numeric,
-  queueAt,
-  type Bar,
-} from './command-bar.ts'
+import { budgetOption, checkedWorkers, languageOption, queueAt, type Bar } from './command-bar.ts'
 import { warnOfChangedMeaning } from './experiment-warning.ts'
 import { exitCodes } from './exit-code.ts'
 import { namedExperiment } from './experiment-source.ts'
+import { warn, warnOfSkipped } from './notice.ts'
+import { collected, milliseconds, numeric, seedRange, type Seeds } from './option-values.ts'
 import { shellCommand } from './shell-command.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 
 interface CampaignFlags {
-  readonly seeds?: string
+  readonly seeds?: Seeds
   readonly grid: readonly string[]
   readonly systems?: string
   readonly swarm?: boolean
@@ -51,51 +45,44 @@ interface CampaignFlags {
   readonly language: Settings['language']
 }
 
-const gridHelp = `
-A setting is any path of the experiment: nodes, config.electionTimeoutMs, workload.clients, durationSeconds, faults[0].atMs;
-or loss (percent) or delay (milliseconds) on all links for the whole run. Every seed runs with every combination of values.`
-
 export function addCampaign({ program, terminal, signal, end }: Bar): void {
   program
     .command('campaign')
     .description(
-      'Many simulated runs of an experiment: every seed with every combination of settings. Exit code: 0 all promises kept, 2 a violation, 3 unknown, 1 bad input or a Redis that is gone, 130 stopped.',
+      'Simulate an experiment with every seed and every combination of settings, and report means with 95 % confidence intervals.',
     )
-    .argument('[experiment]', 'an experiment file (JSON), or the id of a preset')
-    .option('--seeds <range>', 'the first and the last seed, like 1..100')
+    .argument('[experiment]', 'an experiment file (JSON), the id of a preset, or a link')
+    .option('--seeds <seeds>', 'a number of seeds or a range, such as 100 or 1..100', seedRange)
     .option(
       '--grid <setting=values>',
-      'a setting and its values, like nodes=3,5,7; more than once',
+      'a setting and its values, such as nodes=3,5,7 (repeatable)',
       collected,
       [],
     )
-    .option('--systems <ids>', 'the same clients and faults against each of these systems')
-    .option('--swarm', 'each seed also draws which random faults are on and how dense they come')
+    .option('--systems <ids>', 'run the same workload and faults against each of these protocols')
+    .option('--swarm', 'add random faults; the seed chooses their kinds and rate')
     .addOption(budgetOption())
     .option(
       '--deadline <ms>',
       "availability deadline of all cells; default: the experiment's, else the largest default among the cells",
-      numeric,
+      milliseconds,
     )
-    .option('--workers <number>', 'threads that work at the same time; without: one a core', numeric)
+    .option('--workers <number>', 'number of threads (default: one per core)', numeric)
     .option(
       '--queue <address>',
-      'have the runs carried out by the campaign-workers of this Redis, like redis://host:6379/0 (password: FAULTLINE_REDIS_PASSWORD)',
+      'distribute the runs to the workers of this Redis server, such as redis://host:6379/0 (password: FAULTLINE_REDIS_PASSWORD)',
     )
-    .option('--out <file>', 'keep what is done in this file, so that the campaign can go on after any end')
-    .option('--resume <file>', 'show the campaign in this file, and add its missing runs')
-    .option('--yes', `also more than ${runsUnasked} runs`)
+    .option('--out <file>', 'save the results to this file as they arrive, for --resume')
+    .option('--resume <file>', 'finish the campaign in this file and print its results')
+    .option('--yes', `allow more than ${runsUnasked} runs`)
     .addOption(
-      new Option('--plot <measure>', 'what is drawn over the settings')
-        .choices(campaignMeasures)
-        .default('availability'),
+      new Option('--plot <measure>', 'the metric to plot').choices(campaignMeasures).default('availability'),
     )
     .option(
       '--json',
-      'print one JSON document: seeds, passed, failed, unknown, deadlineMs, earlierDefinition, otherBuild, groups, measures, cells, seconds, workers',
+      'print JSON: seeds, passed, failed, unknown, deadlineMs, earlierDefinition, otherBuild, groups, measures, cells, seconds, workers',
     )
     .addOption(languageOption())
-    .addHelpText('after', gridHelp)
     .action(async (source: string | undefined, flags: CampaignFlags) =>
       end(await campaignCommand(source, flags, terminal, signal)),
     )
@@ -108,20 +95,18 @@ async function campaignCommand(
   signal: AbortSignal | undefined,
 ): Promise<number> {
   const workers = checkedWorkers(flags.workers)
-  if (flags.queue === undefined) return carriedOut(source, flags, { workers }, terminal, signal)
+  if (flags.queue === undefined) return runCampaign(source, flags, { workers }, terminal, signal)
   if (workers !== undefined)
-    throw new Refusal(
-      phrase`--workers: with --queue each campaign-worker has its own, expected one of the two`,
-    )
+    throw new Refusal(phrase`--workers: cannot be combined with --queue; pass it to each campaign-worker`)
   const queue = await queueAt(flags.queue, terminal, signal)
   try {
-    return await carriedOut(source, flags, { crew: queue.crew }, terminal, signal)
+    return await runCampaign(source, flags, { crew: queue.crew }, terminal, signal)
   } finally {
     queue.close()
   }
 }
 
-async function carriedOut(
+async function runCampaign(
   source: string | undefined,
   flags: CampaignFlags,
   crew: Pick<CampaignOptions, 'crew' | 'workers'>,
@@ -132,11 +117,13 @@ async function carriedOut(
   const campaign = resume === undefined ? begun(source, flags, terminal) : resumed(resume, source, flags)
   const begunMs = performance.now()
   try {
-    await campaign.run({ ...crew, signal, onProgress: progressLine(terminal) }).catch((error: unknown) => {
-      // Whatever ends it early, what is done counts.
-      if (!(error instanceof Refusal)) throw error
-      terminal.tell(`faultline: ${visibleLine(speak(error.sentence, flags.language))}\n`)
-    })
+    await campaign
+      .run({ ...crew, signal, onProgress: progressLine(terminal, flags.language) })
+      .catch((error: unknown) => {
+        // The completed runs are reported even if the campaign ends early.
+        if (!(error instanceof Refusal)) throw error
+        warn(terminal, error.sentence, flags.language)
+      })
     if (terminal.isInteractive) terminal.tell('\n')
     const seconds = (performance.now() - begunMs) / 1000
     const code = tellResult(campaign, { ...flags, seconds }, terminal)
@@ -152,11 +139,11 @@ function tellResult(
   terminal: Terminal,
 ): number {
   const { language, seconds, queue } = flags
-  // Nobody knows how many have worked for a queue.
+  // The number of workers on a queue is unknown.
   const workers = queue === undefined ? (flags.workers ?? coreCount) : null
   const report = campaignReport(plan, result, language, shellCommand)
   if (flags.json === true) printJson(terminal, { ...report, seconds, workers })
-  else for (const line of campaignLines(report, flags.plot)) terminal.out(`${visibleLine(line)}\n`)
+  else for (const line of campaignLines(report, flags.plot, language)) terminal.out(`${visibleLine(line)}\n`)
   if (result.runs < result.of) {
     if (!result.otherBuild) tellStopped(result, flags, terminal)
     return exitCodes.stopped
@@ -164,7 +151,7 @@ function tellResult(
   return result.failed > 0 ? exitCodes.illegal : result.unknown > 0 ? exitCodes.unknown : exitCodes.ok
 }
 
-/** More runs are begun only when somebody says so. */
+/** A larger campaign needs --yes. */
 const runsUnasked = 100_000
 
 function begun(source: string | undefined, flags: CampaignFlags, terminal: Terminal): Campaign {
@@ -172,8 +159,8 @@ function begun(source: string | undefined, flags: CampaignFlags, terminal: Termi
   const named = source ?? (systems === undefined ? undefined : 'same-storm')
   if (named === undefined)
     throw new Refusal(phrase`experiment: missing, expected a file, a preset or --systems`)
-  const presets = readPresets((sentence) => terminal.tell(`faultline: left out: ${sentence}\n`))
-  // As a setting it stands in the table, and in the command that shows a run.
+  const presets = readPresets(warnOfSkipped(terminal, flags.language))
+  // As a grid axis, the budget appears in the table and in the commands that reproduce a run.
   const within = budget === undefined ? [] : [`budget=${budget}`]
   const axes = [...(systems === undefined ? [] : [`protocol=${systems}`]), ...within, ...grid].map(axisOf)
   if (deadline !== undefined && axes.some(({ path }) => path === 'deadlineMs'))
@@ -194,8 +181,8 @@ function begun(source: string | undefined, flags: CampaignFlags, terminal: Termi
   const span = spanText(estimatedSeconds(plan, workers))
   throw new Refusal(
     cellCountOf(plan) > cellsMax
-      ? phrase`${count} runs would take about ${span} here, expected --yes and a grid of at most ${cellsMax} cells.`
-      : phrase`${count} runs would take about ${span} here, expected at most ${runsUnasked}, or --yes.`,
+      ? phrase`${count} runs would take about ${span} on this machine. Reduce the grid to at most ${cellsMax} cells and add --yes.`
+      : phrase`${count} runs would take about ${span} on this machine. Add --yes to start more than ${runsUnasked}.`,
   )
 }
 
@@ -208,19 +195,19 @@ function resumed(
     [source, seeds, systems, swarm, budget, deadline, out].some((one) => one !== undefined) || grid.length > 0
   if (isOther)
     throw new Refusal(
-      phrase`--resume: the file has its experiment, seeds and settings, expected no others beside it.`,
+      phrase`--resume: the experiment, seeds and settings come from the file and cannot be given again.`,
     )
   return Campaign.resume(path)
 }
 
-function rangeOf(text = ''): { from: number; upTo: number } {
-  const [, from, upTo] = /^(\d+)\.\.(\d+)$/.exec(text) ?? []
-  if (from === undefined) throw new Refusal(phrase`--seeds: "${text}" is no range, expected one like 1..100`)
-  return { from: Number(from), upTo: Number(upTo) }
+function rangeOf(seeds: Seeds | undefined): { from: number; upTo: number } {
+  if (seeds === undefined) throw new Refusal(phrase`--seeds: missing, expected for example 100 or 1..100`)
+  const { first = 1, count } = seeds
+  return { from: first, upTo: first + count - 1 }
 }
 
-/** On a terminal one line that changes; in a log a line now and then. */
-function progressLine(terminal: Terminal): (progress: CampaignProgress) => void {
+/** Rewrites one line on a terminal; prints a line every two seconds to a log. */
+function progressLine(terminal: Terminal, language: Language): (progress: CampaignProgress) => void {
   let toldMs = -Infinity
   return ({ done, of, failed, perSecond }) => {
     const nowMs = performance.now()
@@ -229,23 +216,27 @@ function progressLine(terminal: Terminal): (progress: CampaignProgress) => void 
     const rate =
       perSecond === null
         ? ''
-        : `, ${perSecond.toFixed(1)} a second, ${spanText((of - done) / perSecond)} left`
-    const line = `${done} of ${of} runs, ${failed} failed${rate}`
+        : phrase`, ${perSecond.toFixed(1)} runs/s, ${spanText((of - done) / perSecond)} left`
+    const line = speak(phrase`${done} of ${of} runs, ${failed} failed${rate}`, language)
     terminal.tell(terminal.isInteractive ? `\r${line.padEnd(78)}` : `${line}\n`)
   }
 }
 
-function tellStopped({ runs, of }: CampaignResult, { out, resume }: CampaignFlags, terminal: Terminal): void {
+function tellStopped(
+  { runs, of }: CampaignResult,
+  { out, resume, language }: CampaignFlags,
+  terminal: Terminal,
+): void {
   const path = out ?? resume
   const further =
     path === undefined
-      ? 'Nothing was kept: with --out it could go on.'
-      : `It goes on with: ${shellCommand(['campaign', '--resume', path])}`
-  terminal.tell(`faultline: stopped after ${runs} of ${of} runs. ${further}\n`)
+      ? phrase`Nothing was saved; use --out to make a campaign resumable.`
+      : phrase`Resume with: ${shellCommand(['campaign', '--resume', path])}`
+  warn(terminal, phrase`stopped after ${runs} of ${of} runs. ${further}`, language)
 }
 
 function spanText(seconds: number): string {
   if (seconds < 90) return `${Math.ceil(seconds)} s`
   if (seconds < 90 * 60) return `${Math.round(seconds / 60)} min`
-  return seconds < 48 * 3_600 ? `${Math.round(seconds / 3_600)} h` : `${Math.round(seconds / 86_400)} days`
+  return seconds < 48 * 3_600 ? `${Math.round(seconds / 3_600)} h` : `${Math.round(seconds / 86_400)} d`
 }

@@ -1,32 +1,36 @@
+import { phrase, type Language } from '../core/model/sentence.ts'
 import { coreCount } from '../ground/node/threads.ts'
-import { checkedWorkers, languageOption, numeric, queueAt, type Bar } from './command-bar.ts'
+import { checkedWorkers, languageOption, queueAt, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
+import { warn } from './notice.ts'
+import { numeric } from './option-values.ts'
 
 interface WorkerFlags {
   readonly queue: string
   readonly workers?: number
+  readonly language: Language
 }
 
 export function addCampaignWorker({ program, terminal, signal, end }: Bar): void {
   program
     .command('campaign-worker')
-    .description('Carry out runs for every campaign with the same --queue, until it is stopped.')
+    .description('Run the jobs of every campaign on a Redis queue, until interrupted.')
     .requiredOption(
       '--queue <address>',
-      'the Redis of the campaigns, like redis://host:6379/0 (password: FAULTLINE_REDIS_PASSWORD)',
+      'the Redis server, such as redis://host:6379/0 (password: FAULTLINE_REDIS_PASSWORD)',
     )
-    .option('--workers <number>', 'threads that work at the same time; without: one a core', numeric)
+    .option('--workers <number>', 'number of threads (default: one per core)', numeric)
     .addOption(languageOption())
-    .action(async ({ queue: address, workers }: WorkerFlags) => {
+    .action(async ({ queue: address, workers, language }: WorkerFlags) => {
       const threads = checkedWorkers(workers) ?? coreCount
       const queue = await queueAt(address, terminal, signal)
       let runs = 0
-      terminal.tell(`faultline: works for ${queue.name} with ${threads} threads.\n`)
+      warn(terminal, phrase`waiting for jobs from ${queue.name} with ${threads} threads.`, language)
       try {
         await queue.work({ threads, signal, onRuns: (count) => (runs += count) })
       } finally {
         queue.close()
-        terminal.tell(`faultline: carried out ${runs} runs.\n`)
+        warn(terminal, phrase`completed ${runs} runs.`, language)
       }
       end(exitCodes.ok)
     })

@@ -7,9 +7,10 @@ import {
 } from '../host/histories/history-check.ts'
 import { exportFormats, type ExportFormat } from '../host/histories/history-export.ts'
 import { checkCommand, type CheckCommand } from './check-command.ts'
-import { languageOption, numeric, type Bar } from './command-bar.ts'
+import { languageOption, type Bar } from './command-bar.ts'
 import { convertCommand } from './convert-command.ts'
 import { modelsCommand } from './models-command.ts'
+import { mebibytes, seconds } from './option-values.ts'
 
 interface ReadFlags {
   readonly format: CheckCommand['format']
@@ -60,7 +61,7 @@ function addJudging({ program, terminal, signal, end }: Bar): void {
     .option(
       '--budget <seconds>',
       'time for judging; what is not decided then is unknown',
-      numeric,
+      seconds,
       judgingDefaults.budgetSeconds,
     )
     .option('--json', 'print one JSON document')
@@ -120,5 +121,5 @@ function reading(command: Command): Command {
         .default('auto'),
     )
     .option('--lenient', 'take what is whole of a file that was cut, and processes that come back')
-    .option('--memory <MiB>', 'memory for reading and judging', numeric, openingDefaults.memoryMb)
+    .option('--memory <MiB>', 'memory for reading and judging', mebibytes, openingDefaults.memoryMb)
 }

@@ -1,3 +1,5 @@
+import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
 import { detectorCampaign } from '../host/campaigns/detectors.ts'
 import { exitCodes } from './exit-code.ts'
 import { printJson, type Terminal } from './terminal.ts'
@@ -7,29 +9,30 @@ export interface DetectorsCommand {
   readonly nodes: readonly number[]
   readonly loss: readonly number[]
   readonly seeds: number
+  readonly language: Language
   readonly json?: boolean | undefined
   readonly signal?: AbortSignal | undefined
 }
 
 type Row = Awaited<ReturnType<typeof detectorCampaign>>[number]
 
-/** Column titles; `(paper)` is the closed form of the literature. */
-const columns: readonly (readonly [string, (row: Row) => string])[] = [
-  ['loss', ({ loss }) => `${Math.round(loss * 1000) / 10} %`],
-  ['nodes', ({ nodes }) => String(nodes)],
-  ['detector', ({ detector }) => detector],
-  ['seeds', ({ seeds }) => String(seeds)],
-  ['first ms', ({ firstMs }) => shown(firstMs)],
-  ['all ms', ({ detectedMs }) => shown(detectedMs)],
-  ['last ms', ({ detectedMsMax }) => shown(detectedMsMax)],
-  ['missed', ({ undetected }) => String(undetected)],
-  ['first probe', ({ firstProbePeriods }) => shown(firstProbePeriods, 2)],
-  ['(paper)', ({ firstProbePeriodsExpected }) => shown(firstProbePeriodsExpected, 2)],
-  ['mistakes', ({ mistakes }) => String(mistakes)],
-  ['signs/mistake', ({ perMistake }) => shown(perMistake)],
-  ['(paper)', ({ perMistakeExpected }) => shown(perMistakeExpected)],
-  ['msg/node/s', ({ messagesPerNodePerSecond }) => shown(messagesPerNodePerSecond, 1)],
-  ['(paper)', ({ messagesExpected }) => shown(messagesExpected, 1)],
+/** Column titles; `(theory)` is the closed form of the literature. */
+const columns: readonly (readonly [Sentence, (row: Row) => string])[] = [
+  [phrase`loss`, ({ loss }) => `${Math.round(loss * 1000) / 10} %`],
+  [phrase`nodes`, ({ nodes }) => String(nodes)],
+  [phrase`detector`, ({ detector }) => detector],
+  [phrase`seeds`, ({ seeds }) => String(seeds)],
+  [phrase`first ms`, ({ firstMs }) => shown(firstMs)],
+  [phrase`mean ms`, ({ detectedMs }) => shown(detectedMs)],
+  [phrase`last ms`, ({ detectedMsMax }) => shown(detectedMsMax)],
+  [phrase`missed`, ({ undetected }) => String(undetected)],
+  [phrase`first probe`, ({ firstProbePeriods }) => shown(firstProbePeriods, 2)],
+  [phrase`(theory)`, ({ firstProbePeriodsExpected }) => shown(firstProbePeriodsExpected, 2)],
+  [phrase`false suspicions`, ({ mistakes }) => String(mistakes)],
+  [phrase`sent/suspicion`, ({ perMistake }) => shown(perMistake)],
+  [phrase`(theory)`, ({ perMistakeExpected }) => shown(perMistakeExpected)],
+  [phrase`msg/node/s`, ({ messagesPerNodePerSecond }) => shown(messagesPerNodePerSecond, 1)],
+  [phrase`(theory)`, ({ messagesExpected }) => shown(messagesExpected, 1)],
 ]
 
 /** Detection time, false suspicions and load of all detectors, against size and loss. */
@@ -37,26 +40,31 @@ export async function detectorsCommand(command: DetectorsCommand, terminal: Term
   const rows = await detectorCampaign({
     ...command,
     progress: (done, of) => {
-      if (terminal.isInteractive) terminal.tell(`\r${done} of ${of} trials${done === of ? '\n' : ''}`)
+      if (terminal.isInteractive)
+        terminal.tell(
+          `\r${speak(phrase`${done} of ${of} trials`, command.language)}${done === of ? '\n' : ''}`,
+        )
     },
   })
   if (command.json === true) printJson(terminal, rows)
-  else terminal.out(`${table(rows).join('\n')}\n${legend.join('\n')}\n`)
+  else {
+    const notes = legend.map((line) => speak(line, command.language))
+    terminal.out(`${[...table(rows, command.language), '', ...notes].join('\n')}\n`)
+  }
   return exitCodes.ok
 }
 
 const legend = [
-  '',
-  'first, all, last: from the crash to the first suspicion, to that of each watcher (mean), to the last one.',
-  'first probe: SWIM, the period in which anybody first probed the crashed node; (paper): 1/(1-(1-1/(n-1))^(n-1)), near e/(e-1).',
-  'signs/mistake: heartbeats sent, or probes made, for one suspicion of a node that is up;',
-  '  (paper): (p^-k - 1)/(1 - p) heartbeats for k = 3 losses, 1/((1-(1-p)^2)(1-(1-p)^4)^3) probes. Rare mistakes need many seeds.',
-  'Heartbeats every 100 ms, time-out 350 ms, phi threshold 8; SWIM period 100 ms, 3 helpers, targets at random.',
+  phrase`first, mean, last: time from the crash until the first monitor, the average monitor and the last monitor suspects the node.`,
+  phrase`first probe: the SWIM period in which the crashed node is first probed; in theory 1/(1-(1-1/(n-1))^(n-1)), about e/(e-1).`,
+  phrase`sent/suspicion is the number of heartbeats or probes per false suspicion. Rare suspicions need many seeds.`,
+  phrase`  In theory (p^-k - 1)/(1 - p) heartbeats for k = 3 losses, and 1/((1-(1-p)^2)(1-(1-p)^4)^3) probes.`,
+  phrase`Heartbeats every 100 ms, timeout 350 ms, phi threshold 8; SWIM period 100 ms, 3 indirect probes, random targets.`,
 ]
 
-function table(rows: readonly Row[]): string[] {
+function table(rows: readonly Row[], language: Language): string[] {
   return textTable([
-    columns.map(([title]) => title),
+    columns.map(([title]) => speak(title, language)),
     ...rows.map((row) => columns.map(([, cell]) => cell(row))),
   ])
 }

@@ -1,13 +1,20 @@
+import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
 import type { Terminal } from './terminal.ts'
 
-/** Tells how many events are done: on a terminal in one line that changes, in a log now and then. */
-export function eventProgress(terminal: Terminal, what: string): (seen: number, of: number) => void {
+/** Reports progress through a trace: rewrites one line on a terminal, prints a line every two seconds to a log. */
+export function eventProgress(
+  terminal: Terminal,
+  activity: Sentence,
+  language: Language,
+): (seen: number, of: number) => void {
   let toldMs = performance.now()
   return (seen, of) => {
     const nowMs = performance.now()
     if (nowMs - toldMs < (terminal.isInteractive ? 100 : 2_000)) return
     toldMs = nowMs
-    const line = `${what}: ${Math.floor((100 * Math.min(seen, of)) / of)} % of ${of} events`
+    const percent = Math.floor((100 * Math.min(seen, of)) / of)
+    const line = speak(phrase`${activity}: ${percent} % of ${of} events`, language)
     terminal.tell(terminal.isInteractive ? `\r${line}` : `${line}\n`)
   }
 }

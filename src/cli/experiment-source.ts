@@ -1,4 +1,5 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
+import { nearMiss } from '../contract/guard/nearest-key.ts'
 import type { Preset } from '../contract/preset.ts'
 import { reasonOf, Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
@@ -56,8 +57,12 @@ export function namedExperiment(source: string, presets: readonly Preset[]): Exp
   }
   const linked = linkedText(source)
   if (linked !== null) return parseExperiment(linked)
-  const preset = presets.find((one) => one.id === source)
+  const preset = presets.find((one) => one.id === source.toLowerCase())
   if (preset !== undefined) return preset.experiment
-  const known = presets.map((one) => one.id).join(', ')
-  throw new Refusal(phrase`"${source}" is neither a file nor a preset, expected a file or one of ${known}.`)
+  const near = nearMiss(
+    source,
+    presets.map((one) => one.id),
+  )
+  const hint = near === null ? phrase`see \`faultline presets\`` : phrase`did you mean ${near}?`
+  throw new Refusal(phrase`"${source}" is neither a file nor a preset; ${hint}`)
 }

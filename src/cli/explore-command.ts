@@ -1,10 +1,14 @@
 import type { Settings } from '../contract/api.ts'
 import { eventsAheadMax, type Foresight } from '../contract/run.ts'
+import { phrase } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
 import { branchRun } from '../host/moments/branch-run.ts'
 import { foresightLines, foresightOf, shownForesight } from '../host/moments/foresight.ts'
 import { openRunFile, writeRunFile, type RunFile } from '../host/recording/run-file.ts'
-import { languageOption, numeric, type Bar } from './command-bar.ts'
+import { languageOption, runArgument, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
+import { tellSaved, warn } from './notice.ts'
+import { numeric, seconds as duration } from './option-values.ts'
 import { checkOther, checkRunOut } from './out-file.ts'
 import { runPath } from './run-source.ts'
 import { printJson, type Terminal } from './terminal.ts'
@@ -22,25 +26,20 @@ interface ExploreCommand {
   readonly language: Settings['language']
 }
 
-const exploreHelp = `
-Tried is every order in which messages arrive or get lost, timers go off, nodes that are down start, and partitions and pauses end.
-Clients ask nothing new, and what is written is safe at once.`
-
 export function addExplore({ program, terminal, signal, end }: Bar): void {
   program
     .command('explore')
     .description(
-      'Can anything go wrong within the next events after a moment of a simulated run? Exit code: 0 no, 2 yes, 3 nothing was found within the bounds, 1 bad input.',
+      'Search all interleavings of the next events of a simulated run for an invariant violation (bounded model checking).',
     )
-    .argument('<run>', 'a run file, or the id of a run in the library')
-    .requiredOption('--at <seconds>', "the moment, since the run's start", numeric)
-    .requiredOption('--steps <number>', `how many events ahead, up to ${eventsAheadMax}`, numeric)
-    .option('--crashes <number>', 'how many nodes may crash on the way', numeric, 0)
-    .option('--seconds <number>', 'how long it may take', numeric, 60)
-    .option('--out <file>', 'write the run in which it goes wrong to this run file (.faultline)')
-    .option('--json', 'print one JSON document: states, depth, violation')
+    .argument('<run>', runArgument)
+    .requiredOption('--at <seconds>', 'time since the start of the run', duration)
+    .requiredOption('--steps <number>', `search depth in events, at most ${eventsAheadMax}`, numeric)
+    .option('--crashes <number>', 'number of crashes to allow', numeric, 0)
+    .option('--seconds <number>', 'time limit of the search', duration, 60)
+    .option('--out <file>', 'save the counterexample as a run file (.faultline)')
+    .option('--json', 'print JSON: states, depth, violation')
     .addOption(languageOption())
-    .addHelpText('after', exploreHelp)
     .action(async (run: string, options: Omit<ExploreCommand, 'run'>) =>
       end(await exploreCommand({ run, ...options }, terminal, signal)),
     )
@@ -61,12 +60,14 @@ async function exploreCommand(
     const atUs = Math.round(at * 1_000_000)
     const question = { atUs, steps, crashes, seconds }
     const onProgress = ({ states, depth }: Pick<Foresight, 'states' | 'depth'>): void => {
-      if (terminal.isInteractive) terminal.tell(`\r${states} states, ${depth} events ahead   `)
+      if (terminal.isInteractive)
+        terminal.tell(`\r${speak(phrase`${states} states, depth ${depth}`, language)}   `)
     }
     const found = await foresightOf(file.record, question, { signal, onProgress })
     if (terminal.isInteractive) terminal.tell('\n')
     const { violation } = found
-    if (violation !== null && out !== undefined) await writeWay(file, atUs, violation.change, out, terminal)
+    if (violation !== null && out !== undefined)
+      await saveCounterexample(file, atUs, violation.change, { out, language }, terminal)
     if (json === true) printJson(terminal, shownForesight(found, language))
     else terminal.out(`${foresightLines(found, steps, language).map(visibleLine).join('\n')}\n`)
     if (violation !== null) return exitCodes.illegal
@@ -76,17 +77,19 @@ async function exploreCommand(
   }
 }
 
-async function writeWay(
+async function saveCounterexample(
   file: RunFile,
   atUs: number,
   change: NonNullable<Foresight['violation']>['change'],
-  out: string,
+  { out, language }: { readonly out: string; readonly language: ExploreCommand['language'] },
   terminal: Terminal,
 ): Promise<void> {
   if (change === null)
-    return terminal.tell(
-      'no run file: no schedule is known that takes this way, because faults end on it or time matters.\n',
+    return warn(
+      terminal,
+      phrase`no run file was saved: the counterexample ends a fault or depends on timing, so no schedule is known to reproduce it.`,
+      language,
     )
   writeRunFile(out, await branchRun(file, atUs, change))
-  terminal.tell(`run file: ${out}\n`)
+  tellSaved(terminal, out, language)
 }

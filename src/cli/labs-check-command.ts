@@ -62,7 +62,7 @@ async function checkHandIns(
   signal: AbortSignal | undefined,
 ): Promise<number> {
   const texts = files.map((file) => ({ file, read: () => readFileSync(file, 'utf8') }))
-  const labs = revisionsFor(terminal)
+  const labs = revisionsFor(terminal, language)
   const grading = await gradeClass(texts, labs, {
     signal,
     onProgress: (file, done) => {
@@ -80,7 +80,7 @@ async function checkHandIns(
 }
 
 function checkFolder(folder: string, { lab, json, language }: CheckFlags, terminal: Terminal): number {
-  const grade = gradeFolder(folder, revisionsFor(terminal), lab ?? null, language)
+  const grade = gradeFolder(folder, revisionsFor(terminal, language), lab ?? null, language)
   if (json === true) printJson(terminal, grade)
   else {
     terminal.out(`${resultText(grade.passed, language)} ${visibleLine(`${grade.title} (${grade.lab})`)}\n`)

@@ -10,8 +10,8 @@ import { languageOption, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
 import { labsFor } from './known-labs.ts'
 import { addLabsCheck } from './labs-check-command.ts'
+import { warn } from './notice.ts'
 import { printJson, type Terminal } from './terminal.ts'
-import { visibleLine } from './visible-text.ts'
 
 interface ListFlags {
   readonly json?: boolean
@@ -23,13 +23,13 @@ export function addLabs(bar: Bar): void {
   const labsOf = program
     .command('labs')
     .description('List the guided labs.')
-    .option('--json', 'print one JSON document')
+    .option('--json', 'print JSON')
     .addOption(languageOption())
-    .action((options: ListFlags) => end(listLabs(labsFor(terminal), options, terminal)))
+    .action((options: ListFlags) => end(listLabs(labsFor(terminal, options.language), options, terminal)))
   addLabsCheck(labsOf, bar)
   labsOf
     .command('check-file')
-    .description('Say what is wrong with a lab that you wrote, and where. Exit code: 0 nothing, 1 something.')
+    .description('Validate a lab that you wrote, and print each problem with its location.')
     .argument('<lab>', 'a lab.json, or its folder')
     .addOption(languageOption())
     .action((path: string, _options: ListFlags, command: Command) =>
@@ -51,7 +51,7 @@ function listLabs(
     for (const { id, title, summary, minutes, steps } of cards) {
       const experiments = steps.filter((step) => step.kind === 'experiment').map((step) => step.id)
       terminal.out(`${id} (${minutes} min)\n  ${title[language]}: ${summary[language]}\n`)
-      terminal.out(`  experiments: ${experiments.join(', ')}\n`)
+      terminal.out(`  ${speak(phrase`experiments`, language)}: ${experiments.join(', ')}\n`)
     }
   return exitCodes.ok
 }
@@ -59,18 +59,15 @@ function listLabs(
 function checkFile(path: string, language: Settings['language'], terminal: Terminal): number {
   try {
     const { id, steps, languages, needs } = readLab(isFolder(path) ? join(path, labFileName) : path)
-    const known = labsFor(terminal).map((lab) => lab.id)
+    const known = labsFor(terminal, language).map((lab) => lab.id)
     for (const missing of needs.filter((one) => !known.includes(one)))
-      terminal.tell(
-        `faultline: ${speak(phrase`${id}: needs: there is no lab ${missing} here yet.`, language)}\n`,
-      )
-    const fine = phrase`${id}: nothing is wrong. ${steps.length} steps in ${languages.join(', ')}.`
+      warn(terminal, phrase`${id}: the prerequisite lab ${missing} is not installed.`, language)
+    const fine = phrase`${id}: valid, ${steps.length} steps in ${languages.join(', ')}.`
     terminal.out(`${speak(fine, language)}\n`)
     return exitCodes.ok
   } catch (error) {
     if (!(error instanceof LabRefusal)) throw error
-    for (const problem of error.problems)
-      terminal.tell(`faultline: ${visibleLine(speak(problem, language))}\n`)
+    for (const problem of error.problems) warn(terminal, problem, language)
     return exitCodes.badInput
   }
 }

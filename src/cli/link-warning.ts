@@ -1,11 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
 import { phrase, type Language } from '../core/model/sentence.ts'
-import { speak } from '../core/words/speak.ts'
 import type { RunRecord } from '../host/recording/recorded-run.ts'
 import { linkedFingerprint } from '../host/shipped/experiment-link.ts'
 import { chosenExperiment } from './experiment-source.ts'
+import { warn } from './notice.ts'
 import type { Terminal } from './terminal.ts'
-import { visibleLine } from './visible-text.ts'
 
 /** Warns if the unchanged experiment of a link produced a different run from the one that was shared. */
 export function warnOfDifferentRun(
@@ -17,5 +16,5 @@ export function warnOfDifferentRun(
   if (shared === null || fingerprint.startsWith(shared)) return
   if (!isDeepStrictEqual(experiment, chosenExperiment(source, [], {}))) return
   const warning = phrase`The link names a run with fingerprint ${shared}, but this build produces ${fingerprint}: events and results may differ from the shared run.`
-  terminal.tell(`faultline: ${visibleLine(speak(warning, language))}\n`)
+  warn(terminal, warning, language)
 }

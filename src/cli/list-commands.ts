@@ -1,22 +1,23 @@
-import type { Settings } from '../contract/api.ts'
-import type { Preset } from '../contract/preset.ts'
+import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
+import { readPresets } from '../host/shipped/presets.ts'
 import { protocolCards } from '../host/shipped/protocol-card.ts'
 import { exitCodes } from './exit-code.ts'
+import { warnOfSkipped } from './notice.ts'
 import { printJson, type Terminal } from './terminal.ts'
-
-type Language = Settings['language']
 
 export interface ListOptions {
   readonly json?: boolean | undefined
   readonly language: Language
 }
 
-export function presetsCommand(presets: readonly Preset[], options: ListOptions, terminal: Terminal): number {
+export function presetsCommand(options: ListOptions, terminal: Terminal): number {
+  const presets = readPresets(warnOfSkipped(terminal, options.language))
   if (options.json === true) printJson(terminal, presets)
   else
     for (const { id, title, story, expected } of presets)
       terminal.out(
-        `${id}\n  ${title[options.language]} (expected: ${expected})\n  ${story[options.language]}\n`,
+        `${id}\n  ${title[options.language]} (${speak(phrase`expected`, options.language)}: ${expected})\n  ${story[options.language]}\n`,
       )
   return exitCodes.ok
 }
@@ -27,26 +28,29 @@ export function protocolsCommand({ json, language }: ListOptions, terminal: Term
     printJson(terminal, cards)
     return exitCodes.ok
   }
+  const say = (sentence: Sentence): string => speak(sentence, language)
+  const field = (label: Sentence, text = ''): void =>
+    terminal.out(`${`  ${say(label)}: ${text}`.trimEnd()}\n`)
   for (const card of cards) {
     const { processes, network, quorum, beyond } = card.faultModel
-    terminal.out(`${card.id}: ${card.title}\n  ${card.summary}\n  paper: ${card.paper}\n`)
-    terminal.out(
-      `  fault model: ${processes}, ${network}; quorum: ${quorum}; beyond it: ${beyond.join(', ')}\n`,
-    )
-    terminal.out(
-      `  nodes: ${card.nodeCount.min} to ${card.nodeCount.max}, ${card.nodeCount.default} by default\n`,
-    )
-    terminal.out(`  workloads: ${card.workloads.join(', ')}\n`)
-    if (card.administers.length > 0) terminal.out(`  takes orders: ${card.administers.join(', ')}\n`)
-    terminal.out('  configuration:\n')
-    for (const field of card.config) {
-      const range = field.kind === 'number' ? `, ${field.min} to ${field.max}` : ''
-      const choices = field.kind === 'choice' ? `, one of ${field.choices.join(', ')}` : ''
-      terminal.out(`    ${field.name} = ${String(field.default)}${range}${choices}\n`)
+    const { min, max, default: usual } = card.nodeCount
+    terminal.out(`${card.id}: ${card.title}\n  ${card.summary}\n`)
+    field(phrase`paper`, card.paper)
+    field(phrase`fault model`, `${processes}, ${network}`)
+    field(phrase`quorum`, quorum)
+    field(phrase`outside the fault model`, beyond.join(', '))
+    field(phrase`cluster size`, say(phrase`${min} to ${max} nodes, ${usual} by default`))
+    field(phrase`workloads`, card.workloads.join(', '))
+    if (card.administers.length > 0) field(phrase`admin commands`, card.administers.join(', '))
+    field(phrase`configuration`)
+    for (const setting of card.config) {
+      const range = setting.kind === 'number' ? ` (${setting.min}..${setting.max})` : ''
+      const choices = setting.kind === 'choice' ? ` (${setting.choices.join(', ')})` : ''
+      terminal.out(`    ${setting.name} = ${String(setting.default)}${range}${choices}\n`)
     }
-    terminal.out('  mutants:\n')
+    field(phrase`injected bugs (mutant)`)
     for (const { name, description, caughtBy } of card.mutants)
-      terminal.out(`    ${name}: ${description} (caught by ${caughtBy.join(', ')})\n`)
+      terminal.out(`    ${name}: ${description} (${say(phrase`caught by ${caughtBy.join(', ')}`)})\n`)
   }
   return exitCodes.ok
 }

@@ -6,22 +6,22 @@ import { phrase } from '../core/model/sentence.ts'
 import { checkWritable, piecesOf } from '../ground/node/files.ts'
 import { openRunFile } from '../host/recording/run-file.ts'
 
-/** Seen before the work, not after it: a run that cannot be written would be lost. A run may take an earlier one's place. */
+/** Called before the run, so that no finished run is lost to an unwritable path. Only a run file may be overwritten. */
 export function checkRunOut(path: string): void {
   checkPermissions(path)
   const there = statSync(path, { throwIfNoEntry: false })
   if (there === undefined) return
   try {
-    if (!there.isFile()) throw new Refusal(phrase`This is no file that could be replaced.`)
+    if (!there.isFile()) throw new TypeError('not a regular file')
     openRunFile(path, 'trusting').close()
   } catch {
     throw new Refusal(
-      phrase`${path}: this file exists and is not a run file, it stays as it is; choose another name.`,
+      phrase`${path}: this file exists and is not a run file, so it is not overwritten; choose another name.`,
     )
   }
 }
 
-/** What every report of a format holds: by this an earlier one is known, whose place a new one may take. */
+/** Text that every report of a format contains. It identifies an earlier report, which may be overwritten. */
 const marks: { readonly [format in ReportFormat]: readonly string[] } = {
   html: ['<!doctype html><html lang=', '<p class="product">'],
   md: ['\n\n    faultline run ', ' --driver ', ' --seed ', '\n\n```json\n{'],
@@ -34,22 +34,21 @@ const marks: { readonly [format in ReportFormat]: readonly string[] } = {
 /** Version 0.1.0 printed another command. */
 const earlierMarkdownMarks = ['    npm run -s faultline -- run ']
 
-/** The same for a report, which never takes the place of the run that it is about, and of nothing foreign unasked. */
+/** The same for a report, which never overwrites its run, and other files only with `force`. */
 export function checkReportOut(path: string, run: string, format: ReportFormat, force: boolean): void {
   checkPermissions(path)
   const there = statSync(path, { throwIfNoEntry: false })
   if (there === undefined) return
   checkOther(path, run)
-  if (!there.isFile())
-    throw new Refusal(phrase`${path}: this exists and is not a plain file, choose another name.`)
+  if (!there.isFile()) throw new Refusal(phrase`${path}: this is not a regular file; choose another name.`)
   if (force || (format === 'md' && holdsAll(path, earlierMarkdownMarks))) return
   if (!holdsAll(path, marks[format]))
     throw new Refusal(
-      phrase`${path}: this file exists and is no earlier ${format} report, it is replaced only with --force.`,
+      phrase`${path}: this file exists and is not an earlier ${format} report; use --force to overwrite it.`,
     )
 }
 
-/** Piece by piece: a report may be longer than any text can be. */
+/** Reads in chunks: a report may exceed the maximum length of a string. */
 function holdsAll(path: string, wanted: readonly string[]): boolean {
   const missing = new Set(wanted)
   const overlap = Math.max(...wanted.map((mark) => mark.length))
@@ -63,13 +62,13 @@ function holdsAll(path: string, wanted: readonly string[]): boolean {
   return false
 }
 
-/** A run stays as it is, whatever is made of it. */
+/** Refuses an output path that is the input run. */
 export function checkOther(path: string, run: string): void {
   const there = statSync(path, { throwIfNoEntry: false, bigint: true })
   const source = statSync(run, { bigint: true })
-  // By the file's number: another spelling of the path or a link is the same file.
+  // Compares inodes: another spelling of the path or a link is the same file.
   if (there !== undefined && there.dev === source.dev && there.ino === source.ino)
-    throw new Refusal(phrase`${path}: this is the run itself, it stays as it is; choose another name.`)
+    throw new Refusal(phrase`${path}: this is the input run, so it is not overwritten; choose another name.`)
 }
 
 function checkPermissions(path: string): void {
@@ -77,8 +76,6 @@ function checkPermissions(path: string): void {
   try {
     accessSync(dirname(path), constants.W_OK)
   } catch {
-    throw new Refusal(
-      phrase`${path}: no file can be written there, expected a folder that exists and can be written.`,
-    )
+    throw new Refusal(phrase`${path}: its folder does not exist or is not writable.`)
   }
 }

@@ -1,6 +1,6 @@
 import type { Settings } from '../contract/api.ts'
 import { Refusal } from '../contract/refusal.ts'
-import { phrase } from '../core/model/sentence.ts'
+import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
 import { speak } from '../core/words/speak.ts'
 import { usualDataFolder } from '../ground/node/folders.ts'
 import { branchesOf, type BranchNote } from '../host/moments/branch-notes.ts'
@@ -11,8 +11,10 @@ import { momentLines, runMoment } from '../host/moments/run-moment.ts'
 import { otherVersion } from '../host/moments/run-version.ts'
 import { eventProgress } from './event-progress.ts'
 import { exitCodes } from './exit-code.ts'
+import { warn } from './notice.ts'
 import { runPath } from './run-source.ts'
 import { printJson, type Terminal } from './terminal.ts'
+import { textTable } from './text-table.ts'
 import { visibleLine } from './visible-text.ts'
 
 interface Recorded {
@@ -28,14 +30,14 @@ export interface ReplayCommand extends Recorded {
   readonly anyway?: boolean | undefined
 }
 
-/** Carries a recorded run out again; the exit code says whether it came out the same. */
+/** Replays a run; the exit code says whether the trace is the same. */
 export async function replayCommand(command: ReplayCommand, terminal: Terminal): Promise<number> {
   const { run, times, anyway, language, signal } = command
   if (!Number.isInteger(times) || times < 1)
-    throw new Refusal(phrase`--times: ${times} is out of range, expected a whole number from 1 on.`)
+    throw new Refusal(phrase`--times: ${times} is out of range, expected a whole number from 1`)
   return withRun(run, async (file) => {
     const result = await replay(file, times, language, {
-      onProgress: eventProgress(terminal, 'replaying'),
+      onProgress: eventProgress(terminal, phrase`replaying`, language),
       signal,
     })
     const versions = otherVersion(file.record)
@@ -43,11 +45,16 @@ export async function replayCommand(command: ReplayCommand, terminal: Terminal):
       throw new Refusal(
         phrase`${versions} The replay differs from event ${result.firstDifference.event} on; --anyway shows the difference.`,
       )
-    if (versions !== null) terminal.tell(`faultline: ${visibleLine(speak(versions, language))}\n`)
+    if (versions !== null) warn(terminal, versions, language)
     if (command.json === true) printJson(terminal, result)
-    else if (result.firstDifference === null)
-      terminal.out(`equal: ${times} ${times === 1 ? 'time' : 'times'}, fingerprint ${result.fingerprint}\n`)
-    else terminal.out(`different: ${visibleLine(result.firstDifference.sentence)}\n`)
+    else {
+      const { firstDifference, fingerprint } = result
+      const line =
+        firstDifference === null
+          ? `${speak(phrase`equal`, language)}: ${speak(phrase`${times} of ${times} replays, fingerprint ${fingerprint}`, language)}`
+          : `${speak(phrase`different`, language)}: ${firstDifference.sentence}`
+      terminal.out(`${visibleLine(line)}\n`)
+    }
     return result.equal ? exitCodes.ok : exitCodes.illegal
   })
 }
@@ -58,12 +65,12 @@ export interface MomentCommand extends Recorded {
   readonly at: number
 }
 
-/** Prints what every node held at one moment of a run. */
+/** Prints the state of every node at one time of a run. */
 export async function momentCommand(command: MomentCommand, terminal: Terminal): Promise<number> {
   const path = runPath(command.run)
   return withRun(command.run, async (file) => {
     const place = { path, labFolder: usualDataFolder() }
-    const onProgress = eventProgress(terminal, 'stepping')
+    const onProgress = eventProgress(terminal, phrase`replaying`, command.language)
     const atUs = Math.round(command.at * 1_000_000)
     const moment = await runMoment(file, atUs, place, { onProgress, signal: command.signal })
     if (command.json === true) printJson(terminal, moment)
@@ -72,7 +79,7 @@ export async function momentCommand(command: MomentCommand, terminal: Terminal):
   })
 }
 
-/** Prints the branches of a run, each below the one that it was branched off. */
+/** Prints the branches of a run, each below its parent. */
 export async function branchesCommand(
   command: Recorded & { readonly run: string },
   terminal: Terminal,
@@ -80,7 +87,8 @@ export async function branchesCommand(
   return withRun(command.run, async (file) => {
     const branches = branchesOf(file)
     if (command.json === true) printJson(terminal, { run: file.record.id, branches })
-    else if (branches.length === 0) terminal.out('This run has no branches.\n')
+    else if (branches.length === 0)
+      terminal.out(`${speak(phrase`This run has no branches.`, command.language)}\n`)
     else terminal.out(`${treeLines(branches, file.record.id, '').map(visibleLine).join('\n')}\n`)
     return exitCodes.ok
   })
@@ -90,7 +98,7 @@ function treeLines(branches: readonly BranchNote[], of: string, indent: string):
   return branches
     .filter((branch) => branch.of === of)
     .flatMap(({ id, name, atUs, answer, change }) => [
-      `${indent}at ${atUs / 1_000_000} s  ${answer}  ${id}  ${name}: ${JSON.stringify(change)}`,
+      `${indent}${atUs / 1_000_000} s  ${answer}  ${id}  ${name}: ${JSON.stringify(change)}`,
       ...treeLines(branches, id, `${indent}  `),
     ])
 }
@@ -99,48 +107,52 @@ export interface CompareCommand extends Recorded {
   readonly runs: readonly [string, string]
 }
 
-/** The first event in which two runs differ, and their measures side by side. */
+/** The first event in which two runs differ, and their metrics side by side. */
 export async function compareCommand(command: CompareCommand, terminal: Terminal): Promise<number> {
   const [first, second] = command.runs
-  const options = { onProgress: eventProgress(terminal, 'comparing'), signal: command.signal }
+  const options = {
+    onProgress: eventProgress(terminal, phrase`comparing`, command.language),
+    signal: command.signal,
+  }
   const result = await withRun(first, (left) =>
     withRun(second, (right) => compareRuns(left, right, command.language, options)),
   )
   if (command.json === true) printJson(terminal, result)
   else {
     const { firstDifference, runs } = result
-    const rows = rowsOf(runs[0]).map(([title, value], i) => [title, value, rowsOf(runs[1])[i]![1]] as const)
-    const widths = [0, 1].map((column) => Math.max(...rows.map((row) => row[column]!.length)))
-    terminal.out(
-      `${firstDifference === null ? 'The two runs are the same.' : visibleLine(firstDifference.sentence)}\n`,
+    const same = speak(phrase`The two runs are identical.`, command.language)
+    const [left, right] = runs.map((run) => rowsOf(run, command.language))
+    const rows = left!.map(([title, value], i) =>
+      [speak(title, command.language), value, right![i]![1]].map(visibleLine),
     )
-    for (const [title, left, right] of rows)
-      terminal.out(
-        `${title.padEnd(widths[0]!)}  ${visibleLine(left).padEnd(widths[1]!)}  ${visibleLine(right)}\n`,
-      )
+    terminal.out(
+      `${[visibleLine(firstDifference?.sentence ?? same), ...textTable(rows, 'left')].join('\n')}\n`,
+    )
   }
   return exitCodes.ok
 }
 
-function rowsOf(run: ComparedRun): (readonly [string, string])[] {
+function rowsOf(run: ComparedRun, language: Language): (readonly [Sentence, string])[] {
   const { operations, latencyMs } = run
   return [
-    ['run', run.name],
-    ['operations ok', String(operations.ok)],
-    ['operations failed', String(operations.fail)],
-    ['operations unknown', String(operations.info)],
-    ['throughput', `${run.throughputPerSecond.toFixed(1)}/s`],
+    [phrase`run`, run.name],
+    [phrase`operations ok`, String(operations.ok)],
+    [phrase`operations failed`, String(operations.fail)],
+    [phrase`operations unknown`, String(operations.info)],
+    [phrase`throughput`, `${run.throughputPerSecond.toFixed(1)}/s`],
     [
-      'availability',
-      run.availability === null ? 'not measurable' : `${(run.availability * 100).toFixed(1)} %`,
+      phrase`availability`,
+      run.availability === null
+        ? speak(phrase`not measurable`, language)
+        : `${(run.availability * 100).toFixed(1)} %`,
     ],
-    ['deadline', `${run.deadlineMs} ms`],
-    ['latency p50', latencyMs === null ? '-' : `${latencyMs.p50.toFixed(2)} ms`],
-    ['latency p99', latencyMs === null ? '-' : `${latencyMs.p99.toFixed(2)} ms`],
-    ['messages per operation', run.messagesPerOperation?.toFixed(1) ?? '-'],
-    ['leader changes', String(run.leaderChanges)],
+    [phrase`deadline`, `${run.deadlineMs} ms`],
+    [phrase`latency p50`, latencyMs === null ? '-' : `${latencyMs.p50.toFixed(2)} ms`],
+    [phrase`latency p99`, latencyMs === null ? '-' : `${latencyMs.p99.toFixed(2)} ms`],
+    [phrase`messages per operation`, run.messagesPerOperation?.toFixed(1) ?? '-'],
+    [phrase`leader changes`, String(run.leaderChanges)],
     [
-      'checks violated',
+      phrase`checks violated`,
       Object.keys(run.answers)
         .filter((check) => run.answers[check] === 'illegal')
         .join(' ') || '-',

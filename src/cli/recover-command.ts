@@ -7,7 +7,7 @@ export function addRecover({ program, terminal }: Bar): void {
   program
     .command('recover')
     .description('Turn the trace of a killed live run into a run file, and print its path.')
-    .argument('<file>', 'the .partial file that run --driver live --out left')
+    .argument('<file>', 'the .partial file left by `run --driver live --out`')
     .addOption(languageOption())
     .action((path: string) => {
       const out = recoverPartialRun(path)

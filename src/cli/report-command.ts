@@ -1,8 +1,13 @@
+import { extname } from 'node:path'
 import type { Settings } from '../contract/api.ts'
-import type { ReportFormat } from '../contract/run.ts'
+import { Refusal } from '../contract/refusal.ts'
+import { reportFormats, type ReportFormat } from '../contract/run.ts'
+import { phrase } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
 import { decidedIn, reportOf } from '../host/library/run-report.ts'
 import { writeWhole } from '../ground/node/files.ts'
 import { exitCodes } from './exit-code.ts'
+import { tellSaved, warn } from './notice.ts'
 import { checkReportOut } from './out-file.ts'
 import { runPath } from './run-source.ts'
 import type { Terminal } from './terminal.ts'
@@ -10,7 +15,8 @@ import type { Terminal } from './terminal.ts'
 export interface ReportCommand {
   /** A run file, or the id of a run in the library. */
   readonly run: string
-  readonly format: ReportFormat
+  /** Absent: taken from the extension of `out`. */
+  readonly format?: ReportFormat | undefined
   readonly out?: string | undefined
   /** Whether a file of that name may be replaced. */
   readonly force?: boolean | undefined
@@ -22,13 +28,17 @@ export interface ReportCommand {
 
 /** Renders the report of a recorded run to a file, or to standard output. */
 export async function reportCommand(command: ReportCommand, terminal: Terminal): Promise<number> {
-  const { format, out, language, signal } = command
+  const { out, language, signal } = command
+  const format = command.format ?? formatNamedBy(out)
   const run = runPath(command.run)
   if (out !== undefined) checkReportOut(out, run, format, command.force === true)
   const decided = await decidedIn(run, format, {
     signal,
     onProgress: (part) => {
-      if (terminal.isInteractive) terminal.tell(`\rtrying other luck: ${Math.round(100 * part)} %   `)
+      if (terminal.isInteractive)
+        terminal.tell(
+          `\r${speak(phrase`searching for the point of no return, ${Math.round(100 * part)} %`, language)}   `,
+        )
     },
   })
   if (terminal.isInteractive && decided !== undefined) terminal.tell('\n')
@@ -38,6 +48,32 @@ export async function reportCommand(command: ReportCommand, terminal: Terminal):
     return exitCodes.ok
   }
   writeWhole(out, report)
-  terminal.tell(`report: ${out}\n`)
+  const extension = extensionOf(out)
+  if (extension !== '' && !extensions[format].includes(extension))
+    warn(terminal, phrase`${out}: written as ${format}, although its extension is ${extension}`, language)
+  tellSaved(terminal, out, language)
   return exitCodes.ok
+}
+
+const extensions: { readonly [format in ReportFormat]: readonly string[] } = {
+  html: ['.html', '.htm'],
+  md: ['.md', '.markdown'],
+  json: ['.json'],
+  csv: ['.csv'],
+  series: ['.csv'],
+  edn: ['.edn'],
+}
+
+function extensionOf(path: string): string {
+  return extname(path).toLowerCase()
+}
+
+/** HTML unless the extension names another format. */
+function formatNamedBy(out = ''): ReportFormat {
+  const extension = extensionOf(out)
+  if (extension === '.pdf')
+    throw new Refusal(
+      phrase`${out}: the command line cannot write PDF. Write an .html report and print it from a browser, or export the PDF in the app.`,
+    )
+  return reportFormats.find((format) => extensions[format].includes(extension)) ?? 'html'
 }

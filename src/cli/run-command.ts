@@ -1,17 +1,18 @@
 import type { Settings } from '../contract/api.ts'
-import type { Preset } from '../contract/preset.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { speak } from '../core/words/speak.ts'
-import { phrase } from '../core/model/sentence.ts'
+import { phrase, type Language } from '../core/model/sentence.ts'
 import { writeRunFile } from '../host/recording/run-file.ts'
 import type { NodesStopped, RunOptions, RunProgress } from '../drivers/driver.ts'
 import { runExperiment } from '../host/bench/run-experiment.ts'
 import { runLines } from '../host/library/run-lines.ts'
 import { budgetLine, runResult } from '../host/library/run-result.ts'
+import { readPresets } from '../host/shipped/presets.ts'
 import { exitCodes } from './exit-code.ts'
 import { chosenExperiment, type Experiment, type ExperimentChoices } from './experiment-source.ts'
 import { warnOfChangedMeaning } from './experiment-warning.ts'
 import { warnOfDifferentRun } from './link-warning.ts'
+import { tellSaved, warn, warnOfSkipped } from './notice.ts'
 import { checkRunOut } from './out-file.ts'
 import { PartialRun } from './partial-run.ts'
 import { printJson, type Terminal } from './terminal.ts'
@@ -25,13 +26,13 @@ export interface RunCommand extends ExperimentChoices {
   readonly language: Settings['language']
 }
 
-/** Runs an experiment and prints what became of it; the exit code is the answer. */
+/** Runs an experiment and prints its summary; the exit code is the verdict. */
 export async function runCommand(
   command: RunCommand,
-  presets: readonly Preset[],
   terminal: Terminal,
   signal?: AbortSignal,
 ): Promise<number> {
+  const presets = readPresets(warnOfSkipped(terminal, command.language))
   const experiment = chosenExperiment(command.source, presets, command)
   warnOfChangedMeaning(command, experiment, terminal)
   if (command.out !== undefined) checkRunOut(command.out)
@@ -46,8 +47,8 @@ export async function runCommand(
   } catch (error) {
     const kept = signal?.aborted === true ? (partial?.keep() ?? null) : null
     if (kept === null) throw error
-    const notice = speak(phrase`stopped; the run so far is in ${kept}`, language)
-    terminal.tell(`${terminal.isInteractive ? '\n' : ''}faultline: ${visibleLine(notice)}\n`)
+    if (terminal.isInteractive) terminal.tell('\n')
+    warn(terminal, phrase`interrupted; the run so far is saved in ${kept}`, language)
     return exitCodes.stopped
   } finally {
     partial?.discard()
@@ -62,7 +63,7 @@ async function runAndPrint(
 ): Promise<number> {
   let stopped: NodesStopped | null = null
   const run = await runExperiment(experiment, {
-    onProgress: progressLine(terminal, experiment.durationSeconds),
+    onProgress: progressLine(terminal, experiment.durationSeconds, command.language),
     onNodesStopped: (nodes) => (stopped = nodes),
     ...options,
   })
@@ -72,33 +73,39 @@ async function runAndPrint(
   if (stopped !== null) tellStopped(stopped, result.answer, terminal)
   if (command.out !== undefined) {
     writeRunFile(command.out, run)
-    terminal.tell(`run file: ${command.out}\n`)
+    tellSaved(terminal, command.out, command.language)
   }
   if (command.json === true) printJson(terminal, result)
   else terminal.out(`${runLines(run, command.language, command).map(visibleLine).join('\n')}\n`)
   return exitCodes[result.answer]
 }
 
-/** A cluster without disks answers nothing, and of nothing every check is true: only a violation still counts. */
+/** If failed disks stopped the whole cluster, every check holds vacuously: only a violation still counts. */
 function tellStopped({ sentences, servedOn }: NodesStopped, answer: string, terminal: Terminal): void {
   if (!servedOn && answer !== 'illegal')
-    throw new Refusal(phrase`${sentences.join(' ')} The run cannot be judged, nothing was kept.`)
+    throw new Refusal(phrase`${sentences.join(' ')} The run cannot be checked; nothing was saved.`)
   for (const sentence of sentences) terminal.tell(`faultline: ${sentence}\n`)
 }
 
-/** On a terminal one line that changes; in a log a line now and then. */
-export function progressLine(terminal: Terminal, durationSeconds: number): (progress: RunProgress) => void {
+/** Rewrites one line on a terminal; prints a line every two seconds to a log. */
+export function progressLine(
+  terminal: Terminal,
+  durationSeconds: number,
+  language: Language,
+): (progress: RunProgress) => void {
   let toldMs = -Infinity
   let told = ''
+  let toldPhase: RunProgress['phase'] | null = null
   return ({ phase, nowUs, eventCount, check }) => {
     const nowMs = performance.now()
-    const line =
+    if (phase === toldPhase && nowMs - toldMs < (terminal.isInteractive ? 100 : 2_000)) return
+    const progress =
       phase === 'running'
-        ? `running ${(nowUs / 1_000_000).toFixed(1)} of ${durationSeconds} s, ${eventCount} events`
-        : `judging ${eventCount} events${check === null ? '' : `: ${check}`}`
-    const isNew = !line.startsWith(told.slice(0, 7))
-    if (!isNew && nowMs - toldMs < (terminal.isInteractive ? 100 : 2_000)) return
+        ? phrase`running ${(nowUs / 1_000_000).toFixed(1)} of ${durationSeconds} s, ${eventCount} events`
+        : phrase`checking ${eventCount} events`
+    const line = speak(progress, language) + (check === null ? '' : `: ${check}`)
     toldMs = nowMs
+    toldPhase = phase
     terminal.tell(terminal.isInteractive ? `\r${line.padEnd(told.length)}` : `${line}\n`)
     told = line
   }

@@ -9,7 +9,7 @@ export function runPath(run: string): string {
   if (statSync(run, { throwIfNoEntry: false })?.isFile() === true) return run
   const kept = libraryPath(run)
   if (kept !== null) return kept
-  throw new Refusal(phrase`"${run}" is neither a run file nor the id of a run in the library.`)
+  throw new Refusal(phrase`"${run}" is neither a run file nor the id of a saved run.`)
 }
 
 /** The file of a run of the library; null: there is no run of that id. */

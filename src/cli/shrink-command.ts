@@ -1,9 +1,12 @@
 import type { Settings } from '../contract/api.ts'
+import { phrase, type Sentence } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
 import { toldMoments } from '../host/library/run-report.ts'
 import { shrinkRun, type ShrunkRun } from '../host/moments/shrink-run.ts'
 import { openRunFile, writeRunFile } from '../host/recording/run-file.ts'
-import { languageOption, type Bar } from './command-bar.ts'
+import { languageOption, runArgument, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
+import { tellSaved } from './notice.ts'
 import { checkOther, checkRunOut } from './out-file.ts'
 import { runPath } from './run-source.ts'
 import { printJson, type Terminal } from './terminal.ts'
@@ -20,11 +23,11 @@ export function addShrink({ program, terminal, signal, end }: Bar): void {
   program
     .command('shrink')
     .description(
-      'Find the smallest run in which the same promise breaks: without all faults, operations, nodes, clients and time that it can do without. Exit code: 0 found, 1 there is none.',
+      'Minimise a run with a violation: remove faults, operations, nodes, clients and time while the same check still fails.',
     )
-    .argument('<run>', 'a run file with a violation, or the id of a run in the library')
-    .requiredOption('--out <file>', 'write the smallest run to this run file (.faultline)')
-    .option('--json', 'print one JSON document: {check, rule, before, after, story}')
+    .argument('<run>', runArgument)
+    .requiredOption('--out <file>', 'save the run to this file (.faultline)')
+    .option('--json', 'print JSON: check, rule, before, after, story')
     .addOption(languageOption())
     .action(async (run: string, options: Omit<ShrinkCommand, 'run'>) =>
       end(await shrinkCommand({ run, ...options }, terminal, signal)),
@@ -43,20 +46,28 @@ async function shrinkCommand(
   const { record } = file
   file.close()
   const onProgress = (runs: number, size: ShrunkRun['after']): void => {
-    if (terminal.isInteractive) terminal.tell(`\r${runs} runs tried, the smallest has ${sizeText(size)}   `)
+    if (terminal.isInteractive)
+      terminal.tell(
+        `\r${speak(phrase`${runs} runs tried, smallest so far (${sizeText(size)})`, language)}   `,
+      )
   }
   const { run, ...found } = await shrinkRun(record, { signal, onProgress })
   if (terminal.isInteractive) terminal.tell('\n')
   writeRunFile(out, run)
-  terminal.tell(`run file: ${out}\n`)
+  tellSaved(terminal, out, language)
   const story = toldMoments(out, language)
   if (json === true) printJson(terminal, { ...found, story })
   else {
-    const rule = found.rule === null ? '' : `, because ${found.rule} was broken`
+    const { check, rule, before, after } = found
     const lines = [
-      `${found.check} still fails${rule}.`,
-      `before: ${sizeText(found.before)}`,
-      `after:  ${sizeText(found.after)}`,
+      speak(
+        rule === null
+          ? phrase`${check} still fails.`
+          : phrase`${check} still fails, because ${rule} is violated.`,
+        language,
+      ),
+      `${speak(phrase`original`, language)}: ${speak(sizeText(before), language)}`,
+      `${speak(phrase`minimised`, language)}: ${speak(sizeText(after), language)}`,
       ...story.map(({ atMs, text }) => `${(atMs / 1000).toFixed(3).padStart(8)} s  ${text}`),
     ]
     terminal.out(`${lines.map(visibleLine).join('\n')}\n`)
@@ -64,14 +75,7 @@ async function shrinkCommand(
   return exitCodes.ok
 }
 
-function sizeText({ faults, operations, messages, nodes, clients, seconds }: ShrunkRun['after']): string {
-  const counts = {
-    fault: faults,
-    operation: operations,
-    ...(messages > 0 && { message: messages }),
-    node: nodes,
-    client: clients,
-  }
-  const texts = Object.entries(counts).map(([noun, count]) => `${count} ${noun}${count === 1 ? '' : 's'}`)
-  return `${texts.join(', ')}, ${seconds} s`
+function sizeText({ faults, operations, messages, nodes, clients, seconds }: ShrunkRun['after']): Sentence {
+  const interventions = messages > 0 ? phrase`, message interventions ${messages}` : ''
+  return phrase`faults ${faults}, operations ${operations}, nodes ${nodes}, clients ${clients}, ${seconds} s${interventions}`
 }

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { Refusal } from '../contract/refusal.ts'
-import { phrase } from '../core/model/sentence.ts'
+import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
 import {
   detectionCampaign,
   detectionTable,
@@ -11,31 +12,42 @@ import {
 } from '../host/campaigns/storms.ts'
 import { writeWhole } from '../ground/node/files.ts'
 import { exitCodes } from './exit-code.ts'
+import { tellSaved } from './notice.ts'
+import type { Seeds } from './option-values.ts'
 import { printJson, type Terminal } from './terminal.ts'
 
 type StormResult = Awaited<ReturnType<typeof stormCampaign>>[number]
 
 interface Common {
   readonly protocols: readonly string[]
-  readonly seeds: number
+  readonly language: Language
   readonly json?: boolean | undefined
   readonly signal?: AbortSignal | undefined
 }
 
-/** What clients ask for in storms, and whether disks are hurt, where somebody wishes it. */
+/** The options that shape a random fault schedule. */
 export type StormWish = Pick<StormCampaign, 'workload' | 'disks' | 'generator'>
 
-/** Random storms over the right protocols: none of them may raise an alarm. */
+/** Runs the correct protocols under random fault schedules; no check may fail. */
 export async function stormsCommand(
-  command: Common & StormWish & { readonly from: number },
+  command: Common & StormWish & { readonly seeds: Seeds; readonly from?: number },
   terminal: Terminal,
 ): Promise<number> {
-  refuseSeeds(command.seeds)
-  const results = await stormCampaign({ ...command, progress: watched('storms', terminal) })
+  const { first, count } = command.seeds
+  if (first !== undefined && command.from !== undefined)
+    throw new Refusal(phrase`--from: cannot be combined with a range in --seeds`)
+  const from = first ?? command.from ?? 1
+  checkSeed(from, '--from')
+  const results = await stormCampaign({
+    ...command,
+    from,
+    seeds: count,
+    progress: progressLine(terminal, command.language),
+  })
   const findings = results.flatMap((result) => result.findings)
   if (command.json === true) printJson(terminal, results)
   else {
-    for (const result of results) terminal.out(summaryOf(result))
+    for (const result of results) terminal.out(summaryOf(result, command.language))
     for (const line of findings) terminal.out(`${line}\n`)
   }
   return findings.length === 0 ? exitCodes.ok : exitCodes.illegal
@@ -43,60 +55,72 @@ export async function stormsCommand(
 
 const seedsListedMax = 5
 
-function summaryOf({ protocol, storms, succeeded, findings, serviceRequired, unknown }: StormResult): string {
+function summaryOf(
+  { protocol, storms, succeeded, findings, serviceRequired, unknown }: StormResult,
+  language: Language,
+): string {
   const undecided = new Set(unknown.map(({ seed }) => seed)).size
   const byCheck = [...new Set(unknown.map(({ check }) => check))].map((name) => {
     const seeds = unknown.filter(({ check }) => check === name).map(({ seed }) => seed)
     const listed = [...seeds.slice(0, seedsListedMax), ...(seeds.length > seedsListedMax ? ['…'] : [])]
-    return `  ${name} unknown in ${seeds.length}: seed ${listed.join(', ')}\n`
+    return phrase`${name} unknown in ${seeds.length}: seed ${listed.join(', ')}`
   })
-  return [
-    `${protocol}: ${storms} storms, ${succeeded} operations succeeded, ${findings.length} with an alarm\n`,
-    `  service required in ${serviceRequired}, an unknown verdict in ${undecided}\n`,
+  const lines = [
+    phrase`${protocol}: ${storms} schedules, ${succeeded} operations succeeded, ${findings.length} violations`,
+    phrase`service required in ${serviceRequired}, an unknown verdict in ${undecided}`,
     ...byCheck,
-  ].join('')
+  ]
+  return `${lines.map((line) => speak(line, language)).join('\n  ')}\n`
 }
 
-/** One storm again. */
+/** Replays one random fault schedule. */
 export function stormCommand(
-  command: StormWish & { protocol: string; seed: number; mutant?: string; json?: boolean },
+  command: StormWish & {
+    protocol: string
+    seed: number
+    mutant?: string
+    json?: boolean
+    language: Language
+  },
   terminal: Terminal,
 ): number {
-  const { protocol, seed, mutant, json } = command
-  if (!Number.isSafeInteger(seed) || seed < 0)
-    throw new Refusal(phrase`seed: ${seed} is out of range, expected a whole number from 0`)
+  const { protocol, seed, mutant, json, language } = command
+  const print = (line: Sentence): void => terminal.out(`${speak(line, language)}\n`)
+  checkSeed(seed, 'seed')
   const replay = replayStorm(protocol, seed, mutant ?? null, command)
   if (json === true) printJson(terminal, replay)
   else {
     const { nodes, config, workload, operations, fingerprint, faults, findings } = replay
-    terminal.out(`${nodes} nodes, config ${JSON.stringify(config)}, workload ${JSON.stringify(workload)}\n`)
+    print(phrase`${nodes} nodes, config ${JSON.stringify(config)}, workload ${JSON.stringify(workload)}`)
     for (const fault of faults) terminal.out(`  ${JSON.stringify(fault)}\n`)
-    terminal.out(`operations ${JSON.stringify(operations)}, fingerprint ${fingerprint}\n`)
-    for (const { check, text } of replay.unknown) terminal.out(`undecided: ${check}: ${text}\n`)
-    terminal.out(findings.length === 0 ? 'no alarm\n' : `${findings.join('\n')}\n`)
+    print(phrase`operations ${JSON.stringify(operations)}, fingerprint ${fingerprint}`)
+    for (const { check, text } of replay.unknown) print(phrase`${check} is unknown: ${text}`)
+    if (findings.length === 0) print(phrase`no violation`)
+    else terminal.out(`${findings.join('\n')}\n`)
   }
   return replay.findings.length === 0 ? exitCodes.ok : exitCodes.illegal
 }
 
-/** The table of planted mistakes and the checks that catch them. */
+/** Prints the table of injected bugs and the checks that catch them. */
 export async function detectionCommand(
-  command: Common & { readonly out?: string | undefined },
+  command: Common & { readonly seeds: number; readonly out?: string | undefined },
   terminal: Terminal,
 ): Promise<number> {
-  refuseSeeds(command.seeds)
-  const { out, seeds } = command
+  const { out, seeds, language } = command
   if (out !== undefined && existsSync(out) && !isDetectionTable(readFileSync(out, 'utf8')))
-    throw new Refusal(phrase`${out}: this file exists and is no detection table, it stays as it is.`)
+    throw new Refusal(
+      phrase`${out}: this file exists and is not a detection table, so it is not overwritten.`,
+    )
   const rows = await detectionCampaign({
     ...command,
     seedsMax: seeds,
-    progress: watched('mistakes', terminal),
+    progress: progressLine(terminal, language),
   })
   if (command.json === true) printJson(terminal, rows)
   else if (out === undefined) terminal.out(detectionTable(rows, seeds))
   if (out !== undefined) {
     writeWhole(out, detectionTable(rows, seeds))
-    terminal.tell(`detection table: ${out}\n`)
+    tellSaved(terminal, out, language)
   }
   const isWhole = rows.every(
     ({ catches, falseAlarms }) => falseAlarms === 0 && catches.some(({ seed }) => seed !== null),
@@ -104,14 +128,14 @@ export async function detectionCommand(
   return isWhole ? exitCodes.ok : exitCodes.illegal
 }
 
-function refuseSeeds(seeds: number): void {
-  if (!Number.isSafeInteger(seeds) || seeds < 1)
-    throw new Refusal(phrase`--seeds: ${seeds} is out of range, expected a whole number from 1`)
+function checkSeed(seed: number, name: string): void {
+  if (!Number.isSafeInteger(seed) || seed < 0)
+    throw new Refusal(phrase`${name}: ${seed} is out of range, expected a whole number from 0`)
 }
 
-function watched(noun: string, terminal: Terminal): (done: number, of: number) => void {
+function progressLine(terminal: Terminal, language: Language): (done: number, of: number) => void {
   return (done, of) => {
     if (terminal.isInteractive)
-      terminal.tell(`\r${done} of ${of} portions of ${noun}${done === of ? '\n' : ''}`)
+      terminal.tell(`\r${speak(phrase`${done} of ${of} batches`, language)}${done === of ? '\n' : ''}`)
   }
 }

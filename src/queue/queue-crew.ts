@@ -132,7 +132,7 @@ class Portions {
   }
 
   onFailure(id: string, reason: string): void {
-    if (this.#open.has(id)) this.#fail(new Refusal(phrase`A run could not be carried out: ${reason}`))
+    if (this.#open.has(id)) this.#fail(new Refusal(phrase`A run failed to execute: ${reason}`))
   }
 
   /** News may have been missed, and a Redis that was started again may have lost what was in it. */

@@ -114,6 +114,6 @@ function runsOf(program: string, portion: unknown): Parameters<CampaignCalls['se
 
 function otherVersion(theirs: string, own: string): Refusal {
   return new Refusal(
-    phrase`The campaign was begun with ${theirs}, this program has ${own}; their runs cannot be counted together, expected the same program on every machine.`,
+    phrase`The campaign was started with ${theirs}, this program has ${own}. Their runs cannot be combined: use the same build on every machine.`,
   )
 }

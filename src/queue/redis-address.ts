@@ -18,7 +18,7 @@ export function redisAddressOf(text: string, defaultPassword = ''): RedisAddress
   const address = URL.canParse(text) ? addressOf(new URL(text)) : null
   if (address !== null) return defaultPassword === '' ? address : { password: defaultPassword, ...address }
   throw new Refusal(
-    phrase`--queue: is no address of a Redis, expected one like redis://localhost:6379/0 or redis://:password@host`,
+    phrase`--queue: is not a Redis address, expected one like redis://localhost:6379/0 or redis://:password@host`,
   )
 }
 

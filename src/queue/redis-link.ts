@@ -134,7 +134,7 @@ export class RedisLink {
 
   #failAfter(ms: number): NodeJS.Timeout {
     return setTimeout(
-      () => this.#fail(new Refusal(phrase`${this.name}: has not answered for ${ms / 1000} s`)),
+      () => this.#fail(new Refusal(phrase`${this.name}: has not responded for ${ms / 1000} s`)),
       ms,
     )
   }
@@ -150,10 +150,10 @@ export class RedisLink {
     const { message } = error as Error
     if (message.startsWith('NOAUTH'))
       return new Refusal(
-        phrase`${this.name}: asks for a password, expected it in the address, like redis://:password@host:6379/0, or in FAULTLINE_REDIS_PASSWORD`,
+        phrase`${this.name}: requires a password, expected it in the address, as in redis://:password@host:6379/0, or in FAULTLINE_REDIS_PASSWORD`,
       )
-    if (message.startsWith('WRONGPASS')) return new Refusal(phrase`${this.name}: refuses the password`)
-    return new Refusal(phrase`${this.name}: cannot be used (${message}), expected a Redis that answers`)
+    if (message.startsWith('WRONGPASS')) return new Refusal(phrase`${this.name}: rejected the password`)
+    return new Refusal(phrase`${this.name}: cannot be used (${message}), expected a running Redis server`)
   }
 }
 

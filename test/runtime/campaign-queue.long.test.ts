@@ -120,14 +120,14 @@ describe.skipIf(program === undefined)('a campaign past one machine', () => {
 
     await put('0.0.2', 'raft 00000000', link.id)
     expect(await helper.code).toBe(1)
-    expect(helper.told).toContain(`was begun with Faultline 0.0.2, this program has Faultline ${version}; `)
+    expect(helper.told).toContain(`was started with Faultline 0.0.2, this program has Faultline ${version}. `)
     expect(await queue.getWaitingCount()).toBe(1)
     await queue.remove(`${link.id}.0.0.2`)
 
     await put(version, 'raft 00000000', link.id)
     const other = worker()
     expect(await other.code).toBe(1)
-    expect(other.told).toMatch(/was begun with raft 00000000, this program has [0-9a-f]{16}; /)
+    expect(other.told).toMatch(/was started with raft 00000000, this program has [0-9a-f]{16}\. /)
     expect(other.told).not.toContain('    at ')
     await queue.close()
     link.close()
@@ -138,7 +138,7 @@ describe.skipIf(program === undefined)('a campaign past one machine', () => {
     const end = link.during(new Promise(() => undefined), undefined)
     await Promise.all([
       redis.kill(),
-      expect(end).rejects.toThrow(`${redis.address}: has not answered for 0.5 s`),
+      expect(end).rejects.toThrow(`${redis.address}: has not responded for 0.5 s`),
     ])
     link.close()
   })
@@ -148,17 +148,21 @@ describe.skipIf(program === undefined)('a campaign past one machine', () => {
     redis = await RealRedis.start(program!, folder, '--requirepass', 'right')
     const asked = faultline('campaign-worker', '--queue', redis.address)
     expect(await asked.code).toBe(1)
-    expect(asked.told).toMatch(/^faultline: redis:.*: asks for a password, expected it in the address.*\n$/)
+    expect(asked.told).toMatch(/^faultline: redis:.*: requires a password, expected it in the address.*\n$/)
     const wrong = redis.address.replace('//', '//:wrong@')
     const refused = faultline('campaign', experimentFile, '--seeds', '1..3', '--queue', wrong)
     expect(await refused.code).toBe(1)
-    expect(refused.told).toBe(`faultline: ${redis.address}: refuses the password\n`)
+    expect(refused.told).toBe(`faultline: ${redis.address}: rejected the password\n`)
   })
 
   test('reports an unresponsive Redis, and stops on one Ctrl+C before or after noticing it', async () => {
     const [early, late] = [worker(), worker()]
     const whole = campaign(experimentFile, ...seeds, '--out', join(folder, 'kept'))
-    await Promise.all([early.tells(/works for/), late.tells(/works for/), whole.tells(someDone)])
+    await Promise.all([
+      early.tells(/waiting for jobs/),
+      late.tells(/waiting for jobs/),
+      whole.tells(someDone),
+    ])
     redis.suspend()
     await early.end('SIGINT')
     await Promise.all([late.tells(/is not responding/), whole.tells(/is not responding/)])

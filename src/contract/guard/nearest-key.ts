@@ -2,6 +2,13 @@ import { phrase, type Sentence } from '../../core/model/sentence.ts'
 
 /** `did you mean kind?` for a key that looks like a known one, else the list of known keys. */
 export function nearestKey(given: string, known: readonly string[]): Sentence {
+  const near = nearMiss(given, known)
+  if (near !== null) return phrase`did you mean ${near}?`
+  return known.length === 0 ? phrase`expected no keys` : phrase`expected one of ${known.join(', ')}`
+}
+
+/** The known name that `given` is probably a misspelling of, or null. */
+export function nearMiss(given: string, known: readonly string[]): string | null {
   const best = known
     .map((key) => ({ key, distance: lettersApart(given.toLowerCase(), key.toLowerCase()) }))
     .reduce<{ key: string; distance: number } | null>(
@@ -12,8 +19,8 @@ export function nearestKey(given: string, known: readonly string[]): Sentence {
     best !== null &&
     best.distance <= Math.max(best.key.length >= 4 ? 2 : 1, Math.floor(best.key.length / 3))
   )
-    return phrase`did you mean ${best.key}?`
-  return known.length === 0 ? phrase`expected no keys` : phrase`expected one of ${known.join(', ')}`
+    return best.key
+  return null
 }
 
 /** Letters to insert, remove or replace to turn one word into the other (Levenshtein). */

@@ -1,14 +1,29 @@
-/** What a setting of an experiment may be where people write it down by itself. */
+import { parseQuantity, type QuantityKind } from '../model/quantity.ts'
+
+/** The value of one setting of an experiment, as `--set` and a campaign's grid give it. */
 export type SettingValue = number | string | boolean | null
 
-/** As people write it: `5`, `true`, `null`, `raft`. */
-export function settingValue(text: string): SettingValue {
-  if (text === 'null') return null
-  if (text === 'true' || text === 'false') return text === 'true'
-  return text === '' || Number.isNaN(Number(text)) ? text : Number(text)
+/** Settings whose values are ids, all of which are lower case. */
+const idPath = /(^|\.)(protocol|mutant|driver|budget|recording|kind|targeting)$/
+const literals: { readonly [text: string]: SettingValue } = { null: null, true: true, false: false }
+
+/** Parses the comma-separated values of the setting at `path`: `5`, `true`, `null`, `raft`, `20ms`, `5%`. */
+export function settingValues(text: string, path: string): SettingValue[] {
+  return text.split(',').map((one) => settingValue(one.trim(), path))
 }
 
-/** Several with commas between them. */
-export function settingValues(text: string): SettingValue[] {
-  return text.split(',').map((one) => settingValue(one.trim()))
+function settingValue(text: string, path: string): SettingValue {
+  if (path === 'name' || path === 'notes') return text
+  const lower = text.toLowerCase()
+  if (Object.hasOwn(literals, lower)) return literals[lower]!
+  if (text !== '' && !Number.isNaN(Number(text))) return Number(text)
+  const kind = quantityKindOf(path)
+  return (kind === null ? null : parseQuantity(text, kind)) ?? (idPath.test(path) ? lower : text)
+}
+
+function quantityKindOf(path: string): QuantityKind | null {
+  if (path === 'delay' || path.endsWith('Ms')) return 'milliseconds'
+  if (path.endsWith('Seconds')) return 'seconds'
+  if (path === 'loss') return 'percent'
+  return path.endsWith('.probability') ? 'probability' : null
 }

@@ -104,8 +104,6 @@ export const filePhrases = {
   'There is no run {0} in the trash.': '回收站中没有运行 {0}。',
   'the import was stopped.': '导入已停止。',
   'Loading this run exceeds the memory limit.': '加载这次运行超出了内存上限。',
-  '"{0}" is neither a run file nor the id of a run in the library.':
-    '“{0}”既不是运行文件，也不是运行记录中的标识符。',
 
   // Runs that are carried out again.
   'Cannot branch at {0} s, expected a time from 0 s to before {1} s, when the workload ends.':
@@ -172,8 +170,6 @@ export const filePhrases = {
     '无法确定是哪个实验，请用 --lab 指定 {0} 之一。',
 
   // What a teacher reads of a class.
-  'there is no lab {0} here yet.': '这里还没有实验 {0}。',
-  'nothing is wrong. {0} steps in {1}.': '没有问题。{0} 个步骤，语言为 {1}。',
   file: '文件',
   student: '学生',
   lab: '实验',
@@ -202,24 +198,9 @@ export const filePhrases = {
   '{0} is out of range, expected a whole number from {1} to {2}.': '{0} 超出范围，应为 {1} 到 {2} 的整数。',
 
   // The terminal.
-  'Expected the number of an event, or --at with a moment.': '应给出事件编号，或用 --at 指定时刻。',
   '{0} is out of range, expected seconds above 0': '{0} 超出范围，应为大于 0 的秒数',
   '{0} is out of range, expected at least 64 MiB': '{0} 超出范围，至少应为 64 MiB',
-  '{0} is out of range, expected a whole number from 1 on.': '{0} 超出范围，应为 1 以上的整数。',
   'found no ending that names a form, expected .{0}, or --to': '扩展名没有指明格式，应为 .{0}，或使用 --to',
   'This is a run file, expected an experiment; see `faultline report`.':
     '这是运行文件，应为实验；见 `faultline report`。',
-  '"{0}" is neither a file nor a preset, expected a file or one of {1}.':
-    '“{0}”既不是文件，也不是预设，应为文件或 {1} 之一。',
-  'This is no file that could be replaced.': '这不是可以替换的文件。',
-  'this file exists and is not a run file, it stays as it is; choose another name.':
-    '这个文件已存在，而且不是运行文件，因此保持原样；请换一个名称。',
-  'this exists and is not a plain file, choose another name.': '已存在，而且不是普通文件，请换一个名称。',
-  'this file exists and is no earlier {0} report, it is replaced only with --force.':
-    '这个文件已存在，而且不是以前的 {0} 报告，加上 --force 才会替换。',
-  'this is the run itself, it stays as it is; choose another name.':
-    '这就是那次运行本身，因此保持原样；请换一个名称。',
-  'no file can be written there, expected a folder that exists and can be written.':
-    '那里不能写入文件，应为已存在且可写的文件夹。',
-  '{0} The run cannot be judged, nothing was kept.': '{0}这次运行无法判定，没有保留任何内容。',
 }

@@ -1,6 +1,7 @@
 import { filePhrases } from './file-phrases.ts'
 import { campaignPhrases } from './campaign-phrases.ts'
 import { draftPhrases } from './draft-phrases.ts'
+import { cliPhrases } from './cli-phrases.ts'
 import { experimentPhrases } from './experiment-phrases.ts'
 import { historyPhrases } from './history-phrases.ts'
 import { versionPhrases } from './version-phrases.ts'
@@ -9,6 +10,7 @@ import { versionPhrases } from './version-phrases.ts'
 export const phraseWords: { readonly [english: string]: string } = {
   ...campaignPhrases,
   ...draftPhrases,
+  ...cliPhrases,
   ...experimentPhrases,
   ...filePhrases,
   ...historyPhrases,

@@ -27,5 +27,4 @@ export const versionPhrases: { readonly [english: string]: string } = {
   'this file exists; move it away and try again.': '这个文件已存在；请将它移走后重试。',
   'the run ended before its first event; the empty file was removed.':
     '运行在第一个事件之前就已结束；空文件已删除。',
-  'stopped; the run so far is in {0}': '已停止；到目前为止的运行保存在 {0}',
 }

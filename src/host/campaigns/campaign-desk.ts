@@ -124,5 +124,5 @@ function stateOf({ plan, result }: Campaign): CampaignState {
 }
 
 function none(): Refusal {
-  return new Refusal(phrase`There is no campaign: start one first.`)
+  return new Refusal(phrase`No campaign has been started.`)
 }

@@ -83,7 +83,7 @@ export class CampaignFile {
     if (path === null) return CampaignFile.#begin(memoryDatabase(), ':memory:', plan, versions)
     if (isThere(path))
       throw new Refusal(
-        phrase`${path}: this file exists and stays as it is; a campaign in it goes on with --resume.`,
+        phrase`${path}: this file exists and is not overwritten; use --resume to continue its campaign.`,
       )
     return onDisk(path, () => CampaignFile.#begin(openDatabase(path), path, plan, versions))
   }
@@ -106,7 +106,7 @@ export class CampaignFile {
 
   /** One that was stopped or killed, or is done, whichever build wrote it. */
   static resume(path: string): CampaignFile {
-    const problem = phrase`${path}: is no campaign, expected a file that was written with campaign --out`
+    const problem = phrase`${path}: is not a campaign, expected a file written by campaign --out`
     const database = onDisk(path, () => openDatabase(path, { mode: 'change' }))
     try {
       const [id] = database.rows('PRAGMA application_id')

@@ -119,7 +119,7 @@ export class Campaign {
   experimentOf(settings: readonly Setting[], seed: number): Experiment {
     const wanted = settings.map(settingText).join()
     const cell = this.#cells.find((one) => one.settings.map(settingText).join() === wanted)
-    if (cell === undefined) throw new Refusal(phrase`settings: "${wanted}" is no cell of the campaign`)
+    if (cell === undefined) throw new Refusal(phrase`settings: "${wanted}" is not a cell of this campaign`)
     const experiment = seedExperiment(cell, seed, this.plan.swarm)
     return this.#deadlineMs === null ? experiment : { ...experiment, deadlineMs: this.#deadlineMs }
   }

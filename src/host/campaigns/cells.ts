@@ -36,7 +36,7 @@ export function cellSettingsOf({ grid, seeds }: CampaignPlan): Setting[][] {
   const { from, upTo } = seeds
   if (!Number.isSafeInteger(from) || !Number.isSafeInteger(upTo) || from < 0 || upTo < from)
     throw new Refusal(
-      phrase`seeds: ${from}..${upTo} is no range, expected two whole numbers from 0, like 1..100`,
+      phrase`seeds: ${from}..${upTo} is not a range, expected two whole numbers from 0, such as 1..100`,
     )
   const count = cellCountOf({ grid })
   if (count > cellsMax) throw new Refusal(phrase`grid: has ${count} cells, expected at most ${cellsMax}`)
@@ -59,11 +59,11 @@ export function cellsOf(plan: CampaignPlan): Cell[] {
 
 function refuseAxis({ path, values }: GridAxis, before: readonly GridAxis[]): void {
   if (path === 'seed' || path === 'driver')
-    throw new Refusal(phrase`${path}: every seed of a campaign is simulated, expected another setting`)
+    throw new Refusal(phrase`${path}: cannot be varied: a campaign sets the seed and is always simulated`)
   if (before.some((one) => one.path === path))
-    throw new Refusal(phrase`${path}: stands in the grid twice, expected all its values together`)
+    throw new Refusal(phrase`${path}: appears twice in the grid, expected one list of values`)
   if (new Set(values.map((value) => JSON.stringify(value))).size < values.length)
-    throw new Refusal(phrase`${path}: has a value twice, expected each once`)
+    throw new Refusal(phrase`${path}: has a duplicate value`)
 }
 
 function combinations(grid: readonly GridAxis[]): Setting[][] {

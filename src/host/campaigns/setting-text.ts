@@ -12,8 +12,8 @@ export function settingText({ path, value }: Setting): string {
 export function axisOf(text: string): GridAxis {
   const [, path, values] = /^([^=]+)=(.+)$/.exec(text) ?? []
   if (path === undefined || values === undefined)
-    throw new Refusal(phrase`"${text}" sets nothing, expected a setting and its values, like nodes=3,5,7`)
-  return { path, values: settingValues(values) }
+    throw new Refusal(phrase`"${text}" has no value, expected a setting and its values, such as nodes=3,5,7`)
+  return { path, values: settingValues(values, path) }
 }
 
 /** The same with one value. */

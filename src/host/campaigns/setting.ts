@@ -65,7 +65,7 @@ function faultOf({ path, value }: Setting): Fault[] {
 function withSetting(experiment: object, { path, value }: Setting): object {
   if (!/^\w+(\.\w+|\[\d+\])*$/.test(path))
     throw new Refusal(
-      phrase`"${path}" is no setting, expected one like nodes, workload.clients or faults[0].atMs`,
+      phrase`"${path}" is not a setting, expected a path such as nodes, workload.clients or faults[0].atMs`,
     )
   return put(experiment, path.match(/\w+/g)!, value, '') as object
 }

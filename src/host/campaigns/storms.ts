@@ -1,3 +1,4 @@
+import { nearestKey } from '../../contract/guard/nearest-key.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { detectionMarkdown, type Detection } from '../../core/campaign/detection.ts'
 import type { StormsDone } from '../../core/campaign/portion.ts'
@@ -108,13 +109,17 @@ export function replayStorm(
   const [protocol] = serving(chosenProtocols([id]), wish.workload)
   const mutant = mutantName === null ? null : mutantNamed(protocol!, mutantName)
   const generator = wish.generator ?? (mutant === null ? latestGenerator : (mutant.storm?.generator ?? 1))
-  const setup = stormSetup(protocol!, seed, mutantName, { ...mutant?.storm, ...hintOf(wish), generator })
+  const setup = stormSetup(protocol!, seed, mutant?.name ?? null, {
+    ...mutant?.storm,
+    ...hintOf(wish),
+    generator,
+  })
   const { findings, unknown, operations, fingerprint } = runStorm(setup)
   const { nodes, config, workload, faults } = setup
   return {
-    protocol: id,
+    protocol: protocol!.id,
     seed,
-    mutant: mutantName,
+    mutant: mutant?.name ?? null,
     nodes,
     config,
     workload,
@@ -136,20 +141,23 @@ function serving(chosen: readonly Protocol[], workload: WorkloadId | undefined):
   const able = chosen.filter(({ workloads }) => workload === undefined || workloads.includes(workload))
   if (able.length > 0) return able
   const known = [...new Set(chosen.flatMap(({ workloads }) => workloads))].join(', ')
-  throw new Refusal(phrase`workload: "${workload!}" is not served, expected one of ${known}`)
+  throw new Refusal(
+    phrase`workload: "${workload!}" is not supported by these protocols, expected one of ${known}`,
+  )
 }
 
 function mutantNamed(protocol: Protocol, name: string): Mutant {
-  const found = protocol.mutants.find((one) => one.name === name)
+  const found = protocol.mutants.find((one) => one.name === name.toLowerCase())
   if (found !== undefined) return found
-  const names = protocol.mutants.map((one) => one.name).join(', ')
-  throw new Refusal(phrase`mutant: "${name}" does not exist in ${protocol.id}, expected one of ${names}`)
+  const names = protocol.mutants.map((one) => one.name)
+  throw new Refusal(phrase`mutant: "${name}" does not exist in ${protocol.id}, ${nearestKey(name, names)}`)
 }
 
-function chosenProtocols(ids: readonly string[]): readonly Protocol[] {
+function chosenProtocols(typed: readonly string[]): readonly Protocol[] {
+  const ids = typed.map((id) => id.toLowerCase())
   const known = protocols.map(({ id }) => id)
   const strange = ids.find((id) => !known.includes(id))
   if (strange !== undefined)
-    throw new Refusal(phrase`protocol: "${strange}" does not exist, expected one of ${known.join(', ')}`)
+    throw new Refusal(phrase`protocol: "${strange}" does not exist, ${nearestKey(strange, known)}`)
   return ids.length === 0 ? protocols : protocols.filter(({ id }) => ids.includes(id))
 }

@@ -9,7 +9,7 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import { eventSentences } from '../../core/words/event-sentences.ts'
 import { speak, wordOf } from '../../core/words/speak.ts'
 import type { RunFile } from '../recording/run-file.ts'
-import { inspectedTo } from './run-moment.ts'
+import { checkMoment, inspectedTo } from './run-moment.ts'
 import type { SteppingOptions, WrittenRun } from './stepped-run.ts'
 
 /** So many events before the one that is asked for are looked at, and as many after it: some tenths of a second of work. */
@@ -43,6 +43,7 @@ export async function runCauses(
 
 /** The last decision of a node, or of any (null), up to a moment: a change of role, a commit, whatever people are told. */
 export function lastDecision(file: RunFile, atUs: number, node: NodeId | null): number {
+  checkMoment(file, atUs)
   const { events } = file.window({
     fromUs: 0,
     untilUs: atUs,

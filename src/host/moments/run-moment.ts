@@ -32,12 +32,17 @@ export async function steppedRun(
   atUs: number,
   options: SteppingOptions,
 ): Promise<Restepper> {
+  checkMoment(file, atUs)
+  return inspectedTo(file, atUs, options)
+}
+
+/** Refuses a time outside the run. */
+export function checkMoment(file: WrittenRun, atUs: number): void {
   const { durationUs = Infinity } = file.record
   if (atUs < 0 || atUs > durationUs)
     throw new Refusal(
       phrase`${atUs / 1_000_000} s is outside this run, expected 0 to ${durationUs / 1_000_000}.`,
     )
-  return inspectedTo(file, atUs, options)
 }
 
 /** Replays a run for display. Nodes may diverge if another build recorded it; under this build that means a corrupt trace. */

@@ -33,7 +33,7 @@ export function breakOf({ experiment, verdicts }: Pick<RecordedRun, 'experiment'
   const broken = brokenPromises(cardOf(experiment.protocol), safety)
   const check = noticedOf(broken)?.check ?? broken.at(-1)?.verdict.check
   if (check === undefined)
-    throw new Refusal(phrase`This run broke no promise, so nothing can be found out about that.`)
+    throw new Refusal(phrase`This run violates no guarantee, so there is nothing to analyse.`)
   const behind = broken.find(({ isRule, verdict }) => isRule && verdict.check !== check)
   return { check, rule: behind?.verdict.check ?? null }
 }
@@ -50,7 +50,7 @@ export async function shrinkRun(
   })
   if (smallest === null)
     throw new Refusal(
-      phrase`${check} does not break in virtual time, with none of the seeds that were tried: real threads had a part in it.`,
+      phrase`${check} is not violated in simulation with any of the seeds tried: the violation depends on the timing of real threads.`,
     )
   // Shrinking drops the budget, without which liveness is not enforced.
   const budget = check === 'liveness' ? ({ budget: 'must-survive' } as const) : {}

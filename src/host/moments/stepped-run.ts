@@ -53,7 +53,7 @@ export async function steppedTo(
   const { experiment } = file.record
   if (experiment.recording === 'light')
     throw new Refusal(
-      phrase`This run was recorded lightly, without messages, timers and writes: what its nodes held, and why, cannot be told.`,
+      phrase`This run has a light recording, without messages, timers or writes, so node states and causes are not available.`,
     )
   const { before, after, untilUs: liveUs } = restepSetups(file.record)
   const aheadUs = from === null ? -1 : untilUs - from.timeUs

@@ -24,15 +24,14 @@ export async function turningPointsOf(
   const { check, rule } = breakOf(run)
   if (!isRepeatable(run))
     throw new Refusal(
-      phrase`This run had real threads, whose luck cannot be drawn anew: find its smallest run first, and ask there.`,
+      phrase`A live run cannot be continued with other seeds. Shrink it first, then analyse the minimised run.`,
     )
   await requireReproducible(run, signal)
   const found = await turningPoints(run.experiment, rule === null ? [check] : [check, rule], async (part) => {
     onProgress?.(part)
     await breath(signal)
   })
-  if (found === null)
-    throw new Refusal(phrase`${check} does not break when this lab carries the run out again.`)
+  if (found === null) throw new Refusal(phrase`${check} is not violated when this build replays the run.`)
   return found
 }
 

@@ -68,7 +68,7 @@ function start(): void {
   emit('start', {
     experiment: { ...experiment.value, ...(deadlineMs.value !== null && { deadlineMs: deadlineMs.value }) },
     source: source.value === '' ? 'experiment.json' : source.value,
-    grid: axes.value.map(({ path, values }) => ({ path, values: settingValues(values) })),
+    grid: axes.value.map(({ path, values }) => ({ path, values: settingValues(values, path) })),
     seeds: { from: 1, upTo: runs.value },
     swarm: swarm.value,
   })

@@ -141,5 +141,5 @@ test('a change that is not there is named', async () => {
 
 test('a branch never takes the place of its parent', async () => {
   expect(await branch(1, {}, 'run.faultline')).toBe(1)
-  expect(printed.err).toContain('this is the run itself, it stays as it is')
+  expect(printed.err).toContain('this is the input run')
 })

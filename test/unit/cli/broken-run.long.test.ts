@@ -64,7 +64,7 @@ test('a live run is found again in virtual time and shrunk, and only that one ha
   const folder = scratchFolder()
   const [live, small] = [join(folder, 'live.faultline'), join(folder, 'small.faultline')]
   expect(await runCommandLine(['run', 'lost-write', '--duration', '6', '--out', live], quiet)).toBe(2)
-  await expect(turningPointsOf(readRunFile(live))).rejects.toThrow('find its smallest run first')
+  await expect(turningPointsOf(readRunFile(live))).rejects.toThrow('Shrink it first')
   expect(await runCommandLine(['shrink', live, '--out', small], quiet)).toBe(0)
   expect((await turningPointsOf(readRunFile(small))).curve).not.toEqual([])
 })

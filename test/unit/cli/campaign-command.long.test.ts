@@ -93,7 +93,7 @@ test('a grid of ten million cells is told how long it would take', async () => {
   ]
   const grid = paths.flatMap((path) => ['--grid', `${path}=1,2,3,4,5,6,7,8,9,10`])
   expect(await faultline('campaign', experimentFile(), '--seeds', '1..1', ...grid)).toBe(1)
-  expect(told).toMatch(/10000000 runs would take about \d+ \w+ here, expected --yes and a grid of at most/)
+  expect(told).toMatch(/10000000 runs would take about \d+ \w+ on this machine\. Reduce the grid to at most/)
 })
 
 test('failures are grouped by check and rule, and the command of each group shows the very run', async () => {
@@ -155,7 +155,7 @@ describe('a campaign that was ended in the middle', () => {
     const command = ['campaign', experimentFile(), ...seeds, ...oneThread, '--out', kept]
     expect(await runCommandLine(command, { ...terminal, tell }, stopping.signal)).toBe(130)
     const done = doneIn(kept)
-    expect(told).toContain(`stopped after ${done} of 20 runs. It goes on with: `)
+    expect(told).toContain(`stopped after ${done} of 20 runs. Resume with: `)
     expect(await faultline(...told.split('with: faultline ')[1]!.trim().split(' '), ...oneThread)).toBe(0)
     expect(out).toContain('20 runs: 20 passed')
   })
@@ -166,13 +166,13 @@ describe('a campaign that was ended in the middle', () => {
     const plan = { experiment, source: 'x', grid: [], seeds: { from: 1, upTo: 2 }, swarm: false }
     CampaignFile.begin(path, plan, 'raft 00000000').close()
     expect(await faultline('campaign', '--resume', path)).toBe(1)
-    expect(told).toMatch(/was begun with raft 00000000, this program has [0-9a-f]{16}; /)
+    expect(told).toMatch(/was started with raft 00000000, this program has [0-9a-f]{16}\. /)
   })
 })
 
 test.each([
-  [['leader-dies'], '--seeds: "" is no range, expected one like 1..100'],
-  [['leader-dies', '--seeds', '5..1'], 'seeds: 5..1 is no range'],
+  [['leader-dies'], '--seeds: missing'],
+  [['leader-dies', '--seeds', '5..1'], '--seeds: "5..1" is not a number of seeds or a range'],
   [['leader-dies', '--seeds', '1..2', '--grid', 'nods=3'], 'nods: unknown key, did you mean nodes?'],
   [
     ['leader-dies', '--seeds', '1..2', '--grid', 'nodes=3,99', '--grid', 'loss=5'],
@@ -186,24 +186,24 @@ test.each([
     ['leader-dies', '--seeds', '1..2', '--grid', 'faults[7].atMs=1'],
     'faults[7]: does not exist, the experiment has 2 of them',
   ],
-  [['leader-dies', '--seeds', '1..2', '--grid', 'seed=1'], 'seed: every seed of a campaign is simulated'],
+  [['leader-dies', '--seeds', '1..2', '--grid', 'seed=1'], 'seed: cannot be varied'],
   [
     ['leader-dies', '--seeds', '1..2', '--grid', 'nodes=3', '--grid', 'nodes=5'],
-    'nodes: stands in the grid twice',
+    'nodes: appears twice in the grid',
   ],
   [['leader-dies', '--seeds', '1..90000000'], '90000000 runs would take about '],
-  [['--resume', 'package.json'], 'package.json: is no campaign'],
+  [['--resume', 'package.json'], 'package.json: is not a campaign'],
   [['leader-dies', '--seeds', '1..2', '--out', 'package.json'], 'package.json: this file exists'],
-  [['leader-dies', '--queue', 'http://:secret@host'], 'is no address of a Redis, expected one like redis:'],
+  [['leader-dies', '--queue', 'http://:secret@host'], 'is not a Redis address, expected one like redis:'],
   [
     ['leader-dies', '--seeds', '1..2', '--queue', 'redis://:secret@127.0.0.1:1'],
     'redis://127.0.0.1:1/0: cannot be used (connect ECONNREFUSED 127.0.0.1:1)',
   ],
   [
     ['leader-dies', '--seeds', '1..2', '--queue', 'redis://127.0.0.1:1', '--workers', '2'],
-    'with --queue each campaign-worker has its own',
+    '--workers: cannot be combined with --queue',
   ],
-  [['--resume', 'x', '--seeds', '1..2'], 'the file has its experiment, seeds and settings'],
+  [['--resume', 'x', '--seeds', '1..2'], 'the experiment, seeds and settings come from the file'],
 ])('campaign %j is refused', async (parameters, sentence) => {
   expect(await faultline('campaign', ...parameters)).toBe(1)
   expect(told).toContain(sentence)

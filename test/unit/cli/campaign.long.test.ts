@@ -68,19 +68,19 @@ test('the table takes the place of an earlier one, and of nothing else', async (
   writeFileSync(table, 'my notes')
   expect(await write()).toBe(1)
   expect(readFileSync(table, 'utf8')).toBe('my notes')
-  expect(told).toContain('is no detection table')
+  expect(told).toContain('is not a detection table')
 })
 
 test.each([
   [['storms', 'rafft'], '"rafft" does not exist'],
-  [['storms', 'raft', '--seeds', '0'], '--seeds: 0 is out of range'],
-  [['storms', 'raft', '--generator', '3'], 'Allowed choices are 1, 2'],
+  [['storms', 'raft', '--seeds', '0'], '--seeds: "0" is not a number of seeds'],
+  [['storms', 'raft', '--generator', '3'], '--generator: "3" does not exist'],
   [['storm', 'raft', '-1'], 'seed: -1 is out of range'],
   [['storm', 'raft', '1.5'], 'seed: 1.5 is out of range'],
   [['storm', 'raft', '1', '--mutant', 'nobody'], 'mutant: "nobody" does not exist in raft'],
   [
     ['storms', 'dynamo', '--workload', 'list-append'],
-    'workload: "list-append" is not served, expected one of ',
+    'workload: "list-append" is not supported by these protocols, expected one of ',
   ],
 ])('%j is refused', async (parameters, sentence) => {
   expect(await run(...parameters)).toBe(1)

@@ -154,7 +154,7 @@ describe('faultline run', () => {
     const run = join(folder, 'run.faultline')
     const code = await runCommandLine(['run', experimentFile(), '--out', run], terminal, stopping.signal)
     expect(code).toBe(130)
-    expect(told).toContain('stopped, nothing was kept')
+    expect(told).toContain('interrupted; nothing was saved')
     expect(existsSync(run)).toBe(false)
   })
 })
@@ -168,14 +168,14 @@ describe('a file that is there', () => {
     linkSync(run, link)
     for (const itself of [run, `${folder}/./run.faultline`, link]) {
       expect(await faultline('report', run, '--out', itself, '--force')).toBe(1)
-      expect(printed.err).toContain('this is the run itself, it stays as it is')
+      expect(printed.err).toContain('this is the input run')
     }
     expect(readFileSync(run).equals(before)).toBe(true)
     const out = join(folder, 'thesis.txt')
     writeFileSync(out, 'years of work')
     expect(await faultline('report', run, '--out', out)).toBe(1)
     expect(printed.err).toBe(
-      `faultline: ${out}: this file exists and is no earlier html report, it is replaced only with --force.\n`,
+      `faultline: ${out}: this file exists and is not an earlier html report; use --force to overwrite it.\n`,
     )
     expect(readFileSync(out, 'utf8')).toBe('years of work')
     expect(await faultline('report', run, '--out', out, '--force')).toBe(0)
@@ -226,7 +226,7 @@ describe.runIf(process.platform === 'linux')('faultline as a process', () => {
       interrupt()
     })
     expect(ended.code).toBe(130)
-    expect(ended.err).toMatch(/\nfaultline: stopped, nothing was kept\.\n$/)
+    expect(ended.err).toMatch(/\nfaultline: interrupted; nothing was saved\.\n$/)
     expect(readdirSync(folder)).toEqual(['experiment.json'])
   })
 
@@ -235,7 +235,7 @@ describe.runIf(process.platform === 'linux')('faultline as a process', () => {
     const ended = await shell('ulimit -f 40; exec "$@"', ['run', path, '--json'], () => undefined)
     expect(ended.code).toBe(1)
     expect(ended.out).toBe('')
-    expect(ended.err).toMatch(/faultline: .*n[123].*disk.*The run cannot be judged, nothing was kept\.\n$/)
+    expect(ended.err).toMatch(/faultline: .*n[123].*disk.*The run cannot be checked; nothing was saved\.\n$/)
   })
 })
 
@@ -244,10 +244,10 @@ describe('bad input ends with 1 and one sentence', () => {
     [
       'an unknown preset',
       ['run', 'leader-dice'],
-      /^faultline: "leader-dice" is neither a file nor a preset, expected a file or one of leader-dies, /,
+      /^faultline: "leader-dice" is neither a file nor a preset; did you mean leader-dies\?$/,
     ],
     ['an unknown driver', ['run', 'leader-dies', '--driver', 'fast'], /driver.*fast.*live, simulated/],
-    ['a seed that is no number', ['run', 'leader-dies', '--seed', 'x'], /--seed.*'x'.*not a number/],
+    ['a seed that is no number', ['run', 'leader-dies', '--seed', 'x'], /--seed: "x" is not a number/],
     [
       'an impossible duration',
       ['run', 'leader-dies', '--duration', '0'],
@@ -258,7 +258,7 @@ describe('bad input ends with 1 and one sentence', () => {
     [
       'no run to report on',
       ['report', 'nothing'],
-      /^faultline: "nothing" is neither a run file nor the id of a run/,
+      /^faultline: "nothing" is neither a run file nor the id of a saved run/,
     ],
     [
       'an unknown format',
@@ -286,16 +286,14 @@ describe('bad input ends with 1 and one sentence', () => {
   test('a folder in the place of the run file, seen before the run is made', async () => {
     const out = join(folder, 'nowhere', 'run.faultline')
     expect(await faultline('run', experimentFile(), '--out', out)).toBe(1)
-    expect(printed.err).toBe(
-      `faultline: ${out}: no file can be written there, expected a folder that exists and can be written.\n`,
-    )
+    expect(printed.err).toBe(`faultline: ${out}: its folder does not exist or is not writable.\n`)
   })
 
   test('a file of somebody else is not written over', async () => {
     const out = join(folder, 'thesis.txt')
     writeFileSync(out, 'years of work')
     expect(await faultline('run', experimentFile(), '--out', out)).toBe(1)
-    expect(printed.err).toContain('this file exists and is not a run file, it stays as it is')
+    expect(printed.err).toContain('this file exists and is not a run file, so it is not overwritten')
     expect(readFileSync(out, 'utf8')).toBe('years of work')
   })
 
@@ -335,7 +333,7 @@ describe('faultline lists', () => {
     expect(await faultline('presets', '--json')).toBe(0)
     const presets = json<object[]>()
     expect(presets.length).toBeGreaterThanOrEqual(8)
-    expect(Object.keys(presets[0]!)).toEqual(['id', 'title', 'story', 'expected', 'experiment'])
+    expect(Object.keys(presets[0]!)).toEqual(['id', 'title', 'story', 'keywords', 'expected', 'experiment'])
     expect(await faultline('presets', '--language', 'zh-CN')).toBe(0)
     expect(printed.out).toContain('领导者宕机')
   })
@@ -385,7 +383,7 @@ describe('faultline lists', () => {
 describe('faultline labs check-file', () => {
   test('finds nothing wrong with a lab of the app', async () => {
     expect(await faultline('labs', 'check-file', 'resources/labs/leader-dies')).toBe(0)
-    expect(printed.out).toMatch(/^leader-dies: nothing is wrong\. \d steps in en, zh-CN\.\n$/)
+    expect(printed.out).toMatch(/^leader-dies: valid, \d steps in en, zh-CN\.\n$/)
   })
 
   test('names the file and the place of a mistake', async () => {

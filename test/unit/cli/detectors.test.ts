@@ -48,7 +48,7 @@ test('detectors: as a table for people', async () => {
 test.each([
   [['--nodes', '2'], '--nodes: 2 is out of range, expected 3 to 100'],
   [['--loss', '95'], '--loss: 95 is out of range'],
-  [['--seeds', '0'], '--seeds: 0 is out of range'],
+  [['--seeds', '0'], '--seeds: "0" is not a number of seeds'],
 ])('detectors %j is refused', async (parameters, said) => {
   expect(await run('detectors', ...parameters)).toBe(1)
   expect(told).toContain(said)

@@ -66,7 +66,7 @@ describe('replay', () => {
     })
     expect(await faultline('replay', file('first'))).toBe(0)
     expect(await faultline('compare', file('run'), file('first'))).toBe(0)
-    expect(printed.out).toContain('The two runs are the same.')
+    expect(printed.out).toContain('The two runs are identical.')
   })
 
   test('names the first event that somebody changed', async () => {
@@ -113,7 +113,7 @@ describe('moment', () => {
   test.each([
     ['beyond the end', 'run', '99', '99 s is outside this run, expected 0 to'],
     ['before the start', 'run', '-1', '-1 s is outside this run'],
-    ['of a light recording', 'light', '1', 'was recorded lightly'],
+    ['of a light recording', 'light', '1', 'has a light recording'],
     ['of a run that is not there', 'nowhere', '1', 'neither a run file nor the id'],
   ])('refuses one %s in a sentence', async (_, name, at, sentence) => {
     expect(await faultline('moment', file(name), `--at=${at}`)).toBe(1)
@@ -171,8 +171,8 @@ describe('causes', () => {
   })
 
   test.each([
-    ['neither an event nor a moment', 'run', [], 'Expected the number of an event, or --at'],
-    ['both', 'run', ['5', '--at', '1'], 'Expected the number of an event, or --at'],
+    ['neither an event nor a moment', 'run', [], 'Expected either an event number or --at'],
+    ['both', 'run', ['5', '--at', '1'], 'Expected either an event number or --at'],
     ['an event beyond the end', 'run', ['99999999'], 'There is no event 99999999 in this run, expected 1 to'],
     ['half an event', 'run', ['1.5'], 'There is no event 1.5'],
     [
@@ -181,7 +181,7 @@ describe('causes', () => {
       ['--at', '0', '--node', 'n1'],
       'n1 has decided nothing up to 0 s',
     ],
-    ['a light recording', 'light', ['5'], 'was recorded lightly'],
+    ['a light recording', 'light', ['5'], 'has a light recording'],
   ])('refuses %s in a sentence', async (_, name, parameters, sentence) => {
     expect(await faultline('causes', file(name), ...parameters)).toBe(1)
     expect(printed.err).toContain(sentence)
@@ -196,7 +196,7 @@ test('compare names the first event in which two runs differ, and sets their mea
   expect(runs.map(({ operations }) => operations.ok > 5)).toEqual([true, true])
   printed.out = ''
   expect(await faultline('compare', file('run'), file('run'))).toBe(0)
-  expect(printed.out).toContain('The two runs are the same.')
+  expect(printed.out).toContain('The two runs are identical.')
   expect(printed.out).toMatch(/operations ok +\d+ +\d+/)
 })
 

@@ -103,6 +103,6 @@ test.each(['0', '-5', 'soon', ''])('--deadline "%s" is refused', async (text) =>
   for (const command of ['run', 'report']) {
     const { code, err } = await faultline(command, 'leader-dies', '--deadline', text)
     expect(code).toBe(1)
-    expect(err).toMatch(/--deadline.*(out of range|not a number)/)
+    expect(err).toMatch(/--deadline.*(out of range|not a valid value)/)
   }
 })

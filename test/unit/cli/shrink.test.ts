@@ -45,11 +45,11 @@ test('the smallest run is written, breaks the same, and is told in a few moments
 test('a report that is stopped while it finds out when the break was decided is not written', async () => {
   const words = ['report', at('lost.faultline'), '--out', at('lost.html')]
   expect(await runCommandLine(words, terminal, AbortSignal.abort())).not.toBe(0)
-  expect(printed.err).toContain('stopped')
+  expect(printed.err).toContain('interrupted')
   expect(existsSync(at('lost.html'))).toBe(false)
 })
 
 test('a run that kept every promise has nothing to shrink', async () => {
   expect(await faultline('shrink', at('kept.faultline'), '--out', at('none.faultline'))).toBe(1)
-  expect(printed.err).toContain('This run broke no promise')
+  expect(printed.err).toContain('This run violates no guarantee')
 })

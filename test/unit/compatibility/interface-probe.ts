@@ -83,7 +83,8 @@ async function observeHelp(
   seen: Observations,
 ): Promise<void> {
   const { out } = await execute(checkout, [...command, '--help'])
-  const [options = '', subcommands = ''] = out.split('\nCommands:')
+  const [options = '', ...groups] = out.split(/\nCommands\b/)
+  const subcommands = groups.join('\n')
   seen[['flags of faultline', ...command].join(' ')] = options
     .split(/^ {2}(?=-)/m)
     .slice(1)

@@ -28,14 +28,14 @@ test('the page begins a campaign, hears of it, and puts a run that failed into t
   const { verdicts, experiment: kept } = await host.api['runs.open'](id as string)
   expect(kept).toMatchObject({ seed: first.seed, mutant: 'answers-reads-locally', driver: 'simulated' })
   expect(verdicts.find((one) => one.check === check)!.answer).toBe('illegal')
-  await expect(host.request('campaigns.keep', [[], 1])).rejects.toThrow('is no cell of the campaign')
+  await expect(host.request('campaigns.keep', [[], 1])).rejects.toThrow('is not a cell of this campaign')
   await host.close()
 })
 
 test('a campaign goes on in the next lab with the seeds that are missing, and no refused one takes its place', async () => {
   const options = { dataFolder: scratchFolder(), shell: 'browser' } as const
   const first = await createHost(options)
-  await expect(first.request('campaigns.resume', [])).rejects.toThrow('There is no campaign')
+  await expect(first.request('campaigns.resume', [])).rejects.toThrow('No campaign has been started')
   const begun = heard(first, ({ progress }) => progress.done > 0)
   await Promise.all([first.request('campaigns.start', [plan]), first.request('campaigns.start', [plan])])
   await begun

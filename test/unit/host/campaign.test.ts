@@ -192,7 +192,7 @@ describe('a campaign file', () => {
 
   test.each([
     ['PRAGMA user_version = 3', 'has format 3, expected at most 2'],
-    ["UPDATE campaign SET plan = '{'", 'is no campaign'],
+    ["UPDATE campaign SET plan = '{'", 'is not a campaign'],
   ])('is refused after %s', async (statement, message) => {
     const printed = await faultline('campaign', '--resume', await stored(planOf(failover), statement))
     expect(printed).toMatchObject({ code: 1, err: expect.stringContaining(message) })

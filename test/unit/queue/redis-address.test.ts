@@ -35,6 +35,6 @@ test.each([
   'redis://:secret%@host',
 ])('%j is refused, and nothing of it is repeated', (address) => {
   expect(() => redisAddressOf(address)).toThrow(
-    /^--queue: is no address of a Redis, expected one like redis:\/\/localhost:6379\/0 or redis:\/\/:password@host$/,
+    /^--queue: is not a Redis address, expected one like redis:\/\/localhost:6379\/0 or redis:\/\/:password@host$/,
   )
 })

@@ -33,7 +33,7 @@ test('A slow server is tolerated, and a silent one is reported once within 15 s'
   stop()
 })
 
-test.each(['has not answered for 10 s', 'stopped'])(
+test.each(['has not responded for 10 s', 'stopped'])(
   'Connecting to a silent server ends with "%s"',
   async (message) => {
     const server = createServer((socket) => socket.once('data', () => server.emit('request')))

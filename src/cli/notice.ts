@@ -1,0 +1,19 @@
+import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
+import type { Terminal } from './terminal.ts'
+import { visibleLine } from './visible-text.ts'
+
+/** Prints a warning or an error on stderr. */
+export function warn(terminal: Terminal, sentence: Sentence, language: Language): void {
+  terminal.tell(`faultline: ${visibleLine(speak(sentence, language))}\n`)
+}
+
+/** Prints the path of a file that the command has written on stderr. */
+export function tellSaved(terminal: Terminal, path: string, language: Language): void {
+  terminal.tell(`${visibleLine(speak(phrase`saved ${path}`, language))}\n`)
+}
+
+/** A callback for presets and labs that cannot be loaded; the others are still used. */
+export function warnOfSkipped(terminal: Terminal, language: Language): (problem: string) => void {
+  return (problem) => warn(terminal, phrase`skipped ${problem}`, language)
+}

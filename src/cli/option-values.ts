@@ -1,0 +1,95 @@
+/** Parsers for option values. Each accepts the usual spellings, and its error shows one that works. */
+import { Option, type Argument } from 'commander'
+import { nearestKey } from '../contract/guard/nearest-key.ts'
+import { Refusal } from '../contract/refusal.ts'
+import { parseQuantity, type QuantityKind } from '../core/model/quantity.ts'
+import { phrase, type Language } from '../core/model/sentence.ts'
+
+export function numeric(text: string): number {
+  const value = Number(text)
+  if (text.trim() === '' || !Number.isFinite(value))
+    throw new Refusal(phrase`"${text}" is not a number, expected one like 1000`)
+  return value
+}
+
+export const seconds = quantity('seconds', '1.5, 1500ms, 2min')
+export const milliseconds = quantity('milliseconds', '250, 250ms, 1.5s')
+export const mebibytes = quantity('mebibytes', '512, 512M, 2G')
+export const percent = quantity('percent', '5, 5%')
+
+function quantity(kind: QuantityKind, examples: string): (text: string) => number {
+  return (text) => {
+    const value = parseQuantity(text, kind)
+    if (value !== null) return value
+    // A comma may be a decimal or a thousands separator, so it is never interpreted.
+    throw new Refusal(
+      text.includes(',')
+        ? phrase`"${text}" has a comma, expected a decimal point and no thousands separator, for example ${examples}`
+        : phrase`"${text}" is not a valid value, expected for example ${examples}`,
+    )
+  }
+}
+
+export function listOf<T>(parse: (text: string) => T): (text: string) => T[] {
+  return (text) => text.split(',').map(parse)
+}
+
+/** For an option that may be repeated. */
+export function collected(text: string, before: readonly string[]): string[] {
+  return [...before, text]
+}
+
+export interface Seeds {
+  /** Absent if only a count was given. */
+  readonly first?: number
+  readonly count: number
+}
+
+/** `100` is a number of seeds, `101..200` an inclusive range. */
+export function seedRange(text: string): Seeds {
+  const [, first, last] = /^(\d+)\s*\.\.\s*(\d+)$/.exec(text.trim()) ?? []
+  const count = first === undefined ? Number(text) : Number(last) - Number(first) + 1
+  if (!Number.isSafeInteger(count) || count < 1)
+    throw new Refusal(
+      phrase`"${text}" is not a number of seeds or a range, expected for example 100 or 1..100`,
+    )
+  return first === undefined ? { count } : { first: Number(first), count }
+}
+
+/** For commands whose seeds always start at 1. */
+export function seedCount(text: string): number {
+  const { first = 1, count } = seedRange(text)
+  if (first !== 1) throw new Refusal(phrase`this command starts at seed 1, expected ${count} or 1..${count}`)
+  return count
+}
+
+/** The choice that `text` names, in any letter case. */
+export function choiceOf<T extends string>(text: string, choices: readonly T[]): T {
+  const found = choices.find((choice) => choice.toLowerCase() === text.toLowerCase())
+  if (found === undefined) throw new Refusal(phrase`"${text}" does not exist, ${nearestKey(text, choices)}`)
+  return found
+}
+
+/** Reads `zh`, `zh_CN.UTF-8`, `en-US` and the like; null for a language that Faultline lacks. */
+export function languageOf(text: string): Language | null {
+  if (/^en([-_]|$)/i.test(text)) return 'en'
+  return /^(cn|zh([-_](cn|hans)\b.*)?)$/i.test(text) ? 'zh-CN' : null
+}
+
+/** Makes an option's choices case-insensitive, and puts its name before the errors of its parser. */
+export function relax(parameter: Option | Argument): void {
+  const { parseArg, argChoices } = parameter
+  if (parseArg === undefined) return
+  const name = parameter instanceof Option ? parameter.long! : parameter.name()
+  parameter.argParser((text: string, previous: unknown) => {
+    try {
+      if (argChoices === undefined) return parseArg(text, previous)
+      return parseArg(
+        (name === '--language' ? languageOf(text) : null) ?? choiceOf(text, argChoices),
+        previous,
+      )
+    } catch (error) {
+      throw error instanceof Refusal ? new Refusal(phrase`${name}: ${error.sentence}`) : error
+    }
+  })
+}

@@ -1,0 +1,26 @@
+/** Units in lower case, each as a multiple of the smallest. */
+const timeUnits = { us: 1, µs: 1, ms: 1e3, s: 1e6, sec: 1e6, m: 6e7, min: 6e7, h: 3.6e9 } as const
+/** Memory is counted in powers of two, however the unit is spelled. */
+const memoryUnits = { m: 1, mb: 1, mib: 1, g: 1024, gb: 1024, gib: 1024 } as const
+
+/** For each kind of quantity: the units that may follow the number, and the size of the unit that a bare number has. */
+const scales = {
+  seconds: { units: timeUnits, bare: timeUnits.s },
+  milliseconds: { units: timeUnits, bare: timeUnits.ms },
+  mebibytes: { units: memoryUnits, bare: 1 },
+  percent: { units: { '%': 1 }, bare: 1 },
+  probability: { units: { '%': 1 }, bare: 100 },
+} as const
+
+export type QuantityKind = keyof typeof scales
+
+/** A number with an optional unit, such as `1.5s`, `20 ms`, `2G` or `5%`, in the unit of `kind`; null if it is neither. */
+export function parseQuantity(text: string, kind: QuantityKind): number | null {
+  if (text.trim() !== '' && Number.isFinite(Number(text))) return Number(text)
+  const [, digits, unit = ''] =
+    /^(-?(?:\d+(?:\.\d*)?|\.\d+))\s*([a-zµ%]+)$/.exec(text.trim().toLowerCase()) ?? []
+  const { units, bare }: { units: { readonly [unit: string]: number }; bare: number } = scales[kind]
+  if (!Object.hasOwn(units, unit)) return null
+  // Rounded so that 1.1s is exactly 1100 ms: a stray last digit would change the run's fingerprint.
+  return Number(((Number(digits) * units[unit]!) / bare).toPrecision(15))
+}

@@ -1,0 +1,81 @@
+import { describe, expect, test } from 'vitest'
+import {
+  languageOf,
+  mebibytes,
+  milliseconds,
+  percent,
+  seconds,
+  seedCount,
+  seedRange,
+} from '../../../src/cli/option-values.ts'
+import { axisOf } from '../../../src/host/campaigns/setting-text.ts'
+import { faultline, faultlineJson } from './printed-command.ts'
+
+describe('quantities', () => {
+  test.each([
+    [seconds, '1.5', 1.5],
+    [seconds, '1e3', 1000],
+    [seconds, '1.5s', 1.5],
+    [seconds, '1500 ms', 1.5],
+    [seconds, '2MIN', 120],
+    [milliseconds, '1.1s', 1100],
+    [milliseconds, '500us', 0.5],
+    [mebibytes, '2G', 2048],
+    [mebibytes, '512MiB', 512],
+    [percent, '5 %', 5],
+  ])('%#', (parse, text, value) => expect(parse(text)).toBe(value))
+
+  test.each(['', 's', '2G', '5%', '1constructor', 'Infinity'])('"%s" is no time', (text) =>
+    expect(() => seconds(text)).toThrow('expected for example 1.5, 1500ms, 2min'),
+  )
+
+  test.each(['1,5', '1,500'])('the comma in %s is not interpreted', (text) =>
+    expect(() => seconds(text)).toThrow('has a comma'),
+  )
+})
+
+test.each([
+  ['loss=0,5%', [0, 5]],
+  ['delay=20ms,0.1s', [20, 100]],
+  ['config.electionTimeoutMs=1.2s', [1200]],
+  ['durationSeconds=2min', [120]],
+  ['faults[0].probability=7%', [0.07]],
+  ['protocol=RAFT', ['raft']],
+  ['unsafe=True', [true]],
+  ['name=5s', ['5s']],
+  ['deeds[0].next.type=AppendEntries', ['AppendEntries']],
+])('the setting %s', (text, values) => expect(axisOf(text).values).toEqual(values))
+
+test('languages', () => {
+  const tags = ['zh', 'ZH-cn', 'zh_CN.UTF-8', 'en_GB', 'zh-TW', 'de']
+  expect(tags.map(languageOf)).toEqual(['zh-CN', 'zh-CN', 'zh-CN', 'en', null, null])
+})
+
+describe('seeds', () => {
+  test('are a count or a range', () => {
+    expect(['3', '4..6', '0..0'].map(seedRange)).toEqual([
+      { count: 3 },
+      { first: 4, count: 3 },
+      { first: 0, count: 1 },
+    ])
+    for (const text of ['0', '6..4', '1.5', '1-3']) expect(() => seedRange(text)).toThrow('100 or 1..100')
+    expect(seedCount('1..20')).toBe(20)
+    expect(() => seedCount('5..20')).toThrow('starts at seed 1')
+  })
+
+  test('a range means the same to storms as a count with --from', async () => {
+    const ranged = await faultlineJson('storms', 'PAXOS', '--seeds', '4..5', '--json')
+    expect(ranged).toMatchObject([{ protocol: 'paxos', storms: 2 }])
+    expect(ranged).toEqual(await faultlineJson('storms', 'paxos', '--seeds', '2', '--from', '4', '--json'))
+  })
+})
+
+test.each([
+  ['run leader-die', '"leader-die" is neither a file nor a preset; did you mean leader-dies?'],
+  ['run my-experiment.json', '"my-experiment.json" is neither a file nor a preset; see `faultline presets`'],
+  ['run leader-dies --driver simulate', '--driver: "simulate" does not exist, did you mean simulated?'],
+  ['storm rafft 1', 'protocol: "rafft" does not exist, did you mean raft?'],
+  ['storms --seeds 1..3 --from 2', '--from: cannot be combined with a range in --seeds'],
+])('%s', async (command, message) => {
+  expect(await faultline(...command.split(' '))).toEqual({ code: 1, out: '', err: `faultline: ${message}\n` })
+})
