@@ -46,7 +46,7 @@ export function judgeHistory(
     progress(0)
     const judge = (judged: RecordedHistory): Verdict =>
       check({ history: judged, budget: new Budget(stepsMax, options.ask), progress, wishes })
-    const verdict = judge(history)
+    const verdict = withNullReadHint(judge(history), history, judge)
     const isGuessed = history.isInitialGuessed === true && model.begins === anything
     return verdict.answer === 'illegal' && isGuessed ? unlessBegunOtherwise(verdict, history, judge) : verdict
   })
@@ -59,6 +59,22 @@ const formerNames: { readonly [name: string]: string } = { 'repeatable-read(dbco
 export function checkNamed({ checks }: HistoryModel, name: string): HistoryCheck | undefined {
   const current = Object.hasOwn(formerNames, name) ? formerNames[name]! : name
   return Object.hasOwn(checks, current) ? checks[current] : undefined
+}
+
+/** Knossos accepts a read of nil in any state, so its users should learn where that is the whole difference. */
+function withNullReadHint(
+  verdict: Verdict,
+  history: RecordedHistory,
+  judge: (history: RecordedHistory) => Verdict,
+): Verdict {
+  const isNullRead = (one: RecordedOperation | undefined): boolean =>
+    one?.f === 'read' && one.outputKnown && one.output === null
+  const { check, answer, witness } = verdict
+  if (check !== 'linearizable' || answer !== 'illegal') return verdict
+  if (!witness.operations.some((index) => isNullRead(history.operations[index]))) return verdict
+  const operations = history.operations.map((one) => (isNullRead(one) ? { ...one, outputKnown: false } : one))
+  if (judge({ ...history, operations }).answer !== 'ok') return verdict
+  return { ...verdict, witness: { ...witness, reasons: [...witness.reasons, sentence('check.null-reads')] } }
 }
 
 /** Nobody has proved anything where another first value, which nobody wrote down, explains every answer. */

@@ -27,7 +27,30 @@ export function modelOf(history: RecordedHistory, fitting: readonly string[]): s
 }
 
 export function modelNamed(id: string): HistoryModel | null {
-  return historyModels.find((model) => model.id === id) ?? null
+  const name = id.toLowerCase()
+  return historyModels.find((model) => model.id === (workloadNames.get(name) ?? name)) ?? null
+}
+
+/** Maelstrom's names for its workloads. */
+const workloadNames = new Map([
+  ['g-counter', 'pn-counter'],
+  ['g-set', 'set-full'],
+  ['lin-kv', 'kv'],
+  ['txn-list-append', 'list-append'],
+  ['txn-rw-register', 'rw-register'],
+])
+
+/** The model that the fewest operations do not fit, to say what is wrong with a history that fits none. */
+export function closestModel({ operations }: RecordedHistory): HistoryModel | null {
+  const misfits = historyModels.map((model) => {
+    return operations.reduce((count, one) => count + (model.expected(one) === null ? 0 : 1), 0)
+  })
+  const least = Math.min(...misfits)
+  const closest = historyModels.filter((_, at) => misfits[at] === least)
+  if (least < operations.length) return closest[0]!
+  // A lone transaction that fits nothing still says which kind of steps it has.
+  const steps = operations[0]?.f === 'txn' ? JSON.stringify(operations[0].input) : null
+  return steps === null ? null : modelNamed(steps.includes('["append",') ? 'list-append' : 'rw-register')
 }
 
 /** Names of the checks that are made when nobody names any. */

@@ -2,6 +2,7 @@ import type { Words } from '../model/sentence.ts'
 import { copiesWords } from './copies-words.ts'
 import { isolationWords } from './isolation/isolation-words.ts'
 import { linearizableWords } from './linearizable/linearizable-words.ts'
+import { processOrderWords } from './process-order-words.ts'
 import { sequentialWords } from './sequential/sequential-words.ts'
 import { objectWords } from './objects/object-words.ts'
 import { sessionWords } from './session/session-words.ts'
@@ -13,6 +14,7 @@ import { transactionsWords } from './transactions/transactions-words.ts'
 export const checkWords: Words = {
   en: {
     ...linearizableWords.en,
+    ...processOrderWords.en,
     ...objectWords.en,
     ...sequentialWords.en,
     ...isolationWords.en,
@@ -60,6 +62,7 @@ export const checkWords: Words = {
   },
   'zh-CN': {
     ...linearizableWords['zh-CN'],
+    ...processOrderWords['zh-CN'],
     ...objectWords['zh-CN'],
     ...sequentialWords['zh-CN'],
     ...isolationWords['zh-CN'],

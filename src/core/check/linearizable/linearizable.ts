@@ -13,6 +13,7 @@ import { explain } from './explain.ts'
 import { linearizationPoints } from './linearization-points.ts'
 import type { Scene } from './scene.ts'
 import { decide, type SequentialObject } from './sequential-object.ts'
+import { judgeTied, type OperationsByKey, type TiedMatter } from './tied-history.ts'
 import { operationsByKey, type TimedOperation } from './timed-operation.ts'
 
 export interface LinearizableOptions {
@@ -61,6 +62,35 @@ export function judgeObjects(
   keys: ReadonlyMap<string, readonly TimedOperation[]>,
   { budget, progress, clock = 'us' }: Omit<LinearizableOptions, 'object'>,
 ): Verdict {
+  const byTimes: TiedMatter['byTimes'] = (timed, recorded, own) =>
+    judgeByTimes(object, timed, {
+      budget: own,
+      progress,
+      moment: recorded && ((time) => timeText(recorded(time), clock)),
+    })
+  const linearized = (order: readonly TimedOperation[]): Verdict => {
+    const count = [...keys.values()].reduce((sum, own) => sum + own.length, 0)
+    return okVerdict(count, keys.size, count > orderedMax ? null : order.map(({ index }) => index))
+  }
+  const moment = (time: number): string => timeText(time, clock)
+  return (
+    judgeTied({ object, keys, budget, moment, byTimes, linearized }) ?? byTimes(keys, (time) => time, budget)
+  )
+}
+
+interface TimedOptions {
+  readonly budget: Budget
+  readonly progress: LinearizableOptions['progress']
+  /** Null: a violation needs no explanation, and is answered `unknown`. */
+  readonly moment: Scene['moment'] | null
+}
+
+/** Where times alone say which operation precedes which. */
+function judgeByTimes(
+  object: SequentialObject,
+  keys: OperationsByKey,
+  { budget, progress, moment }: TimedOptions,
+): Verdict {
   const check = 'linearizable'
   const refuted: Refuted[] = []
   const orders: (readonly TimedOperation[] | undefined)[] = []
@@ -69,24 +99,35 @@ export function judgeObjects(
   let count = 0
   for (const [key, operations] of keys) {
     const decision = decide(object, operations, budget)
+    if (decision.answer !== 'ok' && moment === null)
+      return {
+        check,
+        answer: 'unknown',
+        sentence: sentence('check.process-order.undecided'),
+        witness: noWitness,
+      }
     if (decision.answer === 'illegal') refuted.push({ key, operations, decision })
     if (decision.answer === 'unknown') open.push(key)
     if (decision.answer === 'ok' && operations.length <= orderedMax) orders.push(decision.order)
     count += operations.length
     progress?.(++done, keys.size)
   }
-  if (refuted.length > 0) return illegalVerdict(object, refuted, { budget, clock })
+  if (refuted.length > 0) return illegalVerdict(object, refuted, budget, moment!)
   if (open.length > 0) {
     const witness = { ...noWitness, data: { keysUndecided: open, steps: budget.steps } }
     return { check, answer: 'unknown', sentence: boundSentence(budget), witness }
   }
-  const whole = count > orderedMax ? null : merged(orders)
-  const witness = {
-    ...noWitness,
-    data: { operations: count, keys: keys.size },
-    ...(whole === null ? {} : { order: whole }),
+  return okVerdict(count, keys.size, count > orderedMax ? null : merged(orders))
+}
+
+function okVerdict(count: number, keys: number, order: readonly number[] | null): Verdict {
+  const witness = { ...noWitness, data: { operations: count, keys }, ...(order === null ? {} : { order }) }
+  return {
+    check: 'linearizable',
+    answer: 'ok',
+    sentence: sentence('linearizable.ok', { count, keys }),
+    witness,
   }
-  return { check, answer: 'ok', sentence: sentence('linearizable.ok', { count, keys: keys.size }), witness }
 }
 
 /** A longer order is no use to a reader and a burden to carry; the screen shows linearization points up to here. */
@@ -107,7 +148,8 @@ function merged(orders: readonly (readonly TimedOperation[] | undefined)[]): num
 function illegalVerdict(
   object: SequentialObject,
   refuted: readonly Refuted[],
-  { budget, clock }: Required<Pick<LinearizableOptions, 'budget' | 'clock'>>,
+  budget: Budget,
+  moment: Scene['moment'],
 ): Verdict {
   const roughly = ({ decision: { core, blocked } }: Refuted): number =>
     core === null ? (blocked?.return ?? Infinity) : lastOf(core).return
@@ -121,7 +163,7 @@ function illegalVerdict(
   const scene: Scene = {
     key: key === '' ? nameless(object) : keyText(key),
     operations,
-    moment: (time) => timeText(time, clock),
+    moment,
   }
   const keysRefuted = refuted.map((one) => one.key)
   const { headline, reasons } = explain(object, scene, evidence)

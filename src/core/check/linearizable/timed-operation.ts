@@ -5,7 +5,8 @@ import type { HistoryOperation } from '../../trace/history.ts'
 
 /**
  * One operation as the linearizability judge sees it, wherever it was recorded. Times in any unit that only rises;
- * intervals are closed: one that returns at t and one that is called at t are concurrent.
+ * intervals are closed: one that returns at t and one that is called at t are concurrent, unless one process made both
+ * (see `ProcessTies`).
  */
 export interface TimedOperation {
   /** Place in the history it came from. */

@@ -1,6 +1,7 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
+import { replyMismatch } from '../transactions/reply-mismatch.ts'
 import { objectModel } from './object-model.ts'
 import { anything, type ValueShape } from './operation-shape.ts'
 
@@ -22,7 +23,7 @@ export const multiRegisterObject = objectModel({
     en: { title: 'multi-register', operations: 'txn, a list of [read or write, key, value]' },
     'zh-CN': { title: '多寄存器', operations: 'txn，即 [read 或 write, 键, 值] 的列表' },
   },
-  operations: { txn: { input: steps, output: steps } },
+  operations: { txn: { input: steps, output: steps, mismatch: replyMismatch } },
   begins: anything,
   object: (history) => ({ kind: 'multi-register', initial: initialOf(history) }),
 })

@@ -12,19 +12,22 @@ export interface ValueShape {
 export interface OperationShape {
   readonly input?: ValueShape
   readonly output?: ValueShape
+  /** How an output of the right shape contradicts the input, as the end of a sentence, or null. */
+  readonly mismatch?: (operation: RecordedOperation) => string | null
 }
 
 /** What was expected in place of an operation, as the end of a sentence; null when it fits one of the shapes. */
 export function expectedOf(
   shapes: { readonly [f: string]: OperationShape },
-  { f, input, output, outputKnown, outcome }: RecordedOperation,
+  operation: RecordedOperation,
 ): string | null {
+  const { f, input, output, outputKnown, outcome } = operation
   const shape = Object.hasOwn(shapes, f) ? shapes[f] : undefined
   if (shape === undefined) return `${listed(Object.keys(shapes))} was expected`
   if (shape.input?.fits(input) === false) return `${f} takes ${shape.input.name}`
   const isAnswered = outcome === 'ok' && outputKnown
   if (isAnswered && shape.output?.fits(output) === false) return `${f} returns ${shape.output.name}`
-  return null
+  return shape.mismatch?.(operation) ?? null
 }
 
 function listed(names: readonly string[]): string {

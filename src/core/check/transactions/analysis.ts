@@ -33,6 +33,8 @@ export interface Analysis {
   readonly writers: Writers
   readonly scene: Scene
   readonly found: Discoveries
+  /** Whether a read of a value that nobody wrote is an anomaly for certain. */
+  readonly isInitialKnown: boolean
   /** Dependencies by data, as edges of the graph. */
   readonly dependencies: number
   /** Keys whose versions could not all be ordered. */
@@ -55,14 +57,15 @@ export function analyse(
   assumed: OrderAssumptions,
   budget: Budget,
   progress: (part: number) => void,
+  isInitialKnown = kind === 'list',
 ): Analysis {
   const transactions = transactionsOf(history, kind)
   const scene = new Scene(history, transactions)
   const found = new Discoveries()
   const order = kind === 'list' ? listOrderOf(transactions) : null
   const writers = writersOf(transactions, order?.seen ?? seenVersions(transactions))
-  const ground: Ground = { transactions, writers, scene, found }
-  const facts = { transactions, writers, scene, found }
+  const ground: Ground = { transactions, writers, scene, found, isInitialKnown }
+  const facts = { transactions, writers, scene, found, isInitialKnown }
   if (!budget.spend(transactions.owner.length >> 3))
     return { ...facts, dependencies: 0, keysOpen: 0, isFinished: false }
   progress(0.2)

@@ -11,6 +11,7 @@ export interface Ground {
   readonly writers: Writers
   readonly scene: Scene
   readonly found: Discoveries
+  readonly isInitialKnown: boolean
 }
 
 /**
@@ -82,13 +83,13 @@ function tellRead(
 }
 
 function tellUnexpected(
-  { transactions, scene, found }: Ground,
+  { transactions, scene, found, isInitialKnown }: Ground,
   s: number,
   value: Parameters<Scene['value']>[0],
 ): void {
   const reader = transactions.owner[s]!
   found.add('unexpected-read', 1, () => ({
-    sentence: sentence(transactions.isList ? 'transactions.unexpected-read' : 'transactions.unwritten', {
+    sentence: sentence(isInitialKnown ? 'transactions.unexpected-read' : 'transactions.unwritten', {
       reader: scene.transaction(reader),
       key: scene.key(transactions.key[s]!),
       seen: scene.step(s),

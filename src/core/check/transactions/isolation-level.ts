@@ -92,6 +92,15 @@ export function isolationLevel(name: string): IsolationLevel | null {
   return Object.hasOwn(levels, name) ? (name as IsolationLevel) : null
 }
 
+/** The level that a person means: letter case does not count, and spaces or underscores may stand for hyphens. */
+export function levelAsTyped(text: string): IsolationLevel | null {
+  const plain = text
+    .trim()
+    .toLowerCase()
+    .replace(/[\s_]+/g, '-')
+  return isolationLevel(Object.keys(synonyms).find((name) => name.toLowerCase() === plain) ?? plain)
+}
+
 /** The level and everything that it implies. */
 export function impliedLevels(level: IsolationLevel): Set<IsolationLevel> {
   const all = new Set([level])

@@ -1,14 +1,58 @@
-import type { HistoryCheck } from '../history-check.ts'
+import type { Json } from '../../base/json.ts'
+import { canonicalJson } from '../../base/canonical-json.ts'
+import type { RecordedHistory } from '../../history/recorded-history.ts'
+import type { Verdict } from '../../model/verdict.ts'
+import type { HistoryCheck, HistoryMatter } from '../history-check.ts'
 import { LevelSearch } from './level-search.ts'
+import { stepsOf } from './transaction.ts'
 import { judgeTransactions } from './transactions.ts'
 
 /**
- * Judges transactions over registers: by cycles first, which names what is wrong and is quick. The versions of registers can
- * often be ordered only in part, so what cycles do not rule out is decided by a search.
+ * Checks transactions over registers: by cycles first, which names the anomaly and is quick. The versions of registers can
+ * often be ordered only in part, so a search decides what cycles do not rule out.
+ *
+ * Reading a value that nobody wrote is a violation, unless the initial values were not stated and that value can be one.
  */
 export const registerCheck: HistoryCheck = (matter) => {
+  const { history } = matter
+  if (history.isInitialGuessed !== true) return judged(matter, true)
+  const verdict = judged(matter, false)
+  if (verdict.sentence.key !== 'transactions.unwritten') return verdict
+  const assumed = withUnwrittenAsInitial(history)
+  const isRuledOut = assumed === null || judged({ ...matter, history: assumed }, true).answer === 'illegal'
+  return isRuledOut ? judged(matter, true) : verdict
+}
+
+function judged(matter: HistoryMatter, isInitialKnown: boolean): Verdict {
   const { history, budget, progress, wishes } = matter
   const search = new LevelSearch({ ...matter, progress: (part) => progress(0.5 + part / 2) })
   const half = (part: number): void => progress(part / 2)
-  return judgeTransactions(history, 'register', { level: wishes.level, budget, progress: half, search })
+  return judgeTransactions(history, 'register', {
+    level: wishes.level,
+    budget,
+    progress: half,
+    search,
+    isInitialKnown,
+  })
+}
+
+/** The history in which reads of unwritten values see the initial one; null where a key would need two initial values. */
+function withUnwrittenAsInitial(history: RecordedHistory): RecordedHistory | null {
+  const written = new Set<string>()
+  for (const one of history.operations)
+    for (const [f, key, value] of stepsOf(one)) if (f !== 'r') written.add(canonicalJson([key, value]))
+  const initials = new Map<string, string>()
+  let isPossible = true
+  const operations = history.operations.map((one) => {
+    if (one.outcome !== 'ok' || !one.outputKnown) return one
+    const output = stepsOf(one).map(([f, key, value]): Json => {
+      const version = canonicalJson([key, value])
+      if (written.has(version)) return [f, key, value]
+      isPossible &&= (initials.get(canonicalJson(key)) ?? version) === version
+      initials.set(canonicalJson(key), version)
+      return [f, key, history.initial]
+    })
+    return { ...one, output }
+  })
+  return isPossible ? { ...history, operations } : null
 }

@@ -2,6 +2,7 @@ import type { HistoryCheck, HistoryModel } from '../history-check.ts'
 import { isolationChecks } from '../isolation/isolation-checks.ts'
 import { anything } from '../objects/operation-shape.ts'
 import { registerCheck } from './register-check.ts'
+import { withReplyCheck } from './reply-mismatch.ts'
 import { expectedTransaction } from './transaction.ts'
 import { judgeTransactions } from './transactions.ts'
 
@@ -20,7 +21,7 @@ export const listAppendModel: HistoryModel = {
   },
   checks: { transactions: lists },
   onRequest: [],
-  expected: (operation) => expectedTransaction('list', operation),
+  expected: withReplyCheck((operation) => expectedTransaction('list', operation)),
 }
 
 /** Transactions over registers, each value of a key written once. */
@@ -36,5 +37,5 @@ export const rwRegisterModel: HistoryModel = {
   begins: anything,
   checks: { transactions: registerCheck, ...isolationChecks },
   onRequest: Object.keys(isolationChecks),
-  expected: (operation) => expectedTransaction('register', operation),
+  expected: withReplyCheck((operation) => expectedTransaction('register', operation)),
 }

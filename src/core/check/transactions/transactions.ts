@@ -26,6 +26,8 @@ export interface TransactionsOptions {
   readonly assumed?: OrderAssumptions
   /** Decides, of registers, what cycles leave open; absent: `ok` says that no cycle was found. */
   readonly search?: LevelSearch
+  /** Whether registers certainly began with the history's initial value, so that reading an unwritten one is a violation. */
+  readonly isInitialKnown?: boolean
   readonly budget: Budget
   readonly progress: (part: number) => void
 }
@@ -40,7 +42,7 @@ const check = 'transactions'
 export function judgeTransactions(
   history: RecordedHistory,
   kind: 'list' | 'register',
-  { level: wished, assumed = nothingAssumed, search, budget, progress }: TransactionsOptions,
+  { level: wished, assumed = nothingAssumed, search, isInitialKnown, budget, progress }: TransactionsOptions,
 ): Verdict {
   const level = wished === null ? strongestFor(history.order) : isolationLevel(wished)
   if (level === null) {
@@ -48,7 +50,14 @@ export function judgeTransactions(
     return unknown(sentence('transactions.no-such-level', values))
   }
   const { order } = history
-  const analysis = analyse(history, kind, assumed, budget, progress)
+  const analysis = analyse(
+    history,
+    kind,
+    assumed,
+    budget,
+    progress,
+    kind === 'list' || isInitialKnown === true,
+  )
   const refuting = proved(analysis).find((one) => isRefuted(level, [one]))
   const open = refuting === undefined ? openSentence(analysis, order, level, budget) : null
   const usable = search !== undefined && isSearchable(analysis, order) ? search : null
@@ -76,8 +85,8 @@ export function judgeTransactions(
  * The anomalies that rule levels out. A register may have held from the beginning what nobody wrote in this recording; in a
  * list it would be at the beginning of every other list too.
  */
-function proved({ transactions, found }: Analysis): Anomaly[] {
-  return found.kinds.filter((one) => transactions.isList || one !== 'unexpected-read')
+function proved({ isInitialKnown, found }: Analysis): Anomaly[] {
+  return found.kinds.filter((one) => isInitialKnown || one !== 'unexpected-read')
 }
 
 /**

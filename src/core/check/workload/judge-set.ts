@@ -39,7 +39,7 @@ const examplesMax = 10
  * (Jepsen's `set-full`, jepsen.checker, with its names; linear in what was read.)
  */
 export function judgeSet(
-  { operations, initial, moment, budget }: WorkloadMatter,
+  { operations, initial, moment, recorded, budget }: WorkloadMatter,
   { mayBeStale, mayBeUnread }: SetDemands,
 ): Judgement | null {
   const kinds: Kind[] = ['lost', 'unexpected', 'gone', 'duplicate']
@@ -56,7 +56,7 @@ export function judgeSet(
   for (const { name, operations: own } of workloadObjects(operations, 'workload.the-set')) {
     const elements = setElements(own, initial, budget)
     if (elements === null || !budget.spend(Math.ceil(elements.ids.size / 100))) return null
-    new SetJudge(name, elements, moment, tally).judge()
+    new SetJudge(name, elements, { moment, recorded }, tally).judge()
   }
   const isUnread = tally.reads === 0 && tally.acknowledged > 0 && !mayBeUnread
   return tally.list.judgement(
@@ -103,12 +103,19 @@ class SetJudge {
   readonly #key: string
   readonly #elements: SetElements
   readonly #moment: (time: number) => string
+  readonly #recorded: (time: number) => number
   readonly #tally: Tally
 
-  constructor(key: string, elements: SetElements, moment: (time: number) => string, tally: Tally) {
+  constructor(
+    key: string,
+    elements: SetElements,
+    { moment, recorded }: Pick<WorkloadMatter, 'moment' | 'recorded'>,
+    tally: Tally,
+  ) {
     this.#key = key
     this.#elements = elements
     this.#moment = moment
+    this.#recorded = recorded
     this.#tally = tally
   }
 
@@ -179,7 +186,7 @@ class SetJudge {
     }
     const said = isKnownByAdder ? 'stale' : 'flickered'
     tally.list.note('stale', () => this.#finding(said, id, values, [known, read]))
-    this.#settled(read.call - known.return)
+    this.#settled(this.#recorded(read.call) - this.#recorded(known.return))
   }
 
   #settled(latency: number): void {

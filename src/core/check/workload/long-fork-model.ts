@@ -1,5 +1,6 @@
 import type { Json } from '../../base/json.ts'
 import { orNull, type OperationShape, type ValueShape } from '../objects/operation-shape.ts'
+import { replyMismatch } from '../transactions/reply-mismatch.ts'
 import { longFork } from './long-fork.ts'
 import { workloadModel } from './workload-model.ts'
 
@@ -15,9 +16,9 @@ const steps: ValueShape = {
   name: 'a list of [r or w, key, value]',
 }
 
-const shape: OperationShape = { input: steps, output: steps }
+const shape: OperationShape = { input: steps, output: steps, mismatch: replyMismatch }
 /** Whoever writes is told that it was done. */
-const writing: OperationShape = { input: steps, output: orNull(steps) }
+const writing: OperationShape = { input: steps, output: orNull(steps), mismatch: replyMismatch }
 
 /** Keys that are written once each, and groups of them that are read together. */
 export const longForkModel = workloadModel({

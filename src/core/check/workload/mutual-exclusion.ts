@@ -59,7 +59,8 @@ function cutShort(holds: readonly Hold[], foreign: readonly RecordedOperation[])
   const lastReturn = foreign.map((one) => (last = Math.max(last, one.return)))
   return holds.map((hold) => {
     const begun = countWhile(foreign, (one) => one.call <= hold.from)
-    if (begun > 0 && lastReturn[begun - 1]! >= hold.from) return { ...hold, until: hold.from }
+    // The acquire may have taken effect, and been undone, before it returned.
+    if (begun > 0 && lastReturn[begun - 1]! >= hold.acquire.call) return { ...hold, until: hold.from }
     const next = foreign[begun]
     return next === undefined || next.call >= hold.until ? hold : { ...hold, release: next, until: next.call }
   })

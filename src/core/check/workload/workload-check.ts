@@ -8,6 +8,7 @@ import { boundSentence } from '../bound.ts'
 import type { Budget } from '../budget.ts'
 import type { HistoryCheck } from '../history-check.ts'
 import { brokenAssumption } from '../linearizable/assumptions.ts'
+import { ProcessTies, withTieReason, type Retimed } from '../process-ties.ts'
 import { timeText } from '../time-text.ts'
 import type { Judgement } from './finding-list.ts'
 
@@ -18,6 +19,8 @@ export interface WorkloadMatter {
   readonly initial: Json
   /** A moment of this history for a sentence. */
   readonly moment: (time: number) => string
+  /** The time that was recorded, for durations: the operations' times may be finer ones that order a process's ties. */
+  readonly recorded: (time: number) => number
   readonly budget: Budget
 }
 
@@ -32,7 +35,10 @@ export type WorkloadJudge = (matter: WorkloadMatter) => Judgement | null
 export function workloadCheck(check: string, needsTimes: boolean, judge: WorkloadJudge): HistoryCheck {
   return ({ history, budget }) => {
     const isTimed = history.order === 'realtime'
-    const verdict = judged(check, judge, isTimed || !needsTimes ? history : timeless(history), budget)
+    const verdict =
+      isTimed && needsTimes
+        ? judgedInProcessOrder(check, judge, history, budget)
+        : judged(check, judge, needsTimes ? timeless(history) : history, budget)
     if (isTimed || !needsTimes || verdict.answer !== 'ok') return verdict
     return { ...verdict, answer: 'unknown', sentence: sentence('check.assumption.no-order') }
   }
@@ -47,7 +53,7 @@ export function runVerdict(
 ): Verdict {
   const broken = brokenAssumption(history)
   if (broken !== null) return { check, ...undecided(broken) }
-  return withEvents(judged(check, judge, recordedOf(history), budget), history)
+  return withEvents(judgedInProcessOrder(check, judge, recordedOf(history), budget), history)
 }
 
 /** Names the events of a run in which the operations of the witness began and ended. */
@@ -59,12 +65,47 @@ export function withEvents(verdict: Verdict, history: readonly HistoryOperation[
   return { ...verdict, witness: { ...verdict.witness, events: events.sort((a, b) => a - b) } }
 }
 
-function judged(check: string, judge: WorkloadJudge, history: RecordedHistory, budget: Budget): Verdict {
+/** Checks that search for one order of all operations. The others hold each operation against those that precede it. */
+const searching: readonly string[] = ['bank', 'bank-order']
+
+/** Checks again with finer times where a process returns and calls at one recorded time. */
+function judgedInProcessOrder(
+  check: string,
+  judge: WorkloadJudge,
+  history: RecordedHistory,
+  budget: Budget,
+): Verdict {
+  let verdict = judged(check, judge, history, budget)
+  const ties =
+    verdict.answer === 'illegal' ? null : ProcessTies.of(history.operations, ({ process }) => process)
+  if (ties === null || budget.stopped !== null) return verdict
+  const retimed = ({ operations, recorded }: Retimed<RecordedOperation>): Verdict =>
+    judged(check, judge, { ...history, operations }, budget, recorded)
+  const isStronglyOk = !ties.isExact && retimed(ties.stronger()).answer === 'ok'
+  if (isStronglyOk && verdict.answer === 'ok') return verdict
+  for (const timing of ties.weaker()) {
+    const finer = retimed(timing)
+    if (finer.answer === 'illegal') return withTieReason(finer)
+    if (budget.stopped !== null) return finer
+    if (verdict.answer === 'unknown') verdict = finer
+  }
+  const isOpen = searching.includes(check) && !ties.isExact && !isStronglyOk && verdict.answer === 'ok'
+  return isOpen ? { check, ...undecided(sentence('check.process-order.undecided')) } : verdict
+}
+
+function judged(
+  check: string,
+  judge: WorkloadJudge,
+  history: RecordedHistory,
+  budget: Budget,
+  recorded = (time: number): number => time,
+): Verdict {
   const { operations, initial, clock } = history
   const matter = {
     operations: operations.map((one) => (one.outcome === 'info' ? { ...one, return: Infinity } : one)),
     initial,
-    moment: (time: number) => timeText(time, clock),
+    moment: (time: number) => timeText(recorded(time), clock),
+    recorded,
     budget,
   }
   const judgement = budget.spend(Math.ceil(operations.length / 100)) ? judge(matter) : null

@@ -8,6 +8,7 @@ import {
   isRefuted,
   type IsolationLevel,
 } from '../../../../src/core/check/transactions/isolation-level.ts'
+import { registerCheck } from '../../../../src/core/check/transactions/register-check.ts'
 import { judgeTransactions } from '../../../../src/core/check/transactions/transactions.ts'
 import { conformanceFiles, conformanceFolder } from '../conformance/conformance-history.ts'
 import { readTransactions, type TransactionCheck } from './transaction-file.ts'
@@ -27,7 +28,19 @@ const differences: { readonly [file: string]: 'tie' | 'none' | 'fuzzy' } = {
   'txn/ellemut-ssi-200-5c-seed14-rw-stale.jsonl': 'fuzzy',
 }
 
+/**
+ * Labelled valid by its source, wrongly: one client writes 2 and then reads 3, which nobody wrote. Elle does not look for
+ * such reads of registers (jepsen-io/elle issue 8).
+ */
+const mislabelled = 'txn/ellecli-rw-register.jsonl'
+
 const files = conformanceFiles('txn')
+
+it.runIf(files.includes(mislabelled))(`refutes ${mislabelled}, whose label is wrong`, () => {
+  const { history } = readTransactions(mislabelled)
+  const matter = { history, budget: new Budget(100_000), progress: () => {}, wishes: { level: null } }
+  expect(registerCheck(matter).answer).toBe('illegal')
+})
 
 if (files.length === 0) {
   it.skip(
@@ -35,7 +48,7 @@ if (files.length === 0) {
   )
 } else {
   describe('the judge of transactions agrees with the known verdicts', () => {
-    it.each(files)('%s', (file) => {
+    it.each(files.filter((file) => file !== mislabelled))('%s', (file) => {
       const { header, history } = readTransactions(file)
       for (const check of header.checks ?? []) {
         const forbidden = forbiddenBy(check, history.order)

@@ -161,11 +161,20 @@ describe('the judge of transactions', () => {
   })
 
   it('cannot tell what nobody in the recording wrote from what was there before', () => {
-    const history = transactionHistory('rw-register', ['p0 r x 7'])
+    const history = { ...transactionHistory('rw-register', ['p0 r x 7']), isInitialGuessed: true }
     expect(says(judge(history))).toEqual([
       'unknown',
       'Not decided: T0 (p0) read x as 7, but this history has no write of 7. It is either an initial value or a garbage read.',
     ])
+  })
+
+  it.each([
+    ['the initial value is stated', ['p0 r x 7'], false],
+    ['a write had completed before', ['p0 w x 5', 'p1 r x 9'], true],
+    ['one key would need two initial values', ['p0 r x 7', 'p1 r x 8'], true],
+  ])('refutes a read of an unwritten value where %s', (_, lines, isInitialGuessed) => {
+    const verdict = judge({ ...transactionHistory('rw-register', lines), isInitialGuessed })
+    expect([verdict.answer, verdict.sentence.key]).toEqual(['illegal', 'transactions.unexpected-read'])
   })
 
   it('decides nothing where nothing is ordered', () => {

@@ -1,0 +1,39 @@
+/** A vector of small integers whose every content has one number, kept up to date in O(log length) by hash consing. */
+export class StateVector {
+  /** A binary tree in heap layout; the second half holds the elements. */
+  readonly #nodes: Int32Array
+  readonly #size: number
+  readonly #pairs = new Map<number, number>([[0, 0]])
+
+  /** All elements begin as 0. */
+  constructor(length: number) {
+    this.#size = 2 ** Math.ceil(Math.log2(Math.max(length, 1)))
+    this.#nodes = new Int32Array(2 * this.#size)
+  }
+
+  /** Equal for equal contents. */
+  get id(): number {
+    return this.#nodes[1]!
+  }
+
+  /** Contents of subtrees that have been numbered. */
+  get entries(): number {
+    return this.#pairs.size
+  }
+
+  get(at: number): number {
+    return this.#nodes[this.#size + at]!
+  }
+
+  /** `value` below 2^26. */
+  set(at: number, value: number): void {
+    const nodes = this.#nodes
+    if (nodes[this.#size + at] === value) return
+    nodes[this.#size + at] = value
+    for (let node = (this.#size + at) >> 1; node > 0; node >>= 1) {
+      const pair = nodes[2 * node]! * 2 ** 26 + nodes[2 * node + 1]!
+      if (!this.#pairs.has(pair)) this.#pairs.set(pair, this.#pairs.size)
+      nodes[node] = this.#pairs.get(pair)!
+    }
+  }
+}

@@ -1,0 +1,144 @@
+/**
+ * A process calls its next operation only after the last one has returned, even where a coarse clock shows one time for
+ * both: a *tie*. Operations of different processes that touch stay concurrent. The checkers compare times only, so they
+ * are given finer times that order the ties.
+ *
+ * Where one process ties at an instant, finer times express the precedence exactly. Where two do (a before b, c before d,
+ * and nothing else), no times can: that is not an interval order. It is then bracketed by timings that say less (`weaker`)
+ * and one that says more (`stronger`).
+ */
+import { countWhile } from '../base/count-while.ts'
+import { sentence } from '../model/sentence.ts'
+import type { Verdict } from '../model/verdict.ts'
+
+interface Timed {
+  readonly call: number
+  readonly return: number
+}
+
+/** The operations with other times, in order of their new calls. */
+export interface Retimed<T> {
+  readonly operations: readonly T[]
+  /** The recorded time that a new one stands for. */
+  readonly recorded: (time: number) => number
+}
+
+/** Adds to a violation that it rests on a tie, which its equal times would otherwise seem to contradict. */
+export function withTieReason(verdict: Verdict): Verdict {
+  const reasons = [...verdict.witness.reasons, sentence('check.process-order.used')]
+  return { ...verdict, witness: { ...verdict.witness, reasons } }
+}
+
+export class ProcessTies<T extends Timed> {
+  readonly #operations: readonly T[]
+  readonly #processOf: (operation: T) => string
+  /** By position: the position of the operation of the same process that returned as this one was called, or -1. */
+  readonly #before: Int32Array
+  /** The processes that tie at each instant. */
+  readonly #instants = new Map<number, string[]>()
+
+  /** `operations` in order of call, those of one process in its own order. Null where there is no tie. O(n). */
+  static of<T extends Timed>(
+    operations: readonly T[],
+    processOf: (operation: T) => string,
+  ): ProcessTies<T> | null {
+    const last = new Map<string, number>()
+    let before: Int32Array | null = null
+    for (let at = 0; at < operations.length; at++) {
+      const one = operations[at]!
+      const previous = last.get(processOf(one))
+      if (previous !== undefined && operations[previous]!.return === one.call)
+        (before ??= new Int32Array(operations.length).fill(-1))[at] = previous
+      if (one.return !== Infinity) last.set(processOf(one), at)
+    }
+    return before === null ? null : new ProcessTies(operations, processOf, before)
+  }
+
+  private constructor(operations: readonly T[], processOf: (operation: T) => string, before: Int32Array) {
+    this.#operations = operations
+    this.#processOf = processOf
+    this.#before = before
+    for (const [at, one] of operations.entries()) {
+      if (before[at] === -1) continue
+      const processes = this.#instants.get(one.call)
+      if (processes === undefined) this.#instants.set(one.call, [processOf(one)])
+      else if (!processes.includes(processOf(one))) processes.push(processOf(one))
+    }
+  }
+
+  /** Whether times can express the precedence: `weaker` then yields one timing, which is exact. */
+  get isExact(): boolean {
+    for (const processes of this.#instants.values()) if (processes.length > 1) return false
+    return true
+  }
+
+  /** The position of the operation that ties with the one at this position and precedes it, or -1. */
+  before(at: number): number {
+    return this.#before[at]!
+  }
+
+  /**
+   * Timings that order nothing but what the history does, so that a violation in one of them is real. Every process has
+   * all its ties ordered in at least one.
+   */
+  *weaker(): Generator<Retimed<T>> {
+    const colours = this.#colours()
+    const count = [...colours.values()].reduce((most, colour) => Math.max(most, colour + 1), 1)
+    for (let colour = 0; colour < count; colour++)
+      yield this.#retimed((process, instant) => {
+        const tied = this.#instants.get(instant)!
+        return process === (tied.find((one) => colours.get(one) === colour) ?? tied[0])
+      })
+  }
+
+  /** A timing that orders every tie, and some concurrent operations with them: what holds in it holds in the history. */
+  stronger(): Retimed<T> {
+    return this.#retimed(() => true)
+  }
+
+  /** Colours the processes greedily so that those that tie at one instant differ. */
+  #colours(): Map<string, number> {
+    const meetings = new Map<string, string[][]>()
+    for (const tied of this.#instants.values())
+      if (tied.length > 1)
+        for (const process of tied) if (!meetings.get(process)?.push(tied)) meetings.set(process, [tied])
+    const colours = new Map<string, number>()
+    for (const [process, groups] of meetings) {
+      const taken = new Set<number | undefined>()
+      for (const tied of groups) for (const other of tied) taken.add(colours.get(other))
+      let colour = 0
+      while (taken.has(colour)) colour++
+      colours.set(process, colour)
+    }
+    return colours
+  }
+
+  /** Splits each instant into steps: untied calls first, then the ties one after the other, untied returns last. */
+  #retimed(isOrdered: (process: string, instant: number) => boolean): Retimed<T> {
+    const operations = this.#operations
+    const callSteps = new Int32Array(operations.length)
+    const returnSteps = new Int32Array(operations.length).fill(-1)
+    let steps = 1
+    for (const [at, one] of operations.entries()) {
+      const before = this.#before[at]!
+      if (before === -1 || !isOrdered(this.#processOf(one), one.call)) continue
+      returnSteps[before] = operations[before]!.call === one.call ? callSteps[before]! : 0
+      callSteps[at] = returnSteps[before] + 1
+      steps = Math.max(steps, callSteps[at] + 1)
+    }
+    const times = new Float64Array(2 * operations.length)
+    for (const [at, one] of operations.entries()) [times[2 * at], times[2 * at + 1]] = [one.call, one.return]
+    times.sort()
+    const finer = (time: number, step: number): number =>
+      Number.isFinite(time) ? countWhile(times, (other) => other < time) * steps + step : time
+    const retimed = operations.map((one, at) => ({
+      ...one,
+      call: finer(one.call, callSteps[at]!),
+      return: finer(one.return, returnSteps[at] === -1 ? steps - 1 : returnSteps[at]!),
+    }))
+    return {
+      operations: retimed.sort((a, b) => a.call - b.call),
+      recorded: (time) => (Number.isFinite(time) ? times[Math.floor(time / steps)]! : time),
+    }
+  }
+}
