@@ -24,7 +24,7 @@ export interface CheckCommand extends HistoryOpening, Omit<HistoryJudging, 'mode
   readonly language: Language
 }
 
-/** Judges a history from anywhere; the exit code is the answer. */
+/** Checks a recorded history; the exit code is the verdict. */
 export async function checkCommand(
   command: CheckCommand,
   terminal: Terminal,
@@ -36,12 +36,13 @@ export async function checkCommand(
   const line = new ProgressLine(terminal)
   const options = { signal, progress: (progress: HistoryProgress) => line.show(progress) }
   const source = sourceOf(file, input)
-  const { format, keyed, lenient, order, memoryMb, model, checks, level, initial, budgetSeconds } = command
+  const { format, keyed, lenient, order, map, memoryMb, model, checks, level, initial, budgetSeconds } =
+    command
   const modelFile = isModelFile(model) ? model : null
   let summary: OpenedSummary | null = null
   let judgement: HistoryJudgement
   try {
-    const history = await openHistory(source, { format, keyed, lenient, order, memoryMb }, options)
+    const history = await openHistory(source, { format, keyed, lenient, order, map, memoryMb }, options)
     summary = history.summary
     try {
       judgement = await history.judge({ model, modelFile, checks, level, initial, budgetSeconds }, options)
@@ -85,11 +86,11 @@ export class ProgressLine {
   }
 
   show(progress: HistoryProgress): void {
-    if (!this.#terminal.isInteractive || progress.phase === 'judged') return
+    if (!this.#terminal.isInteractive || progress.phase === 'judged' || progress.phase === 'refused') return
     const line =
       progress.phase === 'reading'
         ? `reading ${megabytes(progress.bytes)}${progress.bytesTotal === null ? '' : ` of ${megabytes(progress.bytesTotal)}`} MB`
-        : `judging ${progress.check} (${progress.done + 1} of ${progress.of}), ${Math.floor(progress.part * 100)} %`
+        : `checking ${progress.check} (${progress.done + 1} of ${progress.of}), ${Math.floor(progress.part * 100)} %`
     this.#terminal.tell(`\r${line.padEnd(this.#told.length)}`)
     this.#told = line
   }

@@ -7,6 +7,7 @@ import {
 } from '../host/histories/history-check.ts'
 import { exportFormats, type ExportFormat } from '../host/histories/history-export.ts'
 import { checkCommand, type CheckCommand } from './check-command.ts'
+import { columnMap } from './column-map.ts'
 import { languageOption, type Bar } from './command-bar.ts'
 import { convertCommand } from './convert-command.ts'
 import { modelsCommand } from './models-command.ts'
@@ -18,6 +19,7 @@ interface ReadFlags {
   readonly keyed: CheckCommand['keyed']
   readonly lenient?: boolean
   readonly order: CheckCommand['order']
+  readonly map?: CheckCommand['map']
 }
 interface CheckFlags extends ReadFlags {
   readonly model: string
@@ -31,46 +33,49 @@ interface CheckFlags extends ReadFlags {
 interface ConvertFlags extends ReadFlags {
   readonly to?: ExportFormat
   readonly force?: boolean
+  readonly perKey?: boolean
+  readonly language: CheckCommand['language']
 }
 
-/** The commands for histories from anywhere. */
+/** The commands for recorded histories. */
 export function addCheck(bar: Bar): void {
   const { program, terminal, end } = bar
   addJudging(bar)
   addConverting(bar)
   program
     .command('models')
-    .description('List what a history may be a history of, with the operations that each model knows.')
-    .option('--json', 'print one JSON document')
+    .description('List the models, with their operations and checks.')
+    .option('--json', 'print JSON')
     .addOption(languageOption())
     .action((flags: Pick<CheckFlags, 'json' | 'language'>) => end(modelsCommand(flags, terminal)))
 }
 
 function addJudging({ program, terminal, signal, end }: Bar): void {
   reading(program.command('check'))
-    .description('Judge a recorded history. Exit code: 0 ok, 2 a violation, 3 unknown, 1 bad input.')
-    .argument('<file>', 'the history, gzip or not, or a run file; - reads standard input')
+    .description('Check a recorded history against a model.')
+    .argument('<file>', 'a history (may be gzipped), a Jepsen store folder or a run file; - reads stdin')
     .option(
       '--model <model>',
-      'what it is a history of (see models), or your own, ./model.mjs',
+      'a model (see `faultline models`) or your own, such as ./model.mjs',
       judgingDefaults.model,
     )
-    .option('--check <names>', 'checks to make, with commas between them; without: all but those on request')
-    .option('--level <level>', 'the isolation level that transactions are held against')
-    .option('--initial <value>', 'what every object held at first, as JSON or a bare word')
+    .option('--check <names>', 'comma-separated checks to run in place of the default ones')
+    .option('--level <level>', 'the isolation level to check transactions for')
+    .option('--initial <value>', 'the initial value of every object: JSON, EDN or a bare word')
     .option(
       '--budget <seconds>',
-      'time for judging; what is not decided then is unknown',
+      'time limit; a check that exceeds it answers unknown',
       seconds,
       judgingDefaults.budgetSeconds,
     )
-    .option('--json', 'print one JSON document')
+    .option('--json', 'print JSON')
     .addOption(languageOption())
     .action(
       async (file: string, { check, level, initial, budget, memory, lenient, ...flags }: CheckFlags) => {
         const command: CheckCommand = {
           ...flags,
           file,
+          map: flags.map ?? {},
           checks: check === undefined ? null : check.split(',').map((name) => name.trim()),
           level: level ?? null,
           initial: initial ?? null,
@@ -85,15 +90,19 @@ function addJudging({ program, terminal, signal, end }: Bar): void {
 
 function addConverting({ program, terminal, signal, end }: Bar): void {
   reading(program.command('convert'))
-    .description("Write a recorded history as EDN for Jepsen's tools, or as JSON lines.")
-    .argument('<file>', 'the history, gzip or not, or a run file; - reads standard input')
-    .argument('<out>', 'where to write it: its ending, .edn or .jsonl, says in which form')
-    .addOption(new Option('--to <form>', 'the form, whatever the ending').choices([...exportFormats]))
-    .option('--force', 'replace the file')
+    .description("Convert a recorded history to EDN for Jepsen's tools, or to JSON Lines.")
+    .argument('<file>', 'a history (may be gzipped), a Jepsen store folder or a run file; - reads stdin')
+    .argument('<out>', 'the output file; its extension, .edn or .jsonl, selects the format')
+    .addOption(
+      new Option('--to <format>', 'the output format, whatever the extension').choices([...exportFormats]),
+    )
+    .option('--per-key', 'write one file for each key, for Knossos and elle-cli')
+    .option('--force', 'replace existing files')
+    .addOption(languageOption())
     .action(async (file: string, out: string, { memory, lenient, ...flags }: ConvertFlags) =>
       end(
         await convertCommand(
-          { ...flags, file, out, memoryMb: memory, lenient: lenient === true },
+          { ...flags, file, out, map: flags.map ?? {}, memoryMb: memory, lenient: lenient === true },
           terminal,
           process.stdin,
           signal,
@@ -106,7 +115,7 @@ function addConverting({ program, terminal, signal, end }: Bar): void {
 function reading(command: Command): Command {
   return command
     .addOption(
-      new Option('--format <format>', 'how it is written')
+      new Option('--format <format>', 'the format of the history')
         .choices(['auto', ...historyFormatNames])
         .default('auto'),
     )
@@ -116,10 +125,15 @@ function reading(command: Command): Command {
         .default('auto'),
     )
     .addOption(
-      new Option('--order <order>', 'what says who came first where the times of the entries go back')
+      new Option('--order <order>', 'what orders the operations where timestamps go backwards')
         .choices([...eventOrders])
         .default('auto'),
     )
-    .option('--lenient', 'take what is whole of a file that was cut, and processes that come back')
-    .option('--memory <MiB>', 'memory for reading and judging', mebibytes, openingDefaults.memoryMb)
+    .option(
+      '--map <column=field>',
+      'say what columns or fields hold, e.g. who=process,t0=call_ms,tag=ignore',
+      columnMap,
+    )
+    .option('--lenient', 'accept a truncated file, and processes that continue after a timeout')
+    .option('--memory <MiB>', 'memory limit for reading and checking', mebibytes, openingDefaults.memoryMb)
 }

@@ -100,6 +100,7 @@ const descriptions: { readonly [key: string]: string } = {
   convert: '将历史转换为其他格式，例如供 Jepsen 工具使用的 EDN。',
   'convert <out>': '要写入的文件；扩展名决定格式',
   'convert --to': '输出格式，不论扩展名',
+  'convert --per-key': '为每个键写一个文件，供 Knossos 和 elle-cli 使用',
   'convert --force': '覆盖已有的文件',
   models: '列出对象模型及其操作和检查。',
   labs: '列出引导实验。',

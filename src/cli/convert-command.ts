@@ -1,11 +1,13 @@
 import { Refusal } from '../contract/refusal.ts'
-import { phrase } from '../core/model/sentence.ts'
+import { phrase, type Language } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
 import { openHistory, type HistoryOpening } from '../host/histories/history-check.ts'
-import { counted } from '../host/histories/history-result.ts'
+import { noteLines, readingNotes } from '../host/histories/history-result.ts'
 import { exportFormats, type ExportFormat } from '../host/histories/history-export.ts'
 import { ProgressLine, sourceOf } from './check-command.ts'
 import { exitCodes } from './exit-code.ts'
 import type { Terminal } from './terminal.ts'
+import { visibleLine } from './visible-text.ts'
 
 export interface ConvertCommand extends HistoryOpening {
   /** A path, or `-` for standard input. */
@@ -14,17 +16,19 @@ export interface ConvertCommand extends HistoryOpening {
   readonly to?: ExportFormat | undefined
   /** Whether a file of that name may be replaced. */
   readonly force?: boolean | undefined
+  readonly perKey?: boolean | undefined
+  readonly language: Language
 }
 
-/** Writes a history from anywhere in another form. */
+/** Writes a recorded history in another format. */
 export async function convertCommand(
   command: ConvertCommand,
   terminal: Terminal,
   input: AsyncIterable<Uint8Array>,
   signal?: AbortSignal,
 ): Promise<number> {
-  const { file, out, to, force, format, keyed, lenient, order, memoryMb } = command
-  const wanted = to ?? exportFormats.find((one) => out.endsWith(`.${one}`))
+  const { file, out, to, force, perKey, format, keyed, lenient, order, map, memoryMb, language } = command
+  const wanted = to ?? exportFormats.find((one) => out.toLowerCase().endsWith(`.${one}`))
   if (wanted === undefined)
     throw new Refusal(
       phrase`${out}: found no ending that names a form, expected .${exportFormats.join(' or .')}, or --to`,
@@ -33,12 +37,22 @@ export async function convertCommand(
   const options = { signal, progress: line.show.bind(line) }
   const history = await openHistory(
     sourceOf(file, input),
-    { format, keyed, lenient, order, memoryMb },
+    { format, keyed, lenient, order, map, memoryMb },
     options,
   ).finally(() => line.end())
   try {
-    await history.exportTo(out, wanted, force === true)
-    terminal.tell(`history: ${counted(history.summary.operations, 'operation')} to ${out}\n`)
+    const { paths, notes } = await history.exportTo({
+      path: out,
+      format: wanted,
+      replaces: force === true,
+      isPerKey: perKey === true,
+    })
+    const written = paths.length > 3 ? `${paths.slice(0, 2).join(', ')} … ${paths.at(-1)!}` : paths.join(', ')
+    const lines = [
+      ...noteLines([...readingNotes(history.summary), ...notes], language),
+      speak(phrase`wrote ${history.summary.operations} {0:operation|operations} to ${written}`, language),
+    ]
+    terminal.tell(`${lines.map(visibleLine).join('\n')}\n`)
   } finally {
     await history.close()
   }

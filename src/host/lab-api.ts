@@ -155,7 +155,7 @@ function historiesApi(histories: Histories): Part<'histories'> {
     'histories.samples': async () => histories.samples(),
     'histories.upload': (name) => histories.upload(name),
     'histories.send': (upload, content) => histories.send(upload, content),
-    'histories.open': (source, format) => histories.open(source, format),
+    'histories.open': (source, format, choices) => histories.open(source, format, choices),
     'histories.operations': (from, limit) => histories.operations(from, limit),
     'histories.judge': (question) => histories.judge(question),
     'histories.cancel': async () => histories.cancel(),

@@ -6,6 +6,7 @@ import { modelNamed } from '../../src/core/check/model-choice.ts'
 import { HistoryReader } from '../../src/core/history/history-reader.ts'
 import type { RecordedHistory } from '../../src/core/history/recorded-history.ts'
 import type { Answer } from '../../src/core/model/verdict.ts'
+import { textParsers } from '../../src/host/histories/text-parsers.ts'
 import { conformanceFiles, conformanceFolder } from '../unit/check/conformance/conformance-history.ts'
 import { takeWhole } from '../unit/sample.ts'
 import { checkerRows } from './checkers-rows.ts'
@@ -97,7 +98,14 @@ function* samples(): Generator<Sample> {
 function sampleOf(file: string): Sample {
   const bytes = readFileSync(`${conformanceFolder}/${file}`)
   const text = (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('utf8')
-  const reader = new HistoryReader({ format: 'auto', keyed: 'auto', lenient: false, order: 'auto' })
+  const reader = new HistoryReader({
+    format: 'auto',
+    keyed: 'auto',
+    lenient: false,
+    order: 'auto',
+    map: {},
+    parsers: textParsers,
+  })
   reader.push(text)
   const reading = reader.end()
   assert('history' in reading, `${file} is no history.`)

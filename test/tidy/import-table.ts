@@ -169,7 +169,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   drivers: { zones: [...core, 'contract', 'ground', 'runtime'] },
   host: {
     zones: [...core, 'contract', 'ground', 'drivers'],
-    packages: ['valibot', '@valibot/to-json-schema'],
+    packages: ['valibot', '@valibot/to-json-schema', 'jsonc-parser', 'papaparse'],
   },
   main: {
     zones: ['contract', 'ground', 'ground/node', 'host'],

@@ -1,196 +1,98 @@
-/**
- * Our CSV form (quoting as in RFC 4180): a header names the columns, one operation a row.
- * `process` who, `f` what, `key` (may be absent), `value` argument, `output` answer, `call` and `return` when, `outcome`
- * ok, fail or info. Values are JSON or bare words; an empty cell is null. `call` and `return` are places in an order; with
- * a unit in their names (`call_ns`, `_us`, `_ms`, `_s`) they are times. An empty outcome is ok, or info without a return.
- */
-import type { Json } from '../base/json.ts'
 import { phrase } from '../model/sentence.ts'
-import { processName } from './history-event.ts'
+import type { CsvHeader } from './csv-header.ts'
 import { Misreading, quoted, recordLengthMax, type TextPlace, type TextRecord } from './history-problem.ts'
-import { readJson } from './json-reader.ts'
-import type { OperationDraft } from './operation-draft.ts'
+import type { ReadingNotes } from './reading-notes.ts'
+import type { Members } from './record-fields.ts'
+import type { TextParsers } from './text-parsers.ts'
 
-const names = ['process', 'f', 'key', 'value', 'output', 'call', 'return', 'outcome'] as const
-type Name = (typeof names)[number]
-const needed: readonly Name[] = ['process', 'f', 'value', 'output', 'call', 'return']
-
-/** Microseconds in one unit of the columns call and return. */
-const units: { readonly [suffix: string]: number } = { ns: 1e-3, us: 1, ms: 1e3, s: 1e6 }
-
-/** Whether a first line looks like the header of our form. */
-export function isCsvHeader(text: string): boolean {
-  const columns = text.toLowerCase().split(',').map(bare)
-  return columns.includes('process') && columns.includes('f')
-}
-
-function bare(cell: string): string {
-  return cell.trim().replaceAll('"', '')
-}
-
-/** Takes lines; a row goes on over lines while a quote is open. */
+/** Joins lines to the rows of a table and skips what is not a row. A row spans lines while a quote is open. */
 export class CsvRows {
-  #columns: Map<Name, number> | null = null
-  #usPerUnit: number | null = null
+  readonly #header: CsvHeader
+  readonly #parsers: TextParsers
+  readonly #notes: ReadingNotes
   #begun: TextRecord | null = null
-  #lines: string[] = []
-  #length = 0
-  #isOpen = false
-  #width = 0
-  /** Of the row read last: a row that lacks some at the end of a file was cut. */
+  #text = ''
+  #headerText = ''
+  /** Null until the header was read. */
+  names: readonly string[] | null = null
+  /** Of the row read last: a short row at the end of a file means that the file is truncated. */
   hasAllCells = true
 
-  /** Whether the times are times, and not places in an order. */
-  get isTimed(): boolean {
-    return this.#usPerUnit !== null
+  constructor(header: CsvHeader, parsers: TextParsers, notes: ReadingNotes) {
+    this.#header = header
+    this.#parsers = parsers
+    this.#notes = notes
   }
 
-  /** The operation that ends with this line, or null. Throws a Misreading. */
-  see(line: TextRecord): OperationDraft | null {
-    if (this.#begun === null && line.text.trim() === '') return null
-    this.#begun ??= line
-    this.#lines.push(line.text)
-    this.#length += line.text.length
-    if (this.#length > recordLengthMax)
-      throw new Misreading(this.#begun, phrase`a row without an end`, phrase`a closing "`)
-    for (let at = line.text.indexOf('"'); at >= 0; at = line.text.indexOf('"', at + 1))
-      this.#isOpen = !this.#isOpen
-    if (this.#isOpen) return null
-    const row = { text: this.#lines.join('\n'), line: this.#begun.line, column: 1 }
-    this.#begun = null
-    this.#lines = []
-    this.#length = 0
-    const cells = cellsOf(row)
-    if (this.#columns === null) {
-      this.#columns = this.#header(cells, row)
-      this.#width = cells.length
+  /** The row that ends with this line, by column name, or null. Throws a Misreading. */
+  see(line: TextRecord): { readonly cells: Members; readonly place: TextPlace } | null {
+    if (line.line < this.#header.line) {
+      if (!/^(?:[\s,;|"]*|"?sep=.*)$/i.test(line.text)) this.#skip(line)
       return null
     }
-    this.hasAllCells = cells.length >= this.#width
-    if (cells.length !== this.#width)
+    const place = this.#begun ?? line
+    const cells = this.#cells(line)
+    if (cells === null || cells.every((cell) => cell.trim() === '')) return null
+    if (this.names === null) {
+      this.names = namesOf(cells, place)
+      this.#headerText = this.#text
+      return null
+    }
+    const { names } = this
+    if (this.#text === this.#headerText || (cells.length !== names.length && this.#text.startsWith('#'))) {
+      this.#skip(place)
+      return null
+    }
+    this.hasAllCells = cells.length >= names.length
+    if (!this.hasAllCells || cells.slice(names.length).some((cell) => cell.trim() !== ''))
       throw new Misreading(
-        row,
+        place,
         phrase`a row of ${cells.length} cells`,
-        phrase`${this.#width}, as in the header`,
+        phrase`${names.length}, as in the header`,
       )
-    return this.#operation(cells, row)
+    return { cells: Object.fromEntries(names.map((name, column) => [name, cells[column]!.trim()])), place }
   }
 
-  /** Where a row begins that the text ends in the middle of, or null. */
+  /** Where the row begins that the text ends in, or null. */
   end(): TextPlace | null {
     return this.#begun
   }
 
-  #header(cells: readonly string[], place: TextPlace): Map<Name, number> {
-    const columns = new Map<Name, number>()
-    for (const [column, cell] of cells.entries()) {
-      const [, base = '', unit = ''] = /^(.*?)(?:_(ns|us|ms|s))?$/s.exec(cell.trim().toLowerCase())!
-      const name = names.find((one) => one === base)
-      if (name === undefined) continue
-      if (columns.has(name)) throw new Misreading(place, phrase`the column ${name} twice`, phrase`it once`)
-      columns.set(name, column)
-      if (name !== 'call' && name !== 'return') continue
-      const usPerUnit = units[unit] ?? null
-      if (columns.has('call') && columns.has('return') && usPerUnit !== this.#usPerUnit)
-        throw new Misreading(place, phrase`two units of time`, phrase`the same for call and return`)
-      this.#usPerUnit = usPerUnit
-    }
-    const missing = needed.find((name) => !columns.has(name))
-    if (missing !== undefined)
+  #cells(line: TextRecord): string[] | null {
+    const isContinued = this.#begun !== null
+    this.#begun ??= line
+    this.#text = isContinued ? `${this.#text}\n${line.text}` : line.text
+    if (this.#text.length > recordLengthMax)
+      throw new Misreading(this.#begun, phrase`an unterminated string`, phrase`a closing "`)
+    // Only a line with an odd number of quotes can close the cell; parsing at every line would be quadratic.
+    if (isContinued && line.text.split('"').length % 2 === 1) return null
+    const cells = this.#parsers.csvRow(this.#text, this.#header.delimiter)
+    if (cells === 'unclosed') return null
+    if (cells === 'malformed')
       throw new Misreading(
-        place,
-        phrase`a header without ${missing}`,
-        phrase`the columns ${names.join(', ')}`,
+        this.#begun,
+        phrase`text after the closing quote of a cell`,
+        phrase`a delimiter (write a quote inside a cell as "")`,
       )
-    return columns
+    this.#begun = null
+    return cells
   }
 
-  #operation(cells: readonly string[], place: TextPlace): OperationDraft {
-    const cell = (name: Name): string => cells[this.#columns!.get(name) ?? -1] ?? ''
-    const call = this.#time(cell('call'), 'call', place)
-    const end = this.#time(cell('return'), 'return', place)
-    if (call === null) throw new Misreading(place, phrase`no call`, phrase`the time at which it was asked`)
-    const outcome = outcomeOf(cell('outcome'), end, place)
-    const process = cell('process').trim()
-    const f = cell('f').trim()
-    if (process === '') throw new Misreading(place, phrase`no process`, phrase`who asked`)
-    if (f === '') throw new Misreading(place, phrase`no f`, phrase`the name of the operation`)
-    return {
-      index: 0,
-      process: /^-?\d+$/.test(process) ? processName(Number(process), place)! : process,
-      f,
-      key: valueOf(cell('key'), place),
-      input: valueOf(cell('value'), place),
-      output: outcome === 'ok' ? valueOf(cell('output'), place) : null,
-      outputKnown: outcome === 'ok',
-      call,
-      return: outcome === 'info' ? Infinity : end!,
-      outcome,
-      line: place.line,
-    }
-  }
-
-  #time(cell: string, name: string, place: TextPlace): number | null {
-    const text = cell.trim()
-    if (text === '') return null
-    const time = Number(text)
-    if (!Number.isFinite(time))
-      throw new Misreading(place, phrase`the ${name} ${quoted(text)}`, phrase`a number`)
-    return time * (this.#usPerUnit ?? 1)
+  #skip({ line }: TextPlace): void {
+    this.#notes.add(
+      'not rows',
+      line,
+      (count, first) =>
+        phrase`titles, comments and repeated headers were skipped (${count}, first in line ${first})`,
+    )
   }
 }
 
-function outcomeOf(cell: string, end: number | null, place: TextPlace): OperationDraft['outcome'] {
-  const outcome = cell.trim() === '' ? (end === null ? 'info' : 'ok') : cell.trim()
-  if (outcome !== 'ok' && outcome !== 'fail' && outcome !== 'info')
-    throw new Misreading(place, phrase`the outcome ${quoted(outcome)}`, phrase`ok, fail or info`)
-  if (outcome !== 'info' && end === null)
-    throw new Misreading(place, phrase`${outcome} without a return`, phrase`its time`)
-  return outcome
-}
-
-/** JSON where it is such, else the words as they stand. Throws a Misreading over half a JSON. */
-export function valueOf(cell: string, place: TextPlace): Json {
-  const text = cell.trim()
-  if (text === '') return null
-  if (/^[[{"]/.test(text)) return readJson({ text, line: place.line, column: 1 })
-  if (text === 'null' || text === 'true' || text === 'false' || /^-?\d/.test(text)) {
-    try {
-      return readJson({ text, line: place.line, column: 1 })
-    } catch {
-      // A word that begins with a digit, as a date does.
-    }
-  }
-  return text
-}
-
-function cellsOf(row: TextRecord): string[] {
-  const cells: string[] = []
-  const { text } = row
-  for (let at = 0; at <= text.length; at++) {
-    if (text[at] !== '"') {
-      const comma = text.indexOf(',', at)
-      const end = comma < 0 ? text.length : comma
-      cells.push(text.slice(at, end))
-      at = end
-      continue
-    }
-    let cell = ''
-    let from = at + 1
-    let end = text.indexOf('"', from)
-    while (text[end + 1] === '"') {
-      cell += text.slice(from, end + 1)
-      from = end + 2
-      end = text.indexOf('"', from)
-    }
-    cells.push(cell + text.slice(from, end))
-    at = end + 1
-    if (at < text.length && text[at] !== ',')
-      throw new Misreading(
-        { line: row.line, column: at + 1 },
-        quoted(text[at]!),
-        phrase`a comma after the closing "`,
-      )
-  }
-  return cells
+function namesOf(cells: readonly string[], place: TextPlace): string[] {
+  const names = cells.map((cell, column) => cell.trim() || `#${column + 1}`)
+  const seen = new Set<string>()
+  const repeated = names.find((name) => seen.size === seen.add(name).size)
+  if (repeated !== undefined)
+    throw new Misreading(place, phrase`the column ${quoted(repeated)} twice`, phrase`distinct column names`)
+  return names
 }

@@ -134,10 +134,10 @@ class EdnReader {
       if (form === closed) break
       const key = typeof form === 'string' ? form : canonicalJson(form)
       if (map[key] !== undefined && Object.hasOwn(map, key))
-        throw this.#misread(start, phrase`the key ${quoted(key)} twice`, phrase`it once`)
+        throw this.#misread(start, phrase`the key ${quoted(key)} twice`, phrase`distinct keys`)
       const value = this.#next('}')
       if (value === closed)
-        throw this.#misread(start, phrase`the key ${quoted(key)} without a value`, phrase`one`)
+        throw this.#misread(start, phrase`the key ${quoted(key)} without a value`, phrase`a value`)
       // An assignment to this one name would change what the object is.
       if (key === '__proto__') Object.defineProperty(map, key, { value, enumerable: true })
       else map[key] = value
@@ -166,7 +166,7 @@ class EdnReader {
     this.#at++
     const token = this.#takeToken()
     if (token.startsWith('#')) return `#${copied(token)}`
-    if (token === '') throw this.#misread(start, phrase`a # alone`, phrase`a tag, a set or a discarded form`)
+    if (token === '') throw this.#misread(start, phrase`a lone #`, phrase`a tag, a set or a discarded form`)
     return this.#needed(`#${token}`)
   }
 
@@ -207,12 +207,12 @@ class EdnReader {
       } else {
         const meant = letter === undefined ? undefined : escapes[letter]
         if (meant === undefined)
-          throw this.#misread(at, phrase`the escape \\${letter ?? ''}`, phrase`one that EDN knows`)
+          throw this.#misread(at, phrase`the escape \\${letter ?? ''}`, phrase`an EDN escape`)
         parts += meant
       }
       from = at + 1
     }
-    throw this.#misread(start - 1, phrase`a string without an end`, phrase`a closing "`)
+    throw this.#misread(start - 1, phrase`an unterminated string`, phrase`a closing "`)
   }
 
   #character(): string {
@@ -227,7 +227,7 @@ class EdnReader {
     const meant = Object.hasOwn(characters, name) ? characters[name] : undefined
     // One character of two units stands for itself as well.
     if (meant === undefined && [...name].length !== 1)
-      throw this.#misread(start, phrase`the character \\${name}`, phrase`one that EDN knows`)
+      throw this.#misread(start, phrase`the character \\${name}`, phrase`an EDN character`)
     return meant ?? name
   }
 
@@ -282,7 +282,7 @@ class EdnReader {
   }
 
   #tooDeep(): Misreading {
-    return this.#misread(this.#at, phrase`more than ${nestingMax} brackets inside each other`, phrase`fewer`)
+    return this.#misread(this.#at, phrase`more than ${nestingMax} levels of nesting`, phrase`fewer`)
   }
 
   #misread(offset: number, found: Sentence | string, expected: Sentence | string): Misreading {

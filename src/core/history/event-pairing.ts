@@ -2,8 +2,10 @@ import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
 import { phrase } from '../model/sentence.ts'
 import { nemesis, type HistoryEvent } from './history-event.ts'
-import { Misreading, type TextPlace } from './history-problem.ts'
+import { Misreading, shown, type TextPlace } from './history-problem.ts'
 import type { DraftHistory, OperationDraft } from './operation-draft.ts'
+import { noteRenamedProcess } from './operation-repairs.ts'
+import type { ReadingNotes } from './reading-notes.ts'
 
 /**
  * What says who came first: the `entries` as they stand, or the `times` in them. `auto`: the entries, but the times where each
@@ -22,6 +24,7 @@ export interface PairingOptions {
   /** A failed cas found another value, as in Porcupine's logs of etcd; else it only did not happen. */
   readonly failedCasAnswers: boolean
   readonly order: EventOrder
+  readonly notes: ReadingNotes
 }
 
 /** An operation that has not ended, or for a process that does not know what became of it, the line that says so. */
@@ -93,8 +96,8 @@ export class EventPairing {
     if (order === 'times' && !this.#clock.isWhole)
       throw new Misreading(
         this.#clock.missing!,
-        phrase`an entry without a time`,
-        phrase`one in every entry, to go by times`,
+        phrase`an event without a time`,
+        phrase`a time in every event, for --order times`,
       )
     const isTrue =
       this.#clock.fallsLine === null ? this.#clock.isWhole && order !== 'entries' : this.isByTimes
@@ -133,15 +136,20 @@ export class EventPairing {
       if (name === unnamed)
         throw new Misreading(
           place,
-          phrase`an operation of nobody while another of nobody is open`,
-          phrase`a process in every entry`,
+          phrase`two open operations without a process`,
+          phrase`a process in every event`,
         )
       const found =
         'retired' in busy
-          ? phrase`another operation of ${name}, which has not known what became of its last one since line ${busy.retired}`
-          : phrase`another operation of ${name}, which is still waiting for the one of line ${this.#operations[busy.operation]!.line}`
-      throw new Misreading(place, found, phrase`a process to do one thing at a time`)
+          ? phrase`an invocation by ${name}, whose last operation has an unknown outcome (line ${busy.retired})`
+          : phrase`an invocation by ${name}, whose operation in line ${this.#operations[busy.operation]!.line} is still open`
+      throw new Misreading(
+        place,
+        found,
+        phrase`one operation at a time per process (--lenient continues with a new process)`,
+      )
     }
+    noteRenamedProcess(this.#options.notes, place.line)
     this.#lives.set(name, (this.#lives.get(name) ?? 1) + 1)
   }
 
@@ -184,12 +192,13 @@ export class EventPairing {
   #draft({ process, f, key, value, place }: HistoryEvent, at: number, end: number): OperationDraft {
     const name = process ?? unnamed
     const lives = this.#lives.get(name) ?? 1
+    const operation = operationName(f, value, key)
     return {
       index: 0,
       process: lives === 1 ? name : `${name}/${lives}`,
-      f: operationName(f, value, key),
+      f: operation,
       key: key ?? null,
-      input: value,
+      input: operation === 'txn' ? withWholeReads(value) : value,
       output: null,
       outputKnown: false,
       call: at,
@@ -201,12 +210,20 @@ export class EventPairing {
 
   #checkIndex({ index, place }: HistoryEvent): void {
     if (index === null) return
-    if (index <= this.#indexLast)
-      throw new Misreading(
-        place,
-        phrase`the index ${index} after ${this.#indexLast}`,
-        phrase`indexes that rise`,
+    if (index <= this.#indexLast) {
+      const { lenient, order, notes } = this.#options
+      if (!lenient && order === 'auto')
+        throw new Misreading(
+          place,
+          phrase`the index ${index} after ${this.#indexLast}`,
+          phrase`increasing indexes (--order entries ignores them)`,
+        )
+      notes.add(
+        'index',
+        place.line,
+        (_, line) => phrase`the indexes do not increase in line ${line} and are ignored`,
       )
+    }
     this.#indexLast = index
   }
 
@@ -215,17 +232,24 @@ export class EventPairing {
     if (name !== operation.f)
       throw new Misreading(
         place,
-        phrase`the end of a ${name} of ${operation.process}`,
-        phrase`that of its ${operation.f} of line ${operation.line}`,
+        phrase`a completion of ${name} by ${operation.process}`,
+        phrase`the completion of its ${operation.f} in line ${operation.line}`,
       )
+    if (key !== undefined && key !== null && operation.key !== null && !isSame(key, operation.key))
+      throw new Misreading(
+        place,
+        phrase`a completion with the key ${shown(key)}`,
+        phrase`the key ${shown(operation.key)} of its invocation in line ${operation.line}`,
+      )
+    operation.key ??= key ?? null
   }
 }
 
 function unasked(place: TextPlace): Misreading {
   return new Misreading(
     place,
-    phrase`a completion of a process that has asked nothing`,
-    phrase`its invocation before`,
+    phrase`a completion without an invocation`,
+    phrase`the invocation first (--lenient skips such completions)`,
   )
 }
 
@@ -237,13 +261,20 @@ function operationName(f: string | null, value: Json, key: Json | undefined): st
 }
 
 /** What a completion says beyond that the operation happened. */
-function answer(operation: OperationDraft, { type, value }: HistoryEvent, options: PairingOptions): void {
+function answer(
+  operation: OperationDraft,
+  { type, value, output }: HistoryEvent,
+  options: PairingOptions,
+): void {
   if (operation.f === 'cas' && type === 'fail' && options.failedCasAnswers) {
     operation.outcome = 'ok'
     operation.output = false
     operation.outputKnown = true
   } else if (type === 'ok') {
-    operation.output = outputOf(operation, value)
+    const usual = outputOf(operation, value)
+    // A field of its own counts where the value says nothing; a swap without an answer says true.
+    const isSilent = usual === null || (operation.f === 'cas' && typeof output === 'boolean')
+    operation.output = isSilent && output !== null && operation.f !== 'write' ? output : usual
     operation.outputKnown = true
   }
   // Knossos's examples write the answer into the question.
@@ -269,6 +300,14 @@ function isSame(a: Json, b: Json): boolean {
   )
 }
 
+/** A read may be requested as `[:r key]`, without the nil that stands for its result. */
+export function withWholeReads(txn: Json): Json {
+  const isShort = (step: Json): boolean =>
+    Array.isArray(step) && step.length === 2 && (step[0] === 'r' || step[0] === 'read')
+  if (!Array.isArray(txn) || !txn.some(isShort)) return txn
+  return txn.map((step: Json) => (isShort(step) ? [...(step as readonly Json[]), null] : step))
+}
+
 /** What a transaction asked: reads without what they saw. */
 export function withoutReads(txn: Json): Json {
   if (!Array.isArray(txn)) return txn
@@ -277,11 +316,10 @@ export function withoutReads(txn: Json): Json {
   )
 }
 
-/** The times of the entries, in microseconds; from the first one on where they are too large to be exact. */
+/** The times of the entries, in microseconds. */
 class EventClock {
   readonly #calls: number[] = []
   readonly #returns: number[] = []
-  #baseNs: bigint | null = null
   #lastUs = -Infinity
   /** The first entry without a time. */
   missing: TextPlace | null = null
@@ -293,16 +331,11 @@ class EventClock {
     return this.missing === null
   }
 
-  see({ type, timeNs, place }: HistoryEvent): number {
-    if (timeNs === null) {
+  see({ type, timeUs, place }: HistoryEvent): number {
+    if (timeUs === null) {
       this.missing ??= place
       return 0
     }
-    if (typeof timeNs === 'string') this.#baseNs ??= BigInt(timeNs)
-    const timeUs =
-      this.#baseNs === null || (!Number.isInteger(timeNs) && typeof timeNs === 'number')
-        ? Number(timeNs) / 1000
-        : Number(BigInt(timeNs) - this.#baseNs) / 1000
     if (timeUs < this.#lastUs) this.fallsLine ??= place.line
     this.#lastUs = timeUs
     if (type === 'invoke') return timeUs

@@ -1,9 +1,11 @@
-import { isCsvHeader } from './csv-rows.ts'
+import { namedHeader, unnamedHeader, type CsvHeader } from './csv-header.ts'
 import { isLogLine } from './log-line.ts'
+import type { ColumnMap } from './reading-report.ts'
+import type { TextParsers } from './text-parsers.ts'
 
 /**
  * How a history is written. `edn` Jepsen's maps, or lines of its older logs; `jsonl` one JSON map a line, or `history/1`;
- * `json` a list of such maps, or maps over several lines; `csv` see `csv-rows.ts`; `porcupine` the logs of its tests;
+ * `json` a list of such maps, or maps over several lines; `csv` a table with a header; `porcupine` the logs of its tests;
  * `run` a run file of the lab, which only the host can open.
  */
 export type HistoryFormat = TextFormat | 'run'
@@ -12,56 +14,73 @@ export type TextFormat = 'edn' | 'jsonl' | 'json' | 'csv' | 'porcupine'
 export const textFormats: readonly TextFormat[] = ['edn', 'jsonl', 'json', 'csv', 'porcupine']
 export const historyFormats: readonly HistoryFormat[] = [...textFormats, 'run']
 
-/** What a text is, and whether its records are lines or values in brackets. */
-export interface TextShape {
-  readonly format: TextFormat
-  readonly records: 'edn' | 'json' | 'json-lines' | 'log-lines' | 'csv-lines'
-}
+/** The format of a text, and how its records are delimited. */
+export type TextShape =
+  | { readonly format: TextFormat; readonly records: 'edn' | 'json' | 'json-lines' | 'log-lines' }
+  | { readonly format: 'csv'; readonly records: 'csv-lines'; readonly header: CsvHeader }
 
-/** Units of the text that are looked at: enough for the first lines of a log that is full of other things. */
+/** UTF-16 units at the start of a text that decide its shape. */
 export const sampleLength = 65_536
 
+export interface ShapeOptions {
+  readonly format: TextFormat | 'auto'
+  readonly map: ColumnMap
+  readonly parsers: TextParsers
+}
+
 /**
- * The shape of a text of this format by its beginning (`isWhole`: there is no more), or null when it is none that we know.
- * `auto` goes by what is there; a name could only repeat it or lie.
+ * The shape of a text, by its start and never by the file's name. Whatever is nothing else is read as a log, whose first
+ * operation may follow a preamble of any length.
  */
-export function shapeOf(sample: string, isWhole: boolean, format: TextFormat | 'auto'): TextShape | null {
-  const lines = sample.split('\n')
-  if (!isWhole) lines.pop()
-  const hasLog = lines.some((line) => isLogLine(line))
-  const start = sample.replace(/^(?:\s|;[^\n]*\n)+/, '')
-  switch (format) {
-    case 'auto':
-      return guessed(start, lines, hasLog)
-    case 'edn':
-    case 'porcupine':
-      return { format, records: hasLog && !/^[[({#]/.test(start) ? 'log-lines' : 'edn' }
-    case 'jsonl':
-      return { format, records: 'json-lines' }
-    case 'json':
-      return { format, records: 'json' }
-    case 'csv':
-      return { format, records: 'csv-lines' }
+export function shapeOf(sample: string, { format, map, parsers }: ShapeOptions): TextShape {
+  const lines = sample.split(/\r?\n/)
+  const start = withoutComments(sample)
+  const isData = /^(?:[[(]\s*(?:[{#^;/\])]|$)|\{|#[\w{][\w./-]*\s*[[({]|#_|\^)/.test(start)
+  const isLog = !isData && lines.some((line) => isLogLine(line))
+  if (format === 'jsonl') return { format, records: 'json-lines' }
+  if (format === 'json') return { format, records: 'json' }
+  if (format === 'auto' && isData) return dataShape(start)
+  if (format === 'csv' || (format === 'auto' && !isLog)) {
+    const header =
+      namedHeader(lines, map, parsers, 3) ??
+      namedHeader(lines, map, parsers, 2) ??
+      unnamedTable(lines, format, parsers)
+    if (header !== null) return { format: 'csv', records: 'csv-lines', header }
   }
+  const isComment = start === '' && !isLog
+  if (format === 'auto' && isComment && /^\s*\//.test(sample)) return { format: 'json', records: 'json' }
+  return { format: format === 'auto' ? 'edn' : format, records: isData || isComment ? 'edn' : 'log-lines' }
 }
 
-function guessed(start: string, lines: readonly string[], hasLog: boolean): TextShape | null {
-  if (/^[[(]?\s*\{\s*"/.test(start)) {
-    if (start.startsWith('[')) return { format: 'json', records: 'json' }
-    return isJsonLine(start.split('\n')[0]!)
-      ? { format: 'jsonl', records: 'json-lines' }
-      : { format: 'json', records: 'json' }
-  }
-  if (/^\[\s*\]\s*$/.test(start)) return { format: 'json', records: 'json' }
-  if (/^(?:[[(]|\{|#)/.test(start) && !/^\[\d{4}-/.test(start))
-    return { format: isPorcupineMap(start) ? 'porcupine' : 'edn', records: 'edn' }
-  if (hasLog) return { format: 'edn', records: 'log-lines' }
-  return isCsvHeader(lines[0] ?? start) ? { format: 'csv', records: 'csv-lines' } : null
+/** Log lines with `12:00:00,123` in them are as regular as a table, so a table must have more than a few columns. */
+function unnamedTable(
+  lines: readonly string[],
+  format: 'csv' | 'auto',
+  parsers: TextParsers,
+): CsvHeader | null {
+  const header = unnamedHeader(lines, parsers)
+  if (format === 'csv') return header ?? { delimiter: ',', line: 1 }
+  const text = header === null ? '' : lines[header.line - 1]!
+  return header !== null && text.split(header.delimiter).length > 3 && !/\d:\d\d/.test(text) ? header : null
 }
 
-/** Whether a first line is whole, so that lines are the records; a long one is, whatever it holds. */
-function isJsonLine(line: string): boolean {
-  return /\}\s*$/.test(line) || line.length >= sampleLength
+/** From the first character that is neither blank nor in an EDN or JSON comment. */
+function withoutComments(sample: string): string {
+  const skipped = /\s+|(?:;|\/\/).*|\/\*[^]*?(?:\*\/|$)/y
+  let at = 0
+  while (skipped.test(sample)) at = skipped.lastIndex
+  return sample.slice(at)
+}
+
+function dataShape(start: string): TextShape {
+  const isList = start.startsWith('[')
+  const first = isList ? withoutComments(start.slice(1)) : start
+  const isJson = first.startsWith('{')
+    ? withoutComments(first.slice(1)).startsWith('"')
+    : isList && /^\]\s*$/.test(first)
+  if (!isJson) return { format: isPorcupineMap(start) ? 'porcupine' : 'edn', records: 'edn' }
+  const isLines = !isList && /\}\s*$/.test(start.split('\n')[0]!)
+  return isLines ? { format: 'jsonl', records: 'json-lines' } : { format: 'json', records: 'json' }
 }
 
 /** Its key-value logs have the key beside the value, which Jepsen's maps never have. */

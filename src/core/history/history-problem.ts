@@ -1,4 +1,6 @@
+import type { Json } from '../base/json.ts'
 import { phrase, sentence, type Sentence } from '../model/sentence.ts'
+
 /** Why a text is not the history that it should be: the place (both from 1), what stands there and what should. */
 export interface HistoryProblem {
   readonly line: number
@@ -56,6 +58,13 @@ export function placeIn({ text, line, column }: TextRecord, offset: number): Tex
 /** What a person is shown of foreign text: short, and on one line. */
 export function quoted(text: string): string {
   return JSON.stringify(text.length > 40 ? `${text.slice(0, 40)}…` : text)
+}
+
+/** A value as a message names it. */
+export function shown(value: Json): Sentence | string {
+  if (Array.isArray(value)) return phrase`a list`
+  if (value !== null && typeof value === 'object') return phrase`a map`
+  return typeof value === 'string' ? quoted(value) : String(value)
 }
 
 /** UTF-16 units of one record; a larger one would only be a file that is not what it seems. */

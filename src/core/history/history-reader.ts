@@ -1,13 +1,17 @@
-/** The door of this folder: a stream of text goes in, a history or a problem comes out. */
+/** The entry point of this folder: turns a stream of text into a history, or into a problem with its position. */
 import type { Json } from '../base/json.ts'
 import { unreachable } from '../base/unreachable.ts'
-import { phrase } from '../model/sentence.ts'
-import { collectionHeaderOf, collectionOperation, type CollectionHeader } from './collection-line.ts'
-import { CsvRows } from './csv-rows.ts'
+import { phrase, type Sentence } from '../model/sentence.ts'
+import { CsvTable } from './csv-table.ts'
 import { readEdn } from './edn-reader.ts'
-import { EventPairing, type EventOrder } from './event-pairing.ts'
-import { eventOf } from './history-event.ts'
-import { sampleLength, shapeOf, type TextFormat, type TextShape } from './history-format.ts'
+import { HistoryBuilder, type BuilderOptions } from './history-builder.ts'
+import {
+  sampleLength,
+  shapeOf,
+  type ShapeOptions,
+  type TextFormat,
+  type TextShape,
+} from './history-format.ts'
 import {
   Misreading,
   quoted,
@@ -15,70 +19,63 @@ import {
   type TextPlace,
   type TextRecord,
 } from './history-problem.ts'
-import { unwrapKeys, type Keyed } from './independent-keys.ts'
-import { readJson } from './json-reader.ts'
 import { LineSplitter } from './line-splitter.ts'
 import { eventOfLogLine } from './log-line.ts'
-import type { DraftHistory, OperationDraft } from './operation-draft.ts'
+import type { ReadingReport } from './reading-report.ts'
 import { RecordSplitter } from './record-splitter.ts'
 import type { RecordedHistory } from './recorded-history.ts'
 
-export interface HistoryReaderOptions {
-  readonly format: TextFormat | 'auto'
-  readonly keyed: Keyed
-  /** Takes what is whole: half a record at the end, completions of nothing and processes that come back are let pass. */
-  readonly lenient: boolean
-  readonly order: EventOrder
-}
+/** `lenient` accepts a truncated last record, completions without an invocation, and processes that call while busy. */
+export type HistoryReaderOptions = ShapeOptions & Omit<BuilderOptions, 'failedCasAnswers'>
 
-/** What was read. */
 export interface HistoryReading {
   readonly history: RecordedHistory
   readonly format: TextFormat
   /** The line on which each operation begins, from 1. */
   readonly lines: Uint32Array
   readonly leftOut: LeftOut
-  /** The line on which time goes back, so that the order of the entries is the clock; null where none does. */
+  /** The first line whose time is earlier than the one before it, or null. */
   readonly timeFallsLine: number | null
-  /** Whether the times were taken all the same. */
+  /** Whether the times order the operations even so; else the order of the events does. */
   readonly isByTimes: boolean
 }
 
-/** What the text has beside operations. */
+/** What the text holds besides operations. */
 export interface LeftOut {
-  /** Entries of whoever broke the system. */
+  /** Events of the nemesis. */
   readonly nemesis: number
-  /** Lines of a log that tell of something else. */
+  /** Lines of a log that are no events. */
   readonly lines: number
-  /** Completions of nothing, which only a lenient reading lets pass. */
+  /** Completions without an invocation, which only a lenient reading accepts. */
   readonly completions: number
-  /** Whether the text ended in the middle of a record, which only a lenient reading lets pass. */
+  /** Whether the text ends inside a record, which only a lenient reading accepts. */
   readonly cut: boolean
 }
 
-/** Reads one history. After the first problem everything else is left unread. */
+const start: TextPlace = { line: 1, column: 1 }
+
+/** Reads one history. Reading stops at the first problem. */
 export class HistoryReader {
   readonly #options: HistoryReaderOptions
+  readonly #builder: HistoryBuilder
   #problem: HistoryProblem | null = null
-  /** The beginning, until there is enough of it to tell the format. */
+  /** The start of the text, until it is long enough to decide the format. */
   #sample = ''
+  #firstLine = ''
+  /** Whether lines end with a carriage return alone. */
+  #hasBareReturns = false
   #shape: TextShape | null = null
   #records: LineSplitter | RecordSplitter | null = null
-  #pairing: EventPairing
-  #header: CollectionHeader | null = null
-  readonly #rows = new CsvRows()
-  readonly #operations: OperationDraft[] = []
+  #table: CsvTable | null = null
+  /** Where a block comment began that JSON lines are inside of. */
+  #comment: TextPlace | null = null
   #recordCount = 0
   #otherLines = 0
   #cut = false
 
   constructor(options: HistoryReaderOptions) {
     this.#options = options
-    this.#pairing = new EventPairing({
-      lenient: options.lenient,
-      failedCasAnswers: options.format === 'porcupine',
-      order: options.order,
-    })
+    this.#builder = new HistoryBuilder({ ...options, failedCasAnswers: options.format === 'porcupine' })
   }
 
   /** Records read so far: lines, maps or rows. */
@@ -86,20 +83,37 @@ export class HistoryReader {
     return this.#recordCount
   }
 
-  /** Takes the next piece of the text; the problem, if there is one. */
+  /** How the text was read so far. */
+  get report(): Omit<ReadingReport, 'encoding'> {
+    const { columns, missing, sentences } = this.#builder
+    return {
+      format: this.#isUnrecognised() ? null : (this.#shape?.format ?? null),
+      dialect: this.#table?.dialect ?? null,
+      layout: columns?.layout ?? null,
+      columns: columns?.columns.map(({ name, field, unit, source }) => ({ name, field, unit, source })) ?? [],
+      ignored: columns?.ignored.map(({ name }) => name) ?? [],
+      missing,
+      notes: this.#isUnrecognised() ? [] : [...sentences, ...leftOutNotes(this.#leftOut())],
+      rows: columns?.rows ?? [],
+    }
+  }
+
+  /** Takes the next piece of the text. Returns the problem, if there is one. */
   push(text: string): HistoryProblem | null {
     return this.#guard(() => {
-      if (this.#records !== null) return this.#records.push(text)
+      if (this.#records !== null) return this.#feed(text)
       this.#sample += text
-      if (this.#sample.length >= sampleLength) this.#begin(false)
+      if (this.#sample.length > sampleLength) this.#begin()
     })
   }
 
-  /** The text is over: `cut` where its bytes say that there should be more, as those of a broken archive. */
+  /** Ends the text. `cut`: its bytes show that more should follow, as those of a truncated archive do. */
   end(cut = false): HistoryReading | HistoryProblem {
     let reading: HistoryReading | null = null
     this.#guard(() => {
-      if (this.#records === null) this.#begin(true)
+      if (this.#records === null && this.#sample.trim() === '')
+        throw new Misreading(start, phrase`an empty file`, phrase`a history`)
+      if (this.#records === null) this.#begin()
       this.#finish(cut)
       reading = this.#reading()
     })
@@ -117,83 +131,84 @@ export class HistoryReader {
     return this.#problem
   }
 
-  #begin(isWhole: boolean): void {
+  #begin(): void {
     const text = this.#sample.replace(/^\ufeff/, '')
+    const head = text.slice(0, sampleLength)
     this.#sample = ''
-    const start = { line: 1, column: 1 }
-    if (text.trim() === '' && isWhole) throw new Misreading(start, phrase`an empty text`, phrase`a history`)
-    this.#shape = shapeOf(text, isWhole, this.#options.format)
-    if (this.#shape === null) {
-      const found = quoted(text.trimStart().split('\n')[0]!)
-      throw new Misreading(
-        start,
-        found,
-        phrase`EDN maps, JSON maps, lines of a Jepsen log, or CSV with a header`,
-      )
-    }
-    const { records } = this.#shape
+    this.#hasBareReturns = !head.includes('\n') && /\r./s.test(head)
+    const sample = this.#hasBareReturns ? head.replaceAll('\r', '\n') : head
+    this.#firstLine = quoted(sample.trimStart().split(/\r?\n/)[0]!)
+    const shape = (this.#shape = shapeOf(sample, this.#options))
+    if (shape.records === 'csv-lines') this.#table = new CsvTable(shape.header, this.#options, this.#builder)
     this.#records =
-      records === 'edn' || records === 'json'
-        ? new RecordSplitter(records, (record) => this.#take(record))
+      shape.records === 'edn' || shape.records === 'json'
+        ? new RecordSplitter(shape.records, (record) => this.#take(record))
         : new LineSplitter((record) => this.#take(record))
-    this.#records.push(text)
+    this.#feed(text)
+  }
+
+  #feed(text: string): void {
+    this.#records!.push(this.#hasBareReturns ? text.replaceAll('\r', '\n') : text)
   }
 
   #take(record: TextRecord): void {
     const { records } = this.#shape!
     switch (records) {
       case 'edn':
-        for (const form of readEdn(record)) this.#takeForm(form, record)
+        // A tag before the list of records makes one form of them all.
+        for (const form of readEdn(record))
+          if (Array.isArray(form)) for (const one of form as readonly Json[]) this.#takeForm(one, record)
+          else this.#takeForm(form, record)
         return
       case 'json-lines':
-        if (record.text.trim() !== '') this.#takeForm(readJson(record), record)
-        return
+        return this.#takeJsonLine(record)
       case 'json':
-        return this.#takeForm(readJson(record), record)
+        return this.#takeForm(this.#options.parsers.json(record), record)
       case 'log-lines': {
         const event = eventOfLogLine(record)
+        this.#recordCount++
         if (event === null) this.#otherLines++
-        else this.#pairing.see(event)
-        this.#recordCount++
+        else this.#builder.pairing.see(event)
         return
       }
-      case 'csv-lines': {
-        const operation = this.#rows.see(record)
-        if (operation === null) return
-        this.#recordCount++
-        this.#operations.push(operation)
+      case 'csv-lines':
+        if (this.#table!.see(record)) this.#recordCount++
         return
-      }
       default:
         return unreachable(records)
     }
   }
 
-  #takeForm(form: Json, place: TextPlace): void {
-    if (this.#recordCount++ === 0) {
-      this.#header = collectionHeaderOf(form, place)
-      if (this.#header !== null) return
+  #takeJsonLine(record: TextRecord): void {
+    let { text } = record
+    if (this.#comment === null && /^\s*\/\*/.test(text) && !text.includes('*/')) this.#comment = record
+    if (this.#comment !== null) {
+      const end = text.indexOf('*/')
+      if (end < 0) return
+      this.#comment = null
+      text = text.slice(end + 2).padStart(text.length)
     }
-    if (this.#header !== null && this.#header.kind !== 'workload')
-      this.#operations.push(collectionOperation(form, this.#header, place, this.#operations.length))
-    // A tag before the list of records makes one value of it.
-    else if (Array.isArray(form) && this.#shape!.records === 'edn')
-      for (const one of form as readonly Json[]) this.#pairing.see(eventOf(one, place))
-    else this.#pairing.see(eventOf(form, place))
+    if (text.trim() !== '') this.#takeForm(this.#options.parsers.json({ ...record, text }), record)
   }
 
-  /** Takes what the splitters still hold, and finds out whether the text ends in the middle of something. */
+  #takeForm(form: Json | undefined, place: TextPlace): void {
+    if (form === undefined) return
+    this.#recordCount++
+    this.#builder.takeForm(form, place)
+  }
+
+  /** Takes what the splitters still hold, and finds out whether the text ends inside a record. */
   #finish(cut: boolean): void {
     const unfinished =
       this.#records instanceof LineSplitter ? this.#finishLines(this.#records) : this.#records!.end()
+    this.#table?.end()
     if (unfinished === null && !cut) return
-    this.#cut = true
-    if (this.#options.lenient) return
-    const place = unfinished ?? { line: this.#recordCount + 1, column: 1 }
+    this.#cut = this.#options.lenient
+    if (this.#cut) return
     throw new Misreading(
-      place,
-      phrase`half a record, where the text ends`,
-      phrase`the whole of it: the file was cut`,
+      unfinished ?? { line: this.#recordCount + 1, column: 1 },
+      phrase`an incomplete record at the end of the file`,
+      phrase`a complete one (--lenient skips it)`,
     )
   }
 
@@ -203,80 +218,62 @@ export class HistoryReader {
       try {
         this.#take({ ...last, text: last.text.replace(/\r$/, '') })
       } catch (error) {
-        if (!(error instanceof Misreading) || !this.#isHalf(last)) throw error
+        if (!(error instanceof Misreading) || !this.#isTruncated(last)) throw error
         return last
       }
     }
-    return this.#rows.end()
+    return this.#table?.rows.end() ?? this.#comment
   }
 
-  /** Whether a last line that cannot be read is only half there. With one line alone, it is something else altogether. */
-  #isHalf({ text, line }: TextRecord): boolean {
+  /** Whether an unreadable last line is only incomplete. A file of one such line is something else altogether. */
+  #isTruncated({ text, line }: TextRecord): boolean {
     const { records } = this.#shape!
     if (line === 1 || records === 'json-lines') return line > 1 && !text.trimEnd().endsWith('}')
-    return records === 'log-lines' || !this.#rows.hasAllCells
+    return records === 'log-lines' || this.#table?.rows.hasAllCells === false
+  }
+
+  /** Whether the text was read as a log for want of anything better, and has no event. */
+  #isUnrecognised(): boolean {
+    return this.#shape?.records === 'log-lines' && this.#otherLines === this.#recordCount
+  }
+
+  #leftOut(): LeftOut {
+    const { nemesisEntries: nemesis, completionsLeftOut: completions } = this.#builder.pairing
+    return { nemesis, lines: this.#otherLines, completions, cut: this.#cut }
   }
 
   #reading(): HistoryReading {
-    const { operations, clock, order } = this.#draft()
+    if (this.#isUnrecognised())
+      throw new Misreading(start, this.#firstLine, phrase`EDN, JSON, a Jepsen log, or CSV with a header`)
+    const { operations, clock, order } = this.#builder.end()
     if (operations.length === 0)
-      throw new Misreading({ line: 1, column: 1 }, phrase`no operation of a client`, phrase`at least one`)
+      throw new Misreading(start, phrase`no client operation`, phrase`at least one`)
     const lines = new Uint32Array(operations.length)
     operations.forEach((operation, index) => {
       operation.index = index
       lines[index] = operation.line
     })
-    const isStringStore = this.#isStringStore(operations)
+    const { header, pairing } = this.#builder
+    const { format } = this.#shape!
+    // Porcupine's key-value stores hold strings, and a missing key reads as ''.
+    const isStringStore = format === 'porcupine' && operations[0]!.key !== null
     const history: RecordedHistory = {
       operations,
       clock,
       order,
-      initial: this.#header?.initial ?? (isStringStore ? '' : null),
-      isInitialGuessed: this.#header === null && !isStringStore,
-      model: this.#header?.model ?? null,
+      initial: header?.initial ?? (isStringStore ? '' : null),
+      isInitialGuessed: header?.isInitialKnown !== true && !isStringStore,
+      model: header?.model ?? null,
     }
-    return {
-      history,
-      format: this.#shape!.format,
-      lines,
-      leftOut: {
-        nemesis: this.#pairing.nemesisEntries,
-        lines: this.#otherLines,
-        completions: this.#pairing.completionsLeftOut,
-        cut: this.#cut,
-      },
-      timeFallsLine: this.#pairing.timeFallsLine,
-      isByTimes: this.#pairing.isByTimes,
-    }
-  }
-
-  /** Operations in order of call, wherever they come from. */
-  #draft(): DraftHistory {
-    if (this.#operations.length === 0) {
-      const draft = this.#pairing.end()
-      refuseBackwards(draft.operations)
-      unwrapKeys(draft.operations, this.#options.keyed)
-      return draft
-    }
-    const operations = this.#operations
-    refuseBackwards(operations)
-    operations.sort((a, b) => a.call - b.call)
-    const isTimed = this.#header?.isTimed ?? this.#rows.isTimed
-    return { operations, clock: isTimed ? 'us' : 'index', order: this.#header?.order ?? 'realtime' }
-  }
-
-  /** Porcupine's key-value stores hold text: nothing is '' there. */
-  #isStringStore(operations: readonly OperationDraft[]): boolean {
-    return this.#shape!.format === 'porcupine' && operations[0]!.key !== null
+    const { timeFallsLine, isByTimes } = pairing
+    return { history, format, lines, leftOut: this.#leftOut(), timeFallsLine, isByTimes }
   }
 }
 
-function refuseBackwards(operations: readonly OperationDraft[]): void {
-  for (const one of operations)
-    if (one.return < one.call)
-      throw new Misreading(
-        { line: one.line, column: 1 },
-        phrase`a return at ${one.return}`,
-        phrase`none before its call at ${one.call}`,
-      )
+function leftOutNotes({ lines, completions, cut }: LeftOut): Sentence[] {
+  return [
+    ...(lines > 0 ? [phrase`log lines that are not operations were skipped (${lines})`] : []),
+    ...(completions > 0 ? [phrase`completions without an invocation were skipped (${completions})`] : []),
+    ...(cut ? [phrase`the file is truncated; only its complete records were read`] : []),
+  ]
 }

@@ -20,8 +20,8 @@ export function unwrapKeys(operations: readonly OperationDraft[], keyed: Keyed):
     if (!isPair(input))
       throw new Misreading(
         { line, column: 1 },
-        phrase`a ${f} whose value is no pair`,
-        phrase`[key value] of every operation`,
+        phrase`a ${f} whose value is not a pair`,
+        phrase`[key value] in every operation`,
       )
     operation.key = input[0]
     operation.input = input[1]

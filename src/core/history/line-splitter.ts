@@ -1,7 +1,7 @@
 import { phrase } from '../model/sentence.ts'
 import { Misreading, recordLengthMax, type TextRecord } from './history-problem.ts'
 
-/** Cuts a stream of text into lines, without their line breaks. Throws a Misreading over a line without an end. */
+/** Cuts a stream of text into lines, without their line breaks. Throws a Misreading over an overlong line. */
 export class LineSplitter {
   readonly #take: (line: TextRecord) => void
   #parts: string[] = []
@@ -25,8 +25,8 @@ export class LineSplitter {
     if (this.#length > recordLengthMax)
       throw new Misreading(
         { line: this.#line, column: 1 },
-        phrase`a line without an end`,
-        phrase`one record a line`,
+        phrase`an overlong line`,
+        phrase`one record per line`,
       )
   }
 

@@ -31,8 +31,9 @@ export function eventOfLogLine(record: TextRecord): HistoryEvent | null {
     process: isClient ? processName(Number(process), place) : nemesis,
     f: f!,
     value: isValue ? (readFirstEdn(rest) ?? null) : null,
+    output: null,
     key: undefined,
-    timeNs: null,
+    timeUs: null,
     index: null,
   }
 }

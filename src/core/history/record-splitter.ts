@@ -10,11 +10,13 @@ const code = {
   semicolon: 59,
   backslash: 92,
   caret: 94,
+  star: 42,
+  slash: 47,
 } as const
 
 /** 1 for what means something outside of strings: brackets, quotes, blanks, comments, escapes. */
 const meaning = new Uint8Array(128)
-for (const letter of '()[]{}";\\, \t\n\v\f\r') meaning[letter.charCodeAt(0)] = 1
+for (const letter of '()[]{}";/\\, \t\n\v\f\r') meaning[letter.charCodeAt(0)] = 1
 
 /**
  * Cuts a stream of text into its top-level values, EDN or JSON: one after the other, or all of them inside of one list.
@@ -31,7 +33,8 @@ export class RecordSplitter {
   #base = 0
   #depth = 0
   #inString = false
-  #inComment = false
+  /** A JSON comment begins with `slash`; `star` is a block comment that may be about to end. */
+  #comment: 'line' | 'slash' | 'block' | 'star' | null = null
   /** The unit before was a backslash. */
   #escaped = false
   /** Where the record under way began, and what of it stood in earlier chunks. */
@@ -56,9 +59,11 @@ export class RecordSplitter {
       if (unit === code.lineBreak) {
         this.#line++
         this.#lineStart = at + 1
-        this.#inComment = false
       }
-      if (this.#inComment) continue
+      if (this.#comment !== null) {
+        this.#followComment(unit, at)
+        continue
+      }
       if (this.#escaped) {
         this.#escaped = false
         continue
@@ -87,6 +92,7 @@ export class RecordSplitter {
     if (this.#begun !== null && (this.#inString || this.#depth > this.#base || this.#tagged))
       return this.#begun
     if (this.#begun !== null) this.#finish('')
+    if (this.#comment === 'block' || this.#comment === 'star') return this.#place(0)
     return typeof this.#list === 'object' ? this.#list.place : null
   }
 
@@ -94,8 +100,8 @@ export class RecordSplitter {
   #see(unit: number, at: number): 'before' | 'after' | null {
     if (isBlank(unit))
       return this.#begun !== null && this.#depth === this.#base && !this.#tagged ? 'before' : null
-    if (unit === code.semicolon && this.#isEdn) {
-      this.#inComment = true
+    if (unit === (this.#isEdn ? code.semicolon : code.slash)) {
+      this.#comment = this.#isEdn ? 'line' : 'slash'
       return null
     }
     if (isOpening(unit)) return this.#open(unit, at)
@@ -104,6 +110,19 @@ export class RecordSplitter {
     if (unit === code.quote) this.#inString = true
     else if (unit === code.backslash && this.#isEdn) this.#escaped = true
     return null
+  }
+
+  #followComment(unit: number, at: number): void {
+    if (this.#comment === 'line') this.#comment = unit === code.lineBreak ? null : 'line'
+    else if (this.#comment === 'star' && unit === code.slash) this.#comment = null
+    else if (this.#comment !== 'slash') this.#comment = unit === code.star ? 'star' : 'block'
+    else if (unit === code.slash || unit === code.star) this.#comment = unit === code.slash ? 'line' : 'block'
+    else
+      throw new Misreading(
+        { line: this.#line, column: Math.max(1, at - this.#lineStart) },
+        '/',
+        phrase`a value`,
+      )
   }
 
   #open(unit: number, at: number): null {
@@ -116,11 +135,7 @@ export class RecordSplitter {
     }
     this.#begin(unit, at)
     if (++this.#depth > this.#base + nestingMax)
-      throw new Misreading(
-        this.#place(at),
-        phrase`more than ${nestingMax} brackets inside each other`,
-        phrase`fewer`,
-      )
+      throw new Misreading(this.#place(at), phrase`more than ${nestingMax} levels of nesting`, phrase`fewer`)
     return null
   }
 
@@ -158,7 +173,11 @@ export class RecordSplitter {
     this.#parts.push(rest)
     this.#length += rest.length
     if (this.#length > recordLengthMax)
-      throw new Misreading(this.#begun, phrase`a record without an end`, phrase`smaller ones`)
+      throw new Misreading(
+        this.#begun,
+        phrase`an overlong record`,
+        phrase`at most ${recordLengthMax} characters`,
+      )
   }
 
   #place(at: number): TextPlace {

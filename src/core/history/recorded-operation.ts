@@ -45,6 +45,34 @@ function recordedOperation(one: HistoryOperation, process: string): RecordedOper
   }
 }
 
+const operationNames: { readonly [f in Operation['f']]: true } = {
+  read: true,
+  'read-set': true,
+  'read-log': true,
+  'read-siblings': true,
+  'read-balances': true,
+  'read-members': true,
+  write: true,
+  append: true,
+  propose: true,
+  cas: true,
+  add: true,
+  remove: true,
+  increment: true,
+  transfer: true,
+  put: true,
+  txn: true,
+}
+
+/** Name, key and argument of a run's operation as a report exported it; null where it is none. */
+export function exportedContent(operation: Json): Pick<RecordedOperation, 'f' | 'key' | 'input'> | null {
+  const { f = null, key = null } = (operation ?? {}) as { readonly f?: Json; readonly key?: Json }
+  if (typeof f !== 'string' || !Object.hasOwn(operationNames, f)) return null
+  const own = operation as unknown as Operation
+  // An edited export may lack members, which must not become undefined.
+  return { f: nameOf(own), key, input: JSON.parse(JSON.stringify(inputOf(own) ?? null)) as Json }
+}
+
 /** Names as the field uses them: whatever is read, it is a `read`; a counter is `add`ed to. */
 function nameOf({ f }: Operation): string {
   switch (f) {

@@ -1,5 +1,6 @@
 import type { Json } from '../base/json.ts'
-import type { RecordedHistory } from '../history/recorded-history.ts'
+import { replyMismatch } from '../check/transactions/reply-mismatch.ts'
+import type { RecordedHistory, RecordedOperation } from '../history/recorded-history.ts'
 
 /** A history as lines of `history/1`, which says all that we know of it; each with its line break. */
 export function* collectionHistory({
@@ -7,14 +8,24 @@ export function* collectionHistory({
   clock,
   order,
   initial,
+  isInitialGuessed,
   model,
 }: RecordedHistory): Generator<string> {
   const isTransactional = operations.every(
-    ({ f, key, input }) => f === 'txn' && key === null && isSteps(input),
+    // One list stands for request and reply there, so it must not hide that they differ.
+    (one) => one.f === 'txn' && one.key === null && isSteps(one.input) && isAnsweredAsAsked(one),
   )
   const kind = isTransactional ? 'txn' : 'linearizability'
   const time = clock === 'us' ? 'ns' : 'index'
-  yield line({ format: 'history/1', kind, model, initial, order, time })
+  yield line({
+    format: 'history/1',
+    kind,
+    model,
+    initial,
+    ...(isInitialGuessed === true ? { initialKnown: false } : {}),
+    order,
+    time,
+  })
   const timeOf = (time: number): number => (clock === 'us' ? nanoseconds(time) : time)
   for (const { process, f, key, input, output, outputKnown, call, return: end, outcome } of operations) {
     const who = /^p(0|[1-9]\d{0,14})$/.exec(process)?.[1]
@@ -37,6 +48,10 @@ export function* collectionHistory({
 function nanoseconds(us: number): number {
   const whole = Math.round(us * 1000)
   return Math.abs(us * 1000 - whole) <= Math.abs(whole) * 2 * Number.EPSILON ? whole : us * 1000
+}
+
+function isAnsweredAsAsked(one: RecordedOperation): boolean {
+  return one.outcome !== 'ok' || (isSteps(one.output) && replyMismatch(one) === null)
 }
 
 /** Steps as the transactions of this format have them: `r` and `w` or `append`, never `read`. */

@@ -2,21 +2,48 @@
  * A history from anywhere as Jepsen's tools read it (Knossos, Elle): one map a line, invocations and completions in
  * order, numbers for processes, times in nanoseconds where there are times, `[key value]` where operations have keys.
  */
+import { canonicalJson } from '../base/canonical-json.ts'
 import type { RecordedHistory, RecordedOperation } from '../history/recorded-history.ts'
-import { ednName, ednTransaction, ednValue } from './edn-value.ts'
+import { phrase, type Sentence } from '../model/sentence.ts'
+import { ednName, ednTransaction, ednTransfer, ednValue } from './edn-value.ts'
 
 /** Why a history cannot be said in EDN, as the end of a sentence, or null. */
-export function ednHistoryProblem({ order }: RecordedHistory): string | null {
+export function ednHistoryProblem({ order }: RecordedHistory): Sentence | null {
   return order === 'session'
-    ? 'it knows an order within each process only, and a Jepsen history is one list of entries'
+    ? phrase`it records only the order within each process, and a Jepsen history is one list of events`
     : null
 }
+
+/** What EDN loses of a history, and how other tools must read it. `isKeyed`: its values are `[key value]` tuples. */
+export function ednNotes({ operations, initial }: RecordedHistory, isKeyed: boolean): Sentence[] {
+  const count = (type: string): number =>
+    operations.filter((one) => one.outcome === 'ok' && typeOf(one) === type).length
+  const [refused, unrecorded] = [count('fail'), count('info')]
+  return [
+    ...(isKeyed ? [independentKeysNote] : []),
+    ...(refused > 0
+      ? [
+          phrase`a cas that returned false is written as :fail (${refused}); read the file with --format porcupine to keep that result`,
+        ]
+      : []),
+    ...(unrecorded > 0
+      ? [phrase`an operation whose result was not recorded is written as :info (${unrecorded})`]
+      : []),
+    ...(initial === null
+      ? []
+      : [phrase`EDN has no initial value; check the file with --initial ${canonicalJson(initial)}`]),
+  ]
+}
+
+export const independentKeysNote = phrase`values are [key value] tuples for jepsen.independent; for the Knossos and elle-cli command lines, write one file per key with: faultline convert FILE out.edn --per-key`
 
 /** The lines, each with its line break. */
 export function* ednHistory(history: RecordedHistory): Generator<string> {
   const { operations, clock, order } = history
   const processes = new ProcessNumbers(operations)
   const hasKeys = operations.some(({ key }) => key !== null)
+  // A list of events cannot keep touching operations concurrent where a process's own order sorts them; times can.
+  const hasTimes = clock === 'us' || (order === 'realtime' && hasTies(operations))
   let index = 0
   for (const { operation, ends } of order === 'completions' ? completions(operations) : entries(operations)) {
     const type = ends ? typeOf(operation) : 'invoke'
@@ -28,10 +55,19 @@ export function* ednHistory(history: RecordedHistory): Generator<string> {
       `:process ${processes.see(operation.process, type)}`,
       `:f ${ednName(operation.f)}`,
       `:value ${hasKeys ? `[${ednValue(operation.key)} ${value}]` : value}`,
-      ...(clock === 'us' ? [`:time ${Math.round(time * 1000)}`] : []),
+      ...(hasTimes ? [`:time ${Math.round(time * 1000)}`] : []),
     ]
     yield `{${members.join(', ')}}\n`
   }
+}
+
+function hasTies(operations: readonly RecordedOperation[]): boolean {
+  const returns = new Map<string, number>()
+  return operations.some(({ process, call, return: end }) => {
+    const isTied = returns.get(process) === call
+    returns.set(process, end)
+    return isTied
+  })
 }
 
 interface Entry {
@@ -83,6 +119,7 @@ function typeOf({ f, output, outcome, outputKnown }: RecordedOperation): 'ok' | 
 
 function valueText({ f, input, output }: RecordedOperation, isAnswer: boolean): string {
   if (f === 'txn') return ednTransaction(isAnswer && output !== null ? output : input)
+  if (f === 'transfer' && (!isAnswer || output === null)) return ednTransfer(input)
   if (!isAnswer || f === 'cas' || f === 'write') return ednValue(input)
   return ednValue(f === 'read' || output !== null ? output : input)
 }

@@ -36,6 +36,16 @@ export function ednTransaction(value: Json): string {
   return `[${steps.join(' ')}]`
 }
 
+/** A transfer whose accounts are spelled as the keys of the balances that a read returns. */
+export function ednTransfer(value: Json): string {
+  if (value === null || typeof value !== 'object' || Array.isArray(value)) return ednValue(value)
+  const members = Object.entries(value as { [key: string]: Json }).map(([name, item]) => {
+    const isAccount = (name === 'from' || name === 'to') && typeof item === 'string'
+    return `${memberName(name)} ${isAccount ? memberName(item) : ednValue(item)}`
+  })
+  return `{${members.join(', ')}}`
+}
+
 function memberName(key: string): string {
   return /^(0|-?[1-9]\d{0,14})$/.test(key) ? key : ednName(key)
 }

@@ -1,12 +1,12 @@
 /**
  * The history as Jepsen writes it: one EDN map a line, `:invoke` and `:ok`, `:fail` or `:info`, time in nanoseconds.
- * Key-value histories carry independent tuples `[key value]`, as jepsen.independent does.
+ * Histories of several keys carry independent tuples `[key value]`, as jepsen.independent does.
  */
 import type { Json } from '../base/json.ts'
 import { unreachable } from '../base/unreachable.ts'
 import { isReadOnly, type Operation } from '../model/operation.ts'
 import type { HistoryOperation } from '../trace/history.ts'
-import { ednTransaction, ednValue } from './edn-value.ts'
+import { ednTransaction, ednTransfer, ednValue } from './edn-value.ts'
 
 interface Line {
   readonly operation: HistoryOperation
@@ -90,7 +90,7 @@ function asked(operation: Operation): { f: string; value: string } {
     case 'transfer':
       return {
         f: 'transfer',
-        value: `{:from ${ednValue(operation.from)}, :to ${ednValue(operation.to)}, :amount ${operation.amount}}`,
+        value: ednTransfer({ from: operation.from, to: operation.to, amount: operation.amount }),
       }
     case 'txn':
       return { f: operation.f, value: ednTransaction(operation.steps) }

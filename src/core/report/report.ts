@@ -1,7 +1,9 @@
 import { unreachable } from '../base/unreachable.ts'
 import type { Language } from '../model/sentence.ts'
+import { speak } from '../words/speak.ts'
 import { renderCsv, seriesText } from './csv.ts'
 import type { ReportDocument } from './document.ts'
+import { independentKeysNote } from './edn-history.ts'
 import { renderEdn } from './edn.ts'
 import { renderHtml } from './html.ts'
 import { renderJson } from './json.ts'
@@ -55,12 +57,8 @@ function partsOf(document: ReportDocument, format: ReportFormat, language: Langu
 
 function* ednParts(document: ReportDocument, language: Language): Generator<string> {
   for (const said of labelLines(document, language)) yield `; ${said}\n`
-  yield* renderEdn(document.history, isIndependent(document))
-}
-
-/** Whether operations carry their key: always where the workload has keys, and wherever there is more than one object. */
-function isIndependent({ experiment, history }: ReportDocument): boolean {
-  const { kind } = experiment.workload
-  const keys = new Set(history.map(({ operation }) => ('key' in operation ? operation.key : null)))
-  return kind === 'kv' || kind === 'set' || (keys.size > 1 && !keys.has(null))
+  const keys = new Set(document.history.map(({ operation }) => ('key' in operation ? operation.key : null)))
+  const isIndependent = keys.size > 1 && !keys.has(null)
+  if (isIndependent) yield `; ${speak(independentKeysNote, language)}\n`
+  yield* renderEdn(document.history, isIndependent)
 }

@@ -120,7 +120,6 @@ export const filePhrases = {
     '第 {0} 行第 {1} 列：有无效字节，应为 UTF-8 文本。',
   'line 1, column 1: found {0}.': '第 1 行第 1 列：这是{0}。',
   'line 1, column 1: found a run file, expected {0}.': '第 1 行第 1 列：这是运行文件，应为 {0}。',
-  'UTF-16, expected UTF-8 text': ' UTF-16，应为 UTF-8 文本',
   'a zip archive, expected a plain or gzipped history': ' zip 压缩包，应为未压缩或 gzip 压缩的历史',
   'a zstd archive, expected a plain or gzipped history': ' zstd 压缩包，应为未压缩或 gzip 压缩的历史',
   'this is not a run file (.faultline).': '这不是运行文件（.faultline）。',

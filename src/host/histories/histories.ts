@@ -1,13 +1,15 @@
-import { inside, nameOf, remove } from '#ground/files.ts'
+import { inside, isFolder, nameOf, remove } from '#ground/files.ts'
 import type {
   CarriedOperation,
   HistoryFormat,
   HistoryProblem,
   HistoryProgress,
   HistoryQuestion,
+  HistoryReadChoices,
   HistorySample,
   HistorySource,
   OpenedHistory,
+  ReadingReport,
 } from '../../contract/history.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
@@ -67,11 +69,15 @@ export class Histories {
     return this.#uploads.send(id, content)
   }
 
-  async open(source: HistorySource, format: HistoryFormat): Promise<OpenedHistory | HistoryProblem> {
+  async open(
+    source: HistorySource,
+    format: HistoryFormat,
+    choices: HistoryReadChoices = {},
+  ): Promise<OpenedHistory | HistoryProblem> {
     await this.#leave()
     const place = await this.#placeOf(source)
     try {
-      return await this.#read(place, format)
+      return await this.#read(place, format, choices)
     } finally {
       // It is read, or it is none: nobody needs the bytes any more.
       if (source.kind === 'upload') remove(place.path)
@@ -82,20 +88,32 @@ export class Histories {
   async openPath(path: string): Promise<void> {
     await this.#leave()
     const name = nameOf(path)
-    const answer = await this.#read({ name, path, bands: [], verdicts: null, isForeign: true }, 'auto')
+    const answer = await this.#read({ name, path, bands: [], verdicts: null, isForeign: true }, 'auto', {})
     this.#tell({ kind: 'arrived', name, answer })
   }
 
-  async #read(place: Place, format: HistoryFormat): Promise<OpenedHistory | HistoryProblem> {
+  async #read(
+    place: Place,
+    format: HistoryFormat,
+    choices: HistoryReadChoices,
+  ): Promise<OpenedHistory | HistoryProblem> {
     const { signal } = (this.#work = new AbortController())
+    let refused: { readonly reading?: ReadingReport } = {}
     try {
-      const progress = (told: Told): void => this.#pass(told)
-      const history = await openHistory({ kind: 'path', path: place.path }, { format }, { signal, progress })
+      const progress = (told: Told): void => {
+        if (told.phase === 'refused') refused = { reading: told.report }
+        else this.#pass(told)
+      }
+      const history = await openHistory(
+        { kind: 'path', path: place.path },
+        { ...choices, format },
+        { signal, progress },
+      )
       this.#open = { history, place }
       return openedHistory(history, place)
     } catch (error) {
       if (!(error instanceof Refusal) || !place.isForeign || signal.aborted) throw error
-      return await problemOf(error, place)
+      return { ...(await problemOf(error, place)), ...refused }
     } finally {
       this.#tell({ kind: 'idle' })
     }
@@ -188,6 +206,7 @@ function openedHistory({ summary }: OpenHistory, { name, bands, verdicts }: Plac
     order: summary.order,
     timeFallsLine: summary.timeFallsLine,
     isByTimes: summary.isByTimes,
+    reading: summary.reading,
     bands,
     verdicts,
   }
@@ -199,6 +218,7 @@ async function problemOf(error: Refusal, place: Place): Promise<HistoryProblem> 
   const found = /\bline (\d+)(?:, column (\d+))?/.exec(error.message)
   const line = found === null ? null : Number(found[1])
   const column = found?.[2] === undefined ? null : Number(found[2])
-  const excerpt = line === null ? null : await lineOfFile(place.path, line, column ?? 1)
+  const excerpt =
+    line === null || isFolder(place.path) ? null : await lineOfFile(place.path, line, column ?? 1)
   return { kind: 'refused', sentence, line, column, excerpt }
 }

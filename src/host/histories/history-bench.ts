@@ -1,21 +1,30 @@
 /** What the thread of one open history does: reads it, judges it as often as it is asked, and hands out its operations. */
 import { heldBytes } from '#ground/memory.ts'
+import { nearestKey } from '../../contract/guard/nearest-key.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Json } from '../../core/base/json.ts'
 import type { BoundReached } from '../../core/check/budget.ts'
 import type { HistoryModel } from '../../core/check/history-check.ts'
 import { checkNamed, judgeHistory, firstMisfit } from '../../core/check/judge-history.ts'
 import { unlessNothingSucceeded } from '../../core/check/nothing-succeeded.ts'
-import { fittingModels, modelNamed, modelOf, usualChecks } from '../../core/check/model-choice.ts'
+import {
+  closestModel,
+  fittingModels,
+  modelNamed,
+  modelOf,
+  usualChecks,
+} from '../../core/check/model-choice.ts'
 import { historyModels } from '../../core/check/history-models.ts'
-import { valueOf } from '../../core/history/csv-rows.ts'
+import { isolationLevels, levelAsTyped } from '../../core/check/transactions/isolation-level.ts'
+import { cellValue } from '../../core/history/cell-value.ts'
 import { historyColumns, type HistoryColumns } from '../../core/history/history-columns.ts'
 import { Misreading } from '../../core/history/history-problem.ts'
 import { historySummary } from '../../core/history/history-summary.ts'
 import type { RecordedHistory, RecordedOperation } from '../../core/history/recorded-history.ts'
+import { withStandardNames } from '../../core/history/standard-names.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
-import { fileChunks, readHistory, type FileReading } from './history-file.ts'
+import { fileChunks, readHistory, UnreadableHistory, type FileReading } from './history-file.ts'
 import { memoryText } from './history-check.ts'
 import type {
   HistoryJudgement,
@@ -25,9 +34,11 @@ import type {
   PlacedOperation,
   HistoryJudging,
 } from './history-check.ts'
-import { exportHistory, type ExportFormat } from './history-export.ts'
+import { exportHistory, type Exported, type ExportRequest } from './history-export.ts'
 import type { Chunks } from './history-text.ts'
 import { modelOfFile } from './model-module.ts'
+import { historyFileAt } from './store-folder.ts'
+import { textParsers } from './text-parsers.ts'
 
 export interface HistoryBenchSetup {
   /** Raised by the other side when the work is to end. */
@@ -46,7 +57,8 @@ export class HistoryBench {
   #name = ''
   /** Estimated size of the history, for engines that do not report their heap. */
   #historyBytes = 0
-  #reading: FileReading | null = null
+  /** Its history has the operation names of the built-in models; `recorded` has those of the file. */
+  #reading: (FileReading & { readonly recorded: RecordedHistory }) | null = null
   #fitting: readonly string[] = []
 
   constructor(setup: HistoryBenchSetup, tell: (progress: HistoryProgress) => void) {
@@ -55,8 +67,9 @@ export class HistoryBench {
   }
 
   async openPath(path: string, opening: HistoryOpening): Promise<OpenedSummary> {
-    const { chunks, bytesTotal } = fileChunks(path)
-    return this.open(path, chunks, bytesTotal, opening)
+    const file = historyFileAt(path)
+    const { chunks, bytesTotal } = fileChunks(file)
+    return this.open(file, chunks, bytesTotal, opening)
   }
 
   async open(
@@ -76,10 +89,14 @@ export class HistoryBench {
       if (nowMs - toldMs < lookMs) return
       toldMs = nowMs
       this.#tell({ phase: 'reading', ...progress })
+    }).catch((error: unknown) => {
+      if (error instanceof UnreadableHistory) this.#tell({ phase: 'refused', report: error.report })
+      throw error
     })
-    this.#reading = reading
-    this.#fitting = fittingModels(reading.history)
-    const { format, leftOut, timeFallsLine, isByTimes, history } = reading
+    const { history, notes } = withStandardNames(reading.history)
+    this.#reading = { ...reading, history, recorded: reading.history }
+    this.#fitting = fittingModels(history)
+    const { format, leftOut, timeFallsLine, isByTimes, report } = reading
     return {
       ...historySummary(history),
       name,
@@ -88,6 +105,7 @@ export class HistoryBench {
       leftOut,
       timeFallsLine,
       isByTimes,
+      reading: { ...report, notes: [...report.notes, ...notes] },
       models: this.#fitting,
       chosen: modelOf(history, this.#fitting),
     }
@@ -95,8 +113,8 @@ export class HistoryBench {
 
   async judge(request: HistoryJudging): Promise<HistoryJudgement> {
     const model = await this.#model(request)
-    const history = beginningWith(this.#opened().history, model, request.initial)
-    const names = request.checks ?? usualChecks(model)
+    const history = beginningWith(this.#historyFor(request), model, this.#initialText(request.initial))
+    const names = request.checks?.map((name) => name.toLowerCase()) ?? usualChecks(model)
     const strange = names.find((name) => checkNamed(model, name) === undefined)
     if (strange !== undefined)
       throw new Refusal(
@@ -106,6 +124,7 @@ export class HistoryBench {
       throw new Refusal(
         phrase`level: only the transactions check has isolation levels, and it does not apply to ${model.id}`,
       )
+    const level = levelOf(request.level)
     const endMs = performance.now() + request.budgetSeconds * 1000
     const verdicts: Verdict[] = []
     for (const [done, check] of names.entries()) {
@@ -114,7 +133,7 @@ export class HistoryBench {
       let toldMs = -Infinity
       const [verdict] = judgeHistory(history, model, {
         checks: [check],
-        level: request.level,
+        level,
         // The clock is the bound here: a number of steps would only be another one, and nobody has asked for it.
         stepsMax: Number.MAX_SAFE_INTEGER,
         ask: (searchBytes) => this.#boundReached(untilMs, searchBytes),
@@ -138,22 +157,33 @@ export class HistoryBench {
       .map((one) => this.#placed(one))
   }
 
-  /** Writes it to a file of this machine. */
-  exportTo(path: string, format: ExportFormat, replaces: boolean): void {
-    exportHistory(this.#opened().history, path, format, replaces)
+  exportTo(request: ExportRequest): Exported {
+    return exportHistory(this.#opened().recorded, request)
   }
 
   columns(): HistoryColumns {
     return historyColumns(this.#opened().history)
   }
 
-  #opened(): FileReading {
+  #historyFor({ modelFile }: HistoryJudging): RecordedHistory {
+    return modelFile === null ? this.#opened().history : this.#opened().recorded
+  }
+
+  /** The EDN reader drops the colon of a keyword. */
+  #initialText(initial: string | null): string | null {
+    const isKeyword = this.#opened().format === 'edn' && initial !== null && /^:\S+$/.test(initial)
+    return isKeyword ? JSON.stringify(initial.slice(1)) : initial
+  }
+
+  #opened(): FileReading & { readonly recorded: RecordedHistory } {
     if (this.#reading === null) throw new Refusal(phrase`history: none is open`)
     return this.#reading
   }
 
-  async #model({ model: wanted, modelFile }: HistoryJudging): Promise<HistoryModel> {
-    const { history, lines } = this.#opened()
+  async #model(request: HistoryJudging): Promise<HistoryModel> {
+    const { model: wanted, modelFile } = request
+    const history = this.#historyFor(request)
+    const { lines } = this.#opened()
     const model = modelFile === null ? this.#known(wanted) : await modelOfFile(modelFile)
     const misfit = firstMisfit(history, model)
     if (misfit === null) return model
@@ -177,6 +207,9 @@ export class HistoryBench {
     const { history } = this.#opened()
     const chosen = modelOf(history, this.#fitting)
     if (chosen !== null) return chosen
+    // The refusal of the closest model names the line that does not fit.
+    const closest = this.#fitting.length === 0 ? closestModel(history) : null
+    if (closest !== null) return closest.id
     const names = [...new Set(history.operations.map(({ f }) => f))].slice(0, 10).join(', ')
     const fitting = this.#fitting
     throw new Refusal(
@@ -226,6 +259,15 @@ export class HistoryBench {
   }
 }
 
+function levelOf(typed: string | null): string | null {
+  if (typed === null) return null
+  const level = levelAsTyped(typed)
+  if (level !== null) return level
+  throw new Refusal(
+    phrase`--level: there is no isolation level "${typed}", ${nearestKey(typed, isolationLevels)}`,
+  )
+}
+
 /** The history with what its objects held at first, where somebody says so. */
 function beginningWith(
   history: RecordedHistory,
@@ -246,7 +288,7 @@ function beginningWith(
 /** Undefined where it is half a JSON. */
 function initialValue(text: string): Json | undefined {
   try {
-    return valueOf(text, { line: 1, column: 1 })
+    return cellValue(text, { line: 1, column: 1 }, textParsers, () => undefined)
   } catch (error) {
     if (error instanceof Misreading) return undefined
     throw error

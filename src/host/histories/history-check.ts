@@ -12,12 +12,13 @@ import type { HistoryColumns } from '../../core/history/history-columns.ts'
 import type { LeftOut } from '../../core/history/history-reader.ts'
 import type { HistorySummary } from '../../core/history/history-summary.ts'
 import { historyFormats, type HistoryFormat } from '../../core/history/history-format.ts'
+import type { ReadingReport } from '../../core/history/reading-report.ts'
 import type { RecordedOperation } from '../../core/history/recorded-history.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { noWitness, type Verdict } from '../../core/model/verdict.ts'
 import type { HistoryCheckCalls } from './history-check.worker.ts'
 import type { HistoryBenchSetup } from './history-bench.ts'
-import type { ExportFormat } from './history-export.ts'
+import type { Exported, ExportRequest } from './history-export.ts'
 import type { HistoryReadOptions, ReadProgress } from './history-file.ts'
 import { caller } from '../../ground/worker-call.ts'
 import { OutOfMemory } from '../../ground/thread.ts'
@@ -61,6 +62,7 @@ export const openingDefaults: HistoryOpening = {
   keyed: 'auto',
   lenient: false,
   order: 'auto',
+  map: {},
   memoryMb: memoryMbOf(),
 }
 
@@ -84,6 +86,7 @@ export interface OpenedSummary extends HistorySummary {
   readonly timeFallsLine: number | null
   /** Whether the times were taken all the same. */
   readonly isByTimes: boolean
+  readonly reading: ReadingReport
   /** Ids of the models that know all its operations. */
   readonly models: readonly string[]
   /** The one that `auto` means, or null where the person has to say. */
@@ -114,6 +117,8 @@ export type HistoryProgress =
       readonly of: number
       readonly part: number
     }
+  /** Sent before the refusal of a text, which cannot carry it from the thread. */
+  | { readonly phase: 'refused'; readonly report: ReadingReport }
   | { readonly phase: 'judged'; readonly verdict: Verdict }
 
 export interface HistoryCheckOptions {
@@ -129,8 +134,8 @@ export interface OpenHistory {
   judge(request: Partial<HistoryJudging>, options?: HistoryCheckOptions): Promise<HistoryJudgement>
   operations(from: number, limit: number): Promise<PlacedOperation[]>
   columns(): Promise<HistoryColumns>
-  /** Writes it to a file of this machine; one that is there is replaced only when that is said. */
-  exportTo(path: string, format: ExportFormat, replaces: boolean): Promise<void>
+  /** Writes it to local files. */
+  exportTo(request: ExportRequest): Promise<Exported>
   /** Whether its thread had to be ended (out of memory, a check that would not stop): it must be opened anew. */
   readonly isGone: boolean
   close(): Promise<void>
@@ -250,7 +255,7 @@ function openHistoryOn(thread: BenchThread, summary: OpenedSummary): OpenHistory
     judge: (request, options = {}) => judge(thread, { ...judgingDefaults, ...request }, options),
     operations: (from, limit) => thread.call('operations', from, limit),
     columns: () => thread.call('columns'),
-    exportTo: (path, format, replaces) => thread.call('exportTo', path, format, replaces),
+    exportTo: (request) => thread.call('exportTo', request),
     async close() {
       thread.end(new Refusal(phrase`history: it was closed`))
     },

@@ -2,7 +2,7 @@
 import { thisThread } from '#ground/threads.ts'
 import { HistoryBench, type HistoryBenchSetup } from './history-bench.ts'
 import type { HistoryOpening, HistoryJudging } from './history-check.ts'
-import type { ExportFormat } from './history-export.ts'
+import type { ExportRequest } from './history-export.ts'
 import { answerCalls } from '../../ground/worker-call.ts'
 import { ChunkQueue } from './chunk-queue.ts'
 
@@ -21,7 +21,7 @@ const calls = {
   judge: (request: HistoryJudging) => bench.judge(request),
   operations: (from: number, limit: number) => bench.operations(from, limit),
   columns: () => bench.columns(),
-  exportTo: (path: string, format: ExportFormat, replaces: boolean) => bench.exportTo(path, format, replaces),
+  exportTo: (request: ExportRequest) => bench.exportTo(request),
 }
 export type HistoryCheckCalls = typeof calls
 answerCalls(port, calls)

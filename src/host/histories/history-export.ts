@@ -1,9 +1,10 @@
 import { isThere, writeWhole } from '#ground/files.ts'
 import { Refusal } from '../../contract/refusal.ts'
-import type { RecordedHistory } from '../../core/history/recorded-history.ts'
-import { phrase } from '../../core/model/sentence.ts'
+import { canonicalJson } from '../../core/base/canonical-json.ts'
+import type { RecordedHistory, RecordedOperation } from '../../core/history/recorded-history.ts'
+import { phrase, type Sentence } from '../../core/model/sentence.ts'
 import { collectionHistory } from '../../core/report/collection-history.ts'
-import { ednHistory, ednHistoryProblem } from '../../core/report/edn-history.ts'
+import { ednHistory, ednHistoryProblem, ednNotes } from '../../core/report/edn-history.ts'
 
 /** What histories can be written as: what Jepsen's tools read, and `history/1`, which says all that we know. */
 export const exportFormats = ['edn', 'jsonl'] as const
@@ -12,21 +13,60 @@ export type ExportFormat = (typeof exportFormats)[number]
 /** Units of text written at once. */
 const pieceLength = 1 << 18
 
-/**
- * Writes the history, piece by piece. Throws a refusal when that form cannot say it, when there is a file already (unless
- * `replaces`) or when the disk does not take it; nothing is left behind then.
- */
-export function exportHistory(
-  history: RecordedHistory,
-  path: string,
-  format: ExportFormat,
-  replaces: boolean,
-): void {
+export interface ExportRequest {
+  readonly path: string
+  readonly format: ExportFormat
+  /** Whether existing files may be replaced. */
+  readonly replaces: boolean
+  /** One file for each key, `out.KEY.edn`, without keys in it: Knossos and elle-cli check one object at a time. */
+  readonly isPerKey: boolean
+}
+
+export interface Exported {
+  readonly paths: readonly string[]
+  /** What the format could not express, and what its readers need to know. */
+  readonly notes: readonly Sentence[]
+}
+
+/** Throws a refusal when the format cannot express the history, a file exists, or the disk refuses; no partial file is left. */
+export function exportHistory(history: RecordedHistory, request: ExportRequest): Exported {
+  const { format, replaces, isPerKey } = request
   const problem = format === 'edn' ? ednHistoryProblem(history) : null
-  if (problem !== null) throw new Refusal(phrase`${path}: this history cannot be written as EDN: ${problem}.`)
-  if (!replaces && isThere(path))
-    throw new Refusal(phrase`${path}: this file exists; use --force to replace it.`)
-  writeWhole(path, inPieces(format === 'edn' ? ednHistory(history) : collectionHistory(history)))
+  if (problem !== null)
+    throw new Refusal(phrase`${request.path}: this history cannot be written as EDN: ${problem}.`)
+  const parts = isPerKey ? byKey(history, request.path) : new Map([[request.path, history]])
+  for (const path of parts.keys())
+    if (!replaces && isThere(path))
+      throw new Refusal(phrase`${path}: this file exists; use --force to replace it.`)
+  for (const [path, part] of parts)
+    writeWhole(path, inPieces(format === 'edn' ? ednHistory(part) : collectionHistory(part)))
+  const isKeyed = !isPerKey && history.operations.some(({ key }) => key !== null)
+  return { paths: [...parts.keys()], notes: format === 'edn' ? ednNotes(history, isKeyed) : [] }
+}
+
+function byKey(history: RecordedHistory, path: string): Map<string, RecordedHistory> {
+  if (history.operations.every(({ key }) => key === null))
+    throw new Refusal(phrase`--per-key: the operations of this history have no keys.`)
+  const groups = new Map<string, RecordedOperation[]>()
+  for (const one of history.operations) {
+    const key = canonicalJson(one.key)
+    const own = groups.get(key) ?? groups.set(key, []).get(key)!
+    own.push({ ...one, key: null, index: own.length })
+  }
+  const ending = /\.[^./\\]*$/.exec(path)?.[0] ?? ''
+  const taken = new Set<string>()
+  return new Map(
+    [...groups].map(([key, operations], at) => {
+      const plain = key
+        .replace(/^"|"$/g, '')
+        .replace(/[^\w-]/g, '_')
+        .slice(0, 60)
+      // File names may not tell letter case apart.
+      const name = taken.has(plain.toLowerCase()) ? `${plain}~${at}` : plain
+      taken.add(plain.toLowerCase())
+      return [`${path.slice(0, path.length - ending.length)}.${name}${ending}`, { ...history, operations }]
+    }),
+  )
 }
 
 /** A call to the system a line would cost more than the lines. */

@@ -1,15 +1,19 @@
 import { inside, isFolder, sizeOf, streamOf, writerOf } from '#ground/files.ts'
 import { temporaryFolder } from '#ground/folders.ts'
 import { Refusal } from '../../contract/refusal.ts'
+import { nearestKey } from '../../contract/guard/nearest-key.ts'
+import { mapTargets } from '../../core/history/field-names.ts'
 import type { EventOrder } from '../../core/history/event-pairing.ts'
 import type { HistoryFormat } from '../../core/history/history-format.ts'
-import { problemText } from '../../core/history/history-problem.ts'
+import { problemText, type HistoryProblem } from '../../core/history/history-problem.ts'
 import { HistoryReader, type HistoryReading } from '../../core/history/history-reader.ts'
 import type { Keyed } from '../../core/history/independent-keys.ts'
+import type { ColumnMap, ReadingReport } from '../../core/history/reading-report.ts'
 import { recordedOf } from '../../core/history/recorded-operation.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { historyOf } from '../../core/trace/history.ts'
-import { Gunzipped, peek, textOf, type Chunks } from './history-text.ts'
+import { encodingOf, Gunzipped, peek, textOf, wideTextOf, type Chunks } from './history-text.ts'
+import { textParsers } from './text-parsers.ts'
 import { diskProblem, onDisk } from '../../ground/disk-problem.ts'
 
 export interface HistoryReadOptions {
@@ -17,10 +21,24 @@ export interface HistoryReadOptions {
   readonly keyed: Keyed
   readonly lenient: boolean
   readonly order: EventOrder
+  readonly map: ColumnMap
 }
 
 /** A history as it was read from bytes; a run file has no lines. */
-export type FileReading = Omit<HistoryReading, 'format'> & { readonly format: HistoryFormat }
+export type FileReading = Omit<HistoryReading, 'format'> & {
+  readonly format: HistoryFormat
+  readonly report: ReadingReport
+}
+
+/** A refusal of a text, with how far it was read. */
+export class UnreadableHistory extends Refusal {
+  readonly report: ReadingReport
+
+  constructor(name: string, problem: HistoryProblem, report: ReadingReport) {
+    super(phrase`${name}: ${problemText(problem)}`)
+    this.report = report
+  }
+}
 
 export interface ReadProgress {
   /** Bytes taken of the file, archived ones as they are. */
@@ -55,6 +73,9 @@ export async function readHistory(
   options: HistoryReadOptions,
   progress: (progress: ReadProgress, estimatedBytes: number) => void = () => undefined,
 ): Promise<FileReading> {
+  const strange = Object.values(options.map).find((target) => !mapTargets.includes(target))
+  if (strange !== undefined)
+    throw new Refusal(phrase`--map: there is no field "${strange}", ${nearestKey(strange, mapTargets)}`)
   let bytes = 0
   let characters = 0
   let records = (): number => 0
@@ -71,16 +92,18 @@ export async function readHistory(
   if (lettersOf(head).startsWith('SQLite format 3')) return readRun(name, all, options)
   if (options.format === 'run') throw new Refusal(phrase`${name}: this is not a run file (.faultline).`)
   refuseForeign(name, head)
-  const reader = new HistoryReader({ ...options, format: options.format })
+  const reader = new HistoryReader({ ...options, format: options.format, parsers: textParsers })
+  const encoding = encodingOf(head)
   records = () => reader.recordCount
-  for await (const text of textOf(all, name)) {
+  for await (const text of encoding === 'utf-8' ? textOf(all, name) : wideTextOf(all, name, encoding)) {
     characters += text.length
     const problem = reader.push(text)
-    if (problem !== null) throw new Refusal(phrase`${name}: ${problemText(problem)}`)
+    if (problem !== null) throw new UnreadableHistory(name, problem, { ...reader.report, encoding })
   }
   const reading = reader.end(archive?.isCut)
-  if (!('history' in reading)) throw new Refusal(phrase`${name}: ${problemText(reading)}`)
-  return reading
+  const report = { ...reader.report, encoding }
+  if (!('history' in reading)) throw new UnreadableHistory(name, reading, report)
+  return { ...reading, report }
 }
 
 /** A letter a byte. */
@@ -91,16 +114,15 @@ function lettersOf(bytes: Uint8Array): string {
 /** Things that people give by mistake, known by their first bytes. */
 function refuseForeign(name: string, head: Uint8Array): void {
   const magic = lettersOf(head)
-  const found =
-    magic.startsWith('\xff\xfe') || magic.startsWith('\xfe\xff')
-      ? phrase`UTF-16, expected UTF-8 text`
-      : magic.startsWith('PK\x03\x04')
-        ? phrase`a zip archive, expected a plain or gzipped history`
-        : magic.startsWith('(\xb5/\xfd')
-          ? phrase`a zstd archive, expected a plain or gzipped history`
-          : null
+  const found = magic.startsWith('PK\x03\x04')
+    ? phrase`a zip archive, expected a plain or gzipped history`
+    : magic.startsWith('(\xb5/\xfd')
+      ? phrase`a zstd archive, expected a plain or gzipped history`
+      : null
   if (found !== null) throw new Refusal(phrase`${name}: line 1, column 1: found ${found}.`)
 }
+
+const noColumns = { columns: [], ignored: [], missing: [], notes: [], rows: [] }
 
 /** SQLite needs a file; what comes in pieces is put into one first. */
 async function readRun(name: string, chunks: Chunks, { format }: HistoryReadOptions): Promise<FileReading> {
@@ -128,6 +150,7 @@ async function readRun(name: string, chunks: Chunks, { format }: HistoryReadOpti
       leftOut: { nemesis: 0, lines: 0, completions: 0, cut: false },
       timeFallsLine: null,
       isByTimes: false,
+      report: { ...noColumns, format: 'run', encoding: null, dialect: null, layout: null },
     }
   } catch (error) {
     if (error instanceof Refusal) throw error.renamed(path, name)

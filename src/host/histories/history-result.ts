@@ -1,7 +1,7 @@
 import type { HistoryModelCard } from '../../contract/history.ts'
 import { historyModels } from '../../core/check/history-models.ts'
 import type { Json } from '../../core/base/json.ts'
-import type { Language, Sentence } from '../../core/model/sentence.ts'
+import { phrase, type Language, type Sentence } from '../../core/model/sentence.ts'
 import type { Answer, Verdict } from '../../core/model/verdict.ts'
 import { speak } from '../../core/words/speak.ts'
 import { verdictStatement } from '../../core/words/verdict-text.ts'
@@ -26,7 +26,7 @@ export function checkResult(
     file,
     answer: overall(verdicts),
     model,
-    summary,
+    summary: summary && spokenSummary(summary, language),
     verdicts: verdicts.map((verdict) => told(verdict, language)),
     operations: cited.map((one) => ({ ...one, return: Number.isFinite(one.return) ? one.return : null })),
   }
@@ -54,7 +54,11 @@ export function checkLines(
   language: Language,
 ): string[] {
   return [
-    ...(summary === null ? [] : summaryLines(summary, model)),
+    ...(summary === null ? [] : summaryLines(summary, model, language)),
+    ...noteLines(
+      verdicts.some(({ sentence }) => sentence.key === 'check.assumption.busy-process') ? [busyNote] : [],
+      language,
+    ),
     ...verdicts.flatMap((verdict) => {
       const { check, answer, statement, sentence, witness } = told(verdict, language)
       // A judge may tell the edges among its reasons.
@@ -69,47 +73,54 @@ export function checkLines(
     }),
     ...(cited.length === 0
       ? []
-      : operationLines(cited.slice(0, operationsMax), cited.length, summary?.clock)),
+      : operationLines(cited.slice(0, operationsMax), cited.length, summary?.clock, language)),
   ]
 }
 
 /** A table is read by people. */
 const operationsMax = 40
 
-function summaryLines(summary: OpenedSummary, model: string): string[] {
-  const { name, format, operations, outcomes, processes, keys, leftOut } = summary
-  const title = historyModels.find(({ id }) => id === model)?.words.en['title']
-  return [
-    `${name}: ${format}, ${counted(operations, 'operation')} (${outcomes.ok} ok, ${outcomes.fail} fail, ${outcomes.info} info), ${counted(processes, 'process')}, ${counted(keys, 'key')}; model ${model}${title === undefined || title === model ? '' : ` (${title})`}`,
-    ...(leftOut.lines > 0 ? [`mind: ${counted(leftOut.lines, 'line')} of something else left out`] : []),
-    ...(leftOut.completions > 0
-      ? [`mind: ${counted(leftOut.completions, 'completion')} of nothing left out`]
-      : []),
-    ...(leftOut.cut ? ['mind: the text ends in the middle of a record; what is whole was judged'] : []),
-    ...orderLines(summary),
-  ]
+function summaryLines(summary: OpenedSummary, model: string, language: Language): string[] {
+  const { name, format, operations, outcomes, processes, keys } = summary
+  const { ok, fail, info } = outcomes
+  const title = historyModels.find(({ id }) => id === model)?.words[language]['title']
+  const named = title === undefined || title === model ? model : `${model} (${title})`
+  const counts = phrase`${operations} {0:operation|operations} (${ok} ok, ${fail} fail, ${info} info), ${processes} {4:process|processes}, ${keys} {5:key|keys}; model ${named}`
+  return [`${name}: ${format}, ${speak(counts, language)}`, ...noteLines(readingNotes(summary), language)]
 }
 
-/** `1 key`, `2 keys`. */
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : noun.endsWith('s') ? 'es' : 's'}`
+export function noteLines(notes: readonly Sentence[], language: Language): string[] {
+  return notes.map((note) => `${speak(phrase`note`, language)}: ${speak(note, language)}`)
 }
 
-/** What was taken for the order of the operations where entries and times differ. */
-function orderLines({ timeFallsLine: line, isByTimes }: OpenedSummary): string[] {
-  if (line === null) return []
+/** The reader's notes, and what ordered the operations where the times and the order of the events disagree. */
+export function readingNotes({ reading, timeFallsLine: line, isByTimes }: OpenedSummary): Sentence[] {
+  if (line === null) return [...reading.notes]
   return [
+    ...reading.notes,
     isByTimes
-      ? `mind: time goes back in line ${line}; the times are taken, not the order of the entries (--order entries takes that)`
-      : `mind: time goes back in line ${line}; the order of the entries is taken, as Jepsen does (--order times takes the times)`,
+      ? phrase`time goes backwards in line ${line}; the timestamps order the operations (--order entries uses the order of the lines)`
+      : phrase`time goes backwards in line ${line}; the order of the lines counts, as in Jepsen (--order times uses the timestamps)`,
   ]
 }
+
+/** The summary with its notes as text, and without the preview. */
+function spokenSummary(summary: OpenedSummary, language: Language) {
+  const { rows: _preview, ...reading } = summary.reading
+  return {
+    ...summary,
+    reading: { ...reading, notes: readingNotes(summary).map((note) => speak(note, language)) },
+  }
+}
+
+const busyNote = phrase`with --lenient, a process that calls while its last operation is open continues as a new process`
 
 /** Times are headed as the columns of a CSV file are, by their unit. */
 function operationLines(
   operations: readonly PlacedOperation[],
   of: number,
   clock: OpenedSummary['clock'] | undefined,
+  language: Language,
 ): string[] {
   // Sentences about transactions call operation 4 of the history T4.
   const isPlaced = operations.some(({ line }) => line !== null)
@@ -138,7 +149,9 @@ function operationLines(
         .join('  ')
         .trimEnd(),
     ),
-    ...(of > operations.length ? [`… and ${of - operations.length} more`] : []),
+    ...(of > operations.length
+      ? [speak(phrase`… and ${of - operations.length} more operations`, language)]
+      : []),
   ]
 }
 

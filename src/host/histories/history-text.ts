@@ -4,6 +4,7 @@ import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { BrokenArchive } from '../../ground/file.ts'
 import { placeIn, type TextPlace } from '../../core/history/history-problem.ts'
+import type { ReadingReport } from '../../core/history/reading-report.ts'
 
 export type Chunks = AsyncIterable<Uint8Array>
 
@@ -69,6 +70,31 @@ export class Gunzipped implements Chunks {
       this.isCut = true
     }
   }
+}
+
+export type Encoding = NonNullable<ReadingReport['encoding']>
+
+/** By the byte order mark, else by the zero bytes that ASCII has in UTF-16. */
+export function encodingOf([first, second, third, fourth]: Uint8Array): Encoding {
+  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0 && third !== 0 && fourth === 0))
+    return 'utf-16le'
+  const isBig =
+    (first === 0xfe && second === 0xff) || (first === 0 && second !== 0 && third === 0 && fourth !== 0)
+  return isBig ? 'utf-16be' : 'utf-8'
+}
+
+/** UTF-16 as text, in pieces, without its byte order mark. Throws a refusal for invalid bytes. */
+export async function* wideTextOf(chunks: Chunks, name: string, encoding: Encoding): AsyncGenerator<string> {
+  const decoder = new TextDecoder(encoding, { fatal: true })
+  const decode = (chunk?: Uint8Array): string => {
+    try {
+      return decoder.decode(chunk, { stream: chunk !== undefined })
+    } catch {
+      throw new Refusal(phrase`${name}: this file begins as UTF-16 but has invalid bytes; save it as UTF-8.`)
+    }
+  }
+  for await (const chunk of chunks) yield decode(chunk)
+  yield decode()
 }
 
 /** UTF-8 as text, in pieces; a mark at the beginning is left out. Throws a refusal with the place of what is not UTF-8. */

@@ -1,6 +1,7 @@
 import { takeWhole } from '../sample.ts'
 
 takeWhole()
+await import('../history/dialects.test.ts')
 await import('../history/edn-round-trip.test.ts')
 await import('../history/fuzz.test.ts')
 await import('./isolation/agreement.test.ts')
@@ -8,6 +9,7 @@ await import('./linearizable/agreement.test.ts')
 await import('./linearizable/objects-agree.test.ts')
 await import('./linearizable/shrink.test.ts')
 await import('./other-beginning.test.ts')
+await import('./process-ties.test.ts')
 await import('./sequential/sequential.test.ts')
 await import('./session/agreement.test.ts')
 await import('./transactions/brute-force.test.ts')

@@ -72,8 +72,12 @@ test('as JSON it holds the summary, the verdicts and the operations', async () =
 
 test.each([
   ['a file that is not there', ['nothing.edn'], 'nothing.edn: this file or its folder does not exist'],
-  ['a folder', ['.'], 'this is a folder, expected a file'],
-  ['half a line', ['half.edn'], 'half.edn: line 4, column 1: found half a record, where the text ends'],
+  ['a folder', ['.'], 'this folder has no history.edn'],
+  [
+    'half a line',
+    ['half.edn'],
+    'half.edn: line 4, column 1: found an incomplete record at the end of the file',
+  ],
   ['a model that does not exist', ['good.edn', '--model', 'regster'], 'model: "regster" does not exist'],
   [
     'a model that does not fit',
@@ -110,7 +114,7 @@ test.each([
 
 test('leniently half a line is left out and said', async () => {
   expect(await faultline('check', file('half.edn', good.slice(0, -4)), '--lenient')).toBe(0)
-  expect(printed.out).toContain('mind: the text ends in the middle of a record')
+  expect(printed.out).toContain('note: the file is truncated')
 })
 
 test('a model of the user is run, and one that never ends is unknown with the bound', async () => {

@@ -43,15 +43,15 @@ test('a member called __proto__ is a member and nothing else', () => {
 test.each([
   ['[1 2', '1:5 the end of the text, expected a closing ]'],
   ['[1\n {:a (}]', '2:7 a }, expected a closing )'],
-  ['{:a 1 :a 2}', '1:6 the key "a" twice, expected it once'],
-  ['{:a}', '1:2 the key "a" without a value, expected one'],
-  ['"abc', '1:1 a string without an end, expected a closing "'],
-  ['"\\q"', '1:3 the escape \\q, expected one that EDN knows'],
-  ['\\nonsense', '1:2 the character \\nonsense, expected one that EDN knows'],
+  ['{:a 1 :a 2}', '1:6 the key "a" twice, expected distinct keys'],
+  ['{:a}', '1:2 the key "a" without a value, expected a value'],
+  ['"abc', '1:1 an unterminated string, expected a closing "'],
+  ['"\\q"', '1:3 the escape \\q, expected an EDN escape'],
+  ['\\nonsense', '1:2 the character \\nonsense, expected an EDN character'],
   ['12ab', '1:1 "12ab", expected a number'],
   [')', '1:1 a ), expected a value'],
   ['[#_]', '1:2 nothing after "#_", expected a value'],
-  ['#', '1:1 a # alone, expected a tag, a set or a discarded form'],
+  ['#', '1:1 a lone #, expected a tag, a set or a discarded form'],
 ])('refuses %s with the place', (text, sentence) => {
   expect(misread(text)).toBe(sentence)
 })
@@ -59,6 +59,6 @@ test.each([
 test.each(['[', '{:a ', '#{', '#_ ', '#tag ', '^', '(', '{[1] '])(
   'ten thousand times %s is refused before anything recurses',
   (opening) => {
-    expect(misread(opening.repeat(10_000))).toContain(`more than ${nestingMax} brackets inside each other`)
+    expect(misread(opening.repeat(10_000))).toContain(`more than ${nestingMax} levels of nesting`)
   },
 )

@@ -97,15 +97,14 @@ describe("Jepsen's EDN", () => {
     expect(told(skewed.join('\n'), { order: 'times' })[0]).toBe('p0 write null 0 -> null [0, 2] ok')
     const untimed = atEnds.join('\n').replace(', :time 9000', '')
     expect(problem(untimed, { order: 'times' })).toBe(
-      '2:1 an entry without a time, expected one in every entry, to go by times',
+      '2:1 an event without a time, expected a time in every event, for --order times',
     )
   })
 
-  test('an operation with its call and return in one map is pointed to the form that has such', () => {
-    const interval = '{"ClientId":0,"Call":0,"Return":100,"Input":{"value":5}}'
-    expect(problem(interval)).toMatch(
-      /^1:1 a whole operation with its call and return, expected .*"history\/1"/,
-    )
+  test('a map with a call and a return is a whole operation', () => {
+    expect(told('{"ClientId":0,"Op":"write","Call":0,"Return":100,"Input":5}')).toEqual([
+      'p0 write null 5 -> null [0, 100] ok',
+    ])
   })
 
   test('nanoseconds since 1970 are too large for a number and counted from the first', () => {
@@ -181,7 +180,7 @@ describe('keys of jepsen.independent', () => {
     expect(reading(cas, { keyed: 'yes' }).history.operations[0]).toMatchObject({ key: 1, input: 2 })
     expect(reading(keyed.join('\n'), { keyed: 'no' }).history.operations[0]!.input).toEqual([7, 1])
     expect(problem(read, { keyed: 'yes' })).toBe(
-      '1:1 a read whose value is no pair, expected [key value] of every operation',
+      '1:1 a read whose value is not a pair, expected [key value] in every operation',
     )
   })
 
@@ -340,91 +339,97 @@ describe('CSV', () => {
 describe('what is none is refused with the place', () => {
   const [invoke] = register
   test.each([
-    ['', '1:1 an empty text, expected a history'],
-    [' \n ', '1:1 an empty text, expected a history'],
-    ['hello', '1:1 "hello", expected EDN maps, JSON maps, lines of a Jepsen log, or CSV with a header'],
-    ['[]', '1:1 no operation of a client, expected at least one'],
-    ['{:process :nemesis :type :info :f :x}', '1:1 no operation of a client, expected at least one'],
+    ['', '1:1 an empty file, expected a history'],
+    [' \n ', '1:1 an empty file, expected a history'],
+    ['hello', '1:1 "hello", expected EDN, JSON, a Jepsen log, or CSV with a header'],
+    ['[]', '1:1 no client operation, expected at least one'],
+    ['{:process :nemesis :type :info :f :x}', '1:1 no client operation, expected at least one'],
     [
       `${invoke}\n{:type :ok :process 3 :f :read}`,
-      '2:1 a completion of a process that has asked nothing, expected its invocation before',
+      '2:1 a completion without an invocation, expected the invocation first (--lenient skips such completions)',
     ],
     [
       `{:type :ok :process 3 :f :read}\n${invoke}`,
-      '1:1 a completion of a process that has asked nothing, expected its invocation before',
+      '1:1 a completion without an invocation, expected the invocation first (--lenient skips such completions)',
     ],
     [
       '{:process 0 :type :invoke :f :read}\n {:process 0 :type :invoke :f :read}',
-      '2:2 another operation of p0, which is still waiting for the one of line 1, expected a process to do one thing at a time',
+      '2:2 an invocation by p0, whose operation in line 1 is still open, expected one operation at a time per process (--lenient continues with a new process)',
     ],
     [
       '{:process 0 :type :invoke :f :a}\n{:process 0 :type :info :f :a}\n{:process 0 :type :invoke :f :a}',
-      '3:1 another operation of p0, which has not known what became of its last one since line 2, expected a process to do one thing at a time',
+      '3:1 an invocation by p0, whose last operation has an unknown outcome (line 2), expected one operation at a time per process (--lenient continues with a new process)',
     ],
     [
       '{:type :invoke :f :read}\n{:type :invoke :f :write :value 4}',
-      '2:1 an operation of nobody while another of nobody is open, expected a process in every entry',
+      '2:1 two open operations without a process, expected a process in every event',
     ],
     [
       '{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :write}',
-      '2:1 the end of a write of p0, expected that of its read of line 1',
+      '2:1 a completion of write by p0, expected the completion of its read in line 1',
     ],
     [
       '{:process 0 :type :invoke :f :a :index 3}{:process 1 :type :invoke :f :a :index 3}',
-      '1:42 the index 3 after 3, expected indexes that rise',
+      '1:42 the index 3 after 3, expected increasing indexes (--order entries ignores them)',
     ],
     [
       '{:process 0 :type :invoke :f :a :time ##NaN}',
-      '1:1 the time "##NaN", expected a number of nanoseconds',
+      '1:1 the time "##NaN", expected a number or an ISO 8601 time',
     ],
     ['{:process 0 :type :ask :f :a}', '1:1 the type "ask", expected invoke, ok, fail or info'],
-    ['{:process 0.5 :type :ok :f :a}', '1:1 the process 0.5, expected a whole number or a name'],
-    ['{:process 0 :f :a}', '1:1 a map without a type, expected invoke, ok, fail or info'],
+    ['{:process 0.5 :type :ok :f :a}', '1:1 the process 0.5, expected an integer or a name'],
+    ['{:process 0 :f :a}', '1:1 a record without a type, expected invoke, ok, fail or info'],
     [`[${invoke}] 7`, `1:${invoke!.length + 4} more text, expected nothing after the list of records`],
     [`[${invoke}\n)`, '2:1 a ), expected a record'],
-    [`[${invoke}`, '1:1 half a record, where the text ends, expected the whole of it: the file was cut'],
+    [
+      `[${invoke}`,
+      '1:1 an incomplete record at the end of the file, expected a complete one (--lenient skips it)',
+    ],
     [
       `${invoke}\n  {:process 1 :type`,
-      '2:3 half a record, where the text ends, expected the whole of it: the file was cut',
+      '2:3 an incomplete record at the end of the file, expected a complete one (--lenient skips it)',
     ],
     [
       '{"process":0,"type":"invoke","f":"a"}\n{"process":1,"ty',
-      '2:1 half a record, where the text ends, expected the whole of it: the file was cut',
+      '2:1 an incomplete record at the end of the file, expected a complete one (--lenient skips it)',
     ],
-    ['{"process":0,"type":"invoke","f":"a",}\n', '1:38 "}", expected a name in quotes'],
+    ['{"process":0,"type":"invoke","f":"a",x:1}\n', '1:38 "x:1}", expected valid JSON'],
     ['{"format":"history/2"}', '1:1 the format "history/2", expected history/1'],
     [
       '{"format":"history/1","kind":"linearizability"}\n{"op":"read"}',
-      '2:1 the status null, expected ok, fail or info',
+      '2:1 the outcome null, expected ok, fail or info',
     ],
     [
       '{"format":"history/1","kind":"linearizability"}\n{"op":"a","status":"ok","process":1,"call":4,"return":3}',
-      '2:1 a return at 3, expected none before its call at 4',
+      '2:1 a return at 3, expected one no earlier than its call at 4',
     ],
     [
       'process,f\n1,a',
-      '1:1 a header without value, expected the columns process, f, key, value, output, call, return, outcome',
+      '1:1 no column for call, return, expected columns with these names, or --map COLUMN=call',
     ],
     [
       'process,f,value,output,call,return\n1,read,,"x,1,2',
-      '2:1 half a record, where the text ends, expected the whole of it: the file was cut',
+      '2:1 an incomplete record at the end of the file, expected a complete one (--lenient skips it)',
     ],
     [
       'process,f,value,output,call,return\n1,read,,,1',
-      '2:1 half a record, where the text ends, expected the whole of it: the file was cut',
+      '2:1 an incomplete record at the end of the file, expected a complete one (--lenient skips it)',
     ],
     [
       'process,f,value,output,call,return\n1,read,,,1\n',
       '2:1 a row of 5 cells, expected 6, as in the header',
     ],
-    ['process,f,value,output,call,return\n1,read,,,soon,2', '2:1 the call "soon", expected a number'],
+    [
+      'process,f,value,output,call,return\n1,read,,,soon,2',
+      '2:1 the call "soon", expected a number or an ISO 8601 time',
+    ],
   ])('%s', (text, sentence) => {
     expect(problem(text)).toBe(sentence)
   })
 
   test('nesting ten thousand deep, in every form', () => {
     const deep = '['.repeat(10_000)
-    const sentence = `more than ${nestingMax} brackets inside each other`
+    const sentence = `more than ${nestingMax} levels of nesting`
     expect(problem(`{:process 0 :type :invoke :f :write :value ${deep}`)).toContain(sentence)
     expect(problem(`{"process":0,"type":"invoke","f":"write","value":${deep}`)).toContain(sentence)
     const json = `{"process":0,"type":"invoke","f":"write","value":${deep}1${']'.repeat(10_000)}}`

@@ -5,8 +5,16 @@ import {
   type HistoryReading,
 } from '../../../src/core/history/history-reader.ts'
 import { speak } from '../../../src/core/words/speak.ts'
+import { textParsers } from '../../../src/host/histories/text-parsers.ts'
 
-const usual: HistoryReaderOptions = { format: 'auto', keyed: 'auto', lenient: false, order: 'auto' }
+export const usual: HistoryReaderOptions = {
+  format: 'auto',
+  keyed: 'auto',
+  lenient: false,
+  order: 'auto',
+  map: {},
+  parsers: textParsers,
+}
 
 /** What comes of a text, read in pieces of that many units. */
 export function readText(

@@ -58,15 +58,15 @@ test('an archive, pieces of any size and a path give the same history', async ()
 })
 
 test.each([
-  ['an empty file', '', 'given: line 1, column 1: found an empty text, expected a history.'],
+  ['an empty file', '', 'given: line 1, column 1: found an empty file, expected a history.'],
   [
     'binary junk',
     Buffer.from([0x7b, 0x0a, 0x20, 0xff, 0xfe, 0]),
     'given: line 2, column 2: found invalid bytes',
   ],
-  ['half a line', stale.slice(0, -10), 'given: line 4, column 1: found half a record'],
-  ['half an archive', gzipSync(stale).subarray(0, 60), 'the file was cut'],
-  ['UTF-16', Buffer.from('\ufeff{}', 'utf16le'), 'found UTF-16'],
+  ['half a line', stale.slice(0, -10), 'given: line 4, column 1: found an incomplete record'],
+  ['half an archive', gzipSync(stale).subarray(0, 60), 'an incomplete record'],
+  ['half a UTF-16 character', Buffer.from('\ufeff{}', 'utf16le').subarray(0, 5), 'begins as UTF-16'],
   ['a damaged archive', Buffer.concat([gzipSync(stale).subarray(0, 20), Buffer.alloc(60, 7)]), 'archive'],
 ])('%s is refused with its place', async (_, content, sentence) => {
   await expect(openHistory(bytesOf(content))).rejects.toThrow(sentence)

@@ -1,0 +1,71 @@
+/** Values as people type them into a CSV cell or an option: JSON, the literals of other languages, or a bare word. */
+import type { Json } from '../base/json.ts'
+import { readEdn, wholeNumber } from './edn-reader.ts'
+import { Misreading, type TextPlace, type TextRecord } from './history-problem.ts'
+import type { TextParsers } from './text-parsers.ts'
+
+/** Null as JSON, Clojure, Python, SQL and Go write it. */
+const nulls = new Set(['null', 'NULL', 'Null', 'nil', 'None', '\\N', '<nil>'])
+const truths = /^(?:true|True|TRUE|(false|False|FALSE))$/
+const jsonNumber = /^-?(?:0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/
+
+/** Told of a literal that is not JSON's, and of the value that it was read as. */
+export type Respelled = (text: string, value: Json) => void
+
+/** Throws a Misreading for a list, map or quoted string that is malformed. */
+export function cellValue(cell: string, place: TextPlace, parsers: TextParsers, respelled: Respelled): Json {
+  const text = cell.trim()
+  if (text === '') return null
+  if (/^(?:[[{"]|#\{)/.test(text)) return structure({ text, line: place.line, column: 1 }, parsers, respelled)
+  const literal = literalOf(text)
+  if (literal === undefined) return numberOf(text) ?? text
+  if (text !== String(literal)) respelled(text, literal)
+  return literal
+}
+
+/** A key is a name: two spellings are two keys, so `1.10` and `None` stay text. */
+export function cellKey(cell: string, place: TextPlace, parsers: TextParsers): Json {
+  const text = cell.trim()
+  const value = cellValue(text, place, parsers, () => undefined)
+  return text === '' || /^[[{"]/.test(text) || JSON.stringify(value) === text ? value : text
+}
+
+function literalOf(text: string): boolean | null | undefined {
+  if (nulls.has(text)) return null
+  const truth = truths.exec(text)
+  return truth === null ? undefined : truth[1] === undefined
+}
+
+function numberOf(text: string): Json | undefined {
+  const found = jsonNumber.exec(text)
+  if (found === null) return undefined
+  if (found[1] === undefined && found[2] === undefined) return wholeNumber(text)
+  return Number.isFinite(Number(text)) ? Number(text) : undefined
+}
+
+/** JSON, else a list or map as Python or Clojure print it. A failure is reported as JSON's. */
+function structure(record: TextRecord, parsers: TextParsers, respelled: Respelled): Json {
+  const json = attempt(() => parsers.json(record))
+  if (!(json instanceof Misreading)) return json ?? null
+  const text = record.text.replace(/'[^'"\\]*'|"[^"]*"|[A-Za-z]+/g, (token) => {
+    if (token.startsWith("'")) return `"${token.slice(1, -1)}"`
+    const literal = literalOf(token)
+    return literal === undefined ? token : literal === null ? '\0' : String(literal)
+  })
+  const python = attempt(() => parsers.json({ ...record, text: text.replaceAll('\0', 'null') }))
+  const edn = attempt(() => readEdn({ ...record, text: text.replaceAll('\0', 'nil') }))
+  const isEdn = !(edn instanceof Misreading) && edn.length === 1 && !/['":]\s*:|['"]$/.test(text)
+  if (python instanceof Misreading && !isEdn) throw json
+  const value = (python instanceof Misreading ? (edn as Json[])[0] : python) ?? null
+  respelled(record.text, value)
+  return value
+}
+
+function attempt<T>(read: () => T): T | Misreading {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof Misreading) return error
+    throw error
+  }
+}

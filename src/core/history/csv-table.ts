@@ -1,0 +1,64 @@
+import { CsvCells } from './csv-cells.ts'
+import type { CsvHeader } from './csv-header.ts'
+import { CsvRows } from './csv-rows.ts'
+import { layoutOf } from './field-names.ts'
+import type { HistoryBuilder } from './history-builder.ts'
+import type { ShapeOptions } from './history-format.ts'
+import { Misreading, type TextRecord } from './history-problem.ts'
+import { previewRowsMax, type CsvDialect } from './reading-report.ts'
+
+/** Feeds the rows of a CSV file to a builder. Its methods throw a Misreading. */
+export class CsvTable {
+  readonly #header: CsvHeader
+  readonly #options: ShapeOptions
+  readonly #builder: HistoryBuilder
+  readonly #cells: CsvCells
+  /** What is wrong with the header. It waits until there are rows to show to the user who maps the columns. */
+  #refusal: Misreading | null = null
+  readonly rows: CsvRows
+
+  constructor(header: CsvHeader, options: ShapeOptions, builder: HistoryBuilder) {
+    this.#header = header
+    this.#options = options
+    this.#builder = builder
+    this.rows = new CsvRows(header, options.parsers, builder.notes)
+    this.#cells = new CsvCells(header.delimiter, options.parsers, builder.notes)
+  }
+
+  get dialect(): CsvDialect {
+    const { delimiter, line } = this.#header
+    return { delimiter, decimalMark: this.#cells.decimalMark, headerLine: line }
+  }
+
+  /** Whether a row ended with this line. */
+  see(line: TextRecord): boolean {
+    const builder = this.#builder
+    try {
+      const row = this.rows.see(line)
+      if (builder.columns === null && this.rows.names !== null) this.#begin(this.rows.names)
+      if (row === null) return false
+      if (this.#refusal === null) builder.take(row.cells, row.place, this.#cells)
+      else builder.columns!.preview(row.cells, row.place.line)
+    } catch (error) {
+      throw this.#refusal ?? error
+    }
+    if (this.#refusal !== null && line.line >= this.#header.line + previewRowsMax) throw this.#refusal
+    return true
+  }
+
+  end(): void {
+    if (this.#refusal !== null) throw this.#refusal
+    this.#cells.end()
+  }
+
+  #begin(names: readonly string[]): void {
+    try {
+      const layout = layoutOf(names, this.#options.map) ?? 'operations'
+      this.#builder.begin(names, { line: this.#header.line, column: 1 }, layout)
+      this.#builder.requireFields()
+    } catch (error) {
+      if (!(error instanceof Misreading)) throw error
+      this.#refusal = error
+    }
+  }
+}

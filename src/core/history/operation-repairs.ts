@@ -1,0 +1,83 @@
+/** Passes over all operations of a file that has one record an operation. Each one reports what it changes. */
+import { phrase } from '../model/sentence.ts'
+import type { OperationDraft } from './operation-draft.ts'
+import type { ReadingNotes } from './reading-notes.ts'
+
+/** Whether an operation takes no argument and is asked for its result. */
+export function isRead({ f }: OperationDraft): boolean {
+  return /^(?:read|get|dequeue|pop)$/i.test(f)
+}
+
+/** Jepsen records the result of a read under `value`. That is understood unless some read has both a value and an output. */
+export function takeResultsFromValues(operations: readonly OperationDraft[], notes: ReadingNotes): void {
+  const reads = operations.filter((one) => one.input !== null && one.outputKnown && isRead(one))
+  const isArgument = reads.some(({ output }) => output !== null)
+  for (const one of reads) {
+    if (one.output !== null) continue
+    if (!isArgument) [one.input, one.output] = [null, one.input]
+    notes.add('results', one.line, (count, line) =>
+      isArgument
+        ? phrase`reads that have a value but no output returned null (${count}, first in line ${line})`
+        : phrase`reads without an output returned their value (${count}, first in line ${line})`,
+    )
+  }
+}
+
+/** Sorts by call. Of a process's operations with the same call, the one that returned first is first, else the earlier row. */
+export function sortByCall(operations: OperationDraft[], notes: ReadingNotes): void {
+  operations.sort((a, b) => a.call - b.call)
+  for (let from = 0, to = 1; from < operations.length; from = to++) {
+    while (operations[to]?.call === operations[from]!.call) to++
+    if (to - from > 1) sortWithinProcesses(operations, from, to, notes)
+  }
+}
+
+function sortWithinProcesses(
+  operations: OperationDraft[],
+  from: number,
+  to: number,
+  notes: ReadingNotes,
+): void {
+  const places = new Map<string, number[]>()
+  for (let at = from; at < to; at++) {
+    const { process } = operations[at]!
+    if (!places.get(process)?.push(at)) places.set(process, [at])
+  }
+  for (const own of places.values()) {
+    const sorted = own.map((at) => operations[at]!).sort((a, b) => a.return - b.return || 0)
+    for (const [i, one] of sorted.entries()) {
+      operations[own[i]!] = one
+      if (sorted[i - 1]?.return !== one.return) continue
+      notes.add(
+        'identical',
+        one.line,
+        (count, line) =>
+          phrase`operations of one process with identical times are taken in file order (${count}, first in line ${line})`,
+      )
+    }
+  }
+}
+
+/** A process that calls before its last operation has returned continues under a new name: `p0`, then `p0/2`. */
+export function renameBusyProcesses(operations: readonly OperationDraft[], notes: ReadingNotes): void {
+  const processes = new Map<string, { incarnation: number; busyUntil: number }>()
+  for (const one of operations) {
+    const { incarnation: before, busyUntil } = processes.get(one.process) ?? {
+      incarnation: 1,
+      busyUntil: -Infinity,
+    }
+    const incarnation = busyUntil > one.call ? before + 1 : before
+    if (incarnation > before) noteRenamedProcess(notes, one.line)
+    processes.set(one.process, { incarnation, busyUntil: one.return })
+    if (incarnation > 1) one.process = `${one.process}/${incarnation}`
+  }
+}
+
+export function noteRenamedProcess(notes: ReadingNotes, line: number): void {
+  notes.add(
+    'renamed',
+    line,
+    (count, first) =>
+      phrase`a process that calls while its last operation is open continues as a new process (${count}, first in line ${first})`,
+  )
+}

@@ -1,0 +1,39 @@
+/** Reads the histories in Faultline's own CSV and JSON reports of a run. */
+import { phrase } from '../model/sentence.ts'
+import { Misreading, type TextPlace } from './history-problem.ts'
+import type { ColumnMap } from './reading-report.ts'
+import type { Fields, Members } from './record-fields.ts'
+import { exportedContent } from './recorded-operation.ts'
+
+/** `process` tells the clients apart, and changes after an unknown outcome as in Jepsen. */
+const shared: ColumnMap = { client: 'ignore', outcome: 'outcome' }
+
+/** The map for an export with these column names, or null for any other file. Its `value` holds the arguments by name. */
+export function exportMap(names: readonly string[]): ColumnMap | null {
+  const has = (...wanted: string[]): boolean => wanted.every((name) => names.includes(name))
+  if (has('client', 'process', 'f', 'arguments', 'call_us', 'result'))
+    return { ...shared, arguments: 'value', result: 'output' }
+  if (has('client', 'process', 'operation', 'callUs', 'events'))
+    return { ...shared, operation: 'value', value: 'output', callUs: 'call_us', returnUs: 'return_us' }
+  return null
+}
+
+/** The fields of an exported operation, as those of any other file. Throws a Misreading. */
+export function withPlainArguments(fields: Fields, place: TextPlace): Fields {
+  const content = exportedContent({ f: fields.f ?? null, ...(fields.value as Members) })
+  if (content === null)
+    throw new Misreading(place, phrase`an unknown operation`, phrase`one that Faultline exports`)
+  return { ...fields, f: content.f, key: content.key, value: content.input }
+}
+
+/** The workload of the run that a JSON report describes. */
+export function reportedWorkload({ experiment }: Members): {
+  kind: string | null
+  accounts: number | undefined
+} {
+  const workload = (experiment as Members | null | undefined)?.['workload']
+  const { kind, accounts } = (workload ?? {}) as Members
+  const isCount =
+    typeof accounts === 'number' && Number.isInteger(accounts) && accounts > 0 && accounts <= 1000
+  return { kind: typeof kind === 'string' ? kind : null, accounts: isCount ? accounts : undefined }
+}

@@ -1,0 +1,131 @@
+import type { Json } from '../base/json.ts'
+import { phrase } from '../model/sentence.ts'
+import { Misreading, quoted, shown, type TextPlace } from './history-problem.ts'
+import type { OperationDraft } from './operation-draft.ts'
+import type { ReadingNotes } from './reading-notes.ts'
+import type { TimeUnit } from './reading-report.ts'
+
+/** Decimal places from a unit down to nanoseconds. Numbers without a unit keep nine places, like seconds. */
+const placesOf = { ns: 0, us: 3, ms: 6, s: 9, none: 9 } as const
+const decimal = /^([+-]?)(?=\.?\d)(\d{0,40})(?:\.(\d{0,40}))?(?:e([+-]?\d{1,2}))?$/i
+const iso = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))? ?(Z|[+-]\d\d(?::?\d\d)?)?$/i
+const exactMax = 2n ** 52n
+
+/**
+ * Reads the times of one file as microseconds, or as plain positions where they have no unit. A double cannot hold
+ * nanoseconds since 1970, so wall-clock times are counted from the first one, in integer arithmetic.
+ */
+export class TimeScale {
+  readonly #notes: ReadingNotes
+  #notation: 'number' | 'zoned' | 'local' | null = null
+  #unit: TimeUnit | 'none' = 'none'
+  /** In nanoseconds; null where times are small enough as they are. */
+  #base: bigint | null = null
+
+  constructor(notes: ReadingNotes) {
+    this.#notes = notes
+  }
+
+  /** Whether the results are microseconds. */
+  get isTimed(): boolean {
+    return this.#unit !== 'none'
+  }
+
+  /** Throws a Misreading. All numbers of a file must have the same unit. */
+  read(time: Json, unit: TimeUnit | null, field: string, place: TextPlace): number {
+    const isFirst = this.#notation === null
+    const isUsual = this.#notation === 'number' && this.#base === null && this.#unit === (unit ?? 'none')
+    if (isUsual && typeof time === 'number') return this.#scaled(time)
+    const text = typeof time === 'number' || typeof time === 'string' ? String(time) : ''
+    const digits = decimal.exec(text)
+    const date = digits === null ? iso.exec(text) : null
+    const ns = digits !== null ? nanosecondsOf(digits, unit ?? 'none') : date && instantOf(date)
+    if (ns === null)
+      throw new Misreading(place, phrase`the ${field} ${shown(time)}`, phrase`a number or an ISO 8601 time`)
+    const notation = date === null ? 'number' : date[8] === undefined ? 'local' : 'zoned'
+    this.#follow(notation, date === null ? (unit ?? 'none') : 'ns', text, place)
+    if (typeof time === 'string' && /^\d(?:\.\d{0,8})?E\+[1-9]\d$/.test(text))
+      this.#notes.add('rounded', place.line, (_, line) => roundedNote(text, line))
+    const isLarge = date !== null || magnitude(ns) >= (this.isTimed ? 2n * exactMax : 10n ** 18n)
+    if (isFirst && isLarge) this.#base = ns
+    if (this.#base === null && text.length < 16) return this.#scaled(Number(text))
+    return this.#elapsed(ns - (this.#base ?? 0n), place)
+  }
+
+  /** Moves the origin: back to the file's own where a double holds that exactly, else to the earliest call. */
+  setOrigin(operations: readonly OperationDraft[]): void {
+    if (this.#base === null) return
+    const divisor = this.isTimed ? 1000n : 10n ** 9n
+    const base = Number(this.#base / divisor)
+    const isExact = (time: number): boolean =>
+      time === Infinity || (Number.isInteger(time) && Number.isSafeInteger(time + base))
+    const isRestored =
+      this.#unit !== 'ns' &&
+      this.#base % divisor === 0n &&
+      operations.every((one) => isExact(one.call) && isExact(one.return))
+    const shift = isRestored ? base : -operations.reduce((least, { call }) => Math.min(least, call), 0)
+    for (const one of operations) {
+      one.call += shift
+      one.return += shift
+    }
+  }
+
+  #follow(
+    notation: 'number' | 'zoned' | 'local',
+    unit: TimeUnit | 'none',
+    text: string,
+    place: TextPlace,
+  ): void {
+    if (this.#notation === null) [this.#notation, this.#unit] = [notation, unit]
+    if (notation !== this.#notation)
+      throw new Misreading(place, phrase`the time ${quoted(text)}`, phrase`the notation of the earlier times`)
+    if (unit !== this.#unit)
+      throw new Misreading(place, phrase`two time units`, phrase`one unit for all times`)
+    if (notation === 'local')
+      this.#notes.add('local', place.line, () => phrase`the times have no time zone and are read as UTC`)
+  }
+
+  #scaled(time: number): number {
+    if (this.#unit === 'ns') return time / 1000
+    return this.#unit === 'ms' ? time * 1e3 : this.#unit === 's' ? time * 1e6 : time
+  }
+
+  #elapsed(ns: bigint, place: TextPlace): number {
+    const divisor = this.isTimed ? 1000n : 10n ** 9n
+    if (magnitude(ns) <= exactMax) return Number(ns) / Number(divisor)
+    const [whole, rest] = [ns / divisor, ns % divisor]
+    if (rest !== 0n || magnitude(whole) > 2n * exactMax)
+      this.#notes.add(
+        'span',
+        place.line,
+        (_, line) => phrase`the time in line ${line} is too far from the first to be exact; it was rounded`,
+      )
+    return Number(whole) + Number(rest) / Number(divisor)
+  }
+}
+
+function roundedNote(text: string, line: number) {
+  return phrase`times such as ${text} (line ${line}) were rounded by a spreadsheet; operations with equal times count as concurrent, which can hide a violation`
+}
+
+function magnitude(value: bigint): bigint {
+  return value < 0n ? -value : value
+}
+
+function nanosecondsOf(found: RegExpExecArray, unit: TimeUnit | 'none'): bigint {
+  const [, sign, whole, fraction = '', exponent = '0'] = found
+  const digits = BigInt(`${sign}0${whole}${fraction}`)
+  const places = placesOf[unit] + Number(exponent) - fraction.length
+  return places >= 0 ? digits * 10n ** BigInt(places) : digits / 10n ** BigInt(-places)
+}
+
+/** Nanoseconds since 1970, or null for a date that does not exist. */
+function instantOf(found: RegExpExecArray): bigint | null {
+  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = found.slice(1, 7).map(Number)
+  const ms = Date.UTC(year, month - 1, day, hour, minute, second)
+  const isDay = month >= 1 && month <= 12 && day >= 1 && ms < Date.UTC(year, month)
+  if (!isDay || hour > 23 || minute > 59 || second > 59) return null
+  const [, sign, hours = '0', minutes = '0'] = /([+-])(\d\d):?(\d\d)?/.exec(found[8] ?? '') ?? []
+  const offsetMs = (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000
+  return BigInt(ms - offsetMs) * 1_000_000n + BigInt((found[7] ?? '').padEnd(9, '0'))
+}

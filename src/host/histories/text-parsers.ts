@@ -1,0 +1,104 @@
+/** The CSV and JSON parsers that the history readers of the core work with. */
+import { printParseErrorCode, visit } from 'jsonc-parser'
+import Papa from 'papaparse'
+import type { Json } from '../../core/base/json.ts'
+import { wholeNumber } from '../../core/history/edn-reader.ts'
+import { Misreading, placeIn, quoted, type TextRecord } from '../../core/history/history-problem.ts'
+import { nestingMax } from '../../core/history/nesting.ts'
+import type { TextParsers } from '../../core/history/text-parsers.ts'
+import { phrase, type Sentence } from '../../core/model/sentence.ts'
+
+export const textParsers: TextParsers = { json, csvRow }
+
+function csvRow(text: string, delimiter: string): ReturnType<TextParsers['csvRow']> {
+  const parser = new Papa.Parser({ delimiter, newline: '\n' })
+  const { data, errors } = parser.parse(text.replace(/" +$/, '"'), 0, false) as Papa.ParseResult<string[]>
+  if (errors.length === 0) return data[0] ?? []
+  return errors.some(({ code }) => code === 'InvalidQuotes') ? 'malformed' : 'unclosed'
+}
+
+/** The engine's parser is several times faster, but rounds long integers, knows no comments and reports no position. */
+function json(record: TextRecord): Json | undefined {
+  const { text } = record
+  if (!/\d{16}/.test(text) && (text.length <= 2 * nestingMax || hasFewBrackets(text))) {
+    try {
+      return JSON.parse(text) as Json
+    } catch {
+      // Parsed again below.
+    }
+  }
+  return jsonWithComments(record)
+}
+
+function hasFewBrackets(text: string): boolean {
+  let count = 0
+  for (let at = 0; at < text.length; at++) {
+    const unit = text.charCodeAt(at)
+    if ((unit === 91 || unit === 123) && ++count > nestingMax) return false
+  }
+  return true
+}
+
+function jsonWithComments(record: TextRecord): Json | undefined {
+  /** The items of every open list; of an open object, names and values in turn. */
+  const open: Json[][] = [[]]
+  const add = (value: Json): void => void open.at(-1)!.push(value)
+  const enter = (offset: number): void => {
+    if (open.push([]) > nestingMax + 1)
+      throw new Misreading(
+        placeIn(record, offset),
+        phrase`more than ${nestingMax} levels of nesting`,
+        phrase`fewer`,
+      )
+  }
+  visit(
+    record.text,
+    {
+      onObjectBegin: enter,
+      onArrayBegin: enter,
+      onObjectProperty: add,
+      onObjectEnd: () => add(objectOf(open.pop()!)),
+      onArrayEnd: () => add(open.pop()!),
+      onLiteralValue(value: Json, offset, length) {
+        const token = typeof value === 'number' ? record.text.slice(offset, offset + length) : null
+        add(
+          token === null
+            ? value
+            : /^-?\d+$/.test(token)
+              ? wholeNumber(token)
+              : Number.isFinite(value)
+                ? value
+                : token,
+        )
+      },
+      onError(code, offset) {
+        const rest = record.text.slice(offset, offset + 20).split('\n')[0]!
+        const found = rest.trim() === '' ? phrase`the end of the text` : quoted(rest)
+        throw new Misreading(placeIn(record, offset), found, expectation(printParseErrorCode(code)))
+      },
+    },
+    { allowTrailingComma: true, allowEmptyContent: true },
+  )
+  return open[0]![0]
+}
+
+function objectOf(items: readonly Json[]): Json {
+  const members: [string, Json][] = []
+  for (let at = 0; at < items.length; at += 2) members.push([items[at] as string, items[at + 1]!])
+  return Object.fromEntries(members)
+}
+
+function expectation(error: ReturnType<typeof printParseErrorCode>): Sentence {
+  const expected: { readonly [name in typeof error]?: Sentence } = {
+    PropertyNameExpected: phrase`a name in double quotes`,
+    ColonExpected: phrase`a colon`,
+    CommaExpected: phrase`a comma`,
+    CloseBraceExpected: phrase`a closing ${'}'}`,
+    CloseBracketExpected: phrase`a closing ${']'}`,
+    EndOfFileExpected: phrase`the end of the record`,
+    UnexpectedEndOfComment: phrase`a closing ${'*/'}`,
+    UnexpectedEndOfString: phrase`a closing "`,
+    ValueExpected: phrase`a value`,
+  }
+  return expected[error] ?? phrase`valid JSON`
+}

@@ -1,0 +1,169 @@
+/** Small histories with a coarse clock, and a brute-force oracle that shares no code with the checkers. */
+import fc from 'fast-check'
+import type { Json } from '../../../src/core/base/json.ts'
+import type { RecordedHistory, RecordedOperation } from '../../../src/core/history/recorded-history.ts'
+
+type Call = Pick<RecordedOperation, 'f' | 'key' | 'input'>
+type State = { readonly [key: string]: Json }
+
+/** A sequential object for each key. */
+export interface Specification {
+  /** `choice` is a small random number, `unique` differs for every operation. */
+  call(choice: number, key: string, unique: number): Call
+  /** The next state and the result, or null where the operation cannot happen in this state. */
+  apply(state: State, call: Call): readonly [State, Json] | null
+}
+
+function perKey<T extends Json>(
+  initial: T,
+  calls: (unique: number) => readonly (readonly [string, Json])[],
+  step: (held: T, f: string, input: Json) => readonly [T, Json] | null,
+): Specification {
+  return {
+    call(choice, key, unique) {
+      const [f, input] = calls(unique)[choice % calls(unique).length]!
+      return { f, key, input }
+    },
+    apply(state, { f, key, input }) {
+      const next = step((state[key as string] ?? initial) as T, f, input)
+      return next && [{ ...state, [key as string]: next[0] }, next[1]]
+    },
+  }
+}
+
+function register(held: Json, f: string, input: Json): readonly [Json, Json] {
+  if (f !== 'cas') return f === 'read' ? [held, held] : [input, null]
+  const [from, to] = input as [Json, Json]
+  return held === from ? [to, true] : [held, false]
+}
+
+const read = ['read', null] as const
+
+export const specifications = {
+  kv: perKey<Json>(null, (unique) => [read, ['write', unique]], register),
+  'cas-register': perKey<Json>(
+    null,
+    (n) => [read, ['write', n % 2], ['cas', [n % 2, 2]], ['write', 2]],
+    register,
+  ),
+  set: perKey<readonly number[]>(
+    [],
+    (unique) => [read, ['add', unique]],
+    (held, f, input) =>
+      f === 'read' ? [held, held] : [[...held, input as number].sort((a, b) => a - b), null],
+  ),
+  queue: perKey<readonly Json[]>(
+    [],
+    (unique) => [
+      ['dequeue', null],
+      ['enqueue', unique],
+    ],
+    (held, f, input) => (f === 'dequeue' ? [held.slice(1), held[0] ?? null] : [[...held, input], null]),
+  ),
+  stack: perKey<readonly Json[]>(
+    [],
+    (unique) => [
+      ['pop', null],
+      ['push', unique],
+    ],
+    (held, f, input) => (f === 'pop' ? [held.slice(0, -1), held.at(-1) ?? null] : [[...held, input], null]),
+  ),
+  counter: perKey<number>(
+    0,
+    () => [read, ['add', 1]],
+    (held, f) => (f === 'read' ? [held, held] : [held + 1, null]),
+  ),
+  mutex: perKey<boolean>(
+    false,
+    () => [
+      ['acquire', null],
+      ['release', null],
+    ],
+    (held, f) => (held === (f === 'release') ? [!held, null] : null),
+  ),
+  'rw-register': {
+    call: (choice, key, unique) => ({
+      f: 'txn',
+      key: null,
+      input: [
+        [['r', key, null]],
+        [['w', key, unique]],
+        [
+          ['r', 'x', null],
+          ['w', 'y', unique],
+        ],
+      ][choice % 3]!,
+    }),
+    apply(state, { input }) {
+      const next = { ...state }
+      const steps = (input as [string, string, Json][]).map(([f, key, value]) =>
+        f === 'r' ? [f, key, next[key] ?? null] : [f, key, (next[key] = value)],
+      )
+      return [next, steps]
+    },
+  },
+} satisfies { readonly [model: string]: Specification }
+
+const draft = fc.record({
+  process: fc.nat(2),
+  choice: fc.nat(11),
+  key: fc.constantFrom('x', 'x', 'y'),
+  pause: fc.constantFrom(0, 0, 0, 1),
+  length: fc.constantFrom(0, 1, 1, 1),
+  /** Where it takes effect, relative to its call. */
+  shift: fc.integer({ min: -4, max: 12 }),
+  outcome: fc.constantFrom(...(['ok', 'ok', 'ok', 'ok', 'ok', 'ok', 'ok', 'ok', 'fail', 'info'] as const)),
+})
+
+/** Back-to-back clients on a millisecond clock. Results come from an order that is nearly right, so both verdicts occur. */
+export function coarseHistories(specification: Specification): fc.Arbitrary<RecordedHistory> {
+  return fc.array(draft, { minLength: 3, maxLength: 8, size: 'max' }).map((drafts) => {
+    const [free, lost] = [
+      [0, 0, 0],
+      [0, 0, 0],
+    ]
+    const planned = drafts.map(({ process, choice, key, pause, length, shift, outcome }, at) => {
+      const call = free[process]! + pause
+      const name = `p${process + 3 * lost[process]!}`
+      free[process] = call + length
+      if (outcome === 'info') lost[process]!++
+      const times = { call: call * 1000, return: outcome === 'info' ? Infinity : (call + length) * 1000 }
+      const operation = { process: name, ...specification.call(choice, key, at + 1), ...times, outcome }
+      return {
+        point: call + shift / 8,
+        operation: { ...operation, output: null as Json, outputKnown: outcome === 'ok' },
+      }
+    })
+    let state: State = {}
+    for (const { operation } of planned.toSorted((a, b) => a.point - b.point)) {
+      const next: readonly [State, Json] | null =
+        operation.outcome === 'fail' ? null : specification.apply(state, operation)
+      state = next?.[0] ?? state
+      if (operation.outputKnown) operation.output = next?.[1] ?? null
+    }
+    const operations = planned.map(({ operation }) => operation).sort((a, b) => a.call - b.call)
+    const indexed = operations.map((one, index) => ({ ...one, index }))
+    return { operations: indexed, clock: 'us', order: 'realtime', initial: null, model: null }
+  })
+}
+
+/** The definition: some order that respects real time and each process's own order explains every result. */
+export function isLinearizable(specification: Specification, { operations }: RecordedHistory): boolean {
+  const precedes = (a: RecordedOperation, b: RecordedOperation): boolean =>
+    a.outcome === 'ok' && (a.return < b.call || (a.process === b.process && a.index < b.index))
+  const canFinish = (state: State, left: readonly RecordedOperation[]): boolean =>
+    left.every(({ outcome }) => outcome === 'info') ||
+    left.some((one) => {
+      const next = left.some((other) => precedes(other, one)) ? null : specification.apply(state, one)
+      if (next === null || (one.outputKnown && JSON.stringify(next[1]) !== JSON.stringify(one.output)))
+        return false
+      return canFinish(
+        next[0],
+        left.filter((other) => other !== one),
+      )
+    })
+  return canFinish(
+    {},
+    operations.filter(({ outcome }) => outcome !== 'fail'),
+  )
+}

@@ -1,0 +1,90 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { judgeHistory } from '../../../src/core/check/judge-history.ts'
+import { modelNamed } from '../../../src/core/check/model-choice.ts'
+import type { RecordedHistory } from '../../../src/core/history/recorded-history.ts'
+import { reading } from '../history/read.ts'
+import { sampled } from '../sample.ts'
+import { coarseHistories, isLinearizable, specifications } from './coarse-history.ts'
+
+function answer(history: RecordedHistory, model: string, check: string, level: string | null = null): string {
+  return judgeHistory(history, modelNamed(model)!, { checks: [check], level })[0]!.answer
+}
+
+function table(...rows: string[]): RecordedHistory {
+  const { history } = reading(['process,f,key,value,output,call_ms,return_ms', ...rows].join('\n'))
+  return { ...history, isInitialGuessed: false }
+}
+
+describe("a process's own order counts where times are equal", () => {
+  test.each([
+    ['kv', 'linearizable', 'write,x,1,', 'read,x,,'],
+    ['set-full', 'fresh', 'add,x,1,', 'read,x,,[]'],
+    ['pn-counter', 'counter', 'add,x,1,', 'read,x,,0'],
+    ['total-queue', 'total-queue', 'enqueue,x,1,', 'dequeue,x,,'],
+    ['fenced-lock', 'mutual-exclusion', 'use,x,2,true', 'use,x,1,true'],
+    ['list-append', 'transactions', 'txn,,[[:append 1 1]],[[:append 1 1]]', 'txn,,[[:r 1 nil]],[[:r 1 []]]'],
+  ])('%s, %s', (model, check, first, second) => {
+    const later = model === 'list-append' ? ['2,txn,,[[:r 1 nil]],[[:r 1 [1]]],5,6'] : []
+    expect(answer(table(`0,${first},0,1`, `0,${second},1,2`, ...later), model, check)).toBe('illegal')
+    expect(answer(table(`0,${first},0,1`, `1,${second},1,2`, ...later), model, check)).not.toBe('illegal')
+  })
+
+  test('across keys, although each key alone is linearizable', () => {
+    const rows = ['0,write,x,1,,0,1', '1,write,y,1,,0,1', '0,read,y,,,1,2']
+    expect(answer(table(...rows, '1,read,x,,,1,2'), 'kv', 'linearizable')).toBe('illegal')
+    expect(answer(table(...rows, '1,read,x,,1,1,2'), 'kv', 'linearizable')).toBe('ok')
+  })
+
+  test('the ties of two processes do not order each other', () => {
+    const rows = ['0,add,x,1,,0,1', '1,add,x,2,,0,1', '0,read,x,,[1],1,2', '1,read,x,,"[1,2]",1,2']
+    expect(answer(table(...rows), 'set', 'linearizable')).toBe('ok')
+    expect(answer(table(...rows), 'set-full', 'fresh')).toBe('ok')
+  })
+})
+
+describe('on a coarse clock', () => {
+  test.each(Object.entries(specifications))(
+    'the verdict for %s is that of brute force',
+    (model, specification) => {
+      const check = model === 'rw-register' ? 'transactions' : 'linearizable'
+      const seen = new Set<string>()
+      fc.assert(
+        fc.property(coarseHistories(specification), (history) => {
+          const expected = isLinearizable(specification, history) ? 'ok' : 'illegal'
+          seen.add(expected)
+          const [verdict] = judgeHistory(history, modelNamed(model)!, { checks: [check] })
+          // Blind writes alone give the transaction checker no dependency to check.
+          if (verdict!.sentence.key !== 'transactions.no-order') expect(verdict!.answer).toBe(expected)
+        }),
+        { numRuns: sampled(3_000) },
+      )
+      expect(seen.size).toBe(2)
+    },
+  )
+
+  test.each([
+    ['kv', 'linearizable', 'kv', ['sequential', 'causal', 'read-your-writes', 'monotonic-reads']],
+    ['kv', 'sequential', 'kv', ['causal', 'monotonic-writes', 'writes-follow-reads']],
+    ['cas-register', 'linearizable', 'cas-register', ['sequential']],
+    ['set', 'linearizable', 'set-full', ['set', 'fresh']],
+    ['queue', 'linearizable', 'total-queue', ['total-queue', 'exactly-once']],
+    ['counter', 'linearizable', 'pn-counter', ['counter']],
+    ['mutex', 'linearizable', 'mutex', ['sequential', 'mutual-exclusion']],
+    [
+      'rw-register',
+      'transactions',
+      'rw-register',
+      ['serializable', 'snapshot-isolation', 'causal', 'read-committed'],
+    ],
+  ] as const)('where %s passes %s, %s fails no weaker check', (model, check, weakerModel, weakerChecks) => {
+    fc.assert(
+      fc.property(coarseHistories(specifications[model]), (history) => {
+        if (answer(history, model, check) !== 'ok') return
+        for (const weaker of weakerChecks)
+          expect(answer(history, weakerModel, weaker), weaker).not.toBe('illegal')
+      }),
+      { numRuns: sampled(1_500) },
+    )
+  })
+})

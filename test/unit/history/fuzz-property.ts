@@ -1,0 +1,160 @@
+/** Mutates valid histories and checks that the reader either reads the result or refuses it with a position. */
+import { deepStrictEqual, match, ok } from 'node:assert'
+import fc from 'fast-check'
+import { problemText } from '../../../src/core/history/history-problem.ts'
+import type { HistoryReaderOptions } from '../../../src/core/history/history-reader.ts'
+import { textFormats } from '../../../src/core/history/history-format.ts'
+import { speak } from '../../../src/core/words/speak.ts'
+import { readText } from './read.ts'
+
+/** Valid inputs of each parser. JSON and CSV syntax is left to libraries; records, cells and times are read by our code. */
+const corpus = {
+  edn: [
+    [
+      '[{:process 0, :type :invoke, :f :write, :value [1 "a\\n"], :time 1, :index 0}',
+      '#op{:process 0 :type :ok :f :write :value [1 "a\\n"] :time 2.5 :index 1} ; a comment',
+      '{:process :nemesis :type :info :f :start :value #{:a \\} 1/2 ##NaN}}',
+      '{:process 1 :type :invoke :f :txn :value [[:append 1 2] [:r 3 nil]] :time 3}]',
+    ].join('\n'),
+    '{:process 1, :type :invoke, :f :get, :key "0", :value nil}\n{:process 1, :type :ok, :f :get, :key "0", :value ""}',
+  ],
+  log: [
+    'INFO  jepsen.util - 4\t:invoke\t:write\t3\nINFO  jepsen.util - 4\t:ok\t:write\t3\n',
+    '[main] INFO setting up\n[worker 1] 1 :invoke :cas [1 2]\n[worker 1] 1 :info :cas :timed-out\n',
+  ],
+  json: [
+    '{"process":0,"type":"invoke","f":"add","value":1}\n{"process":0,"type":"ok","f":"add","value":1}\n',
+    '[{"process":0,"type":"invoke","f":"add","value":{"a":[1.5e3]}},\n {"process":0,"type":"ok","f":"add"}]',
+    '{"format":"history/1","kind":"linearizability","model":"kv","time":"ns"}\n{"process":1,"op":"read","key":"k","output":null,"call":1,"return":2,"status":"ok"}\n',
+    '{"format":"history/1","kind":"txn","order":"session"}\n{"process":1,"txn":[["w","x",1]],"call":null,"return":null,"status":"ok"}\n',
+    '// a run\n[{"client":0,/* } */"op":"write","val":1,"start":"2025-12-25T18:20:05.5Z","end":"2025-12-25T18:20:06Z",},]',
+    '{"experiment":{"workload":{"kind":"bank","accounts":2}},"history":[{"client":"c1","process":0,"operation":{"f":"cas","key":"x","from":1,"to":2},"callUs":1,"returnUs":2,"outcome":"ok","value":true,"events":[1,2]}]}',
+  ],
+  csv: [
+    'process,f,key,value,output,call_us,return_us,outcome\r\n0,write,x,"{""a"":1}",,1,2,ok\r\n',
+    'A title\nsep=;\nClient;Op;Input;Result;Start (ms);End (ms);Status\n0;Cas;[1, None];TRUE;0,5;1,5;OK\n;;;;;;\n1;Put;"{\'a\':\n1}";;2;;Timeout\n',
+    'process\ttype\tf\tvalue\ttime\n0\tinvoke\ttxn\t[[:r 1]]\t1766650000000000001\n0\tok\ttxn\t[[:r 1 #{2}]]\t1766650000000000002\n',
+    'index,client,process,f,arguments,call_us,return_us,outcome,result,reason\n0,c1,0,transfer,"{""from"":""a"",""to"":""b"",""amount"":1}",1,2,ok,null,\n',
+  ],
+}
+
+export type Parser = keyof typeof corpus
+export const parsers = Object.keys(corpus) as Parser[]
+
+const pieces = [
+  '"',
+  '\\',
+  '[',
+  '{',
+  '(',
+  '#_',
+  '#',
+  '^',
+  ';',
+  '\n',
+  '\r',
+  ',',
+  '\t',
+  ':',
+  '\0',
+  '\ufeff',
+  '\ud800',
+  '##',
+  '-',
+  '/',
+  '//',
+  '/*',
+  '*/',
+  "'",
+  '""',
+  '__proto__',
+]
+const numbers = [
+  '1e999',
+  '-1e-999',
+  '99999999999999999999',
+  '0x',
+  '1/0',
+  'NaN',
+  'Infinity',
+  '##NaN',
+  '1N',
+  '08',
+  '1766650000000000001',
+  '1.76665E+12',
+  '1,5',
+  '2025-02-30T25:00:00Z',
+]
+
+interface Change {
+  readonly kind: 'cut' | 'double' | 'swap' | 'flip' | 'insert' | 'deepen' | 'number'
+  readonly at: number
+  readonly to: number
+  readonly pick: number
+}
+
+const change: fc.Arbitrary<Change> = fc.record({
+  kind: fc.constantFrom('cut', 'double', 'swap', 'flip', 'insert', 'deepen', 'number'),
+  at: fc.nat(),
+  to: fc.nat(),
+  pick: fc.nat(),
+})
+
+function changed(text: string, { kind, at, to, pick }: Change): string {
+  const from = at % (text.length + 1)
+  const end = Math.min(text.length, from + (to % 60))
+  const part = text.slice(from, end)
+  switch (kind) {
+    case 'cut':
+      return text.slice(0, from) + text.slice(end)
+    case 'double':
+      return text.slice(0, end) + part + text.slice(end)
+    case 'swap':
+      return text.slice(0, from) + text.slice(end) + part
+    case 'flip':
+      return (
+        text.slice(0, from) +
+        String.fromCharCode((text.charCodeAt(from) || 0) ^ (1 << (pick % 8))) +
+        text.slice(from + 1)
+      )
+    case 'insert':
+      return text.slice(0, from) + pieces[pick % pieces.length]! + text.slice(from)
+    case 'deepen':
+      return text.slice(0, from) + pieces[2 + (pick % 6)]!.repeat(1 + (to % 2_000)) + text.slice(from)
+    case 'number':
+      return text.slice(0, from) + numbers[pick % numbers.length]! + text.slice(from)
+  }
+}
+
+const options = fc.record({
+  format: fc.oneof(fc.constant('auto' as const), fc.constantFrom(...textFormats)),
+  lenient: fc.boolean(),
+  keyed: fc.constantFrom('auto', 'yes', 'no'),
+  order: fc.constantFrom('auto', 'entries', 'times'),
+} as const)
+
+export function fuzzProperty(parser: Parser): fc.IProperty<[string, number, Partial<HistoryReaderOptions>]> {
+  const text = fc
+    .tuple(fc.constantFrom(...corpus[parser]), fc.array(change, { maxLength: 6 }))
+    .map(([seed, changes]) => changes.reduce(changed, seed))
+  return fc.property(text, fc.constantFrom<number[]>(1, 3, 1000), options, checkReading)
+}
+
+function checkReading(text: string, pieceLength: number, chosen: Partial<HistoryReaderOptions>): void {
+  const read = readText(text, chosen, pieceLength)
+  if ('history' in read) {
+    deepStrictEqual(read.lines.length, read.history.operations.length)
+    for (const [at, { index, call, return: end }] of read.history.operations.entries())
+      ok(index === at && Number.isFinite(call) && end >= call, `operation ${at} is malformed`)
+  } else {
+    const lines = text.split(/[\r\n]/).length
+    ok(
+      Number.isInteger(read.line) && read.line >= 1 && read.line <= lines + 1,
+      `line ${read.line} does not exist`,
+    )
+    ok(read.column >= 1, `column ${read.column} does not exist`)
+    match(speak(problemText(read), 'en'), /: found .+, expected .+\.$/s)
+  }
+  // The pieces in which a text arrives change nothing.
+  deepStrictEqual(readText(text, chosen), read)
+}
