@@ -67,6 +67,29 @@ test('holding a message in the past opens a branch that is paused at the same mo
   expect(tracks.get('[data-testid=intervention]').text()).toContain('Accept')
   expect(panel.text()).toContain('held, sent 10 ms ago')
   expect(first.text()).toBe('Release')
+  replay.close()
+  await flushPromises()
+  expect(useSelection().message).toBeNull()
+})
+
+test('a message that is sent at the playhead is dropped one microsecond later, when it exists', async () => {
+  const lab = onLab(
+    fakeLab({
+      'runs.open': () => Promise.resolve(runDetail()),
+      'runs.window': () => Promise.resolve({ before: { nodes: [], faults: [] }, events: [], of: 0 }),
+      'runs.messages': () => Promise.resolve({ sample: [accept], of: 1 }),
+      'runs.branch': () => Promise.resolve(summary()),
+    }),
+  )
+  await useReplay().open('run-1', accept.sentUs)
+  useSelection().open(accept)
+  await mounted(MessagePanel).findAll('.deeds button')[1]!.trigger('click')
+  await flushPromises()
+  expect(lab.asked.find(({ channel }) => channel === 'runs.branch')!.parameters).toEqual([
+    'run-1',
+    accept.sentUs + 1,
+    { messages: [{ message: pattern, how: { kind: 'drop' } }] },
+  ])
 })
 
 describe('A message is held', () => {

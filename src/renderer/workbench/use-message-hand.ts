@@ -63,10 +63,13 @@ export function useMessageHand(): MessageHand {
   const { keep } = useKeptPast()
   const { mark, isUnderWay } = useChosenMessage()
 
-  /** When hands reach it in a recorded run: now, else half way. */
+  /**
+   * The moment of an intervention in the past: the playhead if the message is in flight there, or else halfway. An
+   * intervention precedes the other events of its microsecond, so it must come after the send.
+   */
   const reachedUs = computed(() => {
     const { sentUs, endUs } = mark.value ?? { sentUs: 0, endUs: 0 }
-    return isUnderWay.value ? bench.nowUs : Math.floor((sentUs + (endUs ?? sentUs)) / 2)
+    return isUnderWay.value ? Math.max(Math.round(bench.nowUs), sentUs + 1) : Math.floor((sentUs + (endUs ?? sentUs)) / 2)
   })
   const runObstacle = useObstacle(() => reachedUs.value)
   const obstacle = computed(() => {
@@ -92,7 +95,7 @@ export function useMessageHand(): MessageHand {
     const atUs = reachedUs.value
     const question = { fromUs: atUs, untilUs: atUs, node: null, countMax: 1_000 }
     const { sample, of } = await lab().request('runs.messages', bench.runId!, question)
-    return sample.length < of ? null : sample.filter(({ endUs }) => endUs === null || endUs > atUs)
+    return sample.length < of ? null : sample.filter(({ endUs }) => endUs === null || endUs >= atUs)
   }
 
   async function act(how: Handling): Promise<void> {
@@ -141,7 +144,12 @@ export function useSameMessage(): void {
     () => bench.runId,
     async (id) => {
       const { message } = selection
-      if (message === null || id === null || bench.mode !== 'replay') return
+      if (message === null) return
+      // A saved run was closed or a new run has started: the message belongs to neither.
+      if (id === null || bench.mode !== 'replay') {
+        selection.message = null
+        return
+      }
       const question = { fromUs: message.sentUs, untilUs: message.sentUs, node: null, countMax: 1_000 }
       const { sample } = await lab().request('runs.messages', id, question)
       const { seq, from, to, type, sentUs } = message
