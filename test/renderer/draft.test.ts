@@ -179,6 +179,13 @@ describe('The draft', () => {
     expect(useDraft().own).toMatchObject({ experiment: { nodes: 4 }, rejected: { nodes: '2' } })
   })
 
+  test('offers injected bugs by title, not by id', async () => {
+    await start()
+    const options = field('Injected bug').findAll('option')
+    expect(options.length).toBeGreaterThan(1)
+    expect(options.filter((one) => one.text().includes(one.element.value || '.title'))).toEqual([])
+  })
+
   test('of a shrunk run opens without an error', async () => {
     const workload = { ...experiment().workload, ratePerSecond: 0.0001, clients: 1 }
     await startWith({ workload, durationSeconds: 0.3 })

@@ -14,7 +14,7 @@ import DraftChoiceField from './DraftChoiceField.vue'
 import DraftNumberField from './DraftNumberField.vue'
 import SettingsFold from './SettingsFold.vue'
 
-/** How the clients deal with nodes that are slow, silent or gone. */
+/** The clients' timeouts, retries, backoff, circuit breaker and load balancing. */
 const { open } = defineProps<{ open?: boolean }>()
 const { t } = useI18n()
 const draft = useDraft()

@@ -17,7 +17,7 @@ import DraftChoiceField from './DraftChoiceField.vue'
 import DraftNumberField from './DraftNumberField.vue'
 import SettingsFold from './SettingsFold.vue'
 
-/** What guards the disks of the nodes. */
+/** Disk protection: integrity checks, mirroring and scrubbing. */
 const { open } = defineProps<{ open?: boolean }>()
 const { t } = useI18n()
 const { say, word } = useSpeech()
@@ -30,7 +30,7 @@ const summary = computed(() =>
     .map((one) => say(one))
     .join(' · '),
 )
-/** Nobody, one or all; and whoever else a file names. */
+/** No node, one node, all nodes, or the set that a file specified. */
 const mirrorChoices = computed(() => {
   const nodes = nodeIds(editor.experiment.nodes)
   const values = new Set(['', ...nodes, nodes.join(' '), disk.value.mirrored.join(' ')])

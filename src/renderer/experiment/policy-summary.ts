@@ -2,7 +2,7 @@ import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { clientPolicyDefaults, type ClientPolicy } from '../../core/workload/policy/client-policy.ts'
 
-/** What of a policy differs from the usual one, in one line. */
+/** One line that lists where a client policy differs from the defaults. */
 export function usePolicySummary(policy: () => ClientPolicy): ComputedRef<string> {
   const { t } = useI18n()
   const balances: Record<ClientPolicy['balance'], string> = {

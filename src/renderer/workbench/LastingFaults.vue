@@ -8,7 +8,7 @@ import { useSession } from './session.ts'
 import { useFaultText } from './use-fault-text.ts'
 import { useFaults } from './use-faults.ts'
 
-/** What is broken right now, and the way to heal it. */
+/** The active faults, with buttons to heal them. */
 const { t } = useI18n()
 const { word } = useSpeech()
 const textOf = useFaultText()

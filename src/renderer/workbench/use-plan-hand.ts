@@ -6,17 +6,17 @@ import type { FaultBand } from './fault-bands.ts'
 import { useTimeView } from './time-view.ts'
 
 export interface PlanHand {
-  /** Before a run; what runs already has its schedule. */
+  /** Only the preview of a draft can be edited. */
   readonly canMove: ComputedRef<boolean>
   readonly take: (event: PointerEvent, band: FaultBand) => void
   readonly move: (event: PointerEvent) => void
   readonly release: () => void
 }
 
-/** So near to its end a fault gets longer or shorter instead of moving. */
+/** Within this distance of an end, dragging resizes a fault instead of moving it. */
 const edgePx = 6
 
-/** Planned faults in the hand: they are moved along the axis, or pulled by an end. */
+/** Dragging of scheduled faults on the time axis. */
 export function usePlanHand(): PlanHand {
   const bench = useBench()
   const draft = useDraft()
@@ -74,5 +74,5 @@ export function usePlanHand(): PlanHand {
   return { canMove: computed(() => bench.mode === 'empty'), take, move, release }
 }
 
-/** Nobody can hit a millisecond by hand. */
+/** Dragging snaps to this step. */
 const stepMs = 100

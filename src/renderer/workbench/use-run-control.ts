@@ -24,14 +24,10 @@ export interface RunControl {
 }
 
 export function useRunControl(): RunControl {
-  const { t } = useI18n()
   const session = useSession()
   const replay = useReplay()
-  const draft = useDraft()
-  const editor = useEditor()
   const notices = useNotices()
-  const navigation = useNavigation()
-  const selection = useSelection()
+  const run = useRun()
 
   const phase = computed(() => session.state?.phase ?? null)
   const isPaused = computed(() => phase.value === 'paused')
@@ -52,20 +48,6 @@ export function useRunControl(): RunControl {
     }
   }
 
-  async function run(experiment?: Experiment): Promise<void> {
-    const isDraft = experiment === undefined && !editor.isViewing
-    const rejected = isDraft ? Object.keys(editor.rejected) : []
-    if (rejected.length > 0)
-      return notices.complain(t('editor.correctFirst', { fields: rejected.join(', ') }))
-    const wanted = draft.runnableHere(experiment ?? editor.next)
-    const named = wanted.name === '' ? { ...wanted, name: t('bench.unnamed') } : wanted
-    selection.clear()
-    replay.close()
-    // A lab has a bench of its own.
-    if (navigation.place.view !== 'lab') navigation.go({ view: 'workbench' })
-    await said(() => editor.start(named, isDraft))
-  }
-
   async function runOrPause(): Promise<void> {
     if (replay.isOpen) return replay.togglePlaying()
     if (isPaused.value) await said(session.resume)
@@ -83,5 +65,28 @@ export function useRunControl(): RunControl {
     runOrPause,
     step: () => said(session.step),
     finish: () => said(session.finish),
+  }
+}
+
+function useRun(): RunControl['run'] {
+  const { t } = useI18n()
+  const draft = useDraft()
+  const editor = useEditor()
+  const replay = useReplay()
+  const notices = useNotices()
+  const navigation = useNavigation()
+  const selection = useSelection()
+  return async (experiment) => {
+    const isDraft = experiment === undefined && !editor.isViewing
+    const rejected = isDraft ? Object.keys(editor.rejected) : []
+    if (rejected.length > 0)
+      return notices.complain(t('editor.correctFirst', { fields: rejected.join(', ') }))
+    const wanted = draft.runnableHere(experiment ?? editor.next)
+    const named = wanted.name === '' ? { ...wanted, name: t('bench.unnamed') } : wanted
+    selection.clear()
+    replay.close()
+    // A lab has a bench of its own.
+    if (navigation.place.view !== 'lab') navigation.go({ view: 'workbench' })
+    await editor.start(named, isDraft).catch(notices.complain)
   }
 }
