@@ -42,6 +42,8 @@ interface CampaignFlags {
   readonly yes?: boolean
   readonly plot: CampaignMeasure
   readonly json?: boolean
+  readonly csv?: boolean
+  readonly csvRuns?: boolean
   readonly language: Settings['language']
 }
 
@@ -82,6 +84,8 @@ export function addCampaign({ program, terminal, signal, end }: Bar): void {
       '--json',
       'print JSON: seeds, passed, failed, unknown, deadlineMs, earlierDefinition, otherBuild, groups, measures, cells, seconds, workers',
     )
+    .addOption(new Option('--csv', 'print CSV with one row per cell').conflicts(['json', 'csvRuns']))
+    .addOption(new Option('--csv-runs', 'print CSV with one row per run').conflicts('json'))
     .addOption(languageOption())
     .action(async (source: string | undefined, flags: CampaignFlags) =>
       end(await campaignCommand(source, flags, terminal, signal)),
@@ -134,15 +138,18 @@ async function runCampaign(
 }
 
 function tellResult(
-  { plan, result }: Campaign,
+  campaign: Campaign,
   flags: CampaignFlags & { readonly seconds: number },
   terminal: Terminal,
 ): number {
+  const { plan, result } = campaign
   const { language, seconds, queue } = flags
   // The number of workers on a queue is unknown.
   const workers = queue === undefined ? (flags.workers ?? coreCount) : null
   const report = campaignReport(plan, result, language, shellCommand)
   if (flags.json === true) printJson(terminal, { ...report, seconds, workers })
+  else if (flags.csv === true) terminal.out(campaign.csv('cells'))
+  else if (flags.csvRuns === true) terminal.out(campaign.csv('runs'))
   else for (const line of campaignLines(report, flags.plot, language)) terminal.out(`${visibleLine(line)}\n`)
   if (result.runs < result.of) {
     if (!result.otherBuild) tellStopped(result, flags, terminal)

@@ -14,7 +14,7 @@ import type { LabAnswer } from '../core/lab/answers.ts'
 import type { HandInGrade } from '../core/lab/hand-in.ts'
 import type { Lab, LabCheckResult } from '../core/lab/lab.ts'
 import type { Story } from '../core/words/story.ts'
-import type { CampaignPlan, CampaignState, Setting } from './campaign.ts'
+import type { CampaignFormat, CampaignPlan, CampaignState, Setting } from './campaign.ts'
 import type { Draft, StoredDraft } from './draft.ts'
 import type {
   CarriedOperation,
@@ -208,6 +208,8 @@ export interface LabApi {
   /** Goes on with the campaign that was stopped, or that the end of a lab cut short. */
   'campaigns.resume'(): Promise<void>
   'campaigns.get'(): Promise<CampaignState | null>
+  /** Refused while the campaign is running. */
+  'campaigns.export'(format: CampaignFormat): Promise<FileContent>
   /** Carries out a seed of the campaign once more, keeps the run in the library and gives its id. */
   'campaigns.keep'(settings: readonly Setting[], seed: number): Promise<string>
 

@@ -32,6 +32,10 @@ export interface Setting {
   readonly value: SettingValue
 }
 
+/** The forms in which a campaign is exported: CSV with a row per cell or per run, and its .campaign file. */
+export const campaignFormats = ['cells', 'runs', 'file'] as const
+export type CampaignFormat = (typeof campaignFormats)[number]
+
 export interface CampaignProgress {
   /** Runs, over all stops. */
   readonly done: number

@@ -57,6 +57,7 @@ const channelTable: { readonly [C in Channel]: true } = {
   'campaigns.stop': true,
   'campaigns.resume': true,
   'campaigns.get': true,
+  'campaigns.export': true,
   'campaigns.keep': true,
   'experiments.parse': true,
   'experiments.link': true,

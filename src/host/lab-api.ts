@@ -92,6 +92,7 @@ function campaignsApi(desk: CampaignDesk, { call }: LibraryThread): Part<'campai
     'campaigns.stop': () => desk.stop(),
     'campaigns.resume': () => desk.resume(),
     'campaigns.get': () => desk.state(),
+    'campaigns.export': (format) => desk.export(format),
     'campaigns.keep': async (settings, seed) => call('carryOut', desk.experimentOf(settings, seed)),
   }
 }

@@ -9,7 +9,7 @@ import {
 import { cardOf } from '../../src/core/protocol/cards.ts'
 import CampaignView from '../../src/renderer/campaigns/CampaignView.vue'
 import { offeredSettings } from '../../src/renderer/campaigns/offered-settings.ts'
-import { plotLines } from '../../src/renderer/campaigns/plot-scale.ts'
+import { axisPositions, plotLines, spacedLabels } from '../../src/renderer/campaigns/plot-scale.ts'
 import { useDraft } from '../../src/renderer/experiment/draft.ts'
 import { useReplay } from '../../src/renderer/workbench/replay.ts'
 import { fakeLab } from './fake-lab.ts'
@@ -135,6 +135,27 @@ test('A campaign of an earlier release is shown with marks and cannot be resumed
   expect(page.find('thead').text()).toContain('Availability, % (earlier definition)')
   expect(page.find('svg[aria-label="Availability, % (earlier definition)"]').exists()).toBe(true)
   expect(page.find('.progress').text()).toBe('Stopped after 18 of 20 runs.')
+})
+
+test('A numeric sweep is drawn to scale, in any order of its values.', () => {
+  const [twenty, zero, five] = axisPositions([20, 0, 5]) as [number, number, number]
+  expect((five - zero) / (twenty - zero)).toBeCloseTo(5 / 20)
+  expect(axisPositions(['raft', 'pbft'])).toEqual([0.25, 0.75])
+  expect(axisPositions([7])).toEqual([0.5])
+  const labels = [100, 0, 4, 30].map((x) => ({ x, width: 10 }))
+  expect(spacedLabels(labels).map(({ x }) => x)).toEqual([0, 30, 100])
+})
+
+test('A campaign can be exported once it has stopped, and until then the buttons say why not.', async () => {
+  const lab = onLab(fakeLab({ 'campaigns.get': async () => state }))
+  const page = mounted(CampaignView)
+  await flushPromises()
+  const button = page.findAll('button').find((one) => one.text() === 'CSV per run')!
+  expect(button.attributes()).toMatchObject({ disabled: '', title: 'Stop the campaign to export it.' })
+  lab.tell('campaign', { ...state, isRunning: false })
+  await flushPromises()
+  await button.trigger('click')
+  expect(lab.asked.at(-1)).toEqual({ channel: 'campaigns.export', parameters: ['runs'] })
 })
 
 test('Only values are offered that the system takes.', () => {

@@ -4,6 +4,7 @@ import { phrase } from '../../core/model/sentence.ts'
 import { Refusal } from '../refusal.ts'
 import { eventsAheadMax, reportFormats } from '../run.ts'
 import { branchGuard } from './branch-guard.ts'
+import { campaignFormats } from '../campaign.ts'
 import { campaignGuard, settingGuard } from './campaign-guard.ts'
 import { commandGuard } from './command-guard.ts'
 import { deedActionGuard } from './deed-guard.ts'
@@ -186,6 +187,7 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
   'campaigns.stop': [],
   'campaigns.resume': [],
   'campaigns.get': [],
+  'campaigns.export': [['format', choice(campaignFormats)]],
   'campaigns.keep': [
     ['settings', list(settingGuard, 20)],
     ['seed', offset],

@@ -50,6 +50,11 @@ export function csvText(rows: readonly (readonly (string | number)[])[]): string
   return rows.map((row) => `${row.map((cell) => quoted(String(cell))).join(',')}\r\n`).join('')
 }
 
+/** Prefixes text that a spreadsheet would evaluate as a formula with an apostrophe. */
+export function withoutFormula(text: string): string {
+  return /^[=+\-@\t\r]/.test(text) ? `'${text}` : text
+}
+
 function quoted(cell: string): string {
   return /[",\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell
 }

@@ -14,6 +14,7 @@ export const campaignPhrases = {
   'No campaign has been started.': '尚未启动批量实验。',
   'this file exists and is not overwritten; use --resume to continue its campaign.':
     '该文件已存在，不会覆盖；如需继续其中的批量实验，请使用 --resume。',
+  'Stop the campaign before exporting it.': '请先停止批量实验再导出。',
   'has {0} entries, expected one for each of the {1} runs': '有 {0} 项，应与 {1} 次运行一一对应',
   'the grid varies deadlineMs, expected only one of the two': '网格已在改变 deadlineMs，两者只能选其一',
   '"{0}" is not a cell of this campaign': '“{0}”不是此批量实验的单元格',

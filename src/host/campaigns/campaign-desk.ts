@@ -1,8 +1,11 @@
-import { isThere } from '#ground/files.ts'
-import type { CampaignPlan, CampaignState, Setting } from '../../contract/campaign.ts'
+import { base64Of } from '#ground/bytes.ts'
+import { isThere, readBytes } from '#ground/files.ts'
+import type { FileContent } from '../../contract/api.ts'
+import type { CampaignFormat, CampaignPlan, CampaignState, Setting } from '../../contract/campaign.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { phrase } from '../../core/model/sentence.ts'
+import { plainName } from '../library/plain-name.ts'
 import type { Campaign } from './campaign.ts'
 
 /** Between two pictures of a campaign that goes on. */
@@ -59,6 +62,29 @@ export class CampaignDesk {
   experimentOf(settings: readonly Setting[], seed: number): Experiment {
     if (this.#campaign === null) throw none()
     return this.#campaign.experimentOf(settings, seed)
+  }
+
+  /** The stored campaign. While it runs, its file lacks the rows that are in the write-ahead log. */
+  export(format: CampaignFormat): Promise<FileContent> {
+    return this.#inTurn(async () => {
+      if (!isThere(this.#path)) throw none()
+      if (this.#state?.isRunning === true) throw new Refusal(phrase`Stop the campaign before exporting it.`)
+      const campaign = (await campaigns()).resume(this.#path)
+      const name = plainName(campaign.plan.experiment.name, 'campaign')
+      try {
+        if (format !== 'file')
+          return {
+            name: `${name}.${format}.csv`,
+            mediaType: 'text/csv',
+            encoding: 'utf8',
+            content: campaign.csv(format),
+          }
+      } finally {
+        campaign.close()
+      }
+      const content = base64Of(readBytes(this.#path))
+      return { name: `${name}.campaign`, mediaType: 'application/octet-stream', encoding: 'base64', content }
+    })
   }
 
   /** Two presses in a row must not both have the file. */

@@ -11,6 +11,7 @@ import type {
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { phrase } from '../../core/model/sentence.ts'
+import { cellsCsv, runsCsv } from './campaign-csv.ts'
 import { CampaignFile } from './campaign-file.ts'
 import { campaignResult } from './campaign-result.ts'
 import { cellBaselines, type CellBaselines } from './cell-baselines.ts'
@@ -83,6 +84,11 @@ export class Campaign {
   /** What it has come to so far. */
   get result(): CampaignResult {
     return campaignResult(this.#file)
+  }
+
+  /** The results so far, with a row per cell or per run. */
+  csv(rows: 'cells' | 'runs'): string {
+    return rows === 'cells' ? cellsCsv(this.#file) : runsCsv(this.#file)
   }
 
   /** Does what is left. A signal ends it early; what was done by then counts. */

@@ -3,7 +3,7 @@ import type { GradedStep, HandInGrade } from '../../core/lab/hand-in.ts'
 import { answerText, questionName, stepName } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { phrase, type Language, type Sentence } from '../../core/model/sentence.ts'
-import { csvText } from '../../core/report/csv.ts'
+import { csvText, withoutFormula } from '../../core/report/csv.ts'
 import { speak } from '../../core/words/speak.ts'
 import type { ClassGrading } from './class-grading.ts'
 import { askingStep, titleOf } from './class-text.ts'
@@ -26,7 +26,7 @@ export function classCsv(
     return [file, '', '', '', table.yesOrNo(false), '', speak(problem, language), ...steps.map(() => '')]
   })
   // Without this mark Excel takes Chinese names for something else.
-  return `\uFEFF${csvText([[...table.header, ...steps], ...[...rows, ...problems].map((row) => row.map(asText))])}`
+  return `\uFEFF${csvText([[...table.header, ...steps], ...[...rows, ...problems].map((row) => row.map(withoutFormula))])}`
 }
 
 /** What stands in the cells, in one language. */
@@ -81,9 +81,4 @@ class ClassTable {
   #say(said: Sentence): string {
     return speak(said, this.#language)
   }
-}
-
-/** A name that begins like a formula is a name: a spreadsheet would carry it out. */
-function asText(cell: string): string {
-  return /^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell
 }

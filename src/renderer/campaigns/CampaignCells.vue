@@ -9,7 +9,9 @@ import {
   type CampaignState,
 } from '../../contract/campaign.ts'
 import { shareRange, type Interval } from '../../core/measure/interval.ts'
+import Term from '../kit/Term.vue'
 import CampaignPlot from './CampaignPlot.vue'
+import { measureTerms } from './measure-terms.ts'
 import { seriesLook } from './series-look.ts'
 import { useCellLabel } from './use-cell-label.ts'
 import { useSettingTitle } from './use-setting-title.ts'
@@ -20,11 +22,12 @@ const { t } = useI18n()
 const labelOf = useCellLabel()
 const settingTitle = useSettingTitle()
 
+/** The glossary does not describe a measure that was stored under an earlier definition. */
+const termOf = (name: CampaignMeasure): string | undefined =>
+  state.result.earlierDefinition.includes(name) ? undefined : measureTerms[name]
 const titles = computed(() =>
   state.plan.grid.map(({ path }) => settingTitle(state.plan.experiment.protocol, path)),
 )
-/** Between two systems there is nothing that a line could lead through. */
-const isNumeric = computed(() => state.plan.grid[0]!.values.every((value) => typeof value === 'number'))
 const series = computed(() => {
   const cells = new Map<string, CampaignCell[]>()
   for (const cell of state.result.cells) {
@@ -108,7 +111,7 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
           :setting="titles[0]!"
           :labels="labels"
           :series="intervals"
-          :is-numeric="isNumeric"
+          :values="state.plan.grid[0]!.values"
         />
       </div>
     </template>
@@ -129,7 +132,10 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
             <th v-for="title in titles" :key="title" scope="col">{{ title }}</th>
             <th v-if="topic === 'availability'" scope="col">{{ t('campaign.runs') }}</th>
             <th v-if="topic === 'availability'" scope="col">{{ t('campaign.failed') }}</th>
-            <th v-for="name in measures" :key="name" scope="col">{{ measureTitle(name) }}</th>
+            <th v-for="name in measures" :key="name" scope="col">
+              <Term v-if="termOf(name)" :name="termOf(name)!">{{ measureTitle(name) }}</Term>
+              <template v-else>{{ measureTitle(name) }}</template>
+            </th>
             <th v-if="topic === 'availability'" scope="col">{{ t('campaign.neverRecovered') }}</th>
           </tr>
         </thead>

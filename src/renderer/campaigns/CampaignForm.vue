@@ -121,6 +121,7 @@ function start(): void {
     <label class="swarm first">
       <input v-model="swarm" type="checkbox" :disabled="isRunning" />{{ t('campaign.swarm') }}
     </label>
+    <p v-if="isRunning" class="first small soft locked">{{ t('campaign.whyLocked') }}</p>
     <button v-if="isRunning" class="button" type="button" @click="$emit('stop')">
       <Icon name="finish" />{{ t('campaign.stop') }}
     </button>
@@ -149,6 +150,10 @@ function start(): void {
   align-items: center;
   gap: 8px;
   padding: 2px 12px;
+}
+
+.locked {
+  padding: 0 12px;
 }
 
 .form > .button {

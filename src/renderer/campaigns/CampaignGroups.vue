@@ -71,6 +71,7 @@ async function show(group: ViolationGroup): Promise<void> {
           class="button"
           type="button"
           :disabled="opening !== null"
+          :title="opening === null ? undefined : t('campaign.whyOpening')"
           :aria-label="`${t('campaign.show')}: ${titleOf(group)}`"
           @click="show(group)"
         >

@@ -1,17 +1,19 @@
 <script setup lang="ts">
 import { useElementSize } from '@vueuse/core'
 import { computed, useTemplateRef } from 'vue'
+import type { SettingValue } from '../../core/experiment/setting-value.ts'
 import type { Interval } from '../../core/measure/interval.ts'
 import PictureButton from '../kit/PictureButton.vue'
-import { plotLines } from './plot-scale.ts'
+import { axisPositions, plotLines, spacedLabels } from './plot-scale.ts'
 import { seriesLook } from './series-look.ts'
 
 /** A measure against the values of a setting: its mean, and the interval around it. */
-const { title, setting, labels, series, isNumeric } = defineProps<{
+const { title, setting, labels, values, series } = defineProps<{
   title: string
-  isNumeric: boolean
   setting: string
   labels: readonly string[]
+  /** The setting's value for each label. Numbers get a linear axis and are joined by a line. */
+  values: readonly SettingValue[]
   /** Each has an interval a label; null: nothing was measured there. */
   series: readonly (readonly (Interval | null)[])[]
 }>()
@@ -21,8 +23,16 @@ const height = 192
 const [left, right, top] = [56, 16, 12]
 const letterWidth = 7
 const step = computed(() => Math.max(0, width.value - left - right) / labels.length)
-/** Names that have no room beside each other stand aslant. */
-const isTight = computed(() => labels.some((label) => label.length * letterWidth > step.value))
+const isNumeric = computed(() => values.every((value) => typeof value === 'number'))
+const xs = computed(() => axisPositions(values).map((share) => left + share * step.value * labels.length))
+/** Names that do not fit side by side are slanted; numbers that would overlap are left out. */
+const isTight = computed(
+  () => !isNumeric.value && labels.some((label) => label.length * letterWidth > step.value),
+)
+const ticks = computed(() => {
+  const all = labels.map((label, i) => ({ label, x: xs.value[i]!, width: (label.length + 1) * letterWidth }))
+  return isNumeric.value ? spacedLabels(all) : all
+})
 const bottom = computed(() => (isTight.value ? 64 : 42))
 
 const lines = computed(() =>
@@ -33,19 +43,16 @@ const lines = computed(() =>
 const drawn = computed(() =>
   series.map((intervals, place) => {
     // Side by side, so that no interval hides another one.
-    const aside = (place - (series.length - 1) / 2) * Math.min(10, step.value / (series.length + 1))
+    const aside =
+      (place - (series.length - 1) / 2) * Math.min(isNumeric.value ? 5 : 10, step.value / (series.length + 1))
     const points = intervals.flatMap((interval, i) => {
       if (interval === null) return []
       const { mean, low, high } = interval
-      return [{ x: xOf(i) + aside, y: yOf(mean), low: yOf(low ?? mean), high: yOf(high ?? mean) }]
+      return [{ x: xs.value[i]! + aside, y: yOf(mean), low: yOf(low ?? mean), high: yOf(high ?? mean) }]
     })
-    return { ...seriesLook(place), points }
+    return { ...seriesLook(place), points: points.toSorted((a, b) => a.x - b.x) }
   }),
 )
-
-function xOf(place: number): number {
-  return left + step.value * (place + 0.5)
-}
 
 function yOf(value: number): number {
   const [min, max] = [lines.value[0]!, lines.value.at(-1)!]
@@ -72,10 +79,10 @@ function yOf(value: number): number {
         </g>
       </g>
       <text
-        v-for="(label, place) in labels"
+        v-for="{ label, x } in ticks"
         :key="label"
         class="word"
-        :transform="`translate(${xOf(place)} ${height - bottom + 18})${isTight ? ' rotate(-30)' : ''}`"
+        :transform="`translate(${x} ${height - bottom + 18})${isTight ? ' rotate(-30)' : ''}`"
         :text-anchor="isTight ? 'end' : 'middle'"
       >
         {{ label }}

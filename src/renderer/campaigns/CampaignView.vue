@@ -5,11 +5,12 @@ import Icon from '../kit/Icon.vue'
 import { useRunTitle } from '../runs/use-run-title.ts'
 import { useNotices } from '../shell/notices.ts'
 import CampaignCells from './CampaignCells.vue'
+import CampaignExport from './CampaignExport.vue'
 import CampaignForm from './CampaignForm.vue'
 import CampaignGroups from './CampaignGroups.vue'
 import { useCampaigns } from './campaigns.ts'
 
-/** Many runs of an experiment: what they have in common, and what went wrong in which of them. */
+/** The campaign form, and the violations, plots and tables of the current campaign. */
 const { t } = useI18n()
 const titleOf = useRunTitle()
 const campaigns = useCampaigns()
@@ -52,7 +53,7 @@ onBeforeUnmount(() => stopListening())
   <div class="page">
     <div class="page-body">
       <header class="page-head">
-        <h1>{{ t('campaign.title') }}</h1>
+        <h1>{{ t('app.campaign') }}</h1>
       </header>
       <p class="soft about">{{ t('campaign.about') }}</p>
       <CampaignForm
@@ -61,13 +62,16 @@ onBeforeUnmount(() => stopListening())
         @stop="campaigns.stop().catch(notices.complain)"
       />
       <div v-if="state !== null" class="result">
-        <h2>{{ titleOf(state.plan.experiment.name) }}</h2>
+        <div class="result-head">
+          <h2>{{ titleOf(state.plan.experiment.name) }}</h2>
+          <CampaignExport />
+        </div>
         <div v-if="progress !== ''" class="progress" role="status">
           <progress
             v-if="state.isRunning"
             :value="state.progress.done"
             :max="state.progress.of"
-            :aria-label="t('campaign.title')"
+            :aria-label="t('app.campaign')"
           />
           {{ progress }}
           <button
@@ -96,10 +100,6 @@ onBeforeUnmount(() => stopListening())
 </template>
 
 <style scoped>
-.page-head h1 {
-  margin-right: auto;
-}
-
 .about {
   margin: 0 0 16px;
 }
@@ -113,6 +113,20 @@ onBeforeUnmount(() => stopListening())
 .result > * {
   min-width: 0;
   margin: 0;
+}
+
+.result-head {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: 8px;
+}
+
+.result-head h2 {
+  color: var(--text);
+  font-size: var(--size-title);
+  line-height: 24px;
 }
 
 .progress {

@@ -1,0 +1,86 @@
+/** A campaign's results as CSV. Columns carry the JSON keys, shares range from 0 to 1, and an empty field was not measured. */
+import { campaignMeasures, type CampaignMeasure, type Setting } from '../../contract/campaign.ts'
+import { csvText, withoutFormula } from '../../core/report/csv.ts'
+import type { CampaignFile, KeptSeed } from './campaign-file.ts'
+import { campaignResult } from './campaign-result.ts'
+import { cellSettingsOf } from './cells.ts'
+
+type Field = string | number
+
+/** One row per cell: its settings and counts, then each measure's mean, 95 % confidence interval and sample size. */
+export function cellsCsv(file: CampaignFile): string {
+  const header = [
+    ...settingColumns(file),
+    'runs',
+    'failed',
+    'neverRecovered',
+    ...measureColumns(file).flatMap((name) => ['mean', 'low', 'high', 'n'].map((part) => `${name}_${part}`)),
+  ]
+  const rows = campaignResult(file).cells.map(({ settings, runs, failed, neverRecovered, measures }) => [
+    ...settingFields(settings, file),
+    runs,
+    failed,
+    neverRecovered ?? '',
+    ...campaignMeasures.flatMap((name): Field[] => {
+      const interval = measures[name]
+      if (interval === null) return ['', '', '', 0]
+      return [interval.mean, interval.low ?? '', interval.high ?? '', interval.runs]
+    }),
+  ])
+  return csvText([header, ...rows])
+}
+
+/** One row per run: its settings, seed, verdict, violated checks and measures. */
+export function runsCsv(file: CampaignFile): string {
+  const header = [
+    ...settingColumns(file),
+    'seed',
+    'answer',
+    'violations',
+    'allowedViolations',
+    'neverRecovered',
+    ...measureColumns(file),
+  ]
+  const rows = cellSettingsOf(file.plan).flatMap((settings, cell) => {
+    const fields = settingFields(settings, file)
+    return file
+      .seedsOf(cell)
+      .map((run) => [
+        ...fields,
+        run.seed,
+        run.answer,
+        violatedChecks(run, true),
+        violatedChecks(run, false),
+        file.format === 1 ? '' : Number(run.neverRecovered),
+        ...campaignMeasures.map((name) => run.measures[name] ?? ''),
+      ])
+  })
+  return csvText([header, ...rows])
+}
+
+/** The grid's settings, and the availability deadline if all cells share one. */
+function settingColumns({ plan, deadlineMs }: CampaignFile): string[] {
+  return [
+    ...plan.grid.map(({ path }) => withoutFormula(path)),
+    ...(deadlineMs === null ? [] : ['deadlineMs']),
+  ]
+}
+
+function settingFields(settings: readonly Setting[], { deadlineMs }: CampaignFile): Field[] {
+  const values = settings.map(({ value }) =>
+    typeof value === 'number' ? value : withoutFormula(String(value)),
+  )
+  return deadlineMs === null ? values : [...values, deadlineMs]
+}
+
+/** A measure that was stored under an earlier definition must not be mistaken for the current one. */
+function measureColumns({ earlierDefinition }: CampaignFile): string[] {
+  const nameOf = (measure: CampaignMeasure): string =>
+    earlierDefinition.includes(measure) ? `${measure}EarlierDefinition` : measure
+  return campaignMeasures.map(nameOf)
+}
+
+function violatedChecks({ violations }: KeptSeed, isGuaranteed: boolean): string {
+  const checks = violations.filter(({ promised }) => promised === isGuaranteed).map(({ check }) => check)
+  return withoutFormula([...new Set(checks)].join(' '))
+}

@@ -1,0 +1,35 @@
+<script setup lang="ts">
+import { useI18n } from 'vue-i18n'
+import { campaignFormats } from '../../contract/campaign.ts'
+import Icon from '../kit/Icon.vue'
+import { useCampaignExport } from './use-campaign-export.ts'
+
+const { t } = useI18n()
+const { obstacle, save } = useCampaignExport()
+</script>
+
+<template>
+  <div class="export">
+    <span v-if="obstacle !== null" class="small soft">{{ obstacle }}</span>
+    <button
+      v-for="format in campaignFormats"
+      :key="format"
+      class="button"
+      type="button"
+      :disabled="obstacle !== null"
+      :title="obstacle ?? t(`campaign.exportHint-${format}`)"
+      @click="save(format)"
+    >
+      <Icon name="save" />{{ t(`campaign.export-${format}`) }}
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.export {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
+}
+</style>
