@@ -154,7 +154,7 @@ for (const { what, file, said } of wrongFiles) {
     dataFolder,
   }) => {
     const bench = new Workbench(page)
-    await bench.button('start.own').click()
+    await bench.button('editor.new').click()
     await page.getByLabel(t('editor.name'), { exact: true }).fill('Kept')
     await page.getByLabel(t('editor.name'), { exact: true }).press('Tab')
     const path = join(dataFolder, 'wrong.json')

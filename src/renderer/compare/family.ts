@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia'
-import { shallowRef, watch } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import type { RunFamily } from '../../contract/run.ts'
 import { lab } from '../api/lab.ts'
 import { newest } from '../kit/newest.ts'
@@ -24,5 +24,17 @@ export const useFamily = defineStore('family', () => {
     },
     { immediate: true },
   )
-  return { tree }
+  /** The runs to compare by default: the shown run and its parent, or else its latest branch. */
+  const pair = computed(() => {
+    const id = replay.detail?.summary.id
+    if (tree.value === null || id === undefined) return null
+    const { root, branches } = tree.value
+    const own = branches.find((branch) => branch.id === id)
+    const isKept = (run: string): boolean =>
+      run === root.id || branches.some((branch) => branch.id === run && branch.isKept)
+    if (own !== undefined && isKept(own.of)) return { left: own.of, right: id }
+    const last = branches.findLast((branch) => branch.of === id && branch.isKept)
+    return last === undefined ? null : { left: id, right: last.id }
+  })
+  return { tree, pair }
 })

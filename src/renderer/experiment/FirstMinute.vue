@@ -7,6 +7,8 @@ import { playedFrame } from '../workbench/played-frame.ts'
 import AppLink from '../shell/AppLink.vue'
 import { useSettings } from '../shell/settings.ts'
 import { useRunControl } from '../workbench/use-run-control.ts'
+import { useSandbox } from '../workbench/use-sandbox.ts'
+import { useNewExperiment } from './use-new-experiment.ts'
 import { usePresets } from './presets.ts'
 import Icon from '../kit/Icon.vue'
 import MiniCluster, { type SentMark } from '../workbench/MiniCluster.vue'
@@ -16,6 +18,8 @@ const { t } = useI18n()
 const presets = usePresets()
 const { run } = useRunControl()
 const settings = useSettings()
+const newExperiment = useNewExperiment()
+const sandbox = useSandbox()
 
 const first = computed(() => presets.presets.find(({ id }) => id === 'leader-dies') ?? presets.presets[0])
 
@@ -68,6 +72,14 @@ const scenes = [
       <span v-if="first" class="soft after">{{
         t('start.after', { seconds: first.experiment.durationSeconds })
       }}</span>
+      <div class="own">
+        <button class="button" type="button" :title="t('editor.newHint')" @click="newExperiment()">
+          {{ t('editor.new') }}
+        </button>
+        <button class="button" type="button" :title="t('bench.sandboxHint')" @click="sandbox.start()">
+          {{ t('bench.sandbox') }}
+        </button>
+      </div>
       <AppLink class="install">{{ t('start.install') }}</AppLink>
     </div>
     <ol class="scenes">
@@ -108,6 +120,12 @@ h1 {
 
 .after {
   margin-left: 16px;
+}
+
+.own {
+  display: flex;
+  gap: 8px;
+  margin-top: 12px;
 }
 
 .install {

@@ -3,9 +3,6 @@ import { computed, nextTick, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { search } from '../kit/search.ts'
 import { presetsFor, questionIds, type Question } from './preset-questions.ts'
-import { useNavigation } from '../shell/navigation.ts'
-import { useReplay } from '../workbench/replay.ts'
-import { useSelection } from '../workbench/selection.ts'
 import { useRunControl } from '../workbench/use-run-control.ts'
 import { usePresets } from './presets.ts'
 import { usePresetTexts } from './use-preset-texts.ts'
@@ -16,7 +13,6 @@ import PresetRow from './PresetRow.vue'
 const { t } = useI18n()
 const textsOf = usePresetTexts()
 const { run } = useRunControl()
-const navigation = useNavigation()
 const presets = usePresets()
 const sought = ref('')
 const opened = ref<Question | null>(null)
@@ -50,24 +46,12 @@ function runFirst(): void {
   const [preset] = shown.value
   if (isSeeking.value && preset !== undefined) void run(preset.experiment)
 }
-
-/** The settings come to the front, whatever stands on the bench. */
-async function setUp(): Promise<void> {
-  useReplay().close()
-  navigation.go({ view: 'workbench' })
-  // The workbench opens with the events of a run that goes on.
-  await nextTick()
-  useSelection().turnTo('experiment')
-}
 </script>
 
 <template>
   <section ref="place">
     <div class="title">
       <h2>{{ t('start.ask') }}</h2>
-      <button class="button quiet" type="button" @click="setUp">
-        {{ t('start.own') }}<Icon name="next" />
-      </button>
     </div>
     <div class="search">
       <Icon name="find" />

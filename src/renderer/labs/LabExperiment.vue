@@ -30,7 +30,7 @@ const isMine = computed(() => session.state?.experiment.name === step.experiment
 const runId = computed(() => (isMine.value && session.state?.phase === 'done' ? session.state.runId : null))
 const what = computed(() => {
   if (runId.value !== null) return t('labs.canHandIn')
-  if (session.isOn) return isMine.value ? t('labs.whenFinished') : ''
+  if (session.isOn) return isMine.value ? t('labs.whenFinished') : t('labs.otherRun')
   return t('labs.runFirst')
 })
 
@@ -57,6 +57,11 @@ async function handIn(): Promise<void> {
         class="button"
         type="button"
         :disabled="!canFinish"
+        :title="
+          canFinish
+            ? undefined
+            : t(session.state?.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping')
+        "
         @click="finish"
       >
         <Icon name="finish" />{{ t('bench.finish') }}

@@ -15,53 +15,49 @@ import {
 } from 'reka-ui'
 import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useCommands, type Command } from './use-commands.ts'
+import type { Command } from './commands/command.ts'
+import { useFoundCommands, type CommandGroup } from './commands/use-found-commands.ts'
 import { linkIn } from './link.ts'
 import { useNavigation } from './navigation.ts'
 import { useNotices } from './notices.ts'
 import { useLinks } from './use-links.ts'
+import { useCampaigns } from '../campaigns/campaigns.ts'
 import { useRuns } from '../runs/runs.ts'
 
 const { t } = useI18n()
 const navigation = useNavigation()
-const commands = useCommands()
+const campaigns = useCampaigns()
 const runs = useRuns()
 const links = useLinks()
 const notices = useNotices()
 const sought = ref('')
-/** Of a long group only the first are seen until somebody seeks. */
-const shownMax = 6
-const found = computed(() => {
+const matches = useFoundCommands(sought)
+const found = computed((): readonly CommandGroup[] => {
   const address = sought.value
-  if (linkIn(address) !== null) {
-    const open = { id: 'link', label: t('link.open'), keys: '', about: '', run: () => openLink(address) }
-    return [{ title: t('command.go'), commands: [open] }]
-  }
-  const words = sought.value.toLowerCase().split(' ').filter(Boolean)
-  return commands.value
-    .map(({ title, commands: all }) => {
-      const fitting = all.filter(({ label, about }) => {
-        const text = `${title} ${label} ${about}`.toLowerCase()
-        return words.every((word) => text.includes(word))
-      })
-      return { title, commands: words.length === 0 ? fitting.slice(0, shownMax) : fitting }
-    })
-    .filter((group) => group.commands.length > 0)
+  if (linkIn(address) === null) return matches.value
+  const open = { id: 'link', label: t('link.open'), run: () => links.follow(address) }
+  return [{ title: t('command.go'), commands: [open] }]
 })
 watch(
   () => navigation.paletteIsOpen,
   (isOpen) => {
     sought.value = ''
-    // Without them there is still all the rest.
-    if (isOpen && !runs.isLoaded) runs.load().catch(() => undefined)
+    if (!isOpen) return
+    // If these fail, the other commands still work.
+    if (!runs.isLoaded) runs.load().catch(() => undefined)
+    campaigns.load().catch(() => undefined)
   },
 )
 
-const openLink = (address: string): Promise<void> => links.follow(address).catch(notices.complain)
-
-function choose(command: Command): void {
+/** An unavailable command stays focusable, so that Enter never falls through to another one and its reason is read out. */
+async function choose(command: Command, event: Event): Promise<void> {
+  if (command.obstacle) return event.preventDefault()
   navigation.paletteIsOpen = false
-  command.run()
+  try {
+    await command.run()
+  } catch (problem) {
+    notices.complain(problem)
+  }
 }
 </script>
 
@@ -74,7 +70,7 @@ function choose(command: Command): void {
         <DialogDescription class="hidden-text">{{ t('command.about') }}</DialogDescription>
         <ListboxRoot highlight-on-hover>
           <ListboxFilter v-model="sought" auto-focus class="filter" :placeholder="t('command.about')" />
-          <ListboxContent class="list">
+          <ListboxContent class="list" :aria-label="t('command.results')">
             <ListboxGroup v-for="group in found" :key="group.title">
               <ListboxGroupLabel class="menu-label">{{ group.title }}</ListboxGroupLabel>
               <ListboxItem
@@ -82,10 +78,13 @@ function choose(command: Command): void {
                 :key="command.id"
                 class="menu-item"
                 :value="command.id"
-                @select="choose(command)"
+                :data-command="command.id"
+                :aria-disabled="Boolean(command.obstacle)"
+                @select="choose(command, $event)"
               >
                 <span class="label">{{ command.label }}</span>
-                <span v-if="command.about" class="about soft">{{ command.about }}</span>
+                <span v-if="command.obstacle" class="small">{{ command.obstacle }}</span>
+                <span v-else-if="command.about" class="about soft">{{ command.about }}</span>
                 <span v-if="command.keys" class="key" aria-hidden="true">{{ command.keys }}</span>
               </ListboxItem>
             </ListboxGroup>
@@ -107,8 +106,19 @@ function choose(command: Command): void {
   outline: none;
 }
 
-.label {
+.label,
+.key {
   flex: none;
+  max-width: 70%;
+}
+
+.menu-item[aria-disabled='true'] {
+  color: var(--text-soft);
+  cursor: default;
+}
+
+.menu-item[aria-disabled='true'] .small {
+  font-style: italic;
 }
 
 .about {

@@ -164,7 +164,7 @@ function go(to: (typeof places | typeof tools)[number]['view']): void {
 
   .nav {
     padding: 0;
-    margin: 0;
+    margin: 0 auto 0 0;
     border: 0;
   }
 

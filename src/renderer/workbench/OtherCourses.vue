@@ -1,22 +1,17 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { isRepeatable } from '../../core/experiment/branch.ts'
 import { decisionOf } from '../../core/report/decision.ts'
 import { secondsText } from '../kit/time-text.ts'
-import { lab } from '../api/lab.ts'
 import { useRuns } from '../runs/runs.ts'
 import { useNavigation } from '../shell/navigation.ts'
-import { useNotices } from '../shell/notices.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useBench } from './bench.ts'
-import { useReplay } from './replay.ts'
-import { useSelection } from './selection.ts'
 import { useStory } from './story.ts'
-import { useForesight } from './foresight.ts'
 import { useOdds } from './odds.ts'
 import { useOtherCourse } from './use-other-course.ts'
 import { usePlayhead } from './use-playhead.ts'
+import { useRunStudies } from './use-run-studies.ts'
 import { whatIfs } from './what-ifs.ts'
 import Icon from '../kit/Icon.vue'
 import ForesightPart from './ForesightPart.vue'
@@ -25,13 +20,10 @@ import ForesightPart from './ForesightPart.vue'
 const { t } = useI18n()
 const bench = useBench()
 const navigation = useNavigation()
-const selection = useSelection()
 const story = useStory()
-const replay = useReplay()
-const notices = useNotices()
 const takeOtherCourse = useOtherCourse()
 const odds = useOdds()
-const foresight = useForesight()
+const { isSimulated, shrink, findPointOfNoReturn, explore } = useRunStudies()
 const runs = useRuns()
 const goTo = usePlayhead()
 const { say, sayAll } = useSpeech()
@@ -48,10 +40,6 @@ const hasMutant = computed(
   () => canBranch.value && bench.experiment.mutant !== null && (story.told?.broken.length ?? 0) > 0,
 )
 const canShrink = computed(() => canBranch.value && (story.told?.broken.length ?? 0) > 0)
-/** A live run, and a branch of one, cannot be replayed with another seed or event order. */
-const isSimulated = computed(() =>
-  isRepeatable({ experiment: bench.experiment, parent: replay.detail?.parent }),
-)
 const canLookAhead = computed(() => canBranch.value && isSimulated.value)
 const hintOf = (key: string): string => t(runs.work === null ? key : 'runs.busy')
 const isAtEnd = computed(() => bench.nowUs >= bench.endUs)
@@ -65,34 +53,6 @@ const ifs = computed(() =>
 const decision = computed(() =>
   odds.known !== null && odds.known.runId === bench.runId ? decisionOf(odds.known, bench.explain) : null,
 )
-
-async function decide(): Promise<void> {
-  try {
-    await odds.ask(bench.runId!)
-  } catch (problem) {
-    notices.complain(problem)
-  }
-}
-
-async function lookAhead(): Promise<void> {
-  try {
-    await foresight.ask(bench.runId!, Math.round(bench.nowUs))
-  } catch (problem) {
-    notices.complain(problem)
-  }
-}
-
-/** The smallest run with the same break takes the place of this one, and is told. */
-async function shrink(): Promise<void> {
-  try {
-    const { id } = await lab().request('runs.shrink', bench.runId!)
-    await replay.open(id)
-    selection.clear()
-    selection.storyIsOpen = true
-  } catch (problem) {
-    notices.complain(problem)
-  }
-}
 </script>
 
 <template>
@@ -122,7 +82,7 @@ async function shrink(): Promise<void> {
         type="button"
         :disabled="runs.work !== null"
         :title="hintOf('story.decidedHint')"
-        @click="decide"
+        @click="findPointOfNoReturn"
       >
         <Icon name="wait" />{{ t('story.decided') }}
       </button>
@@ -132,7 +92,7 @@ async function shrink(): Promise<void> {
         type="button"
         :disabled="runs.work !== null || isAtEnd"
         :title="hintOf(isAtEnd ? 'story.aheadOfEnd' : 'story.aheadHint')"
-        @click="lookAhead"
+        @click="explore"
       >
         <Icon name="eye" />{{ t('story.ahead') }}
       </button>

@@ -1,0 +1,39 @@
+import { computed, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { campaignFormats } from '../../../contract/campaign.ts'
+import { useCampaignExport } from '../../campaigns/use-campaign-export.ts'
+import { exportFormats, useRunExport } from '../../runs/use-run-export.ts'
+import { useBench } from '../../workbench/bench.ts'
+import { useLinks } from '../use-links.ts'
+import type { Command } from './command.ts'
+import { useSavedRunObstacle } from './use-saved-run-obstacle.ts'
+
+/** Exporting the shown run or the campaign, in each format. */
+export function useExportCommands(): ComputedRef<readonly Command[]> {
+  const { t } = useI18n()
+  const bench = useBench()
+  const links = useLinks()
+  const exportRun = useRunExport()
+  const campaign = useCampaignExport()
+  const obstacle = useSavedRunObstacle()
+  return computed(() => [
+    ...exportFormats.map((format) => ({
+      id: `export-${format}`,
+      label: t('command.exportAs', { format: t(`format.${format}`) }),
+      obstacle: obstacle.value,
+      run: () => exportRun(bench.runId!, format),
+    })),
+    ...campaignFormats.map((format) => ({
+      id: `campaign-${format}`,
+      label: t('command.exportCampaign', { format: t(`campaign.export-${format}`) }),
+      obstacle: campaign.obstacle.value,
+      run: () => campaign.save(format),
+    })),
+    {
+      id: 'copyLink',
+      label: t('link.copy'),
+      obstacle: links.canCopy.value ? null : t('command.whyNoLink'),
+      run: links.copy,
+    },
+  ])
+}

@@ -1,0 +1,73 @@
+import { computed, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { faultKinds } from '../../../core/fault/kinds/index.ts'
+import type { FaultAction } from '../../../core/model/fault.ts'
+import { useBench } from '../../workbench/bench.ts'
+import { useSelection } from '../../workbench/selection.ts'
+import { useFaults } from '../../workbench/use-faults.ts'
+import { useObstacle } from '../../workbench/use-obstacle.ts'
+import { useNavigation } from '../navigation.ts'
+import { nodeKeys } from '../use-shortcuts.ts'
+import { useSpeech } from '../use-speech.ts'
+import type { Command } from './command.ts'
+import { useOnWorkbench } from './use-on-workbench.ts'
+
+const isolateLeader: FaultAction = { kind: 'partition', shape: 'isolate', target: 'leader', clients: 'home' }
+
+/** Injecting and healing faults. In the past of a run, an injection creates a branch. */
+export function useFaultCommands(): ComputedRef<readonly Command[]> {
+  const { t } = useI18n()
+  const { word } = useSpeech()
+  const bench = useBench()
+  const selection = useSelection()
+  const faults = useFaults()
+  const cannotInject = useObstacle()
+  const onWorkbench = useOnWorkbench()
+  const navigation = useNavigation()
+  const onNode = useNodeCommands()
+  const healObstacle = computed(() => {
+    if (bench.isPast) return t('bench.whyPast')
+    return bench.faults.length === 0 ? t('command.whyNoFaults') : null
+  })
+
+  function injection(id: string, action: FaultAction): Command {
+    const lacksLeader = 'target' in action && bench.protocol?.leaderless === true
+    const obstacle = cannotInject.value ?? (lacksLeader ? t('command.whyLeaderless') : null)
+    return { id, label: t(`command.${id}`), obstacle, run: onWorkbench(() => faults.inject(action)) }
+  }
+
+  return computed(() => [
+    injection('crashLeader', { kind: 'crash', target: 'leader' }),
+    injection('isolateLeader', isolateLeader),
+    injection('halves', { kind: 'partition', shape: 'halves' }),
+    { id: 'heal', label: t('keys.heal'), keys: 'H', obstacle: healObstacle.value, run: faults.healAll },
+    {
+      id: 'inject',
+      label: t('command.inject'),
+      obstacle: navigation.place.view === 'lab' ? t('command.whyLab') : null,
+      texts: { names: [], details: faultKinds.map((kind) => word(`fault.kind.${kind}`)) },
+      run: onWorkbench(() => selection.turnTo('faults')),
+    },
+    ...onNode.value,
+  ])
+}
+
+function useNodeCommands(): ComputedRef<readonly Command[]> {
+  const { t } = useI18n()
+  const selection = useSelection()
+  const faults = useFaults()
+  const cannotInject = useObstacle()
+  const onWorkbench = useOnWorkbench()
+  return computed(() =>
+    (['crash', 'pause', 'cut'] as const).map((kind): Command => {
+      const { node } = selection
+      return {
+        id: `${kind}Node`,
+        label: t(`command.${kind}Node`),
+        keys: nodeKeys[kind],
+        obstacle: cannotInject.value ?? (node === null ? t('command.whyNoNode') : null),
+        run: onWorkbench(() => (kind === 'cut' ? faults.toggleCut(node!) : faults.toggle(kind, node!))),
+      }
+    }),
+  )
+}

@@ -1,0 +1,75 @@
+import { computed, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useBench } from '../../workbench/bench.ts'
+import { useSelection } from '../../workbench/selection.ts'
+import { faces, useStageFace } from '../../workbench/stage-faces.ts'
+import { useNavigation } from '../navigation.ts'
+import { useSettings } from '../settings.ts'
+import type { Command } from './command.ts'
+import { useOnWorkbench } from './use-on-workbench.ts'
+
+const screens = [
+  'start',
+  'workbench',
+  'runs',
+  'campaign',
+  'analysis',
+  'labs',
+  'glossary',
+  'settings',
+] as const
+
+export function useScreenCommands(): ComputedRef<readonly Command[]> {
+  const { t } = useI18n()
+  const navigation = useNavigation()
+  return computed(() => [
+    ...screens.map((view) => ({
+      id: `go-${view}`,
+      label: t(`app.${view}`),
+      run: () => navigation.go({ view }),
+    })),
+    { id: 'go-class', label: t('labs.grade'), run: () => navigation.go({ view: 'class' }) },
+  ])
+}
+
+/** The views of the stage, and the tabs beside it. */
+export function useViewCommands(): ComputedRef<readonly Command[]> {
+  const { t } = useI18n()
+  const bench = useBench()
+  const selection = useSelection()
+  const navigation = useNavigation()
+  const stage = useStageFace()
+  const onWorkbench = useOnWorkbench()
+  return computed(() => {
+    const noRun = bench.mode === 'empty' ? t('command.whyNoRun') : null
+    return [
+      ...faces.map((face) => ({
+        id: `view-${face}`,
+        label: t(`stage.${face}`),
+        keys: face === 'story' ? 'E' : '',
+        obstacle: face === 'cluster' ? null : noRun,
+        run: onWorkbench(() => stage.show(face)),
+      })),
+      { id: 'view-events', label: t('feed.title'), run: onWorkbench(() => selection.turnTo('events')) },
+      {
+        id: 'view-editor',
+        label: t('editor.title'),
+        obstacle: navigation.place.view === 'lab' ? t('command.whyLab') : null,
+        run: onWorkbench(() => selection.turnTo('experiment')),
+      },
+    ]
+  })
+}
+
+export function useSettingCommands(): ComputedRef<readonly Command[]> {
+  const { t } = useI18n()
+  const settings = useSettings()
+  const navigation = useNavigation()
+  return computed(() => [
+    { id: 'dark', label: t('command.dark'), run: () => settings.change({ theme: 'dark' }) },
+    { id: 'light', label: t('command.light'), run: () => settings.change({ theme: 'light' }) },
+    { id: 'english', label: t('command.english'), run: () => settings.change({ language: 'en' }) },
+    { id: 'chinese', label: t('command.chinese'), run: () => settings.change({ language: 'zh-CN' }) },
+    { id: 'help', label: t('keys.help'), keys: '?', run: () => (navigation.helpIsOpen = true) },
+  ])
+}

@@ -1,0 +1,92 @@
+import { computed, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useDraft } from '../../experiment/draft.ts'
+import { useNewExperiment } from '../../experiment/use-new-experiment.ts'
+import { useShowDraft } from '../../experiment/use-show-draft.ts'
+import { useBench } from '../../workbench/bench.ts'
+import { useMoments } from '../../workbench/use-moments.ts'
+import { useRunControl } from '../../workbench/use-run-control.ts'
+import { useSandbox } from '../../workbench/use-sandbox.ts'
+import { useSession } from '../../workbench/session.ts'
+import { useNavigation } from '../navigation.ts'
+import type { Command } from './command.ts'
+import { useOnWorkbench } from './use-on-workbench.ts'
+
+/** Starting, stepping and stopping a run. */
+export function useRunCommands(): ComputedRef<readonly Command[]> {
+  const { t } = useI18n()
+  const bench = useBench()
+  const session = useSession()
+  const navigation = useNavigation()
+  const control = useRunControl()
+  const moments = useMoments()
+  const sandbox = useSandbox()
+  const onWorkbench = useOnWorkbench()
+  const whyNotRunning = (): string => {
+    if (!session.isOn || bench.mode === 'replay') return t('command.whyNotRunning')
+    return t(bench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping')
+  }
+  const whyNotEnded = (): string =>
+    t(navigation.place.view === 'lab' ? 'command.whyLab' : 'command.whyNotEnded')
+
+  return computed(() => [
+    {
+      id: 'run',
+      label: t('keys.run'),
+      keys: 'Space',
+      obstacle: control.canRun.value || control.canPause.value ? null : whyNotRunning(),
+      run: onWorkbench(control.runOrPause),
+    },
+    {
+      id: 'finish',
+      label: t('keys.finish'),
+      keys: 'F',
+      obstacle: control.canFinish.value ? null : whyNotRunning(),
+      run: control.finish,
+    },
+    {
+      id: 'step',
+      label: t('command.step'),
+      keys: '.',
+      obstacle: bench.isPast || control.canStep.value ? null : t('command.whyNoStep'),
+      run: onWorkbench(() => (bench.isPast ? moments.go(1) : control.step())),
+    },
+    {
+      id: 'discard',
+      label: t('command.discard'),
+      obstacle: session.isOn ? null : t('command.whyNotRunning'),
+      run: session.discard,
+    },
+    {
+      id: 'keepRunning',
+      label: t('bench.keepRunning'),
+      obstacle: sandbox.canKeepRunning.value ? null : whyNotEnded(),
+      run: sandbox.keepRunning,
+    },
+  ])
+}
+
+/** Setting up an experiment. */
+export function useExperimentCommands(): ComputedRef<readonly Command[]> {
+  const { t } = useI18n()
+  const draft = useDraft()
+  const session = useSession()
+  const sandbox = useSandbox()
+  const newExperiment = useNewExperiment()
+  const showDraft = useShowDraft()
+  const historyStep = (id: 'undo' | 'redo', keys: string, isPossible: boolean): Command => {
+    const whyNot = (): string | null => {
+      if (draft.isLab) return t('command.whyLab')
+      if (!isPossible) return t(`editor.${id}Nothing`)
+      return session.isOn ? t('command.whyRunning') : null
+    }
+    return { id, label: t(`command.${id}`), keys, obstacle: whyNot(), run: () => showDraft().then(draft[id]) }
+  }
+
+  return computed(() => [
+    { id: 'newExperiment', label: t('editor.new'), run: newExperiment },
+    { id: 'sandbox', label: t('bench.sandbox'), about: t('bench.sandboxHint'), run: sandbox.start },
+    historyStep('undo', 'Ctrl Z', draft.canUndo),
+    historyStep('redo', 'Ctrl Shift Z', draft.canRedo),
+  ])
+}

@@ -1,0 +1,14 @@
+import { computed, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useBench } from '../../workbench/bench.ts'
+
+/** Why the workbench does not show a saved run; null if it does. */
+export function useSavedRunObstacle(): ComputedRef<string | null> {
+  const { t } = useI18n()
+  const bench = useBench()
+  return computed(() => {
+    if (bench.runId === null) return t('command.whyNoRun')
+    if (bench.phase === 'failed') return t('bench.whyFailed')
+    return bench.phase === 'done' ? null : t('command.whyRunning')
+  })
+}

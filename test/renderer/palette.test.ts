@@ -1,0 +1,133 @@
+import { DOMWrapper, flushPromises, type VueWrapper } from '@vue/test-utils'
+import { afterEach, describe, expect, test } from 'vitest'
+import type { RunDetail } from '../../src/contract/run.ts'
+import type { Language } from '../../src/core/model/sentence.ts'
+import { usePresets } from '../../src/renderer/experiment/presets.ts'
+import { screenWords } from '../../src/renderer/locales/messages.ts'
+import CommandPalette from '../../src/renderer/shell/CommandPalette.vue'
+import { useNavigation } from '../../src/renderer/shell/navigation.ts'
+import { useSettings } from '../../src/renderer/shell/settings.ts'
+import { useReplay } from '../../src/renderer/workbench/replay.ts'
+import { useStageFace } from '../../src/renderer/workbench/stage-faces.ts'
+import { fakeLab, type FakeLab } from './fake-lab.ts'
+import { mounted, onLab } from './mounted.ts'
+import { presetQueries } from './preset-queries.ts'
+import { experiment, runDetail, verdict } from './samples.ts'
+import { shippedPresets } from './shipped-presets.ts'
+
+const body = new DOMWrapper(document.body)
+const violated = runDetail({
+  experiment: experiment({ driver: 'simulated' }),
+  verdicts: [verdict('linearizable', 'illegal')],
+})
+let palette: VueWrapper
+afterEach(() => palette.unmount())
+
+async function opened(run: RunDetail | null, language: Language = 'en'): Promise<FakeLab> {
+  const lab = onLab(
+    fakeLab({
+      'settings.set': async () => useSettings().settings,
+      'runs.open': async () => run!,
+      'runs.window': async () => ({ before: { nodes: [], faults: [] }, events: [], of: 0 }),
+    }),
+  )
+  useSettings().settings = { ...useSettings().settings, language }
+  usePresets().presets = shippedPresets
+  if (run !== null) await useReplay().open(run.summary.id)
+  palette = mounted(CommandPalette, {}, language)
+  useNavigation().paletteIsOpen = true
+  await flushPromises()
+  return lab
+}
+
+async function first(query: string): Promise<DOMWrapper<Element>> {
+  await body.find('input').setValue(query)
+  return body.find('[role=option]')
+}
+
+async function choose(query: string): Promise<void> {
+  await (await first(query)).trigger('click')
+  await flushPromises()
+}
+
+const commandQueries = [
+  ['export', '导出', 'export-file'],
+  ['report', '报告', 'export-html'],
+  ['pdf', 'PDF', 'export-pdf'],
+  ['branch', '分支', 'branch'],
+  ['shrink', '最小化', 'shrink'],
+  ['campaign', '批量实验', 'go-campaign'],
+  ['latency', '延迟', 'view-metrics'],
+  ['throughput', '吞吐量', 'view-metrics'],
+  ['explore', '状态空间探索', 'explore'],
+  ['point of no return', '不可逆点', 'pointOfNoReturn'],
+  ['compare', '对比', 'compare'],
+  ['new experiment', '新建实验', 'newExperiment'],
+  ['sandbox', '沙盒', 'sandbox'],
+  ['undo', '撤销', 'undo'],
+  ['spacetime', '时空图', 'view-space-time'],
+] as const
+
+describe.each(['en', 'zh-CN'] as const)('With the interface in %s', (language) => {
+  test('the name of an action lists it first', async () => {
+    await opened(violated, language)
+    for (const [english, chinese, id] of commandQueries)
+      for (const query of [english, chinese])
+        expect((await first(query)).attributes('data-command'), query).toBe(id)
+  })
+
+  test('a textbook term lists its preset first', async () => {
+    await opened(null, language)
+    for (const [english, chinese, id] of presetQueries)
+      for (const query of [english, chinese])
+        expect((await first(query)).attributes('data-command'), query).toBe(`preset ${id}`)
+  })
+})
+
+test('every entry in the keywords belongs to a command', async () => {
+  await opened(null)
+  const ids = body.findAll('[role=option]').map((option) => option.attributes('data-command'))
+  expect(ids).toEqual(expect.arrayContaining(Object.keys(screenWords('en').keywords!)))
+})
+
+test.each([
+  ['pdf', null, 'Run or open an experiment first.'],
+  ['shrink', runDetail({ verdicts: [verdict('linearizable', 'ok')] }), 'This run has no violation.'],
+  ['explore', runDetail({ experiment: experiment({ driver: 'live' }) }), 'Needs a simulated run.'],
+  ['shrink', { ...violated, experiment: experiment({ recording: 'light' }) }, 'Needs a full recording.'],
+])('an unavailable “%s” is listed with its reason and does nothing', async (query, run, reason) => {
+  const lab = await opened(run)
+  const option = await first(query)
+  expect(option.attributes('aria-disabled')).toBe('true')
+  expect(option.text()).toContain(reason)
+  const requestCount = lab.asked.length
+  await choose(query)
+  expect(lab.asked).toHaveLength(requestCount)
+  expect(useNavigation().paletteIsOpen).toBe(true)
+})
+
+test.each([
+  ['pdf', 'runs.pdf'],
+  ['markdown', 'runs.reportFile'],
+  ['shrink', 'runs.shrink'],
+  ['point of no return', 'runs.turningPoints'],
+  ['explore', 'runs.lookAhead'],
+])('“%s” requests %s for the shown run', async (query, channel) => {
+  const lab = await opened(violated)
+  useReplay().seek(0)
+  await choose(query)
+  expect(lab.asked.find((request) => request.channel === channel)?.parameters[0]).toBe(violated.summary.id)
+  expect(useNavigation().paletteIsOpen).toBe(false)
+})
+
+test('“throughput” opens the Metrics view of the workbench', async () => {
+  await opened(violated)
+  await choose('throughput')
+  expect([useNavigation().place.view, useStageFace().face]).toEqual(['workbench', 'metrics'])
+})
+
+test('a glossary term opens the glossary at its entry', async () => {
+  await opened(null)
+  await choose('顺序一致性')
+  expect(useNavigation().place).toEqual({ view: 'glossary', query: 'Sequential consistency' })
+})
