@@ -1,5 +1,5 @@
 import type { RecordedHistory } from '../history/recorded-history.ts'
-import type { Language } from '../model/sentence.ts'
+import type { Language, Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { speak, wordOf } from '../words/speak.ts'
 import { verdictStatement } from '../words/verdict-text.ts'
@@ -11,6 +11,8 @@ export interface HistoryReportMatter extends Pick<RecordedHistory, 'operations' 
   readonly model: string | null
   readonly operationCount: number
   readonly verdicts: readonly Verdict[]
+  /** What the reader ignored or assumed; the verdicts depend on it. */
+  readonly notes?: readonly Sentence[]
 }
 
 /** The verdicts with their evidence: as JSON for programs, or as Markdown in that language. */
@@ -30,7 +32,8 @@ function jsonOf({ operations, ...matter }: HistoryReportMatter, language: Langua
     reasons: verdict.witness.reasons.map((reason) => speak(reason, language)),
     evidence: verdict.witness.operations.flatMap((index) => operations[index] ?? []),
   }))
-  return `${JSON.stringify({ ...matter, verdicts }, null, 2)}\n`
+  const notes = matter.notes?.map((note) => speak(note, language))
+  return `${JSON.stringify({ ...matter, notes, verdicts }, null, 2)}\n`
 }
 
 function markdownOf(

@@ -1,6 +1,7 @@
 <script setup lang="ts">
+import { useMediaQuery } from '@vueuse/core'
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import HistoryBar from './HistoryBar.vue'
 import HistoryLegend from './HistoryLegend.vue'
@@ -10,6 +11,8 @@ import HistoryQuestion from './HistoryQuestion.vue'
 import HistoryVerdicts from './HistoryVerdicts.vue'
 import HistoryWelcome from './HistoryWelcome.vue'
 import HistoryWork from './HistoryWork.vue'
+import ReadingPreview from './ReadingPreview.vue'
+import { useSpeech } from '../shell/use-speech.ts'
 import { chooseFile } from '../shell/file-dialog.ts'
 import { usePanes } from '../shell/use-panes.ts'
 import { useAnalysis } from './analysis.ts'
@@ -18,6 +21,10 @@ import { useNotices } from '../shell/notices.ts'
 const { t } = useI18n()
 const analysis = useAnalysis()
 const notices = useNotices()
+const { say } = useSpeech()
+const isNarrow = useMediaQuery('(width < 720px)')
+/** A run file has nothing to preview. */
+const reading = computed(() => (analysis.opened?.reading?.encoding ? analysis.opened.reading : null))
 const panes = usePanes('analysis', [72, 28])
 /** Entering a child leaves its parent: what is over is over when as many were left as entered. */
 const depth = ref(0)
@@ -51,17 +58,24 @@ async function dropped(event: DragEvent): Promise<void> {
     @dragleave="depth--"
     @drop.prevent="dropped"
   >
-    <SplitterGroup v-if="analysis.opened" direction="horizontal" @layout="panes.onLayout">
-      <SplitterPanel class="pane picture" :default-size="panes.size(0)" :min-size="40">
+    <SplitterGroup v-if="analysis.opened" :key="String(isNarrow)" :direction="isNarrow ? 'vertical' : 'horizontal'" @layout="!isNarrow && panes.onLayout($event)">
+      <SplitterPanel class="pane picture" :default-size="isNarrow ? 55 : panes.size(0)" :min-size="40">
         <HistoryBar @open="choose" />
         <HistoryOverview />
         <HistoryPicture />
         <HistoryLegend />
+        <details v-if="reading" class="reading" :open="reading.ignored.length > 0 && reading.dialect !== null">
+          <summary>{{ t('analysis.howRead') }}</summary>
+          <ReadingPreview :reading="reading" />
+        </details>
       </SplitterPanel>
       <SplitterResizeHandle class="handle" :aria-label="t('bench.resize')" />
-      <SplitterPanel class="pane side" :default-size="panes.size(1)" :min-size="20">
+      <SplitterPanel class="pane side" :default-size="isNarrow ? 45 : panes.size(1)" :min-size="20">
         <div class="scroll">
           <HistoryQuestion />
+          <ul v-if="reading?.notes.length" class="notes small" data-testid="reading-notes">
+            <li v-for="(note, i) in reading.notes" :key="i">{{ say(note) }}</li>
+          </ul>
           <HistoryWork v-if="analysis.isBusy" />
           <HistoryVerdicts v-if="analysis.verdicts !== null && analysis.phase !== 'judging'" />
           <p v-else-if="analysis.phase === 'done' && analysis.model === null" class="empty">
@@ -103,6 +117,21 @@ async function dropped(event: DragEvent): Promise<void> {
 
 .side {
   background: var(--panel);
+}
+
+.reading {
+  flex: none;
+  max-height: 50%;
+  padding: 4px 12px;
+  overflow: auto;
+  border-top: 1px solid var(--line);
+}
+
+.notes {
+  padding: 6px 12px;
+  border-bottom: 1px solid var(--line);
+  border-left: 3px solid var(--unknown);
+  overflow-wrap: anywhere;
 }
 
 .scroll {

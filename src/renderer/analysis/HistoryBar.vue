@@ -74,7 +74,7 @@ function chooseKey(event: Event): void {
       </button>
     </div>
     <Hint :text="`${t('analysis.keyFit')} (F)`">
-      <button class="button narrow" type="button" :disabled="view.isWhole" @click="view.fit">
+      <button class="button narrow" type="button" :disabled="view.isWhole" :title="view.isWhole ? t('analysis.allShown') : undefined" @click="view.fit">
         <Icon name="fit" />{{ t('analysis.fit') }}
       </button>
     </Hint>
@@ -94,8 +94,9 @@ function chooseKey(event: Event): void {
 .bar {
   display: flex;
   flex: none;
+  flex-wrap: wrap;
   align-items: center;
-  gap: 8px;
+  gap: 4px 8px;
   min-height: 44px;
   padding: 4px 12px;
   border-bottom: 1px solid var(--line);

@@ -42,7 +42,8 @@ function contentOf(format: Form['format'], opened: OpenedHistory): string {
     return [...ednHistory(history)].join('')
   }
   const about = { name, format: opened.format, model: model?.id ?? null, operationCount, clock }
-  return historyReport({ ...about, operations, verdicts: verdicts ?? [] }, format, language.value)
+  const notes = opened.reading?.notes ?? []
+  return historyReport({ ...about, notes, operations, verdicts: verdicts ?? [] }, format, language.value)
 }
 
 function take({ format, mediaType }: Form): void {
@@ -66,6 +67,7 @@ function take({ format, mediaType }: Form): void {
           :key="form.format"
           class="menu-item"
           :disabled="!canTake(form)"
+ :title="canTake(form) ? undefined : t(form.format === 'edn' ? 'analysis.tooLongToExport' : 'analysis.noVerdictYet')"
           @select="take(form)"
         >
           {{ t(`format.${form.format}`) }}

@@ -139,6 +139,7 @@ async function judge(): Promise<void> {
         class="button primary"
         type="button"
         :disabled="analysis.isBusy || analysis.model === null"
+        :title="analysis.model === null ? t('analysis.noModel') : undefined"
         @click="judge"
       >
         <Icon name="run" />{{ t('analysis.judge') }}

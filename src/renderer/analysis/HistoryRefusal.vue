@@ -5,8 +5,9 @@ import { historyFormats, type HistoryFormat, type HistoryProblem } from '../../c
 import { useSpeech } from '../shell/use-speech.ts'
 import { useAnalysis } from './analysis.ts'
 import { useNotices } from '../shell/notices.ts'
+import ReadingPreview from './ReadingPreview.vue'
 
-/** Why a file is no history, with the line that says so; and another format to try. */
+/** Why a file was refused, with the offending line, and the choices that may make it readable. */
 const { problem } = defineProps<{ problem: HistoryProblem }>()
 const { t } = useI18n()
 const { say } = useSpeech()
@@ -24,13 +25,13 @@ function retry(event: Event): void {
 </script>
 
 <template>
-  <section class="refusal" role="alert" data-testid="refusal">
+  <section class="refusal" data-testid="refusal">
     <h2 class="head">{{ t('analysis.refused', { name: analysis.name }) }}</h2>
-    <p>{{ say(problem.sentence) }}</p>
+    <p role="alert">{{ say(problem.sentence) }}</p>
     <p v-if="problem.excerpt !== null" class="line mono">
       <span class="soft place">{{ place }}</span><code>{{ problem.excerpt }}</code>
     </p>
-    <label class="retry">
+    <label v-if="analysis.canReopen" class="retry">
       {{ t('analysis.readAs') }}
       <select :value="analysis.format" @change="retry">
         <option v-for="format in historyFormats" :key="format" :value="format">
@@ -38,6 +39,7 @@ function retry(event: Event): void {
         </option>
       </select>
     </label>
+    <ReadingPreview v-if="problem.reading?.format" :reading="problem.reading" />
   </section>
 </template>
 

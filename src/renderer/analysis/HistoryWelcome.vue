@@ -91,6 +91,12 @@ async function tryOut(sample: HistorySample): Promise<void> {
   gap: 20px 48px;
 }
 
+@media (width < 720px) {
+  .welcome {
+    grid-template-columns: minmax(0, 1fr);
+  }
+}
+
 .first {
   grid-column: 1 / -1;
 }

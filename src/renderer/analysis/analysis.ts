@@ -7,6 +7,7 @@ import type {
   HistoryProblem,
   HistoryProgress,
   HistoryQuestion,
+  HistoryReadChoices,
   HistorySource,
   OpenedHistory,
 } from '../../contract/history.ts'
@@ -32,6 +33,8 @@ export const useAnalysis = defineStore('analysis', () => {
   /** Name of what is being opened, or was refused. */
   const name = ref('')
   const format = ref<HistoryFormat>('auto')
+  /** Shallow, because it crosses to the host and a proxy cannot be cloned. */
+  const choices = shallowRef<HistoryReadChoices>({})
   const question = ref<HistoryQuestion>({ ...unasked, budgetSeconds: 30 })
   const model = computed(() =>
     known.named(question.value.model === autoModel ? opened.value?.model : question.value.model),
@@ -39,7 +42,9 @@ export const useAnalysis = defineStore('analysis', () => {
   const isBusy = computed(() => !['empty', 'done'].includes(phase.value))
   /** Tells answers of an earlier opening from those that are still wanted. */
   let turn = 0
-  let last: { readonly name: string; readonly source: Source } | null = null
+  const last = shallowRef<{ readonly name: string; readonly source: Source } | null>(null)
+  /** False for a file that the window's menu opened: this page never had its bytes. */
+  const canReopen = computed(() => last.value !== null)
 
   /** `arrived`: a history was opened past this page, by the window's menu. */
   function listen(arrived: () => void): () => void {
@@ -47,12 +52,16 @@ export const useAnalysis = defineStore('analysis', () => {
       if (heard.kind !== 'arrived') return void (progress.value = heard)
       arrived()
       clear()
+      last.value = null
+      choices.value = {}
       take(heard.answer, heard.name, turn).catch(() => undefined)
     })
   }
 
   async function openFile(file: File): Promise<void> {
     ask(unasked)
+    format.value = 'auto'
+    choices.value = {}
     await open(file.name, (isWanted) => sendFile(file, isWanted, (heard) => (progress.value = heard)))
   }
 
@@ -60,25 +69,26 @@ export const useAnalysis = defineStore('analysis', () => {
   async function openOwn(source: HistorySource, title: string, model = autoModel): Promise<void> {
     ask({ ...unasked, model })
     format.value = 'auto'
+    choices.value = {}
     await open(title, async () => source)
   }
 
-  /** The same history again: after another format was chosen. */
+  /** Reads the same file again, after a change of format or column mapping. */
   async function reopen(): Promise<void> {
-    if (last !== null) await open(last.name, last.source)
+    if (last.value !== null) await open(last.value.name, last.value.source)
   }
 
   async function open(title: string, source: Source): Promise<void> {
     clear()
     const own = ++turn
-    last = { name: title, source }
+    last.value = { name: title, source }
     name.value = title
     try {
       phase.value = 'sending'
       const from = await source(() => own === turn)
       if (own !== turn) return
       phase.value = 'reading'
-      const answer = await lab().request('histories.open', from, format.value)
+      const answer = await lab().request('histories.open', from, format.value, choices.value)
       if (own !== turn) return
       await take(answer, title, own)
     } catch (refusal) {
@@ -145,6 +155,6 @@ export const useAnalysis = defineStore('analysis', () => {
     progress.value = { kind: 'idle' }
   }
 
-  const what = { opened, operations, verdicts, problem, progress, phase, isBusy, model }
+  const what = { opened, operations, verdicts, problem, progress, phase, isBusy, model, canReopen, choices }
   return { ...what, name, format, question, listen, openFile, openOwn, reopen, judge, cancel, close, ask }
 })

@@ -9,6 +9,7 @@ const leastPx = 1.5
 /** Narrower evidence has its text beside it. */
 const narrowPx = 40
 const letterPx = 6.62
+const captionPx = 16
 
 interface Brush {
   readonly context: CanvasRenderingContext2D
@@ -152,9 +153,23 @@ function drawEvidence(brush: Brush, box: Box, index: number): void {
   context.setLineDash([])
   const isBlocked = scene.marks.blocked === index
   const isNarrow = right - left < narrowPx
-  if (isNarrow) drawBeside(brush, right + (isBlocked ? 22 : 6), box.top, index)
+  const isCut = scene.text(index).length * letterPx > right - left - 10 - (isBlocked ? 16 : 0)
+  if (isCut && brush.scale.lanePx - barPx >= 2 * captionPx) drawCaption(brush, wide, index)
+  else if (isNarrow) drawBeside(brush, right + (isBlocked ? 22 : 6), box.top, index)
   else drawText(brush, wide, index, 'text', false, isBlocked ? 16 : 0)
   if (isBlocked) drawStop(brush, isNarrow ? right + 10 : right - 9, box.top + barPx / 2)
+}
+
+/** The full text of a counterexample's operation, below a bar that is too short for it. */
+function drawCaption({ context, colour, scale, scene }: Brush, box: Box, index: number): void {
+  const text = scene.text(index)
+  const width = text.length * letterPx
+  const x = Math.max(scale.x(scale.window.from), Math.min(box.left, scale.width - width - 4))
+  const top = box.top + scale.barPx + 3
+  context.fillStyle = colour('ground')
+  context.fillRect(x - 2, top, width + 4, captionPx)
+  context.fillStyle = colour('text')
+  context.fillText(text, x, top + captionPx / 2 + 0.5)
 }
 
 /** What evidence says that has no room for it inside, where nothing else of its lane is in the way. */

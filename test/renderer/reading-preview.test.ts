@@ -1,0 +1,59 @@
+import { flushPromises } from '@vue/test-utils'
+import { expect, test } from 'vitest'
+import type { HistoryProblem } from '../../src/contract/history.ts'
+import { phrase } from '../../src/core/model/sentence.ts'
+import { useAnalysis } from '../../src/renderer/analysis/analysis.ts'
+import HistoryRefusal from '../../src/renderer/analysis/HistoryRefusal.vue'
+import { fakeLab } from './fake-lab.ts'
+import { mounted, onLab } from './mounted.ts'
+
+const problem: HistoryProblem = {
+  kind: 'refused',
+  sentence: phrase`There is no column for process.`,
+  line: 1,
+  column: null,
+  excerpt: null,
+  reading: {
+    format: 'csv',
+    encoding: 'utf-8',
+    dialect: { delimiter: ';', decimalMark: ',', headerLine: 1 },
+    layout: 'operations',
+    columns: [
+      { name: 'wer', field: null, unit: null, source: null },
+      { name: 'start_ms', field: 'call', unit: 'ms', source: 'synonym' },
+    ],
+    ignored: ['wer'],
+    missing: ['process'],
+    notes: [],
+    rows: [{ line: 2, cells: ['<b>a</b>', '0,5'] }],
+  },
+}
+
+async function refusedFile() {
+  const { asked } = onLab(
+    fakeLab({
+      'histories.upload': async () => 'u1',
+      'histories.send': async () => undefined,
+      'histories.open': async () => problem,
+    }),
+  )
+  await useAnalysis().openFile(new File([], 'mine.csv'))
+  const lastChoices = () => asked.findLast(({ channel }) => channel === 'histories.open')!.parameters[2]
+  return { view: mounted(HistoryRefusal, { problem }), lastChoices }
+}
+
+test('a refused file is previewed as text, with the field of each column', async () => {
+  const { view } = await refusedFile()
+  expect(view.findAll('td').map((cell) => cell.text())).toEqual(['<b>a</b>', '0,5'])
+  expect(view.findAll<HTMLSelectElement>('th select').map(({ element }) => element.value)).toEqual(['ignore', 'call_ms'])
+})
+
+test('a column mapping applies to this file and not to the next', async () => {
+  const { view, lastChoices } = await refusedFile()
+  await view.get('th select').setValue('process')
+  await view.get('.actions button').trigger('click')
+  await flushPromises()
+  expect(structuredClone(lastChoices())).toEqual({ map: { wer: 'process' }, lenient: false })
+  await useAnalysis().openFile(new File([], 'other.csv'))
+  expect(lastChoices()).toEqual({})
+})
