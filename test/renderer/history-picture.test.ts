@@ -188,7 +188,7 @@ describe('An operation in words', () => {
           ['append', 'y', 3],
         ],
       },
-      'r x → [1,2] · append y 3',
+      'T0: r x → [1,2] · append y 3',
     ],
   ])('%j is “%s”', (change, text) => {
     expect(operationText(operation(0, change))).toBe(text)

@@ -45,7 +45,10 @@ async function refusedFile() {
 test('a refused file is previewed as text, with the field of each column', async () => {
   const { view } = await refusedFile()
   expect(view.findAll('td').map((cell) => cell.text())).toEqual(['<b>a</b>', '0,5'])
-  expect(view.findAll<HTMLSelectElement>('th select').map(({ element }) => element.value)).toEqual(['ignore', 'call_ms'])
+  expect(view.findAll<HTMLSelectElement>('th select').map(({ element }) => element.value)).toEqual([
+    'ignore',
+    'call_ms',
+  ])
 })
 
 test('a column mapping applies to this file and not to the next', async () => {

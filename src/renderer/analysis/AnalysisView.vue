@@ -58,13 +58,22 @@ async function dropped(event: DragEvent): Promise<void> {
     @dragleave="depth--"
     @drop.prevent="dropped"
   >
-    <SplitterGroup v-if="analysis.opened" :key="String(isNarrow)" :direction="isNarrow ? 'vertical' : 'horizontal'" @layout="!isNarrow && panes.onLayout($event)">
+    <SplitterGroup
+      v-if="analysis.opened"
+      :key="String(isNarrow)"
+      :direction="isNarrow ? 'vertical' : 'horizontal'"
+      @layout="!isNarrow && panes.onLayout($event)"
+    >
       <SplitterPanel class="pane picture" :default-size="isNarrow ? 55 : panes.size(0)" :min-size="40">
         <HistoryBar @open="choose" />
         <HistoryOverview />
         <HistoryPicture />
         <HistoryLegend />
-        <details v-if="reading" class="reading" :open="reading.ignored.length > 0 && reading.dialect !== null">
+        <details
+          v-if="reading"
+          class="reading"
+          :open="reading.ignored.length > 0 && reading.dialect !== null"
+        >
           <summary>{{ t('analysis.howRead') }}</summary>
           <ReadingPreview :reading="reading" />
         </details>

@@ -74,7 +74,13 @@ function chooseKey(event: Event): void {
       </button>
     </div>
     <Hint :text="`${t('analysis.keyFit')} (F)`">
-      <button class="button narrow" type="button" :disabled="view.isWhole" :title="view.isWhole ? t('analysis.allShown') : undefined" @click="view.fit">
+      <button
+        class="button narrow"
+        type="button"
+        :disabled="view.isWhole"
+        :title="view.isWhole ? t('analysis.allShown') : undefined"
+        @click="view.fit"
+      >
         <Icon name="fit" />{{ t('analysis.fit') }}
       </button>
     </Hint>

@@ -67,7 +67,11 @@ function take({ format, mediaType }: Form): void {
           :key="form.format"
           class="menu-item"
           :disabled="!canTake(form)"
- :title="canTake(form) ? undefined : t(form.format === 'edn' ? 'analysis.tooLongToExport' : 'analysis.noVerdictYet')"
+          :title="
+            canTake(form)
+              ? undefined
+              : t(form.format === 'edn' ? 'analysis.tooLongToExport' : 'analysis.noVerdictYet')
+          "
           @select="take(form)"
         >
           {{ t(`format.${form.format}`) }}

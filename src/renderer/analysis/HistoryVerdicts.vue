@@ -47,7 +47,7 @@ const icons = { ok: 'check', illegal: 'cross', unpromised: 'cross', unknown: 'qu
         <span class="title">{{ checkTitle(view.verdict.check, null) }}</span>
       </h2>
       <p class="sentence">{{ speech.say(view.verdict.sentence) }}</p>
-      <p v-if="view.verdict.answer !== 'unknown'" class="small soft">
+      <p v-if="view.verdict.answer !== 'unknown'" class="sentence small soft">
         {{ speech.say(verdictStatement(view.verdict, null)) }}
       </p>
       <HistoryEvidence :verdict="view.verdict" />

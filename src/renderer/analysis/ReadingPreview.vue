@@ -43,7 +43,13 @@ function apply(): void {
 <template>
   <div class="preview" data-testid="reading-preview">
     <p class="small soft">{{ dialect }}</p>
-    <div v-if="reading.columns.length > 0" class="rows" role="region" tabindex="0" :aria-label="t('analysis.firstRows')">
+    <div
+      v-if="reading.columns.length > 0"
+      class="rows"
+      role="region"
+      tabindex="0"
+      :aria-label="t('analysis.firstRows')"
+    >
       <table class="grid-table">
         <thead>
           <tr>
@@ -51,7 +57,8 @@ function apply(): void {
             <th v-for="column in reading.columns" :key="column.name" scope="col">
               <span class="name mono">{{ column.name }}</span>
               <select
-                v-if="targets.length > 0" :disabled="!analysis.canReopen"
+                v-if="targets.length > 0"
+                :disabled="!analysis.canReopen"
                 :aria-label="t('analysis.mapColumn', { name: column.name })"
                 :value="edits.get(column.name) ?? targetOf(column)"
                 @change="edit(column, $event)"

@@ -10,6 +10,8 @@ const leastPx = 1.5
 const narrowPx = 40
 const letterPx = 6.62
 const captionPx = 16
+/** On a narrower canvas the captions of one lane would overlap. */
+const captionedWidthPxMin = 600
 
 interface Brush {
   readonly context: CanvasRenderingContext2D
@@ -154,18 +156,20 @@ function drawEvidence(brush: Brush, box: Box, index: number): void {
   const isBlocked = scene.marks.blocked === index
   const isNarrow = right - left < narrowPx
   const isCut = scene.text(index).length * letterPx > right - left - 10 - (isBlocked ? 16 : 0)
-  if (isCut && brush.scale.lanePx - barPx >= 2 * captionPx) drawCaption(brush, wide, index)
-  else if (isNarrow) drawBeside(brush, right + (isBlocked ? 22 : 6), box.top, index)
+  const { lanePx, width } = brush.scale
+  const hasCaption = isCut && lanePx - barPx >= 2 * captionPx && width >= captionedWidthPxMin
+  if (hasCaption) drawCaption(brush, wide, index)
+  if (isNarrow && !hasCaption) drawBeside(brush, right + (isBlocked ? 22 : 6), box.top, index)
   else drawText(brush, wide, index, 'text', false, isBlocked ? 16 : 0)
   if (isBlocked) drawStop(brush, isNarrow ? right + 10 : right - 9, box.top + barPx / 2)
 }
 
-/** The full text of a counterexample's operation, below a bar that is too short for it. */
+/** The full text of a counterexample's operation, beside a bar that is too short for it, clear of the first lane's arrows. */
 function drawCaption({ context, colour, scale, scene }: Brush, box: Box, index: number): void {
   const text = scene.text(index)
   const width = text.length * letterPx
   const x = Math.max(scale.x(scale.window.from), Math.min(box.left, scale.width - width - 4))
-  const top = box.top + scale.barPx + 3
+  const top = scene.lanes.laneOf[index] === 0 ? box.top - captionPx - 3 : box.top + scale.barPx + 3
   context.fillStyle = colour('ground')
   context.fillRect(x - 2, top, width + 4, captionPx)
   context.fillStyle = colour('text')

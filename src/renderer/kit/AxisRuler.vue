@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useElementSize } from '@vueuse/core'
 import { computed, ref } from 'vue'
-import { ticksOf, tickText, type TimeAxis } from './time-axis.ts'
+import { ticksOf, tickTexts, type TimeAxis } from './time-axis.ts'
 
 /** Round moments over what lies along a time axis, and a flag at the one that is looked at. */
 const {
@@ -28,11 +28,11 @@ const ticks = computed(() => {
   if (width.value === 0) return []
   const spacing = ((axis.window.to - axis.window.from) / width.value) * tickPx
   const moments = ticksOf(axis.window, spacing, clock === 'index')
-  const step = (moments[1] ?? 0) - (moments[0] ?? 0) || spacing
-  return moments.map((time) => ({
+  const texts = clock === 'us' ? tickTexts(moments, spacing) : moments.map(String)
+  return moments.map((time, i) => ({
     time,
     left: axis.shareOf(time),
-    text: clock === 'us' ? tickText(time, step) : String(time),
+    text: texts[i],
   }))
 })
 const flagLeft = computed(() => (at === null ? null : axis.shareOf(at)))

@@ -109,6 +109,12 @@ export function ticksOf({ from, to }: TimeWindow, spacing: number, isWhole: bool
   return Array.from({ length: count }, (_, i) => (first + i) * step)
 }
 
+/** The labels of the ticks. A single tick has no neighbour, so the wanted spacing decides its digits. */
+export function tickTexts(ticksUs: readonly number[], spacingUs: number): string[] {
+  const stepUs = ticksUs.length > 1 ? ticksUs[1]! - ticksUs[0]! : spacingUs
+  return ticksUs.map((us) => tickText(us, stepUs))
+}
+
 /** A tick's moment in seconds, with the digits that tell it from the next one. */
 export function tickText(us: number, stepUs: number): string {
   const digits = Math.max(0, Math.min(9, Math.ceil(-Math.log10(stepUs / 1_000_000))))
