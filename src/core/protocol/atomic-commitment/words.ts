@@ -123,7 +123,7 @@ export const commitmentWords: Words = {
   'zh-CN': {
     'role.coordinator': '协调者',
     'role.participant': '参与者',
-    'role.inDoubt': '存疑的参与者',
+    'role.inDoubt': '未决的参与者',
     epoch: '纪元 {number}',
     life: '化身 {number}',
     'config.voteTimeoutMs': '投票超时（协调者）',

@@ -29,7 +29,7 @@ export const invariantWords: PropertyTable = {
       'a later view dropped or replaced a committed request',
     ],
     'zh-CN': [
-      '视图更换安全性',
+      '视图变更安全性',
       '已提交的请求在之后所有视图中保持其序号',
       '之后的视图丢弃或替换了已提交的请求',
     ],
@@ -50,7 +50,7 @@ export const invariantWords: PropertyTable = {
     ],
     'zh-CN': [
       '预准备有效性',
-      '被接受的预准备来自主副本、位于水位线之间、是该序号上的第一个，且携带客户端的请求',
+      '被接受的预准备来自主节点、位于水位线之间、是该序号上的第一个，且携带客户端的请求',
       '副本接受了无效的预准备',
     ],
   },
@@ -72,7 +72,7 @@ export const invariantWords: PropertyTable = {
       'a new view follows from a quorum of view-change messages',
       'a new view did not follow from a quorum of view-change messages',
     ],
-    'zh-CN': ['新视图有效性', '新视图由法定人数的视图更换消息得出', '新视图并非由法定人数的视图更换消息得出'],
+    'zh-CN': ['新视图有效性', '新视图由法定人数的视图变更消息得出', '新视图并非由法定人数的视图变更消息得出'],
   },
   B8: {
     en: [
@@ -89,9 +89,9 @@ export const invariantWords: PropertyTable = {
       'a replica joined a view change that fewer than f + 1 replicas asked for',
     ],
     'zh-CN': [
-      '视图更换阈值',
-      '有 f + 1 个副本要求时，副本才加入视图更换',
-      '提出要求的副本不足 f + 1 个，副本就加入了视图更换',
+      '视图变更阈值',
+      '有 f + 1 个副本要求时，副本才加入视图变更',
+      '提出要求的副本不足 f + 1 个，副本就加入了视图变更',
     ],
   },
   B10: {

@@ -28,7 +28,7 @@ export const invariantWords: PropertyTable = {
       'a transaction aborts only after a no vote, a timeout, a crash or a leader change',
       'a transaction aborted without cause',
     ],
-    'zh-CN': ['中止有效性', '只有出现反对票、超时、宕机或领导者变更，事务才中止', '事务无故中止'],
+    'zh-CN': ['中止有效性', '只有出现反对票、超时、崩溃或领导者变更，事务才中止', '事务无故中止'],
   },
   AC4: {
     en: ['Irrevocability', 'a node never reverses its decision', 'a node reversed its decision'],

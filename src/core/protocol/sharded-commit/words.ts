@@ -150,7 +150,7 @@ export const words: Words = withProperties('sharded-commit', invariantWords, {
   'zh-CN': {
     ...innerWords(raftCard, { outer: 'sharded-commit', prefix: 'Raft', where: '在每个组里，' }, 'zh-CN'),
     'sharded-commit.title': '分片提交（基于 Raft 的两阶段提交）',
-    'sharded-commit.summary': '协调者和每个参与者都是 Raft 组的两阶段提交：单个节点崩溃不会使事务一直存疑。',
+    'sharded-commit.summary': '协调者和每个参与者都是 Raft 组的两阶段提交：单个节点崩溃不会使事务一直未决。',
     'sharded-commit.role.coordinator': '协调者',
     'sharded-commit.role.shardLeader': '分片领导者',
     'sharded-commit.role.coordinatorReplica': '协调者副本',
@@ -162,7 +162,7 @@ export const words: Words = withProperties('sharded-commit', invariantWords, {
     'sharded-commit.message.Commit': '阶段 2：提交事务的决定。',
     'sharded-commit.message.Abort': '中止事务的决定。',
     'sharded-commit.message.Ack': '确认分片已提交。',
-    'sharded-commit.message.Inquiry': '存疑的分片询问事务结果。',
+    'sharded-commit.message.Inquiry': '未决的分片询问事务结果。',
     'sharded-commit.config.shards': '分片数',
     'sharded-commit.config.groupSize': '每组副本数',
     'sharded-commit.config.heartbeatMs': '心跳间隔',
@@ -190,15 +190,15 @@ export const words: Words = withProperties('sharded-commit', invariantWords, {
     'sharded-commit.fact.transactions': '活跃事务',
     'sharded-commit.fact.orders': '排队的请求',
     'sharded-commit.trouble.leaderless': '据此节点所知，组 {group} 没有领导者。',
-    'sharded-commit.trouble.doubt': '分片 {group} 有 {count} 个存疑事务，正在等待协调者组的决定。',
+    'sharded-commit.trouble.doubt': '分片 {group} 有 {count} 个未决事务，正在等待协调者组的决定。',
     'sharded-commit.note.tookOverCoordinator':
       '{node} 成为协调者组任期 {term} 的领导者，有 {open} 个提交等待确认',
     'sharded-commit.note.tookOverShard':
       '{node} 成为分片 {group} 任期 {term} 的领导者，有 {open} 个已准备的事务',
     'sharded-commit.note.committed': '{txid:txid} 已在其所有分片上提交',
     'sharded-commit.note.gaveUp': '协调者中止 {txid:txid}：{reason}',
-    'sharded-commit.note.blocked': '分片 {group} 对 {txid:txid} 存疑，保持 {accounts} 锁定并询问协调者组',
-    'sharded-commit.note.unblocked': '分片 {group} 存疑 {ms} 毫秒后得知 {txid:txid} 的决定：{decision}',
+    'sharded-commit.note.blocked': '分片 {group} 对 {txid:txid} 未决，保持 {accounts} 锁定并询问协调者组',
+    'sharded-commit.note.unblocked': '分片 {group} 未决 {ms} 毫秒后得知 {txid:txid} 的决定：{decision}',
     'sharded-commit.broken.AC1':
       '{first} 对 {txid:txid} 决定 {firstDecision}，而 {second} 决定 {secondDecision}。',
     'sharded-commit.broken.AC2': '{node} 提交了 {txid:txid}，但 {missing} 没有已提交的赞成票。',
@@ -226,7 +226,7 @@ export const words: Words = withProperties('sharded-commit', invariantWords, {
     'sharded-commit.mutant.forgets-after-first-ack': '协调者收到第一个确认后就遗忘已提交的事务。',
     'sharded-commit.mutant.commits-on-vote-timeout.title': '投票超时仍提交',
     'sharded-commit.mutant.commits-on-vote-timeout': '没有到达的投票被当作赞成票。',
-    'sharded-commit.mutant.aborts-in-doubt.title': '存疑时单方面中止',
-    'sharded-commit.mutant.aborts-in-doubt': '存疑的分片单方面中止。',
+    'sharded-commit.mutant.aborts-in-doubt.title': '未决时单方面中止',
+    'sharded-commit.mutant.aborts-in-doubt': '未决的分片单方面中止。',
   },
 })

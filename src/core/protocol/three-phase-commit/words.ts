@@ -90,7 +90,7 @@ const english: { readonly [key: string]: string } = {
   'violation.AC1':
     'Split decision on {txid:txid}: {committed} committed, {aborted} aborted. No assumption was violated, so this is a protocol bug.',
   'violation.AC1.suspected':
-    'Split decision on {txid:txid}: {committed} committed, {aborted} aborted. Falsely suspected: {suspicions}. Violated assumption: {assumption}.',
+    "Split decision on {txid:txid}: {committed} committed, {aborted} aborted. Nodes falsely suspected their peers ({suspicions}). Violated assumption: {assumption}.",
   'assumption.partition': 'no network partitions (a partition separated these nodes)',
   'assumption.synchrony': 'synchrony (messages between these nodes were lost or delayed beyond the timeout)',
   'violation.3N2': '{node} committed {txid:txid} while {missing} was operational and had not pre-committed.',
@@ -135,9 +135,9 @@ const chinese: { readonly [key: string]: string } = {
   'trouble.recovering': '正在恢复 {txids:txid}：崩溃前已预提交，不能单独决定，正在询问 {nodes}。',
   'trouble.noMajority': '{txids:txid} 尚未获得多数派预提交，正在向 {nodes} 重试。',
   'trouble.recoveringIn':
-    '恢复 {txid:txid} 已 {ms} 毫秒：投赞成票后崩溃，不参与决定，正在询问 {others}，{accounts} 保持锁定（存疑事务共 {count} 个）。',
+    '恢复 {txid:txid} 已 {ms} 毫秒：投赞成票后崩溃，不参与决定，正在询问 {others}，{accounts} 保持锁定（未决事务共 {count} 个）。',
   'trouble.noMajorityIn':
-    '因 {txid:txid} 阻塞已 {ms} 毫秒：{others} 中响应的节点不足以构成多数派，{accounts} 保持锁定（存疑事务共 {count} 个）。',
+    '因 {txid:txid} 阻塞已 {ms} 毫秒：{others} 中响应的节点不足以构成多数派，{accounts} 保持锁定（未决事务共 {count} 个）。',
   'note.terminating': '{node} 等待 {txid:txid} 超时，怀疑 {suspect} 已崩溃，启动终止协议。',
   'note.terminated': '{node} 终止 {txid:txid}：{decision}。各节点状态：{states}。',
   'note.terminatedWithout':
@@ -147,7 +147,7 @@ const chinese: { readonly [key: string]: string } = {
   'note.split':
     '{txid:txid} 的决定不一致：{node} {own}，{other} {theirs}。网络分区或延迟超过超时，导致有节点被误判为崩溃。',
   'note.blocked': '{node} 因 {txid:txid} 阻塞：未收到多数派的响应。{accounts} 保持锁定。',
-  'note.resolved': '{node} 从 {from} 得知 {txid:txid} {decision}，此前存疑 {ms} 毫秒。',
+  'note.resolved': '{node} 从 {from} 得知 {txid:txid} {decision}，此前未决 {ms} 毫秒。',
   'reason.coordinator lost': '协调者失效，且没有节点预提交',
   'message.CanCommit': '阶段 1：协调者请求投票。',
   'message.PreCommit': '阶段 2：所有参与者均已赞成，进入预提交状态。',
@@ -160,7 +160,7 @@ const chinese: { readonly [key: string]: string } = {
   'violation.AC1':
     '{txid:txid} 的决定不一致：{committed} 提交，{aborted} 中止。没有假设被违反，因此这是协议缺陷。',
   'violation.AC1.suspected':
-    '{txid:txid} 的决定不一致：{committed} 提交，{aborted} 中止。误判为崩溃：{suspicions}。被违反的假设：{assumption}。',
+    "{txid:txid} 的决定不一致：{committed} 提交，{aborted} 中止。有节点误判其他节点已崩溃（{suspicions}）。被违反的假设：{assumption}。",
   'assumption.partition': '网络不分区（这些节点被分区隔开）',
   'assumption.synchrony': '同步网络（这些节点之间的消息丢失，或延迟超过超时）',
   'violation.3N2': '{node} 提交了 {txid:txid}，而 {missing} 仍在运行且尚未预提交。',
