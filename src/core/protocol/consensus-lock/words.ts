@@ -106,18 +106,19 @@ export const words: Words = withProperties('consensus-lock', invariantWords, {
     'consensus-lock.note.sessionAbandoned':
       '{node} abandons session {session}: its KeepAlives get no response',
     'consensus-lock.note.abandoned': '{node} abandons {client}’s increment of {key}',
-    'consensus-lock.broken.L2': "{node} let {by} release lock {lock}, which {holder} held.",
-    'consensus-lock.broken.L3.token': "{node} issued token {token} a second time, to {session} for lock {lock}.",
+    'consensus-lock.broken.L2': '{node} let {by} release lock {lock}, which {holder} held.',
+    'consensus-lock.broken.L3.token':
+      '{node} issued token {token} a second time, to {session} for lock {lock}.',
     'consensus-lock.broken.L3.resource':
       '{node} accepted token {token} for {key} after it had seen token {highest}.',
     'consensus-lock.broken.L4':
       '{node} kept a session open after {silentMs} ms of log time without a KeepAlive.',
     'consensus-lock.broken.L5':
-      "{node} used lock {lock} with token {token} {lateMs} ms after its lease had expired.",
+      '{node} used lock {lock} with token {token} {lateMs} ms after its lease had expired.',
     'consensus-lock.broken.CL-Expiry':
       '{node} expired session {session} only {silentMs} ms after its last KeepAlive.',
     'consensus-lock.broken.CL-Log':
-      "{node} granted lock {lock} to {session} with token {token} before the grant was committed to the log.",
+      '{node} granted lock {lock} to {session} with token {token} before the grant was committed to the log.',
     'consensus-lock.mutant.resource-ignores-tokens.title': 'Resource ignores fencing tokens',
     'consensus-lock.mutant.resource-ignores-tokens': 'The resource does not check fencing tokens.',
     'consensus-lock.mutant.resource-marks-writes-only.title': 'Only writes raise the highest token',
@@ -191,14 +192,14 @@ export const words: Words = withProperties('consensus-lock', invariantWords, {
     'consensus-lock.note.sessionLost': '{node} 得知其会话 {session} 已过期',
     'consensus-lock.note.sessionAbandoned': '{node} 的保活请求一直没有响应，放弃会话 {session}',
     'consensus-lock.note.abandoned': '{node} 放弃 {client} 对 {key} 的递增操作',
-    'consensus-lock.broken.L2': "{node} 允许 {by} 释放 {holder} 持有的锁 {lock}。",
-    'consensus-lock.broken.L3.token': "{node} 第二次发放令牌 {token}，把锁 {lock} 授予 {session}。",
+    'consensus-lock.broken.L2': '{node} 允许 {by} 释放 {holder} 持有的锁 {lock}。',
+    'consensus-lock.broken.L3.token': '{node} 第二次发放令牌 {token}，把锁 {lock} 授予 {session}。',
     'consensus-lock.broken.L3.resource': '{node} 在令牌 {highest} 之后仍接受 {key} 的令牌 {token}。',
     'consensus-lock.broken.L4': '{node} 保留了一个按日志时间已有 {silentMs} 毫秒未续期的会话。',
-    'consensus-lock.broken.L5': "{node} 在租约过期 {lateMs} 毫秒后仍凭令牌 {token} 使用锁 {lock}。",
+    'consensus-lock.broken.L5': '{node} 在租约过期 {lateMs} 毫秒后仍凭令牌 {token} 使用锁 {lock}。',
     'consensus-lock.broken.CL-Expiry': '会话 {session} 上次续期仅过 {silentMs} 毫秒，{node} 就使其过期。',
     'consensus-lock.broken.CL-Log':
-      "授予记录尚未提交到日志，{node} 就以令牌 {token} 把锁 {lock} 授予 {session}。",
+      '授予记录尚未提交到日志，{node} 就以令牌 {token} 把锁 {lock} 授予 {session}。',
     'consensus-lock.mutant.resource-ignores-tokens.title': '资源忽略防护令牌',
     'consensus-lock.mutant.resource-ignores-tokens': '资源不检查防护令牌。',
     'consensus-lock.mutant.resource-marks-writes-only.title': '仅写入更新最大令牌',

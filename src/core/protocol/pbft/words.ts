@@ -112,7 +112,7 @@ export const words: Words = withProperties('pbft', invariantWords, {
     'pbft.note.leads': '{node} is now the {role} of view {view}',
     'pbft.note.follows': '{node}’s role is now {role} (view {view})',
     'pbft.note.restored':
-      "{node} starts from its disk in view {view} at sequence number {executed}, with {held} log {held:entry|entries}",
+      '{node} starts from its disk in view {view} at sequence number {executed}, with {held} log {held:entry|entries}',
     'pbft.note.refused': '{node} rejects {message} from {from}: {reason}',
     'pbft.note.astray':
       '{node}’s state at sequence number {seq} differs from the stable checkpoint; it requests a state transfer',
@@ -249,7 +249,7 @@ export const words: Words = withProperties('pbft', invariantWords, {
     'pbft.message.RepairResponse': '所请求记录的完好副本',
     'pbft.note.leads': '{node} 成为视图 {view} 的{role}',
     'pbft.note.follows': '{node} 现在是{role}（视图 {view}）',
-    'pbft.note.restored': "{node} 从磁盘状态启动：视图 {view}，序号 {executed}，{held} 条日志",
+    'pbft.note.restored': '{node} 从磁盘状态启动：视图 {view}，序号 {executed}，{held} 条日志',
     'pbft.note.refused': '{node} 拒绝来自 {from} 的 {message}：{reason}',
     'pbft.note.astray': '{node} 在序号 {seq} 的状态与稳定检查点不符，请求状态传输',
     'pbft.note.transferred': '{node} 完成来自 {from} 的状态传输（序号 {seq}）',

@@ -90,7 +90,7 @@ const english: { readonly [key: string]: string } = {
   'violation.AC1':
     'Split decision on {txid:txid}: {committed} committed, {aborted} aborted. No assumption was violated, so this is a protocol bug.',
   'violation.AC1.suspected':
-    "Split decision on {txid:txid}: {committed} committed, {aborted} aborted. Nodes falsely suspected their peers ({suspicions}). Violated assumption: {assumption}.",
+    'Split decision on {txid:txid}: {committed} committed, {aborted} aborted. Nodes falsely suspected their peers ({suspicions}). Violated assumption: {assumption}.',
   'assumption.partition': 'no network partitions (a partition separated these nodes)',
   'assumption.synchrony': 'synchrony (messages between these nodes were lost or delayed beyond the timeout)',
   'violation.3N2': '{node} committed {txid:txid} while {missing} was operational and had not pre-committed.',
@@ -160,7 +160,7 @@ const chinese: { readonly [key: string]: string } = {
   'violation.AC1':
     '{txid:txid} 的决定不一致：{committed} 提交，{aborted} 中止。没有假设被违反，因此这是协议缺陷。',
   'violation.AC1.suspected':
-    "{txid:txid} 的决定不一致：{committed} 提交，{aborted} 中止。有节点误判其他节点已崩溃（{suspicions}）。被违反的假设：{assumption}。",
+    '{txid:txid} 的决定不一致：{committed} 提交，{aborted} 中止。有节点误判其他节点已崩溃（{suspicions}）。被违反的假设：{assumption}。',
   'assumption.partition': '网络不分区（这些节点被分区隔开）',
   'assumption.synchrony': '同步网络（这些节点之间的消息丢失，或延迟超过超时）',
   'violation.3N2': '{node} 提交了 {txid:txid}，而 {missing} 仍在运行且尚未预提交。',
