@@ -59,8 +59,9 @@ describe('The folded feed', () => {
     await flushPromises()
     const times = page.find('[data-testid=times]')
     expect(times.attributes('aria-label')).toMatch(
-      /^× 3 –[\d.]+: 3 times between [\d.]+ s and [\d.]+ s\. Click to list them\.$/,
+      /^3×: 3 times between [\d.]+ s and [\d.]+ s\. Click to list them\.$/,
     )
+    expect(times.text()).toBe('3×')
     expect(times.attributes('aria-expanded')).toBe('false')
     await times.trigger('click')
     expect(page.find('[data-testid=times]').attributes('aria-expanded')).toBe('true')
@@ -69,4 +70,43 @@ describe('The folded feed', () => {
     await lines[3]!.find('button').trigger('click')
     expect(useSelection().pinnedUs).toBe(events[2]!.timeUs)
   })
+})
+
+test('The feed can be narrowed to one type of event', async () => {
+  onLab()
+  const events = trace(
+    refusal('n1'),
+    { kind: 'crashed', node: 'n2', incarnation: 1, lost: [] },
+    refusal('n4'),
+  )
+  useSession().see(frame({ events }))
+  const page = mounted(EventFeed)
+  const shownFor = async (type: string): Promise<string[]> => {
+    await page.find('[aria-label="Filter by event type"]').setValue(type)
+    await flushPromises()
+    return page.findAll('li .text').map((line) => /n\d/.exec(line.text())![0])
+  }
+  expect(await shownFor('lifecycle')).toEqual(['n2'])
+  expect(await shownFor('protocol')).toEqual(['n1', 'n4'])
+  expect(await shownFor('faults')).toEqual([])
+  expect(page.text()).toContain('No events match the filter.')
+})
+
+test('The feed keeps following when it grows during a scroll, and stops when the user scrolls up', async () => {
+  onLab()
+  const events = trace(refusal('n1'), refusal('n2'), refusal('n4'))
+  useSession().see(frame({ events: events.slice(0, 1) }))
+  const page = mounted(EventFeed)
+  const list = page.find('[data-testid=feed]')
+  Object.defineProperty(list.element, 'scrollHeight', { value: 5_000 })
+  const offersNewEvents = async (scrollTop: number, next: number): Promise<boolean> => {
+    await flushPromises()
+    list.element.scrollTop = scrollTop
+    await list.trigger('scroll')
+    useSession().see(frame({ events: [events[next]!] }))
+    await flushPromises()
+    return page.find('.newest').exists()
+  }
+  expect(await offersNewEvents(1_000, 1)).toBe(false)
+  expect(await offersNewEvents(500, 2)).toBe(true)
 })

@@ -6,12 +6,14 @@ import { useI18n } from 'vue-i18n'
 import { narrate } from '../../core/words/narration.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { isStruck } from '../../core/trace/injection.ts'
+import { eventTypeOf, type EventType } from './event-types.ts'
 import { feedItems, foldFeed, type FeedItem } from './fold-feed.ts'
 import { indexAfter } from '../kit/index-after.ts'
 import { useBench } from './bench.ts'
 import { useReplay } from './replay.ts'
 import { usePlayhead } from './use-playhead.ts'
 import { useSelection } from './selection.ts'
+import FeedFilters from './FeedFilters.vue'
 import FeedLine from './FeedLine.vue'
 
 const { t } = useI18n()
@@ -29,9 +31,11 @@ const rowPx = 24
 /** A hidden list does not scroll, and the virtualizer would try again with every picture for five seconds. */
 let isHidden = false
 
+const type = ref<EventType | null>(null)
 const events = computed(() => {
   const node = selection.feedNode
-  return node === null ? bench.story : bench.story.filter((event) => isAbout(event, node))
+  const ofNode = node === null ? bench.story : bench.story.filter((event) => isAbout(event, node))
+  return type.value === null ? ofNode : ofNode.filter((event) => eventTypeOf(event) === type.value)
 })
 /** Of a very long run only what happened around the shown moment is here. */
 const isWhole = computed(() => bench.mode !== 'replay' || replay.story.events.length === replay.story.of)
@@ -100,9 +104,14 @@ const unseenCount = computed(() =>
   follows.value || bench.mode === 'replay' ? 0 : items.value.length - seenCount.value,
 )
 
+let lastTop = 0
+/** Only scrolling up stops following. Scroll events are asynchronous, and the list may have grown since it was scrolled. */
 function scrolled(): void {
-  const box = list.value
-  if (box !== null) follows.value = box.scrollHeight - box.scrollTop - box.clientHeight < rowPx * 2
+  if (list.value === null) return
+  const { scrollHeight, scrollTop, clientHeight } = list.value
+  if (scrollHeight - scrollTop - clientHeight < rowPx * 2) follows.value = true
+  else if (scrollTop < lastTop) follows.value = false
+  lastTop = scrollTop
 }
 
 async function showNewest(): Promise<void> {
@@ -122,7 +131,10 @@ watch(
   () => bench.isPast,
   (isPast) => (follows.value = !isPast),
 )
-watch([current, () => (bench.isPast ? null : items.value.length)], keepInSight)
+watch(
+  [current, () => (bench.isPast ? null : `${items.value.length} ${keyOf(items.value.at(-1))}`)],
+  keepInSight,
+)
 // What opens above the list takes room from its end.
 useResizeObserver(list, ([seen]) => {
   isHidden = seen?.contentRect.height === 0
@@ -133,9 +145,16 @@ watch(
   () => bench.runId,
   () => {
     opened.value = new Set()
-    follows.value = true
+    follow()
   },
 )
+watch([type, () => selection.feedNode], follow)
+
+/** The list has other rows now, so its scroll position says nothing about the user. */
+function follow(): void {
+  follows.value = true
+  lastTop = 0
+}
 </script>
 
 <template>
@@ -144,15 +163,14 @@ watch(
       <span class="small soft count">{{
         t(isWhole ? 'feed.count' : 'feed.around', { count: events.length, of: replay.story.of })
       }}</span>
-      <select v-model="selection.feedNode" class="filter" :aria-label="t('feed.filter')">
-        <option :value="null">{{ t('feed.all') }}</option>
-        <option v-for="id in bench.ids" :key="id" :value="id">{{ id }}</option>
-      </select>
+      <FeedFilters v-model:type="type" />
     </header>
     <!-- The box stays from run to run: a fresh one would not know how far the list believes to be scrolled. -->
     <div ref="list" class="list" tabindex="0" data-testid="feed" @scroll="scrolled">
       <p v-if="events.length === 0" class="empty">
-        {{ t(bench.mode === 'empty' ? 'feed.empty' : 'feed.quiet') }}
+        {{
+          t(bench.mode === 'empty' ? 'feed.empty' : bench.story.length > 0 ? 'feed.noMatch' : 'feed.quiet')
+        }}
       </p>
       <ol v-else class="rows" :style="{ height: `${rows.getTotalSize()}px` }">
         <li
@@ -187,11 +205,7 @@ watch(
 
 .count {
   margin-right: auto;
-}
-
-.filter {
-  width: auto;
-  min-height: 24px;
+  line-height: 13px;
 }
 
 .list {
@@ -205,10 +219,11 @@ watch(
   position: relative;
 }
 
-.newest {
+.feed > .button.newest {
   position: absolute;
   right: 16px;
   bottom: 8px;
+  background: var(--panel);
   box-shadow: var(--shadow);
 }
 

@@ -9,7 +9,7 @@ import { secondsText } from '../kit/time-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useBench } from './bench.ts'
 
-/** One line of the feed: when and what; a folded one says how often and until when, and opens. */
+/** One line of the feed: when and what; a folded one shows its count and expands. */
 const { item, isCurrent, isOpened } = defineProps<{
   item: FeedItem
   isCurrent: boolean
@@ -38,7 +38,7 @@ function toneOf(event: TraceEvent): string {
   return event.kind === 'noted' && isRoleNote(event.note) && event.note.leads ? 'role' : ''
 }
 /** An accessible name must contain the visible text. */
-const timesLabel = computed(() => `× ${item.row.events.length} –${until.value}: ${times.value}`)
+const timesLabel = computed(() => `${item.row.events.length}×: ${times.value}`)
 </script>
 
 <template>
@@ -62,7 +62,7 @@ const timesLabel = computed(() => `× ${item.row.events.length} –${until.value
     data-testid="times"
     @click="emit('toggle')"
   >
-    × {{ item.row.events.length }} <span class="soft">–{{ until }}</span>
+    {{ item.row.events.length }}×
   </button>
 </template>
 
