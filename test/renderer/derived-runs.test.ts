@@ -43,6 +43,6 @@ test('A derived run says what it is and what changed', () => {
   const table = mounted(RunsTable, { runs, ticked: [] })
   const textsOf = (id: string): string[] =>
     table.findAll(`[data-run=${id}] .title > span`).map((one) => one.text())
-  expect(textsOf('shrunk').slice(0, 2)).toEqual(['Shrunk run', 'Nodes 3 → 2 · Operations 334 → 2'])
+  expect(textsOf('shrunk').slice(0, 2)).toEqual(['Shrunk run', 'Nodes 3 → 2 · Workload operations 334 → 2'])
   expect(textsOf('orphan').slice(0, 2)).toEqual(['sample · Branch at 4.470 s', 'modified fault schedule'])
 })

@@ -2,6 +2,7 @@ import { useI18n } from 'vue-i18n'
 import type { RunBranch, RunFamily } from '../../contract/run.ts'
 import type { BranchDifference } from '../../core/experiment/branch.ts'
 import { targetText } from '../../core/fault/target-text.ts'
+import type { Deed } from '../../core/model/deed.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { deedSentences } from '../../core/words/deed-words.ts'
 import { secondsText } from '../kit/time-text.ts'
@@ -25,7 +26,9 @@ export function useChangeWords(): ChangeWords {
     const said = [
       ...added.map(named),
       ...leftOut.map((fault) => t('compare.without', { fault: named(fault) })),
-      ...deeds.map((deed) => sayAll(deedSentences(deed, false))),
+      ...deeds.map((deed) =>
+        removesBug(deed) ? t('compare.withoutBug') : sayAll(deedSentences(deed, false)),
+      ),
     ]
     return said.length === 0 ? t('compare.unchanged') : said.join(' · ')
   }
@@ -40,4 +43,8 @@ export function useChangeWords(): ChangeWords {
       return branch === undefined ? null : from(branch)
     },
   }
+}
+
+function removesBug(deed: Deed): boolean {
+  return deed.kind === 'configure' && deed.mutant === null && deed.config === undefined
 }

@@ -176,7 +176,7 @@ function labelsOf({ labels = [] }: RunSummary): SpokenLabel[] {
 }
 
 .library .nested {
-  padding-left: calc(8px + var(--depth) * 20px);
+  padding: 4px 8px 4px calc(8px + var(--depth) * 20px);
   background: linear-gradient(var(--line-strong) 0 0) calc(var(--depth) * 20px - 6px) / 2px 100% no-repeat;
 }
 

@@ -35,7 +35,8 @@ export function useOriginText(): (origin: RunOrigin) => OriginText {
       ...(added.length + leftOut.length + deeds.length > 0 ? [changed(difference)] : []),
       ...(schedule === undefined ? [] : [t('runs.otherSchedule')]),
     ]
-    const title = atUs === 0 ? t('runs.rerun') : t('runs.branch', { time: secondsText(atUs) })
+    const title =
+      atUs === 0 && changes.length === 0 ? t('runs.rerun') : t('runs.branch', { time: secondsText(atUs) })
     return { title, change: changes.join(' · ') }
   }
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { decisionOf } from '../../core/report/decision.ts'
 import { secondsText } from '../kit/time-text.ts'
@@ -53,6 +53,11 @@ const ifs = computed(() =>
 const decision = computed(() =>
   odds.known !== null && odds.known.runId === bench.runId ? decisionOf(odds.known, bench.explain) : null,
 )
+
+/** The result appears below the buttons, often out of view. */
+const decisionPart = ref<HTMLElement | null>(null)
+watch(decisionPart, (part) => part?.scrollIntoView({ block: 'nearest' }))
+
 </script>
 
 <template>
@@ -111,7 +116,7 @@ const decision = computed(() =>
       {{ t(canShrink ? 'story.needsSimulator' : 'story.exploreNeedsSimulator') }}
     </p>
     <ForesightPart />
-    <section v-if="decision !== null">
+    <section v-if="decision !== null" ref="decisionPart">
       <h3 class="part">{{ t('story.decidedTitle') }}</h3>
       <p v-if="decision.why !== null" class="said">{{ say(decision.why) }}</p>
       <ul>

@@ -6,6 +6,7 @@ import { useFamily } from '../compare/family.ts'
 import { useChangeWords } from '../compare/use-change-words.ts'
 import { secondsText } from '../kit/time-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
+import { useOriginText } from '../runs/use-origin-text.ts'
 import { useRunLabels } from '../runs/use-run-labels.ts'
 import { useRunTitle } from '../runs/use-run-title.ts'
 import Icon from '../kit/Icon.vue'
@@ -29,8 +30,14 @@ const about = computed(() => {
 })
 const family = useFamily()
 const { changed } = useChangeWords()
-/** Null: the run is not a branch. */
+const originText = useOriginText()
+/** Null: the run is not derived from another one. */
 const branch = computed(() => {
+  const origin = replay.detail?.summary.origin
+  if (origin?.kind === 'shrunk') {
+    const { title: label, change } = originText(origin)
+    return { label, change }
+  }
   const parent = replay.detail?.parent
   if (parent === undefined) return null
   const time = secondsText(parent.atUs)
@@ -124,7 +131,8 @@ const labels = computed(() => {
 }
 
 .verdict {
-  flex: 0 1 auto;
+  flex: none;
+  max-width: 45%;
   min-width: 132px;
   margin-left: auto;
 }
