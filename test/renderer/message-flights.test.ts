@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { MessageMark } from '../../src/contract/session.ts'
-import { MessageFlights, type PlaceOf } from '../../src/renderer/workbench/message-flights.ts'
+import { MessageFlights, type RouteOf } from '../../src/renderer/workbench/message-flights.ts'
 
 const radius = 20
 /** The way between the rims of both nodes is 1,000 pixels long. */
@@ -8,7 +8,7 @@ const places = new Map([
   ['n1', { x: -30, y: 0 }],
   ['n2', { x: 1_030, y: 0 }],
 ])
-const placeOf: PlaceOf = (address) => places.get(address) ?? null
+const routeOf: RouteOf = ({ from, to }) => ({ from: places.get(from)!, to: places.get(to)! })
 
 function sent(change: Partial<MessageMark> = {}): MessageMark {
   const way = { from: 'n1', to: 'n2', type: 'Vote', says: {} }
@@ -20,10 +20,10 @@ const at = (nowMs: number, speed = 1) => ({ nowMs, frameMs: 50, atUs: 0, speed }
 /** How far on its way the mark is seen, in percent; null: it is not there. */
 function shareSeen(flights: MessageFlights, nowMs: number): number | null {
   for (let percent = 0; percent <= 100; percent++)
-    if (flights.at({ x: percent * 10, y: 4 }, nowMs, placeOf, radius) !== null) {
+    if (flights.at({ x: percent * 10, y: 4 }, nowMs, routeOf, radius) !== null) {
       // A press need not be exact: the mark is where presses from both sides meet.
       let last = percent
-      while (flights.at({ x: (last + 1) * 10, y: 4 }, nowMs, placeOf, radius) !== null) last++
+      while (flights.at({ x: (last + 1) * 10, y: 4 }, nowMs, routeOf, radius) !== null) last++
       return (percent + last) / 2
     }
   return null

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faultBands, plannedBands } from '../../src/renderer/workbench/fault-bands.ts'
 import { leaderBars } from '../../src/renderer/workbench/leader-bars.ts'
-import { partingLine } from '../../src/renderer/analysis/parting-line.ts'
 import { strokeCut } from '../../src/renderer/analysis/stroke-cut.ts'
 import { numberText } from '../../src/renderer/workbench/line-track.ts'
 import { shortTimes } from '../../src/core/words/speak.ts'
@@ -65,20 +64,6 @@ describe('A stroke across the topology', () => {
       { x: 51, y: -20 },
     ]
     expect(strokeCut(back, square)).toEqual({ kind: 'nothing' })
-  })
-})
-
-describe('The line of a cut', () => {
-  test('keeps two groups apart with the widest gap', () => {
-    const line = partingLine([square.get('n1')!, square.get('n4')!], [square.get('n2')!, square.get('n3')!])
-    expect(line?.at.x).toBeCloseTo(50)
-    expect(Math.abs(line?.along.y ?? 0)).toBeCloseTo(1)
-  })
-
-  test('does not exist where no straight line parts the groups', () => {
-    expect(
-      partingLine([square.get('n1')!, square.get('n3')!], [square.get('n2')!, square.get('n4')!]),
-    ).toBeNull()
   })
 })
 

@@ -57,6 +57,16 @@ export interface NodeView {
   readonly ring?: { readonly points: readonly number[]; readonly share: number }
   /** Peers that this node does not hold to be alive, when it runs a failure detector. */
   readonly suspects?: readonly Suspicion[]
+  /** The locks that this node believes it holds. */
+  readonly locks?: readonly HeldLock[]
+}
+
+export interface HeldLock {
+  readonly name: string
+  /** The fencing token; 0 if the lock service issues none. */
+  readonly token: number
+  /** When the lease ends, by the holder's own clock. */
+  readonly leaseUntilUs: number
 }
 
 /** A doubt about a peer and how strong it is, in the detector's own measure. */

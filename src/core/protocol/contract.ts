@@ -176,6 +176,8 @@ export interface Card {
   promises?(config: Config, workload: WorkloadId): readonly string[]
   /** True where no node ever leads: whoever breaks the leader would break nobody. */
   readonly leaderless?: boolean
+  /** True if its node views report `locks`. */
+  readonly hasLocks?: true
   /** True where a node leads only while it proposes: in between nobody is missed. */
   readonly leadsBriefly?: boolean
   /** What an operator may ask of a node; absent: nothing. */

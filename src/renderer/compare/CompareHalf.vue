@@ -7,8 +7,10 @@ import { nodeIds } from '../../core/model/identity.ts'
 import { clusterAfter } from '../../core/trace/playback.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import MiniCluster from '../workbench/MiniCluster.vue'
+import { areDrawable } from '../workbench/node-layout.ts'
 import { playedPicture } from '../workbench/played-frame.ts'
 import type { TimedRun } from '../workbench/timed-run.ts'
+import { formationOf } from '../workbench/use-cluster-room.ts'
 import { useFamily } from './family.ts'
 import { useChangeWords } from './use-change-words.ts'
 
@@ -45,6 +47,9 @@ const about = computed(() => {
     )
   )
 })
+const formation = computed(() => formationOf(run.protocol, run.experiment))
+/** Groups stand too close together for labels. */
+const isGrouped = computed(() => areDrawable(ids.value, formation.value.groups ?? []))
 const titled = computed(() => `${letter}: ${about.value}`)
 const cluster = computed(() =>
   playedPicture(clusterAfter(story.before, story.events, atUs), ids.value, run.protocol?.id),
@@ -73,8 +78,10 @@ const cluster = computed(() =>
       <MiniCluster
         v-if="width > 0"
         class="cluster"
-        :has-words="height >= ids.length * wordPx"
+        :has-words="!isGrouped && height >= ids.length * wordPx"
         :nodes="cluster.nodes"
+        :formation="formation"
+        :context="{ atUs, faults: cluster.faults, events: story.events }"
         :cut="(from, to) => cluster.cut.has(`${from}>${to}`)"
         :width="width / scale"
         :height="height / scale"

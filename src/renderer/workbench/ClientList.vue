@@ -80,7 +80,10 @@ const exampleOf = (client: ClientId): string => {
   <section
     class="clients"
     :class="{ corner: dock.width === 0 }"
-    :style="{ top: `${dock.top - clientRowPx}px` }"
+    :style="{
+      top: `${dock.top - clientRowPx}px`,
+      width: dock.width === 0 ? undefined : `${dock.width - 16}px`,
+    }"
     :aria-label="t('clients.title')"
     @pointerdown.stop
   >
@@ -127,12 +130,17 @@ const exampleOf = (client: ClientId): string => {
 }
 
 .what {
+  display: -webkit-box;
   flex: 1;
   overflow: hidden;
   color: var(--text-soft);
   font-size: var(--size-small);
+  line-height: 12px;
   text-align: left;
-  text-overflow: ellipsis;
+  white-space: normal;
+  overflow-wrap: anywhere;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
 }
 
 .what.held {

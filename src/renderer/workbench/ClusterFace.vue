@@ -65,17 +65,14 @@ const cutText = computed(() => {
 const strokePath = computed(() =>
   stroke.value.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x} ${y}`).join(''),
 )
-const traitors = computed(
-  () => new Set(bench.faults.flatMap(({ kind, targets }) => (kind === 'byzantine' ? targets : []))),
-)
 
 function paint(): void {
   const { width, height } = size.value
   const picture = { places: places.value, radius: radius.value, width, height, colour: colourOf }
-  const { sides } = troubles.value
+  const { sides, cut: cutLinks } = troubles.value
   const [named, frames, chosen] = [ids.value, nodes.value, selected.value]
   drawOn(under.value, width, height, (context) => {
-    if (sides.length > 1) drawSides(context, sides, picture)
+    if (sides.length > 1) drawSides(context, sides, cutLinks, picture)
   })
   drawOn(over.value, width, height, (context) => drawGlyphs(context, named, frames, chosen, picture))
 }
@@ -86,7 +83,7 @@ const pictureKey = computed(() => {
     return `${frame.node} ${nodeLook(frame)} ${length === 0 ? 0 : Math.round((decided / length) * 60)} ${doubtsAbout(frame.node, nodes.value).length}`
   })
   const sides = troubles.value.sides.map((side) => side.join(' '))
-  return [...looks, '', ...sides, selected.value ?? ''].join('|')
+  return [...looks, troubles.value.cut.size, ...sides, selected.value ?? ''].join('|')
 })
 watch([places, pictureKey, theme], paint, { flush: 'post' })
 onMounted(paint)
@@ -153,7 +150,6 @@ async function endStroke(): Promise<void> {
           :place="places.get(id)!"
           :radius="radius"
           :doubts="doubtsAbout(id, nodes)"
-          :betrays="traitors.has(id)"
           :stand="stands.find(({ node }) => node === id)"
         />
       </template>

@@ -108,12 +108,13 @@ function explanationOf(type: string, name: string): string {
 }
 
 .about {
-  flex: 1;
+  flex: 1 1 150px;
   min-width: 0;
   padding: 0 4px;
   overflow: hidden;
   color: var(--text-soft);
-  text-overflow: ellipsis;
+  line-height: 13px;
+  white-space: normal;
 }
 
 @media (width < 600px) {

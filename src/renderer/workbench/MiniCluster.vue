@@ -1,13 +1,18 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import type { Formation } from '../../core/model/formation.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import type { Purpose } from '../../core/model/purpose.ts'
 import type { NodeFrame } from '../../contract/session.ts'
 import type { HeldValues } from './held-values.ts'
 import { messageLooks } from './message-look.ts'
 import { between, miniLayout, valueHeight } from './mini-places.ts'
+import type { BadgeContext } from './node-badges.ts'
+import { isFar } from './node-layout.ts'
 import { lookToken, nodeLook } from './node-look.ts'
-import { useNodeWords } from './use-node-words.ts'
+import { useNodeStatus } from './use-node-status.ts'
+import MiniBadges from './MiniBadges.vue'
+import MiniLabels from './MiniLabels.vue'
 
 /** A cluster at one moment, small: who leads, who is down, who cannot hear whom, and what is on its way. */
 const {
@@ -15,6 +20,8 @@ const {
   sent = [],
   values = null,
   cut = () => false,
+  formation = {},
+  context = { atUs: 0, faults: [], events: [] },
   hasWords = false,
   width = 220,
   height = 168,
@@ -23,6 +30,9 @@ const {
   sent?: readonly SentMark[]
   values?: HeldValues | null
   cut?: (from: NodeId, to: NodeId) => boolean
+  formation?: Formation
+  /** The faults and events that badges are derived from. */
+  context?: BadgeContext
   /** Role and epoch stand beside each node. */
   hasWords?: boolean
   /** In pixels at which its words have their size; it grows with its place. */
@@ -37,21 +47,28 @@ export interface SentMark {
   readonly isAnswer: boolean
 }
 
-const { role: roleOf, epoch: epochOf } = useNodeWords()
+const statusOf = useNodeStatus()
 
 const layout = computed(() =>
-  miniLayout(nodes.length, width, height, { hasValues: values !== null, hasWords }),
+  miniLayout(
+    nodes.map(({ node }) => node),
+    width,
+    height,
+    { hasValues: values !== null, hasWords, formation },
+  ),
 )
 const drawn = computed(() =>
   nodes.map((frame, i) => {
     const look = nodeLook(frame)
-    return { id: frame.node, look, colour: `var(--${lookToken(look)})`, place: layout.value.places[i]! }
+    const place = layout.value.places[i]!
+    return { id: frame.node, look, colour: `var(--${lookToken(look)})`, place, ...statusOf(frame, context) }
   }),
 )
 const links = computed(() =>
   drawn.value.flatMap((a, i) =>
     drawn.value
       .slice(i + 1)
+      .filter((b) => !isFar(formation, a.id, b.id) || cut(a.id, b.id) || cut(b.id, a.id))
       .map((b) => ({ a: a.place, b: b.place, isCut: cut(a.id, b.id) || cut(b.id, a.id) })),
   ),
 )
@@ -74,22 +91,16 @@ function boxesOf(node: NodeId): readonly { text: string; x: number; kind?: 'memo
     { text: held.disk, x: 15 },
   ]
 }
-/** For those who do not see it. */
-const label = computed(() => nodes.map((frame) => `${frame.node} ${roleOf(frame)}`.trim()).join(', '))
-/** Outside of the ring: above its first node, beside all others. */
-const words = computed(() => {
-  if (!hasWords) return []
-  return nodes.map((frame, i) => {
-    const { x, y } = layout.value.places[i]!
-    const away = layout.value.radius + 8
-    const side = i === 0 ? 0 : x < width / 2 - 1 ? -1 : 1
-    const colour = `var(--${lookToken(nodeLook(frame))})`
-    const anchor = (['end', 'middle', 'start'] as const)[side + 1]
-    const above = nodeLook(frame) === 'down' || nodeLook(frame) === 'paused' ? 20 : 0
-    const place = side === 0 ? { x, y: y - away - 14 - above } : { x: x + side * away, y: y - 1 }
-    return { id: frame.node, role: roleOf(frame), epoch: epochOf(frame), anchor, colour, ...place }
-  })
-})
+/** Above the node, except in the centre of a star, where the first leaf is. */
+const outerNameY = (id: NodeId): number =>
+  id === formation.middle && values === null && !hasWords
+    ? layout.value.radius + 12
+    : -layout.value.radius - 6
+const label = computed(() =>
+  drawn.value
+    .map(({ id, role, badges }) => [id, role, ...badges.map((one) => `(${one.label})`)].join(' ').trim())
+    .join(', '),
+)
 </script>
 
 <template>
@@ -114,7 +125,7 @@ const words = computed(() => {
       />
     </g>
     <g
-      v-for="{ id, look, colour, place } in drawn"
+      v-for="{ id, look, colour, place, badges } in drawn"
       :key="id"
       :transform="`translate(${place.x} ${place.y}) scale(${layout.scale})`"
     >
@@ -125,10 +136,11 @@ const words = computed(() => {
       <text
         class="name"
         :class="[look, { small: layout.radius < 16 }]"
-        :y="look === 'down' || look === 'paused' ? -layout.radius - 6 : 4"
+        :y="look === 'down' || look === 'paused' ? outerNameY(id) : 4"
       >
         {{ id }}
       </text>
+      <MiniBadges :badges="badges" :radius="layout.radius" />
       <g
         v-for="{ text, x, kind } in boxesOf(id)"
         :key="x"
@@ -138,10 +150,11 @@ const words = computed(() => {
         <text class="value" y="12">{{ text }}</text>
       </g>
     </g>
-    <text v-for="{ id, role, epoch, anchor, colour, x, y } in words" :key="id" :text-anchor="anchor">
-      <tspan class="role" :x="x" :y="y" :fill="colour">{{ role }}</tspan>
-      <tspan class="epoch" :x="x" :y="y + 13">{{ epoch }}</tspan>
-    </text>
+    <MiniLabels
+      v-if="hasWords"
+      v-bind="{ nodes, layout, width, height }"
+      :roles="drawn.map(({ role }) => role)"
+    />
   </svg>
 </template>
 
@@ -217,16 +230,6 @@ const words = computed(() => {
   font-size: 11px;
   font-weight: 600;
   text-anchor: middle;
-}
-
-.role {
-  font-size: 12px;
-  font-weight: 600;
-}
-
-.epoch {
-  fill: var(--text-soft);
-  font-size: 11px;
 }
 
 .name.small {

@@ -4,6 +4,7 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { lookToken, nodeLook } from './node-look.ts'
 import { useNodeMoment } from './use-node-moment.ts'
+import { useNodeStatus } from './use-node-status.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useBench } from './bench.ts'
 import { useSelection } from './selection.ts'
@@ -15,7 +16,7 @@ import InspectorState from './InspectorState.vue'
 import NodeActions from './NodeActions.vue'
 
 const { t } = useI18n()
-const { word, say } = useSpeech()
+const { say } = useSpeech()
 const bench = useBench()
 const selection = useSelection()
 const tab = ref('state')
@@ -26,12 +27,12 @@ const frame = computed(
   () => (unknown.value === '' ? held.value : null) ?? bench.nodes.find((one) => one.node === node.value),
 )
 const look = computed(() => nodeLook(frame.value))
-const role = computed(() => {
-  if (look.value === 'idle') return t('inspector.notStarted')
-  if (look.value === 'down') return t('topology.crashed')
-  if (look.value === 'paused') return t('topology.paused')
-  return word(frame.value?.view?.role ?? '')
-})
+const statusOf = useNodeStatus()
+const role = computed(() =>
+  look.value === 'idle'
+    ? t('inspector.notStarted')
+    : statusOf(frame.value, { atUs: bench.nowUs, faults: bench.faults, events: bench.story }).role,
+)
 const epoch = computed(() => {
   const known = frame.value?.view?.epochText ?? null
   return known === null || look.value === 'down' || look.value === 'paused' ? '' : say(known)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { sayWhole } from '../../core/words/story.ts'
 import { shortTimes } from '../../core/words/speak.ts'
@@ -7,9 +7,13 @@ import { secondsText } from '../kit/time-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useBench } from './bench.ts'
 import { useStory } from './story.ts'
+import { formationOf } from './use-cluster-room.ts'
 import { useHeldValues } from './use-held-values.ts'
 import { useMomentPictures } from './use-moment-pictures.ts'
+import { useNodeStatus } from './use-node-status.ts'
 import { usePlayhead } from './use-playhead.ts'
+import { useThumbnailRatio } from './use-thumbnail-ratio.ts'
+import Icon from '../kit/Icon.vue'
 import MiniCluster from './MiniCluster.vue'
 import StoryTable from './StoryTable.vue'
 
@@ -22,43 +26,71 @@ const goTo = usePlayhead()
 
 const moments = computed(() => story.told?.moments ?? [])
 const pictures = useMomentPictures(() => moments.value)
+const formation = computed(() => formationOf(bench.protocol, bench.experiment))
+const statusOf = useNodeStatus()
+/** Each thumbnail's badges in words, because its icons alone do not name the fault or the token. */
+const badges = computed(() =>
+  pictures.value.map(({ nodes, context }) =>
+    nodes.flatMap((frame) =>
+      statusOf(frame, context).badges.map((badge) => ({ ...badge, node: frame.node })),
+    ),
+  ),
+)
 const held = useHeldValues()
-/** Lower where the table of phases needs the room. */
-const size = computed(() => ({
-  width: moments.value.length > 4 ? 176 : 220,
-  height: story.told?.broken.length === 0 && story.told.phases.length > 0 ? 140 : 176,
-}))
+const viewport = ref<HTMLElement | null>(null)
+const content = ref<HTMLElement | null>(null)
+const ratio = useThumbnailRatio(viewport, content)
+/** Thumbnails get lower to keep the table below them in view, but not so low that nodes overlap. */
+const size = computed(() => {
+  const width = moments.value.length > 4 ? 176 : 220
+  const heightMin = held.key.value === null && held.logTable.value === null ? 104 : 160
+  return { width, height: Math.max(heightMin, Math.min(176, Math.floor(ratio.value * width))) }
+})
 const isHere = (atUs: number): boolean => bench.mode === 'replay' && Math.abs(bench.nowUs - atUs) < 1000
 </script>
 
 <template>
-  <div class="story">
+  <div ref="viewport" class="story">
     <p v-if="moments.length === 0" class="empty">{{ t('story.nothing') }}</p>
-    <ol class="moments" :aria-label="t('story.moments')">
-      <li v-for="({ atUs, sentence, tag }, i) in moments" :key="i" class="moment">
-        <button
-          class="go"
-          :class="[tag, { here: isHere(atUs) }]"
-          type="button"
-          :aria-current="isHere(atUs) || undefined"
-          @click="goTo(atUs)"
-        >
-          <span class="when">
-            <span class="mono at">{{ secondsText(atUs) }}</span>
-            <span v-if="tag !== null" class="tag">{{ t(`story.${tag}`) }}</span>
-          </span>
-          <MiniCluster
-            :nodes="pictures[i]!.nodes"
-            :sent="pictures[i]!.sent"
-            :values="held.at(atUs)"
-            :cut="(from, to) => pictures[i]!.cut.has(`${from}>${to}`)"
-            v-bind="size"
-          />
-          <span class="says">{{ shortTimes(sayWhole(sentence, language)) }}</span>
-        </button>
-      </li>
-    </ol>
-    <StoryTable />
+    <div ref="content">
+      <ol class="moments" :aria-label="t('story.moments')">
+        <li v-for="({ atUs, sentence, tag }, i) in moments" :key="i" class="moment">
+          <button
+            class="go"
+            :class="[tag, { here: isHere(atUs) }]"
+            type="button"
+            :aria-current="isHere(atUs) || undefined"
+            @click="goTo(atUs)"
+          >
+            <span class="when">
+              <span class="mono at">{{ secondsText(atUs) }}</span>
+              <span v-if="tag !== null" class="tag">{{ t(`story.${tag}`) }}</span>
+            </span>
+            <MiniCluster
+              :nodes="pictures[i]!.nodes"
+              :sent="pictures[i]!.sent"
+              :formation="formation"
+              :context="pictures[i]!.context"
+              :values="held.at(atUs)"
+              :cut="(from, to) => pictures[i]!.cut.has(`${from}>${to}`)"
+              v-bind="size"
+            />
+            <span class="says">{{ shortTimes(sayWhole(sentence, language)) }}</span>
+            <span class="badges small" aria-hidden="true">
+              <span
+                v-for="({ node, icon, tone, text, label }, j) in badges[i]"
+                :key="j"
+                :title="label"
+                :style="{ color: `var(--${tone})` }"
+              >
+                <Icon :name="icon" />{{ node }}: {{ text }}
+              </span>
+            </span>
+          </button>
+        </li>
+      </ol>
+      <StoryTable />
+    </div>
     <p v-if="moments.length > 0" class="foot">
       <span>{{ t('story.press') }}</span>
       <span v-if="held.logTable.value !== null">{{ t('story.heldLog') }}</span>
@@ -131,6 +163,18 @@ const isHere = (atUs: number): boolean => bench.mode === 'replay' && Math.abs(be
   line-height: 18px;
   -webkit-box-orient: vertical;
   -webkit-line-clamp: 4;
+}
+
+.badges {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 8px;
+}
+
+.badges > span {
+  display: flex;
+  align-items: center;
+  gap: 2px;
 }
 
 .foot {

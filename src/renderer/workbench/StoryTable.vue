@@ -32,7 +32,7 @@ const phases = computed(() => (story.told?.broken.length === 0 ? story.told.phas
 .phases {
   flex: none;
   width: calc(100% - 32px);
-  margin: 16px 16px 0;
+  margin: 8px 16px 0;
   border-collapse: collapse;
   table-layout: fixed;
   font-variant-numeric: tabular-nums;
@@ -40,7 +40,7 @@ const phases = computed(() => (story.told?.broken.length === 0 ? story.told.phas
 
 .phases th,
 .phases td {
-  height: 28px;
+  height: 24px;
   padding: 0 8px 0 0;
   border-bottom: 1px solid var(--line);
   text-align: left;

@@ -7,11 +7,12 @@ import { lookToken, nodeLook } from './node-look.ts'
 import type { NodePlace } from './node-layout.ts'
 import type { Stand } from './ring-arcs.ts'
 import { doubtText, type Doubt } from './suspicion.ts'
+import { useNodeStatus } from './use-node-status.ts'
 import { useNodeWords } from './use-node-words.ts'
 import { durationText } from '../kit/time-text.ts'
 import { useBench } from './bench.ts'
 import { useSelection } from './selection.ts'
-import Icon from '../kit/Icon.vue'
+import NodeBadges from './NodeBadges.vue'
 import NodeMenu from './NodeMenu.vue'
 import { openContextMenu } from './open-context-menu.ts'
 
@@ -21,7 +22,6 @@ const {
   place,
   radius,
   doubts = [],
-  betrays = false,
   stand,
 } = defineProps<{
   id: string
@@ -30,8 +30,6 @@ const {
   radius: number
   /** Who of the others does not hold it to be alive. */
   doubts?: readonly Doubt[]
-  /** A Byzantine fault lasts on it. */
-  betrays?: boolean
   /** Its part of a hash ring, if there is one. */
   stand?: Stand | undefined
 }>()
@@ -41,7 +39,11 @@ const selection = useSelection()
 
 const look = computed(() => nodeLook(frame))
 const words = useNodeWords()
-const role = computed(() => words.role(frame))
+const statusOf = useNodeStatus()
+const status = computed(() =>
+  statusOf(frame, { atUs: bench.nowUs, faults: bench.faults, events: bench.story }),
+)
+const role = computed(() => status.value.role)
 const epoch = computed(() => words.epoch(frame))
 /** How long it has been down. */
 const fell = computed(() => {
@@ -58,10 +60,9 @@ const doubted = computed(() =>
 )
 const percent = computed(() => (stand === undefined ? null : Math.round(100 * stand.share)))
 const share = computed(() => (percent.value === null ? '' : t('topology.share', { percent: percent.value })))
-const treason = computed(() => (betrays ? t('topology.byzantine') : ''))
-const hint = computed(() => [treason.value, doubted.value].filter((part) => part !== '').join(', '))
+const badges = computed(() => status.value.badges.map((badge) => badge.label))
 const label = computed(() =>
-  [id, role.value, treason.value, fell.value || epoch.value, share.value, doubted.value]
+  [id, role.value, fell.value || epoch.value, share.value, ...badges.value, doubted.value]
     .filter((part) => part !== '')
     .join(', '),
 )
@@ -83,7 +84,7 @@ const colour = computed(() => ({ color: `var(--${lookToken(look.value)})` }))
         :data-node="id"
         :data-look="look"
         :aria-label="label"
-        :title="hint || undefined"
+        :title="doubted || undefined"
         :style="position"
         @click="selection.inspect(id)"
         @contextmenu="selection.node = id"
@@ -91,9 +92,6 @@ const colour = computed(() => ({ color: `var(--${lookToken(look.value)})` }))
         @pointerdown.stop
       >
         <span v-if="!idIsBelow" class="id mono" :class="look">{{ id }}</span>
-        <span v-if="betrays" class="mask" :class="{ small: radius < 24 }" data-testid="traitor"
-          ><Icon name="mask"
-        /></span>
         <span
           class="words"
           :class="place.words"
@@ -102,8 +100,7 @@ const colour = computed(() => ({ color: `var(--${lookToken(look.value)})` }))
         >
           <span class="role" :class="look" :style="colour">
             <span v-if="idIsBelow" class="mono">{{ id }}</span>
-            {{ role }}
-            <span v-if="betrays" class="treason">{{ treason }}</span>
+            {{ `${role} ` }}
           </span>
           <span class="epoch mono">
             {{ fell || epoch }}
@@ -114,6 +111,12 @@ const colour = computed(() => ({ color: `var(--${lookToken(look.value)})` }))
         </span>
       </button>
     </ContextMenuTrigger>
+    <NodeBadges
+      v-if="status.badges.length > 0"
+      :badges="status.badges"
+      :is-compact="radius < 18 || status.badges.length > 2"
+      :style="{ left: `${place.x}px`, top: `${place.y + radius - 4}px` }"
+    />
     <NodeMenu :node="id" />
   </ContextMenuRoot>
 </template>
@@ -144,44 +147,16 @@ const colour = computed(() => ({ color: `var(--${lookToken(look.value)})` }))
   color: var(--on-leader);
 }
 
-/* Opposite the eye of those who are suspected. */
-.mask {
-  position: absolute;
-  top: -6px;
-  right: -6px;
-  display: grid;
-  place-items: center;
-  width: 24px;
-  height: 24px;
-  border: 1px solid currentcolor;
-  border-radius: 50%;
-  background: var(--ground);
-  color: var(--fault);
-}
-
-/* On a small node it would hide the id. */
-.mask.small {
-  top: -12px;
-  right: -12px;
-  width: 18px;
-  height: 18px;
-}
-
-.treason {
-  color: var(--fault);
-  font-size: var(--size-small);
-  font-weight: 600;
-}
-
 .words {
   position: absolute;
   display: grid;
   line-height: 14px;
   white-space: nowrap;
   pointer-events: none;
-  text-shadow:
-    0 0 3px var(--ground),
-    0 0 3px var(--ground);
+  /* A halo keeps the label readable over links and partition lines. */
+  paint-order: stroke;
+  stroke-linejoin: round;
+  -webkit-text-stroke: 4px var(--ground);
 }
 
 .words.above,

@@ -4,7 +4,8 @@ import type { Point } from './node-layout.ts'
 const rowsMax = 9
 
 export const clientRowPx = 24
-const besidePx = 216
+/** The list takes more room where there is some, so that operations fit on one line. */
+const besidePx = { min: 216, max: 272 }
 /** What the cluster needs for itself, with few nodes and with many. */
 const clusterPx = { few: 480, many: 640 }
 
@@ -18,12 +19,12 @@ export interface ClientDock {
 }
 
 export function clientDock(clients: number, nodes: number, width: number, height: number): ClientDock {
-  const isBeside = width - besidePx >= (nodes < 8 ? clusterPx.few : clusterPx.many)
+  const isBeside = width - besidePx.min >= (nodes < 8 ? clusterPx.few : clusterPx.many)
   const isFolded = !isBeside || clients > rowsMax || (clients + 1) * clientRowPx > height
   const rows = isFolded ? 2 : clients
   return {
     isFolded,
-    width: isBeside ? besidePx : 0,
+    width: isBeside ? Math.max(besidePx.min, Math.min(besidePx.max, width - clusterPx.many)) : 0,
     top: isBeside ? Math.round((height - (rows - 1) * clientRowPx) / 2) : 2 * clientRowPx,
   }
 }

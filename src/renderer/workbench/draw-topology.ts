@@ -1,7 +1,8 @@
 import type { NodeFrame } from '../../contract/session.ts'
+import { link, type Link } from '../../core/fault/partition.ts'
 import type { Point } from './node-layout.ts'
 import { lookToken, nodeLook } from './node-look.ts'
-import { partingLine } from '../analysis/parting-line.ts'
+import { partitionBoundary, type Segment } from './partition-boundary.ts'
 import { doubtsAbout } from './suspicion.ts'
 
 export interface Picture {
@@ -12,10 +13,11 @@ export interface Picture {
   readonly colour: (token: string) => string
 }
 
-/** The sides of a partition as tinted regions, and the line of the cut between the first two. */
+/** The sides of a partition as tinted regions, with a boundary between nodes that cannot reach each other. */
 export function drawSides(
   context: CanvasRenderingContext2D,
   sides: readonly (readonly string[])[],
+  cut: ReadonlySet<Link>,
   picture: Picture,
 ): void {
   const { places, radius, colour } = picture
@@ -36,27 +38,21 @@ export function drawSides(
     else context.stroke()
     context.fill()
   })
-  for (let i = 1; i < known.length; i++) drawCutLine(context, known[0]!, known[i]!, picture)
+  const areSeparated = (a: string, b: string): boolean => cut.has(link(a, b)) && cut.has(link(b, a))
+  for (const segment of partitionBoundary(places, areSeparated, radius + 24))
+    drawZigzag(context, segment, picture)
 }
 
-/** A jagged line that keeps the sides apart, as far from both as it can be; none where no straight line does. */
-function drawCutLine(
-  context: CanvasRenderingContext2D,
-  one: readonly Point[],
-  other: readonly Point[],
-  { colour, radius }: Picture,
-): void {
-  const line = partingLine(one, other)
-  if (line === null) return
-  const { at, along } = line
-  const across = { x: along.y, y: -along.x }
-  // It goes on beyond the outermost nodes of both sides.
-  const reaches = [...one, ...other].map(({ x, y }) => Math.abs((x - at.x) * along.x + (y - at.y) * along.y))
-  const reach = Math.max(...reaches) + radius + 24
+function drawZigzag(context: CanvasRenderingContext2D, [from, to]: Segment, { colour }: Picture): void {
+  const length = Math.hypot(to.x - from.x, to.y - from.y)
+  const along = { x: (to.x - from.x) / length, y: (to.y - from.y) / length }
+  const count = Math.ceil(length / 9)
   context.beginPath()
-  for (let t = -reach, i = 0; t <= reach; t += 9, i++) {
-    const jag = i % 2 === 0 ? 4 : -4
-    context.lineTo(at.x + along.x * t + across.x * jag, at.y + along.y * t + across.y * jag)
+  for (let i = 0; i <= count; i++) {
+    // Both ends lie on the segment, so that adjacent segments join.
+    const jag = i === 0 || i === count ? 0 : i % 2 === 0 ? 4 : -4
+    const t = (length * i) / count
+    context.lineTo(from.x + along.x * t + along.y * jag, from.y + along.y * t - along.x * jag)
   }
   context.strokeStyle = colour('fault')
   context.lineWidth = 2

@@ -2,8 +2,10 @@ import type { MessageMark } from '../../contract/session.ts'
 import { isClient } from '../../core/model/identity.ts'
 import { purposeOf, type MessagePurposes } from '../../core/model/purpose.ts'
 import { outlineOf } from '../kit/drawing.ts'
+import { curvePoint } from './client-route.ts'
 import type { Picture } from './draw-topology.ts'
 import { messageLooks } from './message-look.ts'
+import { between } from './mini-places.ts'
 import type { Point } from './node-layout.ts'
 
 /** A mark on its way on the screen: between two moments of the page's clock it goes from one share of its way to another. */
@@ -24,7 +26,13 @@ const flightsMax = 160
 const half = 0.5
 const pressedPx = 14
 
-export type PlaceOf = (address: string) => Point | null
+/** The path of a message: a straight line, or a quadratic Bézier curve if it has a control point. */
+export interface Route {
+  readonly from: Point
+  readonly to: Point
+  readonly control?: Point
+}
+export type RouteOf = (mark: Pick<MessageMark, 'from' | 'to'>) => Route | null
 
 /** How the marks look, and which one has a ring around it. */
 export interface FlightLook extends Picture {
@@ -93,19 +101,19 @@ export class MessageFlights {
     this.#flights = []
   }
 
-  draw(context: CanvasRenderingContext2D, nowMs: number, placeOf: PlaceOf, look: FlightLook): void {
+  draw(context: CanvasRenderingContext2D, nowMs: number, routeOf: RouteOf, look: FlightLook): void {
     this.#flights = this.#flights.filter((flight) => !isOver(flight, nowMs))
     for (const flight of this.#flights) {
-      const way = wayOf(flight, nowMs, placeOf, look.radius)
+      const way = wayOf(flight, nowMs, routeOf, look.radius)
       if (way !== null) drawFlight(context, flight, way, nowMs, look)
     }
   }
 
   /** The message whose mark is nearest to that point, if one is near it. */
-  at(point: Point, nowMs: number, placeOf: PlaceOf, radius: number): MessageMark | null {
+  at(point: Point, nowMs: number, routeOf: RouteOf, radius: number): MessageMark | null {
     let [found, nearest]: [MessageMark | null, number] = [null, pressedPx]
     for (const flight of this.#flights) {
-      const way = isOver(flight, nowMs) ? null : wayOf(flight, nowMs, placeOf, radius)
+      const way = isOver(flight, nowMs) ? null : wayOf(flight, nowMs, routeOf, radius)
       const distance = way === null ? Infinity : Math.hypot(way.at.x - point.x, way.at.y - point.y)
       if (distance < nearest) [found, nearest] = [flight.mark, distance]
     }
@@ -151,21 +159,27 @@ interface Way {
   readonly gone: number
 }
 
-function wayOf(flight: Flight, nowMs: number, placeOf: PlaceOf, radius: number): Way | null {
-  const [from, to] = [placeOf(flight.mark.from), placeOf(flight.mark.to)]
-  if (from === null || to === null || nowMs < flight.beginsMs) return null
+function wayOf(flight: Flight, nowMs: number, routeOf: RouteOf, radius: number): Way | null {
+  const route = nowMs < flight.beginsMs ? null : routeOf(flight.mark)
+  if (route === null) return null
+  const { from, to, control = between(from, to, 0.5) } = route
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
-  const [x, y] = [(to.x - from.x) / length, (to.y - from.y) / length]
-  const rimOf = (address: string): number => Math.min(0.45 * length, isClient(address) ? 4 : radius + 10)
-  const rim = rimOf(flight.mark.from)
-  const gone = shareAt(flight, nowMs) * (length - rim - rimOf(flight.mark.to))
+  // The curve's parameter at a node's rim; near an end the curve moves twice as fast as its distance to the control point.
+  const rimAt = (address: string, end: Point): number => {
+    const speed = Math.max(length / 2, 2 * Math.hypot(control.x - end.x, control.y - end.y))
+    return Math.min(0.45, (isClient(address) ? 4 : radius + 10) / speed)
+  }
+  const start = rimAt(flight.mark.from, from)
+  const gone = shareAt(flight, nowMs) * (1 - start - rimAt(flight.mark.to, to))
+  const [at, ahead] = [
+    curvePoint(from, control, to, start + gone),
+    curvePoint(from, control, to, start + gone + 0.001),
+  ]
+  const step = Math.hypot(ahead.x - at.x, ahead.y - at.y) || 1
+  const [x, y] = [(ahead.x - at.x) / step, (ahead.y - at.y) / step]
   // Each direction keeps to its own side of the link.
   const aside = 4
-  return {
-    at: { x: from.x + x * (rim + gone) - y * aside, y: from.y + y * (rim + gone) + x * aside },
-    back: { x: -x, y: -y },
-    gone,
-  }
+  return { at: { x: at.x - y * aside, y: at.y + x * aside }, back: { x: -x, y: -y }, gone: gone * length }
 }
 
 function drawFlight(

@@ -1,4 +1,6 @@
-import type { Point } from './node-layout.ts'
+import type { Formation } from '../../core/model/formation.ts'
+import type { NodeId } from '../../core/model/identity.ts'
+import { angles, anglesAround, areDrawable, type Point } from './node-layout.ts'
 
 /** So many nodes have no room for names of 12 px in circles of 16. */
 const crowded = 7
@@ -21,28 +23,59 @@ const wordHeight = 44
 /** Wider than this, for its height, a ring of nodes is none any more. */
 const flatMost = 1.9
 
-/** Nodes of a small picture on an ellipse, the first at the top. `hasWords`: there is room for words beside them. */
+export interface MiniOptions {
+  readonly hasValues?: boolean
+  /** Leaves room for a label beside each node. */
+  readonly hasWords?: boolean
+  readonly formation?: Formation
+}
+
+/** The nodes of a thumbnail, arranged as on the stage: on an ellipse, as a star, or in groups. */
 export function miniLayout(
-  count: number,
+  ids: readonly NodeId[],
   width: number,
   height: number,
-  { hasValues = false, hasWords = false }: { readonly hasValues?: boolean; readonly hasWords?: boolean } = {},
+  { hasValues = false, hasWords = false, formation = {} }: MiniOptions = {},
 ): MiniLayout {
-  const radius = count > crowded ? 12 : 16
+  const radius = ids.length > crowded ? 12 : 16
   const below = hasValues ? valueHeight : 0
   const above = hasWords ? wordHeight : nameHeight
   const ry = (height - above - below) / 2 - radius - 8
-  const widest = width / 2 - radius - 14
+  const widest = width / 2 - radius - (formation.groups === undefined ? 14 : 10)
   const rx = hasWords ? Math.min(widest - wordWidth, ry * flatMost) : widest
-  const places = Array.from({ length: count }, (_, i) => {
-    const angle = -Math.PI / 2 + (2 * Math.PI * i) / count
-    return {
-      x: width / 2 + rx * Math.cos(angle),
-      y: (height + above - below) / 2 + ry * Math.sin(angle),
-    }
+  const unit = unitPlaces(ids, formation)
+  const places = ids.map((id) => {
+    const { x, y } = unit.get(id)!
+    return { x: width / 2 + rx * x, y: (height + above - below) / 2 + ry * y }
   })
-  const gaps = places.slice(1).map(({ x, y }, i) => Math.hypot(x - places[i]!.x, y - places[i]!.y))
+  const gaps = places.flatMap((a, i) => places.slice(i + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y)))
   return { places, radius, scale: Math.min(1, Math.min(...gaps) / (2 * radius + 2)) }
+}
+
+/** Positions within the square from -1 to 1. */
+function unitPlaces(ids: readonly NodeId[], { middle, groups }: Formation): ReadonlyMap<NodeId, Point> {
+  if (groups !== undefined && areDrawable(ids, groups)) {
+    // A triangle is one unit wide, and one unit lies between two of them.
+    const unit = 2 / (2 * groups.length - 1)
+    const corners = [
+      { x: 0.5, y: -0.8 },
+      { x: 1, y: 0.8 },
+      { x: 0, y: 0.8 },
+    ]
+    return new Map(
+      groups.flatMap(({ members }, i) =>
+        members.map((id, j) => [id, { x: (2 * i + corners[j]!.x) * unit - 1, y: corners[j]!.y }] as const),
+      ),
+    )
+  }
+  const leaves = ids.filter((id) => id !== middle)
+  const isStar = middle !== undefined && leaves.length >= 3
+  const [ring, at] = isStar ? [leaves, anglesAround(leaves.length)] : [ids, angles(ids.length)]
+  // A star is stretched to the full height, which leaves room around its centre.
+  const bottom = isStar ? Math.max(...at.map(Math.sin)) : 1
+  const yOf = (sine: number): number => (2 * (sine + 1)) / (bottom + 1) - 1
+  const places = new Map(ring.map((id, i) => [id, { x: Math.cos(at[i]!), y: yOf(Math.sin(at[i]!)) }]))
+  return isStar ? places.set(middle, { x: 0, y: yOf(0) }) : places
 }
 
 /** The point between two others at that share of the way. */

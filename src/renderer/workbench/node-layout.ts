@@ -57,7 +57,7 @@ export function nodeLayout(ids: readonly NodeId[], room: Room, { middle, groups 
 }
 
 /** The first at the top, clockwise. */
-function angles(count: number): number[] {
+export function angles(count: number): number[] {
   return Array.from({ length: count }, (_, i) => -Math.PI / 2 + (2 * Math.PI * i) / count)
 }
 
@@ -65,7 +65,7 @@ function angles(count: number): number[] {
  * The same around somebody in the middle: an even number leaves a gap below, so that no two have him on their way, and
  * his words have room.
  */
-function anglesAround(count: number): number[] {
+export function anglesAround(count: number): number[] {
   if (count % 2 === 1) return angles(count)
   const step = (2 * Math.PI * 5) / 6 / count
   return Array.from({ length: count }, (_, i) => -Math.PI / 2 + (i - (count - 1) / 2) * step)
@@ -107,11 +107,16 @@ function sideOf(angle: number): WordsSide {
 
 type Groups = NonNullable<Formation['groups']>
 
-function groupsFit(ids: readonly NodeId[], groups: Groups, { width, height }: Room): boolean {
+/** Whether the groups can be drawn as triangles side by side: they partition the nodes, at most three each. */
+export function areDrawable(ids: readonly NodeId[], groups: Groups): boolean {
   const members = groups.flatMap((group) => group.members)
   const isParted = members.length === ids.length && new Set(members).size === ids.length
   const isSmall = groups.every((group) => group.members.length <= 3)
-  return isParted && isSmall && groups.length * groupPx.width <= width && height >= groupPx.height
+  return isParted && isSmall
+}
+
+function groupsFit(ids: readonly NodeId[], groups: Groups, { width, height }: Room): boolean {
+  return areDrawable(ids, groups) && groups.length * groupPx.width <= width && height >= groupPx.height
 }
 
 /** Groups side by side: one node above, two below it, words on the outer sides. */
@@ -141,4 +146,10 @@ function inGroups(groups: Groups, { left, width, height }: Room): Layout {
 function nodeRadius(count: number, width: number, height: number): number {
   const room = Math.min(width, height * 1.4) / (count < 6 ? 14 : count * 2.2)
   return Math.round(Math.max(14, Math.min(32, room)))
+}
+
+/** Whether two nodes rarely exchange messages: two leaves of a star, or members of different groups. */
+export function isFar({ middle, groups = [] }: Formation, a: string, b: string): boolean {
+  if (middle !== undefined) return a !== middle && b !== middle
+  return groups.length > 0 && !groups.some(({ members }) => members.includes(a) && members.includes(b))
 }

@@ -1,6 +1,6 @@
 import type { RoleShape } from '../../core/model/node-view.ts'
 import { sentence, type Sentence } from '../../core/model/sentence.ts'
-import { linkTroubles } from '../../core/fault/trouble.ts'
+import { linkTroubles, type ToldFault } from '../../core/fault/trouble.ts'
 import type { Link } from '../../core/fault/partition.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import { injectionOf } from '../../core/trace/injection.ts'
@@ -11,14 +11,18 @@ import { nodeLook, type NodeLook } from './node-look.ts'
 
 const shapes: readonly RoleShape[] = ['leader', 'candidate', 'follower', 'learner', 'blocked', 'outside']
 
-/** A recorded cluster as a small picture shows it: its nodes, and the links that are cut. */
+/** A recorded cluster as a small picture shows it: its nodes, cut links and active faults. */
 export function playedPicture(
   { nodes, faults }: PlayedCluster,
   ids: readonly NodeId[],
   protocol = '',
-): { readonly nodes: readonly NodeFrame[]; readonly cut: ReadonlySet<Link> } {
+): {
+  readonly nodes: readonly NodeFrame[]
+  readonly cut: ReadonlySet<Link>
+  readonly faults: readonly ToldFault[]
+} {
   const told = faults.map((event) => ({ kind: event.faultKind, ...injectionOf(event) }))
-  return { nodes: playedFrames(nodes, protocol), cut: linkTroubles(told, ids).cut }
+  return { nodes: playedFrames(nodes, protocol), cut: linkTroubles(told, ids).cut, faults: told }
 }
 
 /** A follower goes into a later epoch without taking another role: its own is shown only while that is the latest, and led. */

@@ -1,6 +1,8 @@
 import { computed, type ComputedRef } from 'vue'
+import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Formation } from '../../core/model/formation.ts'
-import { completeConfig } from '../../core/protocol/contract.ts'
+import { nodeIds } from '../../core/model/identity.ts'
+import { completeConfig, type Card } from '../../core/protocol/contract.ts'
 import { useBench } from './bench.ts'
 import { clientDock, type ClientDock } from './client-places.ts'
 import type { Room } from './node-layout.ts'
@@ -12,10 +14,7 @@ export function useClusterRoom(): {
   readonly roomOf: (width: number, height: number) => Room
 } {
   const bench = useBench()
-  const formation = computed(() => {
-    const config = completeConfig(bench.protocol?.configFields ?? [], bench.experiment.config)
-    return bench.protocol?.formation?.({ nodes: bench.ids, config }) ?? {}
-  })
+  const formation = computed(() => formationOf(bench.protocol, bench.experiment))
   const dockOf = (width: number, height: number): ClientDock =>
     clientDock(bench.experiment.workload.clients, bench.ids.length, width, height)
   const roomOf = (width: number, height: number): Room => {
@@ -23,4 +22,12 @@ export function useClusterRoom(): {
     return { left, width: width - left, height }
   }
   return { formation, dockOf, roomOf }
+}
+
+/** How the protocol arranges the nodes of this experiment. */
+export function formationOf(protocol: Card | null, { nodes, config }: Experiment): Formation {
+  return (
+    protocol?.formation?.({ nodes: nodeIds(nodes), config: completeConfig(protocol.configFields, config) }) ??
+    {}
+  )
 }

@@ -1,19 +1,19 @@
 import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { isClient } from '../../core/model/identity.ts'
 import type { MessageMark } from '../../contract/session.ts'
 import { purposeOf } from '../../core/model/purpose.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
 import { drawOn } from '../kit/drawing.ts'
 import { colourOf } from '../shell/theme-colours.ts'
 import { useBench } from './bench.ts'
-import { clientPlace, type ClientDock } from './client-places.ts'
-import { MessageFlights, type PlaceOf } from './message-flights.ts'
+import type { ClientDock } from './client-places.ts'
+import { MessageFlights } from './message-flights.ts'
 import type { Point } from './node-layout.ts'
 import { useSelection } from './selection.ts'
 import { useShownPurposes } from './shown-purposes.ts'
 import type { Topology } from './use-topology.ts'
 import { useBusyLinks } from './use-busy-links.ts'
+import { useRoutes } from './use-routes.ts'
 import { useTravelling, type Travelling } from './use-travelling.ts'
 
 export interface MessageCanvas {
@@ -48,10 +48,7 @@ export function useMessageCanvas(
   let request = 0
   let drawnMs = 0
 
-  const placeOf: PlaceOf = (address) => {
-    if (isClient(address)) return clientPlace(address, dock.value)
-    return topology.places.value.get(address) ?? null
-  }
+  const routeOf = useRoutes(topology, dock)
   const isShown = ({ type }: MessageMark): boolean =>
     !hidden.value.has(purposeOf(messages.value, type).purpose)
   useFlights(flights, travelling, { isShown, isStill, onChange: move })
@@ -74,7 +71,7 @@ export function useMessageCanvas(
     const picture = { places: topology.places.value, radius: topology.radius.value, width, height }
     const look = { messages: messages.value, chosen: selection.message?.id ?? null, colour: colourOf }
     drawOn(canvas.value, width, height, (context) =>
-      flights.draw(context, nowMs, placeOf, { ...picture, ...look }),
+      flights.draw(context, nowMs, routeOf, { ...picture, ...look }),
     )
     if (!flights.isMoving(nowMs)) stop()
   }
@@ -85,7 +82,7 @@ export function useMessageCanvas(
   }
 
   const markAt = (point: Point): MessageMark | null =>
-    flights.at(point, performance.now(), placeOf, topology.radius.value)
+    flights.at(point, performance.now(), routeOf, topology.radius.value)
   return { ...useMessageCount(travelling), markAt }
 }
 
@@ -130,6 +127,15 @@ function useFlights(
       onChange()
     },
     { immediate: true },
+  )
+  // Deliveries were not applied while the past was shown, and another run never reports those of the last one.
+  watch(
+    [() => bench.pastUs === null, () => bench.runId],
+    () => {
+      if (standing.value === null) flights.clear()
+      onChange()
+    },
+    { flush: 'post' },
   )
 }
 

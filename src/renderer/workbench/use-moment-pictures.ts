@@ -9,14 +9,17 @@ import { lab } from '../api/lab.ts'
 import { newest } from '../kit/newest.ts'
 import { useBench } from './bench.ts'
 import type { SentMark } from './MiniCluster.vue'
+import type { BadgeContext } from './node-badges.ts'
 import { playedPicture } from './played-frame.ts'
 import { useStory } from './story.ts'
+import { useMomentLocks } from './use-moment-locks.ts'
 
 /** The cluster as it stood at a moment, and what was on its way. */
 export interface MomentPicture {
   readonly nodes: readonly NodeFrame[]
   readonly cut: LinkTroubles['cut']
   readonly sent: readonly SentMark[]
+  readonly context: BadgeContext
 }
 
 /** What is sent this soon after a moment belongs to it; a picture has room for a few. */
@@ -30,14 +33,20 @@ export function useMomentPictures(
   const bench = useBench()
   const story = useStory()
   const sent = shallowRef<ReadonlyMap<number, readonly MessageMark[]>>(new Map())
+  const withLocks = useMomentLocks(() => moments().map(({ atUs }) => atUs))
   const pictures = computed(() =>
     moments().map(({ atUs, nodes: about, sentence }) => {
-      const { nodes: frames, cut } = playedPicture(clusterAt(story.events, bench.ids, atUs), bench.ids)
+      const {
+        nodes: frames,
+        cut,
+        faults,
+      } = playedPicture(clusterAt(story.events, bench.ids, atUs), bench.ids)
       const centre =
         about.length > 0 ? about : frames.filter(({ view }) => view?.leads).map(({ node }) => node)
       return {
-        nodes: frames,
+        nodes: frames.map((frame) => withLocks(frame, atUs)),
         cut,
+        context: { atUs, faults, events: story.events },
         centre: centre.filter((id) => frames.find(({ node }) => node === id)?.up).slice(0, 1),
         /** The kind of message that it speaks of, if it does. */
         type: sentence.values['message'],
@@ -66,7 +75,7 @@ export function useMomentPictures(
     { immediate: true },
   )
   return computed(() =>
-    pictures.value.map(({ nodes, cut, centre, type, atUs }) => {
+    pictures.value.map(({ nodes, cut, context, centre, type, atUs }) => {
       const all = sent.value.get(atUs) ?? []
       const meant = all.filter((message) => message.type === type)
       const marks = marksOf(
@@ -75,7 +84,7 @@ export function useMomentPictures(
         bench.ids,
         bench.protocol?.messages ?? {},
       )
-      return { nodes, cut, sent: marks.filter(({ from, to }) => !cut.has(`${from}>${to}`)) }
+      return { nodes, cut, context, sent: marks.filter(({ from, to }) => !cut.has(`${from}>${to}`)) }
     }),
   )
 }

@@ -8,7 +8,7 @@ import type { NodeFrame } from '../../contract/session.ts'
 import { drawnAs } from '../kit/drawing.ts'
 import { drawGraph } from './draw-graph.ts'
 import { drawOnDemand } from './draw-on-demand.ts'
-import { nodeLayout, type GroupFrame, type NodePlace, type Room } from './node-layout.ts'
+import { isFar, nodeLayout, type GroupFrame, type NodePlace, type Room } from './node-layout.ts'
 import { lookToken, nodeLook } from './node-look.ts'
 import { colourOf } from '../shell/theme-colours.ts'
 import { topologyStyle } from './topology-style.ts'
@@ -156,12 +156,6 @@ function pictureKey({ frames, troubles, selected }: TopologyInput): string {
   const { cut, lossy, slow } = troubles.value
   const links = [cut, lossy, slow].map((set) => [...set].join(' '))
   return [...looks, ...links, selected.value ?? ''].join('|')
-}
-
-/** Nodes that have little to say to each other: the others of a middle, and those of different groups. */
-function isFar({ middle, groups = [] }: Formation, a: string, b: string): boolean {
-  if (middle !== undefined) return a !== middle && b !== middle
-  return groups.length > 0 && !groups.some(({ members }) => members.includes(a) && members.includes(b))
 }
 
 function paint(core: Core, { ids, frames, troubles, selected, formation }: TopologyInput): void {

@@ -72,6 +72,7 @@ export const consensusLockCard: Card = {
   // `cells`: value and highest token of each key, at the resource. `worker`: the number of its last session.
   tables: { ...tablesWithin([lockGroupName], raftCard.tables), cells: 'name', worker: 'name' },
   log: { holds: 'entries', epoch: 't', tables: ['lock.log'] },
+  hasLocks: true,
   formation({ nodes, config }) {
     const locks = lockGroupOf(nodes, config)
     return { groups: [locks, { name: '', members: without(nodes, locks.members) }] }

@@ -82,5 +82,10 @@ function describeWorker(node: WorkerNode): NodeView {
     ],
     trouble: node.isOpen ? null : sentence('consensus-lock.trouble.noSession'),
     store: {},
+    locks: [...node.errands].flatMap(([name, [job]]) =>
+      job === undefined || job.errand.token === 0 || job.errand.stage === 'releasing'
+        ? []
+        : [{ name, token: job.errand.token, leaseUntilUs: node.leaseUntilUs }],
+    ),
   }
 }

@@ -83,6 +83,7 @@ export const leaseLockCard: Card = {
   messages,
   tables: { leases: 'name', cells: 'name', lives: 'name' },
   log: { holds: 'keys', epoch: '#', tables: ['leases', 'cells'] },
+  hasLocks: true,
   formation: ({ nodes }) => ({ middle: layoutOf(nodes, false).store }),
   configProblem(config, nodes) {
     if (

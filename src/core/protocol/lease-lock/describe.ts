@@ -88,6 +88,9 @@ function describeWorker(node: Worker): NodeView {
       ? [{ index: turn.job.key, epoch: String(turn.token), text: turn.owner, status: 'tentative' }]
       : [],
     trouble: troubleOf(node, turn),
+    locks: holds
+      ? [{ name: turn.job.key, token: turn.token, leaseUntilUs: turn.askedUs + node.settings.ttlUs }]
+      : [],
   }
 }
 

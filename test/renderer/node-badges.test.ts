@@ -1,0 +1,79 @@
+import { afterEach, expect, test } from 'vitest'
+import type { NodeFrame } from '../../src/contract/session.ts'
+import { kindNamed } from '../../src/core/fault/kinds/index.ts'
+import * as kinds from '../../src/core/fault/kinds/list.ts'
+import MiniCluster from '../../src/renderer/workbench/MiniCluster.vue'
+import { nodeBadges, type BadgeContext } from '../../src/renderer/workbench/node-badges.ts'
+import { useSession } from '../../src/renderer/workbench/session.ts'
+import TopologyNode from '../../src/renderer/workbench/TopologyNode.vue'
+import { mounted, onLab } from './mounted.ts'
+import { frame as sessionFrame, nodeFrame, state, trace } from './samples.ts'
+
+afterEach(() => document.body.replaceChildren())
+
+const on = (...faults: string[]): BadgeContext => ({
+  atUs: 5_000_000,
+  faults: faults.map((kind) => ({ kind, targets: ['n1'] })),
+  events: [],
+})
+const down = nodeFrame('n1', { up: false, view: null })
+const holder = (leaseUntilUs: number): NodeFrame =>
+  nodeFrame('n1', { view: { ...nodeFrame('n1').view!, locks: [{ name: 'k1', token: 19, leaseUntilUs }] } })
+
+function described(frame: NodeFrame, context: BadgeContext): string | undefined {
+  onLab()
+  return mounted(MiniCluster, { nodes: [frame], context })
+    .find('svg')
+    .attributes('aria-label')
+}
+
+const ofDiskOrClock = Object.keys(kinds).filter((kind) => ['disk', 'clock'].includes(kindNamed(kind)!.group))
+
+test.each([...ofDiskOrClock, 'slow-node', 'byzantine'])('%s has a badge on its target only', (fault) => {
+  expect(nodeBadges(nodeFrame('n1'), on(fault, fault))).toMatchObject([{ kind: 'fault', fault }])
+  expect(nodeBadges(nodeFrame('n2'), on(fault))).toEqual([])
+})
+
+test('Faults that the circle or the links show have no badge', () => {
+  expect(nodeBadges(nodeFrame('n1'), on('crash', 'pause', 'partition', 'delay', 'promote'))).toEqual([])
+})
+
+test('A node that a full disk brought down is stopped, not crashed', () => {
+  expect(described(down, on('full-disk'))).toMatch(/^n1 stopped \(.*\bfull\b.*\)$/i)
+  expect(described(down, on('full-disk', 'crash'))).toMatch(/^n1 crashed /)
+})
+
+test('A node that refuses to start stays marked after the fault has ended', () => {
+  const events = trace({ kind: 'refused', node: 'n1', row: null })
+  expect(described(down, { ...on(), events })).toBe(
+    'n1 stopped (Cannot start: its disk is corrupt or unreadable)',
+  )
+  expect(described(down, { ...on(), events, atUs: -1 })).toBe('n1 crashed')
+})
+
+test('A lock holder shows its fencing token and its lease, unless its clock is faulty', () => {
+  expect(described(holder(5_040_000), on())).toContain(
+    '(Holds lock k1 · fencing token 19 · lease expires in 40 ms)',
+  )
+  expect(described(holder(4_960_000), on())).toContain('lease expired 40 ms ago')
+  const events = trace({ kind: 'injected', fault: 'f1', faultKind: 'clock', targets: ['n1'], text: 'n1' })
+  expect(described(holder(4_960_000), { ...on(), events })).toContain('(Holds lock k1 · fencing token 19)')
+})
+
+test('On the stage, a Byzantine node has a badge and an accessible name that say so', () => {
+  onLab()
+  const fault = { kind: 'byzantine', target: 'n1', behaviour: 'lie', atMs: 0, untilMs: null } as const
+  const activeFaults = [{ id: 'f1', fault, targets: ['n1'], sides: [] }]
+  useSession().see(sessionFrame({ state: state({ activeFaults }) }))
+  const [byzantine, honest] = ['n1', 'n2'].map((id) =>
+    mounted(TopologyNode, {
+      id,
+      frame: nodeFrame(id),
+      place: { x: 100, y: 100, words: 'below' },
+      radius: 30,
+    }),
+  )
+  expect(byzantine!.find('[data-testid=node-badge]').text()).toContain('Byzantine')
+  expect(byzantine!.find('.node').attributes('aria-label')).toContain('Byzantine')
+  expect(honest!.find('[data-testid=node-badge]').exists()).toBe(false)
+})
