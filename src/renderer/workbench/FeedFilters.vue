@@ -9,13 +9,20 @@ const type = defineModel<EventType | null>('type', { required: true })
 const { t } = useI18n()
 const bench = useBench()
 const selection = useSelection()
+
+const labels: Readonly<Record<EventType, string>> = {
+  faults: 'feed.type-faults',
+  lifecycle: 'feed.type-lifecycle',
+  roles: 'feed.type-roles',
+  protocol: 'feed.type-protocol',
+}
 </script>
 
 <template>
   <div class="filters">
     <select v-model="type" :aria-label="t('feed.filterType')">
       <option :value="null">{{ t('feed.allTypes') }}</option>
-      <option v-for="one in eventTypes" :key="one" :value="one">{{ t(`feed.type-${one}`) }}</option>
+      <option v-for="one in eventTypes" :key="one" :value="one">{{ t(labels[one]) }}</option>
     </select>
     <select v-model="selection.feedNode" :aria-label="t('feed.filter')">
       <option :value="null">{{ t('feed.all') }}</option>

@@ -44,6 +44,8 @@ const status = computed(() =>
   statusOf(frame, { atUs: bench.nowUs, faults: bench.faults, events: bench.story }),
 )
 const role = computed(() => status.value.role)
+/** The trailing space keeps the visible text a substring of the accessible name. */
+const roleText = computed(() => `${role.value} `)
 const epoch = computed(() => words.epoch(frame))
 /** How long it has been down. */
 const fell = computed(() => {
@@ -100,7 +102,7 @@ const colour = computed(() => ({ color: `var(--${lookToken(look.value)})` }))
         >
           <span class="role" :class="look" :style="colour">
             <span v-if="idIsBelow" class="mono">{{ id }}</span>
-            {{ `${role} ` }}
+            {{ roleText }}
           </span>
           <span class="epoch mono">
             {{ fell || epoch }}
