@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
-import type { PlayedNode } from '../../src/core/trace/playback.ts'
-import { playedPicture } from '../../src/renderer/workbench/played-frame.ts'
+import { clusterAt, type PlayedNode } from '../../src/core/trace/playback.ts'
+import { playedPicture, withPendingCrashes } from '../../src/renderer/workbench/played-frame.ts'
+import { trace } from './samples.ts'
 
 function termsShown(...roles: readonly (readonly [role: string, epoch: number])[]): unknown[] {
   const nodes = roles.map(([name, epoch], i): PlayedNode => {
@@ -25,4 +26,17 @@ test('who still leads or stands in an old term is shown in it', () => {
 
 test('an old term does not come back when the leader of the later one is gone', () => {
   expect(termsShown(['follower', 2], ['follower', 1])).toEqual([null, null])
+})
+
+test('A crashed node is down from the injection until a supervisor restarts it, however late the crash is recorded', () => {
+  const events = trace(
+    { kind: 'started', node: 'n1', incarnation: 1 },
+    { kind: 'injected', fault: 'f1', faultKind: 'crash', targets: ['n1'], text: 'n1' },
+    { kind: 'crashed', node: 'n1', incarnation: 1, lost: [] },
+    { kind: 'started', node: 'n1', incarnation: 2 },
+  )
+  const isUp = events.map(
+    ({ timeUs }) => withPendingCrashes(clusterAt(events, ['n1'], timeUs), events, timeUs).nodes[0]!.up,
+  )
+  expect(isUp).toEqual([true, false, false, true])
 })

@@ -57,7 +57,6 @@ const decision = computed(() =>
 /** The result appears below the buttons, often out of view. */
 const decisionPart = ref<HTMLElement | null>(null)
 watch(decisionPart, (part) => part?.scrollIntoView({ block: 'nearest' }))
-
 </script>
 
 <template>

@@ -3,6 +3,7 @@ import { sentence, type Sentence } from '../../core/model/sentence.ts'
 import { linkTroubles, type ToldFault } from '../../core/fault/trouble.ts'
 import type { Link } from '../../core/fault/partition.ts'
 import type { NodeId } from '../../core/model/identity.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
 import { injectionOf } from '../../core/trace/injection.ts'
 import type { PlayedCluster, PlayedNode } from '../../core/trace/playback.ts'
 import { wordsOf } from '../../core/words/catalogue.ts'
@@ -23,6 +24,28 @@ export function playedPicture(
 } {
   const told = faults.map((event) => ({ kind: event.faultKind, ...injectionOf(event) }))
   return { nodes: playedFrames(nodes, protocol), cut: linkTroubles(told, ids).cut, faults: told }
+}
+
+/**
+ * Marks the targets of a crash as down from its injection on. A live run records the crash only when the node's thread has
+ * exited, which on a busy machine is later than the moment that a thumbnail captions "crashes".
+ */
+export function withPendingCrashes(
+  cluster: PlayedCluster,
+  events: readonly TraceEvent[],
+  atUs: number,
+): PlayedCluster {
+  const crashes = cluster.faults.filter(({ faultKind }) => faultKind === 'crash')
+  const isPending = (node: NodeId): boolean => {
+    const start = events.findLast(
+      (event) => event.kind === 'started' && event.node === node && event.timeUs <= atUs,
+    )
+    return crashes.some(({ targets, seq }) => targets.includes(node) && seq > (start?.seq ?? 0))
+  }
+  const nodes = cluster.nodes.map((one) =>
+    isPending(one.node) ? { ...one, up: false, paused: false, role: null } : one,
+  )
+  return { ...cluster, nodes }
 }
 
 /** A follower goes into a later epoch without taking another role: its own is shown only while that is the latest, and led. */

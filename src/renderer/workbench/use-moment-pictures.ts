@@ -10,7 +10,7 @@ import { newest } from '../kit/newest.ts'
 import { useBench } from './bench.ts'
 import type { SentMark } from './MiniCluster.vue'
 import type { BadgeContext } from './node-badges.ts'
-import { playedPicture } from './played-frame.ts'
+import { playedPicture, withPendingCrashes } from './played-frame.ts'
 import { useStory } from './story.ts'
 import { useMomentLocks } from './use-moment-locks.ts'
 
@@ -36,11 +36,8 @@ export function useMomentPictures(
   const withLocks = useMomentLocks(() => moments().map(({ atUs }) => atUs))
   const pictures = computed(() =>
     moments().map(({ atUs, nodes: about, sentence }) => {
-      const {
-        nodes: frames,
-        cut,
-        faults,
-      } = playedPicture(clusterAt(story.events, bench.ids, atUs), bench.ids)
+      const cluster = withPendingCrashes(clusterAt(story.events, bench.ids, atUs), story.events, atUs)
+      const { nodes: frames, cut, faults } = playedPicture(cluster, bench.ids)
       const centre =
         about.length > 0 ? about : frames.filter(({ view }) => view?.leads).map(({ node }) => node)
       return {
