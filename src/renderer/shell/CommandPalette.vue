@@ -132,4 +132,10 @@ async function choose(command: Command, event: Event): Promise<void> {
   padding: 4px;
   overflow: auto;
 }
+
+@media (width < 600px) {
+  .key {
+    display: none;
+  }
+}
 </style>
