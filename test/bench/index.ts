@@ -4,6 +4,7 @@ import { baselineBench } from './baseline-bench.ts'
 import { campaignBench } from './campaign-bench.ts'
 import { commandBench } from './command-bench.ts'
 import { commitBench } from './commit-bench.ts'
+import { checkBench } from './check-bench.ts'
 import { checkersBench } from './checkers-bench.ts'
 import { decisionsBench } from './decisions-bench.ts'
 import { detectorsBench } from './detectors-bench.ts'
@@ -42,6 +43,7 @@ const benches: { readonly [name: string]: Bench } = {
   sandbox: sandboxBench,
   detectors: detectorsBench,
   transactions: transactionsBench,
+  check: checkBench,
   checkers: checkersBench,
   isolation: isolationBench,
 }

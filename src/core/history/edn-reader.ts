@@ -122,7 +122,8 @@ class EdnReader {
     const items: Json[] = []
     for (let item = this.#next(closing); item !== closed; item = this.#next(closing)) items.push(item)
     this.#depth--
-    return items
+    // A copy has no spare capacity.
+    return items.slice()
   }
 
   #map(): Json {

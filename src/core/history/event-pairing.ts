@@ -1,4 +1,5 @@
 import { canonicalJson } from '../base/canonical-json.ts'
+import { IntList } from '../base/int-list.ts'
 import type { Json } from '../base/json.ts'
 import { phrase } from '../model/sentence.ts'
 import { nemesis, type HistoryEvent } from './history-event.ts'
@@ -39,10 +40,12 @@ type Busy = { readonly operation: number } | { readonly retired: number }
 export class EventPairing {
   readonly #options: PairingOptions
   readonly #operations: OperationDraft[] = []
-  readonly #busy = new Map<string, Busy>()
+  readonly #busy = new Map<string, Busy | undefined>()
   /** How often a process has come back, where that is allowed. */
   readonly #lives = new Map<string, number>()
   readonly #clock = new EventClock()
+  /** Of each invoked operation, the positions of its two events. The operations hold the times until the end. */
+  readonly #positions = new IntList()
   #entries = 0
   #indexLast = -Infinity
   #invocations = 0
@@ -102,12 +105,20 @@ export class EventPairing {
     const isTrue =
       this.#clock.fallsLine === null ? this.#clock.isWhole && order !== 'entries' : this.isByTimes
     const clock = isTrue && this.#invocations > 0 ? 'us' : 'index'
-    if (clock === 'us') this.#clock.set(operations)
+    if (clock === 'index' && this.#invocations > 0) this.#usePositions()
     if (this.isByTimes) operations.sort((a, b) => a.call - b.call)
     return {
       operations,
       clock,
       order: this.#unasked === null || this.#invocations > 0 ? 'realtime' : 'completions',
+    }
+  }
+
+  #usePositions(): void {
+    const { items } = this.#positions
+    for (const [at, operation] of this.#operations.entries()) {
+      operation.call = items[2 * at]!
+      if (operation.return !== Infinity) operation.return = items[2 * at + 1]!
     }
   }
 
@@ -118,8 +129,9 @@ export class EventPairing {
     if (busy !== undefined) this.#comeBack(name, busy, event.place)
     const operation = this.#operations.length
     this.#busy.set(name, { operation })
-    this.#operations.push(this.#draft(event, at, Infinity))
-    this.#clock.call(operation, timeUs)
+    this.#operations.push(this.#draft(event, timeUs, Infinity))
+    this.#positions.push(at)
+    this.#positions.push(-1)
     this.#begun = operation
   }
 
@@ -171,9 +183,10 @@ export class EventPairing {
       this.#busy.set(name, { retired: event.place.line })
       return
     }
-    this.#busy.delete(name)
-    operation.return = at
-    this.#clock.return(busy.operation, timeUs)
+    // Deleting would rehash the map again and again.
+    this.#busy.set(name, undefined)
+    operation.return = timeUs
+    this.#positions.items[2 * busy.operation + 1] = at
     answer(operation, event, this.#options)
   }
 
@@ -189,7 +202,7 @@ export class EventPairing {
     this.#operations.push(draft)
   }
 
-  #draft({ process, f, key, value, place }: HistoryEvent, at: number, end: number): OperationDraft {
+  #draft({ process, f, key, value, place }: HistoryEvent, call: number, end: number): OperationDraft {
     const name = process ?? unnamed
     const lives = this.#lives.get(name) ?? 1
     const operation = operationName(f, value, key)
@@ -201,7 +214,7 @@ export class EventPairing {
       input: operation === 'txn' ? withWholeReads(value) : value,
       output: null,
       outputKnown: false,
-      call: at,
+      call,
       return: end,
       outcome: 'info',
       line: place.line,
@@ -296,8 +309,12 @@ function isSame(a: Json, b: Json): boolean {
     b !== null &&
     typeof a === 'object' &&
     typeof b === 'object' &&
-    canonicalJson(a) === canonicalJson(b)
+    (isSameItems(a, b) || canonicalJson(a) === canonicalJson(b))
   )
+}
+
+function isSameItems(a: Json, b: Json): boolean {
+  return Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, at) => item === b[at])
 }
 
 /** A read may be requested as `[:r key]`, without the nil that stands for its result. */
@@ -318,8 +335,6 @@ export function withoutReads(txn: Json): Json {
 
 /** The times of the entries, in microseconds. */
 class EventClock {
-  readonly #calls: number[] = []
-  readonly #returns: number[] = []
   #lastUs = -Infinity
   /** The first entry without a time. */
   missing: TextPlace | null = null
@@ -342,21 +357,5 @@ class EventClock {
     if (timeUs < this.#lastEndUs) this.endsRise = false
     this.#lastEndUs = timeUs
     return timeUs
-  }
-
-  call(operation: number, timeUs: number): void {
-    this.#calls[operation] = timeUs
-    this.#returns[operation] = Infinity
-  }
-
-  return(operation: number, timeUs: number): void {
-    this.#returns[operation] = timeUs
-  }
-
-  set(operations: readonly OperationDraft[]): void {
-    for (const [i, operation] of operations.entries()) {
-      operation.call = this.#calls[i]!
-      if (operation.return !== Infinity) operation.return = this.#returns[i]!
-    }
   }
 }

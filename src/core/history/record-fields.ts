@@ -109,14 +109,18 @@ export class RecordFields {
     const fields = noFields()
     this.count++
     for (const name in members) {
-      if (!this.#columns.has(name)) this.declare(Object.keys(members), place)
-      const column = this.#columns.get(name)!
+      const column = this.#columns.get(name) ?? this.#declared(name, members, place)
       const value = members[name]
       if (column.field !== null) fields[column.field] = value
       if (column.field === null || (column.field === 'output' && column.source === 'synonym'))
         profile(column, value ?? null)
     }
     return fields
+  }
+
+  #declared(name: string, members: Members, place: TextPlace): Column {
+    this.declare(Object.keys(members), place)
+    return this.#columns.get(name)!
   }
 
   /** Names the synonyms and the ignored columns. `isCollection`: the file is `history/1`. */

@@ -1,6 +1,8 @@
+import type { Json } from '../base/json.ts'
 import { phrase } from '../model/sentence.ts'
 import { Misreading, recordLengthMax, type TextPlace, type TextRecord } from './history-problem.ts'
 import { nestingMax } from './nesting.ts'
+import { PlainEdnMap } from './plain-edn-map.ts'
 
 const code = {
   lineBreak: 10,
@@ -12,6 +14,7 @@ const code = {
   caret: 94,
   star: 42,
   slash: 47,
+  brace: 123,
 } as const
 
 /** 1 for what means something outside of strings: brackets, quotes, blanks, comments, escapes. */
@@ -26,6 +29,8 @@ for (const letter of '()[]{}";/\\, \t\n\v\f\r') meaning[letter.charCodeAt(0)] = 
 export class RecordSplitter {
   readonly #isEdn: boolean
   readonly #take: (record: TextRecord) => void
+  readonly #takeMap: (map: Json, place: TextPlace) => void
+  readonly #plain = new PlainEdnMap()
   /** The list that holds the records: not begun, which bracket ends it, or none. */
   #list: 'undecided' | 'none' | 'ended' | { readonly closing: number; readonly place: TextPlace } =
     'undecided'
@@ -47,7 +52,9 @@ export class RecordSplitter {
   /** Units before this line in chunks before this one, subtracted from an offset for the column. */
   #lineStart = 0
 
-  constructor(dialect: 'edn' | 'json', take: (record: TextRecord) => void) {
+  /** `takeMap` gets the EDN records that the fast path has read already. */
+  constructor(dialect: 'edn' | 'json', take: (record: TextRecord) => void, takeMap: (map: Json, place: TextPlace) => void) {
+    this.#takeMap = takeMap
     this.#isEdn = dialect === 'edn'
     this.#take = take
   }
@@ -76,6 +83,10 @@ export class RecordSplitter {
       const wasBegun = this.#begun !== null
       // Nearly all of a text is this.
       if (wasBegun && (unit >= 128 || meaning[unit] === 0)) continue
+      if (!wasBegun && unit === code.brace && this.#takePlainMap(text, at)) {
+        at = this.#plain.end - 1
+        continue
+      }
       const ends = this.#see(unit, at)
       if (!wasBegun && this.#begun !== null) from = at
       if (ends === 'before') this.#finish(text.slice(from, at))
@@ -112,6 +123,14 @@ export class RecordSplitter {
     return null
   }
 
+  #takePlainMap(text: string, at: number): boolean {
+    const map = this.#isEdn && this.#list !== 'ended' ? this.#plain.read(text, at) : undefined
+    if (map === undefined) return false
+    if (this.#list === 'undecided') this.#list = 'none'
+    this.#takeMap(map, this.#place(at))
+    return true
+  }
+
   #followComment(unit: number, at: number): void {
     if (this.#comment === 'line') this.#comment = unit === code.lineBreak ? null : 'line'
     else if (this.#comment === 'star' && unit === code.slash) this.#comment = null
@@ -127,7 +146,7 @@ export class RecordSplitter {
 
   #open(unit: number, at: number): null {
     // `(` or `[` before anything else holds the records; `{` is one.
-    if (this.#list === 'undecided' && this.#begun === null && unit !== 123) {
+    if (this.#list === 'undecided' && this.#begun === null && unit !== code.brace) {
       this.#list = { closing: unit === 40 ? 41 : 93, place: this.#place(at) }
       this.#base = 1
       this.#depth = 1
@@ -160,7 +179,8 @@ export class RecordSplitter {
   }
 
   #finish(last: string): void {
-    const record = { text: this.#parts.length === 0 ? last : this.#parts.join('') + last, ...this.#begun! }
+    const { line, column } = this.#begun!
+    const record = { text: this.#parts.length === 0 ? last : this.#parts.join('') + last, line, column }
     this.#begun = null
     this.#tagged = false
     this.#parts = []

@@ -1,7 +1,9 @@
 /** Mutates valid histories and checks that the reader either reads the result or refuses it with a position. */
 import { deepStrictEqual, match, ok } from 'node:assert'
 import fc from 'fast-check'
-import { problemText } from '../../../src/core/history/history-problem.ts'
+import { readEdn } from '../../../src/core/history/edn-reader.ts'
+import { RecordSplitter } from '../../../src/core/history/record-splitter.ts'
+import { Misreading, problemText } from '../../../src/core/history/history-problem.ts'
 import type { HistoryReaderOptions } from '../../../src/core/history/history-reader.ts'
 import { textFormats } from '../../../src/core/history/history-format.ts'
 import { speak } from '../../../src/core/words/speak.ts'
@@ -10,6 +12,7 @@ import { readText } from './read.ts'
 /** Valid inputs of each parser. JSON and CSV syntax is left to libraries; records, cells and times are read by our code. */
 const corpus = {
   edn: [
+    '{:index 0, :type :invoke, :process 0, :f :txn, :value [[:append 1 20] [:r 3 nil] []], :time 7}\n{:type :ok :process 0 :value [[:r 3 [1 2]]]}',
     [
       '[{:process 0, :type :invoke, :f :write, :value [1 "a\\n"], :time 1, :index 0}',
       '#op{:process 0 :type :ok :f :write :value [1 "a\\n"] :time 2.5 :index 1} ; a comment',
@@ -157,4 +160,23 @@ function checkReading(text: string, pieceLength: number, chosen: Partial<History
   }
   // The pieces in which a text arrives change nothing.
   deepStrictEqual(readText(text, chosen), read)
+  // The reader buffers a short text whole, so the splitter is asked directly. In pieces of one it never takes its fast path.
+  for (const dialect of ['edn', 'json'] as const)
+    deepStrictEqual(split(text, dialect, 1), split(text, dialect, text.length + 1))
+}
+
+function split(text: string, dialect: 'edn' | 'json', pieceLength: number): unknown[] {
+  const found: unknown[] = []
+  const splitter = new RecordSplitter(
+    dialect,
+    (record) => found.push([record.line, record.column, dialect === 'edn' ? readEdn(record) : record.text]),
+    (map, { line, column }) => found.push([line, column, [map]]),
+  )
+  try {
+    for (let at = 0; at < text.length; at += pieceLength) splitter.push(text.slice(at, at + pieceLength))
+    return [...found, splitter.end()?.line]
+  } catch (error) {
+    if (!(error instanceof Misreading)) throw error
+    return [...found, error.problem]
+  }
 }

@@ -72,8 +72,9 @@ export function judgeTied(matter: TiedMatter): Verdict | null {
 
 function inOrder<T>(keys: OperationsByKey, made: (one: TimedOperation, key: string) => T): T[] {
   let length = 0
-  for (const own of keys.values()) for (const { index } of own) length = Math.max(length, index + 1)
-  const all = Array.from<T | undefined>({ length })
+  for (const own of keys.values()) length = own.reduce((most, { index }) => Math.max(most, index + 1), length)
+  const all: (T | undefined)[] = []
+  all.length = length
   for (const [key, own] of keys) for (const one of own) all[one.index] = made(one, key)
   return all.filter((one) => one !== undefined)
 }

@@ -1,0 +1,109 @@
+import type { Json } from '../base/json.ts'
+
+const depthMax = 8
+const digitsMax = 15
+const cacheSize = 1024
+
+/** 1 for the characters of a plain keyword. */
+const inKeyword = new Uint8Array(128)
+for (const letter of 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_?.!/*')
+  inKeyword[letter.charCodeAt(0)] = 1
+
+/**
+ * The fast path for what Jepsen writes: a map on one line with keywords as keys, and with keywords, nil, integers and
+ * vectors of them as values. It reads such a map in one pass, where splitting and `readEdn` take two and allocate every
+ * token. Anything else it declines, errors included.
+ */
+export class PlainEdnMap {
+  /** After `read`: the offset behind the map. */
+  end = 0
+  #text = ''
+  /** Keywords by hash: a history has few, millions of times. */
+  readonly #keywords = Array.from({ length: cacheSize }, () => '')
+  readonly #items: Json[] = []
+
+  /** The map whose `{` is at `start`, or undefined. */
+  read(text: string, start: number): Json | undefined {
+    this.#text = text
+    this.end = start + 1
+    const map: { [key: string]: Json } = {}
+    for (let next = this.#skipBlanks(); next !== 125; next = this.#skipBlanks()) {
+      const key = next === 58 ? this.#keyword() : undefined
+      // Also declines the names that every object inherits.
+      if (key === undefined || map[key] !== undefined) return undefined
+      const value = this.#value(this.#skipBlanks(), 0, 0)
+      if (value === undefined) return undefined
+      map[key] = value
+    }
+    this.end++
+    return map
+  }
+
+  /** Returns the first character that is no blank; 0 at the end of the text. */
+  #skipBlanks(): number {
+    const text = this.#text
+    for (let at = this.end; at < text.length; at++) {
+      const unit = text.charCodeAt(at)
+      if (unit === 32 || unit === 44) continue
+      this.end = at
+      return unit
+    }
+    return 0
+  }
+
+  /** `used`: how many of the shared items belong to enclosing vectors. */
+  #value(first: number, depth: number, used: number): Json | undefined {
+    if (first === 58) return this.#keyword()
+    if (first >= 48 && first <= 57) return this.#integer()
+    if (first === 110) return this.#text.startsWith('nil', this.end) && this.#endToken(this.end + 3) ? null : undefined
+    if (first !== 91 || depth === depthMax) return undefined
+    this.end++
+    let count = used
+    for (let next = this.#skipBlanks(); next !== 93; next = this.#skipBlanks()) {
+      const item = this.#value(next, depth + 1, count)
+      if (item === undefined) return undefined
+      this.#items[count++] = item
+    }
+    this.end++
+    // A copy has no spare capacity, which a pushed array of two items has for fifteen more.
+    return this.#items.slice(used, count)
+  }
+
+  #integer(): number | undefined {
+    const text = this.#text
+    let at = this.end
+    let value = 0
+    for (; at < text.length; at++) {
+      const digit = text.charCodeAt(at) - 48
+      if (digit < 0 || digit > 9) break
+      value = value * 10 + digit
+    }
+    return at - this.end <= digitsMax && this.#endToken(at) ? value : undefined
+  }
+
+  #keyword(): string | undefined {
+    const text = this.#text
+    const start = this.end + 1
+    let at = start
+    let hash = 0
+    for (; at < text.length; at++) {
+      const unit = text.charCodeAt(at)
+      if (unit >= 128 || inKeyword[unit] === 0) break
+      hash = (hash * 31 + unit) & (cacheSize - 1)
+    }
+    if (!this.#endToken(at)) return undefined
+    const known = this.#keywords[hash]!
+    let same = known.length === at - start ? 0 : -1
+    while (same >= 0 && same < known.length && known.charCodeAt(same) === text.charCodeAt(start + same)) same++
+    if (same === known.length) return known
+    // As a property name it is interned, and no longer keeps the text alive.
+    return (this.#keywords[hash] = Object.keys({ [text.slice(start, at)]: 0 })[0]!)
+  }
+
+  /** Moves behind a token if a delimiter follows it. */
+  #endToken(at: number): boolean {
+    const unit = at < this.#text.length ? this.#text.charCodeAt(at) : 0
+    this.end = at
+    return unit === 32 || unit === 44 || unit === 93 || unit === 125
+  }
+}

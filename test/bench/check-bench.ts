@@ -1,0 +1,59 @@
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { engineFlags } from '../../build/bootstrap/engine-flags.mjs'
+import { writeEdnFile } from './edn-file.ts'
+import { numberText, quantile, rising, type Figure } from './figure.ts'
+
+interface Cost {
+  readonly cpu: number
+  readonly peak: number
+}
+
+const rounds = 3
+const measures = [
+  ['cpu', 'CPU time', 's'],
+  ['peak', 'peak memory', 'MiB'],
+] as const
+const root = fileURLToPath(new URL('../..', import.meta.url))
+/** Loaded into every thread of the command. The main thread exits last, and its figures are those of the process. */
+const usageReport =
+  'data:text/javascript,process.on("exit",()=>process.getBuiltinModule("fs").writeSync(2,"\\n"+JSON.stringify(process.resourceUsage())))'
+
+/** `check` on a million EDN operations, relative to a tenth of them and to the checkout that FAULTLINE_BASELINE names. */
+export function checkBench(tell: (figure: Figure) => void): void {
+  const baseline = process.env.FAULTLINE_BASELINE
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-check-bench-'))
+  try {
+    const [small, large] = [join(folder, 'small.edn'), join(folder, 'large.edn')]
+    writeEdnFile(small, 100_000)
+    writeEdnFile(large, 1_000_000)
+    const runs = Array.from({ length: rounds }, () => ({
+      own: costOf(root, large),
+      tenth: costOf(root, small),
+      baseline: baseline === undefined ? null : costOf(baseline, large),
+    }))
+    for (const [measure, name, unit] of measures) {
+      const ratio = (other: 'tenth' | 'baseline', limit: number): Omit<Figure, 'unit'> => ({
+        name: `check, 1,000,000 EDN operations, ${name}`,
+        value: quantile(rising(runs.map((run) => run.own[measure] / run[other]![measure])), 0.5),
+        limit: { is: 'below', value: limit },
+        detail: runs.map((run) => `${numberText(run.own[measure])} : ${numberText(run[other]![measure])} ${unit}`).join(', '),
+      })
+      tell({ ...ratio('tenth', 11), unit: 'of 100,000' })
+      if (baseline !== undefined) tell({ ...ratio('baseline', 0.5), unit: 'of the baseline' })
+    }
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+function costOf(cwd: string, file: string): Cost {
+  const args = [...engineFlags, '--import', usageReport, 'src/cli/index.ts', 'check', file, '--budget', '600']
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })
+  if (status !== 0) throw new Error(`check failed in ${cwd}: ${stdout}${stderr}`)
+  const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(stderr.split('\n').at(-1)!) as NodeJS.ResourceUsage
+  return { cpu: (userCPUTime + systemCPUTime) / 1e6, peak: maxRSS / 1024 }
+}
