@@ -31,7 +31,7 @@ export async function convertCommand(
   const wanted = to ?? exportFormats.find((one) => out.toLowerCase().endsWith(`.${one}`))
   if (wanted === undefined)
     throw new Refusal(
-      phrase`${out}: found no ending that names a form, expected .${exportFormats.join(' or .')}, or --to`,
+      phrase`${out}: the extension does not name a format, expected .${exportFormats.join(' or .')}, or --to`,
     )
   const line = new ProgressLine(terminal)
   const options = { signal, progress: line.show.bind(line) }

@@ -40,7 +40,9 @@ export function checkBench(tell: (figure: Figure) => void): void {
         name: `check, 1,000,000 EDN operations, ${name}`,
         value: quantile(rising(runs.map((run) => run.own[measure] / run[other]![measure])), 0.5),
         limit: { is: 'below', value: limit },
-        detail: runs.map((run) => `${numberText(run.own[measure])} : ${numberText(run[other]![measure])} ${unit}`).join(', '),
+        detail: runs
+          .map((run) => `${numberText(run.own[measure])} : ${numberText(run[other]![measure])} ${unit}`)
+          .join(', '),
       })
       tell({ ...ratio('tenth', 11), unit: 'of 100,000' })
       if (baseline !== undefined) tell({ ...ratio('baseline', 0.5), unit: 'of the baseline' })
@@ -54,6 +56,8 @@ function costOf(cwd: string, file: string): Cost {
   const args = [...engineFlags, '--import', usageReport, 'src/cli/index.ts', 'check', file, '--budget', '600']
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })
   if (status !== 0) throw new Error(`check failed in ${cwd}: ${stdout}${stderr}`)
-  const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(stderr.split('\n').at(-1)!) as NodeJS.ResourceUsage
+  const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(
+    stderr.split('\n').at(-1)!,
+  ) as NodeJS.ResourceUsage
   return { cpu: (userCPUTime + systemCPUTime) / 1e6, peak: maxRSS / 1024 }
 }

@@ -15,7 +15,8 @@ export function writeEdnFile(path: string, operations: number): void {
     const ending = open[process] ?? null
     if (ending === null && begun === operations) continue
     const key = Math.floor(begun / operationsPerKey)
-    const one = ending ?? (below(2) === 0 ? { f: 'read', key, value: null } : { f: 'write', key, value: begun })
+    const one =
+      ending ?? (below(2) === 0 ? { f: 'read', key, value: null } : { f: 'write', key, value: begun })
     open[process] = ending === null ? one : null
     if (ending === null) begun++
     else if (one.value !== null) held.set(one.key, one.value)

@@ -52,7 +52,7 @@ export class CsvCells {
     if (field === 'call' || field === 'return' || field === 'time') return this.#time(cell, place)
     if (field === 'key') return cellKey(cell, place, this.#parsers)
     if (field === 'process' || field === 'index')
-      return /^(?:0|-?[1-9]\d{0,14})$/.test(cell) ? Number(cell) : cell
+      return /^(?:0|-?[1-9]\d{0,14})(?:\.0)?$/.test(cell) ? Number(cell) : cell
     if (field === 'f' || field === 'type' || field === 'outcome') return cell
     return cellValue(cell, place, this.#parsers, (text, value) =>
       this.#notes.add(

@@ -314,7 +314,9 @@ function isSame(a: Json, b: Json): boolean {
 }
 
 function isSameItems(a: Json, b: Json): boolean {
-  return Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, at) => item === b[at])
+  return (
+    Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, at) => item === b[at])
+  )
 }
 
 /** A read may be requested as `[:r key]`, without the nil that stands for its result. */

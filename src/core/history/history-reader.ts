@@ -142,7 +142,11 @@ export class HistoryReader {
     if (shape.records === 'csv-lines') this.#table = new CsvTable(shape.header, this.#options, this.#builder)
     this.#records =
       shape.records === 'edn' || shape.records === 'json'
-        ? new RecordSplitter(shape.records, (record) => this.#take(record), (map, place) => this.#takeForm(map, place))
+        ? new RecordSplitter(
+            shape.records,
+            (record) => this.#take(record),
+            (map, place) => this.#takeForm(map, place),
+          )
         : new LineSplitter((record) => this.#take(record))
     this.#feed(text)
   }

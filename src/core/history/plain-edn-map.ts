@@ -55,7 +55,8 @@ export class PlainEdnMap {
   #value(first: number, depth: number, used: number): Json | undefined {
     if (first === 58) return this.#keyword()
     if (first >= 48 && first <= 57) return this.#integer()
-    if (first === 110) return this.#text.startsWith('nil', this.end) && this.#endToken(this.end + 3) ? null : undefined
+    if (first === 110)
+      return this.#text.startsWith('nil', this.end) && this.#endToken(this.end + 3) ? null : undefined
     if (first !== 91 || depth === depthMax) return undefined
     this.end++
     let count = used
@@ -94,7 +95,8 @@ export class PlainEdnMap {
     if (!this.#endToken(at)) return undefined
     const known = this.#keywords[hash]!
     let same = known.length === at - start ? 0 : -1
-    while (same >= 0 && same < known.length && known.charCodeAt(same) === text.charCodeAt(start + same)) same++
+    while (same >= 0 && same < known.length && known.charCodeAt(same) === text.charCodeAt(start + same))
+      same++
     if (same === known.length) return known
     // As a property name it is interned, and no longer keeps the text alive.
     return (this.#keywords[hash] = Object.keys({ [text.slice(start, at)]: 0 })[0]!)

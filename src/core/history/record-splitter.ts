@@ -53,7 +53,11 @@ export class RecordSplitter {
   #lineStart = 0
 
   /** `takeMap` gets the EDN records that the fast path has read already. */
-  constructor(dialect: 'edn' | 'json', take: (record: TextRecord) => void, takeMap: (map: Json, place: TextPlace) => void) {
+  constructor(
+    dialect: 'edn' | 'json',
+    take: (record: TextRecord) => void,
+    takeMap: (map: Json, place: TextPlace) => void,
+  ) {
     this.#takeMap = takeMap
     this.#isEdn = dialect === 'edn'
     this.#take = take

@@ -131,8 +131,8 @@ export const filePhrases = {
   'found {0} of {1}, which does not fit the model {2}: {3}.': '{1} 的 {0} 不符合模型 {2}：{3}。',
   'no model supports all its operations ({0}), expected those of one of {1}.':
     '没有模型支持其中的全部操作（{0}），应为 {1} 之一的操作。',
-  'more than one model fits its operations ({0}); choose one of {1}.':
-    '不止一个模型符合其中的操作（{0}），请指定 {1} 之一作为模型。',
+  'more than one model fits its operations ({0}); choose one of {1} with --model.':
+    '有多个模型符合其中的操作（{0}）；请用 --model 从 {1} 中选择一个。',
   'the model {0} has no check {1}, expected one of {2}': '模型 {0} 没有检查 {1}，应为 {2} 之一',
   'only the transactions check has isolation levels, and it does not apply to {0}':
     '只有 transactions 检查有隔离级别，而它不适用于 {0}',
@@ -199,7 +199,8 @@ export const filePhrases = {
   // The terminal.
   '{0} is out of range, expected seconds above 0': '{0} 超出范围，应为大于 0 的秒数',
   '{0} is out of range, expected at least 64 MiB': '{0} 超出范围，至少应为 64 MiB',
-  'found no ending that names a form, expected .{0}, or --to': '扩展名没有指明格式，应为 .{0}，或使用 --to',
+  'the extension does not name a format, expected .{0}, or --to':
+    '扩展名没有指明格式，应为 .{0}，或使用 --to',
   'This is a run file, expected an experiment; see `faultline report`.':
     '这是运行文件，应为实验；见 `faultline report`。',
 }

@@ -199,8 +199,8 @@ export class HistoryBench {
     const id = wanted === 'auto' ? this.#chosen() : wanted
     const model = modelNamed(id)
     if (model !== null) return model
-    const ids = historyModels.map((one) => one.id).join(', ')
-    throw new Refusal(phrase`model: "${id}" does not exist, expected one of ${ids}`)
+    const ids = historyModels.map((one) => one.id)
+    throw new Refusal(phrase`model: "${id}" does not exist, ${nearestKey(id, ids)}`)
   }
 
   #chosen(): string {
@@ -215,7 +215,7 @@ export class HistoryBench {
     throw new Refusal(
       fitting.length === 0
         ? phrase`${this.#name}: no model supports all its operations (${names}), expected those of one of ${historyModels.map(({ id }) => id).join(', ')}.`
-        : phrase`${this.#name}: more than one model fits its operations (${names}); choose one of ${fitting.join(', ')}.`,
+        : phrase`${this.#name}: more than one model fits its operations (${names}); choose one of ${fitting.join(', ')} with --model.`,
     )
   }
 

@@ -6,7 +6,7 @@ import { phrase, type Sentence } from '../../core/model/sentence.ts'
 import { collectionHistory } from '../../core/report/collection-history.ts'
 import { ednHistory, ednHistoryProblem, ednNotes } from '../../core/report/edn-history.ts'
 
-/** What histories can be written as: what Jepsen's tools read, and `history/1`, which says all that we know. */
+/** EDN for Jepsen's tools, and `history/1`, which loses nothing. */
 export const exportFormats = ['edn', 'jsonl'] as const
 export type ExportFormat = (typeof exportFormats)[number]
 

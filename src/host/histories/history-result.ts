@@ -61,7 +61,7 @@ export function checkLines(
     ),
     ...verdicts.flatMap((verdict) => {
       const { check, answer, statement, sentence, witness } = told(verdict, language)
-      // A judge may tell the edges among its reasons.
+      // A checker may list the edges among its reasons too.
       const reasons = new Set([...witness.reasons, ...witness.cycle.map((edge) => edge.sentence)])
       return [
         `${answer.padEnd(8)}${check}: ${sentence}`,

@@ -165,7 +165,7 @@ test('a history is converted, and a file that is there stays', async () => {
   expect(await faultline('convert', join(folder, 'in.csv'), out, '--force', '--to', 'jsonl')).toBe(0)
   expect(readFileSync(out, 'utf8')).toContain('"format":"history/1"')
   expect(await faultline('convert', join(folder, 'in.csv'), join(folder, 'out.txt'))).toBe(1)
-  expect(printed.err).toContain('found no ending that names a form')
+  expect(printed.err).toContain('the extension does not name a format')
 })
 
 test('a run of the lab is a history, too', async () => {

@@ -104,6 +104,10 @@ test('wall-clock times are exact, and keep their origin where a double can', () 
   expect(times('', '1766650000000000001', '1766650000000000003')).toEqual([0, 2])
 })
 
+test('a process that a data frame saved as a float is the same process', () => {
+  expect(told(`${header}\n3.0,write,1.0,,0,1`)).toEqual(['p3 write null 1 -> null [0, 1] ok'])
+})
+
 test('a log may follow a long preamble, and begin its lines with a bracket', () => {
   const log = `${'[main] INFO setting up\n'.repeat(5_000)}[worker 4] 4 :invoke :write 3\n`
   expect(told(log)).toEqual(['p4 write null 3 -> ? [0, Infinity] info'])
