@@ -3,6 +3,7 @@ import type { Language, Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { speak, wordOf } from '../words/speak.ts'
 import { verdictStatement } from '../words/verdict-text.ts'
+import { markdownLine } from './markdown-text.ts'
 
 /** A judged history from anywhere, as it goes into a report. */
 export interface HistoryReportMatter extends Pick<RecordedHistory, 'operations' | 'clock'> {
@@ -41,16 +42,20 @@ function markdownOf(
   language: Language,
 ): string {
   const word = (key: string): string => wordOf(`report.history.${key}`, language)
-  const head = [`# ${name}`, '', `${format} · ${model ?? '–'} · ${operationCount} ${word('operations')}`]
+  const head = [
+    `# ${markdownLine(name)}`,
+    '',
+    `${format} · ${markdownLine(model ?? '–')} · ${operationCount} ${word('operations')}`,
+  ]
   const parts = verdicts.flatMap(({ check, answer, sentence, witness }, place) => [
     '',
-    `## ${check}: ${wordOf(`report.short.${answer}`, language)}`,
+    `## ${markdownLine(check)}: ${wordOf(`report.short.${answer}`, language)}`,
     '',
-    speak(verdictStatement(verdicts[place]!, null), language),
+    markdownLine(speak(verdictStatement(verdicts[place]!, null), language)),
     '',
-    speak(sentence, language),
+    markdownLine(speak(sentence, language)),
     ...(witness.reasons.length > 0 ? [''] : []),
-    ...witness.reasons.map((reason, i) => `${i + 1}. ${speak(reason, language)}`),
+    ...witness.reasons.map((reason, i) => `${i + 1}. ${markdownLine(speak(reason, language))}`),
     ...evidenceTable(
       witness.operations.flatMap((index) => operations[index] ?? []),
       word,
@@ -62,7 +67,7 @@ function markdownOf(
 function evidenceTable(evidence: RecordedHistory['operations'], word: (key: string) => string): string[] {
   if (evidence.length === 0) return []
   const columns = ['index', 'process', 'f', 'key', 'input', 'output', 'call', 'return', 'outcome'] as const
-  const cell = (value: unknown): string => JSON.stringify(value ?? null).replaceAll('|', '\\|')
+  const cell = (value: unknown): string => markdownLine(JSON.stringify(value ?? null))
   return [
     '',
     `| ${columns.map(word).join(' | ')} |`,

@@ -4,6 +4,7 @@ import { checkedOf } from './checked.ts'
 import { toldDecision } from './decision.ts'
 import { reproduceCommand, type ReportDocument } from './document.ts'
 import { evidenceOf, type Evidence } from './evidence.ts'
+import { markdownLine, markdownParagraphs } from './markdown-text.ts'
 import { aboutFields } from './run-about.ts'
 import {
   faultColumns,
@@ -30,25 +31,25 @@ export function renderMarkdown(document: ReportDocument, language: Language): st
   const faults = faultsTable(document, troubles, language)
   const isNeeded = document.situation?.isUnchanged !== true
   return [
-    `# ${escaped(title)}\n\n**${escaped(lead)}**\n`,
-    `\n${escaped(verdictSummary(document, language))}\n`,
-    ...labelLines(document, language).map((line) => `\n> ${escaped(line)}\n`),
+    `# ${markdownLine(title)}\n\n**${markdownLine(lead)}**\n`,
+    `\n${markdownLine(verdictSummary(document, language))}\n`,
+    ...labelLines(document, language).map((line) => `\n> ${markdownLine(line)}\n`),
     about(document, language),
     heading('happened'),
-    course === '' ? '' : `${escaped(course)}\n\n`,
+    course === '' ? '' : `${markdownLine(course)}\n\n`,
     ...moments.map(({ atUs, text, tag }) => {
       const mark = tag === null ? '' : ` (${label(`tag.${tag}`, language)})`
-      return `- ${secondsText(atUs)} s: ${escaped(text)}${mark}\n`
+      return `- ${secondsText(atUs)} s: ${markdownLine(text)}${mark}\n`
     }),
     change === null ? '' : `\n${table(change[0]!, change.slice(1))}`,
     ...evidenceOf(document, language).map((one) => evidence(one, language)),
     decided(document, language),
     checked(document, language),
-    notes === '' ? '' : `${heading('notes')}${notes}\n`,
+    notes === '' ? '' : `${heading('notes')}${markdownParagraphs(notes)}\n`,
     heading('numbers'),
     table(['', ''], numbersTable(document, language)),
     heading('faults'),
-    `${escaped(toldBudget(document, language).text)}\n\n`,
+    `${markdownLine(toldBudget(document, language).text)}\n\n`,
     faults.length === 0 ? `${label('noFaults', language)}\n` : table(headers(faultColumns), faults),
     heading('everyCheck'),
     table(headers(['check', 'answer', 'finding']), verdictsTable(document, language)),
@@ -64,7 +65,7 @@ function about({ about: written }: ReportDocument, language: Language): string {
   return aboutFields
     .flatMap((field) => {
       const said = written?.[field] ?? ''
-      return said === '' ? [] : [`\n**${label(field, language)}**: ${escaped(said)}\n`]
+      return said === '' ? [] : [`\n**${label(field, language)}**: ${markdownParagraphs(said)}\n`]
     })
     .join('')
 }
@@ -73,7 +74,7 @@ function decided(document: ReportDocument, language: Language): string {
   const told = toldDecision(document, language)
   if (told === null) return ''
   const lines = told.lines.map(
-    ({ atUs, text }) => `- ${atUs === null ? '' : `${secondsText(atUs)} s: `}${escaped(text)}\n`,
+    ({ atUs, text }) => `- ${atUs === null ? '' : `${secondsText(atUs)} s: `}${markdownLine(text)}\n`,
   )
   const rows = told.curve.map(({ atUs, value }) => [secondsText(atUs), String(Math.round(value ?? 0))])
   const curve = rows.length === 0 ? '' : `\n${table(['s', label('decidedCurve', language)], rows)}`
@@ -82,10 +83,10 @@ function decided(document: ReportDocument, language: Language): string {
 
 function checked(document: ReportDocument, language: Language): string {
   const { title, held, rest, promised, limits } = checkedOf(document, language)
-  const lines = rest.map((one) => `- ${escaped(one)}\n`).join('')
+  const lines = rest.map((one) => `- ${markdownLine(one)}\n`).join('')
   return (
-    `\n## ${title}\n\n${escaped(together(held, language))}\n${lines === '' ? '' : `\n${lines}`}` +
-    `\n## ${label('limits', language)}\n\n${escaped(together([promised, ...limits], language))}\n`
+    `\n## ${markdownLine(title)}\n\n${markdownLine(together(held, language))}\n${lines === '' ? '' : `\n${lines}`}` +
+    `\n## ${label('limits', language)}\n\n${markdownLine(together([promised, ...limits], language))}\n`
   )
 }
 
@@ -94,23 +95,18 @@ function evidence(
   language: Language,
 ): string {
   const steps = [
-    ...reasons.map((reason) => `- ${escaped(reason)}\n`),
-    ...events.map(({ atUs, text }) => `- ${secondsText(atUs)} s: ${escaped(text)}\n`),
+    ...reasons.map((reason) => `- ${markdownLine(reason)}\n`),
+    ...events.map(({ atUs, text }) => `- ${secondsText(atUs)} s: ${markdownLine(text)}\n`),
   ]
   const columns = operationColumns.map((name) => (name === '' ? '' : label(name, language)))
   return [
-    `\n### ${label('evidence', language)}: ${escaped(statement)}\n\n${escaped(definition)}\n\n${escaped(finding)}\n`,
+    `\n### ${label('evidence', language)}: ${markdownLine(statement)}\n\n${markdownLine(definition)}\n\n${markdownLine(finding)}\n`,
     steps.length === 0 ? '' : `\n${steps.join('')}`,
     operations.length === 0 ? '' : `\n${table(columns, operationsTable(operations))}`,
   ].join('')
 }
 
 function table(headers: readonly string[], rows: Table): string {
-  const line = (cells: readonly string[]): string => `| ${cells.map(escaped).join(' | ')} |\n`
+  const line = (cells: readonly string[]): string => `| ${cells.map(markdownLine).join(' | ')} |\n`
   return line(headers) + `|${headers.map(() => ' --- |').join('')}\n` + rows.map(line).join('')
-}
-
-/** Text that Markdown takes literally: pipes end table cells, the rest would begin markup. */
-function escaped(text: string): string {
-  return text.replace(/([\\`*_[\]<>|#])/g, '\\$1').replace(/\r?\n/g, ' ')
 }

@@ -1,0 +1,68 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { sentence } from '../../../src/core/model/sentence.ts'
+import { historyReport, type HistoryReportMatter } from '../../../src/core/report/history-report.ts'
+import { markdownLine, markdownParagraphs } from '../../../src/core/report/markdown-text.ts'
+import { renderedText } from '../cli/rendered-markdown.ts'
+
+const pieces = [
+  ...'\\`*_[]()<>|#&~$!-+=:.@ a1中'.split(''),
+  ...['<b>', '<!--', '&amp;', '```', '---', '1. ', 'http://a.org/', 'www.a.org/', 'a@b.org'],
+]
+const line = fc
+  .array(fc.constantFrom(...pieces), { minLength: 1, maxLength: 8 })
+  .map((parts) => parts.join('').trim())
+  .filter((text) => text !== '')
+const seeded = { seed: 1, numRuns: 2_000 }
+
+test('a line renders as typed in a paragraph, a heading, a list and a table', () => {
+  fc.assert(
+    fc.property(line, (text) => {
+      const escaped = markdownLine(text)
+      for (const markdown of [escaped, `# ${escaped}`, `- ${escaped}`, `| ${escaped} |\n| --- |`])
+        expect(renderedText(markdown).trim()).toBe(text)
+    }),
+    seeded,
+  )
+})
+
+test('several lines keep their breaks', () => {
+  fc.assert(
+    fc.property(fc.array(line, { minLength: 1, maxLength: 3 }), (lines) => {
+      expect(renderedText(markdownParagraphs(lines.join('\r\n'))).trim()).toBe(lines.join('\n'))
+    }),
+    seeded,
+  )
+  expect(renderedText(markdownParagraphs('a\n\n    b'))).toBe(`a\n${'\u00a0'.repeat(4)}b\n`)
+})
+
+test('the report of a history shows names and values as typed', () => {
+  const operation = {
+    index: 0,
+    process: 0,
+    f: 'write',
+    key: '__meta__',
+    input: '<none>',
+    output: 'a|b\\',
+    call: 0,
+    return: 1,
+    outcome: 'ok',
+  }
+  const verdict = {
+    check: 'linearizable',
+    answer: 'illegal',
+    sentence: sentence('read <b> twice'),
+    witness: { operations: [0], events: [], reasons: [sentence('2*3*4')] },
+  }
+  const matter = {
+    name: '<!-- a_b_.csv',
+    format: 'csv',
+    model: 'kv',
+    operationCount: 1,
+    operations: [operation],
+    verdicts: [verdict],
+  }
+  const shown = renderedText(historyReport(matter as unknown as HistoryReportMatter, 'md', 'en'))
+  for (const text of ['<!-- a_b_.csv', 'read <b> twice', '2*3*4', '"__meta__"', '"<none>"', '"a|b\\\\"'])
+    expect(shown).toContain(text)
+})
