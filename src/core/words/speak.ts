@@ -16,12 +16,19 @@ export function speak(sentence: Sentence, language: Language): string {
         : (words[value] ?? numbered(words, value) ?? disambiguated(words, name, value)),
     ]),
   )
-  return closed(fill(words[sentence.key] ?? translated(sentence.key, language), values))
+  return fillClosed(words[sentence.key] ?? translated(sentence.key, language), values)
 }
 
-/** Templates part a value from Chinese words by a space, which a value in Chinese does not want. */
-function closed(text: string): string {
-  return text.replace(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
+/** A template puts a space between a value and Chinese words, which a Chinese value does not need. Spaces inside a value stay. */
+function fillClosed(template: string, values: Sentence['values']): string {
+  const text = fill(template, values)
+  if (!/\p{Script=Han} \p{Script=Han}/u.test(text)) return text
+  return template
+    .split(' ')
+    .map((part) => fill(part, values))
+    .reduce((left, right) =>
+      /\p{Script=Han}$/u.test(left) && /^\p{Script=Han}/u.test(right) ? left + right : `${left} ${right}`,
+    )
 }
 
 /** Counters are named c1, c2, … like the clients, so such a key is labelled, also inside an operation's text. */
