@@ -94,6 +94,8 @@ export interface RunOptions {
   /** Absent: it begins at its beginning. */
   readonly beginning?: Beginning
   readonly onProgress?: (progress: RunProgress) => void
+  /** Polled while the run goes on. True ends it early but in order: faults heal and the clients do their final reads. */
+  readonly shouldFinish?: () => boolean
   /** Receives the events of a live run as they happen. */
   readonly onLiveEvents?: (events: readonly TraceEvent[]) => void
   /** Stops the run: the promise rejects with a refusal and nothing is left behind. */
@@ -106,6 +108,8 @@ export interface RunOptions {
 
 /** What a run without a screen left. */
 export interface RunTrace extends Omit<DriverEnd, 'experiment'> {
+  /** Present if `shouldFinish` ended the run: the experiment with the duration that it had. */
+  readonly experiment?: Experiment
   readonly events: readonly TraceEvent[]
 }
 

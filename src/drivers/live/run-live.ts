@@ -23,10 +23,11 @@ export async function runLive(experiment: Experiment, options: RunOptions): Prom
     },
     end: () => undefined,
   }
+  let isFinishing = false
   let starting: Promise<LiveRun> | null = null
   try {
     refuseWhenStopped(signal)
-    const { durationUs } = await new Promise<DriverEnd>((resolve, reject) => {
+    const end = await new Promise<DriverEnd>((resolve, reject) => {
       signal?.addEventListener('abort', () => reject(new Refusal(phrase`The run was stopped.`)))
       starting = LiveRun.start(experiment, { path, pagesMax: diskPagesMax }, trace, {
         onFrame({ nowUs, problems }) {
@@ -36,6 +37,9 @@ export async function runLive(experiment: Experiment, options: RunOptions): Prom
             sentences.add(sentence.replace(/[^.]$/, '$&.'))
           }
           onProgress?.({ phase: 'running', nowUs, eventCount: events.length, check: null })
+          if (isFinishing || options.shouldFinish?.() !== true) return
+          isFinishing = true
+          starting?.then((run) => run.finish()).catch(reject)
         },
         onEnd: resolve,
         onFailure: (problem) => reject(new Error(problem)),
@@ -44,7 +48,12 @@ export async function runLive(experiment: Experiment, options: RunOptions): Prom
     })
     if (sentences.size > 0)
       onNodesStopped?.({ sentences: [...sentences], servedOn: isServedWithout(stoppedNodes, events) })
-    return { events, durationUs }
+    const {
+      durationUs,
+      experiment: { durationSeconds },
+    } = end
+    if (durationSeconds === experiment.durationSeconds) return { events, durationUs }
+    return { events, durationUs, experiment: { ...experiment, durationSeconds } }
   } catch (error) {
     throw error instanceof Refusal ? error : new Refusal([...sentences, (error as Error).message].join(' '))
   } finally {

@@ -16,7 +16,7 @@ import { FrameSampler } from '../frame-sampler.ts'
 import { HandSchedule } from '../hand-schedule.ts'
 
 /** No experiment is shorter, so a run that is finished at once lasts that long: its file could not be read again. */
-const shortestUs = 100_000
+export const shortestUs = 100_000
 
 /**
  * A simulation that keeps step with a real clock, can be paused and stepped, and takes faults by hand. Everything done

@@ -15,7 +15,7 @@ export async function runExperiment(experiment: Experiment, options: RunOptions 
   const trace = await driverOf(experiment.driver).run(experiment, options)
   const told = { phase: 'judging', nowUs: trace.durationUs, eventCount: trace.events.length } as const
   options.onProgress?.({ ...told, check: null })
-  const judgement = judgeRun(experiment, trace.events, {
+  const judgement = judgeRun(trace.experiment ?? experiment, trace.events, {
     progress: ({ check }) => options.onProgress?.({ ...told, check }),
   })
   // A signal that came while judging is heard now.

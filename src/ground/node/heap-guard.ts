@@ -1,0 +1,22 @@
+import { getHeapStatistics, setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
+
+/** The rest of the heap is left for checking and saving the trace. */
+const liveShareMax = 0.5
+/** A full collection is forced only after the heap has grown by this share since the last one. */
+const growthShare = 0.05
+
+/** Returns a function that tells whether live objects fill so much of the heap that a run must end. Cheap while the heap is small. */
+export function heapGuard(): () => boolean {
+  const limit = getHeapStatistics().heap_size_limit
+  let nextCheck = liveShareMax * limit
+  return () => {
+    if (getHeapStatistics().used_heap_size < nextCheck) return false
+    // Garbage must not end a run that fits.
+    setFlagsFromString('--expose-gc')
+    ;(runInNewContext('gc') as () => void)()
+    const live = getHeapStatistics().used_heap_size
+    nextCheck = Math.max(liveShareMax * limit, live + growthShare * limit)
+    return live > liveShareMax * limit
+  }
+}
