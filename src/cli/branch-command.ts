@@ -1,14 +1,16 @@
-import { readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import type { Settings } from '../contract/api.ts'
 import { branchGuard } from '../contract/guard/branch-guard.ts'
 import { guarded } from '../contract/guard/guarded.ts'
 import { reasonOf, Refusal } from '../contract/refusal.ts'
+import { writtenBytesMax } from '../contract/written-text.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { noteBranch } from '../host/moments/branch-notes.ts'
 import { branchRun } from '../host/moments/branch-run.ts'
 import { openRunFile, writeRunFile } from '../host/recording/run-file.ts'
 import { runLines } from '../host/library/run-lines.ts'
 import { runResult } from '../host/library/run-result.ts'
+import { parseJson, readWrittenText } from '../host/written-json.ts'
 import { languageOption, runArgument, verboseOption, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
 import { tellSaved } from './notice.ts'
@@ -78,10 +80,10 @@ async function branchCommand(
 }
 
 function readChange(path: string): ReturnType<typeof guarded<typeof branchGuard>> {
+  if (!existsSync(path)) throw new Refusal(phrase`${path}: there is no such file.`)
   try {
-    return guarded(branchGuard, JSON.parse(readFileSync(path, 'utf8')))
+    return guarded(branchGuard, parseJson(readWrittenText(path, writtenBytesMax.experiment)))
   } catch (error) {
-    const isThere = (error as NodeJS.ErrnoException).code !== 'ENOENT'
-    throw new Refusal(phrase`${path}: ${isThere ? reasonOf(error) : phrase`there is no such file.`}`)
+    throw new Refusal(phrase`${path}: ${reasonOf(error)}`)
   }
 }

@@ -16,10 +16,11 @@ import { campaignReport } from '../host/campaigns/campaign-text.ts'
 import { cellCountOf, cellsMax, runCountOf } from '../host/campaigns/cells.ts'
 import { axisOf } from '../host/campaigns/setting-text.ts'
 import { speak } from '../core/words/speak.ts'
+import { withSettings } from '../host/campaigns/setting.ts'
 import { readPresets } from '../host/shipped/presets.ts'
 import { campaignLines } from './campaign-lines.ts'
 import { budgetOption, checkedWorkers, languageOption, queueAt, type Bar } from './command-bar.ts'
-import { warnOfChangedMeaning } from './experiment-warning.ts'
+import { warnOfChangedMeaning, warnOfIneffectiveSettings } from './experiment-warning.ts'
 import { exitCodes } from './exit-code.ts'
 import { namedExperiment } from './experiment-source.ts'
 import { warn, warnOfSkipped } from './notice.ts'
@@ -184,7 +185,15 @@ function begun(source: string | undefined, flags: CampaignFlags, terminal: Termi
   }
   warnOfChangedMeaning({ source: named, language: flags.language }, plan.experiment, terminal)
   const count = runCountOf(plan)
-  if (count <= runsUnasked || yes === true) return Campaign.begin(plan, out)
+  if (count <= runsUnasked || yes === true) {
+    const campaign = Campaign.begin(plan, out)
+    const firstCell = withSettings(
+      plan.experiment,
+      axes.map(({ path, values }) => ({ path, value: values[0]! })),
+    )
+    warnOfIneffectiveSettings(firstCell, axes, flags.language, terminal)
+    return campaign
+  }
   const span = spanText(estimatedSeconds(plan, workers))
   throw new Refusal(
     cellCountOf(plan) > cellsMax

@@ -1,12 +1,14 @@
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { nearMiss } from '../contract/guard/nearest-key.ts'
 import type { Preset } from '../contract/preset.ts'
 import { reasonOf, Refusal } from '../contract/refusal.ts'
+import { writtenBytesMax } from '../contract/written-text.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { settingOf } from '../host/campaigns/setting-text.ts'
 import { withSettings, withSwarm } from '../host/campaigns/setting.ts'
 import { linkedText } from '../host/shipped/experiment-link.ts'
 import { parseExperiment, validExperiment } from '../host/shipped/experiment-text.ts'
+import { fileStart, readWrittenText } from '../host/written-json.ts'
 
 export interface ExperimentChoices {
   readonly driver?: string | undefined
@@ -47,10 +49,9 @@ export function namedExperiment(source: string, presets: readonly Preset[]): Exp
   // statSync throws for a link that is longer than a file name may be.
   if (existsSync(source) && statSync(source).isFile()) {
     try {
-      const text = readFileSync(source, 'utf8')
-      if (text.startsWith('SQLite format 3'))
+      if (fileStart(source).startsWith('SQLite format 3'))
         throw new Refusal(phrase`This is a run file, expected an experiment; see \`faultline report\`.`)
-      return parseExperiment(text)
+      return parseExperiment(readWrittenText(source, writtenBytesMax.experiment))
     } catch (error) {
       throw new Refusal(phrase`${source}: ${reasonOf(error)}`)
     }

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs'
-import type { Language } from '../core/model/sentence.ts'
-import { speak } from '../core/words/speak.ts'
-import { clockFaultWarning } from '../host/shipped/experiment-text.ts'
+import type { GridAxis } from '../contract/campaign.ts'
+import { phrase, type Language } from '../core/model/sentence.ts'
+import { clockFaultWarning, ineffectiveSettings } from '../host/shipped/experiment-text.ts'
 import type { Experiment } from './experiment-source.ts'
+import { warn } from './notice.ts'
 import type { Terminal } from './terminal.ts'
-import { visibleLine } from './visible-text.ts'
 
 /** Warns if an experiment file meant something else in an earlier release. Presets and links are unambiguous. */
 export function warnOfChangedMeaning(
@@ -13,5 +13,17 @@ export function warnOfChangedMeaning(
   terminal: Terminal,
 ): void {
   const warning = existsSync(source) ? clockFaultWarning(experiment) : null
-  if (warning !== null) terminal.tell(`faultline: ${visibleLine(`${source}: ${speak(warning, language)}`)}\n`)
+  if (warning !== null) warn(terminal, phrase`${source}: ${warning}`, language)
+}
+
+/** Warns of settings without effect. `axes` are those of `--set` or `--grid`. */
+export function warnOfIneffectiveSettings(
+  experiment: Experiment,
+  axes: readonly GridAxis[],
+  language: Language,
+  terminal: Terminal,
+): void {
+  const paths = axes.map(({ path }) => path)
+  const varied = axes.filter(({ values }) => values.length > 1).map(({ path }) => path)
+  for (const warning of ineffectiveSettings(experiment, paths, varied)) warn(terminal, warning, language)
 }

@@ -1,18 +1,21 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, resolve } from 'node:path'
 import type { Command } from 'commander'
 import type { Settings } from '../contract/api.ts'
 import { Refusal } from '../contract/refusal.ts'
-import { phrase } from '../core/model/sentence.ts'
-import { isFolder, isThere, namesIn } from '../ground/node/files.ts'
+import { writtenBytesMax } from '../contract/written-text.ts'
+import { phrase, type Sentence } from '../core/model/sentence.ts'
+import { speak } from '../core/words/speak.ts'
 import { classCsv } from '../host/labs/class-csv.ts'
 import { classJson, classLines, refusedLines, resultText } from '../host/labs/class-text.ts'
 import { gradeClass } from '../host/labs/class-grading.ts'
 import { handInEnding } from '../host/labs/hand-in.ts'
-import { gradeFolder } from '../host/labs/lab-grading.ts'
+import { gradeFolder, isGradedFile } from '../host/labs/lab-grading.ts'
+import { readWrittenText } from '../host/written-json.ts'
 import { languageOption, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
 import { revisionsFor } from './known-labs.ts'
+import { warn } from './notice.ts'
+import { findSubmissions, type SubmissionFiles } from './submission-files.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 
@@ -26,53 +29,63 @@ interface CheckFlags {
 export function addLabsCheck(labs: Command, { terminal, signal, end }: Bar): void {
   labs
     .command('check')
-    .description(
-      'Grade what was handed in: every simulated run is carried out again. Exit code: 0 all passed, 2 somebody did not, 1 a file that is no hand-in.',
-    )
+    .description('Grade submissions by replaying their simulated runs.')
     .argument(
       '<paths...>',
-      `what learners handed in (${handInEnding}), or folders of it; or one folder with run files named by step, and answers.json`,
+      `submissions (${handInEnding}) or folders to search for them; or one folder with run files named by step, and answers.json`,
     )
-    .option('--lab <id>', 'which lab a folder of run files is; without: the one that it is named after')
-    .option('--csv', 'print a table for a spreadsheet, a row a student')
-    .option('--json', 'print one JSON document')
+    .option('--lab <id>', 'the lab of a folder of run files (default: the name of the folder)')
+    .option('--csv', 'print CSV with one row per student')
+    .option('--json', 'print JSON')
     .addOption(languageOption())
     .action(async (paths: string[], _options: CheckFlags, command: Command) => {
-      const flags = command.optsWithGlobals<CheckFlags>()
-      const files = paths.flatMap(handInsAt)
-      const [folder] = paths
-      if (files.length === 0 && paths.length === 1) end(checkFolder(folder!, flags, terminal))
-      else end(await checkHandIns(files, flags, terminal, signal))
+      end(await checkPaths(paths, command.optsWithGlobals<CheckFlags>(), terminal, signal))
     })
 }
 
-/** The hand-ins of a folder; a file is taken for one, whatever its name is. */
-function handInsAt(path: string): string[] {
-  if (!isThere(path)) throw new Refusal(phrase`${path}: there is no such folder and no such file.`)
-  if (!isFolder(path)) return [path]
-  return namesIn(path)
-    .filter((name) => name.endsWith(handInEnding))
-    .map((name) => join(path, name))
+async function checkPaths(
+  paths: readonly string[],
+  flags: CheckFlags,
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+): Promise<number> {
+  const { files, skipped } = findSubmissions(paths)
+  const isOnTop = (path: string): boolean => resolve(dirname(path)) === resolve(paths[0]!)
+  const runFiles = skipped.filter((path) => isOnTop(path) && isGradedFile(basename(path)))
+  const isRunFolder =
+    paths.length === 1 && (files.length === 0 || (runFiles.length > 0 && !files.some(isOnTop)))
+  const tell = (problem: Sentence): void => warn(terminal, problem, flags.language)
+  if (isRunFolder) {
+    for (const path of [...skipped, ...files].filter((one) => !runFiles.includes(one)))
+      tell(phrase`${path}: skipped; only the run files and answers.json directly in this folder are graded`)
+    if (flags.csv === true) tell(phrase`--csv: has no effect on a folder of run files`)
+    return checkFolder(paths[0]!, flags, terminal)
+  }
+  for (const path of skipped) tell(phrase`${path}: skipped; this is not a submission`)
+  if (files.length === 0)
+    throw new Refusal(phrase`No submissions were found. Folders of run files are graded one at a time.`)
+  if (flags.lab !== undefined) tell(phrase`--lab: has no effect on submissions, which name their lab`)
+  return checkHandIns({ files, skipped }, flags, terminal, signal)
 }
 
 async function checkHandIns(
-  files: readonly string[],
+  { files, skipped }: SubmissionFiles,
   { csv, json, language }: CheckFlags,
   terminal: Terminal,
   signal: AbortSignal | undefined,
 ): Promise<number> {
-  const texts = files.map((file) => ({ file, read: () => readFileSync(file, 'utf8') }))
+  const texts = files.map((file) => ({ file, read: () => readWrittenText(file, writtenBytesMax.submission) }))
   const labs = revisionsFor(terminal, language)
   const grading = await gradeClass(texts, labs, {
     signal,
     onProgress: (file, done) => {
-      const line = `grading ${done + 1} of ${files.length}: ${visibleLine(file)}`
+      const line = visibleLine(speak(phrase`grading ${done + 1} of ${files.length}: ${file}`, language))
       terminal.tell(terminal.isInteractive ? `\r${line}` : `${line}\n`)
     },
   })
   if (terminal.isInteractive) terminal.tell('\n')
   for (const line of refusedLines(grading, language)) terminal.tell(`faultline: ${visibleLine(line)}\n`)
-  if (json === true) printJson(terminal, classJson(grading, language))
+  if (json === true) printJson(terminal, { ...classJson(grading, language), skipped })
   else if (csv === true) terminal.out(classCsv(grading, labs, language))
   else for (const line of classLines(grading, labs, language)) terminal.out(`${visibleLine(line)}\n`)
   if (grading.refused.length > 0) return exitCodes.badInput

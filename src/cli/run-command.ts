@@ -4,13 +4,15 @@ import { speak } from '../core/words/speak.ts'
 import { phrase, type Language } from '../core/model/sentence.ts'
 import { writeRunFile } from '../host/recording/run-file.ts'
 import type { NodesStopped, RunOptions, RunProgress } from '../drivers/driver.ts'
+import { heapGuard } from '../ground/node/heap-guard.ts'
 import { runExperiment } from '../host/bench/run-experiment.ts'
+import { axisOf } from '../host/campaigns/setting-text.ts'
 import { runLines } from '../host/library/run-lines.ts'
 import { budgetLine, runResult } from '../host/library/run-result.ts'
 import { readPresets } from '../host/shipped/presets.ts'
 import { exitCodes } from './exit-code.ts'
 import { chosenExperiment, type Experiment, type ExperimentChoices } from './experiment-source.ts'
-import { warnOfChangedMeaning } from './experiment-warning.ts'
+import { warnOfChangedMeaning, warnOfIneffectiveSettings } from './experiment-warning.ts'
 import { warnOfDifferentRun } from './link-warning.ts'
 import { tellSaved, warn, warnOfSkipped } from './notice.ts'
 import { checkRunOut } from './out-file.ts'
@@ -35,6 +37,7 @@ export async function runCommand(
   const presets = readPresets(warnOfSkipped(terminal, command.language))
   const experiment = chosenExperiment(command.source, presets, command)
   warnOfChangedMeaning(command, experiment, terminal)
+  warnOfIneffectiveSettings(experiment, (command.set ?? []).map(axisOf), command.language, terminal)
   if (command.out !== undefined) checkRunOut(command.out)
   terminal.tell(`${budgetLine(experiment, command.language)}\n`)
   const { out, language } = command
@@ -65,9 +68,18 @@ async function runAndPrint(
   const run = await runExperiment(experiment, {
     onProgress: progressLine(terminal, experiment.durationSeconds, command.language),
     onNodesStopped: (nodes) => (stopped = nodes),
+    shouldFinish: heapGuard(),
     ...options,
   })
   if (terminal.isInteractive) terminal.tell('\n')
+  const { durationSeconds } = run.experiment
+  const isShortened = durationSeconds < experiment.durationSeconds
+  if (isShortened)
+    warn(
+      terminal,
+      phrase`the run was ended after ${durationSeconds.toFixed(1)} of ${experiment.durationSeconds} s because its trace fills the memory; the result covers that part. Use "recording": "light", a lower request rate or a larger --max-old-space-size in NODE_OPTIONS.`,
+      command.language,
+    )
   warnOfDifferentRun(command, run, terminal)
   const result = runResult(run, command.language)
   if (stopped !== null) tellStopped(stopped, result.answer, terminal)
@@ -75,9 +87,10 @@ async function runAndPrint(
     writeRunFile(command.out, run)
     tellSaved(terminal, command.out, command.language)
   }
-  if (command.json === true) printJson(terminal, result)
+  if (command.json === true)
+    printJson(terminal, { ...result, ...(isShortened && { endedEarlyAtSeconds: durationSeconds }) })
   else terminal.out(`${runLines(run, command.language, command).map(visibleLine).join('\n')}\n`)
-  return exitCodes[result.answer]
+  return exitCodes[isShortened && result.answer === 'ok' ? 'unknown' : result.answer]
 }
 
 /** If failed disks stopped the whole cluster, every check holds vacuously: only a violation still counts. */

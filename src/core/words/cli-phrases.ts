@@ -79,4 +79,15 @@ export const cliPhrases = {
   ', message interventions {0}': '，{0} 次消息干预',
   'faults {0}, operations {1}, nodes {2}, clients {3}, {4} s{5}':
     '{0} 个故障，{1} 个操作，{2} 个节点，{3} 个客户端，{4} 秒{5}',
+  'skipped; only the run files and answers.json directly in this folder are graded':
+    '已跳过；只批改直接位于此文件夹中的运行文件和 answers.json',
+  'has no effect on a folder of run files': '对运行文件的文件夹不起作用',
+  'skipped; this is not a submission': '已跳过；这不是提交的作业',
+  'No submissions were found. Folders of run files are graded one at a time.':
+    '没有找到提交的作业。运行文件的文件夹每次只能批改一个。',
+  'has no effect on submissions, which name their lab': '对提交的作业不起作用，作业中已注明所属的引导实验',
+  'grading {0} of {1}: {2}': '正在批改 {0}/{1}：{2}',
+  'the run was ended after {0} of {1} s because its trace fills the memory; the result covers that part. Use "recording": "light", a lower request rate or a larger --max-old-space-size in NODE_OPTIONS.':
+    '轨迹占满了内存，运行在 {1} 秒中的第 {0} 秒提前结束；结果只涵盖这一部分。请使用 "recording": "light"、降低请求速率，或在 NODE_OPTIONS 中加大 --max-old-space-size。',
+  'there is no such file or folder.': '没有这个文件或文件夹。',
 }

@@ -63,8 +63,6 @@ export const experimentPhrases = {
 
   // Experiments.
   'the experiment is a list, expected an object.': '这个实验是列表，应为对象。',
-  'This is not valid JSON.': '这不是有效的 JSON。',
-  'This is not valid JSON: {0}.': '这不是有效的 JSON：{0}。',
   '; "unsafe": true runs it anyway': '；加上 "unsafe": true 仍可运行',
   '"{0}" does not exist in {1}, expected null or one of {2}': '{1} 中没有“{0}”，应为 null 或 {2} 之一',
   '{0} is too many for a live run (one thread per node), expected {1} to {2}; the simulated driver supports up to {3}':
@@ -133,7 +131,6 @@ export const experimentPhrases = {
   "{0} is a separate file: copy the lab's whole folder into your labs folder":
     '{0} 是单独的文件：请把该实验的整个文件夹复制到你的实验目录中',
   '{0} does not exist': '{0} 不存在',
-  '{0} is larger than {1} MB': '{0} 大于 {1} MB',
   'a built-in lab has the id {0}, expected another id': '内置实验已使用 id {0}，请换一个',
   '"{0}", but its folder is called {1}: expected the same name': '“{0}”，但它的文件夹名为 {1}：两者应相同',
   'duplicate step id {0}': '步骤 id {0} 重复',

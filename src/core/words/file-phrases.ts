@@ -20,7 +20,6 @@ export const filePhrases = {
   'this file name is too long.': '文件名太长。',
   'this is a folder, expected a file.': '这是文件夹，应为文件。',
   'there is no such file.': '没有这个文件。',
-  'there is no such folder and no such file.': '没有这个文件夹，也没有这个文件。',
   'another Faultline process is using this data folder. Close it, or choose another folder with --data.':
     '另一个 Faultline 进程正在使用这个数据文件夹。请关闭它，或用 --data 指定其他文件夹。',
   'Faultline needs Node 22.14 or newer, found {0}.': 'Faultline 需要 Node 22.14 或更新版本，当前为 {0}。',

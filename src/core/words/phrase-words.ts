@@ -4,6 +4,7 @@ import { draftPhrases } from './draft-phrases.ts'
 import { cliPhrases } from './cli-phrases.ts'
 import { experimentPhrases } from './experiment-phrases.ts'
 import { historyPhrases } from './history-phrases.ts'
+import { inputPhrases } from './input-phrases.ts'
 import { versionPhrases } from './version-phrases.ts'
 
 /** The Chinese of what is written in English where it is meant (`phrase`): English text → Chinese text, with the same numbered holes. */
@@ -14,5 +15,6 @@ export const phraseWords: { readonly [english: string]: string } = {
   ...experimentPhrases,
   ...filePhrases,
   ...historyPhrases,
+  ...inputPhrases,
   ...versionPhrases,
 }

@@ -196,7 +196,7 @@ export class HistoryBench {
   }
 
   #known(wanted: string): HistoryModel {
-    const id = wanted === 'auto' ? this.#chosen() : wanted
+    const id = wanted === 'auto' ? this.#chosen() : wanted.toLowerCase()
     const model = modelNamed(id)
     if (model !== null) return model
     const ids = historyModels.map((one) => one.id)

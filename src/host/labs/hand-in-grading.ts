@@ -23,6 +23,7 @@ import { runExperiment } from '../bench/run-experiment.ts'
 import { labRun } from '../library/lab-run.ts'
 import { recordedExperiment } from '../recording/recording-guard.ts'
 import { openRunFile, type RunFile } from '../recording/run-file.ts'
+import { parseJson, TruncatedJson } from '../written-json.ts'
 import { isEvidence, judgedHistory } from './lab-history.ts'
 import { findLab } from './labs.ts'
 
@@ -39,12 +40,14 @@ export function openHandIn(text: string): HandIn {
 
 function parsed(text: string): unknown {
   try {
-    const value: unknown = JSON.parse(text)
+    const value = parseJson(text)
     if (isObject(value) && 'kind' in value && value.kind === handInKind) return value
-  } catch {
-    // The kind comes first in the file, so that half of one is known as such.
-    if (text.slice(0, 100).includes(handInKind))
-      throw new Refusal(phrase`this file is truncated: ask the student to submit it again`)
+  } catch (error) {
+    // The kind comes first in the file, so a damaged submission is still recognisable.
+    if (text.slice(0, 200).includes(handInKind))
+      throw error instanceof TruncatedJson
+        ? new Refusal(phrase`this file is truncated: ask the student to submit it again`)
+        : error
   }
   throw new Refusal(phrase`this is not a lab submission`)
 }

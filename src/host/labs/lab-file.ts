@@ -1,9 +1,9 @@
-import { inside, isThere, readText, sizeOf } from '#ground/files.ts'
+import { inside, isThere, readText } from '#ground/files.ts'
 import { guarded, problemsOf } from '../../contract/guard/guarded.ts'
 import { labGuard, type LabFile } from '../../contract/guard/lab-guard.ts'
 import { formatOf } from '../../contract/guard/newer-format.ts'
 import type { Preset } from '../../contract/preset.ts'
-import { Refusal } from '../../contract/refusal.ts'
+import { reasonOf, Refusal } from '../../contract/refusal.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
 import { hashOf } from '../../core/base/hash.ts'
 import type { Json } from '../../core/base/json.ts'
@@ -15,7 +15,8 @@ import { labProblems } from '../../core/lab/lab-problem.ts'
 import { usuallyFree } from '../../core/lab/own-run.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { readSamples, samplePath } from '../histories/history-samples.ts'
-import { parseJson, validExperiment } from '../shipped/experiment-text.ts'
+import { validExperiment } from '../shipped/experiment-text.ts'
+import { parseJson, readWrittenText } from '../written-json.ts'
 import { migrateLab } from './lab-migration.ts'
 import { LabRefusal } from './lab-refusal.ts'
 import { completeTexts, type Completed } from './lab-texts.ts'
@@ -153,7 +154,9 @@ function historyAt(
     )
   const path = inside(folder, file!)
   if (!isThere(path)) throw new Refusal(phrase`${place}.file: ${path} does not exist`)
-  if (sizeOf(path) > historyBytesMax)
-    throw new Refusal(phrase`${place}.file: ${file!} is larger than ${historyBytesMax / 1e6} MB`)
-  return { history: { name: file!, text: readText(path) } }
+  try {
+    return { history: { name: file!, text: readWrittenText(path, historyBytesMax) } }
+  } catch (error) {
+    throw new Refusal(phrase`${place}.file: ${file!}: ${reasonOf(error)}`)
+  }
 }

@@ -1,7 +1,8 @@
-import { inside, isFolder, isThere, nameOf, namesIn, readText } from '#ground/files.ts'
+import { inside, isFolder, isThere, nameOf, namesIn } from '#ground/files.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
 import { answersGuard } from '../../contract/guard/lab-guard.ts'
 import { reasonOf, Refusal } from '../../contract/refusal.ts'
+import { writtenBytesMax } from '../../contract/written-text.ts'
 import type { LabAnswer } from '../../core/lab/answers.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import { stepName } from '../../core/lab/lab-names.ts'
@@ -13,6 +14,7 @@ import { speak } from '../../core/words/speak.ts'
 import { findLab, labIds } from './labs.ts'
 import { labRun } from '../library/lab-run.ts'
 import { openRunFile } from '../recording/run-file.ts'
+import { parseJson, readWrittenText } from '../written-json.ts'
 
 export interface StepGrade {
   readonly step: string
@@ -58,6 +60,11 @@ export function gradeFolder(
     remarks: lab === current ? [] : [speak(keyed('lab.hand-in.earlier-revision'), language)],
   }))
   return grades.find(({ passed }) => passed) ?? grades[0]!
+}
+
+/** Whether `gradeFolder` reads a file of this name. */
+export function isGradedFile(name: string): boolean {
+  return name.endsWith(ending) || name === answersName
 }
 
 /** Whether the run file of that step was recorded for this revision. */
@@ -117,7 +124,7 @@ function experimentIds(lab: Lab): string[] {
 function readAnswers(path: string): { readonly [step: string]: LabAnswer } | null {
   if (!isThere(path)) return null
   try {
-    return guarded(answersGuard, JSON.parse(readText(path)))
+    return guarded(answersGuard, parseJson(readWrittenText(path, writtenBytesMax.lab)))
   } catch (error) {
     throw new Refusal(phrase`${path}: ${reasonOf(error)}`)
   }

@@ -2,7 +2,7 @@
  * Earlier revisions of labs. `resources/lab-revisions/<release>` holds the labs and presets of a release that changed
  * before the next one. `lab-revisions/<hash>` in the data folder holds a revision of a teacher's lab.
  */
-import { inside, isFolder, isThere, makeFolder, namesIn, readText, writeWhole } from '#ground/files.ts'
+import { inside, isFolder, isThere, makeFolder, namesIn, readBytes, writeWhole } from '#ground/files.ts'
 import { resourcesFolder } from '#ground/shipped.ts'
 import type { Preset } from '../../contract/preset.ts'
 import type { Lab } from '../../core/lab/lab.ts'
@@ -52,7 +52,7 @@ export function archiveOwnLab({ id, hash, steps }: Lab, dataFolder: string): voi
     makeFolder(to)
     // lab.json comes last: its presence marks a complete copy.
     for (const name of [...histories, labFileName])
-      if (isThere(inside(from, name))) writeWhole(inside(to, name), readText(inside(from, name)))
+      if (isThere(inside(from, name))) writeWhole(inside(to, name), readBytes(inside(from, name)))
   })
 }
 

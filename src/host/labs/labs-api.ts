@@ -2,6 +2,7 @@ import { bytesOf } from '#ground/bytes.ts'
 import { studentSetting, type LabApi, type Settings } from '../../contract/api.ts'
 import type { LabHistory, LabProgress } from '../../contract/lab.ts'
 import { Refusal } from '../../contract/refusal.ts'
+import { decodeText, writtenBytesMax } from '../../contract/written-text.ts'
 import type { AskingStep, LabAnswer } from '../../core/lab/answers.ts'
 import type { Facts } from '../../core/lab/facts.ts'
 import { forStudent, isPersonal, sameName } from '../../core/lab/for-student.ts'
@@ -200,7 +201,7 @@ function teachersApi(
     'labs.grade': (file) => call('grade', file, shelf.revisions),
     'labs.openFile': async ({ name, content, encoding }) => {
       try {
-        return progress.card(shelf.keep(new TextDecoder().decode(bytesOf(content, encoding))), false)
+        return progress.card(shelf.keep(decodeText(bytesOf(content, encoding), writtenBytesMax.lab)), false)
       } catch (error) {
         throw error instanceof Refusal ? new Refusal(phrase`${name}: ${error.sentence}`) : error
       }

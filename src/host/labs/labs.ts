@@ -1,21 +1,14 @@
-import {
-  inside,
-  isFolder,
-  isThere,
-  makeFolder,
-  nameOf,
-  namesIn,
-  readText,
-  writeWhole,
-} from '#ground/files.ts'
+import { inside, isFolder, isThere, makeFolder, nameOf, namesIn, writeWhole } from '#ground/files.ts'
 import { resourcesFolder } from '#ground/shipped.ts'
 import { Refusal } from '../../contract/refusal.ts'
+import { writtenBytesMax } from '../../contract/written-text.ts'
 import { course } from '../../core/lab/course.ts'
 import type { Lab, LabStep } from '../../core/lab/lab.ts'
 import { currentLabId } from '../../core/lab/revision.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { onDisk } from '../../ground/disk-problem.ts'
 import { readPresets } from '../shipped/presets.ts'
+import { readWrittenText } from '../written-json.ts'
 import { labOf } from './lab-file.ts'
 import { LabRefusal } from './lab-refusal.ts'
 
@@ -87,7 +80,7 @@ export const labFileName = 'lab.json'
 export function readLab(path: string, presets = readPresets(() => undefined)): Lab {
   const folder = inside(path, '..')
   try {
-    const lab = labOf(readText(path), { presets, folder })
+    const lab = labOf(readWrittenText(path, writtenBytesMax.lab), { presets, folder })
     if (lab.id !== nameOf(folder) && nameOf(path) === labFileName)
       throw new Refusal(
         phrase`id: "${lab.id}", but its folder is called ${nameOf(folder)}: expected the same name`,

@@ -5,8 +5,10 @@ import { progressGuard } from '../../contract/guard/lab-guard.ts'
 import { refuseNewerFormat } from '../../contract/guard/newer-format.ts'
 import type { ProgressImport } from '../../contract/lab.ts'
 import { Refusal } from '../../contract/refusal.ts'
+import { decodeText, writtenBytesMax } from '../../contract/written-text.ts'
 import { sameName } from '../../core/lab/for-student.ts'
 import { phrase } from '../../core/model/sentence.ts'
+import { parseJson } from '../written-json.ts'
 import type { LabProgressStore } from './lab-progress.ts'
 
 const kind = 'faultline-progress'
@@ -40,7 +42,10 @@ export function importProgress(store: LabProgressStore, student: string, file: F
 
 function parse({ content, encoding }: FileContent): Record<string, unknown> | null {
   try {
-    return JSON.parse(new TextDecoder().decode(bytesOf(content, encoding))) as Record<string, unknown> | null
+    return parseJson(decodeText(bytesOf(content, encoding), writtenBytesMax.lab)) as Record<
+      string,
+      unknown
+    > | null
   } catch {
     return null
   }

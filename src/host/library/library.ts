@@ -32,6 +32,7 @@ import type {
 } from '../../contract/run.ts'
 import { reportMediaTypes } from '../../contract/run.ts'
 import type { MessageSample } from '../../contract/session.ts'
+import { decodeText, writtenBytesMax } from '../../contract/written-text.ts'
 import type { BranchChange } from '../../core/experiment/branch.ts'
 import type { TurningPoints } from '../../core/experiment/odds.ts'
 import { type Language, phrase } from '../../core/model/sentence.ts'
@@ -376,8 +377,8 @@ export class Library {
   /** Grades one file that a learner handed in; `cancel` stops it. */
   async grade({ name, content, encoding }: FileContent, labs: readonly Lab[]): Promise<HandInGrade> {
     const { signal } = (this.#work = new AbortController())
-    const text = new TextDecoder().decode(bytesOf(content, encoding))
     try {
+      const text = decodeText(bytesOf(content, encoding), writtenBytesMax.submission)
       return await gradeHandIn(name, text, labs, signal)
     } catch (error) {
       throw error instanceof Refusal ? new Refusal(phrase`${name}: ${error.sentence}`) : error

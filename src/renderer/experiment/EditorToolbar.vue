@@ -1,10 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { reasonOf } from '../../contract/refusal.ts'
+import { writtenBytesMax } from '../../contract/written-text.ts'
 import { clockFaultWarning } from '../../core/experiment/clock-migration.ts'
+import { ineffectiveSettings } from '../../core/experiment/ineffective-settings.ts'
 import Icon from '../kit/Icon.vue'
 import { fileName } from '../kit/file-name.ts'
-import { chooseFile, saveFile } from '../shell/file-dialog.ts'
+import { chooseFile, textOf, saveFile } from '../shell/file-dialog.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useBench } from '../workbench/bench.ts'
@@ -32,11 +35,20 @@ const steps = computed(() =>
 )
 
 async function open(): Promise<void> {
-  const file = await chooseFile('.json,application/json')
-  if (file === null || !(await draft.open(await file.text()))) return
+  const file = await chooseFile('.json,.jsonc,application/json')
+  if (file === null) return
+  const text = await textOf(file, writtenBytesMax.experiment).catch((error: unknown) => {
+    notices.complain(`${file.name}: ${say(reasonOf(error))}`)
+    return null
+  })
+  if (text === null || !(await draft.open(text))) return
   if (!session.isOn) editor.closeRun()
-  const warning = clockFaultWarning(draft.experiment)
-  notices.say(warning === null ? t('editor.opened', { name: file.name }) : say(warning))
+  const warnings = [clockFaultWarning(draft.experiment) ?? [], ineffectiveSettings(draft.experiment)].flat()
+  notices.say(
+    warnings.length === 0
+      ? t('editor.opened', { name: file.name })
+      : warnings.map((one) => say(one)).join('; '),
+  )
 }
 
 /** Saves the experiment of the shown run, with everything injected by hand; without a run, the draft. */

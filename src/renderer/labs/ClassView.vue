@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { reasonOf } from '../../contract/refusal.ts'
 import { comparedGrades } from '../../core/lab/class-table.ts'
 import type { HandInGrade } from '../../core/lab/hand-in.ts'
 import type { LabCheckItem } from '../../core/lab/lab.ts'
 import { lab as host } from '../api/lab.ts'
-import { base64Of, chooseFiles } from '../shell/file-dialog.ts'
+import { chooseFiles, contentOf } from '../shell/file-dialog.ts'
 import { useNavigation } from '../shell/navigation.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useSpeech } from '../shell/use-speech.ts'
@@ -28,22 +29,30 @@ let isStopped = false
 const grades = computed(() => comparedGrades(found.value))
 
 async function grade(): Promise<void> {
-  const files = await chooseFiles('.handin,.json')
+  // No filter: mail programs and learning platforms change the extension.
+  const files = await chooseFiles('')
+  if (files.length === 0) return
   found.value = []
   refused.value = []
   isStopped = false
   for (const [done, file] of files.entries()) {
-    if (isStopped) break
     work.value = { done, all: files.length }
-    try {
-      const content = base64Of(new Uint8Array(await file.arrayBuffer()))
-      const handedIn = { name: file.name, mediaType: file.type, encoding: 'base64', content } as const
-      found.value = [...found.value, await host().request('labs.grade', handedIn)]
-    } catch (problem) {
-      refused.value = [...refused.value, (problem as Error).message]
-    }
+    const problem = isStopped ? t('labs.notGraded', { name: file.name }) : await gradeFile(file)
+    if (problem !== null) refused.value = [...refused.value, problem]
   }
   work.value = null
+}
+
+/** Returns why the file could not be graded, or null. */
+async function gradeFile(file: File): Promise<string | null> {
+  const content = await contentOf(file).catch((error: unknown) => `${file.name}: ${say(reasonOf(error))}`)
+  if (typeof content === 'string') return content
+  try {
+    found.value = [...found.value, await host().request('labs.grade', content)]
+    return null
+  } catch (problem) {
+    return (problem as Error).message
+  }
 }
 
 async function stop(): Promise<void> {
@@ -90,7 +99,7 @@ function passedOf({ steps }: HandInGrade): string {
         </template>
       </p>
       <div v-if="refused.length > 0" class="refused" role="alert">
-        <p v-for="problem in refused" :key="problem"><Icon name="cross" /> {{ problem }}</p>
+        <p v-for="(problem, index) in refused" :key="index"><Icon name="cross" /> {{ problem }}</p>
       </div>
       <table v-if="grades.length > 0" class="table">
         <thead>
@@ -102,7 +111,7 @@ function passedOf({ steps }: HandInGrade): string {
           </tr>
         </thead>
         <tbody>
-          <tr v-for="one in grades" :key="one.file" :data-passed="one.passed">
+          <tr v-for="(one, index) in grades" :key="index" :data-passed="one.passed">
             <td>{{ one.student }}</td>
             <td>{{ titleOf(one.lab) }}</td>
             <td class="result" :class="{ passed: one.passed }">

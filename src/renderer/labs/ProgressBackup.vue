@@ -3,7 +3,7 @@ import { onMounted, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { studentSetting } from '../../contract/api.ts'
 import { lab } from '../api/lab.ts'
-import { chooseFile, saveFile } from '../shell/file-dialog.ts'
+import { chooseFile, contentOf, saveFile } from '../shell/file-dialog.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useSettings } from '../shell/settings.ts'
 import { useLabs } from './labs.ts'
@@ -29,12 +29,7 @@ async function save(): Promise<void> {
 async function restore(): Promise<void> {
   const file = await chooseFile('.json')
   if (file === null) return
-  const { student, restored, kept } = await lab().request('labs.importProgress', {
-    name: file.name,
-    mediaType: 'application/json',
-    encoding: 'utf8',
-    content: await file.text(),
-  })
+  const { student, restored, kept } = await lab().request('labs.importProgress', await contentOf(file))
   if (student !== '') await settings.remember(studentSetting, student)
   await labs.load()
   notices.say(t('storage.progressRestored', { restored: restored.length, kept: kept.length }))

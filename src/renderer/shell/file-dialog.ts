@@ -1,4 +1,5 @@
 import type { Download, FileContent } from '../../contract/api.ts'
+import { checkSize, decodeText, writtenBytesMax } from '../../contract/written-text.ts'
 
 /** Lets the person choose a file; null when they did not. */
 export async function chooseFile(accept: string): Promise<File | null> {
@@ -28,6 +29,19 @@ export function saveFile(file: FileContent): void {
   anchor.click()
   // The download holds its own reference once it has begun.
   setTimeout(() => URL.revokeObjectURL(url), 10_000)
+}
+
+/** Unlike `File.text`, reads UTF-16 and refuses other encodings instead of garbling them. */
+export async function textOf(file: File, bytesMax: number): Promise<string> {
+  checkSize(file.size, bytesMax)
+  return decodeText(new Uint8Array(await file.arrayBuffer()), bytesMax)
+}
+
+/** The file for the host, which decodes it. Refuses one that does not fit into a request. */
+export async function contentOf(file: File): Promise<FileContent> {
+  checkSize(file.size, writtenBytesMax.inApp)
+  const content = base64Of(new Uint8Array(await file.arrayBuffer()))
+  return { name: file.name, mediaType: file.type, encoding: 'base64', content }
 }
 
 export function base64Of(bytes: Uint8Array): string {

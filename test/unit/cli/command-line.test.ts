@@ -298,7 +298,7 @@ describe('bad input ends with 1 and one sentence', () => {
   })
 
   test.each([
-    ['bytes', '\u0001\uFFFDg\u001b[31m', 'This is not valid JSON.'],
+    ['bytes', '\u0001\uFFFDg\u001b[31m', 'line 1, column 1: found binary data, expected JSON'],
     [
       'a run file',
       'SQLite format 3\0',

@@ -181,7 +181,7 @@ describe('a refusal names the path, the value and what was expected', () => {
   })
 
   test('text that is not JSON', () => {
-    expect(() => parseExperiment('{"name": "x",')).toThrow(/^This is not valid JSON: /)
+    expect(() => parseExperiment('{"name": "x",')).toThrow(/^line 1, column 14: the JSON ends/)
   })
 
   test('a key that would reach the prototype', () => {

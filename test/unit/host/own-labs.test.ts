@@ -39,6 +39,6 @@ describe('the labs of a teacher', () => {
     writeFileSync(join(broken, 'lab.json'), '{')
     const refused: string[] = []
     expect(knownLabs(folder, (sentence) => refused.push(sentence)).at(-1)!.id).toBe('my-lab')
-    expect(refused[0]).toMatch(/broken.lab\.json: This is not valid JSON/)
+    expect(refused[0]).toMatch(/broken.lab\.json: line 1, column 2: the JSON ends/)
   })
 })

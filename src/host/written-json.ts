@@ -1,0 +1,111 @@
+/** The reader for JSON that people write or edit: experiments, labs, branch changes, answers and submissions. */
+import { printParseErrorCode, visit } from 'jsonc-parser'
+import { piecesOf, readBytes, sizeOf } from '#ground/files.ts'
+import { Refusal } from '../contract/refusal.ts'
+import { checkSize, decodeText, positionIn, previewText } from '../contract/written-text.ts'
+import { phrase, type Sentence } from '../core/model/sentence.ts'
+import { onDisk } from '../ground/disk-problem.ts'
+
+/** Our own files nest about ten levels. The parser and the validators recurse. */
+export const nestingMax = 100
+
+/** The text ended inside a value. */
+export class TruncatedJson extends Refusal {}
+
+/** Reads a text file; one above the limit is refused before it is read. The refusal for its content lacks the path. */
+export function readWrittenText(path: string, bytesMax: number): string {
+  return onDisk(path, () => {
+    checkSize(sizeOf(path), bytesMax)
+    return decodeText(readBytes(path), bytesMax)
+  })
+}
+
+/** The first few hundred characters of a file of any size and encoding. */
+export function fileStart(path: string): string {
+  return onDisk(path, () => {
+    const [bytes = new Uint8Array()] = piecesOf(path, 512)
+    return previewText(bytes)
+  })
+}
+
+/** An object or array that is still open. `key` names the member that is being read. */
+interface Container {
+  readonly members: Map<string | number, unknown>
+  key: string | null
+}
+
+/** Parses JSON with comments and trailing commas. Refuses a syntax error, a duplicate key or deep nesting with its position. */
+export function parseJson(source: string): unknown {
+  const text = source.replace(/^\uFEFF/, '')
+  const open: Container[] = [{ members: new Map(), key: null }]
+  const refuse = (offset: number, problem: Sentence, Kind = Refusal): never => {
+    throw new Kind(phrase`${positionIn(text, offset)}: ${problem}`)
+  }
+  const add = (value: unknown): void => {
+    const { members, key } = open.at(-1)!
+    members.set(key ?? members.size, value)
+  }
+  const begin = (offset: number): void => {
+    if (open.length > nestingMax) refuse(offset, phrase`nested more than ${nestingMax} levels deep`)
+    open.push({ members: new Map(), key: null })
+  }
+  visit(
+    text,
+    {
+      onObjectBegin: begin,
+      onArrayBegin: begin,
+      onObjectEnd: () => add(Object.fromEntries(open.pop()!.members)),
+      onArrayEnd: () => add([...open.pop()!.members.values()]),
+      onLiteralValue: add,
+      onObjectProperty(key, offset) {
+        const object = open.at(-1)!
+        if (object.members.has(key)) refuse(offset, phrase`duplicate key "${shortened(key)}"`)
+        object.key = key
+      },
+      onError(code, offset, length) {
+        const token = text.slice(offset, offset + length)
+        const name = printParseErrorCode(code)
+        const isLast = text.slice(offset + length).trim() === ''
+        const isCut = isLast && (token === '' || /^(Unexpected|Invalid)/.test(name))
+        const hasBegun = open.length > 1 || (token === '' && open[0]!.members.size > 0)
+        if (isCut && hasBegun)
+          refuse(offset, phrase`the JSON ends before all brackets and quotes are closed`, TruncatedJson)
+        refuse(offset, syntaxProblem(name, token))
+      },
+    },
+    { allowTrailingComma: true },
+  )
+  return open[0]!.members.get(0)
+}
+
+function syntaxProblem(error: ReturnType<typeof printParseErrorCode>, token: string): Sentence {
+  if (token === '') return phrase`the file is empty, expected JSON`
+  if (error === 'InvalidSymbol') return symbolProblem(token)
+  if (error === 'UnexpectedEndOfString')
+    return phrase`the string has no closing quote; write a line break as \\n`
+  if (error === 'UnexpectedEndOfComment') return phrase`the comment is not closed`
+  if (error === 'InvalidEscapeCharacter' || error === 'InvalidUnicode')
+    return phrase`the string has an invalid escape; write a backslash as \\\\`
+  if (error === 'InvalidCharacter') return phrase`the string has a control character; write a tab as \\t`
+  const expected: { readonly [name in typeof error]?: Sentence } = {
+    PropertyNameExpected: phrase`a key in double quotes`,
+    ColonExpected: phrase`a colon`,
+    CommaExpected: phrase`a comma`,
+    EndOfFileExpected: phrase`the end of the file`,
+  }
+  return phrase`found ${shortened(token)}, expected ${expected[error] ?? phrase`a JSON value`}`
+}
+
+function symbolProblem(token: string): Sentence {
+  if (/[\p{Cc}\uFFFD]/u.test(token)) return phrase`found binary data, expected JSON`
+  if (/^\s/.test(token)) return phrase`found a non-breaking or other special space, expected a plain space`
+  const found = shortened(token)
+  if (/^['‘’“”„]/.test(token)) return phrase`found ${found}, expected straight double quotes (")`
+  if (/^[，：｛｝［］【】]/.test(token)) return phrase`found ${token[0]!}, expected ASCII punctuation`
+  if (/^(true|false|null|none|nil)$/i.test(token)) return phrase`found ${found}, expected true, false or null`
+  return phrase`found ${found}, expected JSON: keys and text need double quotes, and numbers take no unit`
+}
+
+function shortened(text: string): string {
+  return text.length > 40 ? `${text.slice(0, 40)}…` : text
+}

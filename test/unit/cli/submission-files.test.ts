@@ -1,0 +1,28 @@
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { expect, test } from 'vitest'
+import { findSubmissions } from '../../../src/cli/submission-files.ts'
+import { scratchFolder } from '../host/scratch-folder.ts'
+import { faultline } from './printed-command.ts'
+
+test('every file of a class is graded once or named as skipped', () => {
+  const folder = scratchFolder()
+  const start = '{"kind": "faultline-hand-in"'
+  const files = { 'A.HANDIN': '', 'b/c/d.txt': start, 'e (1)': Buffer.from(`\uFEFF${start}`, 'utf16le') }
+  const others = { '._A.HANDIN': '', 'b/f.zip': 'PK' }
+  for (const [name, content] of Object.entries({ ...files, ...others })) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), content)
+  }
+  symlinkSync(folder, join(folder, 'b/loop'), 'junction')
+  expect(findSubmissions([folder, join(folder, 'A.HANDIN')])).toEqual({
+    files: Object.keys(files).map((name) => join(folder, name)),
+    skipped: Object.keys(others).map((name) => join(folder, name)),
+  })
+})
+
+test('folders without submissions do not count as passed', async () => {
+  const { code, err } = await faultline('labs', 'check', scratchFolder(), scratchFolder())
+  expect(err).toContain('No submissions were found')
+  expect(code).toBe(1)
+})
