@@ -74,7 +74,7 @@ async function codeOfScreens(page: Page, tell: Tell): Promise<void> {
 async function longRun(page: Page, tell: Tell): Promise<void> {
   await go(page, 'Runs')
   await page.locator('tr[data-run] button').first().click()
-  const moment = page.getByRole('slider', { name: 'Shown moment' })
+  const moment = page.getByRole('slider', { name: 'Playhead' })
   await moment.waitFor()
   const detail = `${eventCount} events`
   for (const face of ['Cluster', 'Space-time']) {

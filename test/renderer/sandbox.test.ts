@@ -8,7 +8,7 @@ import { useNavigation } from '../../src/renderer/shell/navigation.ts'
 import { useNotices } from '../../src/renderer/shell/notices.ts'
 import NodeActions from '../../src/renderer/workbench/NodeActions.vue'
 import { useOperations } from '../../src/renderer/workbench/operations.ts'
-import { withRecentNotes } from '../../src/renderer/workbench/retention.ts'
+import { recentMessages, withRecentNotes } from '../../src/renderer/workbench/retention.ts'
 import { useSelection } from '../../src/renderer/workbench/selection.ts'
 import { useSession } from '../../src/renderer/workbench/session.ts'
 import { useTimeView } from '../../src/renderer/workbench/time-view.ts'
@@ -135,6 +135,23 @@ describe('What the page keeps of a sandbox', () => {
       })).value.operations.map(({ value }) => value)
     expect(opsOf([590, 595])).toEqual([590, 595])
     expect(opsOf([5, 595])).toEqual([])
+  })
+
+  test('the messages of the last minute, and older ones that are still in flight', () => {
+    const sent = (seconds: number, fate: 'delivered' | null) =>
+      ({
+        id: seconds,
+        seq: seconds,
+        from: 'n1',
+        to: 'n2',
+        type: 'Accept',
+        says: {},
+        sentUs: seconds * second,
+        endUs: null,
+        fate,
+      }) as const
+    const heard = [sent(1, null), sent(2, 'delivered'), sent(41, 'delivered'), sent(100, 'delivered')]
+    expect(recentMessages(heard).map(({ id }) => id)).toEqual([1, 41, 100])
   })
 
   test('the latest thousand notes, and every crash', () => {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import { isDistance } from '../../core/fault/distance.ts'
 import { useFamily } from '../compare/family.ts'
 import { useChangeWords } from '../compare/use-change-words.ts'
@@ -26,7 +27,11 @@ const about = computed(() => {
   const system = bench.protocol === null ? '' : word(bench.protocol.title)
   const { nodes, driver, faults } = bench.experiment
   const links = faults.filter(isDistance).map(({ meanMs }) => t('bench.links', { count: meanMs }))
-  return [system, t('bench.nodes', { count: nodes }), ...links, t(`bench.${driver}`)].join(' · ')
+  const sandbox =
+    bench.mode === 'session' && isOpenEnded(bench.experiment) && name.value !== t('bench.sandbox')
+      ? [t('bench.sandbox')]
+      : []
+  return [...sandbox, system, t('bench.nodes', { count: nodes }), ...links, t(`bench.${driver}`)].join(' · ')
 })
 const family = useFamily()
 const { changed } = useChangeWords()

@@ -21,7 +21,7 @@ import { lab } from '../api/lab.ts'
 import { batched, messageBatch } from './frame-batch.ts'
 import { heardAfter, type HeardMark } from './heard-messages.ts'
 import { joined } from './joined-events.ts'
-import { expiredCount, withRecentNotes } from './retention.ts'
+import { expiredCount, recentMessages, withRecentNotes } from './retention.ts'
 import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 
 const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'paused', 'finishing']
@@ -54,6 +54,7 @@ export const useSession = defineStore('session', () => {
     const phase = state.value?.phase
     return phase !== undefined && phase !== 'done' && phase !== 'failed'
   })
+  const isSandbox = computed(() => state.value !== null && isOpenEnded(state.value.experiment))
   const acceptsFaults = computed(() => state.value?.phase === 'running' || state.value?.phase === 'paused')
   /** The run that was put away last: a frame of it that was still on its way does not bring it back. */
   let putAwayId: string | null = null
@@ -89,7 +90,8 @@ export const useSession = defineStore('session', () => {
     else if (frame.state.phase === 'running') nodes.value = frame.nodes
     // It was over before this page came.
     else if (frame.state.phase === 'done' && nodes.value.length === 0) nodes.value = frame.nodes
-    heard.value = heardAfter(heard.value, frame)
+    const allHeard = heardAfter(heard.value, frame)
+    heard.value = isSandbox.value ? recentMessages(allHeard) : allHeard
     if (frame.verdicts !== null) verdicts.value = frame.verdicts
     if (frame.measures !== null) measures.value = frame.measures
     if (frame.events.length > 0) take(frame.events)
@@ -101,14 +103,13 @@ export const useSession = defineStore('session', () => {
     const explain: Explain = (note, node) => protocol?.explain(note, node) ?? null
     const told = events.filter((event) => narrate(event, explain).length > 0)
     const done = events.filter((event) => event.kind === 'invoked' || event.kind === 'completed')
-    const isSandbox = state.value !== null && isOpenEnded(state.value.experiment)
     if (told.length > 0) {
       const all = joined(story.value, told)
-      story.value = (isSandbox ? withRecentNotes(all) : all).slice(-storyMax)
+      story.value = (isSandbox.value ? withRecentNotes(all) : all).slice(-storyMax)
     }
     if (done.length > 0) {
       const all = joined(operations.value, done)
-      const first = Math.max(all.length - operationEventsMax, isSandbox ? expiredCount(all) : 0)
+      const first = Math.max(all.length - operationEventsMax, isSandbox.value ? expiredCount(all) : 0)
       operations.value = all.slice(first)
       if (first === 0) return
       const count = all.slice(0, first).filter(({ kind }) => kind === 'invoked').length
