@@ -68,9 +68,6 @@ export interface Experiment {
   readonly unsafe?: boolean
 }
 
-/** The limit on the length of a run. */
-export const durationSecondsMax = 3_600
-
 /** After the last fault has healed the clients read everything once more; a run waits this long for it at most. */
 export const settleSeconds = 5
 

@@ -99,7 +99,7 @@ function labelOf(band: FaultBand): string {
         class="band intervention"
         :class="{ inert: mark.isVain }"
         :style="place(mark)"
-        :title="`${mark.label} · ${secondsText(mark.fromUs)} s`"
+        :title="t('tracks.intervention', { change: mark.label, time: secondsText(mark.fromUs) })"
         data-testid="intervention"
       >
         <span class="label">{{ mark.label }}</span>

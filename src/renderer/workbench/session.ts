@@ -7,9 +7,6 @@ import type { NodeId } from '../../core/model/identity.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { NodeView } from '../../core/model/node-view.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
-import type { TraceEvent } from '../../core/trace/event.ts'
-import { cards } from '../../core/protocol/cards.ts'
-import { narrate, type Explain } from '../../core/words/narration.ts'
 import type {
   MessageMark,
   MessageSample,
@@ -20,16 +17,11 @@ import type {
 import { lab } from '../api/lab.ts'
 import { batched, messageBatch } from './frame-batch.ts'
 import { heardAfter, type HeardMark } from './heard-messages.ts'
-import { joined } from './joined-events.ts'
-import { expiredCount, recentMessages, withRecentNotes } from './retention.ts'
+import { recentMessages } from './retention.ts'
+import { sessionEvents } from './session-events.ts'
 import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 
 const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'paused', 'finishing']
-
-/** Of a long run only the newest events are kept here; the run file has them all. */
-const storyMax = 20_000
-const operationEventsMax = 100_000
-const noneExpired: { readonly count: number; readonly untilUs: number } = { count: 0, untilUs: -Infinity }
 
 /** The run on the bench, as its frames tell it. */
 export const useSession = defineStore('session', () => {
@@ -39,12 +31,8 @@ export const useSession = defineStore('session', () => {
   const fallen = markRaw(new Map<NodeId, NodeView>())
   const verdicts = shallowRef<readonly Verdict[] | null>(null)
   const measures = shallowRef<Measures | null>(null)
-  /** What the feed tells and the pictures show: lives, roles, faults, notes that people need to see. */
-  const story = shallowRef<readonly TraceEvent[]>([])
-  /** What the clients did. */
-  const operations = shallowRef<readonly TraceEvent[]>([])
-  /** The operations that were dropped from the front of `operations`, and the time of the last dropped event. */
-  const expired = shallowRef(noneExpired)
+  const events = sessionEvents()
+  const { story, operations, expired } = events
   const messages = shallowRef<MessageSample>({ sample: [], of: 0 })
   /** Messages told before, of whose end more is known now. */
   const retold = shallowRef<readonly MessageMark[]>([])
@@ -54,7 +42,6 @@ export const useSession = defineStore('session', () => {
     const phase = state.value?.phase
     return phase !== undefined && phase !== 'done' && phase !== 'failed'
   })
-  const isSandbox = computed(() => state.value !== null && isOpenEnded(state.value.experiment))
   const acceptsFaults = computed(() => state.value?.phase === 'running' || state.value?.phase === 'paused')
   /** The run that was put away last: a frame of it that was still on its way does not bring it back. */
   let putAwayId: string | null = null
@@ -91,30 +78,10 @@ export const useSession = defineStore('session', () => {
     // It was over before this page came.
     else if (frame.state.phase === 'done' && nodes.value.length === 0) nodes.value = frame.nodes
     const allHeard = heardAfter(heard.value, frame)
-    heard.value = isSandbox.value ? recentMessages(allHeard) : allHeard
+    heard.value = isOpenEnded(frame.state.experiment) ? recentMessages(allHeard) : allHeard
     if (frame.verdicts !== null) verdicts.value = frame.verdicts
     if (frame.measures !== null) measures.value = frame.measures
-    if (frame.events.length > 0) take(frame.events)
-  }
-
-  function take(events: readonly TraceEvent[]): void {
-    const id = state.value?.experiment.protocol
-    const protocol = cards.find((one) => one.id === id)
-    const explain: Explain = (note, node) => protocol?.explain(note, node) ?? null
-    const told = events.filter((event) => narrate(event, explain).length > 0)
-    const done = events.filter((event) => event.kind === 'invoked' || event.kind === 'completed')
-    if (told.length > 0) {
-      const all = joined(story.value, told)
-      story.value = (isSandbox.value ? withRecentNotes(all) : all).slice(-storyMax)
-    }
-    if (done.length > 0) {
-      const all = joined(operations.value, done)
-      const first = Math.max(all.length - operationEventsMax, isSandbox.value ? expiredCount(all) : 0)
-      operations.value = all.slice(first)
-      if (first === 0) return
-      const count = all.slice(0, first).filter(({ kind }) => kind === 'invoked').length
-      expired.value = { count: expired.value.count + count, untilUs: all[first - 1]!.timeUs }
-    }
+    if (frame.events.length > 0) events.add(frame.events, frame.state.experiment)
   }
 
   function clear(): void {
@@ -122,9 +89,7 @@ export const useSession = defineStore('session', () => {
     fallen.clear()
     verdicts.value = null
     measures.value = null
-    story.value = []
-    operations.value = []
-    expired.value = noneExpired
+    events.clear()
     heard.value = []
   }
 

@@ -1,6 +1,6 @@
 import { watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { durationSecondsMax } from '../../core/experiment/experiment.ts'
+import { durationSecondsMax } from '../../core/model/run-length.ts'
 import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useSession } from './session.ts'

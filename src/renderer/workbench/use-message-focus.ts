@@ -26,28 +26,11 @@ export function useMessageFocus(view: TimeView, isShown: (mark: MessageMark) => 
   const replay = useReplay()
   const requests = useTimeView()
   const notices = useNotices()
+  const idealLengthUs = useIdealLength(view, isShown)
   let zoomed: { readonly fromLengthUs: number | null; readonly toLengthUs: number } | null = null
   /** A run that has just started has too few messages; the zoom is tried again when more arrive. */
   let isWaiting = false
   let isOpen = true
-
-  async function messagesNear(id: string, atUs: number, reachUs: number): Promise<MessageSample> {
-    const span = { fromUs: Math.max(0, atUs - reachUs), untilUs: atUs + reachUs }
-    if (view.isAtNow) return heardWithin(session.heard, span, sampleMax)
-    return lab().request('runs.messages', id, { ...span, node: null, countMax: sampleMax })
-  }
-
-  async function idealLengthUs(id: string, motion: Motion): Promise<number | null> {
-    const atUs = Math.round(bench.nowUs)
-    let lengthUs: number | null = null
-    for (const reachUs of reachesUs) {
-      const { sample, of } = await messagesNear(id, atUs, reachUs)
-      const shown = sample.filter(isShown)
-      lengthUs = messageWindowUs(shown, atUs, motion, of / sample.length)
-      if (hasEnoughMessages(shown, motion)) return lengthUs
-    }
-    return view.isAtNow && motion === 'moving' ? null : lengthUs
-  }
 
   const zoom = newest(async (id: string) => {
     const isMoving = view.isAtNow ? bench.phase !== 'paused' : replay.isPlaying
@@ -82,4 +65,33 @@ export function useMessageFocus(view: TimeView, isShown: (mark: MessageMark) => 
     if (zoomed.fromLengthUs === null || view.isAtNow) view.reset()
     else view.showPlayhead(zoomed.fromLengthUs)
   })
+}
+
+/** The window length that suits the messages around the playhead; null: there are too few to tell. */
+function useIdealLength(
+  view: TimeView,
+  isShown: (mark: MessageMark) => boolean,
+): (id: string, motion: Motion) => Promise<number | null> {
+  const bench = useBench()
+  const session = useSession()
+
+  async function messagesNear(id: string, atUs: number, reachUs: number): Promise<MessageSample> {
+    const span = { fromUs: Math.max(0, atUs - reachUs), untilUs: atUs + reachUs }
+    if (view.isAtNow) return heardWithin(session.heard, span, sampleMax)
+    return lab().request('runs.messages', id, { ...span, node: null, countMax: sampleMax })
+  }
+
+  async function idealLengthUs(id: string, motion: Motion): Promise<number | null> {
+    const atUs = Math.round(bench.nowUs)
+    let lengthUs: number | null = null
+    for (const reachUs of reachesUs) {
+      const { sample, of } = await messagesNear(id, atUs, reachUs)
+      const shown = sample.filter(isShown)
+      lengthUs = messageWindowUs(shown, atUs, motion, of / sample.length)
+      if (hasEnoughMessages(shown, motion)) return lengthUs
+    }
+    return view.isAtNow && motion === 'moving' ? null : lengthUs
+  }
+
+  return idealLengthUs
 }

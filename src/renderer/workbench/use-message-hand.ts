@@ -63,14 +63,7 @@ export function useMessageHand(): MessageHand {
   const { keep } = useKeptPast()
   const { mark, isUnderWay } = useChosenMessage()
 
-  /**
-   * The moment of an intervention in the past: the playhead if the message is in flight there, or else halfway. An
-   * intervention precedes the other events of its microsecond, so it must come after the send.
-   */
-  const reachedUs = computed(() => {
-    const { sentUs, endUs } = mark.value ?? { sentUs: 0, endUs: 0 }
-    return isUnderWay.value ? Math.max(Math.round(bench.nowUs), sentUs + 1) : Math.floor((sentUs + (endUs ?? sentUs)) / 2)
-  })
+  const reachedUs = computed(() => interventionUs(mark.value, isUnderWay.value ? bench.nowUs : null))
   const runObstacle = useObstacle(() => reachedUs.value)
   const obstacle = computed(() => {
     if (mark.value === null) return null
@@ -78,15 +71,7 @@ export function useMessageHand(): MessageHand {
     return bench.isPast && !wasInFlight ? t('message.whyNeverInFlight') : runObstacle.value
   })
   const canAct = computed(() => mark.value !== null && obstacle.value === null)
-  const isHeld = computed(() => {
-    const chosen = mark.value
-    if (chosen === null || !isUnderWay.value) return false
-    // A paused run knows exactly.
-    if (underWay.known !== null)
-      return underWay.known.messages.some(({ id, dueUs }) => id === chosen.id && dueUs === null)
-    const workloadEndUs = bench.experiment.durationSeconds * 1_000_000
-    return isHeldAt(chosen, bench.faultEvents, { atUs: bench.nowUs, workloadEndUs })
-  })
+  const isHeld = useIsHeld({ mark, isUnderWay })
 
   /** Null where not all of them are known. */
   async function allUnderWay(): Promise<readonly Travelling[] | null> {
@@ -119,6 +104,30 @@ export function useMessageHand(): MessageHand {
   }
 
   return { mark, isUnderWay, isHeld, canAct, obstacle, act }
+}
+
+function useIsHeld({ mark, isUnderWay }: ChosenMessage): ComputedRef<boolean> {
+  const bench = useBench()
+  const underWay = useUnderWay()
+  return computed(() => {
+    const chosen = mark.value
+    if (chosen === null || !isUnderWay.value) return false
+    // A paused run knows exactly.
+    if (underWay.known !== null)
+      return underWay.known.messages.some(({ id, dueUs }) => id === chosen.id && dueUs === null)
+    const workloadEndUs = bench.experiment.durationSeconds * 1_000_000
+    return isHeldAt(chosen, bench.faultEvents, { atUs: bench.nowUs, workloadEndUs })
+  })
+}
+
+/**
+ * The moment of an intervention in the past: the playhead if the message is in flight there, or else halfway. An
+ * intervention precedes the other events of its microsecond, so it must come after the send.
+ */
+function interventionUs(mark: MessageMark | null, inFlightAtUs: number | null): number {
+  const { sentUs, endUs } = mark ?? { sentUs: 0, endUs: 0 }
+  if (inFlightAtUs !== null) return Math.max(Math.round(inFlightAtUs), sentUs + 1)
+  return Math.floor((sentUs + (endUs ?? sentUs)) / 2)
 }
 
 const kindOf = ({ type, from, to }: MessageMark): MessagePattern => ({ type, from, to })

@@ -40,38 +40,12 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   const session = useSession()
   const notices = useNotices()
   const faults = useFaults()
-  const runObstacle = useObstacle()
 
-  const frame = computed(() => bench.nodes.find(({ node }) => node === nodeOf()))
-  const isDown = computed(() => frame.value?.up === false)
-  const isPaused = computed(() => frame.value?.paused === true)
-  const has = (kind: FaultKind): boolean =>
-    bench.faults.some((fault) => fault.kind === kind && fault.targets.includes(nodeOf()))
-  const needsUp = (): string | null => (isDown.value ? t('bench.whyDown', { node: nodeOf() }) : null)
-  const needsNow = (): string | null => (bench.isPast ? t('bench.whyPast') : null)
-
-  const action = (label: string, run: () => unknown, obstacle: string | null = null): NodeAction => ({
-    label,
-    run,
-    obstacle: runObstacle.value ?? obstacle,
-  })
+  const state = useNodeState(nodeOf)
+  const { has, needsUp, needsNow, action } = state
+  const main = useMainActions(state)
   const injecting = (label: string, fault: FaultAction, obstacle: string | null = null): NodeAction =>
     action(label, () => faults.inject(fault), obstacle)
-
-  function main(node: NodeId): readonly NodeAction[] {
-    const [crash, pause] = [() => faults.toggle('crash', node), () => faults.toggle('pause', node)]
-    const isolate = (): Promise<void> => faults.toggleCut(node)
-    const shortcuts = [nodeKeys.crash, nodeKeys.pause, nodeKeys.cut]
-    return [
-      isDown.value ? action(t('faults.restart'), crash, needsNow()) : action(t('faults.crash'), crash),
-      isPaused.value
-        ? action(t('faults.resume'), pause, needsNow())
-        : action(t('faults.pause'), pause, needsUp()),
-      has('partition')
-        ? action(t('faults.reconnect'), isolate, needsNow())
-        : action(t('faults.isolate'), isolate),
-    ].map((one, index) => ({ ...one, shortcut: shortcuts[index]! }))
-  }
 
   function more(target: NodeId): readonly NodeAction[] {
     return [
@@ -111,14 +85,68 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
     return all.flatMap(([kind, one]) => (bench.protocol?.administers?.includes(kind) === true ? [one] : []))
   }
 
-  return computed(() => {
-    const node = nodeOf()
-    return {
-      main: main(node),
-      more: more(node),
-      disk: disk(node),
-      byzantine: byzantine(node),
-      commands: commands(node),
-    }
+  return computed(() => ({
+    main: main(nodeOf()),
+    more: more(nodeOf()),
+    disk: disk(nodeOf()),
+    byzantine: byzantine(nodeOf()),
+    commands: commands(nodeOf()),
+  }))
+}
+
+function useMainActions({
+  isDown,
+  isPaused,
+  has,
+  needsUp,
+  needsNow,
+  action,
+}: NodeState): (node: NodeId) => readonly NodeAction[] {
+  const { t } = useI18n()
+  const faults = useFaults()
+  return (node) => {
+    const [crash, pause] = [() => faults.toggle('crash', node), () => faults.toggle('pause', node)]
+    const isolate = (): Promise<void> => faults.toggleCut(node)
+    const shortcuts = [nodeKeys.crash, nodeKeys.pause, nodeKeys.cut]
+    return [
+      isDown.value ? action(t('faults.restart'), crash, needsNow()) : action(t('faults.crash'), crash),
+      isPaused.value
+        ? action(t('faults.resume'), pause, needsNow())
+        : action(t('faults.pause'), pause, needsUp()),
+      has('partition')
+        ? action(t('faults.reconnect'), isolate, needsNow())
+        : action(t('faults.isolate'), isolate),
+    ].map((one, index) => ({ ...one, shortcut: shortcuts[index]! }))
+  }
+}
+
+/** The state of a node, and the obstacles that follow from it. */
+interface NodeState {
+  readonly isDown: ComputedRef<boolean>
+  readonly isPaused: ComputedRef<boolean>
+  readonly has: (kind: FaultKind) => boolean
+  readonly needsUp: () => string | null
+  readonly needsNow: () => string | null
+  /** An obstacle of the whole run takes precedence over the action's own. */
+  readonly action: (label: string, run: () => unknown, obstacle?: string | null) => NodeAction
+}
+
+function useNodeState(nodeOf: () => NodeId): NodeState {
+  const { t } = useI18n()
+  const bench = useBench()
+  const runObstacle = useObstacle()
+  const frame = computed(() => bench.nodes.find(({ node }) => node === nodeOf()))
+  const isDown = computed(() => frame.value?.up === false)
+  const isPaused = computed(() => frame.value?.paused === true)
+  const has = (kind: FaultKind): boolean =>
+    bench.faults.some((fault) => fault.kind === kind && fault.targets.includes(nodeOf()))
+  const needsUp = (): string | null => (isDown.value ? t('bench.whyDown', { node: nodeOf() }) : null)
+  const needsNow = (): string | null => (bench.isPast ? t('bench.whyPast') : null)
+
+  const action = (label: string, run: () => unknown, obstacle: string | null = null): NodeAction => ({
+    label,
+    run,
+    obstacle: runObstacle.value ?? obstacle,
   })
+  return { isDown, isPaused, has, needsUp, needsNow, action }
 }
