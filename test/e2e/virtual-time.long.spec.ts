@@ -62,7 +62,7 @@ test('While time stands still a message is taken in the hand, held and let go', 
   await expect(held).toHaveCount(1)
   await held.click()
   await expect(held).toHaveCount(0)
-  await expect(message).toContainText('arrived after')
+  await expect(message).toContainText('delivered after')
   await app.keyboard.press('Escape')
   await expect(message).toHaveCount(0)
 })

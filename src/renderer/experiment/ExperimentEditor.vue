@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watchPostEffect } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { durationSecondsMax, type Experiment } from '../../core/experiment/experiment.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { durationSecondsMax } from '../../core/model/run-length.ts'
 import { isDistance } from '../../core/fault/distance.ts'
 import type { WorkloadId } from '../../core/model/operation.ts'
 import { cards } from '../../core/protocol/cards.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, shallowRef, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { durationSecondsMax } from '../../core/experiment/experiment.ts'
+import { durationSecondsMax } from '../../core/model/run-length.ts'
 import { kindOfFault } from '../../core/fault/kinds/index.ts'
 import type { FaultKind } from '../../core/model/fault.ts'
 import EditorLock from '../experiment/EditorLock.vue'
