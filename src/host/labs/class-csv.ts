@@ -40,7 +40,7 @@ class ClassTable {
   }
 
   get header(): string[] {
-    const names = [phrase`file`, phrase`student`, phrase`lab`, phrase`handed in`, phrase`passed`]
+    const names = [phrase`file`, phrase`student`, phrase`lab`, phrase`submitted`, phrase`passed`]
     return [...names, phrase`steps passed`, phrase`remarks`].map((name) => this.#say(name))
   }
 
