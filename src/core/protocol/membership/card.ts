@@ -56,7 +56,7 @@ export const membershipCard: Card = {
     toleratedFailures: (nodes) => nodes - 1,
     // Every node answers by itself.
     recoveryMs: () => 500,
-    quorum: 'none: every node judges for itself',
+    quorum: 'none: every node decides for itself',
     beyond: ['wipe', 'byzantine', 'clock'],
   },
   nodeCount: { min: 2, max: 100, default: 5 },
