@@ -36,7 +36,7 @@ test('What was done by hand is in the schedule of the saved experiment', async (
   await expect
     .poll(async () => {
       const saved = app.waitForEvent('download')
-      await app.getByRole('button', { name: t('editor.save') }).click()
+      await bench.button('editor.save').click()
       const stream = await (await saved).createReadStream()
       let text = ''
       for await (const chunk of stream) text += String(chunk)
