@@ -99,7 +99,9 @@ function syntaxProblem(error: ReturnType<typeof printParseErrorCode>, token: str
 function symbolProblem(token: string): Sentence {
   if (/[\p{Cc}\uFFFD]/u.test(token)) return phrase`found binary data, expected JSON`
   if (/^\s/.test(token)) return phrase`found a non-breaking or other special space, expected a plain space`
+  if (token.startsWith('```')) return phrase`found a Markdown code fence, expected only the JSON inside it`
   const found = shortened(token)
+  if (/^(NaN|Infinity)$/.test(token)) return phrase`found ${found}, expected ${phrase`a finite number`}`
   if (/^['‘’“”„]/.test(token)) return phrase`found ${found}, expected straight double quotes (")`
   if (/^[，：｛｝［］【】]/.test(token)) return phrase`found ${token[0]!}, expected ASCII punctuation`
   if (/^(true|false|null|none|nil)$/i.test(token)) return phrase`found ${found}, expected true, false or null`

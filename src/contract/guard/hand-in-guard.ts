@@ -11,8 +11,7 @@ const fileLengthMax = 200_000_000
 export const handInGuard = record({
   format: v.literal(
     1,
-    (issue) =>
-      problem`${shown(issue.input)} is not known, expected 1: a newer version of Faultline wrote this file`,
+    (issue) => problem`${shown(issue.input)} is not known, expected 1, the only format of this version`,
   ),
   kind: v.literal(handInKind),
   student: text(200, 1),

@@ -153,8 +153,6 @@ export const filePhrases = {
   '{0} is not an answer': '{0} 不是答案',
   'this file is truncated: ask the student to submit it again': '这个文件不完整：请让学生重新提交',
   'this is not a lab submission': '这不是提交的实验作业',
-  '{0} is not known, expected 1: a newer version of Faultline wrote this file':
-    '{0} 未知，应为 1：它来自更新版本的 Faultline',
   'this run has more than {0} events': '这次运行超过 {0} 个事件',
   'there is no run to submit yet.': '还没有可以提交的运行。',
   'Faultline exited during this run.': 'Faultline 在这次运行途中退出了。',

@@ -30,4 +30,7 @@ export const inputPhrases = {
   'found {0}, expected true, false or null': '遇到 {0}，应为 true、false 或 null',
   'found {0}, expected JSON: keys and text need double quotes, and numbers take no unit':
     '遇到 {0}，应为 JSON：键和文本要加双引号，数字不能带单位',
+  'found a Markdown code fence, expected only the JSON inside it':
+    '遇到 Markdown 代码围栏，应只保留其中的 JSON',
+  'a finite number': '有限的数',
 }

@@ -79,6 +79,7 @@ export const labFileName = 'lab.json'
 /** The lab in that lab.json, or a refusal that begins with the path. */
 export function readLab(path: string, presets = readPresets(() => undefined)): Lab {
   const folder = inside(path, '..')
+  if (!isThere(path)) throw new Refusal(phrase`${path}: there is no such file.`)
   try {
     const lab = labOf(readWrittenText(path, writtenBytesMax.lab), { presets, folder })
     if (lab.id !== nameOf(folder) && nameOf(path) === labFileName)

@@ -268,7 +268,7 @@ describe('bad input ends with 1 and one sentence', () => {
     [
       'a folder that is not there',
       ['labs', 'check', 'nowhere'],
-      /^faultline: nowhere: there is no such folder/,
+      /^faultline: nowhere: there is no such file or folder/,
     ],
   ])('%s', async (_what, parameters, sentence) => {
     expect(await faultline(...parameters)).toBe(1)

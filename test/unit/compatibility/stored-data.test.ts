@@ -190,7 +190,7 @@ describe('an interrupted command', () => {
     }
     const command = ['run', 'leader-dies', '--driver', 'live', '--set', 'nodes=3', '--out', out]
     expect(await runCommandLine(command, { out: tell, tell, isInteractive: true }, stop.signal)).toBe(130)
-    expect(readRunFile(/so far is in (.*)/.exec(told)![1]!).fingerprint).toBe('interrupted')
+    expect(readRunFile(/so far is saved in (.*)/.exec(told)![1]!).fingerprint).toBe('interrupted')
     expect(existsSync(out)).toBe(false)
     expect(readdirSync(join(out, '..'))).toHaveLength(1)
   })

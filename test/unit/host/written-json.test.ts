@@ -71,6 +71,8 @@ describe('parseJson', () => {
     ['{"a": 1\n "b": 2}', 'line 2, column 2: found "b", expected a comma'],
     ['{"a": "C:\\data"}', 'line 1, column 7: the string has an invalid escape'],
     ['{"a": "one\ntwo"}', 'line 1, column 7: the string has no closing quote'],
+    ['```json\n{}\n```', 'line 1, column 1: found a Markdown code fence'],
+    ['{"a": NaN}', 'line 1, column 7: found NaN, expected a finite number'],
     ['{} {}', 'line 1, column 4: found {, expected the end of the file'],
   ])('refuses %j', (text, message) => expect(() => parseJson(text)).toThrow(message))
 
