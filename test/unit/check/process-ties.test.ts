@@ -43,6 +43,20 @@ describe("a process's own order counts where times are equal", () => {
   })
 })
 
+test('a lock that anyone may release is not refuted by the weaker check', () => {
+  const history = table(
+    '1,acquire,x,,,0,9',
+    '0,release,x,,,1,2',
+    '0,acquire,x,,,3,4',
+    '1,release,x,,,10,11',
+    '2,acquire,x,,,12,13',
+  )
+  expect(['linearizable', 'mutual-exclusion'].map((check) => answer(history, 'mutex', check))).toEqual([
+    'ok',
+    'ok',
+  ])
+})
+
 describe('on a coarse clock', () => {
   test.each(Object.entries(specifications))(
     'the verdict for %s is that of brute force',

@@ -50,7 +50,27 @@ export function holdsOf(operations: readonly RecordedOperation[]): Hold[] {
   }
   for (const acquire of held.values())
     holds.push({ acquire, release: null, from: acquire.return, until: Infinity })
-  return cutShort(holds, foreign).sort((a, b) => a.from - b.from)
+  return cutShort(holds, withStrayReleases(holds, foreign)).sort((a, b) => a.from - b.from)
+}
+
+/** Rounds after which every release counts as a stray one, which can only hide overlaps. */
+const strayRoundsMax = 16
+
+/** Adds the releases of holds that a foreign release may have ended: each of them may end another's hold in turn. */
+function withStrayReleases(
+  holds: readonly Hold[],
+  foreign: readonly RecordedOperation[],
+): RecordedOperation[] {
+  const strays = new Set(foreign.filter(({ f }) => f === 'release'))
+  const byCall = (operations: Iterable<RecordedOperation>): RecordedOperation[] =>
+    [...operations].sort((a, b) => a.call - b.call)
+  for (let round = 1, size = 0; strays.size > size; round++) {
+    size = strays.size
+    const cut = cutShort(holds, byCall(strays))
+    for (const [at, hold] of holds.entries())
+      if (hold.release !== null && (cut[at] !== hold || round === strayRoundsMax)) strays.add(hold.release)
+  }
+  return byCall(new Set([...foreign, ...strays]))
 }
 
 /** Ends each hold as early as a release by somebody else may have ended it. */
