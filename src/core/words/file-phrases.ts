@@ -169,7 +169,7 @@ export const filePhrases = {
   file: '文件',
   student: '学生',
   lab: '实验',
-  submitted: '提交时间',
+  'handed in': '提交时间',
   passed: '通过',
   'not passed': '未通过',
   'steps passed': '通过的步骤',

@@ -213,7 +213,7 @@ describe('a class hands in', () => {
     const rows = classCsv(grading, [lab], 'en').trimEnd().split('\r\n')
     expect(rows).toHaveLength(9)
     expect(rows[0]).toBe(
-      '\uFEFFfile,student,lab,submitted,passed,steps passed,remarks,"A small lab: “What happens?” (prediction), first answer","A small lab: “What happens?” (prediction), last answer",A small lab: step 2 (crash)',
+      '\uFEFFfile,student,lab,handed in,passed,steps passed,remarks,"A small lab: “What happens?” (prediction), first answer","A small lab: “What happens?” (prediction), last answer",A small lab: step 2 (crash)',
     )
     expect(rows[2]).toMatch(/^ben,Ben,A small lab,.*,yes,2 of 2,,Loss,A pause,yes$/)
     expect(rows[4]).toMatch(/^dan,'=1\+1,/)
