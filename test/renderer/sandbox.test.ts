@@ -45,6 +45,23 @@ test('Keep running starts the same cluster without its scheduled faults and leav
   expect(useDraft().experiment).toEqual(draft)
 })
 
+test('starting another run waits until the sandbox has been saved', async () => {
+  const lab = onLab(
+    fakeLab({
+      'session.finish': () => Promise.resolve(),
+      'session.start': (given) => Promise.resolve(state({ runId: 'run-2', experiment: given })),
+    }),
+  )
+  const commands = () => lab.asked.map(({ channel }) => channel).filter((name) => name.startsWith('session.'))
+  await runTo(5)
+  const started = useSession().start(experiment())
+  await flushPromises()
+  expect(commands()).toEqual(['session.finish'])
+  useSession().see(frame({ state: state({ phase: 'done' }) }))
+  await started
+  expect(commands()).toEqual(['session.finish', 'session.start'])
+})
+
 test('a run that reaches the limit says so; one that is stopped earlier does not', async () => {
   onLab()
   mounted(defineComponent({ setup: () => (useLimitNotice(), () => null) }))

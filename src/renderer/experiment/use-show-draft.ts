@@ -1,4 +1,3 @@
-import { until } from '@vueuse/core'
 import { useI18n } from 'vue-i18n'
 import type { Draft } from '../../contract/draft.ts'
 import { useNavigation } from '../shell/navigation.ts'
@@ -26,9 +25,8 @@ export function useShowDraft(): (replacement?: Draft) => Promise<void> {
 
   /** False if another run was started meanwhile. */
   async function finishRun(): Promise<boolean> {
-    const { runId, phase } = session.state!
-    if (phase !== 'finishing' && phase !== 'judging') await session.finish()
-    await until(() => !session.isOn || session.state?.runId !== runId).toBe(true)
+    const { runId } = session.state!
+    await session.finishAndWait()
     if (session.state?.runId === runId && session.state.phase === 'done') notices.say(t('editor.runSaved'))
     return !session.isOn
   }

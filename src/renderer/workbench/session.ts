@@ -1,6 +1,8 @@
+import { until } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, markRaw, shallowRef } from 'vue'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import type { DeedAction } from '../../core/model/deed.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import type { NodeId } from '../../core/model/identity.ts'
@@ -100,7 +102,16 @@ export const useSession = defineStore('session', () => {
     clear()
   }
 
+  /** Finishes the run in progress, and waits until it is saved, has failed or was replaced. */
+  async function finishAndWait(): Promise<void> {
+    const { runId, phase } = state.value!
+    if (phase !== 'finishing' && phase !== 'judging') await finish()
+    await until(() => !isOn.value || state.value?.runId !== runId).toBe(true)
+  }
+
+  /** Replaces the current run. A sandbox is saved first, because it cannot be run again. */
   async function start(experiment: Experiment): Promise<void> {
+    if (isOn.value && isOpenEnded(state.value!.experiment)) await finishAndWait()
     const started = await lab().request('session.start', experiment)
     if (state.value?.runId === started.runId) return
     clear()
@@ -125,5 +136,5 @@ export const useSession = defineStore('session', () => {
 
   const commands = { start, inject, heal, healAll, pause, resume, step, setSpeed, finish, discard, act }
   const picture = { state, nodes, fallen, verdicts, measures, story, operations, messages, retold, heard }
-  return { ...picture, expired, isOn, acceptsFaults, ...commands, listen, load, see, putAway }
+  return { ...picture, expired, isOn, acceptsFaults, ...commands, finishAndWait, listen, load, see, putAway }
 })
