@@ -40,13 +40,16 @@ export function vocabularyOffences(files: readonly SourceText[]): string[] {
 /** Ids, keys and paths, such as `hand-in`, `lab.hand-in.live` or `./deed.ts`. */
 const identifier = /^[a-z./][\w./:-]*$/
 
+/** A column of the class CSV, which scripts may match. */
+const releasedNames = ['handed in']
+
 function stringsOf(file: SourceText): { readonly place: string; readonly text: string }[] {
   const isLocale = file.path.includes('/locales/')
   const source = file.path.endsWith('.json') ? { path: file.path, text: `(${file.text})` } : file
   return nodesOf(source).flatMap((node) => {
     if (!ts.isStringLiteral(node) && !ts.isTemplateLiteralToken(node)) return []
     const isKey = ts.isPropertyAssignment(node.parent) && node.parent.name === node
-    if (isKey || isStreamLabel(node) || isLookupTerm(node) || (!isLocale && identifier.test(node.text)))
+    if (isKey || releasedNames.includes(node.text) || isStreamLabel(node) || isLookupTerm(node) || (!isLocale && identifier.test(node.text)))
       return []
     return [{ place: placeOf(source, node), text: node.text }]
   })
