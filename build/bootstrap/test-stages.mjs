@@ -8,7 +8,7 @@ export const testStages = [
   { name: 'types', kind: 'check', title: 'the source compiles' },
   { name: 'lint', kind: 'check', title: 'rules and layout' },
   { name: 'build', kind: 'check', title: 'the app bundles' },
-  { name: 'tidy', kind: 'vitest', title: 'import table, sizes, names', folders: ['tidy'], together: true },
+  { name: 'tidy', kind: 'vitest', title: 'import table, purity, names', folders: ['tidy'], together: true },
   {
     name: 'unit',
     kind: 'vitest',

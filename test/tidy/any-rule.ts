@@ -1,7 +1,6 @@
 import ts from 'typescript'
 import type { SourceText } from './repository.ts'
-import { lineCountOf } from './size-rule.ts'
-import { nodesOf, placeOf } from './syntax.ts'
+import { lineCountOf, nodesOf, placeOf } from './syntax.ts'
 
 /** Outside the strict folders: one `any` in so many lines. */
 export const linesPerAny = 1000

@@ -1,5 +1,5 @@
 import type { SourceText } from './repository.ts'
-import { lineCountOf } from './size-rule.ts'
+import { lineCountOf } from './syntax.ts'
 
 export const entryLinesMax = 60
 

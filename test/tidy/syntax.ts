@@ -48,3 +48,7 @@ function scriptOf(file: SourceText): string {
   const block = descriptor.scriptSetup ?? descriptor.script
   return block === null ? '' : '\n'.repeat(block.loc.start.line - 1) + block.content
 }
+
+export function lineCountOf({ text }: SourceText): number {
+  return text.split('\n').length - (text.endsWith('\n') ? 1 : 0)
+}
