@@ -49,7 +49,13 @@ function stringsOf(file: SourceText): { readonly place: string; readonly text: s
   return nodesOf(source).flatMap((node) => {
     if (!ts.isStringLiteral(node) && !ts.isTemplateLiteralToken(node)) return []
     const isKey = ts.isPropertyAssignment(node.parent) && node.parent.name === node
-    if (isKey || releasedNames.includes(node.text) || isStreamLabel(node) || isLookupTerm(node) || (!isLocale && identifier.test(node.text)))
+    if (
+      isKey ||
+      releasedNames.includes(node.text) ||
+      isStreamLabel(node) ||
+      isLookupTerm(node) ||
+      (!isLocale && identifier.test(node.text))
+    )
       return []
     return [{ place: placeOf(source, node), text: node.text }]
   })
