@@ -3,9 +3,9 @@ import { basename, resolve } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'electron-vite'
 import { releasePlugin } from './build/release-plugin.ts'
-import { sourceHash } from './src/ground/node/source-hash.ts'
-import { sourceVersion } from './src/ground/node/source-version.ts'
-import { configuredWebUrl } from './src/ground/node/web-url.ts'
+import { sourceHash } from './src/platform/node/source-hash.ts'
+import { sourceVersion } from './src/platform/node/source-version.ts'
+import { configuredWebUrl } from './src/platform/node/web-url.ts'
 
 /** The entries that exist; a part of the app that is not there yet does not stop the others from building. */
 function present(entries: Record<string, string>): Record<string, string> {
@@ -19,7 +19,7 @@ function present(entries: Record<string, string>): Record<string, string> {
  */
 function workerEntries(): Record<string, string> {
   return Object.fromEntries(
-    globSync('src/!(page)/**/*.worker.ts').map((path) => [basename(path, '.ts'), resolve(path)]),
+    globSync('src/!(web)/**/*.worker.ts').map((path) => [basename(path, '.ts'), resolve(path)]),
   )
 }
 

@@ -3,8 +3,8 @@ import { basename, resolve } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defaultClientConditions, defineConfig, type Plugin } from 'vite'
 import { pagePolicy } from '../src/contract/page-policy.ts'
-import { sourceHash } from '../src/ground/node/source-hash.ts'
-import { sourceVersion } from '../src/ground/node/source-version.ts'
+import { sourceHash } from '../src/platform/node/source-hash.ts'
+import { sourceVersion } from '../src/platform/node/source-version.ts'
 
 const root = resolve(import.meta.dirname, '..')
 const { version } = JSON.parse(readFileSync(resolve(root, 'package.json'), 'utf8')) as {
@@ -17,7 +17,7 @@ const app = process.env.FAULTLINE_APP || null
 const build = `${version}-${Date.now().toString(36)}`
 
 /** Threads of live nodes stay out: a page has none. */
-const threads = globSync('src/{drivers/simulated,host/**,page}/*.worker.ts', { cwd: root })
+const threads = globSync('src/{drivers/simulated,host/**,web}/*.worker.ts', { cwd: root })
 
 const policy: Plugin = {
   name: 'policy',
@@ -40,7 +40,7 @@ const filesForOffline: Plugin = {
 
 /** The lab in a page: a folder that any web server gives out. */
 export default defineConfig({
-  root: resolve(root, 'src/page'),
+  root: resolve(root, 'src/web'),
   base: './',
   publicDir: resolve(root, 'src/renderer/public'),
   plugins: [vue(), policy, filesForOffline],
@@ -64,9 +64,9 @@ export default defineConfig({
     chunkSizeWarningLimit: 3000,
     rolldownOptions: {
       input: {
-        index: resolve(root, 'src/page/index.html'),
-        offline: resolve(root, 'src/ground/page/offline.ts'),
-        thread: resolve(root, 'src/ground/page/thread.ts'),
+        index: resolve(root, 'src/web/index.html'),
+        offline: resolve(root, 'src/platform/web/offline.ts'),
+        thread: resolve(root, 'src/platform/web/thread.ts'),
         ...Object.fromEntries(threads.map((path) => [basename(path, '.ts'), resolve(root, path)])),
       },
       output: {

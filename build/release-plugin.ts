@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Plugin } from 'vite'
 import { required } from '../src/core/base/assert.ts'
-import { sourceVersion } from '../src/ground/node/source-version.ts'
+import { sourceVersion } from '../src/platform/node/source-version.ts'
 
 interface LockEntry {
   readonly version: string

@@ -1,6 +1,6 @@
 import type { ExperimentReading } from '../src/core/experiment/experiment-of.ts'
 import type { Language } from '../src/core/model/sentence.ts'
-import { speak } from '../src/core/words/speak.ts'
+import { speak } from '../src/core/i18n/speak.ts'
 
 /** Why an experiment was refused, in words; null: it was not. */
 export function refusalText(reading: ExperimentReading, language: Language = 'en'): string | null {

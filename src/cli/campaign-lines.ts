@@ -6,7 +6,7 @@ import {
   type MeasureTable,
 } from '../contract/campaign.ts'
 import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
-import { speak } from '../core/words/speak.ts'
+import { speak } from '../core/i18n/speak.ts'
 import type { CampaignReport } from '../host/campaigns/campaign-text.ts'
 import { textTable } from './text-table.ts'
 

@@ -1,5 +1,5 @@
 import { phrase, type Language } from '../core/model/sentence.ts'
-import { coreCount } from '../ground/node/threads.ts'
+import { coreCount } from '../platform/node/threads.ts'
 import { checkedWorkers, languageOption, queueAt, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
 import { warn } from './notice.ts'

@@ -1,7 +1,7 @@
 import { Command, CommanderError } from 'commander'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
-import { appVersion } from '../ground/node/shipped.ts'
+import { appVersion } from '../platform/node/shipped.ts'
 import { dataOption, languageOption, type Bar } from './command-bar.ts'
 import {
   addDetectors,
@@ -58,7 +58,7 @@ export async function runCommandLine(
     if (data !== undefined) process.env.FAULTLINE_DATA = data
   })
   const tell = async (sentence: Sentence): Promise<void> => {
-    const { speak } = await import('../core/words/speak.ts')
+    const { speak } = await import('../core/i18n/speak.ts')
     terminal.tell(`faultline: ${visibleLine(speak(sentence, languageIn(parameters)))}\n`)
   }
   try {

@@ -1,6 +1,6 @@
 import { Refusal } from '../contract/refusal.ts'
 import { phrase, type Language } from '../core/model/sentence.ts'
-import { speak } from '../core/words/speak.ts'
+import { speak } from '../core/i18n/speak.ts'
 import { openHistory, type HistoryOpening } from '../host/histories/history-check.ts'
 import { noteLines, readingNotes } from '../host/histories/history-result.ts'
 import { exportFormats, type ExportFormat } from '../host/histories/history-export.ts'

@@ -1,5 +1,5 @@
 import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
-import { speak } from '../core/words/speak.ts'
+import { speak } from '../core/i18n/speak.ts'
 import { detectorCampaign } from '../host/campaigns/detectors.ts'
 import { exitCodes } from './exit-code.ts'
 import { printJson, type Terminal } from './terminal.ts'

@@ -1,5 +1,5 @@
 import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
-import { speak } from '../core/words/speak.ts'
+import { speak } from '../core/i18n/speak.ts'
 import type { Terminal } from './terminal.ts'
 
 /** Reports progress through a trace: rewrites one line on a terminal, prints a line every two seconds to a log. */

@@ -6,8 +6,8 @@ import { writtenBytesMax } from '../contract/written-text.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { settingOf } from '../host/campaigns/setting-text.ts'
 import { withSettings, withSwarm } from '../host/campaigns/setting.ts'
-import { linkedText } from '../host/shipped/experiment-link.ts'
-import { parseExperiment, validExperiment } from '../host/shipped/experiment-text.ts'
+import { linkedText } from '../host/experiments/experiment-link.ts'
+import { parseExperiment, validExperiment } from '../host/experiments/experiment-text.ts'
 import { fileStart, readWrittenText } from '../host/written-json.ts'
 
 export interface ExperimentChoices {

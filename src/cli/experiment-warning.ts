@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { GridAxis } from '../contract/campaign.ts'
 import { phrase, type Language } from '../core/model/sentence.ts'
-import { clockFaultWarning, ineffectiveSettings } from '../host/shipped/experiment-text.ts'
+import { clockFaultWarning, ineffectiveSettings } from '../host/experiments/experiment-text.ts'
 import type { Experiment } from './experiment-source.ts'
 import { warn } from './notice.ts'
 import type { Terminal } from './terminal.ts'

@@ -1,5 +1,5 @@
 import type { Language } from '../core/model/sentence.ts'
-import { usualDataFolder } from '../ground/node/folders.ts'
+import { usualDataFolder } from '../platform/node/folders.ts'
 import { earlierRevisions } from '../host/labs/lab-revisions.ts'
 import { knownLabs } from '../host/labs/labs.ts'
 import { warnOfSkipped } from './notice.ts'

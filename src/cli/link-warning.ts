@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { phrase, type Language } from '../core/model/sentence.ts'
 import type { RunRecord } from '../host/recording/recorded-run.ts'
-import { linkedFingerprint } from '../host/shipped/experiment-link.ts'
+import { linkedFingerprint } from '../host/experiments/experiment-link.ts'
 import { chosenExperiment } from './experiment-source.ts'
 import { warn } from './notice.ts'
 import type { Terminal } from './terminal.ts'

@@ -1,5 +1,5 @@
 import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
-import { speak } from '../core/words/speak.ts'
+import { speak } from '../core/i18n/speak.ts'
 import type { Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 

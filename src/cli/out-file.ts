@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 import { Refusal } from '../contract/refusal.ts'
 import type { ReportFormat } from '../contract/run.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { checkWritable, piecesOf } from '../ground/node/files.ts'
+import { checkWritable, piecesOf } from '../platform/node/files.ts'
 import { openRunFile } from '../host/recording/run-file.ts'
 
 /** Called before the run, so that no finished run is lost to an unwritable path. Only a run file may be overwritten. */

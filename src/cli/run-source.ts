@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { usualDataFolder } from '../ground/node/folders.ts'
+import { usualDataFolder } from '../platform/node/folders.ts'
 
 /** The file of a recorded run, which is named by its path or by its id in the library. */
 export function runPath(run: string): string {

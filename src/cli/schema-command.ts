@@ -1,5 +1,5 @@
 import { Argument } from 'commander'
-import { jsonSchemaOf, schemaKinds, type SchemaKind } from '../host/shipped/json-schema.ts'
+import { jsonSchemaOf, schemaKinds, type SchemaKind } from '../host/experiments/json-schema.ts'
 import type { Bar } from './command-bar.ts'
 import { printJson } from './terminal.ts'
 

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
-import { speak } from '../core/words/speak.ts'
+import { speak } from '../core/i18n/speak.ts'
 import {
   detectionCampaign,
   detectionTable,
@@ -10,7 +10,7 @@ import {
   stormCampaign,
   type StormCampaign,
 } from '../host/campaigns/storms.ts'
-import { writeWhole } from '../ground/node/files.ts'
+import { writeWhole } from '../platform/node/files.ts'
 import { exitCodes } from './exit-code.ts'
 import { tellSaved } from './notice.ts'
 import type { Seeds } from './option-values.ts'

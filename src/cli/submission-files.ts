@@ -1,11 +1,11 @@
 import { realpathSync, statSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { handInKind } from '../contract/guard/hand-in-guard.ts'
+import { handInKind } from '../contract/guard/submission-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { onDisk } from '../ground/disk-problem.ts'
-import { isFolder, isThere, namesIn } from '../ground/node/files.ts'
-import { handInEnding } from '../host/labs/hand-in.ts'
+import { onDisk } from '../platform/disk-problem.ts'
+import { isFolder, isThere, namesIn } from '../platform/node/files.ts'
+import { handInEnding } from '../host/labs/submission.ts'
 import { fileStart } from '../host/written-json.ts'
 
 export interface SubmissionFiles {

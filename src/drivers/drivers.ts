@@ -1,4 +1,4 @@
-import { signaturesOfRun } from '../runtime/node-keys.ts'
+import { signaturesOfRun } from './live/cluster/node-keys.ts'
 import type { Drivers } from './driver.ts'
 import { startLive } from './live/live-driver.ts'
 import { runLive } from './live/run-live.ts'

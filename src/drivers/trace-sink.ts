@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../core/trace/event.ts'
-import type { Port } from '../ground/worker-call.ts'
+import type { Port } from '../platform/worker-call.ts'
 import type { TracePortMessage } from './driver.ts'
 
 /** Whoever takes the whole trace of a run, in order. */

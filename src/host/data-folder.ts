@@ -1,5 +1,5 @@
-import { inside, namesIn, remove } from '#ground/files.ts'
-import { holdFolder } from '#ground/folders.ts'
+import { inside, namesIn, remove } from '#platform/files.ts'
+import { holdFolder } from '#platform/folders.ts'
 
 /** Where everything lives that the user makes. */
 export interface DataFolder {

@@ -1,8 +1,8 @@
-import { isThere, move, readText, writeWhole } from '#ground/files.ts'
+import { isThere, move, readText, writeWhole } from '#platform/files.ts'
 import { formatOf } from '../contract/guard/newer-format.ts'
 import { reasonOf, Refusal } from '../contract/refusal.ts'
 import { fill, phrase, type Sentence } from '../core/model/sentence.ts'
-import { onDisk } from '../ground/disk-problem.ts'
+import { onDisk } from '../platform/disk-problem.ts'
 
 export interface StoredFormat<T> {
   /** The first converts format 1 to 2, and so on; the last yields the current format. None sees the `format` member. */

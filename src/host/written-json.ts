@@ -1,10 +1,10 @@
 /** The reader for JSON that people write or edit: experiments, labs, branch changes, answers and submissions. */
 import { printParseErrorCode, visit } from 'jsonc-parser'
-import { piecesOf, readBytes, sizeOf } from '#ground/files.ts'
+import { piecesOf, readBytes, sizeOf } from '#platform/files.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { checkSize, decodeText, positionIn, previewText } from '../contract/written-text.ts'
 import { phrase, type Sentence } from '../core/model/sentence.ts'
-import { onDisk } from '../ground/disk-problem.ts'
+import { onDisk } from '../platform/disk-problem.ts'
 
 /** Our own files nest about ten levels. The parser and the validators recurse. */
 export const nestingMax = 100

@@ -1,6 +1,6 @@
 import { ipcMain, type BrowserWindow, type IpcMainInvokeEvent } from 'electron'
 import type { Host } from '../host/host.ts'
-import { openLabDoor, type LabDoor } from './lab-door.ts'
+import { openLabDoor, type LabDoor } from './lab-channels.ts'
 import type { PageAddress } from './page-address.ts'
 
 /** Binds the lab to the window over IPC: the only place that knows the receiving end. */

@@ -2,8 +2,8 @@ import { Readable } from 'node:stream'
 import { pagePolicy } from '../contract/page-policy.ts'
 import { runOfAddress } from '../contract/run.ts'
 import type { Host } from '../host/host.ts'
-import { runDownload } from '../ground/node/run-download.ts'
-import { staticFile } from '../ground/node/static-file.ts'
+import { runDownload } from '../platform/node/run-download.ts'
+import { staticFile } from '../platform/node/static-file.ts'
 
 /** Answers the page's own requests from the built screens, with the security policy on everything, and hands out run files. */
 export async function pageResponse(

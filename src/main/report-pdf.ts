@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { FileContent } from '../contract/api.ts'
-import { remove } from '../ground/node/files.ts'
+import { remove } from '../platform/node/files.ts'
 
 /** A page that nobody sees, made to be printed. */
 export interface PrintPage {

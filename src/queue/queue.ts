@@ -1,5 +1,5 @@
 import type { SeedCrew } from '../host/campaigns/campaign.ts'
-import { queueCrew } from './queue-crew.ts'
+import { queueCrew } from './queue-pool.ts'
 import { workFor, type WorkOptions } from './queue-worker.ts'
 import { redisAddressOf } from './redis-address.ts'
 import { RedisLink } from './redis-link.ts'

@@ -9,12 +9,12 @@ import { Refusal } from '../contract/refusal.ts'
 import { runOfAddress } from '../contract/run.ts'
 import { phrase } from '../core/model/sentence.ts'
 import type { Host } from '../host/host.ts'
-import { runDownload } from '../ground/node/run-download.ts'
+import { runDownload } from '../platform/node/run-download.ts'
 import { cookieName, isToken, knowsToken, newToken, refusedAccess } from './access.ts'
 import { Invitation } from './invitation.ts'
 import { bodyOf } from './request-body.ts'
 import { RequestLimit } from './request-limit.ts'
-import { staticFile } from '../ground/node/static-file.ts'
+import { staticFile } from '../platform/node/static-file.ts'
 
 export interface LabServerOptions {
   /** 0: any free port. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { assert } from '../../src/core/base/assert.ts'
-import { judgeHistory } from '../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../src/core/check/check-history.ts'
 import { modelNamed } from '../../src/core/check/model-choice.ts'
 import { HistoryReader } from '../../src/core/history/history-reader.ts'
 import type { RecordedHistory } from '../../src/core/history/recorded-history.ts'

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
-import { rootFolder } from '../../src/ground/node/shipped.ts'
+import { rootFolder } from '../../src/platform/node/shipped.ts'
 import { quantile, rising, type Figure } from './figure.ts'
 
 const rounds = 21

@@ -1,6 +1,6 @@
-import { brokenUs, inVirtualTime, traceOf } from '../../src/core/experiment/broken-run.ts'
+import { brokenUs, inVirtualTime, traceOf } from '../../src/core/debug/reproduce.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
-import { breaksWithLuck, turningPoints } from '../../src/core/experiment/odds.ts'
+import { breaksWithLuck, turningPoints } from '../../src/core/debug/turning-point/turning-point.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { firstCaught } from '../storm/first-caught.ts'
 import { numberText, type Figure } from './figure.ts'

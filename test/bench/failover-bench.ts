@@ -1,7 +1,7 @@
 import type { NodeId } from '../../src/core/model/identity.ts'
 import { isRoleNote } from '../../src/core/model/note.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
-import type { LiveCluster } from '../../src/runtime/live-cluster.ts'
+import type { LiveCluster } from '../../src/drivers/live/cluster/live-cluster.ts'
 import { withCluster } from './bench-cluster.ts'
 import { quantile, rising, type Figure } from './figure.ts'
 

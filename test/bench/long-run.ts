@@ -1,10 +1,10 @@
 import { runSetup } from '../../src/core/experiment/run-setup.ts'
 import { Simulation } from '../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
-import { RunningJudge } from '../../src/host/recording/judgement.ts'
+import { RunningJudge } from '../../src/host/recording/run-checker.ts'
 import { RunFileWriter } from '../../src/host/recording/run-file.ts'
-import { validExperiment } from '../../src/host/shipped/experiment-text.ts'
-import { heapWatch } from '../../src/ground/node/memory.ts'
+import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
+import { heapWatch } from '../../src/platform/node/memory.ts'
 
 /** So many events a live run makes in a second at most, which are written at once. */
 const batchLength = 50_000

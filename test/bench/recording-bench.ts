@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { openRunFile, type RunFile } from '../../src/host/recording/run-file.ts'
-import { temporaryFolder } from '../../src/ground/node/folders.ts'
+import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { quantile, rising, type Figure } from './figure.ts'
 import { writeLongRun } from './long-run.ts'
 

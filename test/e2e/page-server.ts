@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { Readable, Transform } from 'node:stream'
 import { fileURLToPath } from 'node:url'
-import { staticFile } from '../../src/ground/node/static-file.ts'
+import { staticFile } from '../../src/platform/node/static-file.ts'
 
 const folder = fileURLToPath(new URL('../../out/page', import.meta.url))
 

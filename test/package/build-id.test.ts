@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { buildId } from '../../src/ground/node/shipped.ts'
+import { buildId } from '../../src/platform/node/shipped.ts'
 import { readRunFile } from '../../src/host/recording/run-file.ts'
 import { HiddenWindow } from '../e2e/stand-in/hidden-window.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'

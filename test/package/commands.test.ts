@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { rootFolder } from '../../src/ground/node/shipped.ts'
+import { rootFolder } from '../../src/platform/node/shipped.ts'
 import { HiddenWindow } from '../e2e/stand-in/hidden-window.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 

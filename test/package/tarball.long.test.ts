@@ -18,7 +18,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { appVersion, rootFolder } from '../../src/ground/node/shipped.ts'
+import { appVersion, rootFolder } from '../../src/platform/node/shipped.ts'
 import { ask } from '../bench/lab-process.ts'
 
 interface Tarball {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { judge } from '../../src/core/check/judge.ts'
-import { validExperiment } from '../../src/host/shipped/experiment-text.ts'
+import { judge } from '../../src/core/check/check-trace.ts'
+import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import { checkSetup, runSetup } from '../../src/core/experiment/run-setup.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { Simulation } from '../../src/core/simulator/simulation.ts'

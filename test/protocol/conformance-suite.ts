@@ -9,7 +9,7 @@ import { completeConfig, namedOn, type Protocol, type StormHint } from '../../sr
 import { standInAuthenticator } from '../../src/core/simulator/stand-in-authenticator.ts'
 import { Simulation, type SimulationSetup } from '../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
-import { traceWords } from '../../src/core/words/trace-words.ts'
+import { traceWords } from '../../src/core/i18n/trace-words.ts'
 import { workloadDefaults } from '../../src/core/workload/workload.ts'
 import { stormSetup } from '../storm/storm.ts'
 import { twinProtocol } from './twin-protocol.ts'

@@ -3,7 +3,7 @@ import { fieldsOf } from '../../src/core/model/message-fields.ts'
 import { fieldName } from '../../src/core/model/message-names.ts'
 import type { Note } from '../../src/core/model/effect.ts'
 import { cardOf } from '../../src/core/protocol/cards.ts'
-import { speak } from '../../src/core/words/speak.ts'
+import { speak } from '../../src/core/i18n/speak.ts'
 
 test.each([
   ['raft', 'AppendEntries'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { DeedAction } from '../../src/core/model/deed.ts'
+import type { DeedAction } from '../../src/core/model/intervention.ts'
 import type { Operation } from '../../src/core/model/operation.ts'
 import { transcript, type Scene } from './transcript.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { MessageMark } from '../../src/contract/session.ts'
-import { heardAfter, heardWithin } from '../../src/renderer/workbench/heard-messages.ts'
+import { heardAfter, heardWithin } from '../../src/renderer/workbench/stores/heard-messages.ts'
 
 const mark = (id: number): MessageMark => ({ id, sentUs: id, endUs: id }) as MessageMark
 

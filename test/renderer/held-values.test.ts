@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { h } from 'vue'
 import type { MomentNode } from '../../src/contract/run.ts'
 import { cardOf } from '../../src/core/protocol/cards.ts'
-import { logEnds, logTableOf } from '../../src/renderer/workbench/held-values.ts'
-import MiniCluster from '../../src/renderer/workbench/MiniCluster.vue'
-import { playedFrame } from '../../src/renderer/workbench/played-frame.ts'
+import { logEnds, logTableOf } from '../../src/renderer/workbench/story/held-values.ts'
+import MiniCluster from '../../src/renderer/workbench/story/MiniCluster.vue'
+import { playedFrame } from '../../src/renderer/workbench/stores/played-frame.ts'
 import { mounted, onLab } from './mounted.ts'
 
 /** A node with these log indexes in memory (null: it has crashed) and on disk. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import MessageLegend from '../../src/renderer/workbench/MessageLegend.vue'
+import MessageLegend from '../../src/renderer/workbench/topology/MessageLegend.vue'
 import { mounted, onLab } from './mounted.ts'
 
 const props = { protocol: 'raft', oneOf: 1, perSecond: 9, isStill: false }

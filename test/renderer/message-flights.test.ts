@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { MessageMark } from '../../src/contract/session.ts'
-import { MessageFlights, type RouteOf } from '../../src/renderer/workbench/message-flights.ts'
+import { MessageFlights, type RouteOf } from '../../src/renderer/workbench/topology/message-flights.ts'
 
 const radius = 20
 /** The way between the rims of both nodes is 1,000 pixels long. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { nodeIds } from '../../src/core/model/identity.ts'
-import { miniLayout } from '../../src/renderer/workbench/mini-places.ts'
-import { nodeLayout, type Point } from '../../src/renderer/workbench/node-layout.ts'
+import { miniLayout } from '../../src/renderer/workbench/story/mini-places.ts'
+import { nodeLayout, type Point } from '../../src/renderer/workbench/topology/node-layout.ts'
 
 test.each([7, 13, 25])('none of %i nodes in a small picture covers another', (count) => {
   const { places, radius, scale } = miniLayout(nodeIds(count), 220, 168)

@@ -3,9 +3,9 @@ import { nodeIds } from '../../src/core/model/identity.ts'
 import type { Formation } from '../../src/core/model/formation.ts'
 import { cards } from '../../src/core/protocol/cards.ts'
 import { completeConfig } from '../../src/core/protocol/contract.ts'
-import { clientDock, clientPlace } from '../../src/renderer/workbench/client-places.ts'
-import { nodeLayout, type Layout, type Room } from '../../src/renderer/workbench/node-layout.ts'
-import { ringRoom } from '../../src/renderer/workbench/ring-room.ts'
+import { clientDock, clientPlace } from '../../src/renderer/workbench/topology/client-places.ts'
+import { nodeLayout, type Layout, type Room } from '../../src/renderer/workbench/topology/node-layout.ts'
+import { ringRoom } from '../../src/renderer/workbench/topology/ring-room.ts'
 
 /** What a window of 1280 by 720 leaves for the cluster beside its clients. */
 const room: Room = { left: 216, width: 744, height: 316 }

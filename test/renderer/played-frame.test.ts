@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { clusterAt, type PlayedNode } from '../../src/core/trace/playback.ts'
-import { playedPicture, withPendingCrashes } from '../../src/renderer/workbench/played-frame.ts'
+import { playedPicture, withPendingCrashes } from '../../src/renderer/workbench/stores/played-frame.ts'
 import { trace } from './samples.ts'
 
 function termsShown(...roles: readonly (readonly [role: string, epoch: number])[]): unknown[] {

@@ -2,7 +2,7 @@ import { flushPromises } from '@vue/test-utils'
 import { expect, test } from 'vitest'
 import type { MessageQuestion } from '../../src/contract/run.ts'
 import { guardedParameters } from '../../src/contract/guard/channel-guards.ts'
-import { PlayedMessages } from '../../src/renderer/workbench/played-messages.ts'
+import { PlayedMessages } from '../../src/renderer/workbench/stores/played-messages.ts'
 import { fakeLab } from './fake-lab.ts'
 import { onLab } from './mounted.ts'
 

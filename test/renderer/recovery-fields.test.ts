@@ -4,7 +4,7 @@ import ClientPolicyFields from '../../src/renderer/experiment/ClientPolicyFields
 import SupervisorFields from '../../src/renderer/experiment/SupervisorFields.vue'
 import { experimentGuard } from '../../src/contract/guard/experiment-guard.ts'
 import { supervisorBounds, supervisorDefaults } from '../../src/core/recovery/supervisor.ts'
-import { supervisorProblem } from '../../src/core/experiment/supervisor-problem.ts'
+import { supervisorProblem } from '../../src/core/experiment/validation/supervisor-problem.ts'
 import { breakerDefaults, policyBounds } from '../../src/core/workload/policy/client-policy.ts'
 import { useDraft } from '../../src/renderer/experiment/draft.ts'
 import { safeParse } from 'valibot'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { together, type FaultBand } from '../../src/renderer/workbench/fault-bands.ts'
+import { together, type FaultBand } from '../../src/renderer/workbench/timeline/fault-bands.ts'
 
 test('Faults of one kind that begin and end together are one band', () => {
   const band = (id: string, text: string, fromUs: number): FaultBand => {

@@ -1,7 +1,7 @@
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, expect, test } from 'vitest'
 import RunNotes from '../../src/renderer/runs/RunNotes.vue'
-import { useReplay } from '../../src/renderer/workbench/replay.ts'
+import { useReplay } from '../../src/renderer/workbench/stores/replay.ts'
 import { fakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { runDetail } from './samples.ts'

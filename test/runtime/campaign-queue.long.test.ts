@@ -10,7 +10,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vit
 import { ensureRedisServer } from '../../build/bootstrap/redis-server.mjs'
 import type { CampaignReport } from '../../src/host/campaigns/campaign-text.ts'
 import { isCampaignRunning, renewPresence } from '../../src/queue/campaign-presence.ts'
-import { queueName } from '../../src/queue/queue-crew.ts'
+import { queueName } from '../../src/queue/queue-pool.ts'
 import { redisAddressOf } from '../../src/queue/redis-address.ts'
 import { RedisLink } from '../../src/queue/redis-link.ts'
 import { RealRedis } from '../real-redis.ts'

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs'
 import { afterEach, expect, test } from 'vitest'
-import { judge } from '../../src/core/check/judge.ts'
+import { judge } from '../../src/core/check/check-trace.ts'
 import type { FaultAction } from '../../src/core/model/fault.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
-import { databaseFile, wipeDatabase } from '../../src/runtime/data-folder.ts'
+import { databaseFile, wipeDatabase } from '../../src/drivers/live/cluster/data-folder.ts'
 import { LiveTrial } from './live-trial.ts'
 
 let trial: LiveTrial

@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads'
 import { expect, test } from 'vitest'
 import { prng } from '../../src/core/base/prng.ts'
-import { allocateRing, EventRingReader, EventRingWriter } from '../../src/runtime/event-ring.ts'
+import { allocateRing, EventRingReader, EventRingWriter } from '../../src/drivers/live/cluster/event-ring.ts'
 
 test('blocks come out as they went in, round the end of the ring many times', () => {
   const memory = allocateRing(4096)
@@ -33,7 +33,7 @@ test('a writer without room waits for the reader, and a text larger than the rin
       for (let i = 0; i < 200; i++) writer.write(String(i).padEnd(1 + (i % 7) * 90, '-'), i, 0)
       writer.write('中'.repeat(20000), 200, 0)
     })`
-  const module = new URL('../../src/runtime/event-ring.ts', import.meta.url).href
+  const module = new URL('../../src/drivers/live/cluster/event-ring.ts', import.meta.url).href
   const worker = new Worker(code, { eval: true, workerData: { memory, module }, execArgv: [] })
   const texts: string[] = []
   const exited = new Promise<void>((resolve) => worker.once('exit', () => resolve()))

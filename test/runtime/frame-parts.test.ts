@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { frameParts } from '../../src/runtime/frame-parts.ts'
+import { frameParts } from '../../src/drivers/live/cluster/frame-parts.ts'
 
 const frame = {
   nowUs: 1,

@@ -1,7 +1,7 @@
 import Database from 'better-sqlite3'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import { judge } from '../../src/core/check/judge.ts'
+import { judge } from '../../src/core/check/check-trace.ts'
 import { LiveTrial } from './live-trial.ts'
 
 let trial: LiveTrial

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { afterEach, expect, test } from 'vitest'
-import { judge } from '../../src/core/check/judge.ts'
-import { LiveCluster } from '../../src/runtime/live-cluster.ts'
+import { judge } from '../../src/core/check/check-trace.ts'
+import { LiveCluster } from '../../src/drivers/live/cluster/live-cluster.ts'
 import { LiveTrial } from './live-trial.ts'
 
 let trial: LiveTrial

@@ -1,13 +1,13 @@
 import { afterEach, expect, test } from 'vitest'
-import type { DeedAction } from '../../src/core/model/deed.ts'
+import type { DeedAction } from '../../src/core/model/intervention.ts'
 import { nodeIds, type NodeId } from '../../src/core/model/identity.ts'
 import { isRoleNote } from '../../src/core/model/note.ts'
 import { raft } from '../../src/core/protocol/raft/machine.ts'
-import { Restepper } from '../../src/core/restep/restepper.ts'
+import { Restepper } from '../../src/core/debug/replay/replayer.ts'
 import type { UnderWay } from '../../src/core/simulator/moment.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../src/core/trace/event.ts'
-import type { LiveFrame } from '../../src/runtime/live-frame.ts'
-import { signaturesOfRun } from '../../src/runtime/node-keys.ts'
+import type { LiveFrame } from '../../src/drivers/live/cluster/live-frame.ts'
+import { signaturesOfRun } from '../../src/drivers/live/cluster/node-keys.ts'
 import { LiveTrial } from './live-trial.ts'
 
 let trial: LiveTrial

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { prng } from '../../src/core/base/prng.ts'
-import { judge } from '../../src/core/check/judge.ts'
+import { judge } from '../../src/core/check/check-trace.ts'
 import { beyondOf } from '../../src/core/fault/beyond.ts'
 import { stormFaults } from '../../src/core/fault/storm.ts'
 import { nodeIds } from '../../src/core/model/identity.ts'
-import { Restepper } from '../../src/core/restep/restepper.ts'
+import { Restepper } from '../../src/core/debug/replay/replayer.ts'
 import { isInert } from '../../src/core/trace/fault-effect.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import type { Protocol } from '../../src/core/protocol/contract.ts'
-import { signaturesOfRun } from '../../src/runtime/node-keys.ts'
+import { signaturesOfRun } from '../../src/drivers/live/cluster/node-keys.ts'
 import { LiveTrial } from './live-trial.ts'
 
 const seed = 7

@@ -6,9 +6,9 @@ import { nodeIds } from '../../src/core/model/identity.ts'
 import { completeConfig, type Protocol } from '../../src/core/protocol/contract.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import { clientPolicyDefaults } from '../../src/core/workload/policy/client-policy.ts'
-import { LiveCluster } from '../../src/runtime/live-cluster.ts'
-import type { LiveFrame } from '../../src/runtime/live-frame.ts'
-import type { LiveSetup } from '../../src/runtime/live-setup.ts'
+import { LiveCluster } from '../../src/drivers/live/cluster/live-cluster.ts'
+import type { LiveFrame } from '../../src/drivers/live/cluster/live-frame.ts'
+import type { LiveSetup } from '../../src/drivers/live/cluster/live-setup.ts'
 import { protocol as ledger } from './ledger-protocol.ts'
 
 // Threads that run from source would otherwise strip the types of the same files again at every start.

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { prng } from '../../src/core/base/prng.ts'
 import { applyWrite, type DurableWrite } from '../../src/core/model/durable.ts'
-import { NodeDisk } from '../../src/runtime/node-disk.ts'
+import { NodeDisk } from '../../src/drivers/live/cluster/node-disk.ts'
 
 test('puts that share a statement keep their table and their order among all writes', () => {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-'))

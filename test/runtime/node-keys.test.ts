@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { keyAuthenticator, keysOfRun } from '../../src/runtime/node-keys.ts'
+import { keyAuthenticator, keysOfRun } from '../../src/drivers/live/cluster/node-keys.ts'
 
 test('a node signs as itself, everybody can check it, and nobody can sign for another', () => {
   const keys = keysOfRun(['n1', 'n2'], 1)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nodeVersionProblem } from '../../src/runtime/node-version.ts'
+import { nodeVersionProblem } from '../../src/drivers/live/cluster/node-version.ts'
 
 test('a Node.js whose N-API is too old is refused with one sentence instead of a crash', () => {
   expect(nodeVersionProblem({ ...process.versions, node: '20.20.2', napi: '9' })).toBe(

@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { HistoryBench } from '../../src/host/histories/history-bench.ts'
+import { HistoryBench } from '../../src/host/histories/history-session.ts'
 import { judgingDefaults, openingDefaults } from '../../src/host/histories/history-check.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 
-vi.mock('#ground/memory.ts', () => ({ heldBytes: () => null, memoryMbOf: () => 512 }))
+vi.mock('#platform/memory.ts', () => ({ heldBytes: () => null, memoryMbOf: () => 512 }))
 
 const event = (process: number, type: string, f: string, value: unknown): string =>
   `${JSON.stringify({ process, type, f, value })}\n`

@@ -1,9 +1,9 @@
 import { afterEach, expect, test } from 'vitest'
 import { nodeIds } from '../../src/core/model/identity.ts'
 import { raft } from '../../src/core/protocol/raft/machine.ts'
-import type { LiveFrame } from '../../src/runtime/live-frame.ts'
-import { signaturesOfRun } from '../../src/runtime/node-keys.ts'
-import { causalityOf, storyOfWrite, writeStory } from '../unit/restep/causes.ts'
+import type { LiveFrame } from '../../src/drivers/live/cluster/live-frame.ts'
+import { signaturesOfRun } from '../../src/drivers/live/cluster/node-keys.ts'
+import { causalityOf, storyOfWrite, writeStory } from '../unit/replay/causes.ts'
 import { LiveTrial } from './live-trial.ts'
 
 let trial: LiveTrial

@@ -2,7 +2,11 @@ import { spawn } from 'node:child_process'
 import { availableParallelism, constants, setPriority } from 'node:os'
 import { describe, expect, test } from 'vitest'
 import { measure } from '../../src/core/measure/measures.ts'
-import { processorWaitUs, starvedFromUs, type ThreadTimes } from '../../src/runtime/processor-wait.ts'
+import {
+  processorWaitUs,
+  starvedFromUs,
+  type ThreadTimes,
+} from '../../src/drivers/live/cluster/processor-wait.ts'
 import { LiveTrial } from './live-trial.ts'
 
 const start: ThreadTimes = { nowUs: 0, queuedUs: null, inTurnsUs: 0 }

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { temporaryFolder } from '../../src/ground/node/folders.ts'
+import { temporaryFolder } from '../../src/platform/node/folders.ts'
 import { createHost } from '../../src/host/host.ts'
 import { frameWith } from './frame-with.ts'
 

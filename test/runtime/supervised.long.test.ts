@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { judge } from '../../src/core/check/judge.ts'
+import { judge } from '../../src/core/check/check-trace.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { supervisorDefaults } from '../../src/core/recovery/supervisor.ts'
 import type { EventOf, TraceEvent } from '../../src/core/trace/event.ts'

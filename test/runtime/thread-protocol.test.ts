@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { protocols } from '../../src/core/protocol/registry.ts'
-import { threadProtocol } from '../../src/runtime/thread-protocol.ts'
+import { threadProtocol } from '../../src/drivers/live/cluster/thread-protocol.ts'
 
 test('a node finds every protocol of the registry in the folder that has its id', async () => {
   for (const protocol of protocols)

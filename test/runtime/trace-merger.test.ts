@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { allocateRing, EventRingWriter } from '../../src/runtime/event-ring.ts'
-import { TraceMerger } from '../../src/runtime/trace-merger.ts'
+import { allocateRing, EventRingWriter } from '../../src/drivers/live/cluster/event-ring.ts'
+import { TraceMerger } from '../../src/drivers/live/cluster/trace-merger.ts'
 
 function bench(): {
   merger: TraceMerger

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { shrink, type RunSize } from '../../src/core/experiment/shrink.ts'
+import { shrink, type RunSize } from '../../src/core/debug/shrink/shrink.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { firstCaught } from './first-caught.ts'
 

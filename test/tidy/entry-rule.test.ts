@@ -8,7 +8,7 @@ test('entry files only wire', () => {
 
 test('an entry over its limit is found, any other file is left alone', () => {
   const text = '\n'.repeat(61)
-  expect(entryOffences([{ path: 'src/runtime/node.worker.ts', text }])).toHaveLength(1)
+  expect(entryOffences([{ path: 'src/drivers/live/cluster/node.worker.ts', text }])).toHaveLength(1)
   expect(entryOffences([{ path: 'src/main/index.ts', text }])).toHaveLength(1)
-  expect(entryOffences([{ path: 'src/runtime/node.ts', text }])).toEqual([])
+  expect(entryOffences([{ path: 'src/drivers/live/cluster/node.ts', text }])).toEqual([])
 })

@@ -19,19 +19,19 @@ test('the page loads neither machines nor judges', () => {
 
 test('what is loaded on the way is found, what is only a type is not', () => {
   const way = [
-    { path: 'src/renderer/a.ts', text: "import { b } from '../core/words/b.ts'" },
-    { path: 'src/core/words/b.ts', text: "import { raft } from '../protocol/raft/machine.ts'" },
+    { path: 'src/renderer/a.ts', text: "import { b } from '../core/i18n/b.ts'" },
+    { path: 'src/core/i18n/b.ts', text: "import { raft } from '../protocol/raft/machine.ts'" },
     { path: 'src/renderer/c.ts', text: "import type { Raft } from '../core/protocol/raft/state.ts'" },
     { path: 'src/core/protocol/raft/machine.ts', text: '' },
   ]
   expect(loadOffences(way, 'src/renderer/', notForThePage)).toEqual([
-    'src/renderer/ must not load src/core/protocol/raft/machine.ts <- src/core/words/b.ts <- src/renderer/a.ts',
+    'src/renderer/ must not load src/core/protocol/raft/machine.ts <- src/core/i18n/b.ts <- src/renderer/a.ts',
   ])
 })
 
 test.each([
   ['src/core/base/hash.ts', "import { step } from '../model/step.ts'"],
-  ['src/core/check/judge.ts', "import type { Cut } from '../fault/partition.ts'"],
+  ['src/core/check/check-trace.ts', "import type { Cut } from '../fault/partition.ts'"],
   ['src/core/model/clock.ts', "import { hrtime } from 'node:process'"],
   ['src/core/model/clock.ts', "import { ref } from 'vue'"],
   ['src/core/protocol/raft/step.ts', "import { view } from '../paxos/state.ts'"],
@@ -45,8 +45,8 @@ test.each([
   ['src/contract/api.ts', "import { type Check, check } from '../core/check/check.ts'"],
   ['src/host/lab.ts', "import { app } from 'electron'"],
   ['src/host/lab.ts', "import { readFileSync } from 'node:fs'"],
-  ['src/host/lab.ts', "import { openSqlite } from '../ground/node/sqlite.ts'"],
-  ['src/core/model/clock.ts', "import { coreCount } from '#ground/threads.ts'"],
+  ['src/host/lab.ts', "import { openSqlite } from '../platform/node/sqlite.ts'"],
+  ['src/core/model/clock.ts', "import { coreCount } from '#platform/threads.ts'"],
   ['src/host/lab.ts', "const page = await import('../renderer/main.ts')"],
   ['src/cli/bar.ts', "import { openQueue } from '../queue/queue.ts'"],
   ['src/server/index.ts', "const { openQueue } = await import('../queue/queue.ts')"],
@@ -54,7 +54,7 @@ test.each([
   ['src/renderer/main.ts', "import { readFile } from 'node:fs'"],
   [
     'src/renderer/main.ts',
-    "const worker = new Worker(new URL('../runtime/node.worker.ts', import.meta.url))",
+    "const worker = new Worker(new URL('../drivers/live/cluster/node.worker.ts', import.meta.url))",
   ],
   [
     'src/renderer/views/run-view.vue',

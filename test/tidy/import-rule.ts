@@ -25,6 +25,8 @@ export function importOffences(
 export function cycleOffences(files: readonly SourceText[]): string[] {
   const graph = new Map<string, Set<string>>()
   for (const { from, specifier } of files.flatMap(importsOf)) {
+    // The catalogue collects the text of every zone, including those that format text with it.
+    if (from === 'src/core/i18n/catalogue.ts') continue
     const source = zoneOf(from)
     const target = isOurs(specifier) ? zoneOf(resolved(from, specifier)) : undefined
     if (source === undefined || target === undefined || source === target) continue
@@ -54,14 +56,15 @@ export function loadOffences(
   return offences
 }
 
-/** What the lab runs on: a folder each in src/ground/. */
-const machines = ['node', 'page']
+/** The implementations in src/platform/. */
+const platforms = ['node', 'web']
 
 /** `core/base` for src/core/base/prng.ts, `host` for src/host/lab.ts, nothing for what is outside src/. */
 export function zoneOf(path: string): string | undefined {
   const [top, folder, below] = path.split('/')
   if (top !== 'src' || folder === undefined) return undefined
-  if (folder === 'ground') return machines.includes(below ?? '') ? `ground/${below}` : 'ground'
+  if (folder === 'platform') return platforms.includes(below ?? '') ? `platform/${below}` : 'platform'
+  if (path.startsWith('src/drivers/live/cluster/')) return 'drivers/live/cluster'
   return folder === 'core' ? `core/${below}` : folder
 }
 

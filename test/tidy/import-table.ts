@@ -28,14 +28,16 @@ const core = [
   'core/measure',
   'core/theory',
   'core/simulator',
-  'core/restep',
-  'core/explore',
+  'core/debug',
   'core/campaign',
   'core/experiment',
-  'core/words',
+  'core/i18n',
+  'core/narrative',
   'core/lab',
   'core/report',
 ]
+
+const presentation = ['core/i18n', 'core/narrative', 'core/lab', 'core/report']
 
 /** Protocols that run another one inside of them: they may import its card and its machine, and nothing else of it. */
 export const protocolsInside: Readonly<Record<string, readonly string[]>> = {
@@ -54,7 +56,7 @@ export const commonGround: Readonly<Record<string, readonly string[]>> = {
  */
 export const notForThePage: readonly RegExp[] = [
   /^src\/core\/(simulator|campaign)\//,
-  /^src\/core\/explore\/(?!words\.ts$)/,
+  /^src\/core\/debug\/explore\/(?!words\.ts$)/,
   /^src\/core\/check\/(?!.*(words|check-names|anomaly|isolation-level|linearization-points)\.ts$)/,
   /^src\/core\/protocol\/registry\.ts$/,
   /^src\/core\/protocol\/[^/]+\/(machine|step|normal|read|change|recovery|durability|invariants|describe|mutants)\.ts$/,
@@ -108,14 +110,6 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/node',
     ],
   },
-  'core/restep': {
-    zones: ['core/base', 'core/model', 'core/trace', 'core/fault', 'core/protocol', 'core/node'],
-    types: ['core/simulator'],
-  },
-  'core/explore': {
-    zones: ['core/base', 'core/model', 'core/trace', 'core/fault', 'core/protocol', 'core/node'],
-    types: ['core/simulator'],
-  },
   'core/campaign': {
     zones: [
       'core/base',
@@ -131,9 +125,11 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     ],
   },
   'core/experiment': {
-    zones: core.filter((zone) => !['core/words', 'core/lab', 'core/report'].includes(zone)),
+    zones: core.filter((zone) => !['core/debug', ...presentation].includes(zone)),
   },
-  'core/words': { zones: core.filter((zone) => !['core/report', 'core/experiment'].includes(zone)) },
+  'core/debug': { zones: core.filter((zone) => !presentation.includes(zone)) },
+  'core/i18n': { zones: core.filter((zone) => !['core/report', 'core/experiment'].includes(zone)) },
+  'core/narrative': { zones: core.filter((zone) => !['core/report', 'core/experiment'].includes(zone)) },
   'core/lab': {
     zones: [
       'core/base',
@@ -147,52 +143,51 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/measure',
       'core/theory',
     ],
-    types: ['core/experiment'],
+    types: ['core/experiment', 'core/debug'],
   },
   'core/report': { zones: core.filter((zone) => zone !== 'core/simulator') },
 
   // Its guards check foreign data against the types, field by field.
   contract: { zones: ['core/model', 'core/disk', 'core/fault'], types: core, packages: ['valibot'] },
-  runtime: { zones: core, node: true, packages: ['better-sqlite3'] },
-  // Where the machine begins: threads, databases, files, what is shipped. Behind `#ground/` stands the folder of the
-  // machine that the lab runs on; whoever knows nothing else of it runs on another one too.
-  ground: { zones: ['core/base', 'core/model', 'contract'] },
-  'ground/node': {
-    zones: ['core/base', 'core/model', 'contract', 'ground'],
+  'drivers/live/cluster': { zones: core, node: true, packages: ['better-sqlite3'] },
+  // Threads, databases and files. `#platform/` resolves to the folder for Node or for the browser.
+  platform: { zones: ['core/base', 'core/model', 'contract'] },
+  'platform/node': {
+    zones: ['core/base', 'core/model', 'contract', 'platform'],
     node: true,
     packages: ['better-sqlite3'],
   },
-  'ground/page': {
-    zones: ['core/base', 'core/model', 'contract', 'ground'],
+  'platform/web': {
+    zones: ['core/base', 'core/model', 'contract', 'platform'],
     packages: ['@noble/hashes', '@sqlite.org/sqlite-wasm', 'fflate'],
   },
-  drivers: { zones: [...core, 'contract', 'ground', 'runtime'] },
+  drivers: { zones: [...core, 'contract', 'platform', 'drivers/live/cluster'] },
   host: {
-    zones: [...core, 'contract', 'ground', 'drivers'],
+    zones: [...core, 'contract', 'platform', 'drivers'],
     packages: ['valibot', '@valibot/to-json-schema', 'jsonc-parser', 'papaparse'],
   },
   main: {
-    zones: ['contract', 'ground', 'ground/node', 'host'],
+    zones: ['contract', 'platform', 'platform/node', 'host'],
     later: ['cli'],
     node: true,
     packages: ['electron'],
   },
   preload: { zones: ['contract'], packages: ['electron'] },
   server: {
-    zones: ['core/model', 'contract', 'ground', 'ground/node', 'host'],
+    zones: ['core/model', 'contract', 'platform', 'platform/node', 'host'],
     node: true,
     packages: ['ws'],
   },
   // The screens it loads by name alone.
-  page: { zones: ['core/model', 'contract', 'ground', 'ground/page', 'host'] },
+  web: { zones: ['core/model', 'contract', 'platform', 'platform/web', 'host'] },
   queue: {
-    zones: ['core/model', 'contract', 'ground', 'ground/node', 'host'],
+    zones: ['core/model', 'contract', 'platform', 'platform/node', 'host'],
     types: ['core/experiment'],
     node: true,
     packages: ['bullmq', 'ioredis'],
   },
   cli: {
-    zones: ['core/model', 'core/words', 'contract', 'ground', 'ground/node', 'host'],
+    zones: ['core/model', 'core/i18n', 'core/narrative', 'contract', 'platform', 'platform/node', 'host'],
     types: ['drivers', 'queue'],
     later: ['queue', 'server'],
     node: true,

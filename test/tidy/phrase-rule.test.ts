@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { phraseWords } from '../../src/core/words/phrase-words.ts'
+import { phraseWords } from '../../src/core/i18n/phrase-words.ts'
 import { phraseOffences } from './phrase-rule.ts'
 import { filesBelow } from './repository.ts'
 

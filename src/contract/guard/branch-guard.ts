@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import type { BranchChange, RunParent } from '../../core/experiment/branch.ts'
-import { configGuard, handlingGuard, patternGuard, someMessages } from './deed-guard.ts'
+import type { BranchChange, RunParent } from '../../core/debug/branch/branch.ts'
+import { configGuard, handlingGuard, patternGuard, someMessages } from './intervention-guard.ts'
 import { faultGuard } from './fault-guard.ts'
 import { id, list, numberWithin, problem, record, text } from './field.ts'
 import { operationGuard } from './operation-guard.ts'

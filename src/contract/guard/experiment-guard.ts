@@ -6,7 +6,7 @@ import { faultKinds } from '../../core/fault/kinds/index.ts'
 import { budgets } from '../../core/model/budget.ts'
 import type { WorkloadId } from '../../core/model/operation.ts'
 import { durationSecondsMax } from '../../core/model/run-length.ts'
-import { configGuard, deedGuard } from './deed-guard.ts'
+import { configGuard, deedGuard } from './intervention-guard.ts'
 import { faultGuard } from './fault-guard.ts'
 import { choice, flag, id, list, numberWithin, problem, record, shown, text, wholeNumber } from './field.ts'
 

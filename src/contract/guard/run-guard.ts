@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { Json } from '../../core/base/json.ts'
-import type { ShrunkFrom } from '../../core/experiment/shrink.ts'
+import type { ShrunkFrom } from '../../core/debug/shrink/shrink.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { Sentence } from '../../core/model/sentence.ts'
 import type { Verdict } from '../../core/model/verdict.ts'

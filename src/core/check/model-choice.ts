@@ -1,7 +1,7 @@
 import type { RecordedHistory } from '../history/recorded-history.ts'
 import type { HistoryModel } from './history-check.ts'
 import { historyModels } from './history-models.ts'
-import { firstMisfit } from './judge-history.ts'
+import { firstMisfit } from './check-history.ts'
 
 /** Ids of the models that know every operation of the history, in the order in which people are offered them. */
 export function fittingModels(history: RecordedHistory): string[] {

@@ -7,8 +7,8 @@ import type { Fault } from '../model/fault.ts'
 import { nodeIds } from '../model/identity.ts'
 import { cardOf } from '../protocol/cards.ts'
 import type { Experiment } from './experiment.ts'
-import { faultBudget, leavesGoodCopies, lingerMs, type FaultBudget } from './fault-budget.ts'
-import { leavesMark } from './fault-toll.ts'
+import { faultBudget, leavesGoodCopies, lingerMs, type FaultBudget } from './budget/fault-budget.ts'
+import { leavesMark } from './budget/fault-impact.ts'
 
 /** The schedule together with the storm's draws, in order of time. */
 export function allFaults(experiment: Experiment): Fault[] {

@@ -4,7 +4,7 @@ import { LatencySample } from '../measure/availability/latency-sample.ts'
 import { shortestDefaultDeadlineMs, type Baseline } from '../measure/meter.ts'
 import { linkConditions } from '../model/link-condition.ts'
 import { Simulation } from '../simulator/simulation.ts'
-import { experimentProblem } from './experiment-problem.ts'
+import { experimentProblem } from './validation/experiment-problem.ts'
 import { experimentDefaults, type Experiment } from './experiment.ts'
 import { protocolOf, runSetup } from './run-setup.ts'
 

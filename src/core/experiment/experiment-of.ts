@@ -6,7 +6,7 @@ import { supervisorDefaults } from '../recovery/supervisor.ts'
 import { clientPolicyDefaults, type ClientPolicy } from '../workload/policy/client-policy.ts'
 import { workloadDefaults, type WorkloadSettings } from '../workload/workload.ts'
 import type { ExperimentFile, PolicyFile } from './experiment-file.ts'
-import { experimentProblem } from './experiment-problem.ts'
+import { experimentProblem } from './validation/experiment-problem.ts'
 import { experimentDefaults, type Experiment } from './experiment.ts'
 
 export type ExperimentReading =

@@ -1,8 +1,8 @@
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Card } from '../protocol/contract.ts'
 import { allFaults } from './all-faults.ts'
-import { beyondReasons } from './beyond-reasons.ts'
-import { brokenRule } from './config-problem.ts'
+import { beyondReasons } from './budget/beyond-reasons.ts'
+import { brokenRule } from './validation/config-problem.ts'
 import type { Experiment } from './experiment.ts'
 
 /** What must be said of a run wherever it is shown, because its verdicts would be misread without it. */

@@ -1,4 +1,4 @@
-import type { DiskAilment } from '../disk/ailment.ts'
+import type { DiskAilment } from '../disk/disk-fault-state.ts'
 import type { Harm, RowHarm } from '../disk/medium.ts'
 import type { Betrayal } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'

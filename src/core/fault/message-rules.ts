@@ -1,6 +1,6 @@
 import { jsonDifference } from '../base/json-difference.ts'
 import { unreachable } from '../base/unreachable.ts'
-import type { Handling, MessagePattern } from '../model/deed.ts'
+import type { Handling, MessagePattern } from '../model/intervention.ts'
 import type { Address } from '../model/identity.ts'
 import type { Message } from '../model/message.ts'
 import { editProblem } from './edit-problem.ts'

@@ -1,6 +1,6 @@
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { LabAnswer } from './answers.ts'
-import type { ClassQuestion, HandInGrade } from './hand-in.ts'
+import type { ClassQuestion, HandInGrade } from './submission.ts'
 
 /** The same hand-ins, each with what only a look at all of them shows: runs that are in several, and people who handed in twice. */
 export function comparedGrades(grades: readonly HandInGrade[]): HandInGrade[] {

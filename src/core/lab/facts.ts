@@ -1,4 +1,4 @@
-import { mistakeIn } from '../model/deed.ts'
+import { mistakeIn } from '../model/intervention.ts'
 import { fill, sentence, type Language, type Sentence } from '../model/sentence.ts'
 import { acknowledgedDuring, gather, type Evidence, type LabRun } from './evidence.ts'
 import { mainFault, servedAgainMs, successor } from './main-fault.ts'

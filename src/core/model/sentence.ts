@@ -30,7 +30,7 @@ export function sentence(key: string, values: Sentence['values'] = {}): Sentence
 
 /**
  * A sentence that is written in English where it is meant, like phrase`there is no lab ${id}`. Its key is that text with the values
- * numbered, `there is no lab {0}`; `core/words/phrase-words.ts` has the Chinese. Where it begins with the place of which it speaks,
+ * numbered, `there is no lab {0}`; `core/i18n/phrase-words.ts` has the Chinese. Where it begins with the place of which it speaks,
  * `steps[2].text: `, only the rest is such a text.
  */
 export function phrase(texts: readonly string[], ...values: Sentence['values'][string][]): Sentence {

@@ -1,8 +1,8 @@
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { cardOf } from '../protocol/cards.ts'
-import { speak } from '../words/speak.ts'
-import { checkMeaning, verdictStatement } from '../words/verdict-text.ts'
+import { speak } from '../i18n/speak.ts'
+import { checkMeaning, verdictStatement } from '../i18n/verdict-text.ts'
 import type { ReportDocument } from './document.ts'
 
 /** What was checked, in plain words. */

@@ -1,6 +1,6 @@
 import type { Experiment } from '../experiment/experiment.ts'
-import type { TurningPoints } from '../experiment/odds.ts'
-import type { ShrunkFrom } from '../experiment/shrink.ts'
+import type { TurningPoints } from '../debug/turning-point/turning-point.ts'
+import type { ShrunkFrom } from '../debug/shrink/shrink.ts'
 import { runLabels, type RunLabel } from '../experiment/run-label.ts'
 import type { Measures } from '../measure/measures.ts'
 import { nodeIds, type NodeId } from '../model/identity.ts'

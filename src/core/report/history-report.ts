@@ -1,8 +1,8 @@
 import type { RecordedHistory } from '../history/recorded-history.ts'
 import type { Language, Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
-import { speak, wordOf } from '../words/speak.ts'
-import { verdictStatement } from '../words/verdict-text.ts'
+import { speak, wordOf } from '../i18n/speak.ts'
+import { verdictStatement } from '../i18n/verdict-text.ts'
 import { markdownLine } from './markdown-text.ts'
 
 /** A judged history from anywhere, as it goes into a report. */

@@ -1,10 +1,10 @@
 import { sentence, type Language } from '../model/sentence.ts'
-import { speak } from '../words/speak.ts'
+import { speak } from '../i18n/speak.ts'
 import { accountOf, together, type Account } from './account.ts'
 import { percentAxis } from './chart-axis.ts'
 import { renderChart } from './chart.ts'
 import { checkedOf } from './checked.ts'
-import { toldDecision } from './decision.ts'
+import { toldDecision } from './turning-point.ts'
 import { overallTone, reproduceCommand, tone, workUntilUs, type ReportDocument } from './document.ts'
 import { evidenceOf, type Evidence } from './evidence.ts'
 import { barsMax, renderProofBars } from './proof-bars.ts'
@@ -24,7 +24,7 @@ import {
   type Table,
 } from './table.ts'
 import { longWaitUs, renderTimeline } from './timeline.ts'
-import { toldBudget } from './told-budget.ts'
+import { toldBudget } from './budget-text.ts'
 import { renderTopology } from './topology.ts'
 import { verdictsBySeverity, verdictsTable, verdictSummary } from './verdict-summary.ts'
 

@@ -1,13 +1,13 @@
-import { livenessOf } from '../experiment/liveness.ts'
+import { livenessOf } from '../experiment/budget/liveness.ts'
 import type { Language } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { cardOf } from '../protocol/cards.ts'
-import { speak } from '../words/speak.ts'
-import { verdictStatement } from '../words/verdict-text.ts'
+import { speak } from '../i18n/speak.ts'
+import { verdictStatement } from '../i18n/verdict-text.ts'
 import { accountOf } from './account.ts'
 import { promiseText } from './checked.ts'
 import { documentLabels, type ReportDocument } from './document.ts'
-import { toldBudget } from './told-budget.ts'
+import { toldBudget } from './budget-text.ts'
 
 /**
  * The whole document as JSON; beside each key of a sentence stand its words in that language. The history comes last, operation

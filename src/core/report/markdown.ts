@@ -1,7 +1,7 @@
 import type { Language } from '../model/sentence.ts'
 import { accountOf, together } from './account.ts'
 import { checkedOf } from './checked.ts'
-import { toldDecision } from './decision.ts'
+import { toldDecision } from './turning-point.ts'
 import { reproduceCommand, type ReportDocument } from './document.ts'
 import { evidenceOf, type Evidence } from './evidence.ts'
 import { markdownLine, markdownParagraphs } from './markdown-text.ts'
@@ -18,7 +18,7 @@ import {
   setupTable,
   type Table,
 } from './table.ts'
-import { toldBudget } from './told-budget.ts'
+import { toldBudget } from './budget-text.ts'
 import { verdictsTable, verdictSummary } from './verdict-summary.ts'
 
 /** The report as Markdown (CommonMark with tables): what the HTML says, in the same order, without pictures. */

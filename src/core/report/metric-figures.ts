@@ -1,7 +1,7 @@
 import type { Consistency } from '../measure/consistency/consistency.ts'
 import type { Measures } from '../measure/measures.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
-import { speak, wordOf } from '../words/speak.ts'
+import { speak, wordOf } from '../i18n/speak.ts'
 import type { MetricId, MetricUnit } from './metric-charts.ts'
 
 /** A total beside a chart, worded once for the screen and for reports. */

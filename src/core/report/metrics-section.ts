@@ -1,5 +1,5 @@
 import type { Language } from '../model/sentence.ts'
-import { speak, wordOf } from '../words/speak.ts'
+import { speak, wordOf } from '../i18n/speak.ts'
 import { renderChart, type ChartBand, type ChartSetup } from './chart.ts'
 import type { ReportDocument } from './document.ts'
 import { chartVertices, lineStyles, metricChart, metricIds, type MetricChart } from './metric-charts.ts'

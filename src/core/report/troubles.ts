@@ -1,12 +1,12 @@
 import type { Language } from '../model/sentence.ts'
-import { speak } from '../words/speak.ts'
+import { speak } from '../i18n/speak.ts'
 import {
   beginningUs,
   troubleClause,
   troublesOf,
   withoutLinkConditions,
   type Trouble,
-} from '../words/story-troubles.ts'
+} from '../narrative/story-troubles.ts'
 import { nodesOf, workUntilUs, type ReportDocument } from './document.ts'
 
 /** A trouble as a report names it, in its pictures and tables alike. */

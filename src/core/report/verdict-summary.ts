@@ -1,9 +1,9 @@
-import { livenessOf, reportedVerdicts } from '../experiment/liveness.ts'
+import { livenessOf, reportedVerdicts } from '../experiment/budget/liveness.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { cardOf } from '../protocol/cards.ts'
-import { shortTimes, speak, wordOf } from '../words/speak.ts'
-import { isNotRequired, verdictLabel, verdictStatement } from '../words/verdict-text.ts'
+import { shortTimes, speak, wordOf } from '../i18n/speak.ts'
+import { isNotRequired, verdictLabel, verdictStatement } from '../i18n/verdict-text.ts'
 import { together } from './account.ts'
 import { tone, type ReportDocument } from './document.ts'
 

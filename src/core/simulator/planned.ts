@@ -1,5 +1,5 @@
 import type { Fault } from '../model/fault.ts'
-import type { DeedAction } from '../model/deed.ts'
+import type { DeedAction } from '../model/intervention.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
 import type { Message } from '../model/message.ts'
 import type { RestartPlan } from '../recovery/supervision.ts'

@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts'
 import type { DurableWrite, Row } from '../model/durable.ts'
 import type { ClockSetting } from '../model/clock-setting.ts'
-import type { DeedAction } from '../model/deed.ts'
+import type { DeedAction } from '../model/intervention.ts'
 import type { Note } from '../model/effect.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
 import type { AdminCommand } from '../model/input.ts'

@@ -1,9 +1,9 @@
-import { temporaryFolder } from '#ground/folders.ts'
-import { startThread } from '#ground/threads.ts'
+import { temporaryFolder } from '#platform/folders.ts'
+import { startThread } from '#platform/threads.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Driver, DriverEnd, DriverFrame, DriverListener } from '../driver.ts'
 import type { LiveCalls, LiveWorkerData } from './live.worker.ts'
-import { caller, type Port } from '../../ground/worker-call.ts'
+import { caller, type Port } from '../../platform/worker-call.ts'
 
 type Told =
   | { readonly kind: 'frame'; readonly frame: DriverFrame }

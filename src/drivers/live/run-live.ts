@@ -3,11 +3,11 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import { refuseWhenStopped } from '../../ground/breath.ts'
+import { refuseWhenStopped } from '../../platform/event-loop.ts'
 import type { DriverEnd, RunOptions, RunTrace } from '../driver.ts'
 import type { TraceSink } from '../trace-sink.ts'
 import { LiveRun } from './live-run.ts'
-import { temporaryFolder } from '#ground/folders.ts'
+import { temporaryFolder } from '#platform/folders.ts'
 
 /** Carries a live run out on the caller's thread, as the bench does without anybody's hands. */
 export async function runLive(experiment: Experiment, options: RunOptions): Promise<RunTrace> {

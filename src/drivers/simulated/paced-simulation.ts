@@ -1,19 +1,19 @@
 import type { TablePage, UnderWay } from '../../contract/session.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { deedProblem } from '../../core/experiment/deed-problem.ts'
+import { deedProblem } from '../../core/experiment/validation/intervention-problem.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
-import { faultProblem, nodeNames } from '../../core/experiment/fault-problem.ts'
+import { faultProblem, nodeNames } from '../../core/experiment/validation/fault-problem.ts'
 import { protocolOf, runSetup } from '../../core/experiment/run-setup.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { nodeIds, type NodeId } from '../../core/model/identity.ts'
-import type { DeedAction } from '../../core/model/deed.ts'
+import type { DeedAction } from '../../core/model/intervention.ts'
 import { phrase, type Sentence } from '../../core/model/sentence.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { DriverEnd, DriverFrame, TableCount } from '../driver.ts'
 import { FrameSampler } from '../frame-sampler.ts'
-import { HandSchedule } from '../hand-schedule.ts'
+import { HandSchedule } from '../manual-schedule.ts'
 
 /** No experiment is shorter, so a run that is finished at once lasts that long: its file could not be read again. */
 export const shortestUs = 100_000

@@ -2,7 +2,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import { breath } from '../../ground/breath.ts'
+import { breath } from '../../platform/event-loop.ts'
 import type { RunOptions, RunTrace } from '../driver.ts'
 import { shortestUs } from './paced-simulation.ts'
 

@@ -1,11 +1,11 @@
 /** A simulated run on a thread of its own. */
-import { thisThread } from '#ground/threads.ts'
+import { thisThread } from '#platform/threads.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import type { NodeId } from '../../core/model/identity.ts'
-import type { DeedAction } from '../../core/model/deed.ts'
+import type { DeedAction } from '../../core/model/intervention.ts'
 import { startSimulatedRun } from './simulated-run.ts'
-import { answerCalls, type Port } from '../../ground/worker-call.ts'
+import { answerCalls, type Port } from '../../platform/worker-call.ts'
 
 export interface SimulateWorkerData {
   readonly experiment: Experiment

@@ -1,8 +1,8 @@
-import { startThread } from '#ground/threads.ts'
+import { startThread } from '#platform/threads.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Driver, DriverEnd, DriverFrame, DriverListener } from '../driver.ts'
 import type { SimulateCalls, SimulateWorkerData } from './simulate.worker.ts'
-import { caller, type Port } from '../../ground/worker-call.ts'
+import { caller, type Port } from '../../platform/worker-call.ts'
 
 type Told =
   | { readonly kind: 'frame'; readonly frame: DriverFrame }

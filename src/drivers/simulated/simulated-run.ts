@@ -1,4 +1,4 @@
-import type { Port } from '../../ground/worker-call.ts'
+import type { Port } from '../../platform/worker-call.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { DriverEnd, DriverFrame } from '../driver.ts'

@@ -1,6 +1,6 @@
-import { foundBySqlite, memoryDatabase, openDatabase } from '#ground/database.ts'
-import { isThere, remove } from '#ground/files.ts'
-import { appVersion, buildId } from '#ground/shipped.ts'
+import { foundBySqlite, memoryDatabase, openDatabase } from '#platform/database.ts'
+import { isThere, remove } from '#platform/files.ts'
+import { appVersion, buildId } from '#platform/shipped.ts'
 import {
   campaignMeasures,
   type CampaignMeasure,
@@ -11,8 +11,8 @@ import { campaignGuard } from '../../contract/guard/campaign-guard.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import type { Cell, Database } from '../../ground/database.ts'
-import { diskProblem, onDisk } from '../../ground/disk-problem.ts'
+import type { Cell, Database } from '../../platform/database.ts'
+import { diskProblem, onDisk } from '../../platform/disk-problem.ts'
 import { recordedExperiment } from '../recording/recording-guard.ts'
 
 /** "FLTC" in ASCII. */

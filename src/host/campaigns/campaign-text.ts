@@ -6,8 +6,8 @@ import {
   type ViolationGroup,
 } from '../../contract/campaign.ts'
 import type { Language } from '../../core/model/sentence.ts'
-import { speak } from '../../core/words/speak.ts'
-import { violationLabel } from '../../core/words/violation-label.ts'
+import { speak } from '../../core/i18n/speak.ts'
+import { violationLabel } from '../../core/i18n/violation-label.ts'
 import { settingText } from './setting-text.ts'
 
 /** The result of a campaign in words, with a command for each kind of violation that shows the first run of it. */

@@ -1,5 +1,5 @@
-import { buildId } from '#ground/shipped.ts'
-import { coreCount } from '#ground/threads.ts'
+import { buildId } from '#platform/shipped.ts'
+import { coreCount } from '#platform/threads.ts'
 import type {
   CampaignPlan,
   CampaignProgress,
@@ -16,7 +16,7 @@ import { CampaignFile } from './campaign-file.ts'
 import { campaignResult } from './campaign-result.ts'
 import { cellBaselines, type CellBaselines } from './cell-baselines.ts'
 import { cellsOf, runCountOf, seedExperiment, type Cell } from './cells.ts'
-import { shareOut, type CrewOptions } from './crew.ts'
+import { shareOut, type CrewOptions } from './worker-pool.ts'
 import { runSeed } from './seed-run.ts'
 import { settingText } from './setting-text.ts'
 

@@ -1,9 +1,9 @@
 /** Runs, storms and hunts of a campaign, on a thread of their own. */
-import { thisThread } from '#ground/threads.ts'
+import { thisThread } from '#platform/threads.ts'
 import { runTrial } from '../../core/campaign/detectors.ts'
-import { runDetection, runStorms } from '../../core/campaign/portion.ts'
+import { runDetection, runStorms } from '../../core/campaign/batch.ts'
 import { baselineOf } from '../../core/experiment/deadline.ts'
-import { answerCalls } from '../../ground/worker-call.ts'
+import { answerCalls } from '../../platform/worker-call.ts'
 import { runSeed } from './seed-run.ts'
 
 const calls = {

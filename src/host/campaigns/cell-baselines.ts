@@ -1,5 +1,5 @@
 import type { Baseline } from '../../core/measure/meter.ts'
-import type { Caller } from '../../ground/worker-call.ts'
+import type { Caller } from '../../platform/worker-call.ts'
 import type { CampaignCalls } from './campaign.worker.ts'
 import type { Cell } from './cells.ts'
 

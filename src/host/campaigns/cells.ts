@@ -4,7 +4,7 @@ import { guarded } from '../../contract/guard/guarded.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import { validExperiment } from '../shipped/experiment-text.ts'
+import { validExperiment } from '../experiments/experiment-text.ts'
 import { settingText } from './setting-text.ts'
 import { withSettings, withSwarm } from './setting.ts'
 

@@ -8,7 +8,7 @@ import {
 import { detectorKinds } from '../../core/detect/settings.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { membership } from '../../core/protocol/membership/machine.ts'
-import { allOf, type WatchedOptions } from './crew.ts'
+import { allOf, type WatchedOptions } from './worker-pool.ts'
 
 export interface DetectorCampaign extends WatchedOptions {
   readonly nodes: readonly number[]

@@ -1,6 +1,6 @@
 import type { SeedResult, SeedViolation } from '../../contract/campaign.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { reportedVerdicts } from '../../core/experiment/liveness.ts'
+import { reportedVerdicts } from '../../core/experiment/budget/liveness.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { MessageWeight } from '../../core/measure/message-weight.ts'
@@ -8,7 +8,7 @@ import type { Baseline } from '../../core/measure/meter.ts'
 import { sentence } from '../../core/model/sentence.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
-import { RunningJudge } from '../recording/judgement.ts'
+import { RunningJudge } from '../recording/run-checker.ts'
 
 /** One seed of a campaign, carried out and judged; nobody holds its trace. `baseline` defaults to the experiment's own. */
 export function runSeed(experiment: Experiment, baseline?: Baseline): SeedResult {

@@ -7,7 +7,7 @@ import type { SettingValue } from '../../core/experiment/setting-value.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
-import { validExperiment } from '../shipped/experiment-text.ts'
+import { validExperiment } from '../experiments/experiment-text.ts'
 
 const always = { links: 'all', atMs: 0, untilMs: null } as const
 

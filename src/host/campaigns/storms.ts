@@ -1,13 +1,13 @@
 import { nearestKey } from '../../contract/guard/nearest-key.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { detectionMarkdown, type Detection } from '../../core/campaign/detection.ts'
-import type { StormsDone } from '../../core/campaign/portion.ts'
+import type { StormsDone } from '../../core/campaign/batch.ts'
 import { report, runStorm, stormSetup, type Finding } from '../../core/campaign/storm.ts'
 import type { WorkloadId } from '../../core/model/operation.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { Mutant, Protocol, StormHint } from '../../core/protocol/contract.ts'
 import { protocols } from '../../core/protocol/registry.ts'
-import { allOf, type WatchedOptions } from './crew.ts'
+import { allOf, type WatchedOptions } from './worker-pool.ts'
 
 const seedsPerPortion = 50
 const latestGenerator = 2

@@ -1,4 +1,4 @@
-import { streamOf } from '#ground/files.ts'
+import { streamOf } from '#platform/files.ts'
 
 /** Characters of a long line that are shown, around the column. */
 const shownMax = 160

@@ -1,4 +1,4 @@
-import { inside, isFolder, nameOf, remove } from '#ground/files.ts'
+import { inside, isFolder, nameOf, remove } from '#platform/files.ts'
 import type {
   CarriedOperation,
   HistoryFormat,

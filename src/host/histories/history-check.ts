@@ -2,8 +2,8 @@
  * Histories from anywhere, read and judged on a thread of their own: bounded in time and memory, with progress, and
  * ended at once when nobody wants the answer any more.
  */
-import { memoryMbOf } from '#ground/memory.ts'
-import { sharedNumber, startThread } from '#ground/threads.ts'
+import { memoryMbOf } from '#platform/memory.ts'
+import { sharedNumber, startThread } from '#platform/threads.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { BoundReached } from '../../core/check/budget.ts'
 import { endedSentence } from '../../core/check/bound.ts'
@@ -17,11 +17,11 @@ import type { RecordedOperation } from '../../core/history/recorded-history.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { noWitness, type Verdict } from '../../core/model/verdict.ts'
 import type { HistoryCheckCalls } from './history-check.worker.ts'
-import type { HistoryBenchSetup } from './history-bench.ts'
+import type { HistoryBenchSetup } from './history-session.ts'
 import type { Exported, ExportRequest } from './history-export.ts'
 import type { HistoryReadOptions, ReadProgress } from './history-file.ts'
-import { caller } from '../../ground/worker-call.ts'
-import { OutOfMemory } from '../../ground/thread.ts'
+import { caller } from '../../platform/worker-call.ts'
+import { OutOfMemory } from '../../platform/thread.ts'
 
 export { eventOrders } from '../../core/history/event-pairing.ts'
 export const historyFormatNames: readonly HistoryFormat[] = historyFormats

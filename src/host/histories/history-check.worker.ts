@@ -1,9 +1,9 @@
 /** An open history, on a thread of its own. */
-import { thisThread } from '#ground/threads.ts'
-import { HistoryBench, type HistoryBenchSetup } from './history-bench.ts'
+import { thisThread } from '#platform/threads.ts'
+import { HistoryBench, type HistoryBenchSetup } from './history-session.ts'
 import type { HistoryOpening, HistoryJudging } from './history-check.ts'
 import type { ExportRequest } from './history-export.ts'
-import { answerCalls } from '../../ground/worker-call.ts'
+import { answerCalls } from '../../platform/worker-call.ts'
 import { ChunkQueue } from './chunk-queue.ts'
 
 const { port, data } = thisThread()

@@ -1,4 +1,4 @@
-import { isThere, writeWhole } from '#ground/files.ts'
+import { isThere, writeWhole } from '#platform/files.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
 import type { RecordedHistory, RecordedOperation } from '../../core/history/recorded-history.ts'

@@ -1,5 +1,5 @@
-import { inside, isFolder, sizeOf, streamOf, writerOf } from '#ground/files.ts'
-import { temporaryFolder } from '#ground/folders.ts'
+import { inside, isFolder, sizeOf, streamOf, writerOf } from '#platform/files.ts'
+import { temporaryFolder } from '#platform/folders.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { nearestKey } from '../../contract/guard/nearest-key.ts'
 import { mapTargets } from '../../core/history/field-names.ts'
@@ -14,7 +14,7 @@ import { phrase } from '../../core/model/sentence.ts'
 import { historyOf } from '../../core/trace/history.ts'
 import { encodingOf, Gunzipped, peek, textOf, wideTextOf, type Chunks } from './history-text.ts'
 import { textParsers } from './text-parsers.ts'
-import { diskProblem, onDisk } from '../../ground/disk-problem.ts'
+import { diskProblem, onDisk } from '../../platform/disk-problem.ts'
 
 export interface HistoryReadOptions {
   readonly format: HistoryFormat | 'auto'

@@ -3,8 +3,8 @@ import { historyModels } from '../../core/check/history-models.ts'
 import type { Json } from '../../core/base/json.ts'
 import { phrase, type Language, type Sentence } from '../../core/model/sentence.ts'
 import type { Answer, Verdict } from '../../core/model/verdict.ts'
-import { speak } from '../../core/words/speak.ts'
-import { verdictStatement } from '../../core/words/verdict-text.ts'
+import { speak } from '../../core/i18n/speak.ts'
+import { verdictStatement } from '../../core/i18n/verdict-text.ts'
 import type { HistoryJudgement, OpenedSummary, PlacedOperation } from './history-check.ts'
 
 export type { Language }

@@ -1,9 +1,9 @@
-import { inside, isThere, readText } from '#ground/files.ts'
+import { inside, isThere, readText } from '#platform/files.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
 import { samplesGuard } from '../../contract/guard/sample-guard.ts'
 import type { HistorySample } from '../../contract/history.ts'
 import { Refusal } from '../../contract/refusal.ts'
-import { resourcesFolder } from '#ground/shipped.ts'
+import { resourcesFolder } from '#platform/shipped.ts'
 import { phrase } from '../../core/model/sentence.ts'
 
 /** A sample with the name of its file. */

@@ -1,8 +1,8 @@
 /** Bytes to text, and archives to bytes: what stands between a file and the readers of the core. */
-import { gunzipped } from '#ground/bytes.ts'
+import { gunzipped } from '#platform/bytes.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import { BrokenArchive } from '../../ground/file.ts'
+import { BrokenArchive } from '../../platform/file.ts'
 import { placeIn, type TextPlace } from '../../core/history/history-problem.ts'
 import type { ReadingReport } from '../../core/history/reading-report.ts'
 

@@ -1,4 +1,4 @@
-import { exportOf } from '#ground/files.ts'
+import { exportOf } from '#platform/files.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { HistoryModel } from '../../core/check/history-check.ts'
 import { customModelProblem, type CustomModel } from '../../core/check/linearizable/custom-model.ts'

@@ -1,4 +1,4 @@
-import { inside, isFolder, isThere } from '#ground/files.ts'
+import { inside, isFolder, isThere } from '#platform/files.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
 

@@ -1,10 +1,10 @@
 import type { GivenAnswer } from '../../core/lab/answers.ts'
-import type { GradedStep, HandInGrade } from '../../core/lab/hand-in.ts'
+import type { GradedStep, HandInGrade } from '../../core/lab/submission.ts'
 import { answerText, questionName, stepName } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { phrase, type Language, type Sentence } from '../../core/model/sentence.ts'
 import { csvText, withoutFormula } from '../../core/report/csv.ts'
-import { speak } from '../../core/words/speak.ts'
+import { speak } from '../../core/i18n/speak.ts'
 import type { ClassGrading } from './class-grading.ts'
 import { askingStep, titleOf } from './class-text.ts'
 

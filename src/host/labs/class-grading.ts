@@ -1,9 +1,9 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { classQuestions, comparedGrades } from '../../core/lab/class-table.ts'
-import type { ClassQuestion, HandInGrade } from '../../core/lab/hand-in.ts'
+import type { ClassQuestion, HandInGrade } from '../../core/lab/submission.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import type { Sentence } from '../../core/model/sentence.ts'
-import { gradeHandIn } from './hand-in-grading.ts'
+import { gradeHandIn } from './submission-grading.ts'
 
 /** A hand-in that could not be graded, and why. */
 export interface RefusedHandIn {

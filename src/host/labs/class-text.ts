@@ -2,7 +2,7 @@ import type { AskingStep } from '../../core/lab/answers.ts'
 import { answerText, questionName } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { phrase, type Language, type Sentence } from '../../core/model/sentence.ts'
-import { speak } from '../../core/words/speak.ts'
+import { speak } from '../../core/i18n/speak.ts'
 import type { ClassGrading } from './class-grading.ts'
 
 /** For programs: all that was found, with sentences in that language. */

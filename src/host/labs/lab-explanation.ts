@@ -1,6 +1,6 @@
 import { filled, stepAndFact, type Facts, type Speak } from '../../core/lab/facts.ts'
 import type { Lab, LabStep, Text } from '../../core/lab/lab.ts'
-import { shortTimes, speak } from '../../core/words/speak.ts'
+import { shortTimes, speak } from '../../core/i18n/speak.ts'
 
 /**
  * The lab with its holes filled by what the learner's own runs say (step → facts). A hole whose run is not there yet

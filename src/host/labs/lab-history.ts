@@ -1,4 +1,4 @@
-import { bytesOf } from '#ground/bytes.ts'
+import { bytesOf } from '#platform/bytes.ts'
 import type { LabHistory } from '../../contract/lab.ts'
 import type { HistoryStep } from '../../core/lab/lab.ts'
 import { openHistory } from '../histories/history-check.ts'

@@ -2,13 +2,13 @@
  * Earlier revisions of labs. `resources/lab-revisions/<release>` holds the labs and presets of a release that changed
  * before the next one. `lab-revisions/<hash>` in the data folder holds a revision of a teacher's lab.
  */
-import { inside, isFolder, isThere, makeFolder, namesIn, readBytes, writeWhole } from '#ground/files.ts'
-import { resourcesFolder } from '#ground/shipped.ts'
+import { inside, isFolder, isThere, makeFolder, namesIn, readBytes, writeWhole } from '#platform/files.ts'
+import { resourcesFolder } from '#platform/shipped.ts'
 import type { Preset } from '../../contract/preset.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { currentLabId, releases } from '../../core/lab/revision.ts'
-import { onDisk } from '../../ground/disk-problem.ts'
-import { readPresets } from '../shipped/presets.ts'
+import { onDisk } from '../../platform/disk-problem.ts'
+import { readPresets } from '../presets/presets.ts'
 import { labFileName, ownLabsFolder, readLabs } from './labs.ts'
 
 const folderName = 'lab-revisions'

@@ -1,4 +1,4 @@
-import { bytesOf } from '#ground/bytes.ts'
+import { bytesOf } from '#platform/bytes.ts'
 import type { FileContent } from '../../contract/api.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
 import { progressGuard } from '../../contract/guard/lab-guard.ts'

@@ -1,9 +1,9 @@
-import { inside, isThere } from '#ground/files.ts'
+import { inside, isThere } from '#platform/files.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import { runExperiment } from '../bench/run-experiment.ts'
-import { runEnding } from '../recording/left-runs.ts'
+import { runExperiment } from '../run/run-experiment.ts'
+import { runEnding } from '../recording/unfinished-runs.ts'
 import { writeRunFile } from '../recording/run-file.ts'
 
 /** More events than this would not fit into the memory of a page. */

@@ -1,11 +1,11 @@
-import { startThread } from '#ground/threads.ts'
+import { startThread } from '#platform/threads.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { LibraryProgress } from '../../contract/run.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { LibraryFolders } from './library.ts'
 import type { LibraryCalls, LibraryTold } from './library.worker.ts'
-import { OutOfMemory } from '../../ground/thread.ts'
-import { caller, type Caller } from '../../ground/worker-call.ts'
+import { OutOfMemory } from '../../platform/thread.ts'
+import { caller, type Caller } from '../../platform/worker-call.ts'
 
 export interface LibraryThread {
   readonly call: Caller<LibraryCalls>

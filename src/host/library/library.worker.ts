@@ -1,10 +1,10 @@
 /** The library on a thread of its own: reading, verifying and reporting on large runs must not hold up the window. */
-import { thisThread } from '#ground/threads.ts'
+import { thisThread } from '#platform/threads.ts'
 import type { LibraryProgress } from '../../contract/run.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { carryOut } from './carried-run.ts'
 import { Library, type LibraryFolders } from './library.ts'
-import { answerCalls } from '../../ground/worker-call.ts'
+import { answerCalls } from '../../platform/worker-call.ts'
 
 export interface LibraryTold {
   readonly kind: 'progress'

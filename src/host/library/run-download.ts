@@ -1,8 +1,8 @@
-import { base64Of } from '#ground/bytes.ts'
-import { readBytes, sizeOf } from '#ground/files.ts'
+import { base64Of } from '#platform/bytes.ts'
+import { readBytes, sizeOf } from '#platform/files.ts'
 import type { Download, FileContent } from '../../contract/api.ts'
 import { runFileAddress } from '../../contract/run.ts'
-import type { NamedFile } from '../../ground/file.ts'
+import type { NamedFile } from '../../platform/file.ts'
 
 const inlineBytesMax = 64_000_000
 

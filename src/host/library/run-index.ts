@@ -9,8 +9,8 @@ import {
   sizeOf,
   writeWhole,
   writtenAtMs,
-} from '#ground/files.ts'
-import { appVersion, buildId } from '#ground/shipped.ts'
+} from '#platform/files.ts'
+import { appVersion, buildId } from '#platform/shipped.ts'
 import { reasonOf, Refusal } from '../../contract/refusal.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import type { Sentence } from '../../core/model/sentence.ts'

@@ -1,9 +1,9 @@
 import type { Foresight, LibraryProgress, ReportFormat } from '../../contract/run.ts'
-import type { TurningPoints } from '../../core/experiment/odds.ts'
+import type { TurningPoints } from '../../core/debug/turning-point/turning-point.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
-import { foresightOf, usualBounds } from '../moments/foresight.ts'
-import { shrinkRun } from '../moments/shrink-run.ts'
-import { tellsDecision, toldTurningPoints, turningPointsOf } from '../moments/turning-points.ts'
+import { foresightOf, usualBounds } from '../debug/explore.ts'
+import { shrinkRun } from '../debug/shrink.ts'
+import { tellsDecision, toldTurningPoints, turningPointsOf } from '../debug/turning-point.ts'
 import type { RecordedRun, RunRecord } from '../recording/recorded-run.ts'
 
 /** What is found out about runs of the library by carrying them out in other ways, one at a time and until `cancel`. */

@@ -1,9 +1,9 @@
-import { bytesOf } from '#ground/bytes.ts'
-import { copy, inside, makeFolder, nameOf, remove, writerOf } from '#ground/files.ts'
+import { bytesOf } from '#platform/bytes.ts'
+import { copy, inside, makeFolder, nameOf, remove, writerOf } from '#platform/files.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import { diskProblem, onDisk } from '../../ground/disk-problem.ts'
-import type { FileWriter, NamedFile } from '../../ground/file.ts'
+import { diskProblem, onDisk } from '../../platform/disk-problem.ts'
+import type { FileWriter, NamedFile } from '../../platform/file.ts'
 
 interface Upload extends NamedFile {
   readonly id: string

@@ -1,7 +1,7 @@
-import { newHash } from '#ground/bytes.ts'
+import { newHash } from '#platform/bytes.ts'
 import { migrateClockFaults } from '../../core/experiment/clock-migration.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import type { Database } from '../../ground/database.ts'
+import type { Database } from '../../platform/database.ts'
 import { EventGuard, recordedRun, type StoredRecord } from './recording-guard.ts'
 import {
   beginRun,

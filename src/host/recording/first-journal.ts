@@ -1,4 +1,4 @@
-import { move, piecesOf, remove } from '#ground/files.ts'
+import { move, piecesOf, remove } from '#platform/files.ts'
 import { migrateClockFaults } from '../../core/experiment/clock-migration.ts'
 import type { RunHead } from './recorded-run.ts'
 import { EventGuard, recordedExperiment } from './recording-guard.ts'

@@ -1,16 +1,16 @@
-import { inside, remove } from '#ground/files.ts'
-import { newChannel, startThread } from '#ground/threads.ts'
+import { inside, remove } from '#platform/files.ts'
+import { newChannel, startThread } from '#platform/threads.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { DriverEnd } from '../../drivers/driver.ts'
-import type { RunSoFar } from '../moments/run-so-far.ts'
-import type { JudgeCalls } from './judge.worker.ts'
+import type { RunSoFar } from '../debug/run-so-far.ts'
+import type { JudgeCalls } from './checker.worker.ts'
 import type { RunHead } from './recorded-run.ts'
-import { runEnding } from './left-runs.ts'
+import { runEnding } from './unfinished-runs.ts'
 import type { JudgeTold, RunRecorderSetup } from './run-recorder.ts'
-import { caller, type Caller, type Port } from '../../ground/worker-call.ts'
+import { caller, type Caller, type Port } from '../../platform/worker-call.ts'
 
 export interface Recorder {
   /** Where the driver posts the trace. */
@@ -31,7 +31,7 @@ export function startRecorder(
 ): Recorder {
   const [near, far] = newChannel()
   const data: RunRecorderSetup = { head, ...folders, tracePort: far }
-  const thread = startThread('judge', import.meta.url, { data, ports: [far] })
+  const thread = startThread('checker', import.meta.url, { data, ports: [far] })
   const { call, abandon } = caller<JudgeCalls>(thread)
   thread.on('message', (message) => {
     const told = message as JudgeTold

@@ -1,6 +1,6 @@
-import { move, remove } from '#ground/files.ts'
+import { move, remove } from '#platform/files.ts'
 import type { LibraryProgress } from '../../contract/run.ts'
-import { RunningJudge } from './judgement.ts'
+import { RunningJudge } from './run-checker.ts'
 import { interrupted } from './recorded-run.ts'
 import { RunFileWriter } from './run-file.ts'
 

@@ -2,8 +2,8 @@
  * The `.faultline` run file: one SQLite file, appended to while the run goes on (`run-content.ts` has what is inside). Until
  * its end is written it lies apart from the others; under its own name in the library it is whole or absent.
  */
-import { foundBySqlite, memoryDatabase, openDatabase } from '#ground/database.ts'
-import { move, piecesOf, prepareReplacement, remove, sizeOf } from '#ground/files.ts'
+import { foundBySqlite, memoryDatabase, openDatabase } from '#platform/database.ts'
+import { move, piecesOf, prepareReplacement, remove, sizeOf } from '#platform/files.ts'
 import type { EventWindow, WindowQuestion } from '../../contract/run.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -30,8 +30,8 @@ import {
 } from './run-content.ts'
 import { storedMeasures } from './stored-measures.ts'
 import type { TraceStore } from './trace-store.ts'
-import type { Database } from '../../ground/database.ts'
-import { diskProblem, onDisk } from '../../ground/disk-problem.ts'
+import type { Database } from '../../platform/database.ts'
+import { diskProblem, onDisk } from '../../platform/disk-problem.ts'
 
 /** "FLTL" in ASCII: what tools like file(1) and we ourselves know the format by. */
 export const applicationId = 0x464c544c

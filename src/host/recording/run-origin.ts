@@ -1,7 +1,7 @@
 import type { RunOrigin } from '../../contract/run.ts'
-import { branchDifference, type RunParent } from '../../core/experiment/branch.ts'
+import { branchDifference, type RunParent } from '../../core/debug/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { sizeOf, type ShrunkFrom } from '../../core/experiment/shrink.ts'
+import { sizeOf, type ShrunkFrom } from '../../core/debug/shrink/shrink.ts'
 
 interface DerivedRun {
   readonly experiment: Experiment

@@ -1,8 +1,8 @@
 import { cardOf } from '../../core/protocol/cards.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { historyOf } from '../../core/trace/history.ts'
-import { storyOf, type Story } from '../../core/words/story.ts'
-import { summaryEvents } from '../../core/words/summary-events.ts'
+import { storyOf, type Story } from '../../core/narrative/story.ts'
+import { summaryEvents } from '../../core/narrative/summary-events.ts'
 import type { RecordedRun, RunRecord } from './recorded-run.ts'
 
 /** The summary of a run whose trace is in memory. */

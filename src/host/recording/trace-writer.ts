@@ -1,8 +1,8 @@
 import type { NodeId } from '../../core/model/identity.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { laneOf, lanes } from '../../core/trace/lane.ts'
-import type { Database } from '../../ground/database.ts'
-import { hashOf, pack } from '#ground/bytes.ts'
+import type { Database } from '../../platform/database.ts'
+import { hashOf, pack } from '#platform/bytes.ts'
 import { eachLane, partOf, standingAfter, standingAtStart, type Standing } from './trace-part.ts'
 
 /** Events in a part, at most. */

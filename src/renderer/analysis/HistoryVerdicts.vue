@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
-import { verdictStatement } from '../../core/words/verdict-text.ts'
+import { verdictStatement } from '../../core/i18n/verdict-text.ts'
 import { useCheckTitle } from '../kit/use-check-title.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { toneOf } from '../kit/verdict-state.ts'

@@ -1,4 +1,4 @@
-import type { Point } from '../workbench/node-layout.ts'
+import type { Point } from '../workbench/topology/node-layout.ts'
 
 /** What a stroke across the topology cuts. */
 export type StrokeCut =

@@ -4,7 +4,7 @@ import { useAnalysis } from './analysis.ts'
 import { useHistoryView } from './history-view.ts'
 import type { HistoryScene } from './draw-history.ts'
 import { operationText } from './history-text.ts'
-import { useFaultText } from '../workbench/use-fault-text.ts'
+import { useFaultText } from '../workbench/faults/use-fault-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 
 /** What there is to draw of the open history. */

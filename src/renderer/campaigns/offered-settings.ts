@@ -1,6 +1,6 @@
 import type { GridAxis } from '../../contract/campaign.ts'
 import type { Card, Config, ConfigField } from '../../core/protocol/contract.ts'
-import { experimentProblem } from '../../core/experiment/experiment-problem.ts'
+import { experimentProblem } from '../../core/experiment/validation/experiment-problem.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { cards } from '../../core/protocol/cards.ts'
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/model/identity.ts'
 import type { NodeSpan } from '../../core/trace/node-spans.ts'
-import type { NodeLook } from '../workbench/node-look.ts'
+import type { NodeLook } from '../workbench/topology/node-look.ts'
 
 /** As long as that two clusters do not stand alike. */
 export interface DifferingSpan {

@@ -3,7 +3,7 @@ import { computed, shallowRef, watch } from 'vue'
 import type { RunFamily } from '../../contract/run.ts'
 import { lab } from '../api/lab.ts'
 import { newest } from '../kit/newest.ts'
-import { useReplay } from '../workbench/replay.ts'
+import { useReplay } from '../workbench/stores/replay.ts'
 
 /** The tree of branches that the recorded run on the bench belongs to; null: none is there, or it is not known yet. */
 export const useFamily = defineStore('family', () => {

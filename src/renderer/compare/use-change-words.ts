@@ -1,13 +1,13 @@
 import { useI18n } from 'vue-i18n'
 import type { RunBranch, RunFamily } from '../../contract/run.ts'
-import type { BranchDifference } from '../../core/experiment/branch.ts'
+import type { BranchDifference } from '../../core/debug/branch/branch.ts'
 import { targetText } from '../../core/fault/target-text.ts'
-import type { Deed } from '../../core/model/deed.ts'
+import type { Deed } from '../../core/model/intervention.ts'
 import type { Fault } from '../../core/model/fault.ts'
-import { deedSentences } from '../../core/words/deed-words.ts'
+import { deedSentences } from '../../core/i18n/intervention-words.ts'
 import { secondsText } from '../kit/time-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
-import { useFaultText } from '../workbench/use-fault-text.ts'
+import { useFaultText } from '../workbench/faults/use-fault-text.ts'
 
 export interface ChangeWords {
   /** What a branch has otherwise than the run before it. */

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { budgetOf } from '../../core/experiment/all-faults.ts'
-import { budgetOutcome } from '../../core/experiment/budget-outcome.ts'
+import { budgetOutcome } from '../../core/experiment/budget/budget-outcome.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { useSpeech } from '../shell/use-speech.ts'
-import { useBench } from '../workbench/bench.ts'
+import { useBench } from '../workbench/stores/workbench.ts'
 
 /** `isJudged`: it is the experiment of the run on the bench, which is over. */
 const props = defineProps<{ experiment: Experiment; isJudged?: boolean }>()

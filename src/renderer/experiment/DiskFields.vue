@@ -9,7 +9,7 @@ import {
   type DiskProtection,
 } from '../../core/disk/protection.ts'
 import { nodeIds } from '../../core/model/identity.ts'
-import { protectionSentences } from '../../core/words/disk-words.ts'
+import { protectionSentences } from '../../core/i18n/disk-words.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useDraft } from './draft.ts'
 import { useEditor } from './editor.ts'

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { useBench } from '../workbench/bench.ts'
+import { useBench } from '../workbench/stores/workbench.ts'
 import { useEditor } from './editor.ts'
 import { useLockReason } from './use-field-state.ts'
 import { useShowDraft } from './use-show-draft.ts'

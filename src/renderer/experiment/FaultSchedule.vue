@@ -2,7 +2,7 @@
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { budgets, type Budget } from '../../core/model/budget.ts'
-import { deedSentences } from '../../core/words/deed-words.ts'
+import { deedSentences } from '../../core/i18n/intervention-words.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import DraftChoiceField from './DraftChoiceField.vue'
 import FaultRow from './FaultRow.vue'

@@ -3,15 +3,15 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { nodeIds } from '../../core/model/identity.ts'
 import type { PlayedNode } from '../../core/trace/playback.ts'
-import { playedFrame } from '../workbench/played-frame.ts'
+import { playedFrame } from '../workbench/stores/played-frame.ts'
 import AppLink from '../shell/AppLink.vue'
 import { useSettings } from '../shell/settings.ts'
-import { useRunControl } from '../workbench/use-run-control.ts'
+import { useRunControl } from '../workbench/timeline/use-run-control.ts'
 import { useSandbox } from '../workbench/use-sandbox.ts'
 import { useNewExperiment } from './use-new-experiment.ts'
 import { usePresets } from './presets.ts'
 import Icon from '../kit/Icon.vue'
-import MiniCluster, { type SentMark } from '../workbench/MiniCluster.vue'
+import MiniCluster, { type SentMark } from '../workbench/story/MiniCluster.vue'
 
 /** The button that runs the first preset, and a preview of its simulated run. */
 const { t } = useI18n()

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { NodeId } from '../../core/model/identity.ts'
-import { useBench } from '../workbench/bench.ts'
+import { useBench } from '../workbench/stores/workbench.ts'
 import { toggledGroups } from './fault-edits.ts'
 import { useLockReason } from './use-field-state.ts'
 

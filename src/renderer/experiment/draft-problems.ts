@@ -1,15 +1,15 @@
-import { configProblem, mutantProblem } from '../../core/experiment/config-problem.ts'
-import { deedProblem } from '../../core/experiment/deed-problem.ts'
-import { detectorProblem } from '../../core/experiment/detector-problem.ts'
-import { protectionProblem } from '../../core/experiment/disk-problem.ts'
+import { configProblem, mutantProblem } from '../../core/experiment/validation/config-problem.ts'
+import { deedProblem } from '../../core/experiment/validation/intervention-problem.ts'
+import { detectorProblem } from '../../core/experiment/validation/detector-problem.ts'
+import { protectionProblem } from '../../core/experiment/validation/disk-problem.ts'
 import {
   checksProblem,
   experimentProblem,
   kindProblem,
   nodesProblem,
-} from '../../core/experiment/experiment-problem.ts'
+} from '../../core/experiment/validation/experiment-problem.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { faultProblem } from '../../core/experiment/fault-problem.ts'
+import { faultProblem } from '../../core/experiment/validation/fault-problem.ts'
 import type { Sentence } from '../../core/model/sentence.ts'
 import type { Card } from '../../core/protocol/contract.ts'
 

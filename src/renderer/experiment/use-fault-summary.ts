@@ -7,7 +7,7 @@ import { nodeIds } from '../../core/model/identity.ts'
 import { sentence } from '../../core/model/sentence.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
 import { useSpeech } from '../shell/use-speech.ts'
-import { useFaultText } from '../workbench/use-fault-text.ts'
+import { useFaultText } from '../workbench/faults/use-fault-text.ts'
 import { hasTarget, linkEnds, settingsOf, shownNumber, targetOf, unlistedNodes } from './fault-edits.ts'
 import { isLeaderSelector } from './fault-targets.ts'
 

@@ -7,7 +7,7 @@ import Icon from '../kit/Icon.vue'
 import { search } from '../kit/search.ts'
 import { useNavigation } from '../shell/navigation.ts'
 import { useSpeech } from '../shell/use-speech.ts'
-import { useRunControl } from '../workbench/use-run-control.ts'
+import { useRunControl } from '../workbench/timeline/use-run-control.ts'
 import { relatedPresets } from './related-presets.ts'
 import { useGlossary } from './use-glossary.ts'
 

@@ -1,5 +1,5 @@
 import type { Card } from '../../core/protocol/contract.ts'
-import { checkName } from '../../core/words/verdict-text.ts'
+import { checkName } from '../../core/i18n/verdict-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 
 /** A check's name in the current language. */

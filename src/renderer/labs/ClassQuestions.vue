@@ -2,7 +2,7 @@
 import { computed, shallowRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { classQuestions } from '../../core/lab/class-table.ts'
-import type { HandInGrade } from '../../core/lab/hand-in.ts'
+import type { HandInGrade } from '../../core/lab/submission.ts'
 import { answerText } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { lab as host } from '../api/lab.ts'

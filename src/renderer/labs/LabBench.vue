@@ -2,14 +2,14 @@
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
 import { useI18n } from 'vue-i18n'
 import { usePanes } from '../shell/use-panes.ts'
-import { useBench } from '../workbench/bench.ts'
-import { useSelection } from '../workbench/selection.ts'
-import EventFeed from '../workbench/EventFeed.vue'
-import MessagePanel from '../workbench/MessagePanel.vue'
-import NodeInspector from '../workbench/NodeInspector.vue'
-import StorySide from '../workbench/StorySide.vue'
-import TimeTracks from '../workbench/TimeTracks.vue'
-import BenchStage from '../workbench/BenchStage.vue'
+import { useBench } from '../workbench/stores/workbench.ts'
+import { useSelection } from '../workbench/stores/selection.ts'
+import EventFeed from '../workbench/events/EventFeed.vue'
+import MessagePanel from '../workbench/inspector/MessagePanel.vue'
+import NodeInspector from '../workbench/inspector/NodeInspector.vue'
+import StorySide from '../workbench/story/StorySide.vue'
+import TimeTracks from '../workbench/timeline/TimeTracks.vue'
+import BenchStage from '../workbench/WorkbenchStage.vue'
 
 /** The workbench as a lab needs it: the cluster, its time and its events, and a node's inside when asked for. */
 const { t } = useI18n()

@@ -5,8 +5,8 @@ import { aboutFields, nothingAbout, type RunAbout } from '../../core/report/run-
 import { secondsText } from '../kit/time-text.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useSpeech } from '../shell/use-speech.ts'
-import { useReplay } from '../workbench/replay.ts'
-import { usePlayhead } from '../workbench/use-playhead.ts'
+import { useReplay } from '../workbench/stores/replay.ts'
+import { usePlayhead } from '../workbench/timeline/use-playhead.ts'
 import { namedMoments } from './named-moments.ts'
 import { useRuns } from './runs.ts'
 

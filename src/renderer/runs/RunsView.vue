@@ -16,7 +16,7 @@ import { useSettings } from '../shell/settings.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useOpenRun } from '../workbench/use-open-run.ts'
 import { useRuns } from './runs.ts'
-import { useSession } from '../workbench/session.ts'
+import { useSession } from '../workbench/stores/session.ts'
 
 const { t } = useI18n()
 const { language, word } = useSpeech()

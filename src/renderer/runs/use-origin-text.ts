@@ -1,6 +1,6 @@
 import { useI18n } from 'vue-i18n'
 import type { RunOrigin } from '../../contract/run.ts'
-import type { RunSize } from '../../core/experiment/shrink.ts'
+import type { RunSize } from '../../core/debug/shrink/shrink.ts'
 import { useChangeWords } from '../compare/use-change-words.ts'
 import { secondsText } from '../kit/time-text.ts'
 

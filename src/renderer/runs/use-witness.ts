@@ -4,8 +4,8 @@ import type { Verdict } from '../../core/model/verdict.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { historyOf } from '../../core/trace/history.ts'
 import { lab } from '../api/lab.ts'
-import { useBench } from '../workbench/bench.ts'
-import { useSession } from '../workbench/session.ts'
+import { useBench } from '../workbench/stores/workbench.ts'
+import { useSession } from '../workbench/stores/session.ts'
 import { newest } from '../kit/newest.ts'
 
 const nothing: RunWitness = { operations: [], events: [] }

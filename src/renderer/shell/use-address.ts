@@ -1,7 +1,7 @@
 import { useEventListener, watchDebounced } from '@vueuse/core'
 import { computed, shallowRef, watch } from 'vue'
 import { lab } from '../api/lab.ts'
-import { useBench } from '../workbench/bench.ts'
+import { useBench } from '../workbench/stores/workbench.ts'
 import { hashOf } from './link.ts'
 import { useNotices } from './notices.ts'
 import { useLinks } from './use-links.ts'

@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import type { Language, Sentence } from '../../core/model/sentence.ts'
-import { speak, wordOf } from '../../core/words/speak.ts'
+import { speak, wordOf } from '../../core/i18n/speak.ts'
 import { useSettings } from './settings.ts'
 
 export interface Speech {

@@ -2,9 +2,9 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { isOpenEnded } from '../../core/experiment/sandbox.ts'
-import { useBench } from './bench.ts'
+import { useBench } from './stores/workbench.ts'
 import { useOpenRun } from './use-open-run.ts'
-import { useSession } from './session.ts'
+import { useSession } from './stores/session.ts'
 
 /** Where the run is in its life; once it is kept, the way to look back at it. */
 const { t } = useI18n()

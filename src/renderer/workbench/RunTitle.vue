@@ -13,8 +13,8 @@ import { useRunTitle } from '../runs/use-run-title.ts'
 import Icon from '../kit/Icon.vue'
 import RunLabels from '../runs/RunLabels.vue'
 import VerdictChip from '../kit/VerdictChip.vue'
-import { useBench } from './bench.ts'
-import { useReplay } from './replay.ts'
+import { useBench } from './stores/workbench.ts'
+import { useReplay } from './stores/replay.ts'
 
 /** Which run this is, and what became of it. */
 const { t } = useI18n()

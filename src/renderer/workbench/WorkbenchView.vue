@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import BenchSide from './BenchSide.vue'
+import BenchSide from './WorkbenchSide.vue'
 import LibraryWork from '../runs/LibraryWork.vue'
-import TimeTracks from './TimeTracks.vue'
-import BenchStage from './BenchStage.vue'
+import TimeTracks from './timeline/TimeTracks.vue'
+import BenchStage from './WorkbenchStage.vue'
 import { useUndoKeys } from '../experiment/use-undo-keys.ts'
-import { useEnding } from './use-ending.ts'
+import { useEnding } from './story/use-ending.ts'
 
 useEnding()
 useUndoKeys()

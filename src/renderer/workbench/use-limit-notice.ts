@@ -3,7 +3,7 @@ import { useI18n } from 'vue-i18n'
 import { durationSecondsMax } from '../../core/model/run-length.ts'
 import { isOpenEnded } from '../../core/experiment/sandbox.ts'
 import { useNotices } from '../shell/notices.ts'
-import { useSession } from './session.ts'
+import { useSession } from './stores/session.ts'
 
 /** Tells the user, on whatever screen, when a run has ended because it reached the limit on run length. */
 export function useLimitNotice(): void {

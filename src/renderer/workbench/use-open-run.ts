@@ -1,7 +1,7 @@
 import { useNavigation } from '../shell/navigation.ts'
 import { useNotices } from '../shell/notices.ts'
-import { useReplay } from './replay.ts'
-import { useSelection } from './selection.ts'
+import { useReplay } from './stores/replay.ts'
+import { useSelection } from './stores/selection.ts'
 
 /** Opens a recorded run on the workbench: at its end, or at that moment. */
 export function useOpenRun(): (id: string, atUs?: number) => Promise<void> {

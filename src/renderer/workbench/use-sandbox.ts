@@ -4,11 +4,11 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { useNavigation } from '../shell/navigation.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useSettings } from '../shell/settings.ts'
-import { useBench } from './bench.ts'
-import { useReplay } from './replay.ts'
+import { useBench } from './stores/workbench.ts'
+import { useReplay } from './stores/replay.ts'
 import { defaultCluster, sandboxOf } from '../../core/experiment/sandbox.ts'
-import { useSelection } from './selection.ts'
-import { useSession } from './session.ts'
+import { useSelection } from './stores/selection.ts'
+import { useSession } from './stores/session.ts'
 
 export interface Sandbox {
   /** Starts the default sandbox and opens the workbench. */

@@ -1,4 +1,4 @@
-import type { Port } from '../../../src/ground/worker-call.ts'
+import type { Port } from '../../../src/platform/worker-call.ts'
 
 /** One end of the channel between two processes. */
 interface Line {

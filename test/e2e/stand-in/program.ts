@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
-import { answerCalls, caller, type Caller } from '../../../src/ground/worker-call.ts'
+import { answerCalls, caller, type Caller } from '../../../src/platform/worker-call.ts'
 import type { AppCalls } from './electron.ts'
 import { portOf } from './line.ts'
 

@@ -5,7 +5,7 @@ import { stripTypeScriptTypes } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import { staticFile } from '../../../src/ground/node/static-file.ts'
+import { staticFile } from '../../../src/platform/node/static-file.ts'
 import type { Commands } from './page-agent.ts'
 
 const folder = fileURLToPath(new URL('../../../out/page', import.meta.url))

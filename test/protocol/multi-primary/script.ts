@@ -1,4 +1,4 @@
-import { judge } from '../../../src/core/check/judge.ts'
+import { judge } from '../../../src/core/check/check-trace.ts'
 import type { Json } from '../../../src/core/base/json.ts'
 import type { NodeId } from '../../../src/core/model/identity.ts'
 import type { Operation, WorkloadId } from '../../../src/core/model/operation.ts'

@@ -1,5 +1,5 @@
 import type { Json } from '../../../src/core/base/json.ts'
-import { judge } from '../../../src/core/check/judge.ts'
+import { judge } from '../../../src/core/check/check-trace.ts'
 import type { NodeId } from '../../../src/core/model/identity.ts'
 import { completeConfig, type Config } from '../../../src/core/protocol/contract.ts'
 import { paxos } from '../../../src/core/protocol/paxos/machine.ts'

@@ -3,7 +3,7 @@ import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
-import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 
 it('PBFT-3: requests that f + 1 must vouch for are served at once, and nobody gives up a view', () => {
   const experiment = validExperiment({

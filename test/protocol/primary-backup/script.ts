@@ -1,4 +1,4 @@
-import { judge } from '../../../src/core/check/judge.ts'
+import { judge } from '../../../src/core/check/check-trace.ts'
 import type { NodeId } from '../../../src/core/model/identity.ts'
 import { completeConfig, type Config } from '../../../src/core/protocol/contract.ts'
 import { primaryBackup } from '../../../src/core/protocol/primary-backup/machine.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest'
-import { judge } from '../../../src/core/check/judge.ts'
+import { judge } from '../../../src/core/check/check-trace.ts'
 import { prng } from '../../../src/core/base/prng.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { stormFaults } from '../../../src/core/fault/storm.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { runStorm, stormSetup } from '../../../src/core/campaign/storm.ts'
 import { prng } from '../../../src/core/base/prng.ts'
-import { judge } from '../../../src/core/check/judge.ts'
+import { judge } from '../../../src/core/check/check-trace.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'

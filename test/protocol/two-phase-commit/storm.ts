@@ -1,5 +1,5 @@
 import { prng } from '../../../src/core/base/prng.ts'
-import { judge } from '../../../src/core/check/judge.ts'
+import { judge } from '../../../src/core/check/check-trace.ts'
 import type { FaultKind } from '../../../src/core/model/fault.ts'
 import { stormFaults } from '../../../src/core/fault/storm.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { firstMisfit, judgeHistory } from '../../../src/core/check/judge-history.ts'
+import { firstMisfit, judgeHistory } from '../../../src/core/check/check-history.ts'
 import { kvModel } from '../../../src/core/check/linearizable/register-history.ts'
 import { generatedHistory } from '../../bench/generated-history.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 import type { RecordedHistory, RecordedOperation } from '../../../src/core/history/recorded-history.ts'
 
 function operation(index: number, over: Partial<RecordedOperation>): RecordedOperation {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { judgeHistory } from '../../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../../src/core/check/check-history.ts'
 import { modelNamed } from '../../../src/core/check/model-choice.ts'
 import type { RecordedHistory } from '../../../src/core/history/recorded-history.ts'
 import { reading } from '../history/read.ts'

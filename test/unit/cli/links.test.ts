@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { namedExperiment } from '../../../src/cli/experiment-source.ts'
-import { addresses } from '../../../src/ground/node/shipped.ts'
-import { linkOf } from '../../../src/host/shipped/experiment-link.ts'
-import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { addresses } from '../../../src/platform/node/shipped.ts'
+import { linkOf } from '../../../src/host/experiments/experiment-link.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 
 afterEach(() => void vi.unstubAllEnvs())
 

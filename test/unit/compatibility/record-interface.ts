@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { releases } from '../../../src/core/lab/revision.ts'
-import { temporaryFolder } from '../../../src/ground/node/folders.ts'
+import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { releasedFixtures, unpack } from '../released-files.ts'
 import { observe, type Checkout } from './interface-probe.ts'
 

@@ -14,18 +14,18 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { runCommandLine } from '../../../src/cli/command-line.ts'
 import { PartialRun } from '../../../src/cli/partial-run.ts'
 import { firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
-import { writeWhole } from '../../../src/ground/node/files.ts'
+import { writeWhole } from '../../../src/platform/node/files.ts'
 import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
-import { openHandIn } from '../../../src/host/labs/hand-in-grading.ts'
+import { openHandIn } from '../../../src/host/labs/submission-grading.ts'
 import { labOf } from '../../../src/host/labs/lab-file.ts'
 import { summarizeAndClose } from '../../../src/host/library/file-summary.ts'
 import { Library } from '../../../src/host/library/library.ts'
 import { RunIndex } from '../../../src/host/library/run-index.ts'
 import { convertJournal } from '../../../src/host/recording/first-journal.ts'
-import { leftRuns } from '../../../src/host/recording/left-runs.ts'
+import { leftRuns } from '../../../src/host/recording/unfinished-runs.ts'
 import { openRunFile, readRunFile, RunFileWriter } from '../../../src/host/recording/run-file.ts'
 import { SettingsStore } from '../../../src/host/settings.ts'
-import { parseExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { faultline } from '../cli/printed-command.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { releasedCopy } from '../released-fixtures.ts'
@@ -77,7 +77,7 @@ test('a read-only file is not replaced', () => {
     const { writeWhole } = await import(process.argv[1])
     if (process.getuid?.() === 0) process.setuid(${nobody})
     writeWhole(process.argv[2], 'new')`
-  const files = new URL('../../../src/ground/node/files.ts', import.meta.url).href
+  const files = new URL('../../../src/platform/node/files.ts', import.meta.url).href
   const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script, files, path])
   expect(String(stderr)).toContain(`${path}: no permission to write here. Change the permissions`)
   expect(readFileSync(path, 'utf8')).toBe('original')

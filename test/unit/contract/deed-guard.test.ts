@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { deedActionGuard } from '../../../src/contract/guard/deed-guard.ts'
+import { deedActionGuard } from '../../../src/contract/guard/intervention-guard.ts'
 import { guarded } from '../../../src/contract/guard/guarded.ts'
 
 test('a deed reads the same in whatever order it was written: it stands in the trace, whose hash must come out again', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { validExperiment, parseExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { validExperiment, parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
 import { Refusal } from '../../../src/contract/refusal.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 
 const rot = { kind: 'bit-rot', target: 'n1', atMs: 100 }
 

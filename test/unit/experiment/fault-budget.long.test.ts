@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
 import { budgetOf, writtenOut } from '../../../src/core/experiment/all-faults.ts'
-import { budgetOutcome } from '../../../src/core/experiment/budget-outcome.ts'
+import { budgetOutcome } from '../../../src/core/experiment/budget/budget-outcome.ts'
 import { faultKinds, isOffered } from '../../../src/core/fault/kinds/index.ts'
 import { cards } from '../../../src/core/protocol/cards.ts'
 import { judged, planned } from './budget-trial.ts'

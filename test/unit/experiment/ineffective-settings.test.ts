@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
 import { workloadKinds } from '../../../src/contract/guard/experiment-guard.ts'
 import { prng } from '../../../src/core/base/prng.ts'
-import { ineffectiveSettings } from '../../../src/core/experiment/ineffective-settings.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { ineffectiveSettings } from '../../../src/core/experiment/validation/ineffective-settings.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 import {
   operationSource,
   workloadDefaults,
   type WorkloadSettings,
 } from '../../../src/core/workload/workload.ts'
-import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
-import { readPresets } from '../../../src/host/shipped/presets.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { readPresets } from '../../../src/host/presets/presets.ts'
 
 const base = { name: 'x', protocol: 'raft', durationSeconds: 2 }
 

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { budgetOf } from '../../../src/core/experiment/all-faults.ts'
 import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
-import { livenessOf } from '../../../src/core/experiment/liveness.ts'
+import { livenessOf } from '../../../src/core/experiment/budget/liveness.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { overallAnswer } from '../../../src/core/report/document.ts'
-import { toldBudget } from '../../../src/core/report/told-budget.ts'
-import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
+import { toldBudget } from '../../../src/core/report/budget-text.ts'
+import { runExperiment } from '../../../src/host/run/run-experiment.ts'
 import { runSeed } from '../../../src/host/campaigns/seed-run.ts'
-import { shrinkRun } from '../../../src/host/moments/shrink-run.ts'
+import { shrinkRun } from '../../../src/host/debug/shrink.ts'
 import { planned, stalling } from './budget-trial.ts'
 
 const run = (file: Partial<ExperimentFile>): ReturnType<typeof runExperiment> => runExperiment(planned(file))

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { experimentDefaults } from '../../../src/core/experiment/experiment.ts'
-import { turningPoints } from '../../../src/core/experiment/odds.ts'
+import { turningPoints } from '../../../src/core/debug/turning-point/turning-point.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
-import { readPresets } from '../../../src/host/shipped/presets.ts'
+import { readPresets } from '../../../src/host/presets/presets.ts'
 import { stormSetup } from '../../../src/core/campaign/storm.ts'
-import { decisionOf } from '../../../src/core/report/decision.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { decisionOf } from '../../../src/core/report/turning-point.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 import { firstCaught } from '../../storm/first-caught.ts'
 
 const raft = protocols.find(({ id }) => id === 'raft')!

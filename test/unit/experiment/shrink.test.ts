@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { judge } from '../../../src/core/check/judge.ts'
+import { judge } from '../../../src/core/check/check-trace.ts'
 import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { shrink, sizeOf } from '../../../src/core/experiment/shrink.ts'
+import { shrink, sizeOf } from '../../../src/core/debug/shrink/shrink.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import { readPresets } from '../../../src/host/shipped/presets.ts'
+import { readPresets } from '../../../src/host/presets/presets.ts'
 
 const lostWrite = readPresets((sentence) => expect.fail(sentence)).find(
   ({ id }) => id === 'lost-write',

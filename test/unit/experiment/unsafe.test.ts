@@ -3,7 +3,7 @@ import { completedExperiment, experimentOf } from '../../../src/core/experiment/
 import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
 import { runLabels } from '../../../src/core/experiment/run-label.ts'
 import { raft } from '../../../src/core/protocol/raft/machine.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 import { twoPhaseCommit } from '../../../src/core/protocol/two-phase-commit/machine.ts'
 import { refusalText } from '../../refusal-text.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { handled, meantOf, MessageRules, namedByKind } from '../../../src/core/fault/message-rules.ts'
-import type { Handling, MessagePattern } from '../../../src/core/model/deed.ts'
+import type { Handling, MessagePattern } from '../../../src/core/model/intervention.ts'
 
 const mail = (id: number, type: string, to: string, members: object = {}) => ({
   id,

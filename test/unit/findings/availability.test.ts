@@ -6,7 +6,7 @@ import { cards } from '../../../src/core/protocol/cards.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { measureRun } from '../../../src/host/recording/remeasure.ts'
-import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 
 const raft = (change: object) =>
   validExperiment({

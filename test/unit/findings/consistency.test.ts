@@ -4,15 +4,15 @@ import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { cardOf } from '../../../src/core/protocol/cards.ts'
 import { renderProofBars } from '../../../src/core/report/proof-bars.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 import {
   answeredSentence,
   brokenPromises,
   contradictionOf,
   noticedOf,
-} from '../../../src/core/words/story-proof.ts'
-import { judgeRun } from '../../../src/host/recording/judgement.ts'
-import { preset, traceOf } from '../restep/stepped-run.ts'
+} from '../../../src/core/narrative/story-proof.ts'
+import { judgeRun } from '../../../src/host/recording/run-checker.ts'
+import { preset, traceOf } from '../replay/stepped-run.ts'
 
 function run(id: string, change: Partial<Experiment> = {}) {
   const experiment = preset(id, change)

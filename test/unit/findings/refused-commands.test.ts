@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Fault } from '../../../src/core/model/fault.ts'
-import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
+import { runExperiment } from '../../../src/host/run/run-experiment.ts'
 import { runLines } from '../../../src/host/library/run-lines.ts'
-import { parseExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { planned } from '../experiment/budget-trial.ts'
 
 const twoRemovals = parseExperiment(

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Json } from '../../../src/core/base/json.ts'
-import { judgeHistory } from '../../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../../src/core/check/check-history.ts'
 import { modelNamed } from '../../../src/core/check/model-choice.ts'
 import type { RecordedHistory, RecordedOperation } from '../../../src/core/history/recorded-history.ts'
 import { collectionHistory } from '../../../src/core/report/collection-history.ts'

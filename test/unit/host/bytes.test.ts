@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { pack, unpackText } from '../../../src/ground/node/bytes.ts'
+import { pack, unpackText } from '../../../src/platform/node/bytes.ts'
 
 test('a text that is much longer than any that a lab packs is not unpacked', () => {
   const longest = ' '.repeat(2 ** 23)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { CampaignState } from '../../../src/contract/campaign.ts'
 import { createHost, type Host } from '../../../src/host/host.ts'
-import { readPresets } from '../../../src/host/shipped/presets.ts'
+import { readPresets } from '../../../src/host/presets/presets.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
 const stale = readPresets(() => undefined).find(({ id }) => id === 'stale-read')!

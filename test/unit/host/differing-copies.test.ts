@@ -1,10 +1,10 @@
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { temporaryFolder } from '../../../src/ground/node/folders.ts'
-import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
-import { fileDesk } from '../../../src/host/moments/moment-desk.ts'
+import { temporaryFolder } from '../../../src/platform/node/folders.ts'
+import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { fileDesk } from '../../../src/host/debug/debug-service.ts'
 import { writeRunFile } from '../../../src/host/recording/run-file.ts'
-import { parseExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
 
 test('the copy of a node that is cut off differs, until it has caught up', async () => {
   const folder = temporaryFolder()

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Refusal } from '../../../src/contract/refusal.ts'
-import { diskProblem } from '../../../src/ground/disk-problem.ts'
+import { diskProblem } from '../../../src/platform/disk-problem.ts'
 
 const coded = (code: string): Error => Object.assign(new Error('from the system'), { code })
 

@@ -4,7 +4,7 @@ import { beforeEach, expect, test, vi } from 'vitest'
 import type { Draft } from '../../../src/contract/draft.ts'
 import { completedExperiment } from '../../../src/core/experiment/experiment-of.ts'
 import { cardOf } from '../../../src/core/protocol/cards.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 import { DraftStore } from '../../../src/host/draft-store.ts'
 import { scratchFolder } from './scratch-folder.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { namedExperiment } from '../../../src/cli/experiment-source.ts'
-import { parseExperiment, validExperiment } from '../../../src/host/shipped/experiment-text.ts'
-import { linkedText, linkOf } from '../../../src/host/shipped/experiment-link.ts'
-import { readPresets } from '../../../src/host/shipped/presets.ts'
+import { parseExperiment, validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { linkedText, linkOf } from '../../../src/host/experiments/experiment-link.ts'
+import { readPresets } from '../../../src/host/presets/presets.ts'
 
 const presets = readPresets((sentence) => expect.unreachable(sentence))
 const [first] = presets

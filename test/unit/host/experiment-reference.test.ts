@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { selectors } from '../../../src/core/model/fault.ts'
 import { cards } from '../../../src/core/protocol/cards.ts'
-import { jsonSchemaOf } from '../../../src/host/shipped/json-schema.ts'
+import { jsonSchemaOf } from '../../../src/host/experiments/json-schema.ts'
 
 const reference = readFileSync(new URL('../../../docs/experiments.md', import.meta.url), 'utf8')
 

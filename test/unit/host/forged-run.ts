@@ -3,7 +3,7 @@ import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { contentHash } from '../../../src/host/recording/run-content.ts'
 import { writeRunFile } from '../../../src/host/recording/run-file.ts'
-import { openDatabase } from '../../../src/ground/node/database.ts'
+import { openDatabase } from '../../../src/platform/node/database.ts'
 
 /** Writes a run file that says whatever it likes, with a hash that fits: anybody can compute it. */
 export function writeForgedRun(path: string, run: RecordedRun, genuine: Experiment): void {

@@ -8,7 +8,7 @@ import type {
   HistoryQuestion,
   OpenedHistory,
 } from '../../../src/contract/history.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 import { Histories } from '../../../src/host/histories/histories.ts'
 import { measure } from '../../../src/core/measure/measures.ts'
 import { historyBand } from '../../../src/host/library/run-history.ts'

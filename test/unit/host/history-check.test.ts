@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { openHistory, type HistorySource } from '../../../src/host/histories/history-check.ts'
-import { memoryMbOf } from '../../../src/ground/node/memory.ts'
+import { memoryMbOf } from '../../../src/platform/node/memory.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
 const stale = [

@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { Ajv } from 'ajv'
 import { describe, expect, it } from 'vitest'
 import { labOf } from '../../../src/host/labs/lab-file.ts'
-import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
-import { jsonSchemaOf, schemaKinds } from '../../../src/host/shipped/json-schema.ts'
-import { readPresets } from '../../../src/host/shipped/presets.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { jsonSchemaOf, schemaKinds } from '../../../src/host/experiments/json-schema.ts'
+import { readPresets } from '../../../src/host/presets/presets.ts'
 
 const root = new URL('../../../', import.meta.url)
 const textAt = (path: string) => readFileSync(new URL(path, root), 'utf8')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judgeRun, RunningJudge } from '../../../src/host/recording/judgement.ts'
+import { judgeRun, RunningJudge } from '../../../src/host/recording/run-checker.ts'
 import { sampleRun } from './sample-run.ts'
 
 const storm = { kinds: ['crash', 'partition'], meanIntervalMs: 200, meanDurationMs: 200 }

@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { Restepper } from '../../../src/core/restep/restepper.ts'
-import { KeptStates } from '../../../src/host/moments/kept-states.ts'
-import { restepSetup } from '../../../src/host/moments/restep-setup.ts'
-import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
+import { Restepper } from '../../../src/core/debug/replay/replayer.ts'
+import { KeptStates } from '../../../src/host/debug/state-cache.ts'
+import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { runExperiment } from '../../../src/host/run/run-experiment.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
-import { preset } from '../restep/stepped-run.ts'
+import { preset } from '../replay/stepped-run.ts'
 
 let folder: string
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'faultline-kept-'))))

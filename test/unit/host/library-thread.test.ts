@@ -1,7 +1,7 @@
 import { MessageChannel } from 'node:worker_threads'
 import { expect, test, vi } from 'vitest'
-import type { Thread } from '../../../src/ground/thread.ts'
-import { answerCalls } from '../../../src/ground/worker-call.ts'
+import type { Thread } from '../../../src/platform/thread.ts'
+import { answerCalls } from '../../../src/platform/worker-call.ts'
 import { startLibrary } from '../../../src/host/library/library-thread.ts'
 
 /** Stands in for threads: each answers with its number, and can be ended by an error. */

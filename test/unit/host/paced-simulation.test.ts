@@ -3,7 +3,7 @@ import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { createFingerprint } from '../../../src/core/trace/fingerprint.ts'
-import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { PacedSimulation } from '../../../src/drivers/simulated/paced-simulation.ts'
 
 const never = (): boolean => false

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { sayWhole } from '../../../src/core/words/story.ts'
-import { summaryText } from '../../../src/core/words/summary-text.ts'
+import { sayWhole } from '../../../src/core/narrative/story.ts'
+import { summaryText } from '../../../src/core/narrative/summary-text.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { storyOfRun } from '../../../src/host/recording/run-story.ts'
 import * as count from './trace-counts.ts'

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { presetNamed } from '../../../src/contract/preset.ts'
 import { isRoleNote } from '../../../src/core/model/note.ts'
 import { overallTone } from '../../../src/core/report/document.ts'
-import { readPresets } from '../../../src/host/shipped/presets.ts'
-import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
+import { readPresets } from '../../../src/host/presets/presets.ts'
+import { runExperiment } from '../../../src/host/run/run-experiment.ts'
 import { expectLesson, lessons } from './preset-lessons.ts'
 
 const refused: string[] = []

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { KeptState } from '../../../src/core/restep/restepper.ts'
-import { RecentStates } from '../../../src/host/moments/recent-states.ts'
+import type { KeptState } from '../../../src/core/debug/replay/replayer.ts'
+import { RecentStates } from '../../../src/host/debug/recent-states.ts'
 
 const stateAt = (seq: number): KeptState => ({ seq, timeUs: seq }) as KeptState
 

@@ -1,5 +1,5 @@
-import { runExperiment } from '../../../src/host/bench/run-experiment.ts'
-import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 
 /** A short simulated run with one crash: the same every time but for its id and date. */

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { SettingsStore } from '../../../src/host/settings.ts'
-import { diskProblem } from '../../../src/ground/disk-problem.ts'
+import { diskProblem } from '../../../src/platform/disk-problem.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
 let path: string

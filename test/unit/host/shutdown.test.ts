@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { turn } from '../../../src/ground/node/threads.ts'
+import { turn } from '../../../src/platform/node/threads.ts'
 import { createHost } from '../../../src/host/host.ts'
 import { startLabServer } from '../../../src/server/lab-server.ts'
 import { scratchFolder } from './scratch-folder.ts'

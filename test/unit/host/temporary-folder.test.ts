@@ -3,10 +3,10 @@ import { once } from 'node:events'
 import { existsSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { temporaryFolder } from '../../../src/ground/node/folders.ts'
+import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
-const source = new URL('../../../src/ground/node/folders.ts', import.meta.url).href
+const source = new URL('../../../src/platform/node/folders.ts', import.meta.url).href
 /** A process that makes such a folder, tells its name and lives on. */
 async function another(above: string) {
   const script = `import { temporaryFolder } from '${source}'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { gather } from '../../../src/core/lab/evidence.ts'
 import { measureRun } from '../../../src/host/recording/remeasure.ts'
-import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 
 test('an answer in a forged run that says nothing acknowledges nothing', () => {
   const experiment = validExperiment({ name: 'forged', protocol: 'raft' })

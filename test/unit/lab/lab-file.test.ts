@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../src/core/lab/lab.ts'
 import { labOf } from '../../../src/host/labs/lab-file.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
-import { readPresets } from '../../../src/host/shipped/presets.ts'
+import { readPresets } from '../../../src/host/presets/presets.ts'
 
 const presets = readPresets((sentence) => expect.fail(sentence))
 /** The whole lab that the documentation shows. */

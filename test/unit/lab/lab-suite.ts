@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { judge } from '../../../src/core/check/judge.ts'
+import { judge } from '../../../src/core/check/check-trace.ts'
 import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { evaluateStep } from '../../../src/core/lab/evaluate.ts'
 import type { LabRun } from '../../../src/core/lab/evidence.ts'
 import type { ExperimentStep, Lab, LabCheckResult } from '../../../src/core/lab/lab.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 import { readLabs } from '../../../src/host/labs/labs.ts'
 import { measureRun } from '../../../src/host/recording/remeasure.ts'
-import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { learners, type Try } from './learners.ts'
 
 export const labs = readLabs((sentence) => expect.fail(sentence))

@@ -3,7 +3,7 @@ import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
 import { factsOf, filled } from '../../../src/core/lab/facts.ts'
 import type { LabCheck } from '../../../src/core/lab/lab.ts'
 import type { Note } from '../../../src/core/model/effect.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 import { RunStory } from './run-story.ts'
 
 const note = (kind: string, fields: object = {}): Note => ({ kind, ...fields })

@@ -3,7 +3,7 @@ import { ipcChannelOf, type BridgeAnswer } from '../../../src/contract/bridge.ts
 import { channels } from '../../../src/contract/channels.ts'
 import { Refusal } from '../../../src/contract/refusal.ts'
 import type { SessionFrame } from '../../../src/contract/session.ts'
-import { openLabDoor } from '../../../src/main/lab-door.ts'
+import { openLabDoor } from '../../../src/main/lab-channels.ts'
 
 type Sender = 'own' | 'foreign'
 type Handler = (event: Sender, parameters: string) => Promise<string>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { TurningPoints } from '../../../src/core/experiment/odds.ts'
+import type { TurningPoints } from '../../../src/core/debug/turning-point/turning-point.ts'
 import { sentence } from '../../../src/core/model/sentence.ts'
 import type { ReportDocument } from '../../../src/core/report/document.ts'
 import { renderReport } from '../../../src/core/report/report.ts'

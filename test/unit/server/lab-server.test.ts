@@ -8,7 +8,7 @@ import { Refusal } from '../../../src/contract/refusal.ts'
 import { runFileAddress } from '../../../src/contract/run.ts'
 import type { StreamName } from '../../../src/contract/api.ts'
 import type { SessionFrame } from '../../../src/contract/session.ts'
-import type { NamedFile } from '../../../src/ground/file.ts'
+import type { NamedFile } from '../../../src/platform/file.ts'
 import { startLabServer, type LabServer } from '../../../src/server/lab-server.ts'
 
 let folder: string

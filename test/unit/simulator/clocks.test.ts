@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { judge } from '../../../src/core/check/judge.ts'
+import { judge } from '../../../src/core/check/check-trace.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkSetup } from '../../../src/core/experiment/run-setup.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import type { LeaseLockNote } from '../../../src/core/protocol/lease-lock/messages.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
-import { preset, steppedBeside, traceOf } from '../restep/stepped-run.ts'
+import { preset, steppedBeside, traceOf } from '../replay/stepped-run.ts'
 
 const hourMs = 3_600_000
 const when = { target: 'n1', atMs: 200, untilMs: 800 } as const

@@ -1,10 +1,10 @@
 import { expect } from 'vitest'
-import { judge } from '../../../src/core/check/judge.ts'
+import { judge } from '../../../src/core/check/check-trace.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { Simulation, type SimulationSetup } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import { validExperiment } from '../../../src/host/shipped/experiment-text.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 
 /** The trace of a run that is left at that time, and of another simulation that goes on from there. */
 export function continued(of: Experiment, atUs: number, change: Partial<SimulationSetup> = {}): TraceEvent[] {

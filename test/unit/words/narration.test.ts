@@ -5,10 +5,10 @@ import { selectors, type PartitionShape } from '../../../src/core/model/fault.ts
 import { clusterAt } from '../../../src/core/trace/playback.ts'
 import type { Happening, TraceEvent } from '../../../src/core/trace/event.ts'
 import { noEffect } from '../../../src/core/trace/fault-effect.ts'
-import { wordsOf } from '../../../src/core/words/catalogue.ts'
+import { wordsOf } from '../../../src/core/i18n/catalogue.ts'
 import { operationText } from '../../../src/core/model/operation-text.ts'
-import { effectSentences, narrate } from '../../../src/core/words/narration.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { effectSentences, narrate } from '../../../src/core/narrative/narration.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 import { injected } from '../../injected.ts'
 
 const event = (happening: Happening, timeUs = 0): TraceEvent => ({ seq: 1, timeUs, ...happening })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { fill, phrase, sentence } from '../../../src/core/model/sentence.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 
 describe('A phrase', () => {
   const missing = phrase`steps[${2}].hint: ${'zh-CN'} is missing`

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { phrase } from '../../../src/core/model/sentence.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 
 test('spaces inside a Chinese file name stay, also in a printed command', () => {
   const resume = phrase`stopped after ${1} of ${2} runs. ${phrase`Resume with: ${"faultline campaign --resume '第三 周'"}`}`

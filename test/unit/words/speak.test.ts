@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { sentence } from '../../../src/core/model/sentence.ts'
-import { speak } from '../../../src/core/words/speak.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
 
 test('a key that is named like a client is labelled as a key', () => {
   const read = (key: string) => sentence('story.read', { client: 'c1', key, value: 181 })

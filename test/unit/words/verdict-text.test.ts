@@ -5,8 +5,8 @@ import { workloadIds } from '../../../src/core/model/operation.ts'
 import { sentence, type Language } from '../../../src/core/model/sentence.ts'
 import { noWitness, type Answer, type Verdict } from '../../../src/core/model/verdict.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
-import { speak } from '../../../src/core/words/speak.ts'
-import { checkDefinition, checkName, verdictStatement } from '../../../src/core/words/verdict-text.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
+import { checkDefinition, checkName, verdictStatement } from '../../../src/core/i18n/verdict-text.ts'
 
 const generalChecks = new Set([
   'liveness',

@@ -1,4 +1,4 @@
-import type { DiskAilment } from '../../disk/ailment.ts'
+import type { DiskAilment } from '../../disk/disk-fault-state.ts'
 import type { FaultKind } from '../../model/fault.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Scene } from './kind-of-fault.ts'

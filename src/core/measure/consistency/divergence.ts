@@ -1,7 +1,7 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ReplicaListener, ReplicaModel, ReplicaVersion } from '../../trace/replica-model.ts'
-import { Traitors } from '../../trace/traitors.ts'
+import { Traitors } from '../../trace/byzantine-nodes.ts'
 
 interface KeyState {
   readonly key: string

@@ -7,7 +7,7 @@ import {
   onValue,
   onWritten,
   type Errand,
-} from '../../model/lock-errand.ts'
+} from '../../model/critical-section.ts'
 import type { Operation } from '../../model/operation.ts'
 import { resourceOf } from './membership.ts'
 import type { Grant, LockRequest, MessageOf } from './messages.ts'

@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useBench } from '../../workbench/bench.ts'
+import { useBench } from '../../workbench/stores/workbench.ts'
 
 /** Why the workbench does not show a saved run; null if it does. */
 export function useSavedRunObstacle(): ComputedRef<string | null> {

@@ -3,8 +3,8 @@ import { computed } from 'vue'
 import { lineStyles, valuesAt, type MetricChart } from '../../../core/report/metric-charts.ts'
 import { quantity } from '../../../core/report/metric-figures.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../bench.ts'
-import { useSelection } from '../selection.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useSelection } from '../stores/selection.ts'
 
 /** The lines of a chart, with their values under the pointer or, in the past, at the playhead. */
 const { chart } = defineProps<{ chart: MetricChart }>()

@@ -7,7 +7,7 @@ import Icon from '../../kit/Icon.vue'
 import { useRunTitle } from '../../runs/use-run-title.ts'
 import { saveFile } from '../../shell/file-dialog.ts'
 import { useSettings } from '../../shell/settings.ts'
-import { useBench } from '../bench.ts'
+import { useBench } from '../stores/workbench.ts'
 import RunDeadline from './RunDeadline.vue'
 
 /** The controls of the Metrics view. */

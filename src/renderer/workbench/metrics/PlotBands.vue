@@ -4,10 +4,10 @@ import { computed, ref } from 'vue'
 import { widthOf } from '../../../core/report/svg.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../bench.ts'
-import { faultBands, together } from '../fault-bands.ts'
-import { useTimeView } from '../time-view.ts'
-import { useFaultText } from '../use-fault-text.ts'
+import { useBench } from '../stores/workbench.ts'
+import { faultBands, together } from '../timeline/fault-bands.ts'
+import { useTimeView } from '../timeline/time-view.ts'
+import { useFaultText } from '../faults/use-fault-text.ts'
 
 /** Fault bands behind a chart, and their labels above it. `inset`: the plot area within the positioned ancestor. */
 defineProps<{ inset: string }>()

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { historyModels } from '../../../../src/core/check/history-models.ts'
-import { firstMisfit, judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { firstMisfit, judgeHistory } from '../../../../src/core/check/check-history.ts'
 import { conformanceFiles, conformanceFolder } from './conformance-history.ts'
 import { recordedConformance } from './recorded-conformance.ts'
 

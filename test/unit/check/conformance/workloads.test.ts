@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../../../src/core/check/check-history.ts'
 import { modelNamed } from '../../../../src/core/check/model-choice.ts'
 import { reading } from '../../history/read.ts'
 import { conformanceFiles, conformanceFolder } from './conformance-history.ts'

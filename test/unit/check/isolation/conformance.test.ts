@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
 import { isolationChecks } from '../../../../src/core/check/isolation/isolation-checks.ts'
-import { judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../../../src/core/check/check-history.ts'
 import { rwRegisterModel } from '../../../../src/core/check/transactions/transaction-models.ts'
 import { conformanceFiles, conformanceFolder } from '../conformance/conformance-history.ts'
 import { readTransactions } from '../transactions/transaction-file.ts'

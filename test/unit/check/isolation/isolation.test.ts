@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../../../src/core/check/check-history.ts'
 import { rwRegisterModel } from '../../../../src/core/check/transactions/transaction-models.ts'
 import { checkWords } from '../../../../src/core/check/words.ts'
 import { fill, type Sentence } from '../../../../src/core/model/sentence.ts'

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { Budget } from '../../../../src/core/check/budget.ts'
 import { historyModels } from '../../../../src/core/check/history-models.ts'
-import { judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../../../src/core/check/check-history.ts'
 import { checkLinearizable } from '../../../../src/core/check/linearizable/linearizable.ts'
 import { linearizationPoints } from '../../../../src/core/check/linearizable/linearization-points.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
-import { speak } from '../../../../src/core/words/speak.ts'
+import { speak } from '../../../../src/core/i18n/speak.ts'
 import { english, HistoryScript } from '../history-script.ts'
 import { Recorded } from '../objects/recorded.ts'
 

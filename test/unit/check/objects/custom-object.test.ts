@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { firstMisfit, judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { firstMisfit, judgeHistory } from '../../../../src/core/check/check-history.ts'
 import { customModelProblem, type CustomModel } from '../../../../src/core/check/linearizable/custom-model.ts'
 import { customObject } from '../../../../src/core/check/objects/custom-object.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Json } from '../../../../src/core/base/json.ts'
 import { historyModels } from '../../../../src/core/check/history-models.ts'
-import { firstMisfit, judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { firstMisfit, judgeHistory } from '../../../../src/core/check/check-history.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
-import { speak } from '../../../../src/core/words/speak.ts'
+import { speak } from '../../../../src/core/i18n/speak.ts'
 import { english } from '../history-script.ts'
 import { Recorded } from './recorded.ts'
 

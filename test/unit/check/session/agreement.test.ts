@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { kvModel } from '../../../../src/core/check/linearizable/register-history.ts'
-import { judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../../../src/core/check/check-history.ts'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
 import { holds as holdsIsolation } from '../isolation/brute-force.ts'
 import { holds, type Guarantee, type SmallOperation } from './brute-force.ts'

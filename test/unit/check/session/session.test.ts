@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../../../src/core/check/check-history.ts'
 import { kvModel, registerModel } from '../../../../src/core/check/linearizable/register-history.ts'
 import { checkWords } from '../../../../src/core/check/words.ts'
 import { fill, type Sentence } from '../../../../src/core/model/sentence.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
-import { speak } from '../../../../src/core/words/speak.ts'
+import { speak } from '../../../../src/core/i18n/speak.ts'
 import type { RecordedHistory, RecordedOperation } from '../../../../src/core/history/recorded-history.ts'
 
 /** Operations such as `a write x 1` and `b read x null`: a process, what it did, the key, the value. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Budget } from '../../../../src/core/check/budget.ts'
-import { judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../../../src/core/check/check-history.ts'
 import {
   impliedLevels,
   type IsolationLevel,

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import type { Json } from '../../../../src/core/base/json.ts'
 import { prng } from '../../../../src/core/base/prng.ts'
 import type { Anomaly } from '../../../../src/core/check/transactions/anomaly.ts'
-import { judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../../../src/core/check/check-history.ts'
 import {
   listAppendModel,
   rwRegisterModel,
 } from '../../../../src/core/check/transactions/transaction-models.ts'
 import type { RecordedHistory, RecordedOperation } from '../../../../src/core/history/recorded-history.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
-import { speak } from '../../../../src/core/words/speak.ts'
+import { speak } from '../../../../src/core/i18n/speak.ts'
 import { simulateTransactions } from '../../../bench/transaction-simulator.ts'
 import { transactionHistory } from './transaction-history.ts'
 import { sampled } from '../../sample.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Budget } from '../../../../src/core/check/budget.ts'
-import { judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { judgeHistory } from '../../../../src/core/check/check-history.ts'
 import {
   listAppendModel,
   rwRegisterModel,
@@ -8,7 +8,7 @@ import {
 import { judgeTransactions } from '../../../../src/core/check/transactions/transactions.ts'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
-import { speak } from '../../../../src/core/words/speak.ts'
+import { speak } from '../../../../src/core/i18n/speak.ts'
 import { transactionHistory } from './transaction-history.ts'
 
 function judge(history: RecordedHistory, level: string | null = null): Verdict {

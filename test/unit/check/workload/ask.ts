@@ -1,10 +1,10 @@
 import { historyModels } from '../../../../src/core/check/history-models.ts'
-import { firstMisfit, judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { firstMisfit, judgeHistory } from '../../../../src/core/check/check-history.ts'
 import { checkWords } from '../../../../src/core/check/words.ts'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
 import type { Sentence } from '../../../../src/core/model/sentence.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
-import { speak } from '../../../../src/core/words/speak.ts'
+import { speak } from '../../../../src/core/i18n/speak.ts'
 
 /** The verdict of one check of one model; a history that does not fit the model is a mistake of the test. */
 export function ask(model: string, check: string, history: RecordedHistory): Verdict {

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Json } from '../../../../src/core/base/json.ts'
 import { historyModels } from '../../../../src/core/check/history-models.ts'
-import { firstMisfit, judgeHistory } from '../../../../src/core/check/judge-history.ts'
+import { firstMisfit, judgeHistory } from '../../../../src/core/check/check-history.ts'
 import type { RecordedHistory, RecordedOperation } from '../../../../src/core/history/recorded-history.ts'
 import { sampled } from '../../sample.ts'
 

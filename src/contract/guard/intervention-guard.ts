@@ -1,0 +1,87 @@
+import * as v from 'valibot'
+import type { Json } from '../../core/base/json.ts'
+import type { Deed, DeedAction, Handling, MessagePattern } from '../../core/model/intervention.ts'
+import { commandGuard } from './command-guard.ts'
+import { mapOf, numberWithin, problem, record, shown, text, wholeNumber } from './field.ts'
+import { operationGuard } from './operation-guard.ts'
+
+/** A day in milliseconds: no run is longer. */
+const dayMs = 86_400_000
+
+const address = text(40, 1)
+const count = wholeNumber(1, 1_000_000)
+const milliseconds = numberWithin(0, dayMs)
+const members = inOrder(mapOf(v.unknown() as v.GenericSchema<unknown, Json>))
+
+export const configGuard = inOrder(
+  mapOf(
+    v.union(
+      [v.number(), v.boolean(), v.string()],
+      (issue) => problem`${shown(issue.input)} is not a number, a string or a boolean`,
+    ),
+  ),
+)
+
+export const handlingGuard = v.variant(
+  'kind',
+  [
+    record({ kind: v.literal('hold') }),
+    record({ kind: v.literal('deliver') }),
+    record({ kind: v.literal('drop') }),
+    record({ kind: v.literal('delay'), byMs: milliseconds }),
+    record({ kind: v.literal('double'), afterMs: v.optional(milliseconds, 1) }),
+    record({ kind: v.literal('edit'), members }),
+  ],
+  (issue) =>
+    problem`${shown(issue.input)} is not a message action, expected an object whose kind is hold, deliver, drop, delay, double or edit`,
+) satisfies v.GenericSchema<unknown, Handling>
+
+export const patternGuard = record({
+  type: v.exactOptional(text(100, 1)),
+  from: v.exactOptional(address),
+  to: v.exactOptional(address),
+  members: v.exactOptional(members),
+  skip: v.exactOptional(wholeNumber(0, 1_000_000)),
+  count: v.exactOptional(v.nullable(count)),
+}) satisfies v.GenericSchema<unknown, MessagePattern>
+
+export const someMessages = v.union(
+  [wholeNumber(1, Number.MAX_SAFE_INTEGER), patternGuard],
+  (issue) =>
+    problem`${shown(issue.input)} does not select a message, expected its number in the trace or a pattern like { "type": "AppendEntries", "to": "n3" }`,
+)
+
+const actions = {
+  administer: { node: address, command: commandGuard },
+  configure: {
+    config: v.exactOptional(configGuard),
+    mutant: v.exactOptional(v.nullable(text(100, 1))),
+  },
+  ask: { client: address, operation: operationGuard },
+  fire: { node: address, timer: text(100, 1) },
+  handle: { message: someMessages, how: handlingGuard },
+  intercept: { next: patternGuard, how: handlingGuard },
+} satisfies { readonly [K in DeedAction['kind']]: v.ObjectEntries }
+
+/** As run files have it: a deed stands in the trace, and the same run must have the same fingerprint when it is carried out again. */
+function inOrder<V>(map: v.GenericSchema<unknown, { readonly [name: string]: V }>) {
+  return v.pipe(
+    map,
+    v.transform((free) => Object.fromEntries(Object.entries(free).sort(([a], [b]) => (a < b ? -1 : 1)))),
+  )
+}
+
+function deedsWith(when: v.ObjectEntries) {
+  return v.variant(
+    'kind',
+    Object.entries(actions).map(([kind, own]) => record({ kind: v.literal(kind), ...own, ...when })) as never,
+    (issue) =>
+      problem`${shown(issue.input)} is not an intervention, expected one of ${Object.keys(actions).join(', ')}`,
+  ) as unknown
+}
+
+/** Something done by hand, now. Whether there is such a node, client or message depends on the run. */
+export const deedActionGuard = deedsWith({}) as v.GenericSchema<unknown, DeedAction>
+
+/** The same in a schedule, with its time. */
+export const deedGuard = deedsWith({ atMs: milliseconds }) as v.GenericSchema<unknown, Deed>

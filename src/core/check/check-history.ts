@@ -1,0 +1,114 @@
+import { canonicalJson } from '../base/canonical-json.ts'
+import { assert } from '../base/assert.ts'
+import { isNestedTooDeep, nestingMax } from '../history/nesting.ts'
+import type { RecordedHistory, RecordedOperation } from '../history/recorded-history.ts'
+import { sentence } from '../model/sentence.ts'
+import { noWitness, type Verdict } from '../model/verdict.ts'
+import { brokenRecording } from './broken-recording.ts'
+import { Budget, stepsDefault, type BoundReached } from './budget.ts'
+import type { HistoryCheck, HistoryModel, HistoryWishes } from './history-check.ts'
+import type { JudgeProgress } from './check-trace.ts'
+import { anything } from './objects/operation-shape.ts'
+import { otherBeginnings } from './other-beginning.ts'
+
+export interface JudgeHistoryOptions extends Partial<HistoryWishes> {
+  /** Names of the checks to make, of those that the model has; absent: all but those made on request only. */
+  readonly checks?: readonly string[]
+  /** Bound on the work of each check, see `Budget`; absent: grows with the history. */
+  readonly stepsMax?: number
+  /** Asked now and then; once it names a bound, every check that is not finished answers `unknown`. */
+  readonly ask?: (heldBytes: number) => BoundReached | null
+  readonly progress?: (progress: JudgeProgress) => void
+}
+
+/** Steps an operation, where the caller sets no bound. */
+const stepsPerOperation = 200
+
+/**
+ * Judges a history that fits the model (`firstMisfit` of it is null), one verdict a check. A history that breaks what all
+ * judges rely on (`brokenRecording`) is answered `unknown` by each of them. A pure function of its arguments; bounded by
+ * what the caller allows.
+ */
+export function judgeHistory(
+  history: RecordedHistory,
+  model: HistoryModel,
+  options: JudgeHistoryOptions = {},
+): Verdict[] {
+  const names = options.checks ?? Object.keys(model.checks).filter((name) => !model.onRequest.includes(name))
+  const stepsMax = options.stepsMax ?? Math.max(stepsDefault, stepsPerOperation * history.operations.length)
+  const wishes: HistoryWishes = { level: options.level ?? null }
+  const broken = brokenRecording(history)
+  return names.map((name, done): Verdict => {
+    const check = checkNamed(model, name)
+    assert(check !== undefined, `The model ${model.id} has no check ${name}.`)
+    if (broken !== null) return { check: name, answer: 'unknown', sentence: broken, witness: noWitness }
+    const progress = (part: number): void => options.progress?.({ check: name, done, of: names.length, part })
+    progress(0)
+    const judge = (judged: RecordedHistory): Verdict =>
+      check({ history: judged, budget: new Budget(stepsMax, options.ask), progress, wishes })
+    const verdict = withNullReadHint(judge(history), history, judge)
+    const isGuessed = history.isInitialGuessed === true && model.begins === anything
+    return verdict.answer === 'illegal' && isGuessed ? unlessBegunOtherwise(verdict, history, judge) : verdict
+  })
+}
+
+/** Names that checks had. */
+const formerNames: { readonly [name: string]: string } = { 'repeatable-read(dbcop)': 'item-cut-isolation' }
+
+/** The check that the model has by that name, or by one that it had. */
+export function checkNamed({ checks }: HistoryModel, name: string): HistoryCheck | undefined {
+  const current = Object.hasOwn(formerNames, name) ? formerNames[name]! : name
+  return Object.hasOwn(checks, current) ? checks[current] : undefined
+}
+
+/** Knossos accepts a read of nil in any state, so its users should learn where that is the whole difference. */
+function withNullReadHint(
+  verdict: Verdict,
+  history: RecordedHistory,
+  judge: (history: RecordedHistory) => Verdict,
+): Verdict {
+  const isNullRead = (one: RecordedOperation | undefined): boolean =>
+    one?.f === 'read' && one.outputKnown && one.output === null
+  const { check, answer, witness } = verdict
+  if (check !== 'linearizable' || answer !== 'illegal') return verdict
+  if (!witness.operations.some((index) => isNullRead(history.operations[index]))) return verdict
+  const operations = history.operations.map((one) => (isNullRead(one) ? { ...one, outputKnown: false } : one))
+  if (judge({ ...history, operations }).answer !== 'ok') return verdict
+  return { ...verdict, witness: { ...witness, reasons: [...witness.reasons, sentence('check.null-reads')] } }
+}
+
+/** Nobody has proved anything where another first value, which nobody wrote down, explains every answer. */
+function unlessBegunOtherwise(
+  verdict: Verdict,
+  history: RecordedHistory,
+  judge: (history: RecordedHistory) => Verdict,
+): Verdict {
+  const found = otherBeginnings(history).find((initial) => judge({ ...history, initial }).answer === 'ok')
+  if (found === undefined) return verdict
+  const values = { value: canonicalJson(found), initial: canonicalJson(history.initial) }
+  const { check, sentence: why, witness } = verdict
+  return {
+    check,
+    answer: 'unknown',
+    sentence: sentence('check.other-beginning', values),
+    witness: { ...witness, reasons: [why] },
+  }
+}
+
+/** The first operation that the model does not know, and what was expected instead; null when all fit. */
+export function firstMisfit(
+  { operations }: RecordedHistory,
+  model: HistoryModel,
+): { readonly index: number; readonly expected: string } | null {
+  for (const operation of operations) {
+    const expected = isDeep(operation)
+      ? `a value nested no deeper than ${nestingMax} levels was expected`
+      : model.expected(operation)
+    if (expected !== null) return { index: operation.index, expected }
+  }
+  return null
+}
+
+function isDeep({ key, input, output }: RecordedOperation): boolean {
+  return isNestedTooDeep(key) || isNestedTooDeep(input) || isNestedTooDeep(output)
+}

@@ -1,0 +1,85 @@
+import { brokenRule, type BrokenRule } from './invariant-violation.ts'
+import { LookAhead, type Bounds, type Sight } from './explorer.ts'
+import { toldWay } from './path-trace.ts'
+import { completeConfig, type NodeContext } from '../../protocol/contract.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+import { Simulation } from '../../simulator/simulation.ts'
+import { standInAuthenticator } from '../../simulator/stand-in-authenticator.ts'
+import type { BranchChange } from '../branch/branch.ts'
+import { inVirtualTime } from '../reproduce.ts'
+import type { Experiment } from '../../experiment/experiment.ts'
+import { checkSetup, runSetup } from '../../experiment/run-setup.ts'
+import { changeAlong } from './path-branch.ts'
+
+/** What may come of a moment. */
+export interface Prospect extends Sight {
+  /** Every order of the next events was tried. */
+  readonly isWhole: boolean
+  /** A rule that can break, and how: as the trace of a run would tell it from that moment on. */
+  readonly violation: (BrokenRule & { readonly way: readonly TraceEvent[] }) | null
+  /** With it the run takes that way; null: none is known. */
+  readonly change: BranchChange | null
+}
+
+const sliceUs = 1_000_000
+
+/**
+ * Whether a rule of the protocol can break within the next events after a moment of a simulated run. `tried` is told how far that is, and
+ * answers whether to go on.
+ */
+export async function lookAhead(
+  experiment: Experiment,
+  atUs: number,
+  bounds: Bounds,
+  tried: (sight: Sight) => Promise<boolean> = () => Promise.resolve(true),
+): Promise<Prospect> {
+  const base = inVirtualTime(experiment)
+  const setup = { ...runSetup(base), fingerprinted: false }
+  const past: TraceEvent[] = []
+  const simulation = new Simulation(setup, (event) => past.push(event))
+  while (simulation.nowUs < atUs && !simulation.isFinished) {
+    simulation.advance(Math.min(atUs, simulation.nowUs + sliceUs))
+    if (!(await tried({ states: 0, depth: 0 })))
+      return { states: 0, depth: 0, isWhole: false, violation: null, change: null }
+  }
+  const { moment } = simulation
+  const { invariants, ...context } = checkSetup(base)
+  const given = givenAt(past, {
+    config: completeConfig(setup.protocol.configFields, setup.config),
+    mutant: setup.mutant,
+  })
+  const contexts = context.nodes.map((self) => {
+    const authenticator = standInAuthenticator(self, setup.seed)
+    return { ...context, ...given, self, authenticator }
+  })
+  let violation = null as Prospect['violation']
+  const ahead: LookAhead = new LookAhead(
+    { protocol: setup.protocol, contexts, moment, isCut: (from, to) => simulation.isCut(from, to) },
+    bounds,
+    (world) => {
+      const way = toldWay(moment, ahead, world)
+      const broken = brokenRule(invariants, context, past, way)
+      if (broken !== null) violation = { ...broken, way: way.filter(({ seq }) => seq <= broken.seq) }
+      return broken !== null
+    },
+  )
+  const isWhole = await ahead.search(tried)
+  const found = { ...ahead.sight, isWhole, violation }
+  if (violation === null) return { ...found, change: null }
+  const { way: events, invariant } = violation
+  const hasMail = moment.underWay.length > 0
+  return { ...found, change: changeAlong({ atUs, hasMail, events, check: invariant.id }, base) }
+}
+
+type Given = Pick<NodeContext, 'config' | 'mutant'>
+
+/** Settings and planted mistake, as hands may have changed them on the way. */
+function givenAt(past: readonly TraceEvent[], first: Given): Given {
+  let given = first
+  for (const event of past) {
+    if (event.kind !== 'intervened' || event.isVain === true || event.deed.kind !== 'configure') continue
+    const { config, mutant = given.mutant } = event.deed
+    given = { config: { ...given.config, ...config }, mutant }
+  }
+  return given
+}

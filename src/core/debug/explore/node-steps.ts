@@ -1,0 +1,242 @@
+import { DataDigest } from '../../base/data-digest.ts'
+import { plainCopy } from '../../base/plain-copy.ts'
+import { unreachable } from '../../base/unreachable.ts'
+import { ownTime, realSpan, timed } from '../../fault/node-clock.ts'
+import type { ClockSetting } from '../../model/clock-setting.ts'
+import { applyWrite, emptyDisk, type DiskImage, type DurableWrite } from '../../model/durable.ts'
+import type { Request } from '../../model/envelope.ts'
+import { isClient } from '../../model/identity.ts'
+import type { UntimedInput } from '../../model/input.ts'
+import type { NodeView } from '../../model/node-view.ts'
+import { Gate, type GateMoment } from '../../node/gate.ts'
+import type { NodeContext, Protocol } from '../../protocol/contract.ts'
+import { memoryOf, revived } from '../../protocol/memory.ts'
+import type { NodeMoment } from '../../simulator/moment.ts'
+import type { Happening } from '../../trace/event.ts'
+import type { Chance, Chances, TimeOut } from './transitions.ts'
+import { pastRepair } from '../../model/damage.ts'
+
+/** All that a node is while nothing happens to it. Equal ones are one object. */
+export interface Memory {
+  readonly id: number
+  /** Null while it is down. */
+  readonly state: unknown
+  readonly disk: DiskImage
+  readonly timers: readonly TimeOut[]
+  /** Its log, by number. */
+  readonly log: number
+  /** By number: what it holds to be decided, and with which log it leads. */
+  readonly claims: readonly number[]
+  /** What came of things that happened to it. */
+  readonly outcomes: Map<number, Outcome>
+}
+
+export interface Outcome {
+  readonly next: Memory
+  /** The arrivals of what it sent to other nodes. */
+  readonly sent: readonly number[]
+  /** As the trace has it; messages and writes are numbered by whoever tells it. */
+  readonly told: readonly Happening[]
+  /** What the node told besides, and with which log, by number; null: nothing. */
+  readonly news: number | null
+}
+
+/** What a node was given, and the clock of its machine. */
+export interface Seat {
+  readonly context: NodeContext
+  readonly clock: ClockSetting
+}
+
+/** Longer than anybody looks ahead, in microseconds: so numbers of chances and times make one number. */
+const timeMax = 2 ** 30
+
+/**
+ * The nodes of a cluster as pure functions: one that is in the same state and to which the same happens does the same, so each such
+ * pair is stepped once and looked up afterwards. A write is safe as soon as it is asked for.
+ */
+export class NodeSteps {
+  readonly #protocol: Protocol
+  readonly #seats: readonly Seat[]
+  readonly #chances: Chances
+  readonly #fromUs: number
+  /** Without crashes nobody reads a disk again. */
+  readonly #keepsDisks: boolean
+  /** When a node was last stepped makes no difference to it. */
+  readonly #digest = new DataDigest(['nowUs'])
+  readonly #memories = new Map<number, Memory>()
+  readonly #claims = new Map<string, number>()
+
+  constructor(
+    protocol: Protocol,
+    seats: readonly Seat[],
+    chances: Chances,
+    { fromUs, keepsDisks }: { readonly fromUs: number; readonly keepsDisks: boolean },
+  ) {
+    this.#protocol = protocol
+    this.#seats = seats
+    this.#chances = chances
+    this.#fromUs = fromUs
+    this.#keepsDisks = keepsDisks
+  }
+
+  /** A node as it stands in a run, once its disk has done what waits for it. */
+  settled(node: number, { isUp, memory, disk, gate, timers, clock }: NodeMoment): Outcome {
+    if (!isUp || memory === null)
+      return { next: this.#memory(node, null, disk, []), sent: [], told: [], news: null }
+    const ownUs = ownTime(clock, this.#fromUs)
+    const left = [...timers].map(([timer, dueUs]) => this.#timeOut(node, timer, dueUs - ownUs))
+    return this.#carryOut(node, this.#revived(node, memory), { disk, timers: left, gate }, [], 0)
+  }
+
+  /**
+   * `afterUs`: since the moment from which is looked ahead. A node that trips over its own assertion stays as it is: that is another mistake than
+   * the broken rules that are looked for.
+   */
+  outcome(memory: Memory, chance: Chance, afterUs: number): Outcome {
+    const key = chance.id * timeMax + afterUs
+    let outcome = memory.outcomes.get(key)
+    if (outcome !== undefined) return outcome
+    try {
+      outcome = this.#step(memory, chance, afterUs)
+    } catch {
+      outcome = { next: memory, sent: [], told: [], news: null }
+    }
+    memory.outcomes.set(key, outcome)
+    return outcome
+  }
+
+  #step(memory: Memory, chance: Chance, afterUs: number): Outcome {
+    const { node, kind } = chance
+    const { state, disk } = memory
+    const step = (input: UntimedInput, timers = memory.timers): Outcome =>
+      this.#carryOut(node, this.#revived(node, state), { disk, timers, log: memory.log }, [input], afterUs)
+    switch (kind) {
+      case 'arrive': {
+        const { from, message } = chance
+        if (!isClient(from)) return step({ kind: 'received', from, message })
+        const { seq, operation } = message as Request
+        return step({ kind: 'requested', client: from, seq, operation })
+      }
+      case 'fire': {
+        const others = memory.timers.filter((one) => one !== chance)
+        return step({ kind: 'fired', timer: chance.timer }, others)
+      }
+      case 'crash':
+        return { next: this.#memory(node, null, disk, []), sent: [], told: [], news: null }
+      case 'start': {
+        if (pastRepair(disk) !== null)
+          return { next: this.#memory(node, null, disk, []), sent: [], told: [], news: null }
+        const born = this.#protocol.create(this.#seats[node]!.context, plainCopy(disk))
+        return this.#carryOut(node, born, { disk, timers: [] }, [{ kind: 'started' }], afterUs)
+      }
+      default:
+        return unreachable(kind)
+    }
+  }
+
+  #revived(node: number, memory: unknown): unknown {
+    const fresh = this.#protocol.create(this.#seats[node]!.context, emptyDisk(this.#protocol.tables))
+    return revived(plainCopy(memory), fresh)
+  }
+
+  #carryOut(
+    node: number,
+    state: unknown,
+    from: {
+      readonly disk: DiskImage
+      readonly timers: readonly TimeOut[]
+      readonly gate?: GateMoment
+      readonly log?: number
+    },
+    inputs: readonly UntimedInput[],
+    afterUs: number,
+  ): Outcome {
+    const { context, clock } = this.#seats[node]!
+    const { self, nodes } = context
+    const timers = new Map(from.timers.map((one) => [one.timer, one]))
+    const sent: number[] = []
+    const told: Happening[] = []
+    const gate = new Gate(
+      {
+        persist: ({ version, writes }) => void told.push({ kind: 'wrote', node: self, version, writes }),
+        send: (to, message) => {
+          told.push({ kind: 'sent', id: 0, from: self, to, message })
+          if (isClient(to)) return
+          sent.push(this.#chances.of({ kind: 'arrive', node: nodes.indexOf(to), from: self, message }).id)
+        },
+        setTimer: ({ timer, toUs }) =>
+          void timers.set(timer, this.#timeOut(node, timer, realSpan(clock, toUs))),
+        cancelTimer: (timer) => void timers.delete(timer),
+        note: (note) => void told.push({ kind: 'noted', node: self, note }),
+      },
+      from.gate,
+    )
+    const nowUs = ownTime(clock, this.#fromUs + afterUs)
+    const disk = new Disk(from.disk)
+    const waiting = [...inputs]
+    do {
+      const input = waiting.shift()
+      if (input !== undefined) gate.carryOut(this.#protocol.step(state, timed(input, clock, nowUs)))
+      if (gate.writes.length > 0) told.push({ kind: 'synced', node: self, upTo: gate.written })
+      for (const { writes, done } of gate.open(gate.written)) {
+        disk.write(writes)
+        if (done !== undefined) waiting.push({ kind: 'persisted', done })
+      }
+    } while (waiting.length > 0)
+    const next = this.#memory(node, state, disk.image, [...timers.values()])
+    const notes = told.filter(({ kind }) => kind === 'noted')
+    return { next, sent, told, news: notes.length === 0 ? null : this.#digest.of([from.log, notes]) }
+  }
+
+  #timeOut(node: number, timer: string, waitUs: number): TimeOut {
+    return this.#chances.of({ kind: 'fire', node, timer, waitUs: Math.max(0, waitUs) }) as TimeOut
+  }
+
+  #memory(node: number, state: unknown, disk: DiskImage, timers: readonly TimeOut[]): Memory {
+    const data = state === null ? null : memoryOf(state)
+    const ids = timers.map(({ id }) => id).sort((a, b) => a - b)
+    const key = this.#digest.of([node, data, ids, data === null || this.#keepsDisks ? disk : null])
+    let memory = this.#memories.get(key)
+    if (memory === undefined) {
+      const view = state === null ? null : this.#protocol.describe(state)
+      const log = this.#digest.of(view?.log ?? [])
+      const claims = view === null ? [] : this.#claimsOf(node, view)
+      memory = { id: this.#memories.size, state: data, disk, timers, log, claims, outcomes: new Map() }
+      this.#memories.set(key, memory)
+    }
+    return memory
+  }
+
+  #claimsOf(node: number, { leads, epoch, log, suspects = [] }: NodeView): number[] {
+    const decided = log.filter(({ status }) => status !== 'tentative')
+    const claims = [
+      ...decided.map(({ index, epoch: of, text }) => `${index} ${of} ${text}`),
+      ...(leads ? [`${node} leads ${epoch} ${log.map((row) => `${row.index} ${row.epoch}`).join()}`] : []),
+      ...suspects.map((one) => `${node} ${one.state} ${one.node}`),
+    ]
+    return claims.map((claim) => {
+      let id = this.#claims.get(claim)
+      if (id === undefined) this.#claims.set(claim, (id = this.#claims.size))
+      return id
+    })
+  }
+}
+
+/** Shares its tables with another image until they are written to. */
+class Disk {
+  image: DiskImage
+  readonly #own = new Set<string>()
+
+  constructor(image: DiskImage) {
+    this.image = image
+  }
+
+  write(writes: readonly DurableWrite[]): void {
+    for (const write of writes) {
+      if (this.#own.size === 0) this.image = new Map(this.image)
+      if (!this.#own.has(write.table)) this.image.set(write.table, new Map(this.image.get(write.table)))
+      this.#own.add(write.table)
+      applyWrite(this.image, write)
+    }
+  }
+}

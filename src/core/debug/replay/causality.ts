@@ -1,0 +1,197 @@
+import type { Request, Response } from '../../model/envelope.ts'
+import { isClient, type ClientId, type NodeId } from '../../model/identity.ts'
+import type { EventOf, TraceEvent } from '../../trace/event.ts'
+import { Interference } from './interference.ts'
+import type { Causes } from './replayed-node.ts'
+
+/** The events before or after one of them that have to do with it, in their order. */
+export interface Followed {
+  readonly events: readonly TraceEvent[]
+  /** `seq` of those with nothing between. */
+  readonly direct: readonly number[]
+  /** There may be more: further away than was looked, or than are given. */
+  readonly isCut: boolean
+}
+
+interface Link {
+  readonly event: TraceEvent
+  /** From what it followed directly, by `seq`; 0: from something before the window. */
+  readonly causes: readonly number[]
+  /** What followed from it directly. */
+  readonly effects: number[]
+  /** The request, timer or fault with which it began. Null: news of the disk, which are about many. */
+  readonly origin: number | null
+  /** The messages of its kind and origin that reached the same address just before and just after it. */
+  readonly earlier: number | null
+  later: number | null
+}
+
+/**
+ * What followed from what within a window of a run that is stepped again: back to a client's request, a timer or a fault.
+ * A node often acts on the last of several messages: the third vote, the second copy. The others of that kind count as
+ * causes too, where they came of the same request or timer.
+ */
+export class Causality {
+  readonly #links = new Map<number, Link>()
+  readonly #sent = new Map<number, EventOf<'sent'>>()
+  /** Messages that have not arrived, by their numbers. */
+  readonly #underWay = new Map<number, EventOf<'sent'>>()
+  /** The last write of each node that is safe. */
+  readonly #synced = new Map<NodeId, number>()
+  /** What came last, by address, origin and kind. */
+  readonly #newest = new Map<string, number>()
+  /** Where a node heard of a request, by node, client and number. */
+  readonly #requests = new Map<string, number>()
+  /** What a client acts upon: its own wish, or the last answer to it. */
+  readonly #turns = new Map<ClientId, { readonly op: number; readonly seq: number }>()
+  readonly #interference: Interference
+  #isOver = false
+
+  constructor(nodes: readonly NodeId[]) {
+    this.#interference = new Interference(nodes)
+  }
+
+  /** The next event. `made`: from what it followed, if a step of a node brought it out. */
+  see(event: TraceEvent, made: Causes): void {
+    const { seq } = event
+    const causes = made.length > 0 ? [...made, ...this.#answered(event)] : this.#causesOf(event)
+    const origin = event.kind === 'synced' ? null : this.#originOf(causes, seq)
+    const earlier = event.kind === 'delivered' ? this.#gathered(event, origin) : null
+    this.#links.set(seq, { event, causes, effects: [], origin, earlier, later: null })
+    for (const cause of causes) this.#links.get(cause)?.effects.push(seq)
+    if (earlier !== null) this.#links.get(earlier)!.later = seq
+    this.#remember(event)
+  }
+
+  /** The run ends here: what is on its way will never arrive. */
+  end(): void {
+    this.#isOver = true
+  }
+
+  /** All that the event followed from; of more than `countMax` the nearest. */
+  causesOf(seq: number, countMax: number): Followed {
+    const direct = this.#links.get(seq)?.causes ?? []
+    const found = new Set(direct)
+    let isCut = false
+    for (const at of found) {
+      if (found.size > countMax) break
+      const link = this.#links.get(at)
+      if (link === undefined) {
+        found.delete(at)
+        isCut = true
+        continue
+      }
+      for (const cause of link.causes) found.add(cause)
+      if (link.earlier !== null) found.add(link.earlier)
+    }
+    return this.#followed(found, direct, countMax, isCut)
+  }
+
+  /** All that followed from it; of more than `countMax` the nearest. */
+  consequencesOf(seq: number, countMax: number): Followed {
+    const found = new Set<number>()
+    /** They, and what a node acted upon together with one of them. */
+    const gathered = new Set([seq])
+    for (const at of gathered) {
+      if (found.size > countMax) break
+      const { effects, later } = this.#links.get(at)!
+      for (const effect of effects) {
+        found.add(effect)
+        gathered.add(effect)
+      }
+      if (later !== null) gathered.add(later)
+    }
+    const isCut = !this.#isOver && [seq, ...found].some((at) => this.#isUnderWay(this.#links.get(at)!.event))
+    return this.#followed(found, this.#links.get(seq)!.effects, countMax, isCut)
+  }
+
+  /** The kinds of the messages that events are about, by their numbers, as far as their sending was seen. */
+  typesIn(events: readonly TraceEvent[]): { readonly [id: number]: string } {
+    const sent = events.flatMap((event) => ('id' in event ? (this.#sent.get(event.id) ?? []) : []))
+    return Object.fromEntries(sent.map(({ id, message }) => [id, message.type]))
+  }
+
+  #isUnderWay(event: TraceEvent): boolean {
+    if (event.kind === 'sent') return this.#underWay.has(event.id)
+    return event.kind === 'wrote' && event.version > (this.#synced.get(event.node) ?? 0)
+  }
+
+  #followed(
+    found: ReadonlySet<number>,
+    direct: readonly number[],
+    countMax: number,
+    isCut: boolean,
+  ): Followed {
+    const nearest = [...found].slice(0, countMax).sort((a, b) => a - b)
+    return {
+      events: nearest.map((seq) => this.#links.get(seq)!.event),
+      direct: nearest.filter((seq) => direct.includes(seq)),
+      isCut: isCut || found.size > countMax,
+    }
+  }
+
+  #gathered({ id, to, seq, message }: EventOf<'delivered'>, origin: number | null): number | null {
+    const place = `${to} ${origin} ${(message ?? this.#sent.get(id)?.message)?.type}`
+    const earlier = this.#newest.get(place) ?? null
+    this.#newest.set(place, seq)
+    return earlier
+  }
+
+  #originOf(causes: readonly number[], seq: number): number {
+    for (const cause of causes) {
+      const link = this.#links.get(cause)
+      // One that lies before the window stands for its own origin.
+      const origin = link === undefined ? cause : link.origin
+      if (origin !== null && origin !== 0) return origin
+    }
+    return seq
+  }
+
+  /** Of what no node stepped. */
+  #causesOf(event: TraceEvent): readonly number[] {
+    const outer = this.#interference.behind(event)
+    switch (event.kind) {
+      case 'delivered':
+      case 'dropped':
+        return [this.#sent.get(event.id)?.seq ?? 0, ...outer]
+      case 'sent':
+        return isClient(event.from) ? [this.#turnOf(event.from, (event.message as Request).seq)] : []
+      case 'completed':
+        return [this.#turnOf(event.client, event.op)]
+      default:
+        return outer
+    }
+  }
+
+  #turnOf(client: ClientId, op: number): number {
+    const turn = this.#turns.get(client)
+    return turn?.op === op ? turn.seq : 0
+  }
+
+  /** The request that a node answers: what made it answer just now may have been another one. */
+  #answered(event: TraceEvent): readonly number[] {
+    if (event.kind !== 'sent' || !isClient(event.to)) return []
+    const request = this.#requests.get(`${event.from} ${event.to} ${(event.message as Response).seq}`)
+    return request === undefined ? [] : [request]
+  }
+
+  #remember(event: TraceEvent): void {
+    const { seq } = event
+    this.#interference.see(event, this.#underWay)
+    if (event.kind === 'invoked') this.#turns.set(event.client, { op: event.op, seq })
+    else if (event.kind === 'sent') {
+      this.#sent.set(event.id, event)
+      this.#underWay.set(event.id, event)
+    } else if (event.kind === 'dropped') this.#underWay.delete(event.id)
+    else if (event.kind === 'synced') this.#synced.set(event.node, event.upTo)
+    else if (event.kind === 'delivered') this.#arrived(event)
+  }
+
+  #arrived({ id, from, to, seq, message = this.#sent.get(id)?.message }: EventOf<'delivered'>): void {
+    this.#underWay.delete(id)
+    const { seq: op } = (message ?? {}) as { readonly seq?: number }
+    if (op === undefined) return
+    if (isClient(from)) this.#requests.set(`${to} ${from} ${op}`, seq)
+    else if (isClient(to) && (this.#turns.get(to)?.op ?? op) === op) this.#turns.set(to, { op, seq })
+  }
+}

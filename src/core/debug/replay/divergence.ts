@@ -1,0 +1,22 @@
+import type { NodeId } from '../../model/identity.ts'
+import { sentence, type Sentence } from '../../model/sentence.ts'
+import type { Restepper } from './replayer.ts'
+
+/** The nodes whose recorded behaviour this build does not reproduce. */
+export interface Divergence {
+  readonly nodes: readonly NodeId[]
+  /** The `seq` of the first event that differs. */
+  readonly event: number
+}
+
+/** The optional `divergence` member of a result: absent if every node has been verified so far. */
+export function divergenceOf({ difference, nodes }: Restepper): { readonly divergence?: Divergence } {
+  if (difference === null) return {}
+  const diverged = [...nodes].filter(([, node]) => node.now.hasDiverged).map(([id]) => id)
+  return { divergence: { nodes: diverged, event: difference.seq } }
+}
+
+/** Says what is missing from the nodes' state, or from the causes of an event. */
+export function divergenceNotice({ nodes, event }: Divergence, of: 'state' | 'causes'): Sentence {
+  return sentence(`restep.diverged.${of}`, { nodes: nodes.join(', '), event })
+}

@@ -1,0 +1,117 @@
+import { diskFaults, faultKinds, kindNamed, kindOfFault } from '../../fault/kinds/index.ts'
+import { meantOf } from '../../fault/message-rules.ts'
+import type { Link } from '../../fault/partition.ts'
+import { touchedLinks } from '../../fault/trouble.ts'
+import type { NodeId } from '../../model/identity.ts'
+import type { EventOf, TraceEvent } from '../../trace/event.ts'
+
+interface Lasting {
+  readonly event: EventOf<'injected'>
+  readonly links: ReadonlySet<Link>
+}
+
+/** What is behind events that no step of a node brings out: faults, hands, and the lives of nodes. */
+export class Interference {
+  readonly #nodes: readonly NodeId[]
+  readonly #faults = new Map<string, Lasting>()
+  /** Faults that are commands, until a node takes them. */
+  readonly #commands = new Map<string, number>()
+  /** Where the last life of a node began, ended, or was given back to it. */
+  readonly #lives = new Map<NodeId, number>()
+  /** Where somebody laid hands on a message, by its number, or on a timer: `n1 election`. */
+  readonly #hands = new Map<number | string, number>()
+
+  constructor(nodes: readonly NodeId[]) {
+    this.#nodes = nodes
+  }
+
+  /** By `seq`; 0: something before the first event that was seen. */
+  behind(event: TraceEvent): readonly number[] {
+    switch (event.kind) {
+      case 'delivered':
+        return known(this.#hands.get(event.id))
+      case 'dropped':
+        return this.#behindLoss(event)
+      case 'fired':
+        return known(this.#hands.get(`${event.node} ${event.timer}`))
+      case 'administered':
+        return known(this.#commands.get(event.command.kind))
+      case 'healed':
+        return [this.#faults.get(event.fault)?.event.seq ?? 0]
+      case 'crashed':
+        return this.#strikes(event.node, [
+          ...faultKinds.filter((kind) => kindOfFault(kind).keepsDown),
+          ...diskFaults.filter((kind) => kindOfFault(kind).absence),
+        ])
+      case 'damaged':
+      case 'refused':
+        return this.#strikes(event.node, diskFaults)
+      case 'wiped':
+        return this.#strikes(event.node, ['wipe'])
+      case 'paused':
+      case 'resumed':
+        return this.#strikes(event.node, ['pause'])
+      case 'woke': {
+        const clocks = this.#strikes(
+          event.node,
+          faultKinds.filter((kind) => kindOfFault(kind).group === 'clock'),
+        )
+        return clocks.length > 0 ? clocks : known(this.#lives.get(event.node))
+      }
+      case 'started':
+      case 'supervised':
+        return known(this.#lives.get(event.node))
+      default:
+        return []
+    }
+  }
+
+  /** `underWay`: messages that have not arrived, in the order of their sending. */
+  see(event: TraceEvent, underWay: ReadonlyMap<number, EventOf<'sent'>>): void {
+    const { kind, seq } = event
+    if (kind === 'injected') {
+      const links = new Set(touchedLinks({ ...event, kind: event.faultKind }, this.#nodes))
+      this.#faults.set(event.fault, { event, links })
+      const command = kindNamed(event.faultKind)?.command
+      if (command !== undefined) this.#commands.set(command, seq)
+    } else if (kind === 'healed') this.#faults.delete(event.fault)
+    else if (kind === 'administered') this.#commands.delete(event.command.kind)
+    else if (kind === 'fired') this.#hands.delete(`${event.node} ${event.timer}`)
+    else if (kind === 'started' || kind === 'crashed' || kind === 'supervised')
+      this.#lives.set(event.node, seq)
+    else if (kind === 'intervened' && event.isVain !== true) this.#onDeed(event, underWay)
+  }
+
+  #onDeed({ deed, seq }: EventOf<'intervened'>, underWay: ReadonlyMap<number, EventOf<'sent'>>): void {
+    if (deed.kind === 'fire') this.#hands.set(`${deed.node} ${deed.timer}`, seq)
+    if (deed.kind !== 'handle') return
+    const meant = meantOf(deed.message, deed.how, [...underWay.values()])
+    if (typeof meant !== 'string') for (const { id } of meant) this.#hands.set(id, seq)
+  }
+
+  /** The faults that last and do this to the node. */
+  #strikes(node: NodeId, kinds: readonly string[]): readonly number[] {
+    return [...this.#faults.values()].flatMap(({ event }) =>
+      kinds.includes(event.faultKind) && event.targets.includes(node) ? [event.seq] : [],
+    )
+  }
+
+  #behindLoss({ id, from, to, reason }: EventOf<'dropped'>): readonly number[] {
+    if (reason === 'hand') return known(this.#hands.get(id))
+    if (reason === 'down') return known(this.#lives.get(to))
+    if (reason === 'stale') return known(this.#lives.get(from))
+    const kinds = reason === 'loss' ? ['loss', 'corrupt', 'bandwidth'] : ['partition', 'byzantine']
+    const able = [...this.#faults.values()].filter(({ event }) => kinds.includes(event.faultKind))
+    const touching = able.filter(
+      ({ event, links }) =>
+        links.has(`${from}>${to}`) || (event.faultKind === 'byzantine' && event.targets.includes(from)),
+    )
+    // Links of clients are cut with those of their node.
+    const meant = touching.length > 0 ? touching : able
+    return meant.length > 0 ? meant.map(({ event }) => event.seq) : [0]
+  }
+}
+
+function known(seq: number | undefined): readonly number[] {
+  return seq === undefined ? [] : [seq]
+}

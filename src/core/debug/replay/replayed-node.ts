@@ -1,0 +1,453 @@
+import { required } from '../../base/assert.ts'
+import { jsonDifference } from '../../base/json-difference.ts'
+import type { Json } from '../../base/json.ts'
+import { prng, prngFrom, type Prng, type PrngPlace } from '../../base/prng.ts'
+import { ownTime, timed, trueClock } from '../../fault/node-clock.ts'
+import type { ClockSetting } from '../../model/clock-setting.ts'
+import type { DeedAction } from '../../model/intervention.ts'
+import { applyWrite, emptyDisk, type DiskImage, type DurableWrite, type Key } from '../../model/durable.ts'
+import type { Note } from '../../model/effect.ts'
+import type { Address } from '../../model/identity.ts'
+import type { UntimedInput } from '../../model/input.ts'
+import type { Message } from '../../model/message.ts'
+import type { NodeView } from '../../model/node-view.ts'
+import { isRoleNote } from '../../model/note.ts'
+import { Gate, type GateMoment, type NodeDriver } from '../../node/gate.ts'
+import { nodeSight } from '../../node/durable-view.ts'
+import type { Config, NodeContext, Protocol } from '../../protocol/contract.ts'
+import { memoryOf, revived } from '../../protocol/memory.ts'
+import type { NodeMoment } from '../../simulator/moment.ts'
+import type { EventOf, TraceEvent } from '../../trace/event.ts'
+import type { Mismatch } from './difference.ts'
+
+/** An event as a place in the run. */
+type Place = Pick<TraceEvent, 'seq' | 'timeUs'>
+
+/**
+ * From what something followed directly, by `seq`: the input in whose step it was made, with the write that this input told
+ * of; the sync that a message had to wait for; and what the same step had noted or written just before.
+ */
+export type Causes = readonly number[]
+
+/** The place in the trace of a note or a write; 0: the trace has not told of it. */
+interface Told {
+  seq: number
+}
+
+/** How a step brought something out. */
+interface Origin {
+  /** All but the last of them. */
+  readonly causes: Causes
+  readonly after: Told | null
+}
+
+interface Made<T> extends Origin {
+  readonly what: T
+}
+
+/** What the trace must tell of a node next, in this order. */
+type Fact =
+  | { readonly kind: 'wrote'; readonly version: number; readonly writes: readonly DurableWrite[] }
+  | { readonly kind: 'noted'; readonly note: Note }
+
+/** Everything that is known of a node at one moment but its state and its gate: plain data. */
+interface Standing {
+  isUp: boolean
+  isPaused: boolean
+  /** It has betrayed: what it sends is no longer what it stepped. */
+  isTraitor: boolean
+  /** Its steps did not reproduce the trace. From then on it has no memory and no timers, and follows the trace alone. */
+  hasDiverged: boolean
+  /** The last role that the trace records for this incarnation. */
+  notedRole: string | null
+  incarnation: number
+  /** The settings and the planted mistake in force: somebody may have changed them on the way. */
+  config: Config
+  mutant: string | null
+  /** By its own clock, at its last input. */
+  nowUs: number
+  clock: ClockSetting
+  /** What is safe. */
+  disk: DiskImage
+  /** The last recorded write, and the recorded writes that are not durable yet, by version. */
+  told: number
+  unsynced: Map<number, Pick<EventOf<'wrote'>, 'seq' | 'writes'>>
+  /** When each timer is due, by its own clock. */
+  timers: Map<string, number>
+  facts: (Made<Fact> & { readonly place: Told })[]
+  /** Messages that are free to leave and that the trace has not told of, by receiver. */
+  leaving: Map<Address, Made<Message>[]>
+  /** From what its last input, or whatever the trace told of it since, followed. */
+  causes: Causes
+  /** The mistake that it tripped over in its last step; it must have stopped. */
+  tripped: string | null
+}
+
+/** A node as plain data, from which it can be stepped on. */
+export interface KeptNode extends Readonly<Standing> {
+  readonly gate: GateMoment<Origin>
+  /** Null: it has none. */
+  readonly memory: unknown
+  readonly chance: PrngPlace | null
+}
+
+export interface SteppedNodeSetup {
+  readonly protocol: Protocol
+  readonly context: NodeContext
+  readonly seed: number
+  readonly driver: 'live' | 'simulated'
+}
+
+/**
+ * One node of a recorded run, stepped again: its inputs come from the trace, and whatever its steps bring out must be
+ * what the trace tells next. What gives a mismatch gives the first one that it finds, or null.
+ */
+export class SteppedNode {
+  readonly #setup: SteppedNodeSetup
+  readonly #now: Standing
+  readonly #gate: Gate<Origin>
+  #state: unknown = null
+  #chance: Prng | null = null
+
+  constructor(setup: SteppedNodeSetup, kept: KeptNode | null = null) {
+    this.#setup = setup
+    if (kept === null) {
+      this.#now = unborn(setup)
+      this.#gate = new Gate(this.#driver())
+      return
+    }
+    const { memory, chance, gate, ...standing } = kept
+    this.#now = { ...standing }
+    this.#gate = new Gate(this.#driver(), gate)
+    this.#chance = chance === null ? null : prngFrom(chance)
+    if (memory !== null) this.#state = revived(memory, this.#fresh(emptyDisk(setup.protocol.tables)))
+  }
+
+  get now(): Readonly<Standing> {
+    return this.#now
+  }
+
+  /** Null while it is down. */
+  get memory(): unknown {
+    return this.#state === null ? null : memoryOf(this.#state)
+  }
+
+  /** Shares everything with the node: to be packed before its next step. */
+  get kept(): KeptNode {
+    return {
+      ...this.#now,
+      gate: this.#gate.moment,
+      memory: this.memory,
+      chance: this.#chance?.place() ?? null,
+    }
+  }
+
+  /** The same as a moment of either driver has it. */
+  get moment(): NodeMoment {
+    const { leaving, gate, ...kept } = this.kept
+    const free = [...leaving].flatMap(([to, messages]) =>
+      messages.map(({ what: message }) => ({ needs: 0, to, message, as: null })),
+    )
+    const messages = [...free, ...gate.messages].map((one) => ({ ...one, origin: undefined }))
+    return { ...kept, gate: { ...gate, messages } }
+  }
+
+  view(): NodeView | null {
+    if (this.#state === null) return null
+    const { protocol } = this.#setup
+    return nodeSight(protocol.describe(this.#state), protocol.log, {
+      waiting: this.#gate.writes,
+      has: (table, key) => this.#now.disk.get(table)?.has(key) ?? false,
+    })
+  }
+
+  /** Null while it is down. A diverged node has its last recorded role, or else the role with which such a node starts. */
+  role(): string | null {
+    const { hasDiverged, isUp, notedRole, disk } = this.#now
+    if (!hasDiverged || !isUp) return this.view()?.role ?? null
+    if (notedRole !== null) return notedRole
+    try {
+      return this.#setup.protocol.describe(this.#fresh(readBack(disk, this.#setup.driver))).role
+    } catch {
+      // This build cannot read the rows that the recording build wrote.
+      return null
+    }
+  }
+
+  /** Stops stepping this node and drops everything that the trace does not record. */
+  diverge(): void {
+    const { told, unsynced, notedRole } = this.#now
+    this.#state = null
+    this.#gate.close(told)
+    Object.assign(this.#now, { ...idle(), unsynced, notedRole, hasDiverged: true })
+  }
+
+  start(incarnation: number, at: Place): void {
+    Object.assign(this.#now, { isUp: true, incarnation, nowUs: 0 })
+    // A live node takes its first step later than the cluster says that it starts, and tells when.
+    if (this.#setup.driver === 'simulated') this.#begin(at)
+  }
+
+  wake(clock: ClockSetting, at: Place): void {
+    this.#now.clock = clock
+    if (this.#setup.driver === 'live' && this.#now.isUp && this.#state === null) this.#begin(at)
+  }
+
+  pause(isPaused: boolean): void {
+    this.#now.isPaused = isPaused
+  }
+
+  /** It goes on with other settings, or with another planted mistake. */
+  configure({ config, mutant = this.#now.mutant }: DeedAction & { readonly kind: 'configure' }): void {
+    Object.assign(this.#now, { config: { ...this.#now.config, ...config }, mutant })
+    if (this.#state !== null)
+      this.#state = revived(memoryOf(this.#state), this.#fresh(emptyDisk(this.#setup.protocol.tables)))
+  }
+
+  /** Somebody lets a timer go off ahead of its time. */
+  hasten(timer: string): void {
+    if (this.#now.timers.has(timer)) this.#now.timers.set(timer, 0)
+  }
+
+  betray(): void {
+    this.#now.isTraitor = true
+  }
+
+  crash(lost: readonly number[]): void {
+    const { disk, told, unsynced } = this.#now
+    const gone = new Set(lost)
+    for (const [version, { writes }] of unsynced)
+      if (!gone.has(version)) for (const write of writes) applyWrite(disk, write)
+    this.#state = null
+    // What it did last and nobody heard of has never happened: its next life counts on from what was told.
+    this.#gate.close(told)
+    Object.assign(this.#now, { isUp: false, isPaused: false, ...idle() })
+  }
+
+  wipe(): void {
+    this.#now.disk = emptyDisk(this.#setup.protocol.tables)
+  }
+
+  /** Its disk is not as it was written. */
+  damage(changes: readonly DurableWrite[]): void {
+    for (const change of changes) applyWrite(this.#now.disk, change)
+  }
+
+  /** Something happens to the node. */
+  take(input: UntimedInput, at: Place): Mismatch | null {
+    const untold = this.#untold()
+    if (untold !== null) return untold
+    this.#look(at)
+    if (this.#now.hasDiverged) return null
+    if (this.#state === null) return { reason: 'down' }
+    if (input.kind === 'fired' && !this.#takeDue(input.timer)) return { reason: 'timer', what: input.timer }
+    this.#step(input)
+    return null
+  }
+
+  /** Its writes up to that version are safe: what waited for them may leave, and the node is told. */
+  sync(upTo: number, at: Place): Mismatch | null {
+    const untold = this.#untold()
+    if (untold !== null) return untold
+    const { disk, unsynced, hasDiverged } = this.#now
+    this.#look(at)
+    if (hasDiverged) {
+      this.#syncRecorded(upTo)
+      return null
+    }
+    for (const { version, writes, done } of this.#gate.open(upTo)) {
+      for (const write of writes) applyWrite(disk, write)
+      const seq = unsynced.get(version)?.seq ?? 0
+      unsynced.delete(version)
+      if (done === undefined) continue
+      this.#now.causes = [at.seq, seq]
+      this.#step({ kind: 'persisted', done })
+    }
+    return null
+  }
+
+  wrote({ version, writes, seq }: EventOf<'wrote'>): Mismatch | null {
+    this.#now.told = version
+    this.#now.unsynced.set(version, { seq, writes })
+    return this.#tell({ kind: 'wrote', version, writes }, seq)
+  }
+
+  noted({ note, seq }: EventOf<'noted'>): Mismatch | null {
+    if (isRoleNote(note)) this.#now.notedRole = note.role
+    return this.#tell({ kind: 'noted', note }, seq)
+  }
+
+  /**
+   * Of a traitor only the causes are looked at: it says something else in the place of what it stepped, and more besides
+   * (`as`: in another's name), which follows from what it did just before.
+   */
+  sent({ to, message, as }: EventOf<'sent'>): Mismatch | null {
+    const made = as === undefined ? this.#now.leaving.get(to)?.shift() : undefined
+    if (!this.#now.isTraitor) return this.#compare(message, made)
+    if (made !== undefined) this.#now.causes = causesOf(made)
+    return null
+  }
+
+  #syncRecorded(upTo: number): void {
+    const { disk, unsynced, causes } = this.#now
+    const synced = [...unsynced].filter(([version]) => version <= upTo)
+    for (const [version, { writes }] of synced) {
+      for (const write of writes) applyWrite(disk, write)
+      unsynced.delete(version)
+    }
+    this.#now.causes = [...causes, ...synced.map(([, { seq }]) => seq)]
+  }
+
+  #tell(recorded: Fact, seq: number): Mismatch | null {
+    const made = this.#now.facts.shift()
+    if (made !== undefined) made.place.seq = seq
+    return this.#compare(recorded, made)
+  }
+
+  #compare(recorded: unknown, made: Made<unknown> | undefined): Mismatch | null {
+    if (this.#now.hasDiverged) return null
+    if (made === undefined) return { reason: 'surplus' }
+    const found = jsonDifference(made.what, recorded)
+    if (found !== null) return { reason: 'other', ...found }
+    this.#now.causes = causesOf(made)
+    return null
+  }
+
+  /** What its last steps brought out and the trace passes over in silence. */
+  #untold(): Mismatch | null {
+    const { tripped, facts } = this.#now
+    if (tripped !== null) return { reason: 'tripped', what: tripped }
+    const fact = facts[0]?.what
+    if (fact === undefined) return null
+    return {
+      reason: 'missing',
+      what: fact.kind === 'noted' ? `noted ${fact.note.kind}` : `wrote ${fact.version}`,
+    }
+  }
+
+  #fresh(disk: DiskImage): unknown {
+    const { config, mutant } = this.#now
+    return this.#setup.protocol.create({ ...this.#setup.context, config, mutant }, disk)
+  }
+
+  #begin(at: Place): void {
+    const { driver, seed, context } = this.#setup
+    const { incarnation, disk } = this.#now
+    if (driver === 'live') this.#chance = prng(seed, `timers ${context.self} ${incarnation}`)
+    else this.#chance ??= prng(seed, `timers ${context.self}`)
+    this.#look(at)
+    if (this.#now.hasDiverged) return
+    try {
+      this.#state = this.#fresh(readBack(disk, driver))
+    } catch (failure) {
+      this.#now.tripped = String(failure)
+    }
+    this.#step({ kind: 'started' })
+  }
+
+  #look({ seq, timeUs }: Place): void {
+    this.#now.nowUs = Math.max(this.#now.nowUs, ownTime(this.#now.clock, timeUs))
+    this.#now.causes = [seq]
+  }
+
+  /** False: that timer was not set, or is not due. */
+  #takeDue(timer: string): boolean {
+    const { timers, nowUs } = this.#now
+    const dueUs = timers.get(timer) ?? Infinity
+    timers.delete(timer)
+    // Where the clock does not go like the run's, both ways of reckoning round by themselves.
+    return dueUs <= nowUs + 1
+  }
+
+  #step(input: UntimedInput): void {
+    if (this.#now.tripped !== null) return
+    try {
+      this.#gate.carryOut(
+        this.#setup.protocol.step(this.#state, timed(input, this.#now.clock, this.#now.nowUs)),
+      )
+    } catch (failure) {
+      this.#now.tripped = failure instanceof Error ? failure.message : String(failure)
+    }
+  }
+
+  #driver(): NodeDriver<Origin> {
+    const now = this.#now
+    return {
+      persist: ({ version, writes }) => this.#expect({ kind: 'wrote', version, writes }),
+      origin: () => this.#origin,
+      send: (to, what, _as, { causes, after }) => {
+        // One that had to wait leaves because of the sync as well.
+        const all = causes === now.causes ? causes : [...causes, ...now.causes]
+        this.#leave(to, { what, causes: all, after })
+      },
+      setTimer: ({ timer, fromUs, toUs }) => {
+        const chance = required(
+          this.#chance,
+          `${this.#setup.context.self} has a stream of chance once it steps.`,
+        )
+        now.timers.set(timer, now.nowUs + chance.integer(fromUs, toUs))
+      },
+      cancelTimer: (timer) => void now.timers.delete(timer),
+      note: (note) => this.#expect({ kind: 'noted', note }),
+    }
+  }
+
+  #expect(what: Fact): void {
+    this.#now.facts.push({ what, ...this.#origin, place: { seq: 0 } })
+  }
+
+  get #origin(): Origin {
+    const { causes, facts } = this.#now
+    const last = facts.at(-1)
+    // Several steps may follow from one sync, each with causes of its own.
+    return { causes, after: last?.causes === causes ? last.place : null }
+  }
+
+  #leave(to: Address, message: Made<Message>): void {
+    const { leaving } = this.#now
+    const others = leaving.get(to)
+    if (others === undefined) leaving.set(to, [message])
+    else others.push(message)
+  }
+}
+
+function causesOf({ causes, after }: Made<unknown>): Causes {
+  return after === null || after.seq === 0 ? causes : [...causes, after.seq]
+}
+
+function unborn({ protocol, context: { config, mutant } }: SteppedNodeSetup): Standing {
+  return {
+    config,
+    mutant,
+    isUp: false,
+    isPaused: false,
+    isTraitor: false,
+    hasDiverged: false,
+    incarnation: 0,
+    nowUs: 0,
+    clock: trueClock,
+    disk: emptyDisk(protocol.tables),
+    told: 0,
+    causes: [],
+    ...idle(),
+  }
+}
+
+/** What the end of a life leaves of its work. */
+function idle(): Pick<Standing, 'unsynced' | 'notedRole' | 'timers' | 'facts' | 'leaving' | 'tripped'> {
+  return {
+    unsynced: new Map(),
+    notedRole: null,
+    timers: new Map(),
+    facts: [],
+    leaving: new Map(),
+    tripped: null,
+  }
+}
+
+/** The disk as that driver gives it to a new life: SQLite reads in order of key, virtual time in order of writing. */
+function readBack(disk: DiskImage, driver: SteppedNodeSetup['driver']): DiskImage {
+  const inOrder = (rows: ReadonlyMap<Key, Json>): [Key, Json][] =>
+    driver === 'live' ? [...rows].sort(([a], [b]) => (a < b ? -1 : 1)) : [...rows]
+  return new Map([...disk].map(([table, rows]) => [table, new Map(inOrder(rows))]))
+}

@@ -1,0 +1,258 @@
+import { required } from '../../base/assert.ts'
+import { unreachable } from '../../base/unreachable.ts'
+import type { Fault } from '../../model/fault.ts'
+import type { Authenticator } from '../../model/authenticator.ts'
+import type { Request } from '../../model/envelope.ts'
+import { isClient, nodeIds, type NodeId } from '../../model/identity.ts'
+import type { WorkloadId } from '../../model/operation.ts'
+import { completeConfig, type Config, type Protocol } from '../../protocol/contract.ts'
+import type { EventOf, TraceEvent } from '../../trace/event.ts'
+import { MailUnderWay, type SentMail } from '../../trace/messages-in-flight.ts'
+import type { Moment } from '../../simulator/moment.ts'
+import { differenceAt, nodeOf, type Difference, type Mismatch } from './difference.ts'
+import { HandsStanding, type KeptHands } from './intervention-state.ts'
+import { RunStanding, type KeptStanding } from './run-state.ts'
+import { SteppedNode, type Causes, type KeptNode } from './replayed-node.ts'
+
+/** What must be known of a recorded run besides its trace. */
+export interface RestepSetup {
+  readonly driver: 'live' | 'simulated'
+  readonly protocol: Protocol
+  readonly config: Config
+  readonly mutant: string | null
+  readonly nodes: number
+  readonly workload: {
+    readonly kind: WorkloadId
+    readonly clients: number
+    readonly accounts?: number | undefined
+  }
+  /** All that the run had, in order of their beginning. */
+  readonly faults: readonly Fault[]
+  readonly seed: number
+  /** The signatures of a node, as that driver made them. */
+  readonly authenticator: (node: NodeId) => Authenticator
+}
+
+/** Everything from which stepping can go on after that event. */
+export interface KeptState {
+  readonly seq: number
+  readonly timeUs: number
+  readonly nodes: ReadonlyMap<NodeId, KeptNode>
+  readonly underWay: ReadonlyMap<number, SentMail>
+  readonly standing: KeptStanding
+  readonly hands: KeptHands
+  readonly difference: Difference | null
+}
+
+/**
+ * Steps all nodes of a fully recorded run again, live or simulated, fed with its events in order. A node is a pure `step`
+ * and its inputs are in the trace, so this gives every node's exact state at any moment; and each time a proof, because
+ * what the steps bring out must be what was recorded.
+ */
+export class Restepper {
+  readonly #nodes: ReadonlyMap<NodeId, SteppedNode>
+  readonly #mail: MailUnderWay
+  readonly #standing: RunStanding
+  readonly #hands: HandsStanding
+  #seq: number
+  #timeUs: number
+  #difference: Difference | null
+
+  constructor(setup: RestepSetup, kept: KeptState | null = null) {
+    const { protocol, mutant, workload, seed, driver } = setup
+    const nodes = nodeIds(setup.nodes)
+    const common = {
+      nodes,
+      config: completeConfig(protocol.configFields, setup.config),
+      workload: workload.kind,
+      accounts: workload.accounts,
+      mutant,
+    }
+    this.#nodes = new Map(
+      nodes.map((self) => {
+        const context = { ...common, self, authenticator: setup.authenticator(self) }
+        return [self, new SteppedNode({ protocol, context, seed, driver }, kept?.nodes.get(self))]
+      }),
+    )
+    this.#mail = new MailUnderWay(driver, kept?.underWay)
+    this.#standing = new RunStanding(workload.clients, setup.faults, kept?.standing)
+    this.#hands = new HandsStanding(kept?.hands)
+    this.#seq = kept?.seq ?? 0
+    this.#timeUs = kept?.timeUs ?? 0
+    this.#difference = kept?.difference ?? null
+  }
+
+  /** `seq` and time of the last event seen. */
+  get seq(): number {
+    return this.#seq
+  }
+  get timeUs(): number {
+    return this.#timeUs
+  }
+
+  /** The first difference so far. A node that diverges follows the trace alone; the others are still stepped and verified. */
+  get difference(): Difference | null {
+    return this.#difference
+  }
+
+  get nodes(): ReadonlyMap<NodeId, SteppedNode> {
+    return this.#nodes
+  }
+
+  get underWay(): SentMail[] {
+    return this.#mail.certain
+  }
+
+  /** Plain data, but shared with the nodes: to be packed before the next event. */
+  get kept(): KeptState {
+    const nodes = new Map([...this.#nodes].map(([id, node]) => [id, node.kept]))
+    const { now: standing } = this.#standing
+    const { now: hands } = this.#hands
+    return {
+      seq: this.#seq,
+      timeUs: this.#timeUs,
+      nodes,
+      underWay: this.#mail.all,
+      standing,
+      hands,
+      difference: this.#difference,
+    }
+  }
+
+  /** Everything from which virtual time can go on. Shares its data with the nodes. */
+  get moment(): Moment {
+    const { clients, faults, begun, messageCount } = this.#standing.now
+    return {
+      atUs: this.#timeUs,
+      seq: this.#seq,
+      messageCount,
+      nodes: new Map([...this.#nodes].map(([id, node]) => [id, node.moment])),
+      clients,
+      underWay: this.#hands.underWay(this.underWay),
+      rules: this.#hands.now.rules,
+      faults,
+      faultCount: [...begun.values()].reduce((sum, count) => sum + count, 0),
+    }
+  }
+
+  see(event: TraceEvent): void {
+    // Whoever wrote the trace may have named a node that never was.
+    const isForeign = 'node' in event && !this.#nodes.has(event.node)
+    const mismatch = isForeign ? ({ reason: 'down' } as const) : this.#onEvent(event)
+    if (mismatch !== null) this.#diverge(event, mismatch)
+    this.#mail.see(event)
+    this.#hands.see(event, () => this.underWay)
+    this.#standing.see(event)
+    this.#seq = event.seq
+    this.#timeUs = event.timeUs
+  }
+
+  /** From which inputs the last event followed; none where no step of a node brought it out. */
+  causesOf(event: TraceEvent): Causes {
+    // One that stopped by itself did so over what it was told last.
+    const isMade =
+      ['sent', 'wrote', 'noted'].includes(event.kind) ||
+      (event.kind === 'crashed' && event.reason !== undefined)
+    return isMade ? (this.#nodes.get(nodeOf(event))?.now.causes ?? []) : []
+  }
+
+  #diverge(event: TraceEvent, mismatch: Mismatch): void {
+    this.#difference ??= differenceAt(event, mismatch)
+    const node = this.#nodes.get(nodeOf(event))
+    if (node === undefined) return
+    node.diverge()
+    // The node rejected the event, which may be a sync that its disk must not miss.
+    this.#onEvent(event)
+  }
+
+  #onEvent(event: TraceEvent): Mismatch | null {
+    switch (event.kind) {
+      case 'sent':
+        return this.#nodes.get(event.from)?.sent(event) ?? null
+      case 'delivered':
+        return this.#onDelivered(event)
+      case 'fired':
+        return this.#node(event).take({ kind: 'fired', timer: event.timer }, event)
+      case 'administered':
+        return this.#node(event).take({ kind: 'administered', command: event.command }, event)
+      case 'wrote':
+        return this.#node(event).wrote(event)
+      case 'noted':
+        return this.#node(event).noted(event)
+      case 'synced':
+        return this.#node(event).sync(event.upTo, event)
+      case 'started':
+      case 'woke':
+      case 'crashed':
+      case 'wiped':
+      case 'damaged':
+      case 'paused':
+      case 'resumed':
+        this.#onLife(event, this.#node(event))
+        return null
+      case 'intervened':
+        this.#onDeed(event)
+        return null
+      case 'injected':
+        if (event.faultKind === 'byzantine')
+          for (const target of event.targets) this.#nodes.get(target)?.betray()
+        return null
+      case 'refused':
+      case 'dropped':
+      case 'healed':
+      case 'supervised':
+      case 'starved':
+      case 'invoked':
+      case 'completed':
+        return null
+      default:
+        return unreachable(event)
+    }
+  }
+
+  #onLife(
+    event: EventOf<'started' | 'woke' | 'crashed' | 'wiped' | 'damaged' | 'paused' | 'resumed'>,
+    node: SteppedNode,
+  ): void {
+    switch (event.kind) {
+      case 'started':
+        return node.start(event.incarnation, event)
+      case 'woke':
+        return node.wake(event.clock, event)
+      case 'crashed':
+        return node.crash(event.lost)
+      case 'wiped':
+        return node.wipe()
+      case 'damaged':
+        return node.damage(event.writes)
+      case 'paused':
+      case 'resumed':
+        return node.pause(event.kind === 'paused')
+      default:
+        return unreachable(event)
+    }
+  }
+
+  /** What hands do to messages shows when they arrive, and what clients ask when they do. */
+  #onDeed({ deed, isVain }: EventOf<'intervened'>): void {
+    if (isVain === true) return
+    if (deed.kind === 'fire') this.#nodes.get(deed.node)?.hasten(deed.timer)
+    if (deed.kind === 'configure') for (const node of this.#nodes.values()) node.configure(deed)
+  }
+
+  #onDelivered(event: EventOf<'delivered'>): Mismatch | null {
+    const { id, from, to } = event
+    const sent = event.message === undefined ? this.#mail.all.get(id) : event
+    const node = this.#nodes.get(to)
+    if (node === undefined) return null
+    if (sent?.message === undefined) return { reason: 'unsent' }
+    if (!isClient(from))
+      return node.take({ kind: 'received', from: sent.as ?? from, message: sent.message }, event)
+    const { seq, operation } = sent.message as Request
+    return node.take({ kind: 'requested', client: from, seq, operation }, event)
+  }
+
+  #node({ node }: { readonly node: NodeId }): SteppedNode {
+    return required(this.#nodes.get(node), `There is no node ${node} in this run.`)
+  }
+}

@@ -1,0 +1,70 @@
+import type { LastingFault } from '../../fault/kinds/kind-of-fault.ts'
+import type { Fault } from '../../model/fault.ts'
+import { clientIds, type ClientId } from '../../model/identity.ts'
+import type { ClientMoment } from '../../simulator/moment.ts'
+import type { EventOf, TraceEvent } from '../../trace/event.ts'
+import { sidesOf } from '../../trace/injection.ts'
+
+/** What stands around the nodes at one moment; plain data. */
+export interface KeptStanding {
+  readonly clients: ReadonlyMap<ClientId, ClientMoment>
+  readonly faults: ReadonlyMap<string, LastingFault>
+  /** How many faults of each kind have begun. */
+  readonly begun: ReadonlyMap<string, number>
+  /** The highest number of a message. */
+  readonly messageCount: number
+}
+
+/** A fold over the trace: what clients wait for, and which faults last. */
+export class RunStanding {
+  readonly #clients: Map<ClientId, ClientMoment>
+  readonly #faults: Map<string, LastingFault>
+  readonly #begun: Map<string, number>
+  readonly #planned: readonly Fault[]
+  #messageCount: number
+
+  /** `planned`: all faults of the run, in order of their beginning. */
+  constructor(clientCount: number, planned: readonly Fault[], kept: KeptStanding | null = null) {
+    const idle = clientIds(clientCount).map(
+      (id, process) => [id, { process, asked: 0, pending: null }] as const,
+    )
+    this.#clients = new Map(kept?.clients ?? idle)
+    this.#faults = new Map(kept?.faults)
+    this.#begun = new Map(kept?.begun)
+    this.#planned = planned
+    this.#messageCount = kept?.messageCount ?? 0
+  }
+
+  /** Shared with the fold. */
+  get now(): KeptStanding {
+    return {
+      clients: this.#clients,
+      faults: this.#faults,
+      begun: this.#begun,
+      messageCount: this.#messageCount,
+    }
+  }
+
+  see(event: TraceEvent): void {
+    if (event.kind === 'sent') this.#messageCount = Math.max(this.#messageCount, event.id)
+    else if (event.kind === 'invoked') {
+      const { client, process, op, operation, timeUs } = event
+      this.#clients.set(client, { process, asked: op, pending: { operation, sinceUs: timeUs } })
+    } else if (event.kind === 'completed') {
+      // After an unknown outcome a client goes on under another number.
+      const process = event.process + (event.outcome === 'info' ? this.#clients.size : 0)
+      this.#clients.set(event.client, { process, asked: event.op, pending: null })
+    } else if (event.kind === 'injected') this.#onInjected(event)
+    else if (event.kind === 'healed') this.#faults.delete(event.fault)
+  }
+
+  /** The trace says what a fault did, the schedule what it is; those of a kind begin in the order in which they are planned. */
+  #onInjected(event: EventOf<'injected'>): void {
+    const { fault, faultKind, targets, timeUs } = event
+    const place = this.#begun.get(faultKind) ?? 0
+    this.#begun.set(faultKind, place + 1)
+    const planned = this.#planned.filter(({ kind }) => kind === faultKind)[place]
+    const sides = 'text' in event ? sidesOf(event) : event.sides
+    if (planned !== undefined) this.#faults.set(fault, { fault: planned, sinceUs: timeUs, targets, sides })
+  }
+}

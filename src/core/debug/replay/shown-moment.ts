@@ -1,0 +1,90 @@
+import type { Json } from '../../base/json.ts'
+import { ownTime, realSpan } from '../../fault/node-clock.ts'
+import type { DiskImage } from '../../model/durable.ts'
+import type { NodeId } from '../../model/identity.ts'
+import type { LogRow } from '../../model/node-view.ts'
+import type { SentMail } from '../../trace/messages-in-flight.ts'
+import { divergenceOf, type Divergence } from './divergence.ts'
+import type { Restepper } from './replayer.ts'
+import type { SteppedNode } from './replayed-node.ts'
+
+/** A node at one moment of a run. */
+export interface ShownNode {
+  readonly node: NodeId
+  readonly up: boolean
+  readonly paused: boolean
+  /** Key of the role's word; null while it is down, like `state`. */
+  readonly role: string | null
+  /** Its whole memory. Maps are objects, sets lists. */
+  readonly state: Json
+  /** The end of its log, oldest first, as people see it; empty where the protocol has none. */
+  readonly log: readonly LogRow[]
+  /** What is safe on its disk: table → key → value. */
+  readonly tables: { readonly [table: string]: { readonly [key: string]: Json } }
+}
+
+/** A whole run at one moment. */
+export interface ShownMoment {
+  readonly atUs: number
+  readonly nodes: readonly ShownNode[]
+  /** Oldest first. */
+  readonly underWay: readonly SentMail[]
+  /** When they fire if nothing happens before, by the run's time; the next one first. */
+  readonly timers: readonly { readonly node: NodeId; readonly timer: string; readonly dueUs: number }[]
+  /** These nodes have no `state`, `log` or timers. */
+  readonly divergence?: Divergence
+}
+
+/** The run as it stands after the events that the stepper has seen, none of which is later than `atUs`. */
+export function shownMoment(stepper: Restepper, atUs: number): ShownMoment {
+  const { nodes, underWay } = stepper
+  return {
+    atUs,
+    ...divergenceOf(stepper),
+    nodes: [...nodes].map(([node, stepped]) => shownNode(node, stepped)),
+    underWay,
+    timers: [...nodes]
+      .flatMap(([node, stepped]) => timersOf(node, stepped, atUs))
+      .sort((a, b) => a.dueUs - b.dueUs),
+  }
+}
+
+function shownNode(node: NodeId, stepped: SteppedNode): ShownNode {
+  const view = stepped.view()
+  const { isUp: up, isPaused: paused, disk } = stepped.now
+  return {
+    node,
+    up,
+    paused,
+    role: view?.role ?? stepped.role(),
+    state: readable(stepped.memory),
+    log: view?.log ?? [],
+    tables: shownTables(disk),
+  }
+}
+
+function shownTables(disk: DiskImage): ShownNode['tables'] {
+  return Object.fromEntries([...disk].map(([table, rows]) => [table, Object.fromEntries(rows)]))
+}
+
+function timersOf(node: NodeId, { now }: SteppedNode, atUs: number): ShownMoment['timers'][number][] {
+  const ownUs = ownTime(now.clock, atUs)
+  return [...now.timers].map(([timer, dueUs]) => ({
+    node,
+    timer,
+    dueUs: atUs + realSpan(now.clock, dueUs - ownUs),
+  }))
+}
+
+/** A value of a node's memory as JSON: maps become objects, sets lists, and functions are left out. */
+export function readable(value: unknown): Json {
+  if (typeof value !== 'object' || value === null) return (value ?? null) as Json
+  if (value instanceof Map)
+    return Object.fromEntries([...value].map(([key, item]) => [String(key), readable(item)]))
+  if (Array.isArray(value) || value instanceof Set || ArrayBuffer.isView(value))
+    return [...(value as Iterable<unknown>)].map(readable)
+  const members = Object.entries(value).filter(
+    ([, member]) => member !== undefined && typeof member !== 'function',
+  )
+  return Object.fromEntries(members.map(([name, member]) => [name, readable(member)]))
+}

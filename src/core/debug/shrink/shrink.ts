@@ -1,0 +1,197 @@
+import type { Deed } from '../../model/intervention.ts'
+import type { Fault } from '../../model/fault.ts'
+import { clientIds } from '../../model/identity.ts'
+import { cardOf } from '../../protocol/cards.ts'
+import type { EventOf, TraceEvent } from '../../trace/event.ts'
+import { brokenUs, inVirtualTime, traceOf } from '../reproduce.ts'
+import { experimentProblem } from '../../experiment/validation/experiment-problem.ts'
+import type { Experiment } from '../../experiment/experiment.ts'
+
+/** How much happens in a run that people would have to look at. */
+export interface RunSize {
+  readonly faults: number
+  readonly operations: number
+  /** That were held, dropped or changed by hand or on purpose. */
+  readonly messages: number
+  readonly nodes: number
+  readonly clients: number
+  readonly seconds: number
+}
+
+/** Of the smallest run in which something breaks: what that is, and how large the run was in which it was seen. */
+export interface ShrunkFrom {
+  readonly check: string
+  /** The rule behind it; null: there is none. */
+  readonly rule: string | null
+  readonly before: RunSize
+  /** The run that was shrunk. Absent in older run files. */
+  readonly parentId?: string
+}
+
+/** Told after every run that was tried. */
+export type Tried = (runs: number, smallest: RunSize) => Promise<void>
+
+/** So rarely that none of the clients' own operations falls into a run: they ask what the schedule says. */
+const almostNever = 0.0001
+/** Seeds that are tried where a run does not break its promise in virtual time. */
+const seedsMax = 40
+/** More runs seldom make it smaller. */
+const runsMax = 700
+
+/**
+ * The smallest run in which all these checks still fail, as far as taking things away one after the other leads (delta debugging: Zeller and
+ * Hildebrandt 2002): faults, operations, messages, nodes, clients and time. Always in virtual time; a live run is first looked for there
+ * with its schedule and other seeds. Null: it does not happen there.
+ */
+export async function shrink(
+  experiment: Experiment,
+  checks: readonly string[],
+  tried: Tried = () => Promise.resolve(),
+): Promise<Experiment | null> {
+  const shrinker = new Shrinker(checks, tried)
+  const found = await shrinker.find(inVirtualTime(experiment))
+  return found === null ? null : shrinker.shrink(found)
+}
+
+/** `operations`: what clients asked in its run. */
+export function sizeOf(
+  { faults, deeds = [], nodes, workload, durationSeconds }: Experiment,
+  operations: number,
+): RunSize {
+  return {
+    faults: faults.length,
+    operations,
+    messages: deeds.filter(({ kind }) => kind === 'handle' || kind === 'intercept').length,
+    nodes,
+    clients: workload.clients,
+    seconds: durationSeconds,
+  }
+}
+
+class Shrinker {
+  readonly #checks: readonly string[]
+  readonly #tried: Tried
+  #runs = 0
+  #smallest: RunSize | null = null
+
+  constructor(checks: readonly string[], tried: Tried) {
+    this.#checks = checks
+    this.#tried = tried
+  }
+
+  async find(experiment: Experiment): Promise<Experiment | null> {
+    for (let i = 0; i < seedsMax; i++) {
+      const candidate = { ...experiment, seed: i === 0 ? experiment.seed : i }
+      if (await this.#breaks(candidate)) return candidate
+    }
+    return null
+  }
+
+  async shrink(found: Experiment): Promise<Experiment> {
+    let smallest = await this.#withOperationsByName(found)
+    for (let before = ''; before !== JSON.stringify(smallest) && this.#runs < runsMax;) {
+      before = JSON.stringify(smallest)
+      smallest = await this.#shorter(smallest)
+      smallest = await this.#withoutFaults(smallest)
+      smallest = await this.#withoutDeeds(smallest)
+      smallest = await this.#withFewer(smallest)
+    }
+    return smallest
+  }
+
+  /** What clients asked becomes part of the schedule: single operations can be taken away, draws of chance cannot. */
+  async #withOperationsByName(found: Experiment): Promise<Experiment> {
+    const { workload, deeds = [] } = found
+    const asked = askedIn(found, traceOf(found)).map(({ client, operation, timeUs }): Deed => {
+      return { kind: 'ask', client, operation, atMs: timeUs / 1000 }
+    })
+    const named = {
+      ...found,
+      workload: { ...workload, ratePerSecond: almostNever },
+      deeds: [...deeds, ...asked],
+    }
+    return (await this.#breaks(named)) ? named : found
+  }
+
+  async #shorter(experiment: Experiment): Promise<Experiment> {
+    let smallest = experiment
+    for (const share of [0.25, 0.5, 0.75, 0.9]) {
+      const durationSeconds = Math.ceil(smallest.durationSeconds * share * 10) / 10
+      const { deeds = [], faults } = smallest
+      const endMs = durationSeconds * 1000
+      const candidate = {
+        ...smallest,
+        durationSeconds,
+        faults: faults.filter(({ atMs }) => atMs < endMs),
+        deeds: deeds.filter(({ atMs }) => atMs < endMs),
+      }
+      if (durationSeconds < smallest.durationSeconds && (await this.#breaks(candidate))) smallest = candidate
+    }
+    return smallest
+  }
+
+  async #withoutFaults(experiment: Experiment): Promise<Experiment> {
+    const having = (faults: readonly Fault[]): Experiment => ({ ...experiment, faults })
+    return having(await this.#fewest(experiment.faults, having))
+  }
+
+  async #withoutDeeds(experiment: Experiment): Promise<Experiment> {
+    const having = (deeds: readonly Deed[]): Experiment => ({ ...experiment, deeds })
+    return having(await this.#fewest(experiment.deeds ?? [], having))
+  }
+
+  async #withFewer(experiment: Experiment): Promise<Experiment> {
+    let smallest = experiment
+    const asking = new Set(
+      (smallest.deeds ?? []).flatMap((deed) => (deed.kind === 'ask' ? [deed.client] : [])),
+    )
+    const needed = clientIds(smallest.workload.clients).findLastIndex((client) => asking.has(client)) + 1
+    for (let clients = Math.max(1, needed); clients < smallest.workload.clients; clients++) {
+      const candidate = { ...smallest, workload: { ...smallest.workload, clients } }
+      if (await this.#breaks(candidate)) smallest = candidate
+    }
+    for (let nodes = 1; nodes < smallest.nodes; nodes++) {
+      const candidate = { ...smallest, nodes }
+      if (await this.#breaks(candidate)) smallest = candidate
+    }
+    return smallest
+  }
+
+  /** A list without which nothing else can be left out: halves, quarters, … down to single items are taken away. */
+  async #fewest<T>(all: readonly T[], having: (items: readonly T[]) => Experiment): Promise<readonly T[]> {
+    let items = all
+    for (let size = Math.ceil(items.length / 2); size >= 1 && items.length > 0;) {
+      let at = 0
+      let isSmaller = false
+      while (at < items.length && this.#runs < runsMax) {
+        const rest = [...items.slice(0, at), ...items.slice(at + size)]
+        if (await this.#breaks(having(rest))) {
+          items = rest
+          isSmaller = true
+        } else at += size
+      }
+      if (size === 1 && !isSmaller) break
+      size = size === 1 ? 1 : Math.ceil(size / 2)
+    }
+    return items
+  }
+
+  async #breaks(candidate: Experiment): Promise<boolean> {
+    if (experimentProblem(candidate, cardOf(candidate.protocol)) !== null) return false
+    this.#runs++
+    const trace = traceOf(candidate)
+    const isBroken = brokenUs(candidate, this.#checks, trace) !== null
+    if (isBroken || this.#smallest === null)
+      this.#smallest = sizeOf(candidate, askedIn(candidate, trace).length)
+    await this.#tried(this.#runs, this.#smallest)
+    return isBroken
+  }
+}
+
+/** What clients asked in the working time; afterwards they read everything once more. */
+function askedIn({ durationSeconds }: Experiment, trace: readonly TraceEvent[]): EventOf<'invoked'>[] {
+  return trace.filter(
+    (event): event is EventOf<'invoked'> =>
+      event.kind === 'invoked' && event.timeUs < durationSeconds * 1_000_000,
+  )
+}

@@ -1,0 +1,78 @@
+import { diskChecks, protectionOf } from '../../disk/protection.ts'
+import { beyondOf } from '../../fault/beyond.ts'
+import { kindOfFault } from '../../fault/kinds/index.ts'
+import { nodeIds } from '../../model/identity.ts'
+import { sentence, type Sentence } from '../../model/sentence.ts'
+import { completeConfig, type Card } from '../../protocol/contract.ts'
+import type { Experiment } from '../experiment.ts'
+import { driftIn, goneIn, moments, tollsOf, type Toll } from './fault-impact.ts'
+
+/** Why a protocol promises nothing under these faults; none: it does. `faults` has the storm's draws too. */
+export function beyondReasons(planned: Experiment, card: Card): Sentence[] {
+  return [
+    ...foreignKinds(planned, card),
+    ...tooManyTraitors(planned, card),
+    ...tooMuchDrift(planned, card),
+    ...unguardedDamage(planned, card),
+  ]
+}
+
+/** Of a clock it is asked how wrong it is. */
+function foreignKinds({ faults }: Experiment, card: Card): Sentence[] {
+  const beyond = beyondOf(card).filter((kind) => kind !== 'clock')
+  const foreign = faults.filter((fault) =>
+    beyond.includes(kindOfFault(fault.kind).countsAs?.(fault) ?? fault.kind),
+  )
+  return [...new Set(foreign.map(({ kind }) => kind))].map((kind) =>
+    sentence('label.beyondDetail', { kind: `fault.kind.${kind}`, protocol: card.title }),
+  )
+}
+
+function tooManyTraitors(planned: Experiment, { faultModel, configFields, title }: Card): Sentence[] {
+  if (faultModel.processes !== 'byzantine') return []
+  const cluster = { nodes: nodeIds(planned.nodes), config: completeConfig(configFields, planned.config) }
+  const traitors = cluster.nodes.slice(0, goneIn(tollsOfKind(planned, 'byzantine')).length)
+  const isBorne =
+    faultModel.servesWithout?.(traitors, cluster) ??
+    traitors.length <= faultModel.toleratedFailures(planned.nodes)
+  return isBorne
+    ? []
+    : [sentence('budget.traitors', { count: traitors.length, nodes: planned.nodes, protocol: title })]
+}
+
+function tooMuchDrift(planned: Experiment, { faultModel, configFields, title }: Card): Sentence[] {
+  const allowed =
+    faultModel.driftPercentMax?.(completeConfig(configFields, planned.config)) ??
+    (faultModel.beyond.includes('clock') ? 0 : Infinity)
+  for (const { lasting } of moments(tollsOfKind(planned, 'clock'))) {
+    const percent = Math.ceil(driftIn(lasting))
+    if (percent <= allowed) continue
+    return [
+      percent === Infinity
+        ? sentence('budget.leap', { protocol: title })
+        : sentence('budget.drift', { percent, allowed, protocol: title }),
+    ]
+  }
+  return []
+}
+
+/** Every protocol believes its disk, unless it is told of the damage. */
+function unguardedDamage(planned: Experiment, { faultModel, title }: Card): Sentence[] {
+  const { checks, mirrored } = protectionOf(planned)
+  const reasons = new Map<string, Sentence>()
+  for (const fault of planned.faults) {
+    const { damage } = kindOfFault(fault.kind)
+    if (damage === undefined) continue
+    const values = { kind: `fault.kind.${fault.kind}`, protocol: title }
+    const isMended = damage.sparesMirror && 'target' in fault && mirrored.includes(fault.target)
+    if (diskChecks.indexOf(checks) < diskChecks.indexOf(damage.noticedBy))
+      reasons.set(fault.kind, sentence(`budget.needs.${damage.noticedBy}`, values))
+    else if (faultModel.answersAlone === true && !isMended)
+      reasons.set('', sentence('budget.onlyCopy', values))
+  }
+  return [...reasons.values()]
+}
+
+function tollsOfKind({ faults, nodes }: Experiment, kind: string): Toll[] {
+  return faults.flatMap((fault) => (fault.kind === kind ? tollsOf(fault, nodeIds(nodes)) : []))
+}

@@ -1,0 +1,35 @@
+import type { Measures } from '../../measure/measures.ts'
+import { sentence, type Sentence } from '../../model/sentence.ts'
+import type { Verdict } from '../../model/verdict.ts'
+import type { FaultBudget } from './fault-budget.ts'
+import { checkLiveness, isNeverServed } from './liveness.ts'
+
+/** A run held against what its schedule was said to cost at most. */
+export interface BudgetOutcome {
+  /** Null: nothing was promised, or nobody can tell. */
+  readonly isKept: boolean | null
+  readonly sentence: Sentence
+}
+
+export function budgetOutcome(
+  budget: FaultBudget,
+  measures: Measures,
+  verdicts: readonly Verdict[],
+): BudgetOutcome {
+  const liveness = verdicts.find(({ check }) => check === 'liveness') ?? checkLiveness(budget, measures)
+  const answers = verdicts.flatMap((one) => (one.promised === false || one === liveness ? [] : [one.answer]))
+  const longestUs = Math.max(0, ...measures.downtimes.map(({ fromUs, untilUs }) => untilUs - fromUs))
+  const outcome = (isKept: boolean | null, key: string): BudgetOutcome => ({
+    isKept,
+    sentence: sentence(`budget.outcome.${key}`, { seconds: (longestUs / 1_000_000).toFixed(1) }),
+  })
+  const isBeyond = budget.kind === 'beyond-fault-model'
+  if (answers.includes('illegal')) return isBeyond ? outcome(null, 'broke') : outcome(false, 'broken')
+  if (liveness.answer === 'illegal') return outcome(false, 'stopped')
+  if (liveness.sentence.key === 'liveness.busy') return outcome(null, 'busy')
+  if (longestUs === 0 && isNeverServed(measures)) return outcome(null, 'unserved')
+  if (budget.kind === 'must-survive' && liveness.answer === 'unknown')
+    return outcome(null, isNeverServed(measures) ? 'unserved' : 'unknown')
+  if (verdicts.length === 0 || answers.includes('unknown')) return outcome(null, 'unknown')
+  return isBeyond ? outcome(null, 'lucky') : outcome(true, longestUs === 0 ? 'steady' : 'paused')
+}

@@ -1,0 +1,103 @@
+import { kindOfFault } from '../../fault/kinds/index.ts'
+import type { Strain } from '../../fault/kinds/kind-of-fault.ts'
+import { isSelector } from '../../fault/selector.ts'
+import type { Fault, Target } from '../../model/fault.ts'
+import type { NodeId } from '../../model/identity.ts'
+
+/** What a fault takes from a cluster for a time, as far as a schedule can say it. */
+export interface Toll extends Strain {
+  readonly fault: Fault
+  readonly atMs: number
+  readonly untilMs: number
+  /** One for each node that serves nobody: its name, or the selector that will choose it. */
+  readonly gone: readonly Target[]
+}
+
+/** `lingerMs`: how long a node that was gone counts as gone afterwards. */
+export function tollsOf(fault: Fault, nodes: readonly NodeId[], lingerMs = 0): Toll[] {
+  const kind = kindOfFault(fault.kind)
+  const untilMs = leavesMark(fault) ? Infinity : (fault.untilMs ?? Infinity)
+  const toll = { fault, atMs: fault.atMs, untilMs, gone: [], ...kind.strain?.(fault) }
+  const gone = goneBy(fault, nodes)
+  if (gone.length === 0) return [toll]
+  const turns = kind.turns?.(fault)
+  if (turns === undefined) return [{ ...toll, gone, lostShare: 0, untilMs: untilMs + lingerMs }]
+  return gone.flatMap((node, place) => {
+    const atMs = fault.atMs + place * (turns.forMs + turns.gapMs)
+    return atMs < untilMs
+      ? [{ fault, atMs, untilMs: Math.min(untilMs, atMs + turns.forMs) + lingerMs, gone: [node] }]
+      : []
+  })
+}
+
+/** Its end does not undo it: a traitor stays one, and the members stay as they were changed. */
+export function leavesMark(fault: Fault): boolean {
+  return kindOfFault(fault.kind).absence === 'for good' || fault.kind === 'byzantine' || changesMembers(fault)
+}
+
+export function changesMembers({ kind }: Fault): boolean {
+  return kind === 'add-member' || kind === 'add-learner' || kind === 'remove-member'
+}
+
+/** What lasts at each moment at which one of them begins, earliest first. */
+export function* moments(tolls: readonly Toll[]): Generator<{ atMs: number; lasting: readonly Toll[] }> {
+  const sorted = tolls.toSorted((a, b) => a.atMs - b.atMs)
+  let lasting: readonly Toll[] = []
+  for (const [place, toll] of sorted.entries()) {
+    // What ends at this very moment may still be there: the order of the two is not known.
+    lasting = [...lasting.filter(({ untilMs }) => untilMs >= toll.atMs), toll]
+    if (sorted[place + 1]?.atMs !== toll.atMs) yield { atMs: toll.atMs, lasting }
+  }
+}
+
+/** Who is gone, each name once. Selectors are taken to mean different nodes. */
+export function goneIn(tolls: readonly Toll[]): Target[] {
+  const all = tolls.flatMap(({ gone }) => gone)
+  return [...new Set(all.filter((one) => !isSelector(one))), ...all.filter(isSelector)]
+}
+
+/** By how many percent the fastest monotonic clock may go faster than the slowest; infinite when one leaps. */
+export function driftIn(tolls: readonly Toll[]): number {
+  const clocks = tolls.flatMap(({ fault }) => (fault.kind === 'clock' ? [fault] : []))
+  if (clocks.some(({ leapMs = 0 }) => leapMs > 0)) return Infinity
+  const furthest = (sign: number): number => {
+    const same = clocks.filter(({ driftPercent }) => Math.sign(driftPercent) === sign)
+    const at = (node: Target): number =>
+      same.reduce(
+        (sum, { target, driftPercent }) =>
+          sum + (target === node || isSelector(target) ? Math.abs(driftPercent) : 0),
+        0,
+      )
+    return Math.max(0, ...same.map(({ target }) => at(target)))
+  }
+  return (100 * (100 + furthest(1))) / Math.max(10, 100 - furthest(-1)) - 100
+}
+
+function goneBy(fault: Fault, nodes: readonly NodeId[]): readonly Target[] {
+  const kind = kindOfFault(fault.kind)
+  if (fault.kind === 'partition') return cutOffBy(fault, nodes)
+  // A node through whose links nothing comes is as good as cut off.
+  if ('links' in fault)
+    return kind.strain?.(fault).lostShare === 1 && fault.kind !== 'corrupt' && !/[->]/.test(fault.links)
+      ? struck(fault.links, nodes)
+      : []
+  return kind.absence !== undefined || fault.kind === 'byzantine' ? struck(fault.target, nodes) : []
+}
+
+function struck(target: Target, nodes: readonly NodeId[]): readonly Target[] {
+  if (target === 'all') return nodes
+  if (target === 'minority') return Array<Target>(Math.floor((nodes.length - 1) / 2)).fill('random')
+  return target === 'majority' ? Array<Target>(Math.floor(nodes.length / 2) + 1).fill('random') : [target]
+}
+
+/** Those outside of the largest side; nobody where there are no clean sides. */
+function cutOffBy(
+  { shape, target = 'random', groups = [] }: Fault & { kind: 'partition' },
+  nodes: readonly NodeId[],
+): readonly Target[] {
+  if (shape === 'halves') return struck('minority', nodes)
+  if (shape === 'isolate') return struck(target, nodes)
+  if (shape !== 'groups') return []
+  const [largest = []] = groups.toSorted((a, b) => b.length - a.length)
+  return nodes.filter((node) => !largest.includes(node))
+}

@@ -1,0 +1,93 @@
+import type { Measures } from '../../measure/measures.ts'
+import { sentence, type Sentence } from '../../model/sentence.ts'
+import { noWitness, type Answer, type Verdict } from '../../model/verdict.ts'
+import { budgetOf } from '../all-faults.ts'
+import type { Experiment } from '../experiment.ts'
+import type { FaultBudget } from './fault-budget.ts'
+
+/** A period in which clients waited and no request succeeded. */
+interface Stall {
+  readonly fromUs: number
+  readonly untilUs: number
+}
+
+interface CheckedRun {
+  readonly experiment: Experiment
+  readonly measures: Measures
+  readonly verdicts: readonly Verdict[]
+}
+
+/**
+ * The liveness verdict if it counts towards the run's answer: the experiment sets a fault budget, and its schedule has a
+ * recovery bound. `beyond-fault-model` allows everything, so it is the same as no budget.
+ */
+export function enforcedLiveness(experiment: Experiment, measures: Measures): Verdict[] {
+  if (experiment.budget === undefined || experiment.budget === 'beyond-fault-model') return []
+  const budget = budgetOf(experiment)
+  return budget.pauseMsMax === undefined ? [] : [checkLiveness(budget, measures)]
+}
+
+/** The liveness verdict to display: the recorded one, or else an advisory one (`promised: false`). */
+export function livenessOf({ experiment, measures, verdicts }: CheckedRun): Verdict {
+  const recorded = verdicts.find(({ check }) => check === 'liveness')
+  return recorded ?? { ...checkLiveness(budgetOf(experiment), measures), promised: false }
+}
+
+/** A run's verdicts for display, always with liveness. The overall answer comes from `run.verdicts` alone. */
+export function reportedVerdicts(run: CheckedRun): Verdict[] {
+  return [...run.verdicts.filter(({ check }) => check !== 'liveness'), livenessOf(run)]
+}
+
+/**
+ * Bounded liveness: while clients wait, some request succeeds within `pauseMsMax`. The clock restarts whenever a fault
+ * begins or ends, because either can restart a recovery.
+ */
+export function checkLiveness({ pauseMsMax }: FaultBudget, measures: Measures): Verdict {
+  const { stalls } = measures
+  const longestUs = stalls.reduce((max, { fromUs, untilUs }) => Math.max(max, untilUs - fromUs), 0)
+  const boundUs = (pauseMsMax ?? Infinity) * 1000
+  const verdict = (answer: Answer, key: string, values: Sentence['values'] = {}): Verdict => ({
+    check: 'liveness',
+    answer,
+    sentence: sentence(`liveness.${key}`, values),
+    witness: { ...noWitness, data: { boundMs: pauseMsMax ?? null, longestStallMs: longestUs / 1000 } },
+  })
+  const bound = secondsOf(boundUs)
+  for (const stall of stalls) {
+    const overdue = splitAtFaults(stall, measures).find(({ fromUs, untilUs }) => untilUs - fromUs > boundUs)
+    if (overdue === undefined) continue
+    const values = { seconds: secondsOf(stall.untilUs - stall.fromUs), from: secondsOf(stall.fromUs), bound }
+    if (measures.processorWaitMs !== undefined) return verdict('unknown', 'busy', values)
+    return { ...verdict('illegal', 'stalled', values), atUs: Math.round(overdue.fromUs + boundUs) }
+  }
+  const { ok, fail, info } = measures.operations
+  if (ok + fail + info === 0) return verdict('unknown', 'noRequests')
+  if (isNeverServed(measures))
+    return pauseMsMax === undefined
+      ? verdict('unknown', 'unbounded.never')
+      : verdict('unknown', 'never', { bound })
+  if (stalls.length === 0) return verdict('ok', 'steady')
+  const seconds = secondsOf(longestUs)
+  const ending = stalls.at(-1)?.isOpen === true ? 'open' : 'resumed'
+  return pauseMsMax === undefined
+    ? verdict('unknown', `unbounded.${ending}`, { seconds })
+    : verdict('ok', ending, { seconds, bound })
+}
+
+/** Whether no request succeeded while the workload ran. */
+export function isNeverServed({ served, stalls, startupMs, availability }: Measures): boolean {
+  const isStalledThroughout = stalls[0]?.isOpen === true && stalls[0].fromUs <= (startupMs ?? 0) * 1000
+  return (served ?? 0) === 0 || (availability === 0 && isStalledThroughout)
+}
+
+function splitAtFaults({ fromUs, untilUs }: Stall, { faults }: Measures): Stall[] {
+  const changes = faults
+    .flatMap((fault) => [fault.fromUs, fault.untilUs ?? Infinity])
+    .filter((atUs) => atUs > fromUs && atUs < untilUs)
+    .sort((a, b) => a - b)
+  return [...changes, untilUs].map((endUs, i) => ({ fromUs: changes[i - 1] ?? fromUs, untilUs: endUs }))
+}
+
+function secondsOf(us: number): string {
+  return (us / 1_000_000).toFixed(1)
+}

@@ -1,0 +1,67 @@
+import { unreachable } from '../../base/unreachable.ts'
+import { phrase, sentence, type Sentence } from '../../model/sentence.ts'
+import {
+  completeConfig,
+  namedOn,
+  type Card,
+  type ConfigField,
+  type ConfigValue,
+} from '../../protocol/contract.ts'
+import type { Experiment } from '../experiment.ts'
+
+/** What is refused by a protocol's own rule only, people may want to see fail. */
+export const hint = phrase`; "unsafe": true runs it anyway`
+
+export function mutantProblem(mutant: string | null, protocol: Card): Sentence | null {
+  const names = namedOn(protocol, 'mutant')
+  if (mutant === null || names.includes(mutant)) return null
+  return phrase`mutant: "${mutant}" does not exist in ${protocol.id}, expected null or one of ${names.join(', ')}`
+}
+
+export function configProblem(
+  { config, nodes, unsafe }: Pick<Experiment, 'config' | 'nodes' | 'unsafe'>,
+  protocol: Card,
+): Sentence | null {
+  for (const [name, value] of Object.entries(config)) {
+    const field = protocol.configFields.find((one) => one.name === name)
+    if (field === undefined) {
+      const names = protocol.configFields.map((one) => one.name).join(', ')
+      return phrase`config.${name}: unknown key, expected one of ${names}`
+    }
+    const problem = fieldProblem(field, value)
+    if (problem !== null) return phrase`config.${name}: ${problem}`
+  }
+  const broken = protocol.configProblem(completeConfig(protocol.configFields, config), nodes)
+  if (broken === null || unsafe === true) return null
+  const said = (protocol.words.en[broken.key] ?? broken.key).replace(/\.$/, '')
+  return phrase`config: ${sentence(said, broken.values)}${hint}`
+}
+
+function fieldProblem(field: ConfigField, value: ConfigValue): Sentence | null {
+  const found = JSON.stringify(value)
+  switch (field.kind) {
+    case 'number': {
+      const expected = phrase`expected ${field.min} to ${field.max}`
+      if (typeof value !== 'number') return phrase`${found} is not a number, ${expected}`
+      return value < field.min || value > field.max ? phrase`${found} is out of range, ${expected}` : null
+    }
+    case 'flag':
+      return typeof value === 'boolean' ? null : phrase`${found} is not true or false`
+    case 'choice':
+      return typeof value === 'string' && field.choices.includes(value)
+        ? null
+        : phrase`${found} is not known, expected one of ${field.choices.join(', ')}`
+    default:
+      return unreachable(field)
+  }
+}
+
+/** The rule of its own that a protocol would refuse these settings for, or null. Fields are within their bounds. */
+export function brokenRule(
+  { config, nodes }: Pick<Experiment, 'config' | 'nodes'>,
+  protocol: Card,
+): Sentence | null {
+  const { min } = protocol.nodeCount
+  if (nodes < min) return sentence('label.tooFewNodes', { nodes, min })
+  return protocol.configProblem(completeConfig(protocol.configFields, config), nodes)
+}

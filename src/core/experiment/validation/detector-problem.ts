@@ -1,0 +1,20 @@
+import { detectorBounds, detectorProblem as ruleBroken } from '../../detect/settings.ts'
+import { detectorWords } from '../../detect/words.ts'
+import { phrase, sentence, type Sentence } from '../../model/sentence.ts'
+import type { Card } from '../../protocol/contract.ts'
+import type { Experiment } from '../experiment.ts'
+
+/** What is wrong with the detector beside the nodes, as one sentence with the path, or null. */
+export function detectorProblem({ detector, unsafe }: Experiment, protocol: Card): Sentence | null {
+  if (detector === null || detector === undefined) return null
+  if (protocol.id === 'membership')
+    return phrase`detector: the membership protocol is itself a failure detector, expected null`
+  for (const [name, [min, max]] of Object.entries(detectorBounds)) {
+    const value = detector[name as keyof typeof detectorBounds]
+    if (value < min || value > max)
+      return phrase`detector.${name}: ${value} is out of range, expected ${min} to ${max}`
+  }
+  const broken = ruleBroken(detector)
+  if (broken === null || unsafe === true) return null
+  return phrase`detector: ${sentence(detectorWords.en[broken.key] ?? broken.key, broken.values)}`
+}

@@ -1,0 +1,31 @@
+import { protectionOf } from '../../disk/protection.ts'
+import { diskFaults } from '../../fault/kinds/index.ts'
+import type { FaultAction } from '../../model/fault.ts'
+import { nodeIds } from '../../model/identity.ts'
+import { phrase, type Sentence } from '../../model/sentence.ts'
+import { completeConfig, type Card } from '../../protocol/contract.ts'
+import type { Experiment } from '../experiment.ts'
+
+/** What is wrong with what guards the disks, as one sentence with the path, or null. */
+export function protectionProblem(experiment: Experiment): Sentence | null {
+  const { checks, mirrored, scrubMs } = protectionOf(experiment)
+  const stranger = mirrored.find((node) => !nodeIds(experiment.nodes).includes(node))
+  if (stranger !== undefined)
+    return phrase`disk.mirrored: "${stranger}" does not exist, the last node is n${experiment.nodes}`
+  if (scrubMs === null || checks !== 'none') return null
+  return phrase`disk.scrubMs: scrubbing needs checksums, expected null or a different disk.checks`
+}
+
+/** Why a fault of disks has nothing to strike there, or null. */
+export function diskFaultProblem(
+  fault: FaultAction,
+  { config }: Pick<Experiment, 'config'>,
+  card: Card,
+): Sentence | null {
+  if (!diskFaults.includes(fault.kind)) return null
+  if (card.isDiskless?.(completeConfig(card.configFields, config)) === true)
+    return phrase`kind: "${fault.kind}" needs a disk, but ${card.id} nodes have none with these settings`
+  const tables = Object.keys(card.tables)
+  if (!('table' in fault) || tables.includes(fault.table)) return null
+  return phrase`table: "${fault.table}" does not exist, expected one of ${tables.join(', ')}`
+}

@@ -1,0 +1,114 @@
+import { checkNames } from '../../check/check-names.ts'
+import { faultKinds, isOffered } from '../../fault/kinds/index.ts'
+import { isWithin } from '../../model/budget.ts'
+import type { FaultKind } from '../../model/fault.ts'
+import { phrase, type Sentence } from '../../model/sentence.ts'
+import { namedOn, type Card } from '../../protocol/contract.ts'
+import { configProblem, hint, mutantProblem } from './config-problem.ts'
+import { deedProblem } from './intervention-problem.ts'
+import { detectorProblem } from './detector-problem.ts'
+import { protectionProblem } from './disk-problem.ts'
+import { driverAbilities, type Experiment } from '../experiment.ts'
+import { faultBudget } from '../budget/fault-budget.ts'
+import { faultProblem } from './fault-problem.ts'
+import { supervisorProblem } from './supervisor-problem.ts'
+
+/**
+ * What is wrong with a complete experiment of the right shape, as one sentence with the path, or null.
+ * The first problem in the order in which people write the file is enough.
+ */
+export function experimentProblem(experiment: Experiment, protocol: Card): Sentence | null {
+  return (
+    nodesProblem(experiment, protocol) ??
+    mutantProblem(experiment.mutant, protocol) ??
+    configProblem(experiment, protocol) ??
+    workloadProblem(experiment, protocol) ??
+    faultsProblem(experiment, protocol) ??
+    deedsProblem(experiment, protocol) ??
+    checksProblem(experiment, protocol) ??
+    detectorProblem(experiment, protocol) ??
+    protectionProblem(experiment) ??
+    supervisorProblem(experiment.supervisor ?? null) ??
+    budgetProblem(experiment, protocol)
+  )
+}
+
+function budgetProblem(experiment: Experiment, protocol: Card): Sentence | null {
+  const { budget } = experiment
+  if (budget === undefined) return null
+  const { kind, reason } = faultBudget(experiment, protocol)
+  return isWithin(kind, budget)
+    ? null
+    : phrase`budget: the fault schedule exceeds the budget "${budget}": ${reason}`
+}
+
+export function nodesProblem(
+  { nodes, driver, unsafe }: Experiment,
+  { nodeCount: { min, max } }: Card,
+): Sentence | null {
+  if (!Number.isInteger(nodes))
+    return phrase`nodes: ${nodes} is not a whole number, expected ${min} to ${max}`
+  if (nodes >= 1 && nodes < min && unsafe === true) return null
+  if (nodes < min || nodes > max)
+    return phrase`nodes: ${nodes} is out of range, expected ${min} to ${max}${nodes >= 1 && nodes < min ? hint : ''}`
+  const { nodesMax } = driverAbilities[driver]
+  if (nodes <= nodesMax) return null
+  return phrase`nodes: ${nodes} is too many for a live run (one thread per node), expected ${min} to ${nodesMax}; the simulated driver supports up to ${max}`
+}
+
+function workloadProblem({ workload }: Experiment, protocol: Card): Sentence | null {
+  if (!protocol.workloads.includes(workload.kind)) {
+    const kinds = protocol.workloads.join(', ')
+    return phrase`workload.kind: "${workload.kind}" is not supported by ${protocol.id}, expected one of ${kinds}`
+  }
+  const { timeoutMs, giveUpMs } = workload.policy
+  if (giveUpMs < timeoutMs)
+    return phrase`workload.policy.giveUpMs: ${giveUpMs} is shorter than one attempt (timeoutMs ${timeoutMs})`
+  const { read, write, cas } = workload.mix
+  const inUse = workload.kind === 'register' || workload.kind === 'kv' ? read + write + cas : read + write
+  return inUse > 0 ? null : phrase`workload.mix: all weights are 0, expected at least one above 0`
+}
+
+function deedsProblem(experiment: Experiment, protocol: Card): Sentence | null {
+  for (const [index, deed] of (experiment.deeds ?? []).entries()) {
+    const problem = deedProblem(deed, experiment, protocol)
+    if (problem !== null) return phrase`deeds[${index}].${problem}`
+  }
+  return null
+}
+
+export function checksProblem({ checks, workload }: Experiment, protocol: Card): Sentence | null {
+  if (checks === null) return null
+  const fitting = checkNames({
+    workload: workload.kind,
+    invariants: namedOn(protocol, 'invariant').map((id) => ({ id })),
+    copies: protocol.restMs !== undefined,
+  })
+  if (checks.length === 0)
+    return phrase`checks: empty, expected null (all) or a subset of ${fitting.join(', ')}`
+  for (const [index, check] of checks.entries()) {
+    if (!fitting.includes(check))
+      return phrase`checks[${index}]: "${check}" does not apply to ${protocol.id} with ${workload.kind}, expected one of ${fitting.join(', ')}`
+  }
+  return null
+}
+
+function faultsProblem({ faults, nodes, config, storm }: Experiment, protocol: Card): Sentence | null {
+  for (const [index, fault] of faults.entries()) {
+    const problem = kindProblem(fault.kind, protocol)
+    if (problem !== null) return phrase`faults[${index}].kind: ${problem}`
+    const other = faultProblem(fault, { nodes, config }, protocol)
+    if (other !== null) return phrase`faults[${index}].${other}`
+  }
+  for (const [index, kind] of (storm?.kinds ?? []).entries()) {
+    const problem = kindProblem(kind, protocol)
+    if (problem !== null) return phrase`storm.kinds[${index}]: ${problem}`
+  }
+  return null
+}
+
+/** An order needs nodes that understand it. */
+export function kindProblem(kind: FaultKind, { id, administers }: Card): Sentence | null {
+  if (isOffered(kind, administers)) return null
+  return phrase`"${kind}" is not a command that ${id} supports, expected one of ${faultKinds.filter((one) => isOffered(one, administers)).join(', ')}`
+}

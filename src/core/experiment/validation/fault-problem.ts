@@ -1,0 +1,87 @@
+import { selectors, type Fault, type FaultAction, type PartitionShape } from '../../model/fault.ts'
+import { nodeIds, type Address, type NodeId } from '../../model/identity.ts'
+import { phrase, type Sentence } from '../../model/sentence.ts'
+import type { Card } from '../../protocol/contract.ts'
+import { diskFaultProblem } from './disk-problem.ts'
+import type { Experiment } from '../experiment.ts'
+
+/**
+ * What is wrong with a fault in that experiment, as `target: "n9" does not exist, …`, or null.
+ * Its shape is right already.
+ */
+export function faultProblem(
+  fault: Fault,
+  experiment: Pick<Experiment, 'nodes' | 'config'>,
+  card: Card,
+): Sentence | null {
+  const nodes = nodeIds(experiment.nodes)
+  if (fault.untilMs !== null && fault.untilMs <= fault.atMs)
+    return phrase`untilMs: ${fault.untilMs} is not after atMs ${fault.atMs}`
+  if (fault.kind === 'partition') return partitionProblem(fault, nodes)
+  return 'links' in fault
+    ? linksProblem(fault.links, nodes)
+    : (targetProblem(fault.target, nodes) ?? diskFaultProblem(fault, experiment, card))
+}
+
+function targetProblem(target: string, nodes: readonly NodeId[]): Sentence | null {
+  if (nodes.includes(target) || (selectors as readonly string[]).includes(target)) return null
+  return phrase`target: "${target}" does not exist, expected ${nodeNames(nodes)} or one of ${selectors.join(', ')}`
+}
+
+/** A cut needs two sides; a bridge a node between them; a ring one that two nodes do not share. */
+const nodesMin: { readonly [shape in PartitionShape]: number } = {
+  halves: 2,
+  isolate: 2,
+  'one-way': 2,
+  bridge: 3,
+  ring: 3,
+  groups: 2,
+}
+
+function partitionProblem(
+  fault: FaultAction & { kind: 'partition' },
+  nodes: readonly NodeId[],
+): Sentence | null {
+  if (fault.target !== undefined) {
+    const problem = targetProblem(fault.target, nodes)
+    if (problem !== null) return problem
+  }
+  if ((fault.shape === 'isolate' || fault.shape === 'one-way') && fault.target === undefined)
+    return phrase`target: missing, required for a partition of shape ${fault.shape}`
+  if (nodes.length < nodesMin[fault.shape])
+    return phrase`shape: ${fault.shape} needs at least ${nodesMin[fault.shape]} nodes, the experiment has ${nodes.length}`
+  return fault.shape === 'groups' ? groupsProblem(fault.groups, nodes) : null
+}
+
+function groupsProblem(
+  groups: readonly (readonly NodeId[])[] | undefined,
+  nodes: readonly NodeId[],
+): Sentence | null {
+  if (groups === undefined) return phrase`groups: missing, required for a partition of shape groups`
+  if (groups.every((group) => group.length === 0))
+    return phrase`groups: empty, expected the nodes of at least one side`
+  const seen = new Set<NodeId>()
+  for (const [index, group] of groups.entries()) {
+    for (const node of group) {
+      if (!nodes.includes(node))
+        return phrase`groups[${index}]: "${node}" does not exist, expected ${nodeNames(nodes)}`
+      if (seen.has(node)) return phrase`groups[${index}]: ${node} is in two groups, expected each node once`
+      seen.add(node)
+    }
+  }
+  return null
+}
+
+/** `all`, both ways `n1-n2`, one way `n1>n2`, or every link of a target. */
+function linksProblem(links: string, nodes: readonly NodeId[]): Sentence | null {
+  const ends = links.split(/[->]/)
+  const isPair = ends.length === 2 && ends[0] !== ends[1] && ends.every((end) => nodes.includes(end))
+  if (isPair || targetProblem(links, nodes) === null) return null
+  const names = nodeNames(nodes)
+  return phrase`links: "${links}" does not exist, expected all, n1-n2, n1>n2 with ${names}, or one of ${selectors.join(', ')}`
+}
+
+/** `n1 to n5`. */
+export function nodeNames([first, ...others]: readonly Address[]): Sentence | string {
+  return others.length === 0 ? first! : phrase`${first!} to ${others.at(-1)!}`
+}

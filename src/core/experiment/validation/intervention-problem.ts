@@ -1,0 +1,86 @@
+import { unreachable } from '../../base/unreachable.ts'
+import type { DeedAction, MessagePattern } from '../../model/intervention.ts'
+import { clientIds, nodeIds, type Address } from '../../model/identity.ts'
+import type { Operation, WorkloadId } from '../../model/operation.ts'
+import { phrase, type Sentence } from '../../model/sentence.ts'
+import type { Card } from '../../protocol/contract.ts'
+import { configProblem, mutantProblem } from './config-problem.ts'
+import { driverAbilities, type Experiment } from '../experiment.ts'
+import { nodeNames } from './fault-problem.ts'
+
+/** What clients of a workload ask. */
+const asked: { readonly [workload in WorkloadId]: readonly Operation['f'][] } = {
+  register: ['read', 'write', 'cas'],
+  kv: ['read', 'write', 'cas'],
+  set: ['add', 'read-set'],
+  bank: ['transfer', 'read-balances'],
+  'list-append': ['txn'],
+  'rw-register': ['txn'],
+  counter: ['increment', 'read'],
+  'or-set': ['add', 'remove', 'read-set'],
+  log: ['append', 'read-log'],
+  siblings: ['put', 'read-siblings'],
+  decree: ['propose'],
+  members: ['read-members'],
+}
+
+/** What is wrong with a deed in that experiment, as `node: "n9" does not exist, …`, or null. Its shape is right already. */
+export function deedProblem(deed: DeedAction, experiment: Experiment, protocol: Card): Sentence | null {
+  const nodes = nodeIds(experiment.nodes)
+  const clients = clientIds(experiment.workload.clients)
+  const ends = [...nodes, ...clients]
+  switch (deed.kind) {
+    case 'administer': {
+      const { administers = [], id } = protocol
+      if (!administers.includes(deed.command.kind))
+        return phrase`command.kind: ${id} does not support "${deed.command.kind}", expected ${administers.length === 0 ? phrase`no commands` : phrase`one of ${administers.join(', ')}`}`
+      return unknown('node', deed.node, nodes)
+    }
+    case 'configure': {
+      if (!driverAbilities[experiment.driver].canConfigure)
+        return phrase`kind: "configure" is not available in a live run, expected another intervention or the simulated driver`
+      const config = { ...experiment.config, ...deed.config }
+      return (
+        mutantProblem(deed.mutant ?? null, protocol) ?? configProblem({ ...experiment, config }, protocol)
+      )
+    }
+    case 'ask': {
+      const { kind } = experiment.workload
+      const { f } = deed.operation
+      if (!asked[kind].includes(f))
+        return phrase`operation.f: "${f}" is not an operation of ${kind}, expected one of ${asked[kind].join(', ')}`
+      return stepsProblem(deed.operation, kind) ?? unknown('client', deed.client, clients)
+    }
+    case 'fire':
+      return unknown('node', deed.node, nodes)
+    case 'handle':
+      return typeof deed.message === 'number' ? null : endsProblem('message', deed.message, ends)
+    case 'intercept':
+      return endsProblem('next', deed.next, ends)
+    default:
+      return unreachable(deed)
+  }
+}
+
+function endsProblem(
+  place: string,
+  { from, to }: MessagePattern,
+  known: readonly Address[],
+): Sentence | null {
+  const [any] = known as readonly [Address]
+  return unknown(`${place}.from`, from ?? any, known) ?? unknown(`${place}.to`, to ?? any, known)
+}
+
+/** A list cannot be written over, nor a register be appended to. */
+function stepsProblem(operation: Operation, workload: WorkloadId): Sentence | null {
+  if (operation.f !== 'txn') return null
+  const write = workload === 'list-append' ? 'append' : 'w'
+  const place = operation.steps.findIndex(([f]) => f !== 'r' && f !== write)
+  if (place === -1) return null
+  return phrase`operation.steps[${place}]: "${operation.steps[place]![0]}" is not an operation of ${workload}, expected r or ${write}`
+}
+
+function unknown(place: string, name: Address, known: readonly Address[]): Sentence | null {
+  if (known.includes(name)) return null
+  return phrase`${place}: "${name}" does not exist, expected ${nodeNames(known)}`
+}

@@ -1,0 +1,76 @@
+import { checkWords } from '../check/words.ts'
+import { exploreWords } from '../debug/explore/words.ts'
+import { faultWords } from '../fault/words.ts'
+import { labWords } from '../lab/words.ts'
+import type { Language, Words } from '../model/sentence.ts'
+import { cards } from '../protocol/cards.ts'
+import { restepWords } from '../debug/replay/words.ts'
+import { budgetWords } from './budget-words.ts'
+import { deedWords } from './intervention-words.ts'
+import { metricWords } from './metric-words.ts'
+import { diskWords } from './disk-words.ts'
+import { figureSources } from '../narrative/key-figures/sources.ts'
+import { phraseWords } from './phrase-words.ts'
+import { reportWords } from './report-words.ts'
+import { storyWords } from './story-words.ts'
+import { toldWords } from './caption-words.ts'
+import { traceWords } from './trace-words.ts'
+import { verdictWords } from './verdict-words.ts'
+import { workloadNames } from './workload-names.ts'
+
+/** Every source of words, one line each. Keys of two sources never meet. */
+function sources(): readonly Words[] {
+  return [
+    faultWords,
+    traceWords,
+    diskWords,
+    deedWords,
+    checkWords,
+    labWords,
+    verdictWords,
+    workloadNames,
+    metricWords,
+    reportWords,
+    budgetWords,
+    toldWords,
+    storyWords,
+    ...figureSources.map((source) => source.words),
+    restepWords,
+    exploreWords,
+    ...cards.map((card) => card.words),
+  ]
+}
+
+const catalogues = new Map<Language, { readonly [key: string]: string }>()
+
+/** Every word of the core in one language: key → text with `{name}` holes. */
+export function wordsOf(language: Language): { readonly [key: string]: string } {
+  const known = catalogues.get(language)
+  if (known !== undefined) return known
+  // Without a prototype: a recording from elsewhere may say "toString" where a key belongs.
+  const merged = Object.create(null) as { [key: string]: string }
+  for (const words of sources()) Object.assign(merged, words[language])
+  catalogues.set(language, merged)
+  return merged
+}
+
+let phrases: ReadonlyMap<string, string> | null = null
+
+/**
+ * What is known by its English text only, a `phrase` or a rule that a refusal quotes, in another language; itself where nobody has
+ * translated it.
+ */
+export function translated(english: string, language: Language): string {
+  if (language === 'en') return english
+  phrases ??= new Map([...quotable(), ...Object.entries(phraseWords)])
+  return phrases.get(english) ?? english
+}
+
+/** A quoted sentence goes on: its point stands at the end of the whole. */
+function quotable(): [english: string, chinese: string][] {
+  return sources().flatMap((words) =>
+    Object.entries(words.en).map(([key, text]): [string, string] => {
+      return [text.replace(/\.$/, ''), (words['zh-CN'][key] ?? text).replace(/。$/, '')]
+    }),
+  )
+}

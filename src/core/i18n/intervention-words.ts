@@ -1,0 +1,83 @@
+import { unreachable } from '../base/unreachable.ts'
+import type { DeedAction, MessagePattern } from '../model/intervention.ts'
+import { operationText } from '../model/operation-text.ts'
+import { sentence, type Sentence, type Words } from '../model/sentence.ts'
+
+/** What somebody did to a run, and whether it was in vain. */
+export function deedSentences(deed: DeedAction, isVain: boolean): readonly Sentence[] {
+  return isVain ? [deedSentence(deed), sentence('deed.vain')] : [deedSentence(deed)]
+}
+
+function deedSentence(deed: DeedAction): Sentence {
+  switch (deed.kind) {
+    case 'administer':
+      return sentence('deed.administer', { node: deed.node, command: deed.command.kind })
+    case 'configure': {
+      const settings = Object.entries(deed.config ?? {}).map(([name, value]) => `${name} ${value}`)
+      const mistake = deed.mutant === undefined ? [] : [`mutant ${deed.mutant}`]
+      return sentence('deed.configure', { settings: [...settings, ...mistake].join(', ') })
+    }
+    case 'ask':
+      return sentence('deed.ask', { client: deed.client, operation: operationText(deed.operation) })
+    case 'fire':
+      return sentence('deed.fire', { node: deed.node, timer: deed.timer })
+    case 'handle': {
+      const { message } = deed
+      const how = `deed.how.${deed.how.kind}`
+      if (typeof message === 'number') return sentence('deed.handle', { message, how })
+      const { type, from, to, count = 1 } = message
+      if (type !== undefined && from !== undefined && to !== undefined && count === 1)
+        return sentence('deed.handleOne', { type, from, to, how })
+      return sentence('deed.handleSome', { messages: patternText(message), how })
+    }
+    case 'intercept':
+      return sentence('deed.intercept', {
+        messages: patternText(deed.next),
+        how: `deed.how.${deed.how.kind}`,
+      })
+    default:
+      return unreachable(deed)
+  }
+}
+
+/** In the notation of the message list: `3 AppendEntries n1>n3`. */
+function patternText({ type = '*', from = '*', to = '*', count = 1 }: MessagePattern): string {
+  return `${count ?? '*'} ${type} ${from}>${to}`
+}
+
+export const deedWords: Words = {
+  en: {
+    'deed.administer': 'Intervention: {node} receives the command {command}',
+    'deed.configure': 'Intervention: all nodes switch to {settings}',
+    'deed.ask': 'Intervention: {client} invokes {operation}',
+    'deed.fire': 'Intervention: the {timer} timer of {node} fires',
+    'deed.handle': 'Intervention: message {message} {how}',
+    'deed.handleOne': 'Intervention: the {type} from {from} to {to} {how}',
+    'deed.handleSome': 'Intervention on messages in flight: {messages} {how}',
+    'deed.intercept': 'Intervention on future messages: {messages} {how}',
+    'deed.how.hold': 'is held',
+    'deed.how.deliver': 'is delivered immediately',
+    'deed.how.drop': 'is dropped',
+    'deed.how.delay': 'is delayed',
+    'deed.how.double': 'is duplicated',
+    'deed.how.edit': 'is modified',
+    'deed.vain': 'no effect: nothing matched',
+  },
+  'zh-CN': {
+    'deed.administer': '干预：{node} 收到命令 {command}',
+    'deed.configure': '干预：所有节点改用 {settings}',
+    'deed.ask': '干预：{client} 调用 {operation}',
+    'deed.fire': '干预：{node} 的定时器 {timer} 立即触发',
+    'deed.handle': '干预：消息 {message} {how}',
+    'deed.handleOne': '干预：{from} 发往 {to} 的 {type} {how}',
+    'deed.handleSome': '干预在途消息：{messages} {how}',
+    'deed.intercept': '干预后续消息：{messages} {how}',
+    'deed.how.hold': '被扣留',
+    'deed.how.deliver': '被立即投递',
+    'deed.how.drop': '被丢弃',
+    'deed.how.delay': '被延迟',
+    'deed.how.double': '被重复发送',
+    'deed.how.edit': '被修改',
+    'deed.vain': '没有效果：没有匹配的目标',
+  },
+}

@@ -1,0 +1,165 @@
+import type { NodeId } from '../model/identity.ts'
+import type { NodeView } from '../model/node-view.ts'
+import { sentence, type Sentence } from '../model/sentence.ts'
+import type { Verdict } from '../model/verdict.ts'
+import { completeConfig, type Card, type Cluster, type Config } from '../protocol/contract.ts'
+import type { TraceEvent } from '../trace/event.ts'
+import { shapeOf } from '../trace/injection.ts'
+import { wordsOf } from '../i18n/catalogue.ts'
+import { currentNews, isState } from './current-news.ts'
+import { narrate } from './narration.ts'
+import { servesWithout } from './story-outage.ts'
+import { cutOff, hasStableLeader } from './story-troubles.ts'
+import { checkName } from '../i18n/verdict-text.ts'
+
+/** The caption over the picture of a run: the latest news, and what to watch. Both are true at the playhead. */
+export interface Told {
+  readonly happened: Sentence
+  /** The event that `happened` narrates, if any. */
+  readonly event?: TraceEvent
+  /** All news that still holds, oldest first. */
+  readonly current: readonly TraceEvent[]
+  readonly watch: Sentence
+  /** Who says what to watch of itself. */
+  readonly node?: NodeId
+}
+
+/** A node as people see it at that moment. */
+export interface SeenNode {
+  readonly node: NodeId
+  readonly up: boolean
+  readonly paused: boolean
+  readonly view: Pick<NodeView, 'leads' | 'shape' | 'trouble'> | null
+}
+
+/** A run up to the playhead. */
+export interface Playhead {
+  readonly card: Card
+  /** The settings that differ from the protocol's defaults. */
+  readonly config: Config
+  readonly nowUs: number
+  /** The narrated events, oldest first. */
+  readonly story: readonly TraceEvent[]
+  readonly nodes: readonly SeenNode[]
+  readonly verdicts: readonly Verdict[]
+}
+
+/** An event that is older than this is shown with its time. */
+const recentUs = 500_000
+
+export function toldOf(playhead: Playhead): Told {
+  const { card, story, verdicts } = playhead
+  const current = currentNews(card, story)
+  const event = current.at(-1)
+  const broken = verdicts.find(isBroken)
+  if (broken !== undefined && broken.atUs >= (event?.timeUs ?? 0))
+    return { ...brokenTold(broken, card), current }
+  return {
+    happened: happenedOf(playhead, event),
+    ...(event && { event }),
+    current,
+    ...watchOf(playhead, current),
+  }
+}
+
+function happenedOf({ card, nodes, nowUs }: Playhead, news: TraceEvent | undefined): Sentence {
+  const count = nodes.length
+  const up = nodes.filter((node) => node.up).length
+  if (news === undefined) return sentence('told.running', { up, count })
+  if (news.kind === 'crashed' && up === 0) return sentence('told.allDown', { count })
+  const text = narrate(news, (note, node) => card.explain(note, node))[0]!
+  if (isState(news) || nowUs - news.timeUs <= recentUs) return text
+  return sentence('told.earlier', { text, seconds: (news.timeUs / 1_000_000).toFixed(1) })
+}
+
+function isBroken(verdict: Verdict): verdict is Verdict & { readonly atUs: number } {
+  return verdict.answer === 'illegal' && verdict.promised !== false && verdict.atUs !== undefined
+}
+
+function brokenTold(
+  { check, sentence: proof, atUs }: Verdict & { readonly atUs: number },
+  card: Card,
+): Pick<Told, 'happened' | 'watch'> {
+  if (check === 'durable-before-send')
+    return { happened: sentence('told.early', proof.values), watch: sentence('told.early.watch') }
+  const values = { name: checkName(check, card), seconds: (atUs / 1_000_000).toFixed(3) }
+  return { happened: sentence('story.violated.at', values), watch: proof }
+}
+
+/** The most pressing first: missing nodes that are needed, repairs, partitions, a missing leader, a stuck node. */
+function watchOf(playhead: Playhead, current: readonly TraceEvent[]): Pick<Told, 'watch' | 'node'> {
+  const { card, nodes } = playhead
+  const there = nodes.filter(({ up, paused }) => up && !paused)
+  const absence = absenceOf(playhead, current)
+  if (absence?.isCritical === true) return { watch: absence.sentence }
+  const repairing = current.flatMap((event) =>
+    event.kind === 'noted' && event.note.kind === 'repairing' ? [event.node] : [],
+  )
+  if (repairing.length > 0) return { watch: sentence('told.repairing', named(repairing)) }
+  const partition = current.findLast((event) => event.kind === 'injected' && event.faultKind === 'partition')
+  if (partition?.kind === 'injected') {
+    const isolated = shapeOf(partition) === 'one-way' ? [] : cutOff(partition)
+    return { watch: sentence(isolated.length > 0 ? 'told.apart' : 'told.partitioned', named(isolated)) }
+  }
+  if (hasStableLeader(card) && !there.some(({ view }) => view?.leads === true)) {
+    const candidates = there.filter(({ view }) => view?.shape === 'candidate').map(({ node }) => node)
+    return {
+      watch: sentence(candidates.length > 0 ? 'told.asksToLead' : 'told.nobodyLeads', named(candidates)),
+    }
+  }
+  const stuck = there.find(({ view }) => (view?.trouble ?? null) !== null)
+  if (stuck !== undefined) return { watch: stuck.view!.trouble!, node: stuck.node }
+  return { watch: absence?.sentence ?? sentence('told.calm') }
+}
+
+/** What the crashed and paused nodes mean by this protocol's own rules; null if there are none. */
+function absenceOf(
+  { card, config, nodes, story }: Playhead,
+  current: readonly TraceEvent[],
+): { readonly sentence: Sentence; readonly isCritical: boolean } | null {
+  const gone = nodes.filter(({ up, paused }) => !up || paused).map(({ node }) => node)
+  if (gone.length === 0) return null
+  // The settings no longer tell who is a member.
+  if (story.some(isMembershipChange))
+    return { sentence: sentence('told.without', named(gone)), isCritical: false }
+  const cluster = {
+    card,
+    nodes: nodes.map(({ node }) => node),
+    config: completeConfig(card.configFields, config),
+  }
+  const isCritical = !servesWithout(cluster, gone)
+  const isBlocked = current.some((event) => event.kind === 'noted' && event.note.kind === 'blocked')
+  const own = `${card.id}.tooFew`
+  const key = !isCritical ? 'told.without' : isBlocked && own in wordsOf('en') ? own : 'told.needed'
+  return { sentence: quorumSentence(cluster, gone) ?? sentence(key, named(gone)), isCritical }
+}
+
+/** Null where counting the nodes that are up does not explain whether the protocol can serve. */
+function quorumSentence(
+  cluster: Cluster & { readonly card: Card },
+  gone: readonly NodeId[],
+): Sentence | null {
+  const { card, nodes } = cluster
+  const serves = servesWithout(cluster, gone)
+  for (const { name, members } of card.formation?.(cluster).groups ?? []) {
+    const up = members.filter((node) => !gone.includes(node)).length
+    if (name === '' || up === members.length || 2 * up > members.length !== serves) continue
+    return sentence(serves ? 'told.groupQuorum' : 'told.groupNoQuorum', { name, up, count: members.length })
+  }
+  if (card.family !== 'consensus' && card.family !== 'byzantine') return null
+  if (gone.length <= card.faultModel.toleratedFailures(nodes.length) !== serves) return null
+  return sentence(serves ? 'told.quorum' : 'told.noQuorum', {
+    nodes: gone.join(', '),
+    up: nodes.length - gone.length,
+    count: nodes.length,
+  })
+}
+
+function isMembershipChange(event: TraceEvent): boolean {
+  if (event.kind === 'injected') return event.faultKind.endsWith('-member')
+  return event.kind === 'intervened' && 'command' in event.deed && /member/i.test(event.deed.command.kind)
+}
+
+function named(nodes: readonly NodeId[]): Sentence['values'] {
+  return { nodes: nodes.join(', '), count: nodes.length }
+}

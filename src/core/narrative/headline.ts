@@ -1,0 +1,77 @@
+import { linkConditions } from '../model/link-condition.ts'
+import { sentence, type Sentence } from '../model/sentence.ts'
+import type { Card } from '../protocol/contract.ts'
+import type { KeyFigure } from './key-figures/key-figure.ts'
+import { isRuleOf, type BrokenPromise, type Contradiction } from './story-proof.ts'
+import { troubleClause, type Trouble } from './story-troubles.ts'
+import type { ToldRun } from './narrated-run.ts'
+import { checkName } from '../i18n/verdict-text.ts'
+
+interface AnalysedRun extends ToldRun {
+  readonly card: Card
+  readonly troubles: readonly Trouble[]
+  readonly figures: readonly KeyFigure[]
+  readonly broken: readonly BrokenPromise[]
+  readonly contradiction: Contradiction | null
+}
+
+/** The clauses of a run's headline: its violation, or else the faults, the key figure and the outcome. */
+export function headlineOf(run: AnalysedRun): readonly Sentence[] {
+  const { card, broken, contradiction, figures } = run
+  if (contradiction !== null) return [contradiction.headline]
+  const [first] = broken
+  if (first !== undefined) return [sentence('story.violated', { name: checkName(first.verdict.check, card) })]
+  const clauses = [...faultClauses(run), ...figures.flatMap(({ clause }) => clause ?? []).slice(0, 1)]
+  const problem = problemClause(run)
+  if (problem !== null) return [...clauses, problem]
+  return clauses.length > 2 ? clauses : [...clauses, ...successClause(run)]
+}
+
+function faultClauses({ troubles, experiment, story, measures }: AnalysedRun): readonly Sentence[] {
+  const refused = new Set(
+    measures?.faults.flatMap(({ fault, inert, refusals }) => (inert && refusals?.length ? [fault] : [])),
+  )
+  const clauses = troubles.map((trouble) =>
+    trouble.events.every(({ fault }) => refused.has(fault))
+      ? sentence('story.had.refused')
+      : troubleClause(trouble, experiment.nodes),
+  )
+  const [fault] = clauses
+  if (fault === undefined) {
+    const count = story.filter((event) => event.kind === 'intervened' && event.isVain !== true).length
+    if (count > 0) return [sentence('story.had.interventions', { count })]
+    const isUneven = linkConditions(experiment).some((one) => 'links' in one && one.links !== 'all')
+    return [sentence(isUneven ? 'story.had.slowLinks' : 'story.had.nothing')]
+  }
+  const count = clauses.length
+  if (count > 1 && new Set(clauses.map((one) => JSON.stringify(one))).size === 1)
+    return [sentence(count === 2 ? 'story.had.twice' : 'story.had.repeated', { fault, count })]
+  if (count <= 2) return clauses
+  const injected = story.filter((event) => event.kind === 'injected')
+  const key = injected.every(({ faultKind }) => faultKind === 'crash')
+    ? 'story.had.crashes'
+    : 'story.had.many'
+  return [sentence(key, { count: injected.length })]
+}
+
+/** A bad or uncertain outcome that no check reports as a violation. */
+function problemClause({ measures, verdicts }: AnalysedRun): Sentence | null {
+  if (measures === null) return null
+  if (measures.operations.ok === 0) return sentence('story.nobodyAnswered')
+  if ((measures.consistency.lostWrites ?? 0) > 0) return sentence('story.writesLost')
+  if (measures.stalls.some(({ isOpen }) => isOpen)) return sentence('story.notRecovered')
+  return verdicts?.some(({ answer }) => answer === 'unknown') ? sentence('story.undecided') : null
+}
+
+/** Only final reads and a check of the clients' history show that nothing was lost. */
+function successClause({ card, experiment, measures, verdicts }: AnalysedRun): readonly Sentence[] {
+  if (measures === null || verdicts === null) return []
+  const safety = verdicts.filter(({ check }) => check !== 'liveness')
+  if (safety.length === 0) return []
+  const isChecked =
+    measures.consistency.lostWrites === 0 && safety.some(({ check }) => !isRuleOf(card, check))
+  if (!isChecked) return [sentence('story.allHeld')]
+  // In a sum, an increment of unknown outcome can stand in for a lost one.
+  const mayHideLoss = experiment.workload.kind === 'counter' && measures.operations.info > 0
+  return [sentence(mayHideLoss ? 'story.noLossDetected' : 'story.nothingLost')]
+}

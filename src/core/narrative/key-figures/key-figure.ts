@@ -1,0 +1,98 @@
+import type { Measures } from '../../measure/measures.ts'
+import type { Note } from '../../model/effect.ts'
+import { sentence, type Sentence, type Words } from '../../model/sentence.ts'
+import type { Card, Cluster } from '../../protocol/contract.ts'
+import type { EventOf, TraceEvent } from '../../trace/event.ts'
+import type { Trouble } from '../story-troubles.ts'
+import type { ToldRun } from '../narrated-run.ts'
+
+/** A number that shows what one mechanism did in a run, with the sentence that explains it. */
+export interface KeyFigure {
+  /** Stable name for programs, with its unit last: `failoverMs`, `keysMoved`. */
+  readonly name: string
+  readonly value: number
+  readonly sentence: Sentence
+  /** A short form for the headline. It must not depend on the history, which the list of runs does not read. */
+  readonly clause?: Sentence
+  /** The key events behind the figure, most important first; they become the summary's thumbnails. */
+  readonly events?: readonly TraceEvent[]
+}
+
+/** A measured run with its complete protocol settings and its injected faults. */
+export interface MeasuredRun extends ToldRun, Cluster {
+  readonly card: Card
+  readonly measures: Measures
+  readonly troubles: readonly Trouble[]
+}
+
+/** The key figures of one protocol or mechanism. */
+export interface FigureSource {
+  /** The protocols that it applies to; absent: all. */
+  readonly protocols?: readonly string[]
+  /** The kinds of notes that it reads. Light recordings lack them, so their absence proves nothing there. */
+  readonly notes?: readonly string[]
+  /** True for figures about availability or speed. They are left out once a safety guarantee is violated. */
+  readonly isAboutService?: true
+  readonly words: Words
+  /** Most important first; none if the mechanism played no part in the run. */
+  figures(run: MeasuredRun): readonly KeyFigure[]
+}
+
+export type NoteEvent<N extends Note> = EventOf<'noted'> & { readonly note: N }
+
+/** Returns a function that selects a run's notes of one kind, typed by the protocol's union of notes. */
+export function notesOf<N extends Note>({ story }: MeasuredRun) {
+  return <K extends N['kind']>(kind: K): readonly NoteEvent<N & { readonly kind: K }>[] =>
+    story.filter(
+      (event): event is NoteEvent<N & { readonly kind: K }> =>
+        event.kind === 'noted' && event.note.kind === kind,
+    )
+}
+
+/** A figure that is a count; its sentence gets the value as `{count}`. */
+export function countFigure(
+  name: string,
+  count: number,
+  key: string,
+  values: Sentence['values'] = {},
+): KeyFigure {
+  return { name, value: count, sentence: sentence(key, { ...values, count }) }
+}
+
+/** A figure that is a duration, in milliseconds; its sentence gets the value as `{time}`. */
+export function timeFigure(
+  name: string,
+  us: number,
+  key: string,
+  values: Sentence['values'] = {},
+): KeyFigure {
+  return { name, value: us / 1000, sentence: sentence(key, { ...values, time: duration(us) }) }
+}
+
+/** Adds a headline clause, which gets the same values as the figure's sentence, and the key events that exist. */
+export function headlined(
+  figure: KeyFigure,
+  key: string,
+  ...events: readonly (TraceEvent | undefined)[]
+): KeyFigure {
+  return {
+    ...figure,
+    clause: sentence(key, figure.sentence.values),
+    events: events.filter((event) => event !== undefined),
+  }
+}
+
+/** `0.8 ms`, `452 ms`, `4.2 s`. */
+export function duration(us: number): Sentence {
+  if (us >= 999_500) return sentence('story.seconds', { value: (us / 1_000_000).toFixed(1) })
+  return sentence('story.milliseconds', { value: (us / 1000).toFixed(us < 10_000 ? 1 : 0) })
+}
+
+/** A share from 0 to 1 as a percentage, without the sign. */
+export function percent(share: number): string {
+  return (share * 100).toFixed(1)
+}
+
+export function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0)
+}

@@ -1,0 +1,46 @@
+import type { DetectorSettings } from '../detect/settings.ts'
+import type { DiskProtection } from '../disk/protection.ts'
+import type { Measures } from '../measure/measures.ts'
+import type { Deed } from '../model/intervention.ts'
+import type { Fault } from '../model/fault.ts'
+import type { Verdict } from '../model/verdict.ts'
+import type { Config } from '../protocol/contract.ts'
+import type { TraceEvent } from '../trace/event.ts'
+import type { HistoryOperation } from '../trace/history.ts'
+import type { Recording } from '../trace/recording.ts'
+import type { WorkloadSettings } from '../workload/workload.ts'
+
+/** The input of a summary. While a run is in progress, it covers the run so far. */
+export interface ToldRun {
+  readonly experiment: ToldExperiment
+  /** At least the run's `summaryEvents`, oldest first. */
+  readonly story: readonly TraceEvent[]
+  readonly endUs: number
+  readonly measures: Measures | null
+  /** Null: not checked yet. */
+  readonly verdicts: readonly Verdict[] | null
+  /** Called only for a counterexample and for figures that count results. The headline never depends on it. */
+  readonly history: () => readonly HistoryOperation[]
+  /** The operations of the counterexample, for a caller that does not have the whole history. */
+  readonly proof?: readonly HistoryOperation[]
+  /** Absent: five, for a screen. With room for more, the lesser faults get moments too. */
+  readonly momentsMax?: number
+}
+
+/** The fields of an `Experiment` that a summary reads. Its name is not one of them: presets get no special text. */
+export interface ToldExperiment {
+  readonly protocol: string
+  readonly nodes: number
+  readonly config: Config
+  readonly workload: WorkloadSettings
+  readonly faults: readonly Fault[]
+  readonly storm: object | null
+  readonly seed: number
+  readonly durationSeconds: number
+  readonly recording: Recording
+  readonly mutant: string | null
+  readonly secret?: string
+  readonly deeds?: readonly Deed[]
+  readonly detector?: DetectorSettings | null
+  readonly disk?: Partial<DiskProtection>
+}

@@ -1,0 +1,136 @@
+import { unreachable } from '../base/unreachable.ts'
+import { explainDetector, isDetectorNote } from '../detect/words.ts'
+import { kindNamed } from '../fault/kinds/index.ts'
+import { selectors, type Selector } from '../model/fault.ts'
+import type { NodeId } from '../model/identity.ts'
+import { isRepairNote, isRoleNote } from '../model/note.ts'
+import type { Note } from '../model/effect.ts'
+import { deedSentences } from '../i18n/intervention-words.ts'
+import { sentence, type Sentence } from '../model/sentence.ts'
+import type { EventOf, TraceEvent } from '../trace/event.ts'
+import { isInert, type FaultEffect } from '../trace/fault-effect.ts'
+import { shapeOf, struckText } from '../trace/injection.ts'
+
+/** What a protocol says of a note: `protocol.explain`. */
+export type Explain = (note: Note, node: NodeId) => Sentence | null
+
+/** What the event feed says of an event, a main sentence and its details; empty for events that people need not see. */
+export function narrate(event: TraceEvent, explain: Explain): readonly Sentence[] {
+  switch (event.kind) {
+    case 'started':
+      return [
+        sentence(event.incarnation === 1 ? 'trace.started' : 'trace.restarted', {
+          node: event.node,
+          incarnation: event.incarnation,
+        }),
+      ]
+    case 'crashed':
+      if (event.reason !== undefined)
+        return [sentence('trace.stopped', { node: event.node, reason: event.reason })]
+      return [
+        sentence(event.lost.length === 0 ? 'trace.crashed' : 'trace.crashedLost', {
+          node: event.node,
+          count: event.lost.length,
+        }),
+      ]
+    case 'supervised':
+      return [
+        event.decision === 'restart'
+          ? sentence('trace.supervisorRestarts', {
+              node: event.node,
+              ms: Math.round(event.waitedUs / 1000),
+            })
+          : sentence('trace.supervisorGivesUp', { node: event.node, count: event.deaths }),
+      ]
+    case 'starved':
+      return [sentence('trace.starved', { node: event.node, ms: Math.round(event.waitedUs / 1000) })]
+    case 'damaged':
+    case 'refused':
+      return diskSentences(event)
+    case 'wiped':
+    case 'paused':
+    case 'resumed':
+      return [sentence(`trace.${event.kind}`, { node: event.node })]
+    case 'noted':
+      return noteSentences(event, explain)
+    case 'injected':
+      return [injectedSentence(event)]
+    case 'intervened':
+      return deedSentences(event.deed, event.isVain === true)
+    case 'healed':
+      return [sentence(`fault.healed.${event.faultKind}`), ...effectSentences(event.effect)]
+    case 'completed':
+    case 'invoked':
+    case 'sent':
+    case 'delivered':
+    case 'dropped':
+    case 'fired':
+    case 'administered':
+    case 'woke':
+    case 'wrote':
+    case 'synced':
+      return []
+    default:
+      return unreachable(event)
+  }
+}
+
+/**
+ * What a fault did, count by count; one sentence that it was inert when it did nothing. The nodes' down times are summed:
+ * who knows how many nodes were hit says so, and hears how long each was down.
+ */
+export function effectSentences(effect: FaultEffect, nodes: number | null = null): readonly Sentence[] {
+  if (isInert(effect)) return [sentence('fault.effect.inert')]
+  return Object.entries(effect)
+    .filter(([, count]) => (count as number) > 0)
+    .map(([name, count]) => effectSentence(name, count as number, nodes))
+}
+
+/** How many nodes a fault struck for the same time; null: they had their turns, perhaps not all. */
+export function struckAlike(faultKind: string, targets: readonly string[]): number | null {
+  return kindNamed(faultKind)?.turns === undefined ? targets.length : null
+}
+
+function effectSentence(name: string, count: number, nodes: number | null): Sentence {
+  const seconds = (us: number): string => (us / 1_000_000).toFixed(1)
+  if (name !== 'nodeDownUs' || nodes === null)
+    return sentence(`fault.effect.${name}`, { count, seconds: seconds(count) })
+  const values = { count: nodes, seconds: seconds(count / Math.max(1, nodes)) }
+  return sentence(`fault.effect.${nodes > 1 ? 'nodesDown' : 'nodeDown'}`, values)
+}
+
+function diskSentences(event: EventOf<'damaged' | 'refused'>): readonly Sentence[] {
+  const { node } = event
+  if (event.kind === 'refused')
+    return [sentence(event.row === null ? 'trace.unreadable' : 'trace.refused', { node, ...event.row })]
+  return (['marked', 'mended', 'unnoticed'] as const)
+    .filter((fate) => event[fate] > 0)
+    .map((fate) => sentence(`trace.${fate}`, { node, count: event[fate] }))
+}
+
+/** A protocol that says nothing of a change of role leaves it to the plain sentence. */
+function noteSentences({ note, node }: EventOf<'noted'>, explain: Explain): readonly Sentence[] {
+  if (isRepairNote(note)) return [sentence(`trace.${note.kind}`, { node })]
+  const explained = isDetectorNote(note) ? explainDetector(note, node) : explain(note, node)
+  if (explained !== null) return [explained]
+  if (!isRoleNote(note)) return []
+  return [sentence(note.leads ? 'trace.leads' : 'trace.follows', { node, role: note.role })]
+}
+
+function injectedSentence(event: EventOf<'injected'>): Sentence {
+  const { fault, faultKind, targets } = event
+  if (targets.length === 0 && kindNamed(faultKind)?.strikes === 'nodes')
+    return sentence('fault.nobody', { fault })
+  const text = struckText(faultKind, event)
+  const named = targets.join(' ')
+  if (faultKind === 'byzantine') {
+    const behaviour = `fault.betrayal.${text.split(' ').at(-1)}`
+    return sentence('fault.injected.byzantine', { targets: named, behaviour })
+  }
+  const shape = shapeOf(event)
+  if (shape === 'ring') return sentence('fault.injected.ring', { text: text.replace('ring ', '') })
+  if (shape === 'one-way' && targets.length > 0) return sentence('fault.injected.oneWay', { targets: named })
+  // Links of a selector are said in words.
+  const said = selectors.includes(text as Selector) ? `fault.target.${text}` : text
+  return sentence(`fault.injected.${faultKind}`, { targets: named, text: said })
+}

@@ -1,0 +1,157 @@
+import { kindNamed } from '../fault/kinds/index.ts'
+import type { NodeId } from '../model/identity.ts'
+import { linkConditions } from '../model/link-condition.ts'
+import { isRoleNote } from '../model/note.ts'
+import { sentence, type Sentence } from '../model/sentence.ts'
+import type { Card } from '../protocol/contract.ts'
+import type { EventOf, TraceEvent } from '../trace/event.ts'
+import { firstNotation, shapeOf, sidesOf } from '../trace/injection.ts'
+import { clusterAfter, clusterAtStart, type PlayedCluster } from '../trace/playback.ts'
+import { narrate } from './narration.ts'
+import type { ToldExperiment } from './narrated-run.ts'
+
+/** Faults of one kind that begin together: what people remember of a run. */
+export interface Trouble {
+  readonly kind: string
+  /** When it had struck: on real threads a node dies some time after the order. */
+  readonly atUs: number
+  /** Null: it lasted to the end. */
+  readonly untilUs: number | null
+  /** Who was struck; of a partition who was cut off from most others. */
+  readonly nodes: readonly NodeId[]
+  /** The nodes that led just before, highest epoch first. */
+  readonly leaders: readonly Leader[]
+  readonly events: readonly EventOf<'injected'>[]
+}
+
+export interface Leader {
+  readonly node: NodeId
+  readonly role: string
+}
+
+/** What began within this time was there from the beginning: it is how this cluster is, and no event of its run. */
+export const beginningUs = 100_000
+/** Faults that begin within this time are one trouble. */
+const togetherUs = 50_000
+/** Whoever a fault struck feels it within this time. */
+const soonUs = 200_000
+
+/** Whether one node leads for long, so that its absence matters. */
+export function hasStableLeader({ leaderless, leadsBriefly }: Card): boolean {
+  return leaderless !== true && leadsBriefly !== true
+}
+
+/**
+ * Removes the start and end of the base link delays and bandwidth limits. They are matched against the schedule, not by time:
+ * on a busy machine a live run injects them late.
+ */
+export function withoutLinkConditions(
+  story: readonly TraceEvent[],
+  experiment: Pick<ToldExperiment, 'faults' | 'durationSeconds'>,
+): readonly TraceEvent[] {
+  const conditions = linkConditions(experiment)
+  const injected = story.filter((event) => event.kind === 'injected')
+  const ids = new Set<string>()
+  for (const fault of experiment.faults) {
+    if (fault.atMs !== 0 || !('links' in fault)) continue
+    const at = injected.findIndex(
+      (event) => event.faultKind === fault.kind && firstNotation(event) === fault.links,
+    )
+    const [event] = at < 0 ? [] : injected.splice(at, 1)
+    if (event !== undefined && conditions.includes(fault)) ids.add(event.fault)
+  }
+  return story.filter((event) => !('fault' in event && ids.has(event.fault)))
+}
+
+/** The injected faults of a run, in order. */
+export function troublesOf(story: readonly TraceEvent[], nodes: readonly NodeId[]): readonly Trouble[] {
+  const groups: EventOf<'injected'>[][] = []
+  const healedUs = new Map<string, number>()
+  for (const event of story) {
+    if (event.kind === 'healed') healedUs.set(event.fault, event.timeUs)
+    if (event.kind !== 'injected') continue
+    const last = groups.at(-1)?.at(-1)
+    if (last?.faultKind === event.faultKind && event.timeUs - last.timeUs < togetherUs)
+      groups.at(-1)!.push(event)
+    else groups.push([event])
+  }
+  let cluster = clusterAtStart(nodes)
+  let played = 0
+  return groups.map((events) => {
+    const { faultKind, timeUs } = events[0]!
+    const from = played
+    while (story[played]!.timeUs < timeUs) played++
+    cluster = clusterAfter(cluster, story.slice(from, played))
+    const ends = events.flatMap(({ fault }) => healedUs.get(fault) ?? [])
+    const struck = events.flatMap((event) => (faultKind === 'partition' ? cutOff(event) : event.targets))
+    let atUs = timeUs
+    for (let i = played; i < story.length && story[i]!.timeUs < timeUs + soonUs; i++)
+      if (isFelt(story[i]!, struck)) atUs = story[i]!.timeUs
+    return {
+      kind: faultKind,
+      atUs,
+      untilUs: ends.length < events.length ? null : Math.max(...ends),
+      nodes: nodes.filter((node) => struck.includes(node)),
+      leaders: leadersOf(cluster),
+      events,
+    }
+  })
+}
+
+/** Leaves out the faults whose selector matched no node, unless there are no others. */
+export function withoutMisses(troubles: readonly Trouble[]): readonly Trouble[] {
+  const hits = troubles.filter(({ kind, nodes }) => nodes.length > 0 || kindNamed(kind)?.strikes !== 'nodes')
+  return hits.length > 0 ? hits : troubles
+}
+
+function leadersOf({ nodes }: PlayedCluster): readonly Leader[] {
+  return nodes
+    .filter(({ up, role }) => up && role?.leads === true)
+    .sort((a, b) => b.role!.epoch - a.role!.epoch)
+    .map(({ node, role }) => ({ node, role: role!.role }))
+}
+
+function isFelt(event: TraceEvent, struck: readonly NodeId[]): boolean {
+  return (event.kind === 'crashed' || event.kind === 'paused') && struck.includes(event.node)
+}
+
+/** The smaller side of a network in two parts. */
+export function cutOff(event: EventOf<'injected'>): readonly NodeId[] {
+  if (shapeOf(event) === 'one-way') return event.targets
+  const sides = [...sidesOf(event)].sort((a, b) => a.length - b.length)
+  return sides.length === 2 && sides[0]!.length < sides[1]!.length ? sides[0]! : []
+}
+
+/** The next time that a node takes the lead. */
+export function nextLeader(story: readonly TraceEvent[], afterUs: number): EventOf<'noted'> | null {
+  const isNext = (event: TraceEvent): event is EventOf<'noted'> =>
+    event.timeUs > afterUs && event.kind === 'noted' && leads(event)
+  return story.find(isNext) ?? null
+}
+
+function leads({ note }: EventOf<'noted'>): boolean {
+  return isRoleNote(note) && note.leads
+}
+
+/** As a clause of the headline: `n5 crashed`. `count`: of all nodes. */
+export function troubleClause({ kind, nodes }: Trouble, count: number): Sentence {
+  if (kind === 'crash' && nodes.length === count) return sentence('story.had.crash.all')
+  if (!kindNamed(kind)?.words.en.had.includes('{nodes}')) return sentence(`story.had.${kind}`)
+  if (nodes.length === 0) return sentence(`story.had.${kind === 'partition' ? 'split' : 'nobody'}`)
+  return sentence(`story.had.${kind}`, { nodes: nodes.join(', '), count: nodes.length })
+}
+
+/** As the sentence of its moment. `count`: of all nodes. */
+export function troubleSentence(trouble: Trouble, count: number, leads: boolean): Sentence {
+  const { kind, nodes, leaders, events } = trouble
+  const leader = leaders.find(({ node }) => node === nodes[0])
+  const values = { nodes: nodes.join(', '), count: nodes.length }
+  if (kind === 'crash' && nodes.length === count) return sentence('story.crash.all')
+  if (kind === 'crash' || kind === 'pause' || kind === 'partition') {
+    if (leader !== undefined && leads && nodes.length === 1)
+      return sentence(`story.${kind}.leader`, { ...leader })
+    if (nodes.length > 0) return sentence(`story.${kind}`, values)
+  }
+  const first = events[0]!
+  return narrate(kindNamed(kind)?.group === 'disk' ? { ...first, targets: nodes } : first, () => null)[0]!
+}

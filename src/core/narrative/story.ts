@@ -1,0 +1,119 @@
+import { mistakeIn } from '../model/intervention.ts'
+import { nodeIds } from '../model/identity.ts'
+import { sentence, type Language, type Sentence } from '../model/sentence.ts'
+import { cardOf } from '../protocol/cards.ts'
+import { completeConfig, namedOn, type Card } from '../protocol/contract.ts'
+import { headlineOf } from './headline.ts'
+import type { KeyFigure } from './key-figures/key-figure.ts'
+import { keyFiguresOf } from './key-figures/key-figures.ts'
+import { violationOf } from './key-figures/violation.ts'
+import { speak } from '../i18n/speak.ts'
+import { momentsOf, type StoryMoment } from './story-moments.ts'
+import { outageOf, serviceSentences, type Outage } from './story-outage.ts'
+import { phasesOf, type Phase } from './story-phases.ts'
+import {
+  brokenPromises,
+  contradictionOf,
+  noticedOf,
+  type BrokenPromise,
+  type Contradiction,
+} from './story-proof.ts'
+import {
+  beginningUs,
+  troublesOf,
+  withoutLinkConditions,
+  withoutMisses,
+  type Trouble,
+} from './story-troubles.ts'
+import type { ToldExperiment, ToldRun } from './narrated-run.ts'
+
+/** The summary of a run. The workbench, the list of runs, reports and the command line all show this value. */
+export interface Story {
+  /** Clauses of one sentence: see `sayHeadline`. */
+  readonly headline: readonly Sentence[]
+  /** The violation, the injected bug, the key figures, and the counterexample or the service that clients got. */
+  readonly lines: readonly Sentence[]
+  readonly figures: readonly KeyFigure[]
+  /** Throughput and latency before, during and after the faults; empty if there is nothing to compare. */
+  readonly phases: readonly Phase[]
+  /** In order of time. */
+  readonly moments: readonly StoryMoment[]
+  /** Earliest first. */
+  readonly broken: readonly BrokenPromise[]
+  readonly contradiction: Contradiction | null
+  /** The injected fault that mattered most. */
+  readonly trouble: Trouble | null
+  readonly outage: Outage | null
+}
+
+export function storyOf(given: ToldRun): Story {
+  const { experiment, measures, verdicts } = given
+  const card = cardOf(experiment.protocol)
+  const nodes = nodeIds(experiment.nodes)
+  const story = withoutLinkConditions(given.story, experiment)
+  const troubles = withoutMisses(troublesOf(story, nodes))
+  const config = completeConfig(card.configFields, experiment.config)
+  const run = { ...given, card, nodes, config, story, troubles }
+  const outage = measures === null ? null : outageOf({ ...run, measures })
+  const broken = brokenPromises(card, verdicts ?? [])
+  const found = {
+    figures: measures === null ? [] : keyFiguresOf({ ...run, measures }),
+    broken,
+    contradiction: counterexampleOf(broken, given),
+    trouble: mainTrouble(troubles, outage),
+    outage,
+  }
+  const violation = violationOf(card, broken)
+  const evidence = found.contradiction?.lines ?? broken.slice(0, 1).map(({ verdict }) => verdict.sentence)
+  return {
+    ...found,
+    figures: [...violation.figures, ...found.figures],
+    headline: headlineOf({ ...run, ...found }),
+    lines: [
+      ...violation.lines,
+      ...injectedBug(card, experiment),
+      ...found.figures.map((figure) => figure.sentence),
+      ...evidence,
+      ...(measures === null || broken.length > 0 ? [] : serviceSentences(measures, outage)),
+    ],
+    phases: measures === null ? [] : phasesOf(measures, troubles),
+    moments: momentsOf({ ...run, ...found }),
+  }
+}
+
+/** The last fault before the middle of the longest outage, else the first; faults present from the start come last. */
+function mainTrouble(troubles: readonly Trouble[], outage: Outage | null): Trouble | null {
+  const later = troubles.filter(({ atUs }) => atUs > beginningUs)
+  const middleUs = outage === null ? 0 : (outage.longest.fromUs + outage.longest.untilUs) / 2
+  const blamed = later.findLast(({ atUs }) => atUs <= middleUs)
+  return blamed ?? later[0] ?? troubles[0] ?? null
+}
+
+function counterexampleOf(broken: readonly BrokenPromise[], run: ToldRun): Contradiction | null {
+  const noticed = noticedOf(broken.filter(({ verdict }) => verdict.check !== 'liveness'))
+  if (noticed === null) return null
+  const places = new Set(noticed.witness.operations)
+  return contradictionOf(noticed, broken, run.proof ?? run.history().filter(({ index }) => places.has(index)))
+}
+
+/** Nothing while a lab asks which bug it is. */
+function injectedBug(card: Card, experiment: ToldExperiment): readonly Sentence[] {
+  const name = mistakeIn(experiment)
+  if (name === null || experiment.secret !== undefined || !namedOn(card, 'mutant').includes(name)) return []
+  return [sentence('story.bug', { name, description: sentence(`${card.id}.mutant.${name}`) })]
+}
+
+/** Joins the clauses into one sentence. */
+export function sayHeadline(clauses: readonly Sentence[], language: Language): string {
+  const said = clauses.map((one) => speak(one, language))
+  if (language === 'zh-CN') return `${said.join('，')}。`
+  const parts = said.map((text, i) => (i === 0 ? text : text.charAt(0).toLowerCase() + text.slice(1)))
+  if (parts.length < 2) return `${parts.join('')}.`
+  return `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}.`
+}
+
+/** A sentence of the story as it stands by itself, with its full stop. */
+export function sayWhole(said: Sentence, language: Language): string {
+  const text = speak(said, language)
+  return /[.。?？!！]$/.test(text) ? text : `${text}${language === 'zh-CN' ? '。' : '.'}`
+}

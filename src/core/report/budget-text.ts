@@ -1,0 +1,35 @@
+import { budgetOf } from '../experiment/all-faults.ts'
+import { budgetOutcome } from '../experiment/budget/budget-outcome.ts'
+import type { FaultBudget } from '../experiment/budget/fault-budget.ts'
+import type { Budget } from '../model/budget.ts'
+import { sentence, type Language } from '../model/sentence.ts'
+import { speak } from '../i18n/speak.ts'
+import { together } from './account.ts'
+import type { ReportDocument } from './document.ts'
+
+/** The label of a run's schedule and what came of it, as JSON gives it. */
+export interface ToldBudget {
+  readonly label: Budget
+  readonly pauseMsMax: number | null
+  /** Null: nothing was promised, or nobody can tell. */
+  readonly kept: boolean | null
+  /** Label, reason and outcome. */
+  readonly text: string
+}
+
+export function toldBudget(
+  { experiment, measures, verdicts }: Pick<ReportDocument, 'experiment' | 'measures' | 'verdicts'>,
+  language: Language,
+): ToldBudget {
+  const budget = budgetOf(experiment)
+  const outcome = budgetOutcome(budget, measures, verdicts)
+  const text = together([budgetText(budget, language), speak(outcome.sentence, language)], language)
+  return { label: budget.kind, pauseMsMax: budget.pauseMsMax ?? null, kept: outcome.isKept, text }
+}
+
+export function budgetText({ kind, reason }: FaultBudget, language: Language): string {
+  return speak(
+    sentence('budget.said', { label: `budget.${kind}`, reason: speak(reason, language) }),
+    language,
+  )
+}

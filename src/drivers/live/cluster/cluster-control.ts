@@ -1,0 +1,318 @@
+import { DiskLayer } from '../../../core/disk/disk-layer.ts'
+import { protectionOf } from '../../../core/disk/protection.ts'
+import { required } from '../../../core/base/assert.ts'
+import type { Fault } from '../../../core/model/fault.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
+import type { Deed, DeedAction } from '../../../core/model/intervention.ts'
+import type { UnderWay } from '../../../core/simulator/moment.ts'
+import type { Happening } from '../../../core/trace/event.ts'
+import { AddressBook } from './address-book.ts'
+import { databaseFile, prepareFolder } from './data-folder.ts'
+import { DatabaseMedium } from './database-medium.ts'
+import { readTable, readTables, type TablePage, type TableSummary } from './database-reader.ts'
+import { DeedDesk } from './intervention-controller.ts'
+import { allocateRing } from './event-ring.ts'
+import { Exchange } from './exchange.ts'
+import { FaultDesk } from './fault-controller.ts'
+import { frameParts } from './frame-parts.ts'
+import type { ClusterCalls, ClusterData, ClusterReport } from './host-message.ts'
+import type { LiveFrame, NodeProblem } from './live-frame.ts'
+import { keysOfRun } from './node-keys.ts'
+import { NodeSeat } from './node-handle.ts'
+import { RunAlarms, runAlarm } from './run-alarm.ts'
+import type { RunClock } from './run-clock.ts'
+import { SharedState } from './shared-state.ts'
+import type { ClientOrder, ClientReport, ClientThreadData, Still } from './thread-message.ts'
+import type { SwitchOrder, SwitchReport, ThreadData } from './thread-message.ts'
+import { startThread, type Thread } from './thread.ts'
+import { TraceMerger } from './trace-merger.ts'
+import { switchThread } from './wires.ts'
+
+const frameEveryMs = 50
+const nodeRingBytes = 2 ** 21
+const clientRingBytes = 2 ** 22
+
+/** Every call of the host, answered at once or later. */
+type Calls = { [N in keyof ClusterCalls]: (...parameters: Parameters<ClusterCalls[N]>) => Answer<N> }
+type Answer<N extends keyof ClusterCalls> = ReturnType<ClusterCalls[N]> | Promise<ReturnType<ClusterCalls[N]>>
+
+/** Runs a live cluster: starts its threads, carries out faults, merges what happens, and tells the host in frames. */
+export class ClusterControl implements Calls {
+  readonly #data: ClusterData
+  readonly #report: (report: ClusterReport) => void
+  readonly #book: AddressBook
+  readonly #shared: SharedState
+  readonly #exchange = new Exchange()
+  readonly #merger: TraceMerger
+  readonly #clock: RunClock
+  readonly #realUs = (): number => Number(process.hrtime.bigint() - this.#startNs) / 1000
+  /** What is planned for the working time. */
+  readonly #alarms: RunAlarms
+  readonly #faults: FaultDesk
+  readonly #deeds: DeedDesk
+  readonly #keys: ReturnType<typeof keysOfRun>
+  readonly #seats: readonly NodeSeat[]
+  readonly #switch: Thread<SwitchOrder>
+  readonly #clients: Thread<ClientOrder>
+  #startNs = 0n
+  #openGate: () => void = () => undefined
+  #frameTimer: NodeJS.Timeout | undefined
+  #callOffEnd: () => void = () => undefined
+  #problems: NodeProblem[] = []
+  #phase: LiveFrame['phase'] = 'running'
+  #ending: Promise<void> | null = null
+
+  constructor(data: ClusterData, report: (report: ClusterReport) => void) {
+    this.#data = data
+    this.#report = report
+    this.#book = new AddressBook(data.nodes, data.workload.clients)
+    this.#shared = SharedState.allocate(this.#book)
+    const { halt } = this.#shared
+    const clock: RunClock = { nowUs: () => halt.runTime(this.#realUs) }
+    this.#clock = clock
+    this.#merger = new TraceMerger(clock)
+    const gate = new Promise<void>((resolve) => (this.#openGate = resolve))
+    prepareFolder(data.dataFolder, this.#book.nodes)
+    this.#keys = keysOfRun(this.#book.nodes, data.seed)
+    this.#seats = this.#book.nodes.map((_, node) => this.#newSeat(node, gate))
+    this.#switch = this.#startSwitch()
+    this.#clients = this.#startClients()
+    this.#alarms = new RunAlarms({ clock, halt })
+    const emit = (happening: Happening): void => this.#merger.record(happening)
+    const postToSwitch = (order: SwitchOrder): void => this.#switch.post(order)
+    this.#deeds = new DeedDesk({
+      seat: (node) => this.#seat(node),
+      alarms: this.#alarms,
+      emit,
+      postToSwitch,
+      postToClients: (order) => this.#clients.post(order),
+    })
+    this.#faults = new FaultDesk({
+      seats: this.#seats,
+      shared: this.#shared,
+      book: this.#book,
+      clock,
+      alarms: this.#alarms,
+      seed: data.seed,
+      supervisor: data.supervisor ?? null,
+      protection: protectionOf(data),
+      emit,
+      postToSwitch,
+    })
+  }
+
+  /** Resolves when every node is up and the clients have begun. */
+  async open(): Promise<void> {
+    for (const seat of this.#seats) seat.start()
+    await Promise.all([this.#switch.ready, this.#clients.ready, ...this.#seats.map((seat) => seat.loaded)])
+    this.#startNs = process.hrtime.bigint()
+    this.#exchange.join(switchThread, this.#switch, this.#startNs)
+    this.#exchange.join(this.#book.clientThread, this.#clients, this.#startNs)
+    this.#openGate()
+    await Promise.all(this.#seats.map((seat) => seat.settled))
+    if (this.#ending !== null) throw new Error('The cluster was stopped during startup.')
+    this.#clients.post({ kind: 'begin' })
+    this.#faults.schedule(this.#data.faults)
+    this.#deeds.schedule(this.#data.deeds ?? [])
+    this.#endAfter(this.#data.durationUs, () => this.finish())
+    this.#frameTimer = setInterval(() => this.#tellFrame(), frameEveryMs)
+  }
+
+  inject(fault: Fault): string {
+    if (this.#phase !== 'running') throw new Error('The run is ending: no more faults can be injected.')
+    return this.#faults.inject(fault)
+  }
+
+  async heal(id: string): Promise<void> {
+    await this.#faults.heal(id)
+  }
+
+  async act(deed: DeedAction, still: Still | null): Promise<Deed> {
+    if (this.#phase !== 'running')
+      throw new Error('The workload has ended: no more faults or interventions are accepted.')
+    const atMs = this.#clock.nowUs() / 1000
+    const done = await this.#deeds.act(deed, still)
+    if (typeof done === 'string') throw new Error(`The intervention had no effect: ${done}.`)
+    return { ...done, atMs }
+  }
+
+  async underWay(still: Still | null): Promise<UnderWay> {
+    const messages = await this.#deeds.underWay(still)
+    const timers = this.#seats.flatMap((seat) => seat.timers)
+    return { atUs: Math.floor(this.#clock.nowUs()), messages, timers }
+  }
+
+  /** Starts a node that stopped by itself. */
+  restart(node: NodeId): void {
+    if (this.#phase !== 'ended') this.#faults.restart(this.#seat(node).id)
+  }
+
+  /** Heals everything, lets the clients read everything once more, and ends the run. Gives how long it worked. */
+  async finish(): Promise<number | null> {
+    if (this.#phase !== 'running') return null
+    this.#phase = 'finishing'
+    this.resume()
+    const workedUs = this.#clock.nowUs()
+    this.#callOffEnd()
+    this.#alarms.callOff()
+    await this.#faults.healAll()
+    this.#switch.post({ kind: 'letGo' })
+    this.#endAfter(this.#data.settleUs, () => this.#end())
+    this.#clients.post({ kind: 'finish' })
+    return workedUs
+  }
+
+  /** Time stands still, in all threads at once. */
+  pause(): void {
+    if (this.#phase !== 'ended') this.#shared.halt.begin(this.#realUs)
+  }
+
+  resume(): void {
+    this.#shared.halt.end(this.#realUs)
+    this.#switch.post({ kind: 'resume' })
+  }
+
+  tables(node: NodeId): TableSummary[] {
+    return readTables(databaseFile(this.#data.dataFolder, this.#seat(node).id))
+  }
+
+  table(node: NodeId, table: string, offset: number, limit: number): TablePage {
+    return readTable(databaseFile(this.#data.dataFolder, this.#seat(node).id), table, offset, limit)
+  }
+
+  /** Ends the run at once, if it lasts. Afterwards no thread of it is left and no file is open. */
+  async stop(): Promise<void> {
+    await this.#end()
+  }
+
+  #endAfter(us: number, end: () => Promise<unknown>): void {
+    const timing = { clock: this.#clock, halt: this.#shared.halt }
+    this.#callOffEnd = runAlarm(timing, this.#clock.nowUs() + us, () => void end())
+  }
+
+  /** The run is over: no thread but this one goes on, and everything that happened is told. */
+  #end(): Promise<void> {
+    this.#ending ??= this.#close()
+    return this.#ending
+  }
+
+  async #close(): Promise<void> {
+    this.#phase = 'ended'
+    this.#callOffEnd()
+    clearInterval(this.#frameTimer)
+    this.#alarms.callOff()
+    this.#openGate()
+    await this.#clients.worker.terminate()
+    await Promise.all(this.#seats.map((seat) => seat.close()))
+    await this.#switch.worker.terminate()
+    this.#tellFrame()
+    this.#report({ kind: 'ended' })
+  }
+
+  #tellFrame(): void {
+    const events = this.#merger.take(this.#phase === 'ended', this.#shared.halt.isOn)
+    const frame: Omit<LiveFrame, 'events'> = {
+      nowUs: Math.floor(this.#clock.nowUs()),
+      phase: this.#phase,
+      isHalted: this.#merger.isStill,
+      nodes: this.#seats.map(({ id, isUp, isPaused, view }) => ({
+        node: id,
+        up: isUp,
+        paused: isPaused,
+        view: isUp ? view : null,
+      })),
+      activeFaults: this.#faults.active,
+      problems: this.#problems,
+    }
+    this.#problems = []
+    for (const part of frameParts(frame, events)) this.#report(part)
+    // Who stands still answers nothing, and would have to answer everything afterwards.
+    if (this.#phase !== 'ended' && !frame.isHalted) for (const seat of this.#seats) seat.describe()
+  }
+
+  #seat(node: NodeId): NodeSeat {
+    const seat = this.#seats.find((one) => one.id === node)
+    if (seat === undefined)
+      throw new Error(`There is no node ${node}; there are n1 to n${this.#seats.length}.`)
+    return seat
+  }
+
+  #newSeat(node: number, gate: Promise<void>): NodeSeat {
+    const { dataFolder, diskPagesMax, protocol, config, workload, mutant, tables } = this.#data
+    const id = this.#book.nodeOf(node)
+    const common = this.#threadData(nodeRingBytes)
+    const source = this.#merger.addSource(common.ring)
+    const file = databaseFile(dataFolder, id)
+    const life = {
+      node,
+      file,
+      pagesMax: diskPagesMax ?? null,
+      protocol,
+      config,
+      workload: workload.kind,
+      accounts: workload.accounts,
+      mutant,
+      keys: required(this.#keys.get(id), `${id} has keys.`),
+    }
+    return new NodeSeat({
+      node,
+      id,
+      dataFolder,
+      disk: new DiskLayer(new DatabaseMedium(dataFolder, id, tables), protectionOf(this.#data), id),
+      gate,
+      shared: this.#shared,
+      data: { ...common, ...life },
+      emit: (happening) => this.#merger.record(happening),
+      join: (thread) => {
+        this.#merger.openSource(source)
+        this.#exchange.join(node, thread, this.#startNs)
+      },
+      leave: () => {
+        this.#exchange.leave(node)
+        this.#clients.post({ kind: 'reset', node: id })
+        return this.#merger.closeSource(source)
+      },
+      problem: (sentence) => this.#problems.push({ node: id, sentence }),
+      stopped: () => this.#faults.stopped(id),
+    })
+  }
+
+  #startSwitch(): Thread<SwitchOrder> {
+    const data = this.#threadData(nodeRingBytes)
+    this.#merger.openSource(this.#merger.addSource(data.ring))
+    return startThread<SwitchOrder, SwitchReport>(
+      'switch',
+      data,
+      (report) => {
+        if (report.kind === 'counted') this.#faults.counted(report.id, report.counts)
+        else if (report.kind !== 'ready') this.#deeds.answered(report)
+      },
+      fatal,
+    )
+  }
+
+  #startClients(): Thread<ClientOrder> {
+    const { workload, terms } = this.#data
+    const data: ClientThreadData = { ...this.#threadData(clientRingBytes), workload, terms }
+    this.#merger.openSource(this.#merger.addSource(data.ring))
+    return startThread<ClientOrder, ClientReport>(
+      'clients',
+      data,
+      (report) => {
+        if (report.kind === 'rested') void this.#end()
+      },
+      fatal,
+    )
+  }
+
+  #threadData(ringBytes: number): ThreadData {
+    const { nodes, workload, recording, seed } = this.#data
+    const ring = allocateRing(ringBytes)
+    return { nodes, clients: workload.clients, shared: this.#shared.buffers, ring, recording, seed }
+  }
+}
+
+/** A mistake in a thread of our own: the whole cluster ends with it, and the host is told. */
+function fatal(error: Error): void {
+  throw error
+}

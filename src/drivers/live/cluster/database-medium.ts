@@ -1,0 +1,82 @@
+import Database from 'better-sqlite3'
+import { existsSync, statSync, truncateSync } from 'node:fs'
+import type { Medium, StoredRow } from '../../../core/disk/medium.ts'
+import type { Row, TableSpec } from '../../../core/model/durable.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
+import { databaseFile, wipeDatabase } from './data-folder.ts'
+import { checksumOf, isDamage, NodeDisk, storedRows } from './node-disk.ts'
+
+/** A node's SQLite file as faults and the disk layer reach it, behind the node's back. */
+export class DatabaseMedium implements Medium {
+  readonly #folder: string
+  readonly #node: NodeId
+  readonly #file: string
+  readonly #tables: TableSpec
+
+  constructor(folder: string, node: NodeId, tables: TableSpec) {
+    this.#folder = folder
+    this.#node = node
+    this.#file = databaseFile(folder, node)
+    this.#tables = tables
+  }
+
+  /** Of each table what stands before the first page that SQLite cannot read; of one instant, also while the node writes. */
+  rows(): readonly StoredRow[] {
+    const rows: StoredRow[] = []
+    this.#using((database) => {
+      // Else SQLite reads nothing of a file that is shorter than its header says.
+      database.unsafeMode().pragma('writable_schema = ON')
+      database.exec('BEGIN')
+      for (const table of Object.keys(this.#tables))
+        asFarAsWhole(() => {
+          for (const row of storedRows(database, table)) if (typeof row.text === 'string') rows.push(row)
+        })
+    })
+    return rows
+  }
+
+  put({ table, key, text, sum }: StoredRow): void {
+    this.#using((database) =>
+      database.prepare(`UPDATE "${table}" SET value = ?, sum = ? WHERE key = ?`).run(text, sum, key),
+    )
+  }
+
+  replace(rows: readonly StoredRow[]): void {
+    wipeDatabase(this.#folder, this.#node)
+    const disk = new NodeDisk(this.#file, this.#tables, null)
+    try {
+      disk.store(rows)
+    } finally {
+      disk.close()
+    }
+  }
+
+  cut(share: number): void {
+    if (!existsSync(this.#file)) return
+    // What the journal holds belongs to the file.
+    this.#using((database) => database.pragma('wal_checkpoint(TRUNCATE)'))
+    truncateSync(this.#file, Math.floor(statSync(this.#file).size * (1 - share)))
+  }
+
+  checksum(place: Row, text: string): number {
+    return checksumOf(place, text)
+  }
+
+  #using(use: (database: Database.Database) => unknown): void {
+    if (!existsSync(this.#file)) return
+    const database = new Database(this.#file)
+    try {
+      asFarAsWhole(() => use(database))
+    } finally {
+      database.close()
+    }
+  }
+}
+
+function asFarAsWhole(act: () => unknown): void {
+  try {
+    act()
+  } catch (error) {
+    if (!isDamage(error)) throw error
+  }
+}

@@ -1,0 +1,14 @@
+import { diskStops } from '../../../core/disk/disk-fault-state.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
+
+/** What SQLite said when it refused a commit: one sentence for people, and the reason for the trace. */
+export function diskFailure(node: NodeId, error: Error): { sentence: string; reason: string } {
+  const code = (error as Error & { readonly code?: string }).code ?? error.name
+  const consequence = 'it has stopped serving, and nothing that it acknowledged is lost'
+  if (code === 'SQLITE_FULL')
+    return { sentence: `The disk of ${node} is full: ${consequence}.`, reason: diskStops.full }
+  const what = code.startsWith('SQLITE_IOERR')
+    ? `The disk of ${node} failed (${code})`
+    : `The database of ${node} failed to commit (${code}: ${error.message})`
+  return { sentence: `${what}: ${consequence}.`, reason: diskStops.failed }
+}

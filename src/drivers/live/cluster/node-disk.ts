@@ -1,0 +1,231 @@
+import { closeSync, fstatSync, openSync, writeSync } from 'node:fs'
+import { crc32 } from 'node:zlib'
+import Database from 'better-sqlite3'
+import { required } from '../../../core/base/assert.ts'
+import type { Json } from '../../../core/base/json.ts'
+import { unreachable } from '../../../core/base/unreachable.ts'
+import { placeOf, type StoredRow } from '../../../core/disk/medium.ts'
+import { markOf } from '../../../core/model/damage.ts'
+import type { DiskImage, DurableWrite, Key, Row, TableSpec } from '../../../core/model/durable.ts'
+import type { GatedWrite } from '../../../core/node/gate.ts'
+
+/** The table of the lab's own, beside those of the protocol. */
+export const metaTable = 'faultline_meta'
+
+/** The journal grows by 1 MiB, in pieces: Linux caches a large write as one unit, and goes through all of it at each sync. */
+const room = { piece: new Uint8Array(2 ** 14), pieces: 64 }
+
+/** Once a file was asked for its size, Linux (6.13 on) gives the next write an exact time, which its sync must write too. */
+const commitsBetweenLooks = 16
+
+/** A statement costs as much as the row that it puts: so many puts in a row into one table share one. */
+const putsTogether = 8
+
+type Put = Extract<DurableWrite, { kind: 'put' }>
+
+interface TableStatements {
+  readonly find: Database.Statement
+  readonly put: Database.Statement
+  readonly putTogether: Database.Statement
+  readonly delete: Database.Statement
+  readonly deleteFrom: Database.Statement
+  readonly deleteUpTo: Database.Statement
+}
+
+/**
+ * A node's database file: one SQLite table for each of the protocol's, in WAL mode with every commit synced.
+ * The version of the last write is kept in the same transaction as the write itself, so that after a crash at any
+ * instant the file tells exactly which writes are safe. Each row has a checksum, which SQLite would not do: a value that has
+ * rotted is known before anybody trusts it.
+ */
+export class NodeDisk {
+  readonly #database: Database.Database
+  readonly #tables: ReadonlyMap<string, TableStatements>
+  readonly #begin: Database.Statement
+  readonly #commit: Database.Statement
+  readonly #setVersion: Database.Statement
+  /** SQLite's write-ahead log. */
+  readonly #journal: number
+  #journalBytes = 0
+  #commits = 0
+
+  /** `pagesMax`: how large the file may become, in pages of 4 KiB, null for no limit. Throws what SQLite throws. */
+  constructor(file: string, spec: TableSpec, pagesMax: number | null) {
+    const database = new Database(file)
+    this.#database = database
+    // A commit writes whole pages. A log fills them; of rows by name each stands in another one, so those are small.
+    const pageBytes = Object.values(spec).includes('index') ? 4096 : 1024
+    database.pragma(`page_size = ${pageBytes}`)
+    database.pragma('journal_mode = WAL')
+    database.pragma('synchronous = FULL')
+    // Copying the journal back into the file stops the node for some milliseconds: seldom is better, up to 16 MiB.
+    database.pragma(`wal_autocheckpoint = ${(16 * 2 ** 20) / pageBytes}`)
+    database.exec(
+      `CREATE TABLE IF NOT EXISTS ${metaTable} (key TEXT PRIMARY KEY, value INTEGER) WITHOUT ROWID`,
+    )
+    for (const [table, keys] of Object.entries(spec)) {
+      // A table by name without rowids is one tree and not two: a commit writes less than half as many pages.
+      const [type, kind] = keys === 'index' ? ['INTEGER', ''] : ['TEXT', 'WITHOUT ROWID']
+      database.exec(
+        `CREATE TABLE IF NOT EXISTS "${table}" (key ${type} PRIMARY KEY, value TEXT, sum INTEGER, version INTEGER) ${kind}`,
+      )
+    }
+    if (pagesMax !== null) database.pragma(`max_page_count = ${(pagesMax * 4096) / pageBytes}`)
+    this.#tables = new Map(Object.keys(spec).map((table) => [table, statementsFor(database, table)]))
+    this.#begin = database.prepare('BEGIN IMMEDIATE')
+    this.#commit = database.prepare('COMMIT')
+    this.#setVersion = database.prepare(`INSERT OR REPLACE INTO ${metaTable} VALUES ('version', ?)`)
+    this.#journal = openSync(`${file}-wal`, 'a')
+    this.#makeRoom()
+  }
+
+  /** Everything on the disk, in order of keys. A row with a wrong checksum is a mark: no ledger has heard of that harm. */
+  load(): DiskImage {
+    const valueOf = (row: StoredRow): [Key, Json] => [
+      row.key,
+      checksumOf(row, row.text) === row.sum ? (JSON.parse(row.text) as Json) : markOf('corrupt'),
+    ]
+    return new Map(
+      [...this.#tables.keys()].map((table) => [
+        table,
+        new Map(Array.from(storedRows(this.#database, table), valueOf)),
+      ]),
+    )
+  }
+
+  /** Puts rows there as they are, right or wrong. */
+  store(rows: readonly StoredRow[]): void {
+    this.#database.transaction(() => {
+      for (const { table, key, text, sum, version } of rows)
+        this.#tables.get(table)!.put.run(key, text, sum, version)
+    })()
+  }
+
+  has(table: string, key: Key): boolean {
+    return this.#tables.get(table)?.find.get(key) !== undefined
+  }
+
+  /**
+   * Makes the writes safe, all or none. False: this thread is dying and nothing was written, whatever SQLite's calls
+   * returned. Throws what SQLite throws (disk full, I/O error); then none of the writes has happened.
+   */
+  commit(waiting: readonly Pick<GatedWrite, 'writes'>[], version: number): boolean {
+    const writes: DurableWrite[] = []
+    for (const one of waiting) for (const write of one.writes) writes.push(write)
+    try {
+      if (!happened(this.#begin.run())) return false
+      if (!this.#carryOutAll(writes, version)) return false
+      if (!happened(this.#setVersion.run(version))) return false
+      if (!happened(this.#commit.run())) return false
+    } catch (error) {
+      if (this.#database.inTransaction) this.#database.exec('ROLLBACK')
+      throw error
+    }
+    if (++this.#commits % commitsBetweenLooks === 0) this.#makeRoom()
+    return !this.#database.inTransaction
+  }
+
+  close(): void {
+    closeSync(this.#journal)
+    this.#database.close()
+  }
+
+  /**
+   * A sync of a file that has grown writes its new length too, which takes half as long again: so the journal grows by
+   * much at a time. SQLite reads it up to the first frame that is none.
+   */
+  #makeRoom(): void {
+    const size = fileBytes(this.#journal)
+    if (size === null || size === this.#journalBytes) return
+    this.#journalBytes = size
+    try {
+      for (let i = 0; i < room.pieces; i++) this.#journalBytes += writeSync(this.#journal, room.piece)
+    } catch {
+      // The machine's disk is full: the journal grows by each commit, as long as there is room for one.
+    }
+  }
+
+  #carryOutAll(writes: readonly DurableWrite[], version: number): boolean {
+    for (let at = 0; at < writes.length;) {
+      const first = writes[at]!
+      const table = required(this.#tables.get(first.table), `The protocol declares no table ${first.table}.`)
+      const next = writes.slice(at, at + putsTogether)
+      const isAlike = (write: DurableWrite): write is Put =>
+        write.kind === 'put' && write.table === first.table
+      const areTogether = next.length === putsTogether && next.every(isAlike)
+      const result = areTogether
+        ? putRows(table.putTogether, next, version)
+        : this.#carryOut(table, first, version)
+      if (!happened(result)) return false
+      at += areTogether ? putsTogether : 1
+    }
+    return true
+  }
+
+  #carryOut(table: TableStatements, write: DurableWrite, version: number): unknown {
+    switch (write.kind) {
+      case 'put':
+        return putRows(table.put, [write], version)
+      case 'delete':
+        return table.delete.run(write.key)
+      case 'deleteFrom':
+        return table.deleteFrom.run(write.key)
+      case 'deleteUpTo':
+        return table.deleteUpTo.run(write.key)
+      default:
+        return unreachable(write)
+    }
+  }
+}
+
+/** Every row of a table in order of key. */
+export function storedRows(database: Database.Database, table: string): Iterable<StoredRow> {
+  return database
+    .prepare<[string], StoredRow>(
+      `SELECT ? AS "table", key, value AS text, sum, version FROM "${table}" ORDER BY key`,
+    )
+    .iterate(table)
+}
+
+/** Whether SQLite has met a page that is none, a file that is no database or a table that is gone. */
+export function isDamage(error: unknown): boolean {
+  if (!(error instanceof Database.SqliteError)) return false
+  return /^SQLITE_(CORRUPT|NOTADB)/.test(error.code) || error.message.startsWith('no such table')
+}
+
+/** The place counts too: a right row in the wrong place is a wrong one. */
+export function checksumOf(place: Row, text: string): number {
+  return crc32(`${placeOf(place)} ${text}`)
+}
+
+function putRows(insert: Database.Statement, puts: readonly Put[], version: number): unknown {
+  const values: Key[] = []
+  for (const put of puts) {
+    const text = JSON.stringify(put.value)
+    values.push(put.key, text, checksumOf(put, text), version)
+  }
+  return insert.run(...values)
+}
+
+/** Null in a thread that is being terminated. */
+function fileBytes(file: number): number | null {
+  return (fstatSync(file) as { size: number } | undefined)?.size ?? null
+}
+
+function statementsFor(database: Database.Database, table: string): TableStatements {
+  const insert = (rows: number): Database.Statement =>
+    database.prepare(`INSERT OR REPLACE INTO "${table}" VALUES ${Array(rows).fill('(?, ?, ?, ?)').join()}`)
+  return {
+    find: database.prepare(`SELECT 1 FROM "${table}" WHERE key = ?`),
+    put: insert(1),
+    putTogether: insert(putsTogether),
+    delete: database.prepare(`DELETE FROM "${table}" WHERE key = ?`),
+    deleteFrom: database.prepare(`DELETE FROM "${table}" WHERE key >= ?`),
+    deleteUpTo: database.prepare(`DELETE FROM "${table}" WHERE key <= ?`),
+  }
+}
+
+/** In a thread that is being terminated SQLite's calls give undefined and do nothing. */
+function happened(result: unknown): boolean {
+  return result !== undefined
+}

@@ -1,0 +1,67 @@
+import { createHash, createPrivateKey, createPublicKey, sign, verify, type KeyObject } from 'node:crypto'
+import { required } from '../../../core/base/assert.ts'
+import type { Authenticator } from '../../../core/model/authenticator.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
+
+/** What one node is given: its own private key (PKCS 8) and everybody's public keys (SPKI), as PEM. */
+export interface NodeKeys {
+  readonly own: string
+  readonly all: { readonly [node: NodeId]: string }
+}
+
+/**
+ * A pair of Ed25519 keys for every node of a run. Any 32 bytes are a private key (RFC 8032, section 5.1.5), so the run's
+ * seed gives them: whoever steps a recorded run again makes the same signatures.
+ */
+export function keysOfRun(nodes: readonly NodeId[], seed: number): ReadonlyMap<NodeId, NodeKeys> {
+  const own = new Map(nodes.map((node) => [node, privateKey(`${seed}/${node}`)]))
+  const all = Object.fromEntries(
+    [...own].map(([node, key]) => [
+      node,
+      createPublicKey(key).export({ type: 'spki', format: 'pem' }).toString(),
+    ]),
+  )
+  return new Map(
+    [...own].map(([node, key]) => [
+      node,
+      { own: key.export({ type: 'pkcs8', format: 'pem' }).toString(), all },
+    ]),
+  )
+}
+
+/** What stands before the 32 bytes of an Ed25519 key in PKCS 8 (RFC 8410, section 7). */
+const keyHead = Buffer.from('302e020100300506032b657004220420', 'hex')
+
+function privateKey(secret: string): KeyObject {
+  const bytes = createHash('sha256').update(secret).digest()
+  return createPrivateKey({ key: Buffer.concat([keyHead, bytes]), format: 'der', type: 'pkcs8' })
+}
+
+/** Everybody's signatures in the live run of that seed. */
+export function signaturesOfRun(nodes: readonly NodeId[], seed: number): (node: NodeId) => Authenticator {
+  const keys = keysOfRun(nodes, seed)
+  return (node) => keyAuthenticator(required(keys.get(node), `${node} has keys.`))
+}
+
+/** Real signatures. Keys are parsed when they are first used: most protocols sign nothing. */
+export function keyAuthenticator(keys: NodeKeys): Authenticator {
+  let own: KeyObject | null = null
+  const others = new Map<NodeId, KeyObject>()
+  const keyOf = (node: NodeId): KeyObject | null => {
+    const pem = keys.all[node]
+    if (pem === undefined) return null
+    let key = others.get(node)
+    if (key === undefined) others.set(node, (key = createPublicKey(pem)))
+    return key
+  }
+  return {
+    sign(text) {
+      own ??= createPrivateKey(keys.own)
+      return sign(null, Buffer.from(text), own).toString('base64')
+    },
+    verify(node, text, signature) {
+      const key = keyOf(node)
+      return key !== null && verify(null, Buffer.from(text), key, Buffer.from(signature, 'base64'))
+    },
+  }
+}

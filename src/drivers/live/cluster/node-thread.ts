@@ -1,0 +1,113 @@
+import { required } from '../../../core/base/assert.ts'
+import { unreachable } from '../../../core/base/unreachable.ts'
+import { pastRepair } from '../../../core/model/damage.ts'
+import type { DiskImage } from '../../../core/model/durable.ts'
+import type { Protocol } from '../../../core/protocol/contract.ts'
+import { AddressBook } from './address-book.ts'
+import { diskFailure } from './disk-failure.ts'
+import { isDamage, NodeDisk } from './node-disk.ts'
+import { keyAuthenticator } from './node-keys.ts'
+import { NodeLoop } from './node-loop.ts'
+import { watchProcessor } from './processor-wait.ts'
+import { Recorder } from './recorder.ts'
+import { runClock } from './run-clock.ts'
+import { SharedState } from './shared-state.ts'
+import type { NodeOrder, NodeReport, NodeThreadData, Wire } from './thread-message.ts'
+import { Wires } from './wires.ts'
+
+/** One life of a node: opens its disk, waits for the word to begin, and obeys the control thread. */
+export class NodeThread {
+  readonly #data: NodeThreadData
+  readonly #protocol: Protocol
+  readonly #report: (message: NodeReport) => void
+  /** Null: it refuses to serve with that disk, or has begun. */
+  #opened: { readonly disk: NodeDisk; readonly image: DiskImage } | null = null
+  #loop: NodeLoop | null = null
+  #wires: Wires | null = null
+
+  constructor(data: NodeThreadData, protocol: Protocol, report: (message: NodeReport) => void) {
+    this.#data = data
+    this.#protocol = protocol
+    this.#report = report
+    try {
+      const disk = new NodeDisk(data.file, protocol.tables, data.pagesMax)
+      const image = disk.load()
+      const row = pastRepair(image)
+      if (row === null) this.#opened = { disk, image }
+      else report({ kind: 'refused', row })
+    } catch (error) {
+      if (!isDamage(error)) throw error
+      report({ kind: 'refused', row: null })
+    }
+  }
+
+  obey(order: NodeOrder): void {
+    switch (order.kind) {
+      case 'go':
+        return this.#begin(order.startNs, order.wires)
+      case 'connect':
+        return this.#wires?.connect(order.wire.thread, order.wire.port)
+      case 'administer':
+        return this.#loop?.administer(order.command)
+      case 'fire':
+        return this.#loop?.hasten(order.timer)
+      case 'look':
+        return this.#loop?.wake()
+      case 'describe': {
+        const view = this.#loop?.view() ?? null
+        if (view !== null) this.#report({ kind: 'view', view, timers: this.#loop!.timers })
+        return
+      }
+      default:
+        return unreachable(order)
+    }
+  }
+
+  #begin(startNs: bigint, ends: readonly Wire[]): void {
+    const {
+      node,
+      incarnation,
+      nodes,
+      clients,
+      ring,
+      recording,
+      written,
+      config,
+      workload,
+      accounts,
+      mutant,
+      seed,
+      keys,
+    } = this.#data
+    const book = new AddressBook(nodes, clients)
+    const shared = new SharedState(this.#data.shared)
+    const recorder = new Recorder(ring, runClock(startNs, shared.halt), recording, written)
+    const wires = new Wires({
+      thread: node,
+      incarnation,
+      book,
+      shared,
+      recorder,
+      isDying: () => shared.isKilled(node, incarnation),
+      wake: () => this.#loop?.wake(),
+    })
+    for (const { thread, port } of ends) wires.connect(thread, port)
+    const self = book.nodeOf(node)
+    const authenticator = keyAuthenticator(keys)
+    const context = { self, nodes: book.nodes, config, workload, accounts, mutant, authenticator }
+    const fail = (error: Error): void =>
+      this.#report({ kind: 'failed', ...diskFailure(self, error), isInjected: 'isInjected' in error })
+    const { disk, image } = required(this.#opened, `${self} has opened its disk.`)
+    this.#opened = null
+    const protocol = this.#protocol
+    this.#wires = wires
+    const setup = { protocol, context, node, incarnation, seed, disk, shared, recorder, wires, fail }
+    const loop = new NodeLoop(setup, image)
+    this.#loop = loop
+    loop.start()
+    watchProcessor(
+      () => loop.inTurnsUs,
+      (waitedUs) => loop.starved(waitedUs),
+    )
+  }
+}

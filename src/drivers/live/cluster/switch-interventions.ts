@@ -1,0 +1,149 @@
+import type { PriorityQueue } from '../../../core/base/priority-queue.ts'
+import { handled, meantOf, MessageRules, namedByKind } from '../../../core/fault/message-rules.ts'
+import { link, type Link } from '../../../core/fault/partition.ts'
+import type { Handling } from '../../../core/model/intervention.ts'
+import type { Message } from '../../../core/model/message.ts'
+import type { MailMoment } from '../../../core/simulator/moment.ts'
+import type { DropReason, Happening } from '../../../core/trace/event.ts'
+import type { AddressBook } from './address-book.ts'
+import type { Letter } from './message-batch.ts'
+import type { MessageDeed, Still } from './thread-message.ts'
+
+/** A letter that waits in the switch. Infinite: somebody holds it. */
+export interface Waiting {
+  readonly dueUs: number
+  /** In which it came. */
+  readonly order: number
+  readonly letter: Letter
+}
+
+/** What hands reach in the switch. Times are the run's. */
+export interface SwitchReach {
+  readonly book: AddressBook
+  readonly waiting: PriorityQueue<Waiting>
+  readonly nowUs: () => number
+  readonly isHalted: () => boolean
+  readonly record: (happening: Happening) => void
+  readonly drop: (letter: Letter, reason: DropReason) => void
+  /** Lets the letter arrive at that time. */
+  readonly plan: (letter: Letter, dueUs: number) => void
+  /** Takes a message out of the wire on which it stands still; gives it as a letter. */
+  readonly takeOver: (mail: MailMoment) => Letter
+  /** Other links concern the rules now. */
+  readonly linksChanged: () => void
+}
+
+interface Reachable extends MailMoment {
+  /** Null: it stands still on a direct wire. */
+  readonly waiting: Waiting | null
+}
+
+/** What people do to the messages of a live run, by hand or by its schedule: by the same rules as in virtual time. */
+export class SwitchHands {
+  readonly #reach: SwitchReach
+  readonly #rules = new MessageRules()
+  /** Handled since the run stands still: the trace that others know may have them on a wire yet. */
+  readonly #handled = new Set<number>()
+
+  constructor(reach: SwitchReach) {
+    this.#reach = reach
+  }
+
+  /** Those whose messages must come by here. */
+  get links(): Link[] {
+    const { nodes, clients } = this.#reach.book
+    const ends = [...nodes, ...clients]
+    return this.#rules.left.flatMap(({ next: { from, to } }) =>
+      (from === undefined ? ends : [from]).flatMap((sender) =>
+        (to === undefined ? ends : [to]).map((receiver) => link(sender, receiver)),
+      ),
+    )
+  }
+
+  /** Gives the deed as it can be done in another run too; or why it does nothing, as a sentence without its point. */
+  act(deed: MessageDeed, still: Still | null): MessageDeed | string {
+    const { record, linksChanged, waiting } = this.#reach
+    if (deed.kind === 'intercept') {
+      this.#rules.add({ next: deed.next, how: deed.how })
+      linksChanged()
+      record({ kind: 'intervened', deed })
+      return deed
+    }
+    const { message, how } = deed
+    const mails = this.#reachable(
+      waiting.sorted.sort((a, b) => a.order - b.order),
+      still,
+    )
+    const meant = meantOf(message, how, mails)
+    if (typeof meant === 'string') return meant
+    record({ kind: 'intervened', deed })
+    const letters = meant.map((mail) => [this.#take(mail), mail.waiting?.dueUs] as const)
+    for (const [letter, dueUs = this.#reach.nowUs()] of letters) this.handle(letter, dueUs, how)
+    return typeof message === 'number' ? { ...deed, message: namedByKind(meant[0]!, how, mails) } : deed
+  }
+
+  /** What can be reached now, earliest first. */
+  underWay(still: Still | null): MailMoment[] {
+    return this.#reachable(this.#reach.waiting.sorted, still).map(({ waiting: _, ...mail }) => mail)
+  }
+
+  /** The run goes on. */
+  resume(): void {
+    this.#handled.clear()
+  }
+
+  /** The working time is over: no rule holds any more, and what was held arrives. */
+  letGo(): void {
+    const { waiting, plan, nowUs, linksChanged } = this.#reach
+    this.#rules.clear()
+    linksChanged()
+    for (const one of waiting.sorted) {
+      if (one.dueUs !== Infinity) continue
+      waiting.remove(one)
+      plan(one.letter, nowUs())
+    }
+  }
+
+  /** What is to be done to a letter that has just come; null: nothing. */
+  rulingOn({ from, to, text }: Letter): Handling | null {
+    const { length } = this.#rules.left
+    if (length === 0) return null
+    const how = this.#rules.rulingOn({ from, to, message: JSON.parse(text) as Message })
+    if (this.#rules.left.length < length) this.#reach.linksChanged()
+    return how
+  }
+
+  /** `dueUs`: when the letter would have arrived; infinite: it is held. */
+  handle(letter: Letter, dueUs: number, how: Handling): void {
+    const { nowUs, drop, plan } = this.#reach
+    const message = JSON.parse(letter.text) as Message
+    const { arrivalsUs, restated } = handled(message, how, { dueUs, nowUs: nowUs() })
+    if (arrivalsUs.length === 0) drop(letter, 'hand')
+    const sent: Letter =
+      restated === null ? letter : { ...letter, text: JSON.stringify(restated), isRestated: true }
+    for (const atUs of arrivalsUs) plan(sent, atUs)
+  }
+
+  #take(mail: Reachable): Letter {
+    const { isHalted, waiting, takeOver } = this.#reach
+    if (isHalted()) this.#handled.add(mail.id)
+    if (mail.waiting === null) return takeOver(mail)
+    waiting.remove(mail.waiting)
+    return mail.waiting.letter
+  }
+
+  /** What waits here, and behind it what stands still elsewhere, if the run has stood still ever since that was seen. */
+  #reachable(waiting: readonly Waiting[], still: Still | null): Reachable[] {
+    const own = waiting.map((one): Reachable => {
+      const { id, from, to, text, as } = one.letter
+      const dueUs = one.dueUs === Infinity ? null : one.dueUs
+      const message = JSON.parse(text) as Message
+      return { id, from, to, message, ...(as === undefined ? {} : { as }), dueUs, waiting: one }
+    })
+    const { isHalted, nowUs } = this.#reach
+    if (still === null || !isHalted() || Math.floor(nowUs()) !== still.atUs) return own
+    const known = new Set([...this.#handled, ...own.map(({ id }) => id)])
+    const others = still.mails.filter(({ id }) => !known.has(id))
+    return [...own, ...others.map((mail) => ({ ...mail, waiting: null }))]
+  }
+}

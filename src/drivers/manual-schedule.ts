@@ -1,0 +1,63 @@
+import { unbound, writtenOut } from '../core/experiment/all-faults.ts'
+import type { Experiment } from '../core/experiment/experiment.ts'
+import { kindOfFault } from '../core/fault/kinds/index.ts'
+import type { Deed } from '../core/model/intervention.ts'
+import type { Fault } from '../core/model/fault.ts'
+import type { NodeId } from '../core/model/identity.ts'
+
+/** Writes what people do to a run by hand into its experiment, so that running that again does the same. */
+export class HandSchedule {
+  #experiment: Experiment
+  readonly #byId = new Map<string, Fault>()
+
+  constructor(experiment: Experiment) {
+    this.#experiment = experiment
+  }
+
+  get experiment(): Experiment {
+    return this.#experiment
+  }
+
+  onInjected(id: string, fault: Fault): void {
+    this.#byId.set(id, fault)
+    this.#experiment = unbound(this.#experiment)
+    this.#experiment = { ...this.#experiment, faults: [...this.#experiment.faults, fault] }
+  }
+
+  /** `scheduled` is the fault of that id as the run knows it, for those that came from the schedule or the storm. */
+  onHealed(id: string, scheduled: Fault, nowUs: number): void {
+    const fault = this.#byId.get(id) ?? scheduled
+    this.#experiment = unbound(this.#experiment)
+    if (placeOf(this.#experiment.faults, fault) === -1) {
+      // A fault of the storm ended early: from now on the storm's draws are part of the schedule.
+      this.#experiment = writtenOut(this.#experiment)
+    }
+    const healed = { ...fault, untilMs: nowUs / 1000 }
+    this.#byId.set(id, healed)
+    const faults = this.#experiment.faults.with(placeOf(this.#experiment.faults, fault), healed)
+    this.#experiment = { ...this.#experiment, faults }
+  }
+
+  onDeed(deed: Deed): void {
+    this.#experiment = { ...unbound(this.#experiment), deeds: [...(this.#experiment.deeds ?? []), deed] }
+  }
+
+  onFinished(nowUs: number): void {
+    this.#experiment = { ...unbound(this.#experiment), durationSeconds: nowUs / 1_000_000 }
+  }
+}
+
+/**
+ * The fault as it is meant: on real threads another node may lead next time, and whoever broke the leader did not mean that one.
+ * Orders name a member, whatever its role.
+ */
+export function asMeant(fault: Fault, leader: NodeId | null): Fault {
+  const isOrder = kindOfFault(fault.kind).command !== undefined
+  return 'target' in fault && fault.target === leader && !isOrder ? { ...fault, target: 'leader' } : fault
+}
+
+/** By content, because the storm's faults are drawn anew each time. */
+function placeOf(faults: readonly Fault[], fault: Fault): number {
+  const text = JSON.stringify(fault)
+  return faults.findIndex((one) => JSON.stringify(one) === text)
+}

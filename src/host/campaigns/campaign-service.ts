@@ -1,0 +1,154 @@
+import { base64Of } from '#platform/bytes.ts'
+import { isThere, readBytes } from '#platform/files.ts'
+import type { FileContent } from '../../contract/api.ts'
+import type { CampaignFormat, CampaignPlan, CampaignState, Setting } from '../../contract/campaign.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { phrase } from '../../core/model/sentence.ts'
+import { plainName } from '../library/plain-name.ts'
+import type { Campaign } from './campaign.ts'
+
+/** Between two pictures of a campaign that goes on. */
+const frameMsMin = 500
+/** Each is made from all runs so far: that may take this share of the time, however many there are. */
+const frameShareMax = 0.05
+
+/** The one campaign of the screen. It stays in its file until the next one begins, so it can go on however the lab ended. */
+export class CampaignDesk {
+  readonly #path: string
+  readonly #tell: (state: CampaignState) => void
+  /** Invariant: its file is open only while it goes on. */
+  #campaign: Campaign | null = null
+  #state: CampaignState | null = null
+  #stopping = new AbortController()
+  #end: Promise<void> = Promise.resolve()
+  #turn: Promise<unknown> = Promise.resolve()
+
+  constructor(path: string, tell: (state: CampaignState) => void) {
+    this.#path = path
+    this.#tell = tell
+  }
+
+  /** The current campaign, or else the stored one, whichever build wrote it. */
+  state(): Promise<CampaignState | null> {
+    return this.#inTurn(async () => {
+      if (this.#state !== null || !isThere(this.#path)) return this.#state
+      this.#campaign = (await campaigns()).resume(this.#path)
+      this.#state = stateOf(this.#campaign)
+      this.#campaign.close()
+      return this.#state
+    })
+  }
+
+  /** Takes the place of the one that is there. */
+  start(plan: CampaignPlan): Promise<void> {
+    return this.#carryOut(async () => (await campaigns()).replace(plan, this.#path))
+  }
+
+  /** Goes on with the seeds that are missing. */
+  resume(): Promise<void> {
+    return this.#carryOut(async () => {
+      if (!isThere(this.#path)) throw none()
+      return (await campaigns()).resume(this.#path)
+    })
+  }
+
+  /** What is done by then stays. */
+  stop(): Promise<void> {
+    return this.#inTurn(() => this.#halt())
+  }
+
+  /** What was carried out for a seed in one of its cells. */
+  experimentOf(settings: readonly Setting[], seed: number): Experiment {
+    if (this.#campaign === null) throw none()
+    return this.#campaign.experimentOf(settings, seed)
+  }
+
+  /** The stored campaign. While it runs, its file lacks the rows that are in the write-ahead log. */
+  export(format: CampaignFormat): Promise<FileContent> {
+    return this.#inTurn(async () => {
+      if (!isThere(this.#path)) throw none()
+      if (this.#state?.isRunning === true) throw new Refusal(phrase`Stop the campaign before exporting it.`)
+      const campaign = (await campaigns()).resume(this.#path)
+      const name = plainName(campaign.plan.experiment.name, 'campaign')
+      try {
+        if (format !== 'file')
+          return {
+            name: `${name}.${format}.csv`,
+            mediaType: 'text/csv',
+            encoding: 'utf8',
+            content: campaign.csv(format),
+          }
+      } finally {
+        campaign.close()
+      }
+      const content = base64Of(readBytes(this.#path))
+      return { name: `${name}.campaign`, mediaType: 'application/octet-stream', encoding: 'base64', content }
+    })
+  }
+
+  /** Two presses in a row must not both have the file. */
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#turn.then(work)
+    this.#turn = done.catch(() => undefined)
+    return done
+  }
+
+  #halt(): Promise<void> {
+    this.#stopping.abort()
+    return this.#end
+  }
+
+  #carryOut(open: () => Promise<Campaign>): Promise<void> {
+    return this.#inTurn(async () => {
+      await this.#halt()
+      const campaign = await open()
+      this.#campaign = campaign
+      this.#stopping = new AbortController()
+      this.#show({ ...stateOf(campaign), isRunning: true })
+      this.#end = this.#run(campaign, this.#stopping.signal)
+    })
+  }
+
+  async #run(campaign: Campaign, signal: AbortSignal): Promise<void> {
+    let nextMs = 0
+    try {
+      await campaign.run({
+        signal,
+        onProgress: (progress) => {
+          const begunMs = performance.now()
+          if (begunMs < nextMs) return
+          campaign.save()
+          this.#show({ ...stateOf(campaign), isRunning: true, progress })
+          const endMs = performance.now()
+          nextMs = endMs + Math.max(frameMsMin, (endMs - begunMs) / frameShareMax)
+        },
+      })
+      this.#show(stateOf(campaign))
+    } catch (error) {
+      this.#show({ ...this.#state!, isRunning: false, problem: (error as Error).message })
+    } finally {
+      campaign.close()
+    }
+  }
+
+  #show(state: CampaignState): void {
+    this.#state = state
+    this.#tell(state)
+  }
+}
+
+/** They bring a database and the judges, which nobody needs before. */
+async function campaigns(): Promise<typeof Campaign> {
+  return (await import('./campaign.ts')).Campaign
+}
+
+/** Of a campaign at rest. */
+function stateOf({ plan, result }: Campaign): CampaignState {
+  const progress = { done: result.runs, of: result.of, failed: result.failed, perSecond: null }
+  return { plan, result, progress, isRunning: false, problem: null }
+}
+
+function none(): Refusal {
+  return new Refusal(phrase`No campaign has been started.`)
+}

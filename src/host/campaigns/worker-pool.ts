@@ -1,0 +1,85 @@
+import { coreCount, startThread } from '#platform/threads.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import { phrase } from '../../core/model/sentence.ts'
+import { caller, type Caller } from '../../platform/worker-call.ts'
+import type { CampaignCalls } from './campaign.worker.ts'
+
+export interface CrewOptions {
+  readonly signal?: AbortSignal | undefined
+  /** Threads that work at the same time; absent: one a core. */
+  readonly workers?: number | undefined
+}
+
+export interface WatchedOptions extends CrewOptions {
+  readonly progress?: (done: number, of: number) => void
+}
+
+/** A thread that does one call at a time. A signal ends it in the midst of one, with a refusal. */
+export function hire(signal?: AbortSignal): {
+  readonly call: Caller<CampaignCalls>
+  readonly dismiss: () => Promise<void>
+} {
+  const thread = startThread('campaign', import.meta.url)
+  const { call, abandon } = caller<CampaignCalls>(thread)
+  const stop = (): void => abandon(new Refusal(phrase`stopped`))
+  thread.onFailure(abandon)
+  signal?.addEventListener('abort', stop)
+  const dismiss = (): Promise<void> => {
+    signal?.removeEventListener('abort', stop)
+    return thread.end()
+  }
+  return { call, dismiss }
+}
+
+type Work<P, R> = (call: Caller<CampaignCalls>, piece: P) => Promise<R>
+
+/**
+ * Hands pieces of work out to threads, one at a time to each, and takes every result once, as it comes. A signal ends the
+ * threads in the midst of their pieces, and the whole with a refusal.
+ */
+export async function shareOut<P, R>(
+  pieces: Iterable<P>,
+  work: Work<P, R>,
+  take: (result: R, piece: P) => void,
+  { signal, workers = coreCount }: CrewOptions,
+): Promise<void> {
+  const left = pieces[Symbol.iterator]()
+  let isOver = false
+  const serve = async (): Promise<void> => {
+    let next = left.next()
+    if (next.done === true) return
+    const { call, dismiss } = hire(signal)
+    try {
+      for (; next.done !== true && !isOver; next = left.next()) {
+        if (signal?.aborted === true) throw new Refusal(phrase`stopped`)
+        take(await work(call, next.value), next.value)
+      }
+    } finally {
+      isOver = true
+      await dismiss()
+    }
+  }
+  // Nobody works on behind the back of a caller that was told of a failure.
+  const ends = await Promise.allSettled(Array.from({ length: workers }, serve))
+  for (const end of ends) if (end.status === 'rejected') throw end.reason
+}
+
+/** The same for a few pieces whose results are wanted together, in the order of the pieces. */
+export async function allOf<P, R>(
+  pieces: readonly P[],
+  work: Work<P, R>,
+  options: WatchedOptions,
+): Promise<R[]> {
+  const results = new Array<R>(pieces.length)
+  let done = 0
+  await shareOut(
+    pieces.entries(),
+    (call, [, piece]) => work(call, piece),
+    (result, [place]) => {
+      results[place] = result
+      options.progress?.(++done, pieces.length)
+    },
+    options,
+  )
+  return results
+}

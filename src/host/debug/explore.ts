@@ -1,0 +1,139 @@
+import { eventsAheadMax, type Foresight, type ForeseenStep } from '../../contract/run.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import { isRepeatable } from '../../core/debug/branch/branch.ts'
+import { lookAhead } from '../../core/debug/explore/explore.ts'
+import { allFaults } from '../../core/experiment/all-faults.ts'
+import type { BranchChange } from '../../core/debug/branch/branch.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { protocolOf } from '../../core/experiment/run-setup.ts'
+import type { Sight } from '../../core/debug/explore/explorer.ts'
+import { phrase, sentence, type Language, type Sentence } from '../../core/model/sentence.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
+import { eventSentences } from '../../core/narrative/event-sentences.ts'
+import { narrate, type Explain } from '../../core/narrative/narration.ts'
+import { speak } from '../../core/i18n/speak.ts'
+import { breath } from '../../platform/event-loop.ts'
+import type { RunRecord } from '../recording/recorded-run.ts'
+import { repeatable } from './replay-setup.ts'
+import { requireReproducible } from './run-version.ts'
+
+/** Some hundred megabytes. */
+const statesMax = 500_000
+
+export interface ForesightQuestion {
+  readonly atUs: number
+  /** How many events ahead. */
+  readonly steps: number
+  /** How many nodes may crash on the way. */
+  readonly crashes: number
+  /** How long it may take. */
+  readonly seconds: number
+}
+
+export const usualBounds = { crashes: 0, seconds: 20 }
+
+interface ForesightOptions {
+  readonly signal?: AbortSignal | undefined
+  readonly onProgress?: (sight: Sight) => void
+}
+
+/** Whether anything can go wrong within the next events after a moment of a simulated run. Refuses a run or a moment of which nobody could tell. */
+export async function foresightOf(
+  record: RunRecord,
+  { atUs, steps, crashes, seconds }: ForesightQuestion,
+  { signal, onProgress }: ForesightOptions = {},
+): Promise<Foresight> {
+  const experiment = repeatable(record)
+  refuseMoment(record, experiment, atUs)
+  refuseNumber('steps', steps, 1, eventsAheadMax)
+  refuseNumber('crashes', crashes, 0, experiment.nodes)
+  await requireReproducible(record, signal)
+  const untilMs = performance.now() + seconds * 1000
+  const bounds = { events: steps, crashes, states: statesMax }
+  const { violation, change, ...sight } = await lookAhead(experiment, atUs, bounds, async (seen) => {
+    onProgress?.(seen)
+    await breath(signal)
+    return performance.now() < untilMs
+  })
+  if (violation === null) return { ...sight, violation }
+  const { id: check, rule } = violation.invariant
+  const protocol = protocolOf(experiment.protocol)
+  const explain: Explain = (note, node) => protocol.explain(note, node)
+  return {
+    ...sight,
+    violation: { check, rule, sentence: violation.sentence, steps: stepsOf(violation.way, explain), change },
+  }
+}
+
+function refuseMoment(record: RunRecord, experiment: Experiment, atUs: number): void {
+  if (!isRepeatable(record))
+    throw new Refusal(phrase`A live run cannot be explored, expected a simulated run.`)
+  const endUs = record.durationUs
+  if (!(atUs >= 0 && atUs <= endUs))
+    throw new Refusal(phrase`${atUs / 1_000_000} s is outside this run, expected 0 to ${endUs / 1_000_000}.`)
+  const isBetrayed = allFaults(experiment).some(
+    ({ kind, atMs, untilMs }) =>
+      kind === 'byzantine' && atMs * 1000 <= atUs && (untilMs ?? Infinity) * 1000 > atUs,
+  )
+  if (isBetrayed)
+    throw new Refusal(
+      phrase`At ${atUs / 1_000_000} s a node is Byzantine, and exploration cannot enumerate its messages.`,
+    )
+}
+
+function refuseNumber(name: string, value: number, min: number, max: number): void {
+  if (!Number.isInteger(value) || value < min || value > max)
+    throw new Refusal(
+      phrase`${name}: ${value} is out of range, expected a whole number from ${min} to ${max}.`,
+    )
+}
+
+/** What leads to a violation: what happened to nodes, and what they made of it as far as people are told. */
+function stepsOf(way: readonly TraceEvent[], explain: Explain): ForeseenStep[] {
+  const steps: { readonly event: ForeseenStep['event']; readonly then: ForeseenStep['then'][number][] }[] = []
+  for (const event of way) {
+    if (event.kind === 'wrote' || event.kind === 'synced' || event.kind === 'sent') continue
+    if (event.kind === 'noted') steps.at(-1)?.then.push(...narrate(event, explain))
+    else {
+      const types = event.kind === 'delivered' ? { [event.id]: event.message!.type } : {}
+      steps.push({ event: eventSentences(event, explain, types)[0]!, then: [] })
+    }
+  }
+  return steps
+}
+
+/** What a program is told: sentences in words. */
+export interface ShownForesight extends Pick<Foresight, 'states' | 'depth'> {
+  readonly violation: {
+    readonly check: string
+    readonly rule: string
+    readonly sentence: string
+    readonly steps: readonly { readonly event: string; readonly then: readonly string[] }[]
+    readonly change: BranchChange | null
+  } | null
+}
+
+export function shownForesight({ states, depth, violation }: Foresight, language: Language): ShownForesight {
+  const say = (one: Sentence): string => speak(one, language)
+  if (violation === null) return { states, depth, violation }
+  const { check, rule, change } = violation
+  const steps = violation.steps.map(({ event, then }) => ({ event: say(event), then: then.map(say) }))
+  return { states, depth, violation: { check, rule, sentence: say(violation.sentence), steps, change } }
+}
+
+/** The same for people. */
+export function foresightLines(found: Foresight, steps: number, language: Language): string[] {
+  const { states, depth, violation } = shownForesight(found, language)
+  if (violation === null)
+    return [
+      speak(sentence(`explore.${found.isWhole ? 'nothing' : 'bound'}`, { steps, states, depth }), language),
+    ]
+  const { check, sentence: why } = violation
+  return [
+    speak(sentence('explore.broken', { check, sentence: why, states }), language),
+    ...violation.steps.flatMap(({ event, then }, i) => [
+      `${String(i + 1).padStart(3)}  ${event}`,
+      ...then.map((one) => `       ${one}`),
+    ]),
+  ]
+}

@@ -1,0 +1,89 @@
+import type { MessageQuestion } from '../../contract/run.ts'
+import type { MessageMark, MessageSample } from '../../contract/session.ts'
+import { thinned } from '../../core/base/thinned.ts'
+import type { EventOf, TraceEvent } from '../../core/trace/event.ts'
+import { messageMark } from '../../drivers/message-mark.ts'
+import type { WrittenRun } from './replayed-run.ts'
+
+/** In so many events before and after a span the other ends of its messages are looked for. */
+const reach = 8_000
+/** A message has a beginning and mostly one end; some have two. */
+const eventsPerMessage = 3
+
+/** Messages of a recorded run for the eye. */
+export function messageMarks(file: WrittenRun, question: MessageQuestion): MessageSample {
+  return question.node === null ? marksWithin(file, question) : marksOf(file, question.node, question)
+}
+
+function marksWithin(file: WrittenRun, { fromUs, untilUs, countMax }: MessageQuestion): MessageSample {
+  const beside = { node: null, countMax: reach }
+  const within = look(file, { fromUs, untilUs, node: null, countMax: Infinity }, null)
+  const events = [
+    ...(fromUs === 0 ? [] : look(file, { ...beside, fromUs: 0, untilUs: fromUs - 1 }, fromUs - 1).events),
+    ...within.events,
+    ...look(file, { ...beside, fromUs: untilUs + 1, untilUs: Number.MAX_SAFE_INTEGER }, untilUs + 1).events,
+  ]
+  // Where not every event could be looked at, a message without an end may well have one.
+  const isWhole = within.events.length === within.of
+  const marks = sentIn(events, file).filter(
+    ({ sent, endUs }) => sent.timeUs <= untilUs && (endUs === null ? isWhole : endUs >= fromUs),
+  )
+  return {
+    sample: thinned(marks, countMax).map(toMark),
+    of: isWhole ? marks.length : Math.round((marks.length * within.of) / within.events.length),
+  }
+}
+
+/** The last ones from and to a node, newest first, with what is known of them at the end of the span. */
+function marksOf(
+  file: WrittenRun,
+  node: string,
+  { fromUs, untilUs, countMax }: MessageQuestion,
+): MessageSample {
+  const question = { fromUs, untilUs, node, countMax: countMax * eventsPerMessage }
+  const marks = sentIn(look(file, question, untilUs).events, file)
+  return { sample: marks.slice(-countMax).reverse().map(toMark), of: marks.length }
+}
+
+function look(
+  file: WrittenRun,
+  question: MessageQuestion,
+  nearUs: number | null,
+): ReturnType<WrittenRun['window']> {
+  const kinds = ['sent', 'delivered', 'dropped', 'crashed'] as const
+  return file.window({ ...question, nearUs, kinds, lanes: ['story', 'details'] })
+}
+
+interface Sent {
+  readonly id: number
+  readonly sent: EventOf<'sent'>
+  endUs: number | null
+  fate: MessageMark['fate']
+}
+
+const toMark = ({ sent, ...end }: Sent): MessageMark => messageMark(sent, end)
+
+/** In the order of sending. */
+function sentIn(events: readonly TraceEvent[], { record }: WrittenRun): readonly Sent[] {
+  const all: Sent[] = []
+  const underWay = new Map<number, Sent>()
+  const end = (id: number, endUs: number, fate: MessageMark['fate']): void => {
+    Object.assign(underWay.get(id) ?? {}, { endUs, fate })
+    underWay.delete(id)
+  }
+  for (const event of events) {
+    const { timeUs } = event
+    if (event.kind === 'sent') {
+      const one = { id: event.id, sent: event, endUs: null, fate: null }
+      all.push(one)
+      underWay.set(event.id, one)
+    } else if (event.kind === 'delivered') end(event.id, timeUs, 'delivered')
+    else if (event.kind === 'dropped') end(event.id, timeUs, event.reason)
+    else if (event.kind === 'crashed' && record.experiment.driver === 'live') {
+      // On a real wire a message dies with either of its ends, and nobody tells.
+      for (const { id, from, to } of [...underWay.values()].map(({ sent }) => sent))
+        if (from === event.node || to === event.node) end(id, timeUs, 'down')
+    }
+  }
+  return all
+}

@@ -1,0 +1,43 @@
+import { Refusal } from '../../contract/refusal.ts'
+import { experimentProblem } from '../../core/experiment/validation/experiment-problem.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { protocolOf, runSetup } from '../../core/experiment/run-setup.ts'
+import { phrase } from '../../core/model/sentence.ts'
+import type { RestepSetup } from '../../core/debug/replay/replayer.ts'
+import type { RunRecord } from '../recording/recorded-run.ts'
+import { signaturesOf } from '../run/driver-of.ts'
+
+/**
+ * The experiment of a recorded run that is to be carried out again. To look at a run it need not be possible; here one that
+ * an earlier lab took, or somebody invented, could fail anywhere or never end.
+ */
+export function repeatable({ experiment }: Pick<RunRecord, 'experiment'>): Experiment {
+  const problem = experimentProblem(experiment, protocolOf(experiment.protocol))
+  if (problem === null) return experiment
+  throw new Refusal(phrase`This version of Faultline cannot replay this run: experiment.${problem}.`)
+}
+
+/**
+ * What is needed to step a recorded run again, up to that time and after it. One that was branched off a live run goes on
+ * in virtual time, with the signatures of its live nodes.
+ */
+export function restepSetups(record: Pick<RunRecord, 'experiment' | 'parent'>): {
+  readonly before: RestepSetup
+  readonly untilUs: number
+  readonly after: RestepSetup
+} {
+  const experiment = repeatable(record)
+  const { liveUs = 0 } = record.parent ?? {}
+  if (liveUs === 0) {
+    const setup = restepSetup(experiment)
+    return { before: setup, untilUs: Infinity, after: setup }
+  }
+  const before = restepSetup({ ...experiment, driver: 'live' })
+  return { before, untilUs: liveUs, after: { ...before, driver: 'simulated' } }
+}
+
+/** What is needed to step a recorded run of the experiment again. */
+export function restepSetup(experiment: Experiment): RestepSetup {
+  const { driver } = experiment
+  return { ...runSetup(experiment), driver, authenticator: signaturesOf(experiment) }
+}

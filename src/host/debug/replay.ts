@@ -1,0 +1,87 @@
+import { isRepeatable } from '../../core/debug/branch/branch.ts'
+import { runSetup } from '../../core/experiment/run-setup.ts'
+import type { Language } from '../../core/model/sentence.ts'
+import type { Difference } from '../../core/debug/replay/difference.ts'
+import { TraceComparison } from '../../core/debug/replay/trace-comparison.ts'
+import { Simulation } from '../../core/simulator/simulation.ts'
+import { speak } from '../../core/i18n/speak.ts'
+import { breath } from '../../platform/event-loop.ts'
+import { interrupted } from '../recording/recorded-run.ts'
+import type { RunFile } from '../recording/run-file.ts'
+import { repeatable } from './replay-setup.ts'
+import { steppedTo, type SteppingOptions } from './replayed-run.ts'
+
+/** What a program is told of the first difference between two traces, or between a trace and its nodes' steps. */
+export interface ShownDifference extends Omit<Difference, 'seq' | 'timeUs' | 'sentence'> {
+  /** Its `seq`. */
+  readonly event: number
+  readonly atUs: number
+  readonly sentence: string
+}
+
+export interface Replay {
+  readonly equal: boolean
+  /** Of the recorded run. */
+  readonly fingerprint: string
+  /** How often it was carried out. */
+  readonly times: number
+  readonly firstDifference: ShownDifference | null
+}
+
+/** Carries a recorded run out again, so often, up to the first difference. */
+export async function replay(
+  file: RunFile,
+  times: number,
+  language: Language,
+  options: Again,
+): Promise<Replay> {
+  const { fingerprint } = file.record
+  for (let time = 1; time <= times; time++) {
+    const difference = await carriedOutAgain(file, options)
+    if (difference !== null)
+      return {
+        equal: false,
+        fingerprint,
+        times: time,
+        firstDifference: shownDifference(difference, language),
+      }
+  }
+  return { equal: true, fingerprint, times, firstDifference: null }
+}
+
+export function shownDifference(difference: Difference, language: Language): ShownDifference {
+  const { seq, timeUs, kind, node, expected, recorded, sentence } = difference
+  return { event: seq, atUs: timeUs, kind, node, expected, recorded, sentence: speak(sentence, language) }
+}
+
+type Again = Omit<SteppingOptions, 'states'>
+
+/**
+ * Gives the first event that comes out otherwise when a run is carried out once more. A simulated run is simulated from
+ * its experiment; one that is or began live cannot happen again, but its nodes are stepped again from what was recorded of
+ * their inputs.
+ */
+async function carriedOutAgain(file: RunFile, options: Again): Promise<Difference | null> {
+  if (!isRepeatable(file.record)) return (await steppedTo(file, Infinity, options)).difference
+  const { length } = file.trace
+  const comparison = new TraceComparison(file.trace, 'again')
+  // What the lab was in the middle of when it ended is compared as far as it came.
+  const untilSeq = file.record.fingerprint === interrupted ? length : Infinity
+  let seen = 0
+  const simulation = new Simulation(
+    { ...runSetup(repeatable(file.record)), fingerprinted: false },
+    (event) => {
+      if (event.seq <= untilSeq) comparison.see(event)
+      seen = event.seq
+    },
+  )
+  while (!simulation.isFinished && seen < untilSeq && comparison.difference === null) {
+    for (let i = 0; i < stepsInARow && simulation.step(); i++);
+    options.onProgress?.(seen, length)
+    await breath(options.signal)
+  }
+  return comparison.end()
+}
+
+/** Between two looks at whether to go on. */
+const stepsInARow = 5_000

@@ -1,0 +1,83 @@
+import { Refusal } from '../../contract/refusal.ts'
+import type { RunCauses } from '../../contract/run.ts'
+import { protocolOf } from '../../core/experiment/run-setup.ts'
+import { nodeIds, type NodeId } from '../../core/model/identity.ts'
+import { type Language, phrase } from '../../core/model/sentence.ts'
+import { Causality, type Followed } from '../../core/debug/replay/causality.ts'
+import { divergenceNotice, divergenceOf } from '../../core/debug/replay/divergence.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
+import { eventSentences } from '../../core/narrative/event-sentences.ts'
+import { speak, wordOf } from '../../core/i18n/speak.ts'
+import type { RunFile } from '../recording/run-file.ts'
+import { checkMoment, inspectedTo } from './run-moment.ts'
+import type { SteppingOptions, WrittenRun } from './replayed-run.ts'
+
+/** So many events before the one that is asked for are looked at, and as many after it: some tenths of a second of work. */
+const reach = 25_000
+const shownMax = 200
+
+/** What an event of a recorded run followed from, and what followed from it, stepped again around it. */
+export async function runCauses(
+  file: WrittenRun,
+  seq: number,
+  options: Pick<SteppingOptions, 'states' | 'signal' | 'onProgress'>,
+): Promise<RunCauses> {
+  const { length } = file.trace
+  if (!Number.isInteger(seq) || seq < 1 || seq > length)
+    throw new Refusal(phrase`There is no event ${seq} in this run, expected 1 to ${length}.`)
+  const eventAt = (place: number): TraceEvent => file.events(place - 1, 1)[0]!
+  const last = Math.min(length, seq + reach)
+  const causality = new Causality(nodeIds(file.record.experiment.nodes))
+  const beside: SteppingOptions['beside'] = {
+    fromUs: eventAt(Math.max(1, seq - reach)).timeUs,
+    see: (event, current) => causality.see(event, current.causesOf(event)),
+  }
+  const stepper = await inspectedTo(file, eventAt(last).timeUs, { ...options, beside })
+  if (last === length && file.record.durationUs !== undefined) causality.end()
+  const event = eventAt(seq)
+  const causes = causality.causesOf(seq, shownMax)
+  const consequences = causality.consequencesOf(seq, shownMax)
+  const types = causality.typesIn([...causes.events, event, ...consequences.events])
+  return { event, causes, consequences, types, ...divergenceOf(stepper) }
+}
+
+/** The last decision of a node, or of any (null), up to a moment: a change of role, a commit, whatever people are told. */
+export function lastDecision(file: RunFile, atUs: number, node: NodeId | null): number {
+  checkMoment(file, atUs)
+  const { events } = file.window({
+    fromUs: 0,
+    untilUs: atUs,
+    nearUs: atUs,
+    countMax: 1,
+    lanes: ['story'],
+    kinds: ['noted'],
+    node,
+  })
+  const last = events.at(-1)
+  if (last !== undefined) return last.seq
+  throw new Refusal(phrase`${node ?? phrase`No node`} has decided nothing up to ${atUs / 1_000_000} s.`)
+}
+
+/** The same for people: a line an event, with its number. */
+export function causeLines(
+  { event, causes, consequences, types, divergence }: RunCauses,
+  protocol: string,
+  language: Language,
+): string[] {
+  const machine = protocolOf(protocol)
+  const lineOf = (one: TraceEvent): string => {
+    const said = eventSentences(one, (note, node) => machine.explain(note, node), types)
+    return `${one.seq}  ${(one.timeUs / 1_000_000).toFixed(6)} s  ${said.map((sentence) => speak(sentence, language)).join(' · ')}`
+  }
+  const part = ({ events, isCut }: Followed, some: string, none: string): string[] => [
+    wordOf(events.length > 0 || isCut ? some : none, language),
+    ...events.map((one) => `  ${lineOf(one)}`),
+    ...(isCut ? [`  ${wordOf('restep.cut', language)}`] : []),
+  ]
+  return [
+    ...(divergence === undefined ? [] : [speak(divergenceNotice(divergence, 'causes'), language)]),
+    lineOf(event),
+    ...part(causes, 'restep.causes', 'restep.causeless'),
+    ...part(consequences, 'restep.consequences', 'restep.inconsequential'),
+  ]
+}

@@ -1,0 +1,83 @@
+import { Refusal } from '../../contract/refusal.ts'
+import { type Language, phrase } from '../../core/model/sentence.ts'
+import { divergenceNotice } from '../../core/debug/replay/divergence.ts'
+import type { Restepper } from '../../core/debug/replay/replayer.ts'
+import { shownMoment, type ShownMoment } from '../../core/debug/replay/shown-moment.ts'
+import { speak, wordOf } from '../../core/i18n/speak.ts'
+import { KeptStates } from './state-cache.ts'
+import { divergenceRefusal, otherVersion } from './run-version.ts'
+import type { RunFile } from '../recording/run-file.ts'
+import { steppedTo, type SteppingOptions, type WrittenRun } from './replayed-run.ts'
+
+/** Where a run lies, and where this lab keeps its key. */
+export interface RunPlace {
+  readonly path: string
+  readonly labFolder: string
+}
+
+/** Every node's memory, log and tables at one moment of a recorded run, with what was under way. */
+export async function runMoment(
+  file: RunFile,
+  atUs: number,
+  { path, labFolder }: RunPlace,
+  options: Omit<SteppingOptions, 'states'> = {},
+): Promise<ShownMoment> {
+  const states = new KeptStates(file, path, labFolder)
+  return shownMoment(await steppedRun(file, atUs, { ...options, states }), atUs)
+}
+
+/** The run stepped up to a moment. Refuses a moment outside the run. */
+export async function steppedRun(
+  file: WrittenRun,
+  atUs: number,
+  options: SteppingOptions,
+): Promise<Restepper> {
+  checkMoment(file, atUs)
+  return inspectedTo(file, atUs, options)
+}
+
+/** Refuses a time outside the run. */
+export function checkMoment(file: WrittenRun, atUs: number): void {
+  const { durationUs = Infinity } = file.record
+  if (atUs < 0 || atUs > durationUs)
+    throw new Refusal(
+      phrase`${atUs / 1_000_000} s is outside this run, expected 0 to ${durationUs / 1_000_000}.`,
+    )
+}
+
+/** Replays a run for display. Nodes may diverge if another build recorded it; under this build that means a corrupt trace. */
+export function inspectedTo(file: WrittenRun, atUs: number, options: SteppingOptions): Promise<Restepper> {
+  if (otherVersion(file.record) === null) return provenTo(file, atUs, options)
+  return steppedTo(file, atUs, { ...options, toleratesDivergence: true })
+}
+
+/** Steps a recorded run again up to and with that moment; refuses one that comes out otherwise. */
+export async function provenTo(file: WrittenRun, atUs: number, options: SteppingOptions): Promise<Restepper> {
+  const stepper = await steppedTo(file, atUs, options)
+  if (stepper.difference === null) return stepper
+  throw divergenceRefusal(file.record, stepper.difference)
+}
+
+/** The same for people: a few lines a node, with the end of its log. */
+export function momentLines(
+  { atUs, nodes, timers, underWay, divergence }: ShownMoment,
+  language: Language,
+): string[] {
+  const inMs = (dueUs: number): string => ((dueUs - atUs) / 1000).toFixed(1)
+  return [
+    ...(divergence === undefined ? [] : [speak(divergenceNotice(divergence, 'state'), language)]),
+    ...nodes.flatMap(({ node, up, paused, role, log, tables }) => [
+      [node, up ? wordOf(role ?? '', language) : 'down', ...(paused ? ['paused'] : [])].join(' '),
+      ...log
+        .slice(-logRowsMax)
+        .map(({ index, epoch, text, status }) => `  ${index} ${epoch} ${text} ${status}`),
+      ...Object.entries(tables).map(([table, rows]) => `  ${table}: rows ${Object.keys(rows).length}`),
+    ]),
+    ...timers.map(({ node, timer, dueUs }) => `timer: ${timer} of ${node} in ${inMs(dueUs)} ms`),
+    ...underWay.map(
+      ({ seq, from, to, message }) => `in flight: ${message.type} from ${from} to ${to} (event ${seq})`,
+    ),
+  ]
+}
+
+const logRowsMax = 5

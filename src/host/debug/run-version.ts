@@ -1,0 +1,46 @@
+import { appVersion, buildId } from '#platform/shipped.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import { runSetup } from '../../core/experiment/run-setup.ts'
+import { phrase, type Sentence } from '../../core/model/sentence.ts'
+import type { Difference } from '../../core/debug/replay/difference.ts'
+import { Simulation } from '../../core/simulator/simulation.ts'
+import { speak } from '../../core/i18n/speak.ts'
+import { breath } from '../../platform/event-loop.ts'
+import type { RunHead, RunRecord } from '../recording/recorded-run.ts'
+import { repeatable } from './replay-setup.ts'
+
+/** Simulation steps between two checks for cancellation. */
+const stepsPerSlice = 5_000
+
+/** Names both builds if another one recorded the run, and is null otherwise. Such a run may still replay exactly. */
+export function otherVersion(record: RunHead): Sentence | null {
+  const { protocolVersion: recorded = '?' } = record
+  if (recorded === buildId()) return null
+  return phrase`This run was recorded by Faultline ${record.appVersion} (build ${recorded}); this is Faultline ${appVersion()} (build ${buildId()}).`
+}
+
+/** Refuses a simulated run that this build does not reproduce: an analysis that simulates it again would describe another run. */
+export async function requireReproducible(record: RunRecord, signal: AbortSignal | undefined): Promise<void> {
+  const versions = otherVersion(record)
+  if (versions === null) return
+  const simulation = new Simulation(runSetup(repeatable(record)), () => undefined)
+  while (!simulation.isFinished) {
+    for (let i = 0; i < stepsPerSlice && simulation.step(); i++);
+    await breath(signal)
+  }
+  if (simulation.fingerprint === record.fingerprint) return
+  throw new Refusal(
+    phrase`${versions} This build produces a different trace. Run the experiment again and use the new run.`,
+  )
+}
+
+/** The error for work that needs the nodes' exact state after the point where the replay differs. */
+export function divergenceRefusal(record: RunHead, { timeUs, sentence }: Difference): Refusal {
+  const versions = otherVersion(record)
+  const problem = phrase`The nodes' state cannot be reconstructed from ${timeUs / 1_000_000} s on. ${sentence}.`
+  const whole =
+    versions === null
+      ? problem
+      : phrase`${problem} ${versions} Choose an earlier moment, or run the experiment again and use the new run.`
+  return new Refusal(whole, speak(whole, 'en'))
+}

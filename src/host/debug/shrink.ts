@@ -1,0 +1,69 @@
+import { Refusal } from '../../contract/refusal.ts'
+import { allFaults } from '../../core/experiment/all-faults.ts'
+import { shrink, sizeOf, type RunSize } from '../../core/debug/shrink/shrink.ts'
+import type { Measures } from '../../core/measure/measures.ts'
+import { phrase } from '../../core/model/sentence.ts'
+import { cardOf } from '../../core/protocol/cards.ts'
+import { brokenPromises, noticedOf } from '../../core/narrative/story-proof.ts'
+import { breath } from '../../platform/event-loop.ts'
+import { runExperiment } from '../run/run-experiment.ts'
+import type { RecordedRun } from '../recording/recorded-run.ts'
+
+export interface ShrunkRun extends ReturnType<typeof breakOf> {
+  readonly before: RunSize
+  readonly after: RunSize
+  readonly run: RecordedRun
+}
+
+interface ShrinkOptions {
+  readonly signal?: AbortSignal | undefined
+  readonly onProgress?: (runs: number, smallest: RunSize) => void
+}
+
+/** Which promise a run broke: what clients could notice, else the last rule of the system; and the first rule before it, if there is one. */
+export function breakOf({ experiment, verdicts }: Pick<RecordedRun, 'experiment' | 'verdicts'>): {
+  readonly check: string
+  readonly rule: string | null
+} {
+  const violated = verdicts.filter(({ answer }) => answer === 'illegal')
+  const safety = violated.filter(({ check }) => check !== 'liveness')
+  // A violated safety guarantee is the more specific lead; liveness comes before anomalies that the configuration allows.
+  if (safety.length < violated.length && safety.every(({ promised }) => promised === false))
+    return { check: 'liveness', rule: null }
+  const broken = brokenPromises(cardOf(experiment.protocol), safety)
+  const check = noticedOf(broken)?.check ?? broken.at(-1)?.verdict.check
+  if (check === undefined)
+    throw new Refusal(phrase`This run violates no guarantee, so there is nothing to analyse.`)
+  const behind = broken.find(({ isRule, verdict }) => isRule && verdict.check !== check)
+  return { check, rule: behind?.verdict.check ?? null }
+}
+
+/** The smallest run in which the same promise breaks. Refuses a run that kept all, and one whose break is of real threads alone. */
+export async function shrinkRun(
+  { id, experiment, verdicts, measures }: Pick<RecordedRun, 'id' | 'experiment' | 'verdicts' | 'measures'>,
+  { signal, onProgress }: ShrinkOptions = {},
+): Promise<ShrunkRun> {
+  const { check, rule } = breakOf({ experiment, verdicts })
+  const smallest = await shrink(experiment, rule === null ? [check] : [check, rule], async (runs, size) => {
+    onProgress?.(runs, size)
+    await breath(signal)
+  })
+  if (smallest === null)
+    throw new Refusal(
+      phrase`${check} is not violated in simulation with any of the seeds tried: the violation depends on the timing of real threads.`,
+    )
+  // Shrinking drops the budget, without which liveness is not enforced.
+  const budget = check === 'liveness' ? ({ budget: 'must-survive' } as const) : {}
+  const run = await runExperiment({ ...smallest, ...budget }, signal === undefined ? {} : { signal })
+  const before = sizeOf({ ...experiment, faults: allFaults(experiment) }, operationsOf(measures))
+  const shrunk = { check, rule, before }
+  return {
+    ...shrunk,
+    after: sizeOf(smallest, operationsOf(run.measures)),
+    run: { ...run, shrunk: { ...shrunk, parentId: id } },
+  }
+}
+
+function operationsOf({ operations: { ok, fail, info } }: Measures): number {
+  return ok + fail + info
+}

@@ -1,0 +1,62 @@
+import { inside } from '#platform/files.ts'
+import { keeperAt } from '#platform/signed-cache.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import type { KeptState } from '../../core/debug/replay/replayer.ts'
+import { appVersion, buildId } from '#platform/shipped.ts'
+import type { Keeper } from '../../platform/signed-cache.ts'
+import { keepBeside, type RunFile } from '../recording/run-file.ts'
+
+/** Another word when a state holds other things: labs of one version may differ. */
+const kind = 'state 4'
+
+/**
+ * States of a run's nodes, kept in its own file while it is stepped for the first time, so that any moment opens from the
+ * nearest one. They are sealed with a key of this lab: what another one wrote, or another version, is not looked at, and
+ * they are worked out again. So they are where the file cannot be written.
+ */
+export class KeptStates {
+  readonly #file: RunFile
+  readonly #path: string
+  readonly #run: string
+  readonly #keeper: Keeper | null
+  #waiting: { readonly seq: number; readonly atUs: number; readonly bytes: Uint8Array }[] = []
+
+  /** `labFolder`: where this lab keeps its key. */
+  constructor(file: RunFile, path: string, labFolder: string) {
+    const { id, fingerprint } = file.record
+    this.#file = file
+    this.#path = path
+    this.#run = `${id} ${fingerprint} ${appVersion()} ${buildId()}`
+    this.#keeper = keeperAt(inside(labFolder, 'kept-states.key'))
+  }
+
+  /** The last state that is no later than that moment. */
+  before(timeUs: number): KeptState | null {
+    const kept = this.#file.kept(kind, timeUs)
+    if (this.#keeper === null || kept === null) return null
+    return this.#keeper.unseal(this.#nameOf(kept.seq), kept.bytes) as KeptState | null
+  }
+
+  /** Packs a state; `flush` writes it. */
+  put(state: KeptState): void {
+    if (this.#keeper === null) return
+    const { seq, timeUs } = state
+    this.#waiting.push({ seq, atUs: timeUs, bytes: this.#keeper.seal(this.#nameOf(seq), state) })
+  }
+
+  flush(): void {
+    const waiting = this.#waiting
+    this.#waiting = []
+    try {
+      if (waiting.length > 0) keepBeside(this.#path, kind, waiting)
+    } catch (error) {
+      // It lies in a folder of somebody else's, or the disk is full.
+      if (!(error instanceof Refusal)) throw error
+    }
+  }
+
+  /** What a state belongs to: a place in this run, as this version of the lab steps it. */
+  #nameOf(seq: number): string {
+    return `${this.#run} ${seq}\n`
+  }
+}

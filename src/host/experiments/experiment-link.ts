@@ -1,0 +1,50 @@
+import { base64Of, bytesOf, pack, unpackText } from '#platform/bytes.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { phrase } from '../../core/model/sentence.ts'
+
+/** What a link says first: how the rest is to be read. Another number when that changes. */
+const version = '1'
+/** Programs that pass messages on cut longer addresses off. */
+const lengthMax = 8_000
+
+/** An experiment as letters for an address: its JSON, deflated. */
+export function linkOf(experiment: Experiment): string {
+  const packed = base64Of(pack(JSON.stringify(experiment)))
+  const link = version + packed.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')
+  if (link.length > lengthMax)
+    throw new Refusal(phrase`This experiment is too large for a link: export it as a file.`)
+  return link
+}
+
+/** The text of the experiment that an address carries; null: it carries none. It is as foreign as that of any file. */
+export function linkedText(address: string): string | null {
+  const link = parametersOf(address).get('x')
+  if (link === null) return null
+  if (link.length > lengthMax)
+    throw new Refusal(
+      phrase`This link has ${link.length} characters, but a Faultline link has at most ${lengthMax}: ask the sender for a new one.`,
+    )
+  if (/^[2-9]/.test(link))
+    throw new Refusal(phrase`This link was created by a newer version of Faultline: upgrade to open it.`)
+  try {
+    if (!/^[\w-]+$/.test(link)) throw new SyntaxError('other letters')
+    const packed = link.slice(version.length).replaceAll('-', '+').replaceAll('_', '/')
+    const text = unpackText(bytesOf(packed, 'base64'))
+    JSON.parse(text)
+    return text
+  } catch {
+    throw new Refusal(phrase`This link is truncated or corrupted: copy the whole link again.`)
+  }
+}
+
+/** The beginning of the fingerprint of the run that a link was made from; null if the link names none. */
+export function linkedFingerprint(address: string): string | null {
+  const parameters = parametersOf(address)
+  return parameters.has('x') ? parameters.get('print') : null
+}
+
+function parametersOf(address: string): URLSearchParams {
+  const [, names] = /^[^\s{#]{0,500}#(\S+)$/.exec(address.trim()) ?? []
+  return new URLSearchParams(names)
+}

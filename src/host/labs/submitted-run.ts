@@ -1,0 +1,40 @@
+import { base64Of } from '#platform/bytes.ts'
+import { inside, readBytes } from '#platform/files.ts'
+import { temporaryFolder } from '#platform/folders.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import { isRepeatable } from '../../core/debug/branch/branch.ts'
+import type { HandedRun } from '../../core/lab/submission.ts'
+import { phrase } from '../../core/model/sentence.ts'
+import { interrupted } from '../recording/recorded-run.ts'
+import { openRunFile, writeRunFile, type RunFile } from '../recording/run-file.ts'
+
+/** A recorded run as it is handed in. */
+export function handedRun(path: string): HandedRun {
+  const run = openRunFile(path)
+  try {
+    const { id, appVersion, fingerprint, experiment } = run.record
+    if (fingerprint === interrupted) throw new Refusal(phrase`${id}: Faultline exited during this run.`)
+    return {
+      id,
+      appVersion,
+      protocolVersion: run.record.protocolVersion ?? 'unknown',
+      fingerprint,
+      experiment,
+      file: isRepeatable(run.record) ? null : base64Of(bareFile(run)),
+    }
+  } finally {
+    run.close()
+  }
+}
+
+/** The run file without what the lab keeps beside the run to be faster, which can be most of it. */
+function bareFile({ record, trace }: RunFile): Uint8Array {
+  const folder = temporaryFolder()
+  try {
+    const path = inside(folder.path, 'run')
+    writeRunFile(path, { ...record, events: trace })
+    return readBytes(path)
+  } finally {
+    folder.remove()
+  }
+}

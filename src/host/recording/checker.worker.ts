@@ -1,0 +1,18 @@
+/** The recorder and judge of a run, on a thread of its own. */
+import { thisThread } from '#platform/threads.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import type { DriverEnd } from '../../drivers/driver.ts'
+import { runSoFar } from '../debug/run-so-far.ts'
+import { RunRecorder, type RunRecorderSetup } from './run-recorder.ts'
+import { answerCalls } from '../../platform/worker-call.ts'
+
+const { port, data } = thisThread()
+const recorder = new RunRecorder(data as RunRecorderSetup, (told) => port.postMessage(told))
+
+const calls = {
+  amend: (experiment: Experiment) => recorder.amend(experiment),
+  keep: (end: DriverEnd) => recorder.keep(end),
+  ...runSoFar(recorder),
+}
+export type JudgeCalls = typeof calls
+answerCalls(port, calls)

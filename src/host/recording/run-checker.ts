@@ -1,0 +1,90 @@
+import { judge, type JudgeOptions } from '../../core/check/check-trace.ts'
+import { withLostWrite } from '../../core/check/lost-write-verdict.ts'
+import { TraceWatch } from '../../core/check/trace-watch.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { enforcedLiveness } from '../../core/experiment/budget/liveness.ts'
+import { checkSetup } from '../../core/experiment/run-setup.ts'
+import type { Measures } from '../../core/measure/measures.ts'
+import { createMeter, type Baseline, type Meter } from '../../core/measure/meter.ts'
+import type { Verdict } from '../../core/model/verdict.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
+import type { Trace } from '../../core/trace/trace.ts'
+import { runMeterOptions } from './remeasure.ts'
+
+export interface Judgement {
+  readonly verdicts: readonly Verdict[]
+  readonly measures: Measures
+}
+
+/** Everything that is concluded from a trace. */
+export function judgeRun(experiment: Experiment, events: Trace, options: JudgeOptions = {}): Judgement {
+  const meter = createMeter(runMeterOptions(experiment))
+  for (const event of events) meter.see(event)
+  return judgementOf(experiment, judge(checkSetup(experiment), events, options), meter)
+}
+
+function judgementOf(experiment: Experiment, safety: readonly Verdict[], meter: Meter): Judgement {
+  const measures = meter.snapshot()
+  const verdicts = safety.map((verdict) => withLostWrite(verdict, () => meter.lostWrites()))
+  return { verdicts: [...verdicts, ...enforcedLiveness(experiment, measures)], measures }
+}
+
+/** The same for a trace that grows, or is too long to be held: each event is seen once. */
+export class RunningJudge {
+  readonly #watch: TraceWatch
+  #experiment: Experiment
+  #meter: Meter
+  #seenUs = 0
+
+  /** A caller that knows the experiment's `baseline` saves the fault-free simulation. */
+  constructor(experiment: Experiment, baseline?: Baseline) {
+    this.#experiment = experiment
+    this.#watch = new TraceWatch(checkSetup(experiment))
+    this.#meter = createMeter(runMeterOptions(experiment, baseline))
+  }
+
+  see(event: TraceEvent): void {
+    this.#watch.see(event)
+    this.#meter.see(event)
+    this.#seenUs = event.timeUs
+  }
+
+  /** Events seen. */
+  get length(): number {
+    return this.#watch.length
+  }
+
+  /** Time of the last one. */
+  get seenUs(): number {
+    return this.#seenUs
+  }
+
+  /**
+   * The experiment as it became. Where it ended earlier than planned, what came since is no load any more: if some of that
+   * was measured as such, everything seen so far is read again and measured anew.
+   */
+  amend(experiment: Experiment, trace: () => Iterable<TraceEvent>): void {
+    const options = runMeterOptions(experiment)
+    const isAsPlanned = experiment.durationSeconds === this.#experiment.durationSeconds
+    this.#experiment = experiment
+    if (isAsPlanned || this.#meter.workUntil(options.workUntilUs ?? Infinity)) return
+    this.#meter = createMeter(options)
+    let left = this.#watch.length
+    for (const event of trace()) {
+      if (left-- === 0) return
+      this.#meter.see(event)
+    }
+  }
+
+  get measures(): Measures {
+    return this.#meter.snapshot()
+  }
+
+  judgement(options: JudgeOptions = {}): Judgement {
+    return judgementOf(
+      this.#experiment,
+      judge(checkSetup(this.#experiment), this.#watch, options),
+      this.#meter,
+    )
+  }
+}

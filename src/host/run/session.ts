@@ -1,0 +1,247 @@
+import { machineText } from '#platform/machine.ts'
+import { buildId } from '#platform/shipped.ts'
+import type { RunSummary } from '../../contract/run.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import type { NodeFrame, SessionFrame, SessionState, TablePage, UnderWay } from '../../contract/session.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import type { Fault } from '../../core/model/fault.ts'
+import type { NodeId } from '../../core/model/identity.ts'
+import type { DeedAction } from '../../core/model/intervention.ts'
+import type { Measures } from '../../core/measure/measures.ts'
+import { phrase, type Sentence } from '../../core/model/sentence.ts'
+import type { Verdict } from '../../core/model/verdict.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
+import type { DataFolder } from '../data-folder.ts'
+import type { Driver, DriverEnd, DriverFrame, Pace, TableCount } from '../../drivers/driver.ts'
+import type { FrameEvents } from '../../drivers/frame-sampler.ts'
+import type { JudgeTold } from '../recording/run-recorder.ts'
+import { driverOf } from './driver-of.ts'
+import { newRunId } from './run-id.ts'
+import { startRecorder, type Recorder } from '../recording/recorder.ts'
+
+/** A screen that comes late gets this many of the latest events at once, without timers and writes. */
+const eventsKeptMax = 5_000
+const kindsNotKept: readonly TraceEvent['kind'][] = ['fired', 'woke', 'wrote', 'synced']
+
+const nothingNew: FrameEvents = { events: [], messages: { sample: [], of: 0 }, retold: [] }
+
+/** One run on the bench, from its start to the library. Frames go out by `tell`. */
+export class Session {
+  readonly #runId: string
+  readonly #tell: (frame: SessionFrame) => void
+  readonly #driver: Driver
+  readonly #recorder: Recorder
+  #state: SessionState
+  #verdicts: readonly Verdict[] | null = null
+  #measures: Measures | null = null
+  #judgedUs = 0
+  /** Verdicts or measures are newer than those that were told last. */
+  #isJudgedAnew = false
+  #nodes: readonly NodeFrame[] = []
+  #recent: TraceEvent[] = []
+  #isOver = false
+
+  constructor(
+    experiment: Experiment,
+    folder: DataFolder,
+    appVersion: string,
+    tell: (frame: SessionFrame) => void,
+  ) {
+    const { start } = driverOf(experiment.driver)
+    const recordedAt = new Date().toISOString()
+    this.#runId = newRunId(recordedAt)
+    this.#tell = tell
+    this.#state = {
+      runId: this.#runId,
+      experiment,
+      phase: 'starting',
+      problem: null,
+      nowUs: 0,
+      speed: 1,
+      activeFaults: [],
+    }
+    const machine = experiment.driver === 'live' ? { machine: machineText() } : {}
+    const head = {
+      id: this.#runId,
+      experiment,
+      appVersion,
+      protocolVersion: buildId(),
+      recordedAt,
+      ...machine,
+    }
+    const { runs, journals } = folder
+    this.#recorder = startRecorder(head, { runs, journals }, (told) => this.#onJudge(told))
+    const listener = {
+      onFrame: (frame: DriverFrame) => this.#onFrame(frame),
+      onEnd: (end: DriverEnd) => void this.#onEnd(end),
+      onFailure: (problem: string) => this.#onFailure(problem),
+    }
+    this.#driver = start(experiment, this.#recorder.tracePort, listener)
+  }
+
+  get state(): SessionState {
+    return this.#state
+  }
+
+  get soFar(): Recorder['soFar'] {
+    return this.#recorder.soFar
+  }
+
+  /** Everything for a screen that comes late: the latest events, already told to others. */
+  get frame(): SessionFrame {
+    return this.#frameWith({ ...nothingNew, events: this.#recent })
+  }
+
+  async inject(fault: Fault): Promise<string> {
+    this.#expect(['running', 'paused'], phrase`inject a fault`)
+    return this.#driver.inject(fault)
+  }
+
+  async heal(fault: string): Promise<void> {
+    this.#expect(['running', 'paused'], phrase`heal a fault`)
+    await this.#driver.heal(fault)
+  }
+
+  async act(deed: DeedAction): Promise<void> {
+    this.#expect(['running', 'paused'], phrase`intervene`)
+    await this.#driver.act(deed)
+  }
+
+  async underWay(): Promise<UnderWay> {
+    this.#expectDriver()
+    return this.#driver.underWay()
+  }
+
+  async pause(): Promise<void> {
+    this.#expect(['starting', 'running', 'paused', 'finishing'], phrase`pause`)
+    await this.#driver.pause()
+  }
+
+  async resume(): Promise<void> {
+    await this.#driver.resume()
+  }
+
+  async step(): Promise<void> {
+    await this.#paceTo(phrase`step`).step()
+  }
+
+  async setSpeed(speed: number): Promise<void> {
+    await this.#paceTo(phrase`change the speed of`).setSpeed(speed)
+  }
+
+  async finish(): Promise<void> {
+    this.#expect(['starting', 'running', 'paused', 'finishing'], phrase`finish`)
+    await this.#driver.finish()
+  }
+
+  tables(node: NodeId): Promise<readonly TableCount[]> {
+    this.#expectDriver()
+    return this.#driver.tables(node)
+  }
+
+  table(node: NodeId, table: string, offset: number, limit: number): Promise<TablePage> {
+    this.#expectDriver()
+    return this.#driver.table(node, table, offset, limit)
+  }
+
+  /** Ends it wherever it is. A run that is not in the library yet is gone. */
+  async discard(): Promise<void> {
+    const isKept = this.#state.phase === 'done'
+    await this.#stop()
+    if (isKept) await this.#recorder.close()
+    else await this.#recorder.discard()
+  }
+
+  /** Ends it wherever it is; the file of an unfinished run stays, to be recovered. */
+  async leave(): Promise<void> {
+    await this.#stop()
+    await this.#recorder.close()
+  }
+
+  async #stop(): Promise<void> {
+    this.#isOver = true
+    await this.#driver.stop()
+  }
+
+  #onFrame(frame: DriverFrame): void {
+    if (this.#isOver) return
+    const { phase, nowUs, speed, activeFaults, experiment } = frame
+    const problem = frame.problems.map(({ sentence }) => sentence).join(' ') || null
+    if (JSON.stringify(experiment) !== JSON.stringify(this.#state.experiment))
+      this.#recorder.amend(experiment)
+    this.#nodes = frame.nodes
+    const kept = frame.events.filter((event) => !kindsNotKept.includes(event.kind))
+    this.#recent = [...this.#recent, ...kept].slice(-eventsKeptMax)
+    this.#state = { ...this.#state, phase, nowUs, speed, activeFaults, experiment, problem }
+    const whole = this.#frameWith(frame)
+    // The measures of a long run are as large as everything else together, and frames come twenty times a second.
+    this.#tell(this.#isJudgedAnew ? whole : { ...whole, verdicts: null, measures: null })
+    this.#isJudgedAnew = false
+  }
+
+  #onJudge(told: JudgeTold): void {
+    if (this.#isOver) return
+    if (told.kind === 'failed') return this.#onFailure(told.problem)
+    this.#measures = told.kind === 'measured' ? told.measures : told.judgement.measures
+    this.#isJudgedAnew = true
+    if (told.kind === 'measured') return
+    this.#verdicts = told.judgement.verdicts
+    this.#judgedUs = told.judgedUs
+    if (this.#state.phase === 'judging') this.#tellState({})
+  }
+
+  async #onEnd(end: DriverEnd): Promise<void> {
+    if (this.#isOver) return
+    this.#tellState({ phase: 'judging', experiment: end.experiment, activeFaults: [] })
+    let summary: RunSummary
+    try {
+      summary = await this.#recorder.keep(end)
+    } catch (error) {
+      return this.#onFailure((error as Error).message)
+    }
+    if (this.#isOver) return
+    this.#tellState({ phase: 'done', nowUs: summary.durationUs })
+  }
+
+  #onFailure(problem: string): void {
+    if (this.#isOver || this.#state.phase === 'failed') return
+    this.#tellState({ phase: 'failed', problem })
+    // What it leaves on a disk that fails is removed before the next run.
+    this.#driver.stop().catch(() => undefined)
+  }
+
+  #tellState(change: Partial<SessionState>): void {
+    this.#state = { ...this.#state, ...change }
+    this.#tell(this.#frameWith(nothingNew))
+  }
+
+  #frameWith({ events, messages, retold }: FrameEvents): SessionFrame {
+    return {
+      state: this.#state,
+      events,
+      messages,
+      retold,
+      nodes: this.#nodes,
+      verdicts: this.#verdicts,
+      judgedUs: this.#judgedUs,
+      measures: this.#measures,
+    }
+  }
+
+  #expect(phases: readonly SessionState['phase'][], what: Sentence): void {
+    const { phase } = this.#state
+    if (!phases.includes(phase)) throw new Refusal(phrase`The run is ${phase}: cannot ${what} now.`)
+  }
+
+  #paceTo(what: Sentence): Pace {
+    const { pace } = this.#driver
+    if (pace === null)
+      throw new Refusal(phrase`A live run follows real time: only a simulated run can ${what}.`)
+    return pace
+  }
+
+  #expectDriver(): void {
+    if (this.#isOver || this.#state.phase === 'failed')
+      throw new Refusal(phrase`The run has ended: its nodes have shut down.`)
+  }
+}

@@ -1,0 +1,179 @@
+import { randomUUID } from 'node:crypto'
+import { Queue, QueueEvents } from 'bullmq'
+import type { CampaignPortion, SeedPlace } from '../contract/campaign.ts'
+import { guarded } from '../contract/guard/guarded.ts'
+import { portionResultGuard } from '../contract/guard/batch-guard.ts'
+import { Refusal } from '../contract/refusal.ts'
+import { phrase } from '../core/model/sentence.ts'
+import { buildId, releaseVersion } from '../platform/node/shipped.ts'
+import type { SeedCrew, SeedWork } from '../host/campaigns/campaign.ts'
+import { allOf } from '../host/campaigns/worker-pool.ts'
+import { nullIfDenied, renewPresence } from './campaign-presence.ts'
+import type { RedisLink } from './redis-link.ts'
+
+/** Where campaigns leave their portions in Redis. */
+export const queueName = 'faultline-campaign'
+
+/** A portion keeps a thread busy for so long: much longer than its way takes, and little is lost with a worker. */
+const portionMs = 500
+const runsMax = 500
+/** How often the portions are looked after of which nothing is heard. */
+const lookMs = 10_000
+/** What nobody collects is gone after a while. */
+const keptSeconds = 3_600
+
+/** Whoever works for the queue, on however many machines. */
+export function queueCrew(link: RedisLink, tell: (sentence: string) => void): SeedCrew {
+  return async (work, { signal }) => {
+    const [baselines = []] = await allOf(work.cells, work.baselines, { signal })
+    const kept = { age: keptSeconds }
+    const queue = new Queue<CampaignPortion>(queueName, {
+      connection: link.client,
+      defaultJobOptions: { removeOnComplete: kept, removeOnFail: kept },
+      // The events carry the results: ten thousand of them, as is usual, would be a gigabyte.
+      streams: { events: { maxLen: 1_000 } },
+    })
+    const events = new QueueEvents(queueName, {
+      connection: link.client,
+      lastEventId: `${link.openedAtSeconds}000`,
+    })
+    // The link tells what goes wrong on a connection.
+    queue.on('error', () => undefined)
+    events.on('error', () => undefined)
+    const portions = new Portions(link.id, queue, work, baselines)
+    events.on('completed', ({ jobId, returnvalue }) => portions.onResult(jobId, returnvalue))
+    events.on('failed', ({ jobId, failedReason }) => portions.onFailure(jobId, failedReason))
+    const look = setInterval(() => {
+      // A server that rejects writes also rejects the next job, which reports the error.
+      renewPresence(link).catch(() => undefined)
+      portions.lookAfter()
+    }, lookMs)
+    const begin = async (): Promise<void> => {
+      await Promise.all([queue.waitUntilReady(), events.waitUntilReady(), renewPresence(link)])
+      if ((await nullIfDenied(queue.getWorkersCount())) === 0)
+        tell(
+          `No worker is connected to ${link.name} yet: start campaign-worker with the same --queue on any machine.`,
+        )
+      portions.fill()
+      await portions.whole
+    }
+    try {
+      await link.during(begin(), signal)
+    } finally {
+      clearInterval(look)
+      const left = portions.close()
+      // What nobody has begun is taken back.
+      const removed = Promise.allSettled(left.map((id) => queue.remove(id)))
+      await link.awaitCleanup([removed.then(() => queue.close()), events.close()])
+    }
+  }
+}
+
+/** The runs of one campaign in portions, each of which is open until its result is taken. */
+class Portions {
+  /** Settled when every run is taken, or one cannot be carried out. */
+  readonly whole: Promise<void>
+  #end!: () => void
+  #fail!: (error: unknown) => void
+  readonly #campaign: string
+  readonly #queue: Queue<CampaignPortion>
+  readonly #work: SeedWork
+  readonly #baselines: CampaignPortion['baselines']
+  readonly #left: Iterator<SeedPlace>
+  readonly #open = new Map<string, readonly SeedPlace[]>()
+  /** Runs in the next portion; how long one takes is known after the first. */
+  #size = 1
+
+  constructor(
+    campaign: string,
+    queue: Queue<CampaignPortion>,
+    work: SeedWork,
+    baselines: CampaignPortion['baselines'],
+  ) {
+    this.#campaign = campaign
+    this.#queue = queue
+    this.#work = work
+    this.#baselines = baselines
+    this.#left = work.places[Symbol.iterator]()
+    this.whole = new Promise((resolve, reject) => {
+      this.#end = resolve
+      this.#fail = reject
+    })
+  }
+
+  /** As many portions wait as are worked on, and a few: nobody waits for work, and whoever is killed leaves little behind. */
+  fill(): void {
+    this.#attempt(async () => {
+      const { active = 0 } = await this.#queue.getJobCounts('active')
+      while (this.#open.size < 2 * active + 4) {
+        const places = this.#next()
+        if (places.length === 0) break
+        const id = `${this.#campaign}.${randomUUID()}`
+        this.#open.set(id, places)
+        this.#attempt(() => this.#put(id, places))
+      }
+      if (this.#open.size === 0) this.#end()
+    })
+  }
+
+  onResult(id: string, value: unknown): void {
+    const places = this.#open.get(id)
+    if (places === undefined) return
+    this.#attempt(async () => {
+      const { results, ms } = guarded(portionResultGuard, value, 'result')
+      if (results.length !== places.length)
+        throw new Refusal(phrase`result: has ${results.length} runs, expected ${places.length}`)
+      this.#open.delete(id)
+      for (const [i, place] of places.entries()) this.#work.take(results[i]!, place)
+      this.#size = Math.max(1, Math.min(runsMax, Math.round((places.length * portionMs) / ms)))
+      this.fill()
+      await this.#queue.remove(id)
+    })
+  }
+
+  onFailure(id: string, reason: string): void {
+    if (this.#open.has(id)) this.#fail(new Refusal(phrase`A run failed to execute: ${reason}`))
+  }
+
+  /** News may have been missed, and a Redis that was started again may have lost what was in it. */
+  lookAfter(): void {
+    this.#attempt(async () => {
+      for (const [id, places] of [...this.#open]) {
+        const job = await this.#queue.getJob(id)
+        if (!this.#open.has(id)) continue
+        if (job === undefined) await this.#put(id, places)
+        else if (job.failedReason !== undefined) this.onFailure(id, job.failedReason)
+        else if (job.finishedOn !== undefined) this.onResult(id, job.returnvalue)
+      }
+    })
+  }
+
+  /** From now on nothing is put there and nothing taken. Answers what is still open. */
+  close(): string[] {
+    const ids = [...this.#open.keys()]
+    this.#open.clear()
+    this.#size = 0
+    return ids
+  }
+
+  #attempt(work: () => Promise<void>): void {
+    work().catch(this.#fail)
+  }
+
+  #next(): SeedPlace[] {
+    const places: SeedPlace[] = []
+    while (places.length < this.#size) {
+      const next = this.#left.next()
+      if (next.done === true) break
+      places.push(next.value)
+    }
+    return places
+  }
+
+  /** Of one that is there already nothing changes. */
+  async #put(id: string, places: readonly SeedPlace[]): Promise<void> {
+    const { plan } = this.#work
+    const baselines = places.map(([cell]) => this.#baselines[cell]!)
+    await this.#queue.add(releaseVersion(), { plan, versions: buildId(), places, baselines }, { jobId: id })
+  }
+}

@@ -1,0 +1,189 @@
+<script setup lang="ts">
+import { useElementSize } from '@vueuse/core'
+import { computed, defineAsyncComponent, ref, type Component } from 'vue'
+import { useI18n } from 'vue-i18n'
+import PictureButton from '../kit/PictureButton.vue'
+import { useRunTitle } from '../runs/use-run-title.ts'
+import { useBench } from './stores/workbench.ts'
+import { faces, useStageFace, type Face } from './stage-views.ts'
+import ClusterFace from './topology/ClusterView.vue'
+import LogsFace from './logs/LogsView.vue'
+import MetricsHead from './metrics/MetricsHead.vue'
+import StoryFace from './story/StoryView.vue'
+import StoryHead from './story/StoryHead.vue'
+import SpaceTimeFace from './space-time/SpaceTimeView.vue'
+import ToldLines from './topology/CaptionLines.vue'
+
+/** What has just happened, in words and in the picture that was chosen for it. */
+const { t } = useI18n()
+const bench = useBench()
+const stage = useStageFace()
+const titleOf = useRunTitle()
+const pictures: { readonly [face in Face]: Component } = {
+  cluster: ClusterFace,
+  logs: LogsFace,
+  metrics: defineAsyncComponent(() => import('./metrics/MetricsView.vue')),
+  story: StoryFace,
+  'space-time': SpaceTimeFace,
+}
+
+/** A large screen has room for the cluster and, below it, for how it came to that. */
+const frame = ref<HTMLElement | null>(null)
+const shown = ref<HTMLElement | null>(null)
+const { width, height } = useElementSize(frame)
+const isLarge = computed(() => width.value >= 1200 && height.value >= 640)
+const isBoth = computed(() => isLarge.value && stage.face === 'cluster')
+const hasMetrics = computed(
+  () => stage.face === 'metrics' && bench.measures !== null && bench.phase !== 'failed',
+)
+const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.value ? 'both' : face}`)
+</script>
+
+<template>
+  <div ref="frame" class="stage">
+    <header class="head" :class="{ slim: hasMetrics }">
+      <StoryHead
+        v-if="stage.face === 'story' && bench.mode !== 'empty' && bench.phase !== 'failed'"
+        class="told"
+      />
+      <MetricsHead v-else-if="hasMetrics" class="controls" />
+      <ToldLines v-else class="told" />
+      <div v-if="faces.length > 1" class="faces segments" role="radiogroup" :aria-label="t('stage.faces')">
+        <button
+          v-for="face in faces"
+          :key="face"
+          class="segment"
+          type="button"
+          role="radio"
+          :aria-checked="stage.face === face"
+          @click="stage.show(face)"
+        >
+          {{ nameOf(face) }}
+        </button>
+      </div>
+      <PictureButton class="take" :of="shown" :name="`${titleOf(bench.experiment.name)} ${stage.face}`" />
+    </header>
+    <div ref="shown" class="shown">
+      <component :is="pictures[stage.face]" class="picture" :class="{ upper: isBoth }" />
+      <SpaceTimeFace v-if="isBoth" class="picture" has-own-axis />
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.stage {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+  background: var(--ground);
+  container-type: inline-size;
+}
+
+.head {
+  display: grid;
+  flex: none;
+  grid-template: 42px minmax(26px, auto) / minmax(0, 1fr) auto auto;
+}
+
+.head.slim {
+  grid-template-rows: auto;
+}
+
+/* The first line shares its row with the faces, the second one has the whole width. */
+.told {
+  display: grid;
+  grid-area: 1 / 1 / -1 / -1;
+  grid-template: subgrid / subgrid;
+}
+
+.told > :deep(*) {
+  display: -webkit-box;
+  overflow: hidden;
+  margin: 0 16px;
+  line-height: 18px;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
+}
+
+.told > :deep(strong) {
+  align-self: center;
+  margin-top: 6px;
+  font-size: var(--size-title);
+  font-weight: 600;
+}
+
+.told > :deep(span) {
+  grid-column: 1 / -1;
+  align-self: start;
+  -webkit-line-clamp: 1;
+}
+
+.told > :deep(span.lines) {
+  display: block;
+  margin-bottom: 4px;
+}
+
+.told > :deep(span.whole) {
+  overflow-wrap: anywhere;
+  -webkit-line-clamp: 4;
+}
+
+.faces,
+.head > :deep(.take) {
+  grid-area: 1 / 2;
+  align-self: start;
+  margin-top: 10px;
+}
+
+.head > :deep(.take) {
+  grid-column: 3;
+  margin-inline: 4px 12px;
+}
+
+.shown {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  min-height: 0;
+}
+
+.picture {
+  flex: 1;
+  min-height: 0;
+}
+
+.upper {
+  border-bottom: 1px solid var(--line);
+}
+
+@container (width < 800px) {
+  .told > :deep(strong) {
+    font-size: var(--size-text);
+  }
+}
+
+/* Beside the faces there is no room for a sentence. */
+@container (width < 620px) {
+  .head {
+    grid-template-rows: 38px 42px minmax(36px, auto);
+  }
+
+  .controls {
+    grid-area: 2 / 1 / auto / -1;
+  }
+
+  .told {
+    grid-row-start: 2;
+  }
+
+  .told > :deep(:is(strong, span)) {
+    grid-column: 1 / -1;
+    -webkit-line-clamp: 2;
+  }
+}
+
+/* One legend explains the marks of both. */
+.upper :deep(.legend) {
+  display: none;
+}
+</style>

@@ -1,0 +1,88 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { sentence } from '../../../core/model/sentence.ts'
+import Icon from '../../kit/Icon.vue'
+import { secondsText } from '../../kit/time-text.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+import { eventsAhead, useForesight } from './explore.ts'
+import { useOtherCourse } from './use-what-if.ts'
+
+/** What can go wrong after a moment: the events that lead there, one by one, and the run in which they happen. */
+const { t } = useI18n()
+const { say } = useSpeech()
+const bench = useBench()
+const foresight = useForesight()
+const takeOtherCourse = useOtherCourse()
+
+/** The answer comes below what is shown. */
+const part = ref<HTMLElement | null>(null)
+watch(part, (shown) => shown?.scrollIntoView({ block: 'start' }))
+
+const known = computed(() => (foresight.known?.runId === bench.runId ? foresight.known : null))
+const violation = computed(() => known.value?.found.violation ?? null)
+const said = computed(() => {
+  if (known.value === null) return ''
+  const { states, depth, isWhole } = known.value.found
+  if (violation.value !== null) return say(violation.value.sentence)
+  return say(sentence(`explore.${isWhole ? 'nothing' : 'bound'}`, { steps: eventsAhead, states, depth }))
+})
+</script>
+
+<template>
+  <section v-if="known !== null" :key="known.atUs" ref="part" data-testid="foresight">
+    <h3 class="part">{{ t('story.aheadFrom', { time: secondsText(known.atUs) }) }}</h3>
+    <p class="said" role="status">{{ said }}</p>
+    <template v-if="violation !== null">
+      <ol class="steps">
+        <li v-for="({ event, then }, i) in violation.steps" :key="i">
+          <span class="mono soft number">{{ i + 1 }}</span>
+          <span>
+            {{ say(event) }}
+            <span v-for="(one, j) in then" :key="j" class="soft then">{{ say(one) }}</span>
+          </span>
+        </li>
+      </ol>
+      <div v-if="violation.change !== null" class="acts">
+        <button class="button" type="button" @click="takeOtherCourse(known.atUs, violation.change)">
+          <Icon name="fork" />{{ t('story.takeWay') }}
+        </button>
+      </div>
+    </template>
+  </section>
+</template>
+
+<style scoped>
+.part {
+  padding: 12px 16px 4px;
+  margin-top: 12px;
+  border-top: 1px solid var(--line);
+  font-weight: 600;
+}
+
+.said {
+  padding: 4px 16px;
+}
+
+.steps li {
+  display: flex;
+  gap: 8px;
+  padding: 4px 16px;
+}
+
+.number {
+  flex: none;
+  width: 20px;
+  font-size: var(--size-small);
+  text-align: right;
+}
+
+.then {
+  display: block;
+}
+
+.acts {
+  padding: 8px 16px;
+}
+</style>

@@ -1,0 +1,45 @@
+import { computed, type ComputedRef } from 'vue'
+import { isRepeatable } from '../../../core/debug/branch/branch.ts'
+import { lab } from '../../api/lab.ts'
+import { useNotices } from '../../shell/notices.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useForesight } from './explore.ts'
+import { useOdds } from './turning-point.ts'
+import { useReplay } from '../stores/replay.ts'
+import { useSelection } from '../stores/selection.ts'
+
+export interface RunStudies {
+  /** A live run, and a branch of one, cannot be replayed with another seed or event order. */
+  readonly isSimulated: ComputedRef<boolean>
+  /** Opens the smallest run that has the same violation. */
+  readonly shrink: () => Promise<void>
+  readonly findPointOfNoReturn: () => Promise<void>
+  /** Explores the state space from the playhead. */
+  readonly explore: () => Promise<void>
+}
+
+/** Analyses of the saved run on the workbench. Results appear in its summary, errors as notices. */
+export function useRunStudies(): RunStudies {
+  const bench = useBench()
+  const replay = useReplay()
+  const selection = useSelection()
+  const notices = useNotices()
+  const odds = useOdds()
+  const foresight = useForesight()
+
+  async function shrink(): Promise<void> {
+    const { id } = await lab().request('runs.shrink', bench.runId!)
+    await replay.open(id)
+    selection.clear()
+    selection.storyIsOpen = true
+  }
+
+  return {
+    isSimulated: computed(() =>
+      isRepeatable({ experiment: bench.experiment, parent: replay.detail?.parent }),
+    ),
+    shrink: () => shrink().catch(notices.complain),
+    findPointOfNoReturn: () => odds.ask(bench.runId!).catch(notices.complain),
+    explore: () => foresight.ask(bench.runId!, Math.round(bench.nowUs)).catch(notices.complain),
+  }
+}

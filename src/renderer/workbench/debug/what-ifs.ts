@@ -1,0 +1,83 @@
+import { allFaults } from '../../../core/experiment/all-faults.ts'
+import type { BranchChange } from '../../../core/debug/branch/branch.ts'
+import type { Experiment } from '../../../core/experiment/experiment.ts'
+import type { Fault } from '../../../core/model/fault.ts'
+import { nodeIds } from '../../../core/model/identity.ts'
+import type { Card } from '../../../core/protocol/contract.ts'
+import type { Trouble } from '../../../core/narrative/story-troubles.ts'
+
+/** Another course of a run: the question is `story.if-…`, the change happens at that moment. */
+export interface WhatIf {
+  readonly question: 'oneMore' | 'more' | 'forEver' | 'cutOff' | 'apart' | 'dead' | 'wiped' | 'slow' | 'lossy'
+  readonly nodes: string
+  readonly atUs: number
+  readonly change: BranchChange
+}
+
+const shownMax = 4
+/** So many names can still be read. */
+const moreMax = 4
+/** On real threads a planned fault is felt somewhat later. */
+const nearMs = 300
+/** So long after the first one others crash too. */
+const laterMs = 1_000
+
+/** What is worth trying next, by what happened in the run: the same trouble worse, otherwise, or elsewhere. */
+export function whatIfs(
+  experiment: Experiment,
+  card: Pick<Card, 'faultModel' | 'leaderless'>,
+  trouble: Pick<Trouble, 'kind' | 'atUs' | 'nodes'> | null,
+): readonly WhatIf[] {
+  const planned = allFaults(experiment)
+  const middleMs = Math.round(experiment.durationSeconds * 500)
+  const troubleMs = trouble === null ? middleMs : trouble.atUs / 1000
+  const own = planned.filter(
+    ({ kind, atMs }) => kind === trouble?.kind && Math.abs(atMs - troubleMs) < nearMs,
+  )
+  const atMs = Math.max(0, Math.floor(Math.min(troubleMs, ...own.map((fault) => fault.atMs))) - 1)
+  const later = planned.filter((fault) => fault.atMs >= atMs)
+  const others = later.filter((fault) => !own.includes(fault))
+  const endMs = own[0]?.untilMs ?? null
+  const [struck] = own.length === 1 && trouble?.nodes.length === 1 ? trouble.nodes : []
+
+  const idea = (question: WhatIf['question'], faults: readonly Fault[], nodes = ''): WhatIf => ({
+    question,
+    nodes,
+    atUs: atMs * 1000,
+    change: { faults },
+  })
+  const from = (ms: number) => ({ atMs: ms, untilMs: null })
+  const everywhere = [
+    idea('slow', [...later, { kind: 'delay', links: 'all', meanMs: 50, jitterMs: 10, ...from(atMs) }]),
+    idea('lossy', [...later, { kind: 'loss', links: 'all', probability: 0.1, ...from(atMs) }]),
+  ]
+  const victim = card.leaderless === true ? nodeIds(experiment.nodes)[0]! : 'leader'
+  const isAlone = experiment.nodes === 1
+  if (struck === undefined || isAlone) {
+    const apart = { kind: 'partition', shape: 'isolate', target: victim, ...from(atMs) } as const
+    return [
+      idea('dead', [...later, { kind: 'crash', target: victim, ...from(atMs) }], victim),
+      ...(isAlone ? [] : [idea('apart', [...later, apart], victim)]),
+      ...everywhere,
+    ]
+  }
+  const times = { atMs: own[0]!.atMs, untilMs: endMs }
+  const spared = nodeIds(experiment.nodes).filter((node) => node !== struck)
+  const tolerated = Math.max(0, card.faultModel.toleratedFailures(experiment.nodes))
+  const more = spared.slice(0, Math.min(tolerated, moreMax))
+  const crashes = more.map((target): Fault => ({ kind: 'crash', target, ...from(times.atMs + laterMs) }))
+  const isDead = trouble?.kind === 'crash'
+  return [
+    ...(more.length > 0
+      ? [idea(more.length === 1 ? 'oneMore' : 'more', [...later, ...crashes], more.join(', '))]
+      : []),
+    ...(isDead && endMs !== null
+      ? [idea('forEver', [...others, { kind: 'crash', target: struck, ...from(times.atMs) }], struck)]
+      : []),
+    isDead
+      ? idea('cutOff', [...others, { kind: 'partition', shape: 'isolate', target: struck, ...times }], struck)
+      : idea('dead', [...others, { kind: 'crash', target: struck, ...times }], struck),
+    ...(isDead ? [idea('wiped', [...others, { kind: 'wipe', target: struck, ...times }], struck)] : []),
+    ...everywhere,
+  ].slice(0, shownMax)
+}

@@ -1,0 +1,235 @@
+<script setup lang="ts">
+import { useVirtualizer } from '@tanstack/vue-virtual'
+import { useResizeObserver } from '@vueuse/core'
+import { computed, nextTick, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { narrate } from '../../../core/narrative/narration.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+import { isStruck } from '../../../core/trace/injection.ts'
+import { eventTypeOf, type EventType } from './event-types.ts'
+import { feedItems, foldFeed, type FeedItem } from './fold-feed.ts'
+import { indexAfter } from '../../kit/index-after.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useReplay } from '../stores/replay.ts'
+import { usePlayhead } from '../timeline/use-playhead.ts'
+import { useSelection } from '../stores/selection.ts'
+import FeedFilters from './FeedFilters.vue'
+import FeedLine from './FeedLine.vue'
+
+const { t } = useI18n()
+const bench = useBench()
+const replay = useReplay()
+const selection = useSelection()
+const goTo = usePlayhead()
+
+const list = ref<HTMLElement | null>(null)
+/** The newest event is in sight until the person scrolls away from it. */
+const follows = ref(true)
+/** Lines that were there when the newest one was last in sight. */
+const seenCount = ref(0)
+const rowPx = 24
+/** A hidden list does not scroll, and the virtualizer would try again with every picture for five seconds. */
+let isHidden = false
+
+const type = ref<EventType | null>(null)
+const events = computed(() => {
+  const node = selection.feedNode
+  const ofNode = node === null ? bench.story : bench.story.filter((event) => isAbout(event, node))
+  return type.value === null ? ofNode : ofNode.filter((event) => eventTypeOf(event) === type.value)
+})
+/** Of a very long run only what happened around the shown moment is here. */
+const isWhole = computed(() => bench.mode !== 'replay' || replay.story.events.length === replay.story.of)
+/** Events are told once and folded many times a second. */
+const sayings = new WeakMap<TraceEvent, string>()
+const folded = computed(() => foldFeed(events.value, sayingOf))
+const opened = ref<ReadonlySet<number>>(new Set())
+const items = computed(() => feedItems(folded.value, opened.value))
+const rows = useVirtualizer(
+  computed(() => ({
+    count: items.value.length,
+    getScrollElement: () => list.value,
+    estimateSize: () => rowPx,
+    overscan: 12,
+    getItemKey: (index: number) => keyOf(items.value[index]),
+  })),
+)
+const measured = new WeakMap<HTMLElement, string | undefined>()
+/** Once for each line: asking for a height makes the browser lay out the whole page, and lines are drawn with each frame. */
+function measure(line: HTMLElement | null): void {
+  if (line === null || measured.get(line) === line.dataset['index']) return
+  measured.set(line, line.dataset['index'])
+  rows.value.measureElement(line)
+}
+/** The last line up to the shown or pinned moment. */
+const current = computed(() => {
+  if (!bench.isPast) return -1
+  const begun = indexAfter(
+    folded.value.map(({ events: [first] }) => first),
+    bench.nowUs,
+  )
+  const row = folded.value[begun - 1]
+  return row === undefined ? -1 : items.value.findIndex((item) => item.row === row)
+})
+
+function sayingOf(event: TraceEvent): string {
+  const known = sayings.get(event)
+  if (known !== undefined) return known
+  const saying = JSON.stringify(narrate(event, bench.explain))
+  sayings.set(event, saying)
+  return saying
+}
+
+function keyOf(item: FeedItem | undefined): string {
+  if (item === undefined) return ''
+  return item.repeat === null ? `row ${item.row.events[0].seq}` : `event ${item.repeat.seq}`
+}
+
+function toggle(item: FeedItem): void {
+  const next = new Set(opened.value)
+  const { seq } = item.row.events[0]
+  if (!next.delete(seq)) next.add(seq)
+  opened.value = next
+}
+
+function isAbout(event: TraceEvent, node: string): boolean {
+  if ('node' in event) return event.node === node
+  return event.kind === 'injected' && isStruck(node, event)
+}
+
+function pick(event: TraceEvent): void {
+  void goTo(event.timeUs)
+}
+
+const unseenCount = computed(() =>
+  follows.value || bench.mode === 'replay' ? 0 : items.value.length - seenCount.value,
+)
+
+let lastTop = 0
+/** Only scrolling up stops following. Scroll events are asynchronous, and the list may have grown since it was scrolled. */
+function scrolled(): void {
+  if (list.value === null) return
+  const { scrollHeight, scrollTop, clientHeight } = list.value
+  if (scrollHeight - scrollTop - clientHeight < rowPx * 2) follows.value = true
+  else if (scrollTop < lastTop) follows.value = false
+  lastTop = scrollTop
+}
+
+async function showNewest(): Promise<void> {
+  follows.value = true
+  seenCount.value = items.value.length
+  await nextTick()
+  rows.value.scrollToIndex(items.value.length - 1, { align: 'end' })
+}
+
+function keepInSight(): void {
+  if (isHidden) return
+  if (current.value >= 0) rows.value.scrollToIndex(current.value, { align: 'auto' })
+  else if (follows.value && !bench.isPast) void showNewest()
+}
+
+watch(
+  () => bench.isPast,
+  (isPast) => (follows.value = !isPast),
+)
+watch(
+  [current, () => (bench.isPast ? null : `${items.value.length} ${keyOf(items.value.at(-1))}`)],
+  keepInSight,
+)
+// What opens above the list takes room from its end.
+useResizeObserver(list, ([seen]) => {
+  isHidden = seen?.contentRect.height === 0
+  keepInSight()
+})
+// Numbers of another run mean other events, and a new run is followed wherever the last one was left.
+watch(
+  () => bench.runId,
+  () => {
+    opened.value = new Set()
+    follow()
+  },
+)
+watch([type, () => selection.feedNode], follow)
+
+/** The list has other rows now, so its scroll position says nothing about the user. */
+function follow(): void {
+  follows.value = true
+  lastTop = 0
+}
+</script>
+
+<template>
+  <section class="tabs feed" :aria-label="t('feed.title')">
+    <header class="panel-head">
+      <span class="small soft count">{{
+        t(isWhole ? 'feed.count' : 'feed.around', { count: events.length, of: replay.story.of })
+      }}</span>
+      <FeedFilters v-model:type="type" />
+    </header>
+    <!-- The box stays from run to run: a fresh one would not know how far the list believes to be scrolled. -->
+    <div ref="list" class="list" tabindex="0" data-testid="feed" @scroll="scrolled">
+      <p v-if="events.length === 0" class="empty">
+        {{
+          t(bench.mode === 'empty' ? 'feed.empty' : bench.story.length > 0 ? 'feed.noMatch' : 'feed.quiet')
+        }}
+      </p>
+      <ol v-else class="rows" :style="{ height: `${rows.getTotalSize()}px` }">
+        <li
+          v-for="row in rows.getVirtualItems()"
+          :key="row.index"
+          :ref="(line) => measure(line as HTMLElement | null)"
+          :data-index="row.index"
+          class="slot"
+          :style="{ transform: `translateY(${row.start}px)` }"
+        >
+          <FeedLine
+            v-if="items[row.index]"
+            :item="items[row.index]!"
+            :is-current="row.index === current"
+            :is-opened="opened.has(items[row.index]!.row.events[0].seq)"
+            @pick="pick"
+            @toggle="toggle(items[row.index]!)"
+          />
+        </li>
+      </ol>
+    </div>
+    <button v-if="unseenCount > 0" class="button newest" type="button" @click="showNewest">
+      {{ t('feed.unseen', { count: unseenCount }) }}
+    </button>
+  </section>
+</template>
+
+<style scoped>
+.feed {
+  position: relative;
+}
+
+.count {
+  margin-right: auto;
+  line-height: 13px;
+}
+
+.list {
+  flex: 1;
+  min-height: 0;
+  overflow: auto;
+  outline-offset: -2px;
+}
+
+.rows {
+  position: relative;
+}
+
+.feed > .button.newest {
+  position: absolute;
+  right: 16px;
+  bottom: 8px;
+  background: var(--panel);
+  box-shadow: var(--shadow);
+}
+
+.slot {
+  position: absolute;
+  display: flex;
+  width: 100%;
+}
+</style>

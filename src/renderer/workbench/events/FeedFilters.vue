@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { useI18n } from 'vue-i18n'
+import { useBench } from '../stores/workbench.ts'
+import { eventTypes, type EventType } from './event-types.ts'
+import { useSelection } from '../stores/selection.ts'
+
+/** Narrows the event list to one type of event, one node, or both. */
+const type = defineModel<EventType | null>('type', { required: true })
+const { t } = useI18n()
+const bench = useBench()
+const selection = useSelection()
+
+const labels: Readonly<Record<EventType, string>> = {
+  faults: 'feed.type-faults',
+  lifecycle: 'feed.type-lifecycle',
+  roles: 'feed.type-roles',
+  protocol: 'feed.type-protocol',
+}
+</script>
+
+<template>
+  <div class="filters">
+    <select v-model="type" :aria-label="t('feed.filterType')">
+      <option :value="null">{{ t('feed.allTypes') }}</option>
+      <option v-for="one in eventTypes" :key="one" :value="one">{{ t(labels[one]) }}</option>
+    </select>
+    <select v-model="selection.feedNode" :aria-label="t('feed.filter')">
+      <option :value="null">{{ t('feed.all') }}</option>
+      <option v-for="id in bench.ids" :key="id" :value="id">{{ id }}</option>
+    </select>
+  </div>
+</template>
+
+<style scoped>
+.filters {
+  display: flex;
+  flex: none;
+  gap: 4px;
+}
+
+select {
+  width: auto;
+  min-height: 24px;
+  font-size: var(--size-small);
+}
+</style>

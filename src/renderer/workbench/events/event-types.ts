@@ -1,0 +1,13 @@
+import { isRoleNote } from '../../../core/model/note.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+
+/** The categories by which the event list can be filtered. */
+export const eventTypes = ['faults', 'lifecycle', 'roles', 'protocol'] as const
+export type EventType = (typeof eventTypes)[number]
+
+const faultKinds: readonly TraceEvent['kind'][] = ['injected', 'healed', 'intervened', 'wiped', 'damaged']
+
+export function eventTypeOf(event: TraceEvent): EventType {
+  if (event.kind === 'noted') return isRoleNote(event.note) ? 'roles' : 'protocol'
+  return faultKinds.includes(event.kind) ? 'faults' : 'lifecycle'
+}

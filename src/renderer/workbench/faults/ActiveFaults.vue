@@ -1,0 +1,85 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+import { faultBands } from '../timeline/fault-bands.ts'
+import { useSession } from '../stores/session.ts'
+import { useFaultText } from './use-fault-text.ts'
+import { useFaults } from './use-faults.ts'
+
+/** The active faults, with buttons to heal them. */
+const { t } = useI18n()
+const { word } = useSpeech()
+const textOf = useFaultText()
+const bench = useBench()
+const session = useSession()
+const faults = useFaults()
+
+const lasting = computed(() => faultBands(bench.faultEvents).filter((band) => band.toUs === null))
+const canHeal = computed(() => session.acceptsFaults && !bench.isPast)
+</script>
+
+<template>
+  <div v-if="lasting.length > 0" class="faults">
+    <div class="head">
+      <h2>{{ t('schedule.lasting') }}</h2>
+      <button v-if="canHeal" class="button narrow" type="button" @click="faults.healAll()">
+        {{ t('schedule.healAll') }}
+      </button>
+    </div>
+    <ul>
+      <li v-for="band in lasting" :key="band.id" class="lasting">
+        <span class="what">
+          <strong>{{ word(`fault.kind.${band.kind}`) }}</strong>
+          <span class="mono">{{ textOf(band.text) }}</span>
+        </span>
+        <button
+          v-if="canHeal"
+          class="button narrow"
+          type="button"
+          :aria-label="t('schedule.healThis', { what: `${word(`fault.kind.${band.kind}`)} ${band.text}` })"
+          @click="faults.heal(band.id)"
+        >
+          {{ t('schedule.heal') }}
+        </button>
+      </li>
+    </ul>
+  </div>
+</template>
+
+<style scoped>
+.faults {
+  flex: none;
+  max-height: 40%;
+  overflow: auto;
+  padding-bottom: 4px;
+  border-bottom: 1px solid var(--line);
+}
+
+.head {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  padding: 8px 12px 4px;
+}
+
+.lasting {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  min-height: 28px;
+  padding: 4px 12px 4px 9px;
+  border-left: 3px solid var(--fault);
+}
+
+.what {
+  flex: 1;
+  min-width: 0;
+  overflow-wrap: anywhere;
+}
+
+.what .mono {
+  margin-left: 4px;
+}
+</style>

@@ -1,0 +1,82 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { faultKinds, isOffered, kindOfFault } from '../../../core/fault/kinds/index.ts'
+import type { FaultKind } from '../../../core/model/fault.ts'
+import { faultGroups } from '../../experiment/fault-edits.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+
+const props = defineProps<{ chosen: FaultKind }>()
+const emit = defineEmits<{ choose: [kind: FaultKind] }>()
+const { t } = useI18n()
+const { word } = useSpeech()
+const bench = useBench()
+
+const offered = computed(() => faultKinds.filter((kind) => isOffered(kind, bench.protocol?.administers)))
+const kindsOf = (group: string): FaultKind[] =>
+  offered.value.filter((kind) => kindOfFault(kind).group === group)
+const groups = computed(() => faultGroups.filter((group) => kindsOf(group).length > 0))
+/** One group at a time: all kinds at once would fill the panel. */
+const shown = computed(() => kindOfFault(props.chosen).group)
+
+watch(offered, (kinds) => {
+  if (!kinds.includes(props.chosen)) emit('choose', kinds[0]!)
+})
+</script>
+
+<template>
+  <div class="kinds">
+    <div class="segments" role="radiogroup" :aria-label="t('faults.title')">
+      <button
+        v-for="group in groups"
+        :key="group"
+        class="segment"
+        type="button"
+        role="radio"
+        :aria-checked="group === shown"
+        @click="group === shown || emit('choose', kindsOf(group)[0]!)"
+      >
+        {{ word(`fault.group.${group}`) }}
+      </button>
+    </div>
+    <div class="members" role="radiogroup" :aria-label="word(`fault.group.${shown}`)">
+      <button
+        v-for="kind in kindsOf(shown)"
+        :key="kind"
+        class="kind"
+        type="button"
+        role="radio"
+        :aria-checked="kind === chosen"
+        @click="emit('choose', kind)"
+      >
+        {{ word(`fault.kind.${kind}`) }}
+      </button>
+    </div>
+    <p class="small soft">{{ word(`fault.about.${chosen}`) }}</p>
+  </div>
+</template>
+
+<style scoped>
+.kinds {
+  display: flex;
+  flex-direction: column;
+  gap: 8px;
+  padding: 8px 12px;
+}
+
+.segment {
+  flex: auto;
+  padding: 0 4px;
+}
+
+.members {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px;
+}
+
+p {
+  margin: 0;
+}
+</style>

@@ -1,0 +1,150 @@
+<script setup lang="ts">
+import { computed, reactive, shallowRef, useTemplateRef, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { durationSecondsMax } from '../../../core/model/run-length.ts'
+import { kindOfFault } from '../../../core/fault/kinds/index.ts'
+import type { FaultKind } from '../../../core/model/fault.ts'
+import EditorLock from '../../experiment/EditorLock.vue'
+import FaultFields from '../../experiment/FaultFields.vue'
+import { useDraft } from '../../experiment/draft.ts'
+import { useEditor } from '../../experiment/editor.ts'
+import { defaultAction, targetOf, unlistedNodes } from '../../experiment/fault-edits.ts'
+import { offeredSelectors } from '../../experiment/fault-targets.ts'
+import Icon from '../../kit/Icon.vue'
+import NumberField from '../../kit/NumberField.vue'
+import { secondsText } from '../../kit/time-text.ts'
+import FaultKinds from './FaultKinds.vue'
+import { useBench } from '../stores/workbench.ts'
+import { useSelection } from '../stores/selection.ts'
+import { useSession } from '../stores/session.ts'
+import { useFaults } from './use-faults.ts'
+
+/** Composes a fault, and adds it to the draft or injects it into the shown run. */
+const { t } = useI18n()
+const bench = useBench()
+const draft = useDraft()
+const editor = useEditor()
+const session = useSession()
+const selection = useSelection()
+const faults = useFaults()
+const root = useTemplateRef('root')
+
+const defaultTarget = (): string => offeredSelectors(bench.protocol)[0]
+const action = shallowRef(defaultAction('crash', defaultTarget()))
+const seconds = reactive({ from: 5, for: 5 })
+const canSchedule = computed(() => !session.isOn && !bench.isPast)
+const unlisted = computed(() => unlistedNodes(action.value, bench.ids))
+const whyNot = computed(() => {
+  if (faults.canBreak.value) return ''
+  if (!bench.isPast) return t('faults.notRunning')
+  const isAtEnd = bench.nowUs >= bench.experiment.durationSeconds * 1_000_000
+  return t(isAtEnd ? 'faults.atEnd' : 'faults.noBranch')
+})
+
+watch([() => bench.protocol, () => bench.ids.length], () => {
+  action.value = defaultAction(action.value.kind, defaultTarget())
+})
+
+function choose(kind: FaultKind): void {
+  // A rolling restart targets all nodes; the next kind should not inherit that.
+  const kept = kindOfFault(action.value.kind).turns === undefined ? targetOf(action.value) : null
+  action.value = defaultAction(kind, selection.node ?? kept ?? defaultTarget())
+}
+
+/** A field that rejects its text still holds its previous value, which must not be submitted in its place. */
+function submit(): void {
+  const invalid = root.value?.querySelector<HTMLElement>('[aria-invalid="true"]') ?? null
+  if (invalid !== null) return invalid.focus()
+  if (!canSchedule.value) return void faults.inject(action.value)
+  const atMs = Math.round(seconds.from * 1000)
+  draft.addFault({ ...action.value, atMs, untilMs: atMs + Math.round(seconds.for * 1000) })
+}
+</script>
+
+<template>
+  <div v-if="canSchedule && editor.isViewing" class="palette locked"><EditorLock /></div>
+  <div v-else ref="root" class="palette">
+    <FaultKinds :chosen="action.kind" @choose="choose" />
+    <FaultFields :action="action" @change="action = $event" />
+    <p v-if="unlisted.length > 0" class="about small warning">
+      {{ t('schedule.unlisted', { nodes: unlisted.join(', ') }) }}
+    </p>
+    <template v-if="canSchedule">
+      <NumberField
+        v-for="name in ['from', 'for'] as const"
+        :key="name"
+        :label="t(`faults.${name}`)"
+        :value="seconds[name]"
+        :min="name === 'from' ? 0 : 0.001"
+        :max="durationSecondsMax"
+        unit="s"
+        @change="(value) => value !== null && (seconds[name] = value)"
+      />
+    </template>
+    <p v-else-if="whyNot || bench.isPast" class="about small soft">{{ whyNot || t('faults.past') }}</p>
+    <div class="actions">
+      <button v-if="canSchedule" class="button" type="button" @click="submit">
+        {{ t('faults.schedule') }}
+      </button>
+      <button
+        v-else
+        class="button"
+        type="button"
+        :disabled="whyNot !== ''"
+        :title="whyNot || undefined"
+        @click="submit"
+      >
+        <Icon name="bolt" />{{
+          bench.isPast ? t('faults.injectThen', { time: secondsText(bench.nowUs) }) : t('faults.injectNow')
+        }}
+      </button>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.palette {
+  padding-bottom: 8px;
+  border-bottom: 1px solid var(--line);
+}
+
+:deep(.kind) {
+  min-height: 24px;
+  padding: 0 8px;
+  border: 1px solid var(--line-strong);
+  border-radius: 4px;
+  background: transparent;
+}
+
+:deep(.kind:hover) {
+  background: var(--hover);
+}
+
+:deep(.kind[aria-checked='true']) {
+  border-color: var(--fault);
+  color: var(--fault);
+  font-weight: 600;
+}
+
+.about {
+  margin: 0;
+  padding: 0 12px 4px;
+}
+
+.locked {
+  padding: 8px 0 0;
+}
+
+.warning {
+  color: var(--unknown);
+}
+
+.actions {
+  display: flex;
+  padding: 6px 12px 4px;
+}
+
+.actions .button {
+  flex: 1;
+}
+</style>

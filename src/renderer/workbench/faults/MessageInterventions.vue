@@ -1,0 +1,144 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { Handling } from '../../../core/model/intervention.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useMessageHand } from './use-message-interventions.ts'
+import { useFieldWords } from '../inspector/use-field-words.ts'
+
+/** What hands can do to the chosen message. */
+const { t } = useI18n()
+const bench = useBench()
+const hand = useMessageHand()
+const { nameOf } = useFieldWords()
+
+const simple = computed<readonly { readonly word: string; readonly how: Handling }[]>(() => {
+  const others = [
+    { word: 'message.drop', how: { kind: 'drop' } },
+    { word: 'message.double', how: { kind: 'double', afterMs: 50 } },
+  ] as const
+  const deliver = { kind: 'deliver' } as const
+  return hand.isHeld.value
+    ? [{ word: 'message.release', how: deliver }, ...others]
+    : [{ word: 'message.hold', how: { kind: 'hold' } }, ...others, { word: 'message.deliver', how: deliver }]
+})
+const isUnedited = computed(() => Object.keys(edited.value).length === 0)
+const isOpen = ref(false)
+const delayMs = ref(100)
+/** Numbers and truths can be changed; the inside of a list or of another message cannot. */
+const editable = computed(() => {
+  const says = hand.mark.value?.says ?? {}
+  if ('message' in says) return []
+  return Object.entries(says).filter(([, value]) => typeof value !== 'string')
+})
+const edited = ref<{ readonly [name: string]: number | boolean }>({})
+watch(
+  () => hand.mark.value?.id,
+  () => (edited.value = {}),
+)
+const note = computed(() => {
+  if (!hand.canAct.value || hand.mark.value === null) return hand.obstacle.value ?? ''
+  if (bench.isPast) return t(bench.mode === 'replay' ? 'message.branches' : 'message.stopsAndBranches')
+  return hand.isUnderWay.value ? '' : t('message.gone', { ...hand.mark.value })
+})
+
+function edit(name: string, event: Event): void {
+  const field = event.target as HTMLInputElement
+  edited.value = { ...edited.value, [name]: field.type === 'checkbox' ? field.checked : Number(field.value) }
+}
+</script>
+
+<template>
+  <div class="deeds">
+    <div class="row">
+      <button
+        v-for="(one, i) in simple"
+        :key="i"
+        class="button"
+        :class="{ primary: i === 0 }"
+        type="button"
+        :disabled="!hand.canAct.value"
+        :title="hand.obstacle.value ?? t(`${one.word}Hint`)"
+        @click="hand.act(one.how)"
+      >
+        {{ t(one.word) }}
+      </button>
+      <button class="button quiet narrow" type="button" :aria-expanded="isOpen" @click="isOpen = !isOpen">
+        {{ t('message.more') }}
+      </button>
+    </div>
+    <template v-if="isOpen">
+      <form class="row" @submit.prevent="hand.act({ kind: 'delay', byMs: delayMs })">
+        <label class="name" for="message-delay">{{ t('message.delayBy') }}</label>
+        <input
+          id="message-delay"
+          v-model.number="delayMs"
+          class="value mono"
+          type="number"
+          min="1"
+          max="60000"
+          required
+        />
+        <button class="button" type="submit" :disabled="!hand.canAct.value">{{ t('message.delay') }}</button>
+      </form>
+      <form v-if="editable.length > 0" @submit.prevent="hand.act({ kind: 'edit', members: edited })">
+        <div v-for="[name, value] in editable" :key="name" class="row">
+          <label class="name" :for="`message-${name}`">{{ nameOf(name) }}</label>
+          <input
+            v-if="typeof value === 'boolean'"
+            :id="`message-${name}`"
+            type="checkbox"
+            :checked="value"
+            @change="edit(name, $event)"
+          />
+          <input
+            v-else
+            :id="`message-${name}`"
+            class="value mono"
+            type="number"
+            :value="value"
+            @change="edit(name, $event)"
+          />
+        </div>
+        <button
+          class="button"
+          type="submit"
+          :disabled="!hand.canAct.value || isUnedited"
+          :title="hand.obstacle.value ?? (isUnedited ? t('message.whyUnedited') : undefined)"
+        >
+          {{ t('message.change') }}
+        </button>
+      </form>
+    </template>
+    <p v-if="note !== ''" class="soft small">{{ note }}</p>
+  </div>
+</template>
+
+<style scoped>
+.deeds {
+  display: flex;
+  flex-direction: column;
+  gap: 6px;
+  padding: 4px 12px 10px;
+  border-bottom: 1px solid var(--line);
+}
+
+.row {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 6px;
+  min-height: 28px;
+}
+
+.name {
+  width: 88px;
+  overflow: hidden;
+  color: var(--text-soft);
+  text-overflow: ellipsis;
+}
+
+.row .value {
+  width: 88px;
+}
+</style>

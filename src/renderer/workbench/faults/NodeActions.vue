@@ -1,0 +1,70 @@
+<script setup lang="ts">
+import { ContextMenuRoot, ContextMenuTrigger } from 'reka-ui'
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import Icon from '../../kit/Icon.vue'
+import { useBench } from '../stores/workbench.ts'
+import NodeMenu from './NodeMenu.vue'
+import { openContextMenu } from './open-context-menu.ts'
+import { useObstacle } from './use-obstacle.ts'
+import { useNodeActions } from './use-node-actions.ts'
+
+/** The most common faults of a node as buttons, and the full menu behind one more. */
+const { node } = defineProps<{ node: string }>()
+const { t } = useI18n()
+const bench = useBench()
+const obstacle = useObstacle()
+const actions = useNodeActions(() => node)
+const note = computed(() => {
+  if (obstacle.value !== null || !bench.isPast) return obstacle.value
+  return t(bench.mode === 'replay' ? 'message.branches' : 'message.stopsAndBranches')
+})
+</script>
+
+<template>
+  <div class="actions" role="group" :aria-label="t('bench.nodeActions', { node })">
+    <!-- Keyed by position, so that a button keeps the focus when Crash becomes Restart. -->
+    <button
+      v-for="(action, index) in actions.main"
+      :key="index"
+      class="button"
+      type="button"
+      :disabled="action.obstacle !== null"
+      :title="action.obstacle ?? `${action.label} (${action.shortcut})`"
+      :aria-keyshortcuts="action.shortcut"
+      @click="action.run()"
+    >
+      {{ action.label }}
+    </button>
+    <ContextMenuRoot :modal="false">
+      <ContextMenuTrigger as-child>
+        <button
+          class="button narrow"
+          type="button"
+          aria-haspopup="menu"
+          :aria-label="t('bench.moreFaults')"
+          :title="t('bench.moreFaults')"
+          @click="openContextMenu"
+        >
+          <Icon name="more" />
+        </button>
+      </ContextMenuTrigger>
+      <NodeMenu :node="node" />
+    </ContextMenuRoot>
+    <p v-if="note !== null" class="note soft small">{{ note }}</p>
+  </div>
+</template>
+
+<style scoped>
+.actions {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  gap: 6px;
+  padding: 8px 12px;
+}
+
+.note {
+  width: 100%;
+}
+</style>

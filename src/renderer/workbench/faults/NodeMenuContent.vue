@@ -1,0 +1,51 @@
+<script setup lang="ts">
+import {
+  ContextMenuItem,
+  ContextMenuLabel,
+  ContextMenuPortal,
+  ContextMenuSeparator,
+  ContextMenuSub,
+  ContextMenuSubContent,
+  ContextMenuSubTrigger,
+} from 'reka-ui'
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import NodeMenuItems from './NodeMenuItems.vue'
+import ObstacleLabel from './ObstacleLabel.vue'
+import { useSelection } from '../stores/selection.ts'
+import { useObstacle } from './use-obstacle.ts'
+import { useNodeActions } from './use-node-actions.ts'
+
+/** The entries of a node's menu. They are computed only while the menu is open. */
+const { node } = defineProps<{ node: string }>()
+const { t } = useI18n()
+const selection = useSelection()
+const obstacle = useObstacle()
+const actions = useNodeActions(() => node)
+const submenus = computed(() => [
+  { label: t('bench.diskFaults'), entries: actions.value.disk },
+  { label: t('bench.byzantineFaults'), entries: actions.value.byzantine },
+])
+</script>
+
+<template>
+  <ContextMenuLabel class="menu-label mono">{{ node }}</ContextMenuLabel>
+  <ObstacleLabel :text="obstacle" />
+  <NodeMenuItems :actions="[...actions.main, ...actions.more]" />
+  <ContextMenuSub v-for="{ label, entries } in submenus" :key="label">
+    <ContextMenuSubTrigger class="menu-item" :disabled="obstacle !== null" :title="obstacle">
+      {{ label }}<span class="key" aria-hidden="true">›</span>
+    </ContextMenuSubTrigger>
+    <ContextMenuPortal>
+      <ContextMenuSubContent class="menu" :collision-padding="8">
+        <NodeMenuItems :actions="entries" />
+      </ContextMenuSubContent>
+    </ContextMenuPortal>
+  </ContextMenuSub>
+  <ContextMenuSeparator v-if="actions.commands.length > 0" class="menu-line" />
+  <NodeMenuItems :actions="actions.commands" />
+  <ContextMenuSeparator class="menu-line" />
+  <ContextMenuItem class="menu-item" @select="selection.inspect(node)">{{
+    t('faults.inspect')
+  }}</ContextMenuItem>
+</template>

@@ -1,0 +1,38 @@
+import type { MessageMark } from '../../../contract/session.ts'
+import type { MessagePattern } from '../../../core/model/intervention.ts'
+import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'
+
+/**
+ * Whether a message is held at `atUs`. The trace records interventions by pattern, and several messages in flight can match
+ * one. A held message is told from the others by its end: it has none until it is released or the workload ends.
+ */
+export function isHeldAt(
+  mark: MessageMark,
+  events: readonly TraceEvent[],
+  { atUs, workloadEndUs }: { readonly atUs: number; readonly workloadEndUs: number },
+): boolean {
+  const endUs = mark.endUs ?? Infinity
+  if (atUs < mark.sentUs || atUs >= endUs) return false
+  const handlings = events.flatMap((event) => (event.kind === 'intervened' ? handlingOf(event, mark) : []))
+  const hold = handlings.findLastIndex(({ kind, timeUs }) => kind === 'hold' && timeUs <= atUs)
+  if (hold < 0) return false
+  const release = handlings.slice(hold).find(({ kind }) => ['deliver', 'drop', 'delay'].includes(kind))
+  return release === undefined ? endUs >= workloadEndUs : release.timeUs > atUs && endUs >= release.timeUs
+}
+
+function handlingOf(
+  { deed, timeUs, isVain }: EventOf<'intervened'>,
+  mark: MessageMark,
+): readonly { readonly kind: string; readonly timeUs: number }[] {
+  if (isVain === true) return []
+  if (deed.kind === 'handle' && timeUs >= mark.sentUs && matches(deed.message, mark))
+    return [{ kind: deed.how.kind, timeUs }]
+  if (deed.kind === 'intercept' && timeUs <= mark.sentUs && matches(deed.next, mark))
+    return [{ kind: deed.how.kind, timeUs }]
+  return []
+}
+
+function matches(pattern: number | MessagePattern, mark: MessageMark): boolean {
+  if (typeof pattern === 'number') return pattern === mark.id
+  return (['type', 'from', 'to'] as const).every((key) => (pattern[key] ?? mark[key]) === mark[key])
+}

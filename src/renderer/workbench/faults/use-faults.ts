@@ -1,0 +1,117 @@
+import { computed, type ComputedRef } from 'vue'
+import { allFaults } from '../../../core/experiment/all-faults.ts'
+import type { Fault, FaultAction } from '../../../core/model/fault.ts'
+import type { ClientId } from '../../../core/model/identity.ts'
+import type { Operation } from '../../../core/model/operation.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useNotices } from '../../shell/notices.ts'
+import { useReplay } from '../stores/replay.ts'
+import { useSession } from '../stores/session.ts'
+import { useKeptPast } from './use-kept-past.ts'
+import { useObstacleKey } from './use-obstacle.ts'
+import type { StrokeCut } from '../../analysis/stroke-cut.ts'
+
+export interface Faults {
+  /** In a run that goes on, and in the past of any: there it goes on as another one. */
+  readonly canBreak: ComputedRef<boolean>
+  /** Begins it now, until somebody heals it. */
+  readonly inject: (action: FaultAction) => Promise<unknown>
+  readonly heal: (id: string) => Promise<unknown>
+  readonly healAll: () => Promise<unknown>
+  /** Ends the faults of those kinds that hit the node; true when there was one. */
+  readonly healNode: (node: string, kinds: readonly string[]) => Promise<boolean>
+  /** Begins a fault of that kind at the node, or ends the one that lasts there. */
+  readonly toggle: (kind: 'crash' | 'pause' | 'wipe', node: string) => Promise<void>
+  /** Cuts the node off from all others, or heals that. */
+  readonly toggleCut: (node: string) => Promise<void>
+  readonly cut: (stroke: StrokeCut) => Promise<void>
+  /** The client asks this next. False: it was refused, and a notice says why. */
+  readonly ask: (client: ClientId, operation: Operation) => Promise<boolean>
+}
+
+/** Clients stand beside their node in the picture, so a cut that is made there takes them along. */
+const clients = 'home'
+
+/** Faults by hand: whatever goes wrong with one is said as a notice. */
+export function useFaults(): Faults {
+  const session = useSession()
+  const bench = useBench()
+  const breaking = useBreaking()
+  const notices = useNotices()
+  const obstacle = useObstacleKey()
+
+  async function said(work: () => Promise<unknown>): Promise<boolean> {
+    try {
+      await work()
+      return true
+    } catch (problem) {
+      notices.complain(problem)
+      return false
+    }
+  }
+
+  const inject = (action: FaultAction): Promise<boolean> => said(() => breaking.inject(action))
+
+  async function healNode(node: string, kinds: readonly string[]): Promise<boolean> {
+    const hit = bench.faults.filter((fault) => kinds.includes(fault.kind) && fault.targets.includes(node))
+    // What is over cannot be healed any more.
+    if (!bench.isPast) await said(() => Promise.all(hit.map((fault) => session.heal(fault.id))))
+    return hit.length > 0
+  }
+
+  async function toggle(kind: 'crash' | 'pause' | 'wipe', node: string): Promise<void> {
+    const same = kind === 'pause' ? ['pause'] : ['crash', 'wipe']
+    if (!(await healNode(node, same))) await inject({ kind, target: node })
+  }
+
+  async function toggleCut(node: string): Promise<void> {
+    if (!(await healNode(node, ['partition'])))
+      await inject({ kind: 'partition', shape: 'isolate', target: node, clients })
+  }
+
+  async function cut(stroke: StrokeCut): Promise<void> {
+    if (stroke.kind === 'groups')
+      await inject({ kind: 'partition', shape: 'groups', groups: stroke.groups, clients })
+    if (stroke.kind === 'links')
+      for (const [a, b] of stroke.links) await inject({ kind: 'loss', links: `${a}-${b}`, probability: 1 })
+  }
+
+  return {
+    canBreak: computed(() => obstacle.value === null),
+    inject,
+    heal: (id) => said(() => session.heal(id)),
+    healAll: () => said(() => session.healAll()),
+    healNode,
+    toggle,
+    toggleCut,
+    cut,
+    ask: (client, operation) => said(() => breaking.ask(client, operation)),
+  }
+}
+
+/** Breaks something now; in the past now is the shown moment, and the run goes on from there as another one. */
+function useBreaking(): {
+  readonly inject: (action: FaultAction) => Promise<unknown>
+  readonly ask: (client: ClientId, operation: Operation) => Promise<unknown>
+} {
+  const session = useSession()
+  const bench = useBench()
+  const replay = useReplay()
+  const { keep } = useKeptPast()
+  const begun = (action: FaultAction, atMs: number): Fault => ({ ...action, atMs, untilMs: null })
+  return {
+    async inject(action) {
+      if (!bench.isPast) await session.inject(begun(action, 0))
+      else if (await keep()) {
+        const atMs = Math.round(replay.timeUs) / 1000
+        // What was planned for later still happens.
+        const later = allFaults(bench.experiment).filter((fault) => fault.atMs >= atMs)
+        await replay.branch({ faults: [...later, begun(action, atMs)] })
+      }
+    },
+    async ask(client, operation) {
+      if (!bench.isPast) await session.act({ kind: 'ask', client, operation })
+      else if (await keep()) await replay.branch({ operations: [{ client, operation }] })
+    },
+  }
+}

@@ -1,0 +1,43 @@
+import { until } from '@vueuse/core'
+import { computed, type ComputedRef } from 'vue'
+import { useNavigation } from '../../shell/navigation.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useReplay } from '../stores/replay.ts'
+import { useSelection } from '../stores/selection.ts'
+import { useSession } from '../stores/session.ts'
+
+interface KeptPast {
+  /** A past moment is shown, of a run that another one can be branched off. */
+  readonly canBranch: ComputedRef<boolean>
+  /** A branch needs a whole run: one that goes on is finished, and opened at the shown moment. False: it was not kept. */
+  readonly keep: () => Promise<boolean>
+}
+
+export function useKeptPast(): KeptPast {
+  const bench = useBench()
+  const session = useSession()
+  const selection = useSelection()
+  const navigation = useNavigation()
+  const replay = useReplay()
+
+  // The end of a lab's run is the learner's answer: nothing gives it on the side.
+  const canFinish = (): boolean => session.acceptsFaults && navigation.place.view !== 'lab'
+  const canBranch = computed(() => bench.mode === 'replay' || (bench.isPast && canFinish()))
+
+  async function keep(): Promise<boolean> {
+    const { pastUs } = bench
+    if (pastUs !== null && canFinish()) {
+      replay.isSaving = true
+      try {
+        await session.finish()
+        await until(() => session.isOn).toBe(false)
+        if (bench.phase === 'done') await replay.open(bench.runId!, pastUs)
+      } finally {
+        replay.isSaving = false
+      }
+      selection.pinnedUs = null
+    }
+    return bench.mode === 'replay'
+  }
+  return { canBranch, keep }
+}

@@ -1,0 +1,172 @@
+import { computed, watch, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { MessageMark } from '../../../contract/session.ts'
+import type { Handling, MessagePattern } from '../../../core/model/intervention.ts'
+import { lab } from '../../api/lab.ts'
+import { useNotices } from '../../shell/notices.ts'
+import { useBench } from '../stores/workbench.ts'
+import { isHeldAt } from './held-message.ts'
+import { useReplay } from '../stores/replay.ts'
+import { useSelection } from '../stores/selection.ts'
+import { useSession } from '../stores/session.ts'
+import { useUnderWay } from '../stores/in-flight.ts'
+import { useKeptPast } from './use-kept-past.ts'
+import { useObstacle } from './use-obstacle.ts'
+
+interface ChosenMessage {
+  /** With what is known of it by now. */
+  readonly mark: ComputedRef<MessageMark | null>
+  /** It has been sent and has not arrived at the shown moment. */
+  readonly isUnderWay: ComputedRef<boolean>
+}
+
+export interface MessageHand extends ChosenMessage {
+  readonly canAct: ComputedRef<boolean>
+  /** Why `canAct` is false, for the user. */
+  readonly obstacle: ComputedRef<string | null>
+  readonly isHeld: ComputedRef<boolean>
+  /**
+   * Does that to the message. One of a run that goes on may be gone: then to the next one like it. In the past it is
+   * done while the message is on its way, and the run goes on from there as another one.
+   */
+  readonly act: (how: Handling) => Promise<void>
+}
+
+export function useChosenMessage(): ChosenMessage {
+  const bench = useBench()
+  const session = useSession()
+  const selection = useSelection()
+  const mark = computed(() => {
+    const { message: chosen } = selection
+    const newest =
+      bench.mode === 'session' ? session.heard.findLast(({ id }) => id === chosen?.id) : undefined
+    return newest ?? chosen
+  })
+  const isUnderWay = computed(() => {
+    if (mark.value === null) return false
+    const { sentUs, endUs, fate } = mark.value
+    if (!bench.isPast) return fate === null
+    return sentUs <= bench.nowUs && (endUs === null || endUs > bench.nowUs)
+  })
+  return { mark, isUnderWay }
+}
+
+/** What hands can do to the message that is looked at. */
+export function useMessageHand(): MessageHand {
+  const bench = useBench()
+  const session = useSession()
+  const replay = useReplay()
+  const notices = useNotices()
+  const underWay = useUnderWay()
+  const selection = useSelection()
+  const { t } = useI18n()
+  const { keep } = useKeptPast()
+  const { mark, isUnderWay } = useChosenMessage()
+
+  const reachedUs = computed(() => interventionUs(mark.value, isUnderWay.value ? bench.nowUs : null))
+  const runObstacle = useObstacle(() => reachedUs.value)
+  const obstacle = computed(() => {
+    if (mark.value === null) return null
+    const wasInFlight = (mark.value.endUs ?? Infinity) - mark.value.sentUs > 1
+    return bench.isPast && !wasInFlight ? t('message.whyNeverInFlight') : runObstacle.value
+  })
+  const canAct = computed(() => mark.value !== null && obstacle.value === null)
+  const isHeld = useIsHeld({ mark, isUnderWay })
+
+  /** Null where not all of them are known. */
+  async function allUnderWay(): Promise<readonly Travelling[] | null> {
+    if (bench.mode === 'session')
+      return underWay.known?.messages.map(({ message, ...mail }) => ({ ...mail, type: message.type })) ?? null
+    const atUs = reachedUs.value
+    const question = { fromUs: atUs, untilUs: atUs, node: null, countMax: 1_000 }
+    const { sample, of } = await lab().request('runs.messages', bench.runId!, question)
+    return sample.length < of ? null : sample.filter(({ endUs }) => endUs === null || endUs >= atUs)
+  }
+
+  async function act(how: Handling): Promise<void> {
+    if (mark.value === null) return
+    if (obstacle.value !== null) return notices.say(obstacle.value)
+    try {
+      if (bench.isPast) {
+        // Once the run is saved, only the selection knows the message.
+        selection.message = mark.value
+        if (!(await keep())) return
+        const message = named(mark.value, await allUnderWay())
+        replay.seek(reachedUs.value)
+        await replay.branch({ messages: [{ message, how }] })
+      } else if (isUnderWay.value)
+        await session.act({ kind: 'handle', message: named(mark.value, await allUnderWay()), how })
+      else await session.act({ kind: 'intercept', next: kindOf(mark.value), how })
+      await underWay.refresh()
+    } catch (problem) {
+      notices.complain(problem)
+    }
+  }
+
+  return { mark, isUnderWay, isHeld, canAct, obstacle, act }
+}
+
+function useIsHeld({ mark, isUnderWay }: ChosenMessage): ComputedRef<boolean> {
+  const bench = useBench()
+  const underWay = useUnderWay()
+  return computed(() => {
+    const chosen = mark.value
+    if (chosen === null || !isUnderWay.value) return false
+    // A paused run knows exactly.
+    if (underWay.known !== null)
+      return underWay.known.messages.some(({ id, dueUs }) => id === chosen.id && dueUs === null)
+    const workloadEndUs = bench.experiment.durationSeconds * 1_000_000
+    return isHeldAt(chosen, bench.faultEvents, { atUs: bench.nowUs, workloadEndUs })
+  })
+}
+
+/**
+ * The moment of an intervention in the past: the playhead if the message is in flight there, or else halfway. An
+ * intervention precedes the other events of its microsecond, so it must come after the send.
+ */
+function interventionUs(mark: MessageMark | null, inFlightAtUs: number | null): number {
+  const { sentUs, endUs } = mark ?? { sentUs: 0, endUs: 0 }
+  if (inFlightAtUs !== null) return Math.max(Math.round(inFlightAtUs), sentUs + 1)
+  return Math.floor((sentUs + (endUs ?? sentUs)) / 2)
+}
+
+const kindOf = ({ type, from, to }: MessageMark): MessagePattern => ({ type, from, to })
+
+type Travelling = Pick<MessageMark, 'id' | 'type' | 'from' | 'to'>
+
+/** A message by what it is, which people read where it is told; by its number where not all others are known. */
+function named(
+  { id, type, from, to }: Travelling,
+  all: readonly Travelling[] | null,
+): number | MessagePattern {
+  const same = (all ?? []).filter((one) => one.type === type && one.from === from && one.to === to)
+  if (!same.some((one) => one.id === id)) return id
+  const skip = same.filter((one) => one.id < id).length
+  return { type, from, to, ...(skip === 0 ? {} : { skip }) }
+}
+
+/** The run beside the one that was changed has the same message, with an end of its own. */
+export function useSameMessage(): void {
+  const bench = useBench()
+  const selection = useSelection()
+  watch(
+    () => bench.runId,
+    async (id) => {
+      const { message } = selection
+      if (message === null) return
+      // A saved run was closed or a new run has started: the message belongs to neither.
+      if (id === null || bench.mode !== 'replay') {
+        selection.message = null
+        return
+      }
+      const question = { fromUs: message.sentUs, untilUs: message.sentUs, node: null, countMax: 1_000 }
+      const { sample } = await lab().request('runs.messages', id, question)
+      const { seq, from, to, type, sentUs } = message
+      const same = sample.find(
+        (one) =>
+          one.seq === seq && one.from === from && one.to === to && one.type === type && one.sentUs === sentUs,
+      )
+      if (selection.message === message) selection.message = same ?? null
+    },
+  )
+}

@@ -1,0 +1,34 @@
+import { computed, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { useNavigation } from '../../shell/navigation.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useSession } from '../stores/session.ts'
+import { useKeptPast } from './use-kept-past.ts'
+
+/** Why nothing can be injected at a moment, by default the shown one, as a sentence for the user. Null: it can. */
+export function useObstacle(atUs?: () => number): ComputedRef<string | null> {
+  const { t } = useI18n()
+  const key = useObstacleKey(atUs)
+  return computed(() => (key.value === null ? null : t(key.value)))
+}
+
+/** The locale key of that sentence. */
+export function useObstacleKey(atUs?: () => number): ComputedRef<string | null> {
+  const bench = useBench()
+  const session = useSession()
+  const navigation = useNavigation()
+  const { canBranch } = useKeptPast()
+  const ended = (): string => (navigation.place.view === 'lab' ? 'bench.whyLabEnded' : 'bench.whyEnded')
+
+  return computed(() => {
+    if (bench.isPast) {
+      if (!canBranch.value) return session.acceptsFaults ? 'bench.whyLab' : 'bench.whyStopping'
+      return (atUs?.() ?? bench.nowUs) < bench.experiment.durationSeconds * 1_000_000 ? null : ended()
+    }
+    if (session.acceptsFaults) return null
+    if (bench.phase === 'done') return ended()
+    if (bench.phase === null) return 'bench.whyNotStarted'
+    if (bench.phase === 'starting') return 'bench.whyStarting'
+    return bench.phase === 'failed' ? 'bench.whyFailed' : 'bench.whyStopping'
+  })
+}

@@ -1,0 +1,98 @@
+<script setup lang="ts">
+import { computed, shallowRef, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { MessageMark } from '../../../contract/session.ts'
+import { lab } from '../../api/lab.ts'
+import { newest } from '../../kit/newest.ts'
+import { secondsText } from '../../kit/time-text.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useNotices } from '../../shell/notices.ts'
+import { useSelection } from '../stores/selection.ts'
+import { useSession } from '../stores/session.ts'
+
+/** The messages to and from the node: a sample of the newest, all of them at a past moment. */
+const { node } = defineProps<{ node: string }>()
+const { t } = useI18n()
+const bench = useBench()
+const session = useSession()
+const selection = useSelection()
+
+const shownMax = 100
+const isRecorded = computed(() => bench.mode === 'replay' || (bench.isPast && !bench.isLight))
+/** Up to the shown moment, newest first. */
+const recorded = shallowRef<readonly MessageMark[]>([])
+const ask = newest(async ({ id, untilUs }: { readonly id: string; readonly untilUs: number }) => {
+  const question = { fromUs: 0, untilUs, node, countMax: shownMax }
+  recorded.value = (await lab().request('runs.messages', id, question)).sample
+})
+watch(
+  () => [isRecorded.value, bench.runId, bench.nowUs, node] as const,
+  ([isWanted, id, nowUs]) => {
+    if (isWanted && id !== null) ask({ id, untilUs: Math.round(nowUs) }).catch(useNotices().complain)
+  },
+  { immediate: true },
+)
+const marks = computed(() =>
+  isRecorded.value
+    ? recorded.value
+    : session.heard
+        .filter((mark) => (mark.from === node || mark.to === node) && mark.sentUs <= bench.nowUs)
+        .slice(-shownMax)
+        .reverse(),
+)
+</script>
+
+<template>
+  <p v-if="marks.length === 0" class="empty">{{ t('inspector.noMessages') }}</p>
+  <table v-else class="grid-table mono">
+    <thead>
+      <tr>
+        <th>{{ t('inspector.time') }}</th>
+        <th>{{ t('inspector.way') }}</th>
+        <th>{{ t('inspector.kind') }}</th>
+        <th>{{ t('inspector.fate') }}</th>
+      </tr>
+    </thead>
+    <tbody>
+      <tr
+        v-for="mark in marks"
+        :key="mark.id"
+        :class="{ dropped: mark.fate !== 'delivered' && mark.fate !== null }"
+      >
+        <td>{{ secondsText(mark.sentUs) }}</td>
+        <td>{{ mark.from }}→{{ mark.to }}</td>
+        <td>
+          <button class="open" type="button" @click="selection.open(mark)">{{ mark.type }}</button>
+        </td>
+        <td>{{ t(`fate.${mark.fate ?? 'travelling'}`) }}</td>
+      </tr>
+    </tbody>
+  </table>
+  <p v-if="!isRecorded && marks.length > 0" class="empty small">
+    {{ t('inspector.sampleAbout') }}
+  </p>
+</template>
+
+<style scoped>
+.open {
+  padding: 0;
+  border: 0;
+  background: none;
+  color: var(--accent);
+}
+
+.open:hover {
+  text-decoration: underline;
+}
+
+.dropped {
+  color: var(--fault);
+}
+
+th,
+td {
+  padding: 0 0 0 8px;
+  font-size: var(--size-small);
+  white-space: nowrap;
+}
+</style>

@@ -1,0 +1,69 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { NodeFrame } from '../../../contract/session.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+
+/** `unknown`: why a recorded node's memory is not known. */
+const { frame, unknown } = defineProps<{ frame: NodeFrame | undefined; unknown: string }>()
+const { t } = useI18n()
+const { word, say } = useSpeech()
+const bench = useBench()
+
+const view = computed(() => frame?.view ?? null)
+const store = computed(() => Object.entries(view.value?.store ?? {}))
+const why = computed(() => {
+  if (bench.mode === 'empty' || frame === undefined) return t('inspector.whenRunning')
+  return frame.up ? '' : t('inspector.downAbout')
+})
+
+/** A value may be a word of its system. */
+function text(value: unknown): string {
+  return typeof value === 'string' ? word(value) : JSON.stringify(value)
+}
+</script>
+
+<template>
+  <p v-if="why" class="empty">{{ why }}</p>
+  <template v-if="view">
+    <p v-if="view.trouble" class="trouble" role="status">{{ say(view.trouble) }}</p>
+    <dl class="facts">
+      <div v-if="view.leader" class="fact">
+        <dt>{{ t('inspector.leader') }}</dt>
+        <dd class="mono">{{ view.leader }}</dd>
+      </div>
+      <div v-if="view.progress.length > 0" class="fact">
+        <dt>{{ t('inspector.progress') }}</dt>
+        <dd class="mono">{{ t('inspector.progressOf', { ...view.progress }) }}</dd>
+      </div>
+      <div v-for="fact in view.facts" :key="fact.label" class="fact">
+        <dt>{{ word(fact.label) }}</dt>
+        <dd class="mono">{{ word(fact.value) }}</dd>
+      </div>
+    </dl>
+    <p v-if="unknown" class="empty small" role="status">{{ unknown }}</p>
+    <template v-if="store.length > 0">
+      <h2 class="section section-line">{{ t('inspector.store') }}</h2>
+      <dl>
+        <div v-for="[key, value] in store" :key="key" class="fact">
+          <dt class="mono">{{ key }}</dt>
+          <dd class="mono">{{ text(value) }}</dd>
+        </div>
+      </dl>
+    </template>
+  </template>
+</template>
+
+<style scoped>
+.facts {
+  padding-top: 6px;
+}
+
+.trouble {
+  margin: 8px 12px;
+  padding: 6px 10px;
+  border-left: 3px solid var(--state-blocked);
+  background: var(--raised);
+}
+</style>

@@ -1,0 +1,205 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { Followed } from '../../../core/debug/replay/causality.ts'
+import { divergenceNotice } from '../../../core/debug/replay/divergence.ts'
+import { purposeOf } from '../../../core/model/purpose.ts'
+import { cardOf } from '../../../core/protocol/cards.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+import { eventSentences } from '../../../core/narrative/event-sentences.ts'
+import { narrate } from '../../../core/narrative/narration.ts'
+import Icon from '../../kit/Icon.vue'
+import { durationText, secondsText } from '../../kit/time-text.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useCauses } from './causes.ts'
+import MessageDeeds from '../faults/MessageInterventions.vue'
+import MessageMark from '../topology/MessageMark.vue'
+import NextSteps from './NextSteps.vue'
+import { useSelection } from '../stores/selection.ts'
+import { useFieldWords } from './use-field-words.ts'
+import { useMessageHand, useSameMessage } from '../faults/use-message-interventions.ts'
+import { usePlayhead } from '../timeline/use-playhead.ts'
+
+/** The message that was pressed: what it says, how far it is, why it was sent and where it leads. */
+const { t } = useI18n()
+const { say } = useSpeech()
+const bench = useBench()
+const selection = useSelection()
+const causes = useCauses()
+const goTo = usePlayhead()
+const { typeName, nameOf, valueOf } = useFieldWords()
+const { mark, isUnderWay, isHeld } = useMessageHand()
+useSameMessage()
+
+const shownMax = 3
+
+const look = computed(() => purposeOf(cardOf(bench.experiment.protocol).messages, mark.value?.type ?? ''))
+/** Its kind in a sentence, where the protocol has one. */
+const meaning = computed(() => {
+  const key = `${bench.experiment.protocol}.message.${mark.value?.type}`
+  const said = say({ key, values: {} })
+  return said === key ? '' : said
+})
+const way = computed(() => {
+  if (mark.value === null) return ''
+  const { sentUs, endUs, fate } = mark.value
+  const gone = durationText(Math.max(0, bench.nowUs - sentUs))
+  if (isHeld.value) return t('message.heldFor', { gone })
+  if (endUs === null) return t('message.waiting', { gone })
+  const whole = durationText(endUs - sentUs)
+  if (isUnderWay.value) return t('message.behind', { gone, whole })
+  return fate === 'delivered' || fate === null
+    ? t('message.arrived', { took: whole })
+    : t('message.lost', { took: whole, fate: t(`fate.${fate}`) })
+})
+
+const sentenceOf = (event: TraceEvent): string =>
+  eventSentences(event, bench.explain, causes.known?.types ?? {})
+    .slice(0, 1)
+    .map(say)
+    .join()
+
+const isTold = (event: TraceEvent): boolean => narrate(event, bench.explain).length > 0
+/** What came directly before; what the node wrote and remembered on the way says little where there is more to say. */
+const because = computed(() => {
+  const direct = directIn(causes.known?.causes)
+  const more = direct.filter((event) => !['synced', 'wrote', 'noted'].includes(event.kind) || isTold(event))
+  return (more.length > 0 ? more : direct).slice(0, shownMax)
+})
+/** What people are told of counts more than what came directly after. */
+const leadsTo = computed(() => {
+  const told = causes.known?.consequences.events.filter(isTold) ?? []
+  return (told.length > 0 ? told : directIn(causes.known?.consequences)).slice(0, shownMax)
+})
+const directIn = (followed: Followed | undefined): readonly TraceEvent[] =>
+  followed?.events.filter(({ seq }) => followed.direct.includes(seq)) ?? []
+const unknown = computed(() => {
+  if (causes.known?.divergence !== undefined) return say(divergenceNotice(causes.known.divergence, 'causes'))
+  if (causes.known !== null) return ''
+  if (causes.problem !== '') return causes.problem
+  if (causes.question !== null) return t('message.stepping')
+  return t('message.light')
+})
+</script>
+
+<template>
+  <section v-if="mark !== null" class="panel" :aria-label="t('message.title')">
+    <header class="panel-head">
+      <MessageMark v-bind="look" />
+      <strong class="type" :title="mark.type">{{ typeName }}</strong>
+      <span class="mono">{{ mark.from }} → {{ mark.to }}</span>
+      <button
+        class="button quiet narrow close"
+        type="button"
+        :aria-label="t('app.close')"
+        @click="selection.message = null"
+      >
+        <Icon name="close" />
+      </button>
+    </header>
+    <div class="body">
+      <p v-if="meaning !== ''" class="meaning">{{ meaning }}</p>
+      <dl class="facts">
+        <div class="fact">
+          <dt>{{ t('message.says') }}</dt>
+          <dd>
+            <span v-for="(value, name) in mark.says" :key="name" class="said">
+              <span class="soft">{{ nameOf(String(name)) }}</span>
+              <span class="mono">{{ valueOf(value) }}</span>
+            </span>
+            <span v-if="Object.keys(mark.says).length === 0" class="soft">{{ t('message.nothing') }}</span>
+          </dd>
+        </div>
+        <div class="fact">
+          <dt>{{ t('message.way') }}</dt>
+          <dd>
+            <button class="moment mono" type="button" @click="goTo(mark.sentUs)">
+              {{ secondsText(mark.sentUs) }}
+            </button>
+            {{ way }}
+          </dd>
+        </div>
+        <template v-if="causes.known !== null">
+          <div
+            v-for="part in [
+              { word: 'because', events: because, none: 'first' },
+              { word: 'leadsTo', events: leadsTo, none: bench.phase === 'done' ? 'nothingYet' : 'notYet' },
+            ]"
+            :key="part.word"
+            class="fact"
+          >
+            <dt>{{ t(`message.${part.word}`) }}</dt>
+            <dd>
+              <span v-if="part.events.length === 0" class="soft">{{ t(`message.${part.none}`) }}</span>
+              <div v-for="event in part.events" :key="event.seq">
+                <button class="moment mono" type="button" @click="goTo(event.timeUs)">
+                  {{ secondsText(event.timeUs) }}
+                </button>
+                {{ sentenceOf(event) }}
+              </div>
+            </dd>
+          </div>
+        </template>
+      </dl>
+      <p v-if="unknown !== ''" class="soft small unknown">{{ unknown }}</p>
+      <MessageDeeds />
+      <NextSteps />
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.panel {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+  min-height: 0;
+}
+
+.body {
+  flex: 1;
+  min-height: 0;
+  overflow: auto;
+}
+
+.type {
+  overflow: hidden;
+  text-overflow: ellipsis;
+}
+
+.close {
+  margin-left: auto;
+}
+
+.meaning,
+.unknown {
+  padding: 8px 12px 0;
+}
+
+.facts {
+  padding: 6px 0;
+}
+
+.fact {
+  grid-template-columns: 72px 1fr;
+}
+
+.said {
+  display: inline-flex;
+  gap: 5px;
+  margin-right: 12px;
+}
+
+.moment {
+  min-height: 24px;
+  padding: 0 4px 0 0;
+  border: 0;
+  background: none;
+  color: var(--accent);
+}
+
+.moment:hover {
+  text-decoration: underline;
+}
+</style>

@@ -1,0 +1,100 @@
+<script setup lang="ts">
+import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
+import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { lookToken, nodeLook } from '../topology/node-look.ts'
+import { useNodeMoment } from './use-node-moment.ts'
+import { useNodeStatus } from '../topology/use-node-status.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useSelection } from '../stores/selection.ts'
+import Icon from '../../kit/Icon.vue'
+import InspectorDatabase from './InspectorDatabase.vue'
+import InspectorLog from './InspectorLog.vue'
+import InspectorMessages from './InspectorMessages.vue'
+import InspectorState from './InspectorState.vue'
+import NodeActions from '../faults/NodeActions.vue'
+
+const { t } = useI18n()
+const { say } = useSpeech()
+const bench = useBench()
+const selection = useSelection()
+const tab = ref('state')
+
+const node = computed(() => selection.node)
+const { held, unknown } = useNodeMoment(node)
+const frame = computed(
+  () => (unknown.value === '' ? held.value : null) ?? bench.nodes.find((one) => one.node === node.value),
+)
+const look = computed(() => nodeLook(frame.value))
+const statusOf = useNodeStatus()
+const role = computed(() =>
+  look.value === 'idle'
+    ? t('inspector.notStarted')
+    : statusOf(frame.value, { atUs: bench.nowUs, faults: bench.faults, events: bench.story }).role,
+)
+const epoch = computed(() => {
+  const known = frame.value?.view?.epochText ?? null
+  return known === null || look.value === 'down' || look.value === 'paused' ? '' : say(known)
+})
+</script>
+
+<template>
+  <section v-if="node" class="tabs" :aria-label="t('inspector.title')">
+    <header class="panel-head">
+      <strong class="mono">{{ node }}</strong>
+      <span class="role" :style="{ color: `var(--${lookToken(look)})` }" :title="role">{{ role }}</span>
+      <span v-if="epoch !== ''" class="epoch">· {{ epoch }}</span>
+      <button
+        class="button quiet narrow close"
+        type="button"
+        :aria-label="t('app.close')"
+        @click="selection.inspectorIsOpen = false"
+      >
+        <Icon name="close" />
+      </button>
+    </header>
+    <NodeActions :node="node" />
+    <TabsRoot v-model="tab" class="tabs body">
+      <TabsList class="tab-list" :aria-label="t('inspector.title')">
+        <TabsTrigger class="tab" value="state">{{ t('inspector.state') }}</TabsTrigger>
+        <TabsTrigger class="tab" value="log">{{ t('inspector.log') }}</TabsTrigger>
+        <TabsTrigger class="tab" value="database">{{ t('inspector.database') }}</TabsTrigger>
+        <TabsTrigger class="tab" value="messages">{{ t('inspector.messages') }}</TabsTrigger>
+      </TabsList>
+      <TabsContent class="tab-body" value="state"
+        ><InspectorState :frame="frame" :unknown="unknown"
+      /></TabsContent>
+      <TabsContent class="tab-body" value="log"
+        ><InspectorLog :frame="frame" :unknown="unknown"
+      /></TabsContent>
+      <TabsContent class="tab-body" value="database"
+        ><InspectorDatabase :key="node" :node="node" :recorded="held?.tables ?? null" :unknown="unknown"
+      /></TabsContent>
+      <TabsContent class="tab-body" value="messages"
+        ><InspectorMessages :key="node" :node="node"
+      /></TabsContent>
+    </TabsRoot>
+  </section>
+</template>
+
+<style scoped>
+.body {
+  flex: 1;
+}
+
+.close {
+  margin-left: auto;
+}
+
+.role {
+  overflow: hidden;
+  font-weight: 600;
+  text-overflow: ellipsis;
+}
+
+.epoch {
+  flex: none;
+  color: var(--text-soft);
+}
+</style>

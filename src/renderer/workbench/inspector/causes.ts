@@ -1,0 +1,72 @@
+import { watchThrottled } from '@vueuse/core'
+import { defineStore } from 'pinia'
+import { computed, ref, shallowRef, watch } from 'vue'
+import type { RunCauses } from '../../../contract/run.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+import { lab } from '../../api/lab.ts'
+import { newest } from '../../kit/newest.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useSelection } from '../stores/selection.ts'
+import { useChosenMessage } from '../faults/use-message-interventions.ts'
+
+export type Lit = ReadonlyMap<number, 'cause' | 'consequence'>
+
+/** While a run goes on more comes of a message: for so long after its end it is asked again, so often. */
+const followedUs = 2_000_000
+const againMs = 500
+
+/** Why the chosen message was sent, and what came of it. */
+export const useCauses = defineStore('causes', () => {
+  const bench = useBench()
+  const selection = useSelection()
+  const { mark } = useChosenMessage()
+  const known = shallowRef<RunCauses | null>(null)
+  const problem = ref('')
+  const question = computed(() => {
+    const { runId: id, isLight } = bench
+    return id === null || isLight || selection.message === null ? null : { id, seq: selection.message.seq }
+  })
+
+  const ask = newest(async ({ id, seq }: { readonly id: string; readonly seq: number }) => {
+    const isWanted = (): boolean => question.value?.id === id && question.value.seq === seq
+    if (!isWanted()) return
+    try {
+      const found = await lab().request('runs.causes', id, seq)
+      if (isWanted()) known.value = found
+    } catch (error) {
+      if (isWanted()) problem.value = error instanceof Error ? error.message : String(error)
+    }
+  })
+  watch(
+    () => (question.value === null ? '' : `${question.value.id} ${question.value.seq}`),
+    () => {
+      known.value = null
+      problem.value = ''
+      if (question.value !== null) void ask(question.value)
+    },
+    { immediate: true },
+  )
+  watchThrottled(
+    [() => Math.min(bench.ranUs, (mark.value?.endUs ?? Infinity) + followedUs), () => mark.value?.fate],
+    () => {
+      if (question.value !== null && bench.mode === 'session') void ask(question.value)
+    },
+    { throttle: againMs },
+  )
+
+  /** Which messages led to the chosen one, and which came of it; null: nothing is known of them. */
+  const lit = computed<Lit | null>(() => {
+    if (known.value === null || selection.message === null) return null
+    const { causes, consequences } = known.value
+    const [before, after] = [idsIn(causes.events), idsIn(consequences.events)]
+    return new Map([
+      ...after.map((id) => [id, 'consequence'] as const),
+      ...[selection.message.id, ...before].map((id) => [id, 'cause'] as const),
+    ])
+  })
+  return { question, known, problem, lit }
+})
+
+function idsIn(events: readonly TraceEvent[]): readonly number[] {
+  return events.flatMap((event) => ('id' in event ? event.id : []))
+}

@@ -1,0 +1,25 @@
+import { computed, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { fieldName, messageName } from '../../../core/model/message-names.ts'
+import { cardOf } from '../../../core/protocol/cards.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useSelection } from '../stores/selection.ts'
+
+/** The selected message's type and fields under the names of the protocol's paper. */
+export function useFieldWords(): {
+  readonly typeName: ComputedRef<string>
+  readonly nameOf: (field: string) => string
+  readonly valueOf: (value: string | number | boolean) => string
+} {
+  const { t } = useI18n()
+  const bench = useBench()
+  const selection = useSelection()
+  const card = computed(() => cardOf(bench.experiment.protocol))
+  const type = computed(() => selection.message?.type ?? '')
+  return {
+    typeName: computed(() => messageName(card.value, type.value)),
+    nameOf: (field) => fieldName(card.value, type.value, field),
+    valueOf: (value) =>
+      typeof value === 'boolean' ? t(value ? 'message.yes' : 'message.no') : String(value),
+  }
+}

@@ -1,0 +1,107 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { storeToRefs } from 'pinia'
+import { useI18n } from 'vue-i18n'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useLogs } from './logs.ts'
+import { useNodeMoments } from '../inspector/use-node-moment.ts'
+import LogMatrix from './LogMatrix.vue'
+
+/** Who has what: the logs of all nodes side by side. */
+const { t } = useI18n()
+const { word } = useSpeech()
+const bench = useBench()
+const { kind, frames } = storeToRefs(useLogs())
+const { unknown } = useNodeMoments(() => kind.value !== null)
+
+const isEmpty = computed(() => frames.value.every(({ view }) => (view?.log ?? []).length === 0))
+/** What is said in place of the picture. */
+const instead = computed(() => {
+  if (kind.value === null) return word(`${bench.experiment.protocol}.noLog`)
+  if (bench.mode === 'empty') return t('logs.waiting')
+  if (isEmpty.value) return unknown.value || t('logs.nothing')
+  return ''
+})
+const looks = computed(() => {
+  const { holds = 'entries', epoch = '' } = kind.value ?? {}
+  const last = { entries: 'doomed', transactions: 'void', keys: null }[holds]
+  return {
+    shown: [
+      { look: 'settled', text: t(`logs.settled-${holds}`) },
+      { look: 'kept', text: t(`logs.kept-${holds}`) },
+      { look: 'volatile', text: t('logs.volatile') },
+      ...(last === null ? [] : [{ look: last, text: t(`logs.${last}-${holds}`) }]),
+    ],
+    epoch: holds === 'entries' && epoch !== '' ? `${epoch}2` : '',
+  }
+})
+</script>
+
+<template>
+  <div class="whole">
+    <p v-if="instead !== ''" class="instead" role="status">{{ instead }}</p>
+    <template v-else-if="kind !== null">
+      <LogMatrix class="matrix" :class="{ old: unknown !== '' }" :kind="kind" :frames="frames" />
+      <footer class="foot small">
+        <span class="tip" data-no-picture>{{ unknown || t('logs.hint') }}</span>
+        <span v-for="{ look, text } in looks.shown" :key="look" class="look">
+          <span class="log-cell sample" :class="look" />{{ text }}
+        </span>
+        <span v-if="looks.epoch !== ''"> <b class="mono">{{ looks.epoch }}</b> {{ t('logs.begins') }} </span>
+      </footer>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.whole {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+
+.instead {
+  max-width: 480px;
+  margin: auto;
+  padding: 16px;
+  color: var(--text-soft);
+  text-align: center;
+}
+
+.matrix {
+  flex: 1;
+  min-height: 0;
+}
+
+.matrix.old {
+  opacity: 0.6;
+}
+
+.foot {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 12px;
+  height: 28px;
+  padding: 0 16px;
+  overflow: hidden;
+  color: var(--text-soft);
+  white-space: nowrap;
+}
+
+.tip {
+  margin-right: auto;
+}
+
+.look {
+  display: inline-flex;
+  align-items: center;
+  gap: 6px;
+}
+
+.sample {
+  width: 16px;
+  height: 12px;
+}
+</style>

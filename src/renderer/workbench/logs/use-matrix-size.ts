@@ -1,0 +1,36 @@
+import { useElementSize } from '@vueuse/core'
+import { computed, type ComputedRef, type Ref } from 'vue'
+import type { NodeFrame } from '../../../contract/session.ts'
+import type { LogKind } from '../../../core/model/node-view.ts'
+import { axisEdgesPx } from '../../kit/time-axis.ts'
+
+/** How large the cells of the logs are in a box, and how many columns fit. */
+export function useMatrixSize(
+  box: Ref<HTMLElement | null>,
+  shown: () => { readonly kind: LogKind; readonly frames: readonly NodeFrame[] },
+): {
+  readonly columnPx: ComputedRef<number>
+  readonly room: ComputedRef<number>
+  readonly sizes: ComputedRef<Record<string, string>>
+} {
+  const { width, height } = useElementSize(box)
+  const freePx = computed(() => width.value - axisEdgesPx.left - axisEdgesPx.right)
+  /** Wide enough for the longest name of a column; keys have values to show, and so what room there is. */
+  const columnPx = computed(() => {
+    const { kind, frames } = shown()
+    if (kind.holds === 'keys') {
+      const keys = new Set(frames.flatMap(({ view }) => view?.log.map(({ index }) => index) ?? []))
+      return Math.max(88, Math.min(200, Math.floor(freePx.value / Math.max(1, keys.size))))
+    }
+    const names = frames.flatMap(({ view }) => view?.log.at(-1)?.index ?? [])
+    const longest = Math.max(0, ...names.map((name) => String(name).length))
+    return Math.min(120, Math.max(44, 4 * Math.ceil((longest * 7 + 10) / 4)))
+  })
+  const room = computed(() => Math.max(1, Math.floor(freePx.value / columnPx.value)))
+  const sizes = computed(() => {
+    const row = Math.max(18, Math.min(60, Math.floor((height.value - 41) / shown().frames.length)))
+    const cell = Math.min(36, row - 4)
+    return { '--column': `${columnPx.value}px`, '--line-height': `${row}px`, '--cell': `${cell}px` }
+  })
+  return { columnPx, room, sizes }
+}

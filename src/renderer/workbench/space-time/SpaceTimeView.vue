@@ -1,0 +1,189 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { MessageMark } from '../../../contract/session.ts'
+import { secondsText } from '../../kit/time-text.ts'
+import { useBench } from '../stores/workbench.ts'
+import { lookToken, nodeLook } from '../topology/node-look.ts'
+import { useSelection } from '../stores/selection.ts'
+import { laneHeight, laneY, timeX } from './space-time.ts'
+import { axisEdgesPx } from '../../kit/time-axis.ts'
+import AxisRuler from '../../kit/AxisRuler.vue'
+import { useDetailView, useTimeView } from '../timeline/time-view.ts'
+import { useNodeWords } from '../topology/use-node-words.ts'
+import { useShownNodes } from '../topology/use-shown-nodes.ts'
+import { useSpaceTime } from './use-space-time.ts'
+import { useSpaceTimeHand } from './use-space-time-gestures.ts'
+import MessageLegend from '../topology/MessageLegend.vue'
+
+/** When things happened and who heard of them: a lane a node, a line a message from its sending to where it ended. */
+const { hasOwnAxis } = defineProps<{
+  /** Below the cluster the diagram zooms on its own, so that the tracks keep showing the run. */
+  hasOwnAxis?: boolean
+}>()
+const { t } = useI18n()
+const view = hasOwnAxis ? useDetailView() : useTimeView()
+const bench = useBench()
+const selection = useSelection()
+const words = useNodeWords()
+const nodes = useShownNodes()
+const frame = ref<HTMLElement | null>(null)
+const canvas = ref<HTMLCanvasElement | null>(null)
+
+const { plot, messages, near, oneOf } = useSpaceTime(canvas, frame, view)
+const hand = useSpaceTimeHand(frame, messages, view)
+
+const lanes = computed(() =>
+  bench.ids.map((id) => {
+    const known = nodes.value.find(({ node }) => node === id)
+    return {
+      id,
+      role: words.role(known),
+      epoch: words.epoch(known),
+      title: `${words.role(known)} ${words.epoch(known)}`,
+      colour: { color: `var(--${lookToken(nodeLook(known))})` },
+      place: { top: `${laneY(plot.value, id) - 16}px` },
+    }
+  }),
+)
+/** The moment under the pointer, wherever along the axis that is. */
+const cursor = computed(() => {
+  const x = selection.hoverUs === null ? 0 : timeX(plot.value, selection.hoverUs)
+  return x < axisEdgesPx.left ? null : { left: `${x}px` }
+})
+const isLight = computed(() => bench.mode === 'replay' && bench.isLight)
+const isTight = computed(() => laneHeight(plot.value) < 32)
+const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>
+  t('stage.message', { type, from, to, time: secondsText(sentUs) })
+</script>
+
+<template>
+  <div class="whole">
+    <AxisRuler v-if="hasOwnAxis" :axis="view" :at="bench.nowUs" :flag="secondsText(bench.nowUs)" />
+    <section
+      ref="frame"
+      class="frame"
+      :class="{ mark: hand.isOnMark.value }"
+      :aria-label="t('stage.lanes')"
+      @pointerdown="hand.take"
+      @pointermove="hand.move"
+      @pointerup="hand.release"
+      @pointerleave="selection.hoverUs = null"
+      @wheel.prevent="hand.wheel"
+    >
+      <canvas ref="canvas" class="canvas mono" />
+      <div v-if="cursor !== null" class="cursor" :style="cursor" />
+      <button
+        v-for="lane in lanes"
+        :key="lane.id"
+        class="lane"
+        :class="{ tight: isTight, roomy: laneHeight(plot) >= 42 }"
+        type="button"
+        :style="{ ...lane.place, width: `${axisEdgesPx.left - 4}px` }"
+        :title="lane.title"
+        @pointerdown.stop
+        @click="selection.inspect(lane.id)"
+      >
+        <strong class="mono">{{ lane.id }}</strong>
+        <span class="words">
+          <span class="role" :style="lane.colour">{{ lane.role }}</span>
+          <span v-if="!isTight" class="epoch mono">{{ lane.epoch }}</span>
+        </span>
+      </button>
+      <ol class="hidden-text">
+        <li v-for="mark in near" :key="mark.id">
+          <button type="button" @focus="selection.hoverUs = mark.sentUs" @click="selection.open(mark)">
+            {{ nameOf(mark) }}
+          </button>
+        </li>
+      </ol>
+    </section>
+    <MessageLegend :protocol="bench.experiment.protocol" :one-of="oneOf" :per-second="0" :is-still="false">
+      {{ t(isLight ? 'stage.noMessages' : 'stage.spaceTimeHint') }}
+    </MessageLegend>
+  </div>
+</template>
+
+<style scoped>
+.whole {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+
+.frame {
+  position: relative;
+  flex: 1;
+  min-height: 0;
+  overflow: hidden;
+  background: var(--ground);
+  touch-action: none;
+  user-select: none;
+}
+
+.frame.mark {
+  cursor: pointer;
+}
+
+.canvas {
+  position: absolute;
+  inset: 0;
+  width: 100%;
+  height: 100%;
+}
+
+.cursor {
+  position: absolute;
+  inset: 0 auto;
+  width: 1px;
+  background: var(--text-faint);
+  pointer-events: none;
+}
+
+.lane {
+  position: absolute;
+  left: 4px;
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  height: 32px;
+  padding: 0 0 0 12px;
+  border: 0;
+  background: none;
+  text-align: left;
+}
+
+.lane.tight {
+  height: 24px;
+  margin-top: 4px;
+}
+
+.words {
+  display: flex;
+  flex-direction: column;
+  min-width: 0;
+  font-size: var(--size-small);
+  line-height: 13px;
+}
+
+.role,
+.epoch {
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+
+.role {
+  font-weight: 600;
+}
+
+.roomy .role {
+  max-height: 26px;
+  white-space: normal;
+}
+
+.epoch {
+  color: var(--text-soft);
+  font-size: var(--size-small);
+}
+</style>

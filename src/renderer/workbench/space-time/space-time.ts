@@ -1,0 +1,246 @@
+import type { MessageMark } from '../../../contract/session.ts'
+import { isClient, type NodeId } from '../../../core/model/identity.ts'
+import { purposeOf, type MessagePurposes, type Purpose } from '../../../core/model/purpose.ts'
+import type { Point } from '../topology/node-layout.ts'
+import { axisEdgesPx } from '../../kit/time-axis.ts'
+import type { Span } from '../timeline/time-view.ts'
+
+/** Where everything stands in the picture of a run: time goes to the right, each node has a lane. */
+export interface Plot {
+  readonly width: number
+  readonly height: number
+  readonly ids: readonly NodeId[]
+  readonly span: Span
+}
+
+interface MarkLook {
+  readonly purpose: Purpose
+  readonly isAnswer: boolean
+  /** It has a cross instead. */
+  readonly isLost: boolean
+}
+
+/** A message from its sending to where it ended, or will. */
+export interface MessageLine extends MarkLook {
+  readonly mark: MessageMark
+  readonly start: Point
+  /** Beside the lane that it reached. */
+  readonly end: Point
+}
+
+/** Messages that are too quick and too many to be told apart: what of one kind reached a lane within a moment. */
+export interface MessageFold extends MarkLook {
+  readonly count: number
+  readonly at: Point
+  readonly span: Span
+}
+
+export interface SpaceTime {
+  readonly lines: readonly MessageLine[]
+  readonly folds: readonly MessageFold[]
+}
+
+/** A message that takes fewer pixels than this is nearly upright: several of them would be one. */
+const foldedPx = 6
+/** The room of a fold's mark and its number; the true one is a little more or less, so that folds stay while the view moves. */
+const foldPx = 56
+const stackPx = 12
+/** Lower lanes have no room for marks on both sides. */
+const tightPx = 40
+
+/** The room of one lane. */
+export function laneHeight({ height, ids }: Plot): number {
+  return Math.floor((height - 16) / ids.length / 4) * 4
+}
+
+export function laneY(plot: Plot, id: NodeId): number {
+  const gap = laneHeight(plot)
+  return 12 + gap * plot.ids.indexOf(id) + gap / 2
+}
+
+export function timeX({ width, span: { fromUs, untilUs } }: Plot, us: number): number {
+  const { left, right } = axisEdgesPx
+  return left + ((us - fromUs) / (untilUs - fromUs)) * (width - left - right)
+}
+
+export interface SpaceTimeView {
+  /** So far the run came: messages whose end is not known are under way then. */
+  readonly ranUs: number
+  /** So many messages a mark stands for. */
+  readonly each: number
+  /** Nothing is folded while at most this many messages are in view. */
+  readonly unfoldedMax?: number
+}
+
+/** Where the messages of a span stand. Thousands of them are placed anew in every picture of a run that goes on. */
+export function spaceTime(
+  marks: readonly MessageMark[],
+  plot: Plot,
+  purposes: MessagePurposes,
+  { ranUs, each, unfoldedMax = 0 }: SpaceTimeView,
+): SpaceTime {
+  const { fromUs, untilUs } = plot.span
+  const usPerPx = (untilUs - fromUs) / (plot.width - axisEdgesPx.left - axisEdgesPx.right)
+  const lookOf = looksOf(purposes)
+  const lineOf = linesOn(plot, lookOf, ranUs)
+  const inView = marks.filter(({ sentUs, endUs }) => sentUs <= untilUs && (endUs ?? ranUs) >= fromUs)
+  if (inView.length * each <= unfoldedMax) return { lines: inView.map(lineOf), folds: [] }
+  const columns = new Columns(plot, usPerPx)
+  const lines: MessageLine[] = []
+  for (const mark of inView) {
+    if ((mark.endUs ?? ranUs) - mark.sentUs < foldedPx * usPerPx) columns.add(mark)
+    else lines.push(lineOf(mark))
+  }
+  const { alone, many } = columns.parted(ranUs)
+  return {
+    lines: [...lines, ...alone.map(lineOf)],
+    folds: many.flatMap((column) => stacked(column, plot, lookOf, each)),
+  }
+}
+
+type LookOf = (mark: MessageMark) => MarkLook
+
+/** There are few kinds of messages, and each looks the same every time. */
+function looksOf(purposes: MessagePurposes): LookOf {
+  const known = new Map<string, MarkLook>()
+  return ({ type, fate }) => {
+    const isLost = fate !== null && fate !== 'delivered'
+    const key = isLost ? `${type} lost` : type
+    const look = known.get(key) ?? { ...purposeOf(purposes, type), isLost }
+    known.set(key, look)
+    return look
+  }
+}
+
+function linesOn(plot: Plot, lookOf: LookOf, ranUs: number): (mark: MessageMark) => MessageLine {
+  return (mark) => {
+    const { from, to, sentUs, endUs, fate } = mark
+    const [fromY, toY] = [placeY(plot, from, to), placeY(plot, to, from)]
+    const down = toY > fromY ? 1 : -1
+    const start = { x: timeX(plot, sentUs), y: fromY + (isClient(from) ? 0 : 5 * down) }
+    const end = { x: timeX(plot, endUs ?? Math.max(ranUs, sentUs)), y: toY - (isClient(to) ? 0 : 10 * down) }
+    // What was cut never came far.
+    if (fate === 'cut' || fate === 'loss') {
+      end.x = Math.max(end.x, start.x + 5)
+      end.y = start.y + Math.min(16, Math.abs(end.y - start.y)) * down
+    } else if (endUs === null) end.y = (start.y + end.y) / 2
+    return { mark, ...lookOf(mark), start, end }
+  }
+}
+
+/** Clients have no lanes: their messages come from above the one that they reach. */
+function placeY(plot: Plot, address: string, other: string): number {
+  if (!isClient(address)) return laneY(plot, address)
+  return laneY(plot, other) - Math.min(28, laneHeight(plot) / 2)
+}
+
+/** What reached the same side of a lane at about the same time. */
+interface Column {
+  readonly marks: MessageMark[]
+  readonly lane: number
+  /** Messages from nodes above, and those of clients, stand above the lane. */
+  readonly isAbove: boolean
+  readonly span: Span
+}
+
+class Columns {
+  readonly #lanes: ReadonlyMap<string, number>
+  readonly #lengthUs: number
+  readonly #isTight: boolean
+  readonly #columns = new Map<number, Column>()
+
+  constructor(plot: Plot, usPerPx: number) {
+    this.#lanes = new Map(plot.ids.map((id, lane) => [id, lane]))
+    this.#isTight = laneHeight(plot) < tightPx
+    this.#lengthUs = 2 ** Math.round(Math.log2(usPerPx * foldPx))
+  }
+
+  add(mark: MessageMark): void {
+    const [from, to] = [this.#lanes.get(mark.from), this.#lanes.get(mark.to)]
+    const lane = to ?? from ?? 0
+    const isAbove = this.#isTight || to === undefined || from === undefined || from < to
+    const place = Math.floor(mark.sentUs / this.#lengthUs)
+    const key = (place * this.#lanes.size + lane) * 2 + (isAbove ? 1 : 0)
+    const known = this.#columns.get(key)
+    if (known !== undefined) known.marks.push(mark)
+    else {
+      const span = { fromUs: place * this.#lengthUs, untilUs: (place + 1) * this.#lengthUs }
+      this.#columns.set(key, { marks: [mark], lane, isAbove, span })
+    }
+  }
+
+  /** Messages that can be drawn by themselves, and columns of many. Among folds a lone line would look like more than it is. */
+  parted(ranUs: number): { readonly alone: readonly MessageMark[]; readonly many: readonly Column[] } {
+    // Nothing stands beyond the end of the run.
+    const all = [...this.#columns.values()].map(({ span, ...column }) => ({
+      ...column,
+      span: { ...span, untilUs: Math.min(span.untilUs, ranUs) },
+    }))
+    const single = all.filter(({ marks }) => marks.length === 1)
+    if (single.length <= all.length / 2) return { alone: [], many: all }
+    return { alone: single.flatMap(({ marks }) => marks), many: all.filter(({ marks }) => marks.length > 1) }
+  }
+}
+
+/** The folds of one place over each other, away from the lane; where there is no room the last one counts for the rest. */
+function stacked(
+  { marks, lane, isAbove, span }: Column,
+  plot: Plot,
+  lookOf: LookOf,
+  each: number,
+): readonly MessageFold[] {
+  const kinds = new Map<Purpose | 'lost', { look: MarkLook; count: number }>()
+  for (const mark of marks) {
+    const look = lookOf(mark)
+    const kind = look.isLost ? 'lost' : look.purpose
+    const known = kinds.get(kind)
+    if (known === undefined) kinds.set(kind, { look, count: 1 })
+    else {
+      known.count++
+      // Answers are hollow only among themselves.
+      if (!look.isAnswer) known.look = look
+    }
+  }
+  const sorted = [...kinds.values()].sort((a, b) => b.count - a.count)
+  const height = laneHeight(plot)
+  const room = Math.max(1, Math.floor(((height < tightPx ? height - 6 : height / 2) - 4) / stackPx))
+  const rest = sorted.slice(room).reduce((sum, { count }) => sum + count, 0)
+  const shown = sorted.slice(0, room)
+  const x = timeX(plot, (span.fromUs + span.untilUs) / 2) - 8
+  return shown.map(({ look, count }, i) => {
+    const all = count + (i === shown.length - 1 ? rest : 0)
+    const y = laneY(plot, plot.ids[lane]!) + (isAbove ? -1 : 1) * (10 + i * stackPx)
+    // A sample does not know more digits.
+    const estimate = each > 1 ? Number((all * each).toPrecision(1)) : all
+    return { ...look, count: estimate, at: { x, y }, span }
+  })
+}
+
+const pressedPx = 12
+
+/** The mark under a press, else the line. */
+export function messageAt({ lines }: SpaceTime, point: Point): MessageMark | null {
+  const nearest = (distanceTo: (line: MessageLine) => number, max: number): MessageMark | null => {
+    let [found, least]: [MessageMark | null, number] = [null, max]
+    for (const line of lines) {
+      const distance = distanceTo(line)
+      if (distance < least) [found, least] = [line.mark, distance]
+    }
+    return found
+  }
+  return (
+    nearest(({ end }) => Math.hypot(end.x - point.x, end.y - point.y), pressedPx) ??
+    nearest(({ start, end }) => distanceToSegment(point, start, end), pressedPx / 2)
+  )
+}
+
+export function foldAt({ folds }: SpaceTime, point: Point): MessageFold | null {
+  return folds.find(({ at }) => Math.hypot(at.x + 6 - point.x, at.y - point.y) < pressedPx) ?? null
+}
+
+function distanceToSegment(point: Point, a: Point, b: Point): number {
+  const [x, y] = [b.x - a.x, b.y - a.y]
+  const along = ((point.x - a.x) * x + (point.y - a.y) * y) / (x * x + y * y || 1)
+  const share = Math.max(0, Math.min(1, along))
+  return Math.hypot(a.x + share * x - point.x, a.y + share * y - point.y)
+}

@@ -1,0 +1,97 @@
+import { onBeforeUnmount, watch } from 'vue'
+import type { MessageMark, MessageSample } from '../../../contract/session.ts'
+import { lab } from '../../api/lab.ts'
+import { newest } from '../../kit/newest.ts'
+import { useNotices } from '../../shell/notices.ts'
+import { useBench } from '../stores/workbench.ts'
+import { heardWithin } from '../stores/heard-messages.ts'
+import { hasEnoughMessages, messageWindowUs, type Motion } from './message-window.ts'
+import { useReplay } from '../stores/replay.ts'
+import { useSession } from '../stores/session.ts'
+import { useTimeView, type TimeView } from '../timeline/time-view.ts'
+
+const sampleMax = 2_000
+/** How far from the playhead messages are looked for, first nearby. */
+const reachesUs = [500_000, 30_000_000]
+/** A window up to this many times the ideal length still shows lines, and is left as the user set it. */
+const tolerance = 2
+
+/**
+ * Zooms a space-time diagram to the messages around the playhead: when it opens, when another run is shown, and when an
+ * event is clicked. Closing the diagram undoes the zoom, unless the user has changed it.
+ */
+export function useMessageFocus(view: TimeView, isShown: (mark: MessageMark) => boolean): void {
+  const bench = useBench()
+  const session = useSession()
+  const replay = useReplay()
+  const requests = useTimeView()
+  const notices = useNotices()
+  const idealLengthUs = useIdealLength(view, isShown)
+  let zoomed: { readonly fromLengthUs: number | null; readonly toLengthUs: number } | null = null
+  /** A run that has just started has too few messages; the zoom is tried again when more arrive. */
+  let isWaiting = false
+  let isOpen = true
+
+  const zoom = newest(async (id: string) => {
+    const isMoving = view.isAtNow ? bench.phase !== 'paused' : replay.isPlaying
+    const lengthUs = await idealLengthUs(id, isMoving ? 'moving' : 'still')
+    if (!isOpen || bench.runId !== id) return
+    isWaiting = lengthUs === null
+    if (lengthUs === null || view.lengthUs <= lengthUs * tolerance) return view.revealPlayhead()
+    const fromLengthUs = zoomed === null ? (view.isWhole ? null : view.lengthUs) : zoomed.fromLengthUs
+    view.showPlayhead(Math.round(lengthUs))
+    zoomed = { fromLengthUs, toLengthUs: view.lengthUs }
+  })
+  function focus(): void {
+    if (bench.runId !== null && bench.phase !== 'failed') zoom(bench.runId).catch(notices.complain)
+  }
+
+  watch(() => requests.focusRequests, focus, { immediate: true })
+  watch(
+    () => bench.runId,
+    (_id, before) => {
+      if (replay.detail?.parent?.id === before) return
+      zoomed = null
+      focus()
+    },
+    { flush: 'post' },
+  )
+  watch([() => session.heard, () => bench.phase], () => {
+    if (isWaiting && !bench.isPast) focus()
+  })
+  onBeforeUnmount(() => {
+    isOpen = false
+    if (zoomed?.toLengthUs !== view.lengthUs) return
+    if (zoomed.fromLengthUs === null || view.isAtNow) view.reset()
+    else view.showPlayhead(zoomed.fromLengthUs)
+  })
+}
+
+/** The window length that suits the messages around the playhead; null: there are too few to tell. */
+function useIdealLength(
+  view: TimeView,
+  isShown: (mark: MessageMark) => boolean,
+): (id: string, motion: Motion) => Promise<number | null> {
+  const bench = useBench()
+  const session = useSession()
+
+  async function messagesNear(id: string, atUs: number, reachUs: number): Promise<MessageSample> {
+    const span = { fromUs: Math.max(0, atUs - reachUs), untilUs: atUs + reachUs }
+    if (view.isAtNow) return heardWithin(session.heard, span, sampleMax)
+    return lab().request('runs.messages', id, { ...span, node: null, countMax: sampleMax })
+  }
+
+  async function idealLengthUs(id: string, motion: Motion): Promise<number | null> {
+    const atUs = Math.round(bench.nowUs)
+    let lengthUs: number | null = null
+    for (const reachUs of reachesUs) {
+      const { sample, of } = await messagesNear(id, atUs, reachUs)
+      const shown = sample.filter(isShown)
+      lengthUs = messageWindowUs(shown, atUs, motion, of / sample.length)
+      if (hasEnoughMessages(shown, motion)) return lengthUs
+    }
+    return view.isAtNow && motion === 'moving' ? null : lengthUs
+  }
+
+  return idealLengthUs
+}

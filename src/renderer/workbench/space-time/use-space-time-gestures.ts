@@ -1,0 +1,49 @@
+import { ref, type Ref } from 'vue'
+import type { Point } from '../topology/node-layout.ts'
+import { useSelection } from '../stores/selection.ts'
+import { foldAt, messageAt, type SpaceTime } from './space-time.ts'
+import type { TimeView } from '../timeline/time-view.ts'
+import { useAxisHand, type AxisHand } from '../timeline/use-axis-gestures.ts'
+
+export interface SpaceTimeHand extends AxisHand {
+  /** The pointer is on something that can be pressed. */
+  readonly isOnMark: Ref<boolean>
+}
+
+/** The pointer on messages over time: a press opens one, or looks closer at those that are folded. */
+export function useSpaceTimeHand(
+  frame: Ref<HTMLElement | null>,
+  messages: Ref<SpaceTime>,
+  view: TimeView,
+): SpaceTimeHand {
+  const selection = useSelection()
+  const isOnMark = ref(false)
+
+  /** What a press at that point does; null: it means the moment. */
+  function meantBy(point: Point): (() => void) | null {
+    const fold = foldAt(messages.value, point)
+    if (fold !== null) return () => view.show({ from: fold.span.fromUs, to: fold.span.untilUs })
+    const message = messageAt(messages.value, point)
+    return message === null ? null : () => selection.open(message)
+  }
+  function pointOf({ clientX, clientY }: MouseEvent): Point {
+    const { left, top } = frame.value!.getBoundingClientRect()
+    return { x: clientX - left, y: clientY - top }
+  }
+
+  function click(event: PointerEvent): boolean {
+    const act = meantBy(pointOf(event))
+    act?.()
+    return act !== null
+  }
+
+  const hand = useAxisHand(frame, click, undefined, view)
+  return {
+    ...hand,
+    isOnMark,
+    move(event) {
+      hand.move(event)
+      isOnMark.value = meantBy(pointOf(event)) !== null
+    },
+  }
+}

@@ -1,0 +1,115 @@
+import { useElementSize } from '@vueuse/core'
+import { computed, onBeforeUnmount, watch, type ComputedRef, type Ref } from 'vue'
+import type { MessageMark } from '../../../contract/session.ts'
+import { purposeOf } from '../../../core/model/purpose.ts'
+import { cardOf } from '../../../core/protocol/cards.ts'
+import { nodeSpans } from '../../../core/trace/node-spans.ts'
+import { clusterAtStart } from '../../../core/trace/playback.ts'
+import { drawOn } from '../../kit/drawing.ts'
+import { useSettings } from '../../shell/settings.ts'
+import { colourOf } from '../../shell/theme-colours.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useCauses } from '../inspector/causes.ts'
+import { drawSpaceTime, type SpaceTimePicture } from './draw-space-time.ts'
+import { playedLook } from '../stores/played-frame.ts'
+import { useReplay } from '../stores/replay.ts'
+import { useSelection } from '../stores/selection.ts'
+import { useSession } from '../stores/session.ts'
+import { useShownPurposes } from '../topology/shown-purposes.ts'
+import { spaceTime, type Plot, type SpaceTime } from './space-time.ts'
+import type { TimeView } from '../timeline/time-view.ts'
+import { useMessageFocus } from './use-message-focus.ts'
+import { useSpanMessages } from './use-span-messages.ts'
+
+export interface SpaceTimeCanvas {
+  readonly plot: ComputedRef<Plot>
+  readonly messages: ComputedRef<SpaceTime>
+  /** Of the messages in sight those nearest to the shown moment, in the order of time: the keyboard goes through them. */
+  readonly near: ComputedRef<readonly MessageMark[]>
+  /** One of so many messages is shown. */
+  readonly oneOf: ComputedRef<number>
+}
+
+const nearMax = 40
+/** Up to this many messages are drawn as lines even if they are nearly vertical, as those of a local live cluster are. */
+const unfoldedMax = 250
+
+/** The picture of messages over time; drawn again, once a frame, when anything in it changes. */
+export function useSpaceTime(
+  canvas: Ref<HTMLCanvasElement | null>,
+  frame: Ref<HTMLElement | null>,
+  view: TimeView,
+): SpaceTimeCanvas {
+  const bench = useBench()
+  const selection = useSelection()
+  const causes = useCauses()
+  const settings = useSettings()
+  const { width, height } = useElementSize(frame)
+  const { hidden } = useShownPurposes()
+  const sample = useSpanMessages(view)
+  const lanes = useLanes()
+
+  const plot = computed<Plot>(() => ({
+    width: width.value,
+    height: height.value,
+    ids: bench.ids,
+    span: view.span,
+  }))
+  const purposes = computed(() => cardOf(bench.experiment.protocol).messages)
+  const isShown = ({ type }: MessageMark): boolean =>
+    !hidden.value.has(purposeOf(purposes.value, type).purpose)
+  const marks = computed(() => sample.value.sample.filter(isShown))
+  useMessageFocus(view, isShown)
+  const each = computed(() => sample.value.of / Math.max(1, sample.value.sample.length))
+  /** Marks that move on with the run are nothing for the keyboard. */
+  const standsStill = computed(
+    () => bench.mode === 'replay' || bench.pastUs !== null || bench.phase === 'paused',
+  )
+  const messages = computed(() =>
+    spaceTime(marks.value, plot.value, purposes.value, { ranUs: bench.ranUs, each: each.value, unfoldedMax }),
+  )
+  let request = 0
+
+  function draw(): void {
+    request = 0
+    const picture = {
+      plot: plot.value,
+      lanes: lanes.value,
+      messages: messages.value,
+      nowUs: bench.nowUs,
+      ranUs: bench.ranUs,
+      chosen: selection.message?.id ?? null,
+      lit: causes.lit,
+      colour: colourOf,
+    }
+    drawOn(canvas.value, width.value, height.value, (context) => drawSpaceTime(context, picture))
+  }
+
+  watch(
+    [messages, lanes, () => bench.nowUs, () => selection.message, () => causes.lit, () => settings.theme],
+    () => (request ||= requestAnimationFrame(draw)),
+    { flush: 'post', immediate: true },
+  )
+  onBeforeUnmount(() => cancelAnimationFrame(request))
+  const near = computed(() => (standsStill.value ? nearest(messages.value, bench.nowUs) : []))
+  return { plot, messages, near, oneOf: computed(() => Math.round(each.value)) }
+}
+
+function nearest({ lines }: SpaceTime, nowUs: number): readonly MessageMark[] {
+  const shown = lines.map(({ mark }) => mark).sort((a, b) => a.sentUs - b.sentUs)
+  const before = shown.findLastIndex(({ sentUs }) => sentUs <= nowUs) + 1
+  const from = Math.max(0, Math.min(before - nearMax / 2, shown.length - nearMax))
+  return shown.slice(from, from + nearMax)
+}
+
+/** Who was what, from when to when. */
+function useLanes(): ComputedRef<SpaceTimePicture['lanes']> {
+  const bench = useBench()
+  const session = useSession()
+  const replay = useReplay()
+  return computed(() =>
+    bench.mode === 'replay'
+      ? nodeSpans(replay.story.before, replay.story.events, playedLook)
+      : nodeSpans(clusterAtStart(bench.ids), session.story, playedLook),
+  )
+}

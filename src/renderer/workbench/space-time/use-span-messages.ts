@@ -1,0 +1,58 @@
+import { computed, shallowRef, watch, type ComputedRef } from 'vue'
+import type { MessageSample } from '../../../contract/session.ts'
+import { lab } from '../../api/lab.ts'
+import { newest } from '../../kit/newest.ts'
+import { useNotices } from '../../shell/notices.ts'
+import { useBench } from '../stores/workbench.ts'
+import { heardWithin } from '../stores/heard-messages.ts'
+import { useSession } from '../stores/session.ts'
+import type { Span, TimeView } from '../timeline/time-view.ts'
+
+/** More lines than these nobody can follow. */
+const shownMax = 4_000
+
+interface Answer extends MessageSample, Span {
+  readonly runId: string
+}
+
+/** The messages of the part of the run that the time axis shows; of a part that still grows, those that were heard of. */
+export function useSpanMessages(view: TimeView): ComputedRef<MessageSample> {
+  const bench = useBench()
+  const session = useSession()
+  const answer = shallowRef<Answer | null>(null)
+  const runId = computed(() => {
+    const isWritten = bench.phase === 'done' || view.span.untilUs < bench.ranUs
+    return bench.mode === 'replay' || (isWritten && !bench.isLight) ? bench.runId : null
+  })
+
+  const ask = newest(async ({ id, span }: { readonly id: string; readonly span: Span }) => {
+    if (isKnown(answer.value, id, span)) return
+    // A little more than is shown, for those who move on.
+    const marginUs = Math.round((span.untilUs - span.fromUs) / 4)
+    const fromUs = Math.max(0, Math.round(span.fromUs) - marginUs)
+    const untilUs = Math.round(span.untilUs) + marginUs
+    const question = { fromUs, untilUs, node: null, countMax: shownMax }
+    const writtenUs = bench.phase === 'done' ? untilUs : Math.min(untilUs, bench.ranUs)
+    const found = await lab().request('runs.messages', id, question)
+    if (runId.value === id) answer.value = { ...found, fromUs, untilUs: writtenUs, runId: id }
+  })
+  watch(
+    [runId, () => view.span],
+    ([id, span]) => {
+      if (id !== null) ask({ id, span }).catch(useNotices().complain)
+    },
+    { immediate: true },
+  )
+  return computed(() => {
+    if (runId.value === null) return heardWithin(session.heard, view.span, shownMax)
+    return answer.value?.runId === runId.value ? answer.value : { sample: [], of: 0 }
+  })
+}
+
+/** A part of which every message is here need not be asked for again; of a sample a closer look shows more. */
+function isKnown(answer: Answer | null, id: string, { fromUs, untilUs }: Span): boolean {
+  if (answer === null || answer.runId !== id) return false
+  const isWithin = answer.fromUs <= fromUs && answer.untilUs >= untilUs
+  const isClose = untilUs - fromUs > (answer.untilUs - answer.fromUs) / 2
+  return isWithin && (answer.of <= answer.sample.length || isClose)
+}

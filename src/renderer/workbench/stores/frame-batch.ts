@@ -1,0 +1,24 @@
+import type { MessageMark, SessionFrame } from '../../../contract/session.ts'
+
+type MessageDelta = Pick<SessionFrame, 'messages' | 'retold'>
+
+/** Merges the message deltas of consecutive frames. A message that is sent and updated within them appears once, updated. */
+export function messageBatch(frames: readonly MessageDelta[]): MessageDelta {
+  const sent = new Map<number, MessageMark>()
+  const updated = new Map<number, MessageMark>()
+  let of = 0
+  for (const { messages, retold } of frames) {
+    of += messages.of
+    for (const mark of messages.sample) sent.set(mark.id, mark)
+    for (const mark of retold) (sent.has(mark.id) ? sent : updated).set(mark.id, mark)
+  }
+  return { messages: { sample: [...sent.values()], of }, retold: [...updated.values()] }
+}
+
+/** Collects the frames that arrive during one task, so that a slow renderer drops pictures instead of falling behind. */
+export function batched(handle: (...frames: readonly SessionFrame[]) => void): (frame: SessionFrame) => void {
+  const queued: SessionFrame[] = []
+  return (frame) => {
+    if (queued.push(frame) === 1) setTimeout(() => handle(...queued.splice(0)))
+  }
+}

@@ -1,0 +1,34 @@
+import type { MessageMark, MessageSample, SessionFrame } from '../../../contract/session.ts'
+import { thinned } from '../../../core/base/thinned.ts'
+
+/** So many of the newest messages are kept for whoever looks back. */
+const heardMax = 10_000
+
+/** `standsFor`: so many were sent for each one that its frame told of; absent: it told of all. */
+export type HeardMark = MessageMark & { readonly standsFor?: number }
+
+/** The messages of a run that goes on, with what one more frame tells of them; newest last. */
+export function heardAfter(
+  heard: readonly HeardMark[],
+  { messages: { sample, of }, retold }: Pick<SessionFrame, 'messages' | 'retold'>,
+): readonly HeardMark[] {
+  if (sample.length + retold.length === 0) return heard
+  const standsFor = of / sample.length
+  const all = [...heard, ...(standsFor > 1 ? sample.map((mark) => ({ ...mark, standsFor })) : sample)]
+  for (const mark of retold) {
+    // It was sent a moment ago, mostly.
+    const place = all.findLastIndex(({ id }) => id === mark.id)
+    if (place >= 0) all[place] = { ...all[place], ...mark }
+  }
+  return all.length > heardMax ? all.slice(-heardMax) : all
+}
+
+export function heardWithin(
+  heard: readonly HeardMark[],
+  { fromUs, untilUs }: { readonly fromUs: number; readonly untilUs: number },
+  countMax: number,
+): MessageSample {
+  const within = heard.filter(({ sentUs, endUs }) => sentUs <= untilUs && (endUs ?? Infinity) >= fromUs)
+  const of = Math.round(within.reduce((sum, { standsFor = 1 }) => sum + standsFor, 0))
+  return { sample: thinned(within, countMax), of }
+}

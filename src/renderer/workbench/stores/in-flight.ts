@@ -1,0 +1,46 @@
+import { defineStore } from 'pinia'
+import { computed, shallowRef, watch } from 'vue'
+import type { UnderWay } from '../../../contract/session.ts'
+import type { Sentence } from '../../../core/model/sentence.ts'
+import { lab } from '../../api/lab.ts'
+import { newest } from '../../kit/newest.ts'
+import { useBench } from './workbench.ts'
+import { lastStep } from '../inspector/last-step.ts'
+import { useSession } from './session.ts'
+
+/** What can happen next in the run on the bench; known only while time stands still. */
+export const useUnderWay = defineStore('under-way', () => {
+  const bench = useBench()
+  const session = useSession()
+  const known = shallowRef<UnderWay | null>(null)
+  const isPaused = computed(() => !bench.isPast && bench.phase === 'paused')
+
+  /** What the last step did, and from when on. */
+  const step = shallowRef<{ readonly did: Sentence; readonly sinceUs: number } | null>(null)
+
+  const ask = newest(async () => {
+    try {
+      const found = await lab().request('session.underWay')
+      const { value: before } = known
+      known.value = isPaused.value ? found : null
+      if (before === null || before.atUs === found.atUs) return
+      const did = lastStep(before, found, session.heard)
+      step.value = did === null ? null : { did, sinceUs: before.atUs }
+    } catch {
+      // The run has gone on or ended meanwhile.
+      known.value = null
+    }
+  })
+  /** After something was done to it. */
+  const refresh = (): Promise<void> => ask(undefined)
+
+  watch(
+    [isPaused, () => bench.ranUs, () => session.heard],
+    () => {
+      if (isPaused.value) void refresh()
+      else known.value = step.value = null
+    },
+    { immediate: true },
+  )
+  return { known, step, refresh }
+})

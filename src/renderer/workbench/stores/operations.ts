@@ -1,0 +1,105 @@
+import { defineStore } from 'pinia'
+import { computed, shallowRef, watch } from 'vue'
+import type { EventWindow } from '../../../contract/run.ts'
+import type { ClientId } from '../../../core/model/identity.ts'
+import type { Operation } from '../../../core/model/operation.ts'
+import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'
+import { lab } from '../../api/lab.ts'
+import { newest } from '../../kit/newest.ts'
+import { useNotices } from '../../shell/notices.ts'
+import { useBench } from './workbench.ts'
+import { useSession } from './session.ts'
+
+/** Of a recorded run so many events around the shown moment are held. */
+const eventsMax = 4_000
+
+/** What clients asked and were answered, up to the shown moment; of a long recorded run the last of it. */
+export const useOperations = defineStore('operations', () => {
+  const bench = useBench()
+  const session = useSession()
+  const recorded = shallowRef<EventWindow | null>(null)
+  /** The run whose recording is read: a saved run, or a running one at a moment whose operations have expired. */
+  const recordedId = computed(() =>
+    bench.mode === 'replay' || bench.nowUs <= session.expired.untilUs ? bench.runId : null,
+  )
+
+  const look = newest(async (id: string) => {
+    const found = await lab().request('runs.window', id, {
+      fromUs: 0,
+      untilUs: Number.MAX_SAFE_INTEGER,
+      countMax: eventsMax,
+      nearUs: Math.round(bench.nowUs),
+      lanes: ['operations'],
+      kinds: null,
+      node: null,
+    })
+    // Another run was opened, or this one closed, while the answer was on its way.
+    if (recordedId.value === id) recorded.value = found
+  })
+
+  function isHeld(atUs: number): boolean {
+    if (recorded.value === null) return false
+    const { events, of } = recorded.value
+    return events.length === of || (atUs >= events[0]!.timeUs && atUs <= events.at(-1)!.timeUs)
+  }
+
+  watch(recordedId, () => (recorded.value = null), { flush: 'sync' })
+  watch(
+    () => [recordedId.value, bench.nowUs] as const,
+    ([id, timeUs]) => {
+      if (id !== null && !isHeld(timeUs)) look(id).catch(useNotices().complain)
+    },
+    { immediate: true },
+  )
+
+  /** In their order. In a recorded run some of them may lie behind the shown moment. */
+  const events = computed<readonly TraceEvent[]>(() =>
+    recordedId.value !== null ? (recorded.value?.events ?? []) : session.operations,
+  )
+  return { events }
+})
+
+/** One operation of a client, as far as it has come. */
+export interface Asked {
+  readonly client: ClientId
+  readonly operation: Operation
+  readonly sinceUs: number
+  /** Null: it waits. */
+  readonly answer: EventOf<'completed'> | null
+}
+
+/** What a client asked under that number, as far as the events tell. */
+export function askedAs(events: readonly TraceEvent[], client: ClientId, op: number): Asked | null {
+  const own = events.filter(
+    (event): event is EventOf<'invoked' | 'completed'> =>
+      (event.kind === 'invoked' || event.kind === 'completed') && event.client === client && event.op === op,
+  )
+  const [asked] = own
+  if (asked?.kind !== 'invoked') return null
+  const answer = own.find((event): event is EventOf<'completed'> => event.kind === 'completed') ?? null
+  return { client, operation: asked.operation, sinceUs: asked.timeUs, answer }
+}
+
+/** What each of these clients asked last, up to that moment, in their order. */
+export function lastAsked(
+  events: readonly TraceEvent[],
+  clients: readonly ClientId[],
+  untilUs: number,
+): Asked[] {
+  const found = new Map<ClientId, Asked>()
+  const answers = new Map<ClientId, EventOf<'completed'>>()
+  for (let i = events.length - 1; i >= 0 && found.size < clients.length; i--) {
+    const event = events[i]!
+    if (event.timeUs > untilUs || (event.kind !== 'invoked' && event.kind !== 'completed')) continue
+    const { client, op } = event
+    if (found.has(client)) continue
+    if (event.kind === 'completed') {
+      if (!answers.has(client)) answers.set(client, event)
+      continue
+    }
+    const last = answers.get(client)
+    const answer = last?.op === op ? last : null
+    found.set(client, { client, operation: event.operation, sinceUs: event.timeUs, answer })
+  }
+  return clients.flatMap((client) => found.get(client) ?? [])
+}

@@ -1,0 +1,103 @@
+import type { RoleShape } from '../../../core/model/node-view.ts'
+import { sentence, type Sentence } from '../../../core/model/sentence.ts'
+import { linkTroubles, type ToldFault } from '../../../core/fault/trouble.ts'
+import type { Link } from '../../../core/fault/partition.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+import { injectionOf } from '../../../core/trace/injection.ts'
+import type { PlayedCluster, PlayedNode } from '../../../core/trace/playback.ts'
+import { wordsOf } from '../../../core/i18n/catalogue.ts'
+import type { NodeFrame } from '../../../contract/session.ts'
+import { nodeLook, type NodeLook } from '../topology/node-look.ts'
+
+const shapes: readonly RoleShape[] = ['leader', 'candidate', 'follower', 'learner', 'blocked', 'outside']
+
+/** A recorded cluster as a small picture shows it: its nodes, cut links and active faults. */
+export function playedPicture(
+  { nodes, faults }: PlayedCluster,
+  ids: readonly NodeId[],
+  protocol = '',
+): {
+  readonly nodes: readonly NodeFrame[]
+  readonly cut: ReadonlySet<Link>
+  readonly faults: readonly ToldFault[]
+} {
+  const told = faults.map((event) => ({ kind: event.faultKind, ...injectionOf(event) }))
+  return { nodes: playedFrames(nodes, protocol), cut: linkTroubles(told, ids).cut, faults: told }
+}
+
+/**
+ * Marks the targets of a crash as down from its injection on. A live run records the crash only when the node's thread has
+ * exited, which on a busy machine is later than the moment that a thumbnail captions "crashes".
+ */
+export function withPendingCrashes(
+  cluster: PlayedCluster,
+  events: readonly TraceEvent[],
+  atUs: number,
+): PlayedCluster {
+  const crashes = cluster.faults.filter(({ faultKind }) => faultKind === 'crash')
+  const isPending = (node: NodeId): boolean => {
+    const start = events.findLast(
+      (event) => event.kind === 'started' && event.node === node && event.timeUs <= atUs,
+    )
+    return crashes.some(({ targets, seq }) => targets.includes(node) && seq > (start?.seq ?? 0))
+  }
+  const nodes = cluster.nodes.map((one) =>
+    isPending(one.node) ? { ...one, up: false, paused: false, role: null } : one,
+  )
+  return { ...cluster, nodes }
+}
+
+/** A follower goes into a later epoch without taking another role: its own is shown only while that is the latest, and led. */
+export function playedFrames(nodes: readonly PlayedNode[], protocol = ''): NodeFrame[] {
+  const latest = Math.max(...nodes.map(({ role }) => role?.epoch ?? 0))
+  const isLed = nodes.some(({ role }) => role?.leads === true && role.epoch === latest)
+  return nodes.map((node) => {
+    const frame = playedFrame(node, protocol)
+    const { view } = frame
+    const isUnsure = view?.role.endsWith('.follower') === true && (view.epoch < latest || !isLed)
+    return isUnsure ? { ...frame, view: { ...view, epochText: null } } : frame
+  })
+}
+
+/**
+ * A recorded node as a frame: role and epoch are known from the trace, its memory is not. Where the protocol has followers,
+ * a node that has taken no role yet is one.
+ */
+export function playedFrame(played: PlayedNode, protocol = ''): NodeFrame {
+  const { node, up, paused, role } = played
+  if (!up) return { node, up, paused, view: null }
+  const first = `${protocol}.role.follower`
+  const view = {
+    role: role?.role ?? (first in wordsOf('en') ? first : ''),
+    shape: shapeOf(role?.role ?? '', role?.leads ?? false),
+    leads: role?.leads ?? false,
+    epoch: role?.epoch ?? 0,
+    epochText: role === null || role.epoch === 0 ? null : epochSentence(role.role, role.epoch),
+    leader: null,
+    progress: { decided: 0, length: 0 },
+    facts: [],
+    log: [],
+    trouble: null,
+    store: {},
+  }
+  return { node, up, paused, view }
+}
+
+/** How a recorded node is drawn; before its first life it is not there yet. */
+export function playedLook(node: PlayedNode): NodeLook {
+  return node.incarnation === 0 ? 'idle' : nodeLook(playedFrame(node))
+}
+
+/** A protocol whose epoch is a plain number has a word for it beside its roles: `raft.role.leader`, `raft.epoch`. */
+function epochSentence(role: string, number: number): Sentence {
+  const own = role.replace(/\.role\..*$/, '.epoch')
+  return sentence(own in wordsOf('en') ? own : 'trace.epoch', { number })
+}
+
+/** `raft.role.candidate` is drawn as a candidate; a word that names no shape is drawn as a follower. */
+function shapeOf(role: string, leads: boolean): RoleShape {
+  if (leads) return 'leader'
+  const last = role.split('.').at(-1) ?? ''
+  return shapes.find((shape) => last.toLowerCase().includes(shape)) ?? 'follower'
+}

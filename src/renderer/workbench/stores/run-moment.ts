@@ -1,0 +1,44 @@
+import { defineStore } from 'pinia'
+import { computed, ref, shallowRef, watch } from 'vue'
+import type { RunMoment } from '../../../contract/run.ts'
+import { lab } from '../../api/lab.ts'
+import { newest } from '../../kit/newest.ts'
+import { useBench } from './workbench.ts'
+
+/** An answer that is further away from the shown moment than this tells of another one. */
+const lagMaxUs = 500_000
+
+/** What the nodes held at the past moment that is shown: one question, whoever wants to know. */
+export const useRunMoment = defineStore('run-moment', () => {
+  const bench = useBench()
+  const moment = shallowRef<RunMoment | null>(null)
+  const problem = ref('')
+  let asked = ''
+  const runId = computed(() => bench.pastRunId)
+  watch(runId, () => ([moment.value, problem.value, asked] = [null, '', '']), { flush: 'sync' })
+
+  const look = newest(async ({ id, timeUs }: { readonly id: string; readonly timeUs: number }) => {
+    let found: RunMoment | null = null
+    let refusal = ''
+    try {
+      found = await lab().request('runs.moment', id, timeUs)
+    } catch (error) {
+      refusal = error instanceof Error ? error.message : String(error)
+    }
+    // Another run was opened, or this one closed, while the answer was on its way.
+    if (runId.value === id) [moment.value, problem.value] = [found, refusal]
+  })
+
+  function ask(): void {
+    const timeUs = Math.round(bench.nowUs)
+    const id = runId.value
+    if (id === null || `${id} ${timeUs}` === asked) return
+    asked = `${id} ${timeUs}`
+    void look({ id, timeUs })
+  }
+
+  const isNear = computed(
+    () => moment.value !== null && Math.abs(moment.value.atUs - bench.nowUs) <= lagMaxUs,
+  )
+  return { moment, problem, isNear, ask }
+})

@@ -1,0 +1,58 @@
+import { shallowRef, type ShallowRef } from 'vue'
+import type { Experiment } from '../../../core/experiment/experiment.ts'
+import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
+import { cards } from '../../../core/protocol/cards.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+import { narrate, type Explain } from '../../../core/narrative/narration.ts'
+import { joined } from './joined-events.ts'
+import { expiredCount, withRecentNotes } from './retention.ts'
+
+/** The events that the page holds of the current run. */
+export interface SessionEvents {
+  /** The events of the feed: starts, crashes, role changes, faults and protocol notes. */
+  readonly story: ShallowRef<readonly TraceEvent[]>
+  /** Invocations and completions. */
+  readonly operations: ShallowRef<readonly TraceEvent[]>
+  /** How many operations were dropped from the front of `operations`, and the time of the last dropped event. */
+  readonly expired: ShallowRef<{ readonly count: number; readonly untilUs: number }>
+  readonly add: (events: readonly TraceEvent[], experiment: Experiment) => void
+  readonly clear: () => void
+}
+
+/** Of a long run only the newest events are kept here; the run file has them all. */
+const storyMax = 20_000
+const operationEventsMax = 100_000
+const noneExpired = { count: 0, untilUs: -Infinity }
+
+export function sessionEvents(): SessionEvents {
+  const story = shallowRef<readonly TraceEvent[]>([])
+  const operations = shallowRef<readonly TraceEvent[]>([])
+  const expired: SessionEvents['expired'] = shallowRef(noneExpired)
+
+  function add(events: readonly TraceEvent[], experiment: Experiment): void {
+    const isSandbox = isOpenEnded(experiment)
+    const protocol = cards.find(({ id }) => id === experiment.protocol)
+    const explain: Explain = (note, node) => protocol?.explain(note, node) ?? null
+    const told = events.filter((event) => narrate(event, explain).length > 0)
+    if (told.length > 0) {
+      const all = joined(story.value, told)
+      story.value = (isSandbox ? withRecentNotes(all) : all).slice(-storyMax)
+    }
+    const done = events.filter((event) => event.kind === 'invoked' || event.kind === 'completed')
+    if (done.length === 0) return
+    const all = joined(operations.value, done)
+    const first = Math.max(all.length - operationEventsMax, isSandbox ? expiredCount(all) : 0)
+    operations.value = all.slice(first)
+    if (first === 0) return
+    const count = all.slice(0, first).filter(({ kind }) => kind === 'invoked').length
+    expired.value = { count: expired.value.count + count, untilUs: all[first - 1]!.timeUs }
+  }
+
+  function clear(): void {
+    story.value = []
+    operations.value = []
+    expired.value = noneExpired
+  }
+
+  return { story, operations, expired, add, clear }
+}

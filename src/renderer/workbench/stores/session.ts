@@ -1,0 +1,139 @@
+import { until } from '@vueuse/core'
+import { defineStore } from 'pinia'
+import { computed, markRaw, shallowRef } from 'vue'
+import type { Experiment } from '../../../core/experiment/experiment.ts'
+import type { DeedAction } from '../../../core/model/intervention.ts'
+import type { Fault } from '../../../core/model/fault.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
+import type { Measures } from '../../../core/measure/measures.ts'
+import type { NodeView } from '../../../core/model/node-view.ts'
+import type { Verdict } from '../../../core/model/verdict.ts'
+import type {
+  MessageMark,
+  MessageSample,
+  NodeFrame,
+  SessionFrame,
+  SessionState,
+} from '../../../contract/session.ts'
+import { lab } from '../../api/lab.ts'
+import { batched, messageBatch } from './frame-batch.ts'
+import { heardAfter, type HeardMark } from './heard-messages.ts'
+import { recentMessages } from './retention.ts'
+import { sessionEvents } from './session-events.ts'
+import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
+
+const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'paused', 'finishing']
+
+/** The run on the bench, as its frames tell it. */
+export const useSession = defineStore('session', () => {
+  const state = shallowRef<SessionState | null>(null)
+  const nodes = shallowRef<readonly NodeFrame[]>([])
+  /** How nodes that are down were last seen. */
+  const fallen = markRaw(new Map<NodeId, NodeView>())
+  const verdicts = shallowRef<readonly Verdict[] | null>(null)
+  const measures = shallowRef<Measures | null>(null)
+  const events = sessionEvents()
+  const { story, operations, expired } = events
+  const messages = shallowRef<MessageSample>({ sample: [], of: 0 })
+  /** Messages told before, of whose end more is known now. */
+  const retold = shallowRef<readonly MessageMark[]>([])
+  /** The newest sampled messages, newest last. */
+  const heard = shallowRef<readonly HeardMark[]>([])
+  const isOn = computed(() => {
+    const phase = state.value?.phase
+    return phase !== undefined && phase !== 'done' && phase !== 'failed'
+  })
+  const acceptsFaults = computed(() => state.value?.phase === 'running' || state.value?.phase === 'paused')
+  /** The run that was put away last: a frame of it that was still on its way does not bring it back. */
+  let putAwayId: string | null = null
+
+  const listen = (): (() => void) => lab().listen('session', batched(see))
+
+  /** Catches up with a run that is on the bench already. */
+  async function load(): Promise<void> {
+    const frame = await lab().request('session.get')
+    if (frame === null) return
+    if (state.value === null) return see(frame)
+    // A frame of the stream was faster; it says what is new and not what is known.
+    if (state.value.runId !== frame.state.runId) return
+    verdicts.value ??= frame.verdicts
+    measures.value ??= frame.measures
+  }
+
+  /** Watchers see only the last value that a ref had within a tick, so the frames' messages are published once. */
+  function see(...frames: readonly SessionFrame[]): void {
+    const wanted = frames.filter((frame) => frame.state.runId !== putAwayId)
+    wanted.forEach(apply)
+    const batch = messageBatch(wanted.filter((frame) => frame.state.runId === state.value?.runId))
+    messages.value = batch.messages
+    retold.value = batch.retold
+  }
+
+  function apply(frame: SessionFrame): void {
+    if (frame.state.runId !== state.value?.runId) clear()
+    state.value = frame.state
+    for (const { node, view } of nodes.value) if (view !== null) fallen.set(node, view)
+    // When the clients are done the cluster is taken down; the picture keeps how it stood.
+    if (shownPhases.includes(frame.state.phase) && frame.nodes.some(({ up }) => up)) nodes.value = frame.nodes
+    else if (frame.state.phase === 'running') nodes.value = frame.nodes
+    // It was over before this page came.
+    else if (frame.state.phase === 'done' && nodes.value.length === 0) nodes.value = frame.nodes
+    const allHeard = heardAfter(heard.value, frame)
+    heard.value = isOpenEnded(frame.state.experiment) ? recentMessages(allHeard) : allHeard
+    if (frame.verdicts !== null) verdicts.value = frame.verdicts
+    if (frame.measures !== null) measures.value = frame.measures
+    if (frame.events.length > 0) events.add(frame.events, frame.state.experiment)
+  }
+
+  function clear(): void {
+    nodes.value = []
+    fallen.clear()
+    verdicts.value = null
+    measures.value = null
+    events.clear()
+    heard.value = []
+  }
+
+  /** Clears the bench of a run that is over or was discarded. */
+  function putAway(): void {
+    putAwayId = state.value?.runId ?? null
+    state.value = null
+    clear()
+  }
+
+  /** Finishes the run in progress, and waits until it is saved, has failed or was replaced. */
+  async function finishAndWait(): Promise<void> {
+    const { runId, phase } = state.value!
+    if (phase !== 'finishing' && phase !== 'judging') await finish()
+    await until(() => !isOn.value || state.value?.runId !== runId).toBe(true)
+  }
+
+  /** Replaces the current run. A sandbox is saved first, because it cannot be run again. */
+  async function start(experiment: Experiment): Promise<void> {
+    if (isOn.value && isOpenEnded(state.value!.experiment)) await finishAndWait()
+    const started = await lab().request('session.start', experiment)
+    if (state.value?.runId === started.runId) return
+    clear()
+    state.value = started
+  }
+
+  const inject = (fault: Fault): Promise<string> => lab().request('session.inject', fault)
+  const heal = (id: string): Promise<void> => lab().request('session.heal', id)
+  async function healAll(): Promise<void> {
+    await Promise.all((state.value?.activeFaults ?? []).map(({ id }) => heal(id)))
+  }
+  const pause = (): Promise<void> => lab().request('session.pause')
+  const resume = (): Promise<void> => lab().request('session.resume')
+  const step = (): Promise<void> => lab().request('session.step')
+  const setSpeed = (speed: number): Promise<void> => lab().request('session.setSpeed', speed)
+  const finish = (): Promise<void> => lab().request('session.finish')
+  async function discard(): Promise<void> {
+    await lab().request('session.discard')
+    putAway()
+  }
+  const act = (deed: DeedAction): Promise<void> => lab().request('session.act', deed)
+
+  const commands = { start, inject, heal, healAll, pause, resume, step, setSpeed, finish, discard, act }
+  const picture = { state, nodes, fallen, verdicts, measures, story, operations, messages, retold, heard }
+  return { ...picture, expired, isOn, acceptsFaults, ...commands, finishAndWait, listen, load, see, putAway }
+})

@@ -1,0 +1,144 @@
+import { defineStore } from 'pinia'
+import { computed } from 'vue'
+import type { Experiment } from '../../../core/experiment/experiment.ts'
+import { distancesTold } from '../../../core/fault/distance.ts'
+import { linkTroubles, type ToldFault } from '../../../core/fault/trouble.ts'
+import { nodeIds } from '../../../core/model/identity.ts'
+import { cards } from '../../../core/protocol/cards.ts'
+import type { Card } from '../../../core/protocol/contract.ts'
+import { narrate, type Explain } from '../../../core/narrative/narration.ts'
+import { clusterAfter, clusterAt } from '../../../core/trace/playback.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+import { injectionOf } from '../../../core/trace/injection.ts'
+import type { NodeFrame } from '../../../contract/session.ts'
+import { playedFrame, playedFrames } from './played-frame.ts'
+import { useDraft } from '../../experiment/draft.ts'
+import { useDeadlines } from '../../runs/deadlines.ts'
+import { useReplay } from './replay.ts'
+import { useSelection } from './selection.ts'
+import { useSession } from './session.ts'
+import { happenings } from '../timeline/timed-run.ts'
+
+/** The time axis shows this much of a longer run while it is running. */
+export const slidingWindowUs = 20_000_000
+
+/** What stands on the bench: a run that goes on or is over, a recorded run, or nothing but the draft. */
+export const useBench = defineStore('bench', () => {
+  const session = useSession()
+  const replay = useReplay()
+  const draft = useDraft()
+  const deadlines = useDeadlines()
+  const selection = useSelection()
+
+  const mode = computed<'empty' | 'session' | 'replay'>(() => {
+    if (replay.isOpen) return 'replay'
+    return session.state === null ? 'empty' : 'session'
+  })
+  const experiment = computed<Experiment>((before) => {
+    if (mode.value === 'replay') return replay.detail!.experiment
+    const told = session.state?.experiment
+    if (told === undefined) return draft.experiment
+    // Every frame brings a copy, and its storm and budget are not to be worked out for each.
+    return before !== undefined && JSON.stringify(before) === JSON.stringify(told) ? before : told
+  })
+  const protocol = computed<Card | null>(
+    () => cards.find(({ id }) => id === experiment.value.protocol) ?? null,
+  )
+  const explain = computed<Explain>(() => (note, node) => protocol.value?.explain(note, node) ?? null)
+  /** The nodes of what is shown; before a run, of the draft. */
+  const ids = computed(() => nodeIds(experiment.value.nodes))
+  /** How far the run came. */
+  const ranUs = computed(() =>
+    mode.value === 'replay' ? replay.detail!.summary.durationUs : (session.state?.nowUs ?? 0),
+  )
+  /** The moment that is looked back at while the run goes on; null: the newest one is shown. */
+  const pastUs = computed(() =>
+    mode.value === 'session' && (session.isOn || replay.isSaving) ? selection.pinnedUs : null,
+  )
+  const isPast = computed(() => mode.value === 'replay' || pastUs.value !== null)
+  /** The run whose recording tells of the shown moment; null: frames do, or nobody. */
+  const pastRunId = computed(() => (isPast.value ? runId.value : null))
+  const isLight = computed(() => experiment.value.recording === 'light')
+  /** The moment that everything shows. */
+  const nowUs = computed(() => (mode.value === 'replay' ? replay.timeUs : (pastUs.value ?? ranUs.value)))
+  /** Where the time axis ends. */
+  const endUs = computed(() => {
+    if (mode.value === 'replay') return Math.max(1, replay.endUs)
+    const plannedUs = Math.max(experiment.value.durationSeconds * 1_000_000, ranUs.value)
+    if (mode.value === 'empty') return plannedUs
+    // The axis of a long run grows with it, in whole seconds, and leaves room ahead of the playhead.
+    const aheadUs = Math.ceil((ranUs.value + slidingWindowUs / 8) / 1_000_000) * 1_000_000
+    return Math.min(plannedUs, Math.max(slidingWindowUs, aheadUs))
+  })
+  const recordedFaults = computed(() => (mode.value === 'replay' ? replay.faultEvents : session.story))
+  const distances = computed(() => distancesTold(experiment.value.faults, recordedFaults.value))
+  /** What the feed tells; of a long run only what happened around the shown moment. */
+  const story = computed(() =>
+    happenings(mode.value === 'replay' ? replay.story.events.filter(isTold) : session.story, distances.value),
+  )
+  /** At least every beginning and end of a fault. */
+  const faultEvents = computed(() => happenings(recordedFaults.value, distances.value))
+  function isTold(event: TraceEvent): boolean {
+    return narrate(event, explain.value).length > 0
+  }
+  const played = computed(() => {
+    if (mode.value === 'replay') return clusterAfter(replay.story.before, replay.story.events, nowUs.value)
+    return pastUs.value === null ? null : clusterAt(session.story, ids.value, pastUs.value)
+  })
+  const nodes = computed<readonly NodeFrame[]>(() => {
+    if (played.value !== null) return playedFrames(played.value.nodes, protocol.value?.id)
+    if (session.state === null) return []
+    return phase.value === 'done' ? asItEnded() : session.nodes
+  })
+  /** The last frame may be older than the healing at the end: who came back since then is shown as the trace has it. */
+  function asItEnded(): readonly NodeFrame[] {
+    const ended = new Map(clusterAt(story.value, ids.value, Infinity).nodes.map((one) => [one.node, one]))
+    return session.nodes.map((frame) => {
+      const last = ended.get(frame.node)
+      return frame.up || last === undefined ? frame : playedFrame(last)
+    })
+  }
+  const faults = computed(() => lasting.value.filter(({ id }) => !distances.value.has(id)))
+  const lasting = computed<readonly (ToldFault & { readonly id: string })[]>(() => {
+    if (played.value !== null)
+      return played.value.faults.map((event) => ({
+        id: event.fault,
+        kind: event.faultKind,
+        ...injectionOf(event),
+      }))
+    return (session.state?.activeFaults ?? []).map(({ id, fault, targets, sides }) => ({
+      id,
+      kind: fault.kind,
+      targets,
+      action: fault,
+      sides,
+    }))
+  })
+  const troubles = computed(() => linkTroubles(faults.value, ids.value))
+  const verdicts = computed(() => (mode.value === 'replay' ? replay.detail!.verdicts : session.verdicts))
+  const measures = computed(
+    () =>
+      deadlines.measuresOf(runId.value) ??
+      (mode.value === 'replay' ? replay.detail!.measures : session.measures),
+  )
+  const phase = computed(() => (mode.value === 'replay' ? 'done' : (session.state?.phase ?? null)))
+  const runId = computed(() =>
+    mode.value === 'replay' ? replay.detail!.summary.id : (session.state?.runId ?? null),
+  )
+
+  const what = { mode, experiment, protocol, explain, ids, runId, phase, isPast, pastRunId, isLight }
+  return {
+    ...what,
+    ranUs,
+    pastUs,
+    nowUs,
+    endUs,
+    story,
+    faultEvents,
+    nodes,
+    faults,
+    troubles,
+    verdicts,
+    measures,
+  }
+})

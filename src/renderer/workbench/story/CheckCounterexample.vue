@@ -1,0 +1,107 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { Verdict } from '../../../core/model/verdict.ts'
+import { answeredSentence, endUs } from '../../../core/narrative/story-proof.ts'
+import { narrate } from '../../../core/narrative/narration.ts'
+import { witnessChart } from '../../../core/report/witness-chart.ts'
+import { shortTimes } from '../../../core/i18n/speak.ts'
+import { checkDefinition, verdictStatement } from '../../../core/i18n/verdict-text.ts'
+import { secondsText } from '../../kit/time-text.ts'
+import { toneOf } from '../../kit/verdict-state.ts'
+import { useWitness } from '../../runs/use-witness.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+import { usePlayhead } from '../timeline/use-playhead.ts'
+import WitnessBars from '../../analysis/WitnessBars.vue'
+
+/** One verdict with everything that it rests on. */
+const factsMax = 3
+
+const { verdict } = defineProps<{ verdict: Verdict }>()
+const { t } = useI18n()
+const speech = useSpeech()
+const bench = useBench()
+const goTo = usePlayhead()
+
+const witness = useWitness(() => verdict)
+const chart = computed(() => witnessChart(witness.value.operations))
+/** What clients were told and cannot all be true; of a long counterexample only the last result, as all of it stands below. */
+const told = computed(() =>
+  [...witness.value.operations]
+    .sort((a, b) => endUs(a) - endUs(b))
+    .filter((_, i, all) => all.length <= factsMax || i === all.length - 1),
+)
+/** Events of the proof that can be told. */
+const proof = computed(() => witness.value.events.filter((event) => narrate(event, bench.explain).length > 0))
+/** The statement of a check that held is its definition already. */
+const definition = computed(() =>
+  verdict.answer === 'ok' ? null : checkDefinition(verdict.check, bench.protocol),
+)
+</script>
+
+<template>
+  <section class="shown" :class="toneOf(verdict)">
+    <h3 class="answer" :class="toneOf(verdict)">
+      {{ speech.say(verdictStatement(verdict, bench.protocol)) }}
+    </h3>
+    <ul v-if="told.length > 0" class="told">
+      <li v-for="operation in told" :key="operation.index">
+        <button class="press-line" type="button" @click="goTo(endUs(operation))">
+          <span class="mono soft at">{{ secondsText(endUs(operation)) }}</span>
+          {{ speech.say(answeredSentence(operation)) }}
+        </button>
+      </li>
+    </ul>
+    <p v-if="definition" class="soft">{{ speech.say(definition) }}</p>
+    <details :open="told.length === 0 && verdict.answer !== 'ok'">
+      <summary class="soft">{{ t('story.argument') }}</summary>
+      <p>{{ shortTimes(speech.say(verdict.sentence)) }}</p>
+      <ol v-if="verdict.witness.reasons.length > 0" class="reasons">
+        <li v-for="(reason, i) in verdict.witness.reasons" :key="i">{{ shortTimes(speech.say(reason)) }}</li>
+      </ol>
+      <WitnessBars v-if="chart" :chart="chart" />
+      <ul v-if="proof.length > 0" class="told">
+        <li v-for="event in proof" :key="event.seq">
+          <button class="press-line" type="button" @click="goTo(event.timeUs)">
+            <span class="mono soft at">{{ secondsText(event.timeUs) }}</span>
+            {{ speech.sayAll(narrate(event, bench.explain)) }}
+          </button>
+        </li>
+      </ul>
+    </details>
+  </section>
+</template>
+
+<style scoped>
+.shown {
+  padding: 0 16px 4px;
+}
+
+h3 {
+  display: block;
+  white-space: normal;
+}
+
+.told {
+  margin: 4px -16px;
+}
+
+.at {
+  flex: none;
+  width: 44px;
+  font-size: var(--size-small);
+}
+
+summary {
+  margin-top: 8px;
+  cursor: pointer;
+}
+
+.reasons {
+  padding-left: 18px;
+  margin-top: 6px;
+  color: var(--text-soft);
+  list-style: decimal;
+}
+</style>

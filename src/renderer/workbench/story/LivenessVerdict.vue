@@ -1,0 +1,43 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { livenessOf } from '../../../core/experiment/budget/liveness.ts'
+import { verdictLabel } from '../../../core/i18n/verdict-text.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+
+/** The liveness verdict of a finished run, whether or not a fault budget enforces it. */
+const { say } = useSpeech()
+const bench = useBench()
+
+const verdict = computed(() => {
+  const { experiment, measures, verdicts, phase, protocol } = bench
+  if (phase !== 'done' || protocol === null || measures === null || verdicts === null) return null
+  return livenessOf({ experiment, measures, verdicts })
+})
+</script>
+
+<template>
+  <p v-if="verdict !== null" class="liveness" data-testid="liveness" :data-answer="verdict.answer">
+    <strong>{{ say(verdictLabel(verdict, null)) }}</strong>
+    <span class="soft">{{ say(verdict.sentence) }}</span>
+  </p>
+</template>
+
+<style scoped>
+.liveness {
+  display: grid;
+  margin: 12px 16px 0;
+}
+
+strong {
+  font-weight: 600;
+}
+
+[data-answer='ok'] strong {
+  color: var(--ok);
+}
+
+[data-answer='illegal'] strong {
+  color: var(--violation);
+}
+</style>

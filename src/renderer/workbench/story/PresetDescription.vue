@@ -1,0 +1,70 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { presetNamed } from '../../../contract/preset.ts'
+import { canonicalJson } from '../../../core/base/canonical-json.ts'
+import type { Json } from '../../../core/base/json.ts'
+import type { Experiment } from '../../../core/experiment/experiment.ts'
+import { usePresets } from '../../experiment/presets.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+
+/** The description of the preset that the experiment on the bench came from. */
+const { t } = useI18n()
+const { language } = useSpeech()
+const bench = useBench()
+const presets = usePresets()
+
+const preset = computed(() => presetNamed(bench.experiment.name, presets.presets))
+const isModified = computed(
+  () => preset.value !== undefined && setupOf(preset.value.experiment) !== setupOf(bench.experiment),
+)
+
+/** The settings that a description relies on. */
+function setupOf({
+  protocol,
+  nodes,
+  config,
+  mutant,
+  workload,
+  faults,
+  storm,
+  disk = {},
+  deeds = [],
+}: Experiment): string {
+  return canonicalJson([
+    protocol,
+    nodes,
+    config,
+    mutant,
+    workload,
+    faults,
+    storm,
+    disk,
+    deeds,
+  ] as unknown as Json)
+}
+</script>
+
+<template>
+  <details v-if="preset !== undefined" class="description" data-testid="preset-description" open>
+    <summary>{{ t(isModified ? 'story.presetModified' : 'story.preset') }}</summary>
+    <p class="soft">{{ preset.story[language] }}</p>
+  </details>
+</template>
+
+<style scoped>
+.description {
+  flex: none;
+  padding: 6px 12px 8px;
+  border-top: 1px solid var(--line);
+  font-size: var(--size-small);
+  line-height: 16px;
+}
+
+.description summary {
+  font-weight: 600;
+  line-height: 24px;
+  cursor: pointer;
+}
+</style>

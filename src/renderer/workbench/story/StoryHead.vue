@@ -1,0 +1,20 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { summaryText } from '../../../core/narrative/summary-text.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useStory } from './story.ts'
+
+/** What the whole run came to, in the place of what has just happened. */
+const { language } = useSpeech()
+const story = useStory()
+const summary = computed(() => story.told && summaryText(story.told, language.value))
+const headline = computed(() => summary.value?.headline)
+const lines = computed(() => summary.value?.lines.join(language.value === 'zh-CN' ? '' : ' '))
+</script>
+
+<template>
+  <div aria-live="polite" data-testid="story-head">
+    <strong :title="headline">{{ headline }}</strong>
+    <span class="soft lines">{{ lines }}</span>
+  </div>
+</template>

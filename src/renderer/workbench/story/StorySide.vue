@@ -1,0 +1,207 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { Verdict } from '../../../core/model/verdict.ts'
+import { verdictLabel } from '../../../core/i18n/verdict-text.ts'
+import { secondsText } from '../../kit/time-text.ts'
+import { useCheckTitle } from '../../kit/use-check-title.ts'
+import { byAnswer, toneOf, verdictState } from '../../kit/verdict-state.ts'
+import { useRunTitle } from '../../runs/use-run-title.ts'
+import { useNavigation } from '../../shell/navigation.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useSelection } from '../stores/selection.ts'
+import { useStory } from './story.ts'
+import { usePlayhead } from '../timeline/use-playhead.ts'
+import AnalyseButton from '../../runs/AnalyseButton.vue'
+import ExportMenu from '../../runs/ExportMenu.vue'
+import Icon from '../../kit/Icon.vue'
+import CheckEvidence from './CheckCounterexample.vue'
+import LivenessVerdict from './LivenessVerdict.vue'
+import OtherCourses from '../debug/WhatIfPanel.vue'
+import ShrinkFigures from '../debug/ShrinkFigures.vue'
+
+/** Beside the story: why it is impossible, or what was checked, and what to try next. */
+const { t } = useI18n()
+const checkTitle = useCheckTitle()
+const { say } = useSpeech()
+const titleOf = useRunTitle()
+const bench = useBench()
+const navigation = useNavigation()
+const selection = useSelection()
+const story = useStory()
+const goTo = usePlayhead()
+
+const top = ref<HTMLElement | null>(null)
+const icons = { ok: 'check', illegal: 'cross', unpromised: 'cross', unknown: 'question' } as const
+const verdicts = computed(() => byAnswer(bench.verdicts ?? []))
+/** The check that the person chose, else the one that decides. */
+const shown = computed(() => {
+  const wanted = selection.check ?? verdictState(bench.verdicts, bench.phase).check
+  return verdicts.value.find(({ check }) => check === wanted) ?? verdicts.value[0] ?? null
+})
+const title = computed(() => {
+  const [worst] = verdicts.value
+  return t(`story.title-${worst === undefined ? 'waiting' : toneOf(worst)}`)
+})
+/** What broke besides it. */
+const broken = computed(() => {
+  const decisive = verdictState(bench.verdicts, bench.phase).check
+  return (story.told?.broken ?? []).filter(({ verdict }) => verdict.check !== decisive)
+})
+/** One broken promise brings others with it, which would look like as many mistakes. */
+const restIsShown = ref(false)
+const allHold = computed(() => verdicts.value.every(({ answer }) => answer === 'ok'))
+const isOnWorkbench = computed(() => navigation.place.view === 'workbench')
+/** What is said of the check stands above the list. */
+function show({ check }: Verdict): void {
+  selection.check = check
+  top.value?.scrollIntoView({ block: 'start' })
+}
+
+async function follow(verdict: Verdict): Promise<void> {
+  show(verdict)
+  if (verdict.atUs !== undefined) await goTo(verdict.atUs)
+}
+
+/** Notes belong to the recorded run. */
+async function note(): Promise<void> {
+  if (bench.mode === 'session') await goTo(bench.nowUs)
+  selection.turnTo('notes')
+}
+</script>
+
+<template>
+  <aside class="side" data-testid="evidence" :aria-label="t('evidence.title')">
+    <header class="head">
+      <h2>{{ title }}</h2>
+      <button
+        class="button quiet narrow"
+        type="button"
+        :aria-label="t('app.close')"
+        @click="selection.storyIsOpen = false"
+      >
+        <Icon name="close" />
+      </button>
+    </header>
+    <div class="body">
+      <div ref="top" />
+      <p v-if="shown === null" class="empty">{{ t('evidence.waiting') }}</p>
+      <CheckEvidence v-else :verdict="shown" />
+      <ShrinkFigures />
+      <section v-if="broken.length > 0">
+        <h3 class="part">{{ t('story.broken') }}</h3>
+        <ul>
+          <li v-for="{ verdict } in restIsShown ? broken : broken.slice(0, 1)" :key="verdict.check">
+            <button class="press-line" type="button" @click="follow(verdict)">
+              <span class="mono soft at">{{
+                verdict.atUs === undefined ? '' : secondsText(verdict.atUs)
+              }}</span>
+              {{ say(verdictLabel(verdict, bench.protocol)) }}
+            </button>
+          </li>
+          <li v-if="broken.length > 1 && !restIsShown">
+            <button class="press-line soft" type="button" aria-expanded="false" @click="restIsShown = true">
+              <span class="at" />{{ t('story.more', { count: broken.length - 1 }) }}
+            </button>
+          </li>
+        </ul>
+      </section>
+      <OtherCourses />
+      <LivenessVerdict v-if="shown?.check !== 'liveness'" />
+      <details v-if="verdicts.length > 1" class="checks">
+        <summary class="part">
+          {{
+            allHold
+              ? t('story.moreHold', { count: verdicts.length - 1 })
+              : t('story.checks', { count: verdicts.length })
+          }}
+        </summary>
+        <ul>
+          <li v-for="verdict in verdicts" :key="verdict.check">
+            <button
+              class="press-line check"
+              type="button"
+              :aria-pressed="verdict.check === shown?.check"
+              @click="show(verdict)"
+            >
+              <span class="answer" :class="toneOf(verdict)">
+                <Icon :name="icons[toneOf(verdict)]" />{{ t(`answer.${toneOf(verdict)}`) }}
+              </span>
+              <span class="name">{{ checkTitle(verdict.check, bench.protocol) }}</span>
+            </button>
+          </li>
+        </ul>
+      </details>
+      <section v-if="bench.phase === 'done' && bench.runId !== null">
+        <h3 class="part">{{ t('story.kept') }}</h3>
+        <div class="acts">
+          <ExportMenu :id="bench.runId" has-word />
+          <AnalyseButton :id="bench.runId" has-word :title="titleOf(bench.experiment.name)" />
+          <button v-if="isOnWorkbench" class="button narrow" type="button" @click="note">
+            {{ t('story.note') }}
+          </button>
+        </div>
+      </section>
+    </div>
+  </aside>
+</template>
+
+<style scoped>
+.side {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+  min-height: 0;
+}
+
+.head {
+  display: flex;
+  flex: none;
+  align-items: center;
+  justify-content: space-between;
+  height: 44px;
+  padding: 0 8px 0 16px;
+}
+
+h2 {
+  color: var(--text);
+  font-size: var(--size-title);
+}
+
+.body {
+  flex: 1;
+  min-height: 0;
+  overflow: auto;
+  padding-bottom: 12px;
+}
+
+.part {
+  padding: 12px 16px 4px;
+  margin-top: 12px;
+  border-top: 1px solid var(--line);
+  font-weight: 600;
+}
+
+.at {
+  flex: none;
+  width: 44px;
+  font-size: var(--size-small);
+}
+
+.acts {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
+  padding: 8px 16px;
+}
+
+.checks summary {
+  cursor: pointer;
+}
+
+.check .answer {
+  flex: none;
+  width: 84px;
+}
+</style>

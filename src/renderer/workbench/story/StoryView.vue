@@ -1,0 +1,188 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { sayWhole } from '../../../core/narrative/story.ts'
+import { shortTimes } from '../../../core/i18n/speak.ts'
+import { secondsText } from '../../kit/time-text.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useStory } from './story.ts'
+import { formationOf } from '../topology/use-cluster-room.ts'
+import { useHeldValues } from './use-held-values.ts'
+import { useMomentPictures } from './use-moment-pictures.ts'
+import { useNodeStatus } from '../topology/use-node-status.ts'
+import { usePlayhead } from '../timeline/use-playhead.ts'
+import { useThumbnailRatio } from './use-thumbnail-ratio.ts'
+import Icon from '../../kit/Icon.vue'
+import MiniCluster from './MiniCluster.vue'
+import StoryTable from './StoryTable.vue'
+
+/** The run in four or five moments, each a small picture that leads there. */
+const { t } = useI18n()
+const { language } = useSpeech()
+const bench = useBench()
+const story = useStory()
+const goTo = usePlayhead()
+
+const moments = computed(() => story.told?.moments ?? [])
+const pictures = useMomentPictures(() => moments.value)
+const formation = computed(() => formationOf(bench.protocol, bench.experiment))
+const statusOf = useNodeStatus()
+/** Each thumbnail's badges in words, because its icons alone do not name the fault or the token. */
+const badges = computed(() =>
+  pictures.value.map(({ nodes, context }) =>
+    nodes.flatMap((frame) =>
+      statusOf(frame, context).badges.map((badge) => ({ ...badge, node: frame.node })),
+    ),
+  ),
+)
+const held = useHeldValues()
+const viewport = ref<HTMLElement | null>(null)
+const content = ref<HTMLElement | null>(null)
+const ratio = useThumbnailRatio(viewport, content)
+/** Thumbnails get lower to keep the table below them in view, but not so low that nodes overlap. */
+const size = computed(() => {
+  const width = moments.value.length > 4 ? 176 : 220
+  const heightMin = held.key.value === null && held.logTable.value === null ? 104 : 160
+  return { width, height: Math.max(heightMin, Math.min(176, Math.floor(ratio.value * width))) }
+})
+const isHere = (atUs: number): boolean => bench.mode === 'replay' && Math.abs(bench.nowUs - atUs) < 1000
+</script>
+
+<template>
+  <div ref="viewport" class="story">
+    <p v-if="moments.length === 0" class="empty">{{ t('story.nothing') }}</p>
+    <div ref="content">
+      <ol class="moments" :aria-label="t('story.moments')">
+        <li v-for="({ atUs, sentence, tag }, i) in moments" :key="i" class="moment">
+          <button
+            class="go"
+            :class="[tag, { here: isHere(atUs) }]"
+            type="button"
+            :aria-current="isHere(atUs) || undefined"
+            @click="goTo(atUs)"
+          >
+            <span class="when">
+              <span class="mono at">{{ secondsText(atUs) }}</span>
+              <span v-if="tag !== null" class="tag">{{ t(`story.${tag}`) }}</span>
+            </span>
+            <MiniCluster
+              :nodes="pictures[i]!.nodes"
+              :sent="pictures[i]!.sent"
+              :formation="formation"
+              :context="pictures[i]!.context"
+              :values="held.at(atUs)"
+              :cut="(from, to) => pictures[i]!.cut.has(`${from}>${to}`)"
+              v-bind="size"
+            />
+            <span class="says">{{ shortTimes(sayWhole(sentence, language)) }}</span>
+            <span class="badges small" aria-hidden="true">
+              <span
+                v-for="({ node, icon, tone, text, label }, j) in badges[i]"
+                :key="j"
+                :title="label"
+                :style="{ color: `var(--${tone})` }"
+              >
+                <Icon :name="icon" />{{ node }}: {{ text }}
+              </span>
+            </span>
+          </button>
+        </li>
+      </ol>
+      <StoryTable />
+    </div>
+    <p v-if="moments.length > 0" class="foot">
+      <span>{{ t('story.press') }}</span>
+      <span v-if="held.logTable.value !== null">{{ t('story.heldLog') }}</span>
+      <span v-else-if="held.key.value !== null">{{ t('story.held', { key: held.key.value }) }}</span>
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.story {
+  display: flex;
+  flex-direction: column;
+  overflow: auto;
+}
+
+.moments {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(120px, 1fr));
+  gap: 12px;
+  padding: 0 16px;
+}
+
+.moment {
+  max-width: 400px;
+}
+
+.go {
+  display: block;
+  width: 100%;
+  padding: 0;
+  border: 0;
+  background: transparent;
+  text-align: left;
+}
+
+.when {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  height: 24px;
+  font-size: var(--size-small);
+}
+
+.at {
+  font-weight: 600;
+}
+
+.tag {
+  color: var(--violation);
+  font-weight: 600;
+}
+
+.go:hover .mini {
+  border-color: var(--line-strong);
+}
+
+.cause .mini {
+  border-color: var(--violation);
+}
+
+.here .mini {
+  border-color: var(--accent);
+  box-shadow: 0 0 0 1px var(--accent);
+}
+
+.says {
+  display: -webkit-box;
+  overflow: hidden;
+  margin-top: 8px;
+  line-height: 18px;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 4;
+}
+
+.badges {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 8px;
+}
+
+.badges > span {
+  display: flex;
+  align-items: center;
+  gap: 2px;
+}
+
+.foot {
+  display: flex;
+  justify-content: space-between;
+  margin-top: auto;
+  padding: 6px 16px;
+  color: var(--text-soft);
+  font-size: var(--size-small);
+}
+</style>

@@ -1,0 +1,84 @@
+import type { Formation } from '../../../core/model/formation.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
+import { angles, anglesAround, areDrawable, type Point } from '../topology/node-layout.ts'
+
+/** So many nodes have no room for names of 12 px in circles of 16. */
+const crowded = 7
+
+/** A node that is down has its name above it. */
+const nameHeight = 14
+/** What a node holds stands below it. */
+export const valueHeight = 18
+
+export interface MiniLayout {
+  readonly places: readonly Point[]
+  readonly radius: number
+  /** Below 1 where neighbours would cover each other at their full size. */
+  readonly scale: number
+}
+
+/** So wide a node's role and epoch are, beside it, and so high above the first one. */
+const wordWidth = 92
+const wordHeight = 44
+/** Wider than this, for its height, a ring of nodes is none any more. */
+const flatMost = 1.9
+
+export interface MiniOptions {
+  readonly hasValues?: boolean
+  /** Leaves room for a label beside each node. */
+  readonly hasWords?: boolean
+  readonly formation?: Formation
+}
+
+/** The nodes of a thumbnail, arranged as on the stage: on an ellipse, as a star, or in groups. */
+export function miniLayout(
+  ids: readonly NodeId[],
+  width: number,
+  height: number,
+  { hasValues = false, hasWords = false, formation = {} }: MiniOptions = {},
+): MiniLayout {
+  const radius = ids.length > crowded ? 12 : 16
+  const below = hasValues ? valueHeight : 0
+  const above = hasWords ? wordHeight : nameHeight
+  const ry = (height - above - below) / 2 - radius - 8
+  const widest = width / 2 - radius - (formation.groups === undefined ? 14 : 10)
+  const rx = hasWords ? Math.min(widest - wordWidth, ry * flatMost) : widest
+  const unit = unitPlaces(ids, formation)
+  const places = ids.map((id) => {
+    const { x, y } = unit.get(id)!
+    return { x: width / 2 + rx * x, y: (height + above - below) / 2 + ry * y }
+  })
+  const gaps = places.flatMap((a, i) => places.slice(i + 1).map((b) => Math.hypot(a.x - b.x, a.y - b.y)))
+  return { places, radius, scale: Math.min(1, Math.min(...gaps) / (2 * radius + 2)) }
+}
+
+/** Positions within the square from -1 to 1. */
+function unitPlaces(ids: readonly NodeId[], { middle, groups }: Formation): ReadonlyMap<NodeId, Point> {
+  if (groups !== undefined && areDrawable(ids, groups)) {
+    // A triangle is one unit wide, and one unit lies between two of them.
+    const unit = 2 / (2 * groups.length - 1)
+    const corners = [
+      { x: 0.5, y: -0.8 },
+      { x: 1, y: 0.8 },
+      { x: 0, y: 0.8 },
+    ]
+    return new Map(
+      groups.flatMap(({ members }, i) =>
+        members.map((id, j) => [id, { x: (2 * i + corners[j]!.x) * unit - 1, y: corners[j]!.y }] as const),
+      ),
+    )
+  }
+  const leaves = ids.filter((id) => id !== middle)
+  const isStar = middle !== undefined && leaves.length >= 3
+  const [ring, at] = isStar ? [leaves, anglesAround(leaves.length)] : [ids, angles(ids.length)]
+  // A star is stretched to the full height, which leaves room around its centre.
+  const bottom = isStar ? Math.max(...at.map(Math.sin)) : 1
+  const yOf = (sine: number): number => (2 * (sine + 1)) / (bottom + 1) - 1
+  const places = new Map(ring.map((id, i) => [id, { x: Math.cos(at[i]!), y: yOf(Math.sin(at[i]!)) }]))
+  return isStar ? places.set(middle, { x: 0, y: yOf(0) }) : places
+}
+
+/** The point between two others at that share of the way. */
+export function between(a: Point, b: Point, share: number): Point {
+  return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share }
+}

@@ -1,0 +1,29 @@
+import { watch } from 'vue'
+import { useBench } from '../stores/workbench.ts'
+import { useReplay } from '../stores/replay.ts'
+import { useSelection } from '../stores/selection.ts'
+import { useStageFace } from '../stage-views.ts'
+
+/** When a run on the workbench is over, or one was played to its end, its story is told, unless the Metrics view is open. */
+export function useEnding(): void {
+  const bench = useBench()
+  const replay = useReplay()
+  const selection = useSelection()
+  const stage = useStageFace()
+  function openStory(): void {
+    if (stage.face !== 'metrics') selection.storyIsOpen = true
+  }
+  watch(
+    () => (bench.mode === 'session' ? bench.phase : null),
+    (phase, before) => {
+      const went = before === 'running' || before === 'paused' || before === 'finishing'
+      if (went && !replay.isSaving && (phase === 'judging' || phase === 'done')) openStory()
+    },
+  )
+  watch(
+    () => replay.isPlaying,
+    (isPlaying) => {
+      if (!isPlaying && replay.isOpen && replay.timeUs >= replay.endUs) openStory()
+    },
+  )
+}

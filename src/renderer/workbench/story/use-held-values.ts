@@ -1,0 +1,63 @@
+import { computed, shallowRef, watch, type ComputedRef } from 'vue'
+import { lab } from '../../api/lab.ts'
+import { newest } from '../../kit/newest.ts'
+import { useBench } from '../stores/workbench.ts'
+import { logEnds, logTableOf, valuesOfKey, type HeldValues } from './held-values.ts'
+import { useStory } from './story.ts'
+
+/**
+ * What the nodes held at each moment of the summary: for a durability bug the end of the log in memory and on disk, otherwise
+ * the value of the key that a client misread.
+ * The moments are replayed one after the other, so the pictures fill from left to right.
+ */
+export function useHeldValues(): {
+  readonly key: ComputedRef<string | null>
+  readonly logTable: ComputedRef<string | null>
+  readonly at: (atUs: number) => HeldValues | null
+} {
+  const bench = useBench()
+  const story = useStory()
+  const held = shallowRef<ReadonlyMap<number, HeldValues>>(new Map())
+  const key = computed(() => {
+    const operation = story.told?.contradiction?.before?.operation
+    return operation !== undefined && 'key' in operation ? operation.key : null
+  })
+  const logTable = computed(() =>
+    bench.protocol !== null &&
+    story.told?.broken.some(({ verdict }) => verdict.check === 'durable-before-send')
+      ? logTableOf(bench.protocol)
+      : null,
+  )
+  const question = computed(() =>
+    bench.phase === 'done' &&
+    bench.runId !== null &&
+    (key.value !== null || logTable.value !== null) &&
+    bench.experiment.recording === 'full'
+      ? {
+          id: bench.runId,
+          key: key.value,
+          table: logTable.value,
+          times: story.told!.moments.map(({ atUs }) => atUs),
+        }
+      : null,
+  )
+
+  const ask = newest(async ({ id, key: wanted, table, times }: NonNullable<typeof question.value>) => {
+    for (const atUs of times) {
+      const { nodes, divergence } = await lab().request('runs.moment', id, atUs)
+      if (question.value?.id !== id || divergence !== undefined) return
+      const values = table === null ? valuesOfKey(nodes, wanted!) : logEnds(nodes, table)
+      held.value = new Map([...held.value, [atUs, values]])
+    }
+  })
+  watch(
+    () => JSON.stringify(question.value),
+    () => {
+      held.value = new Map()
+      // A run that cannot be stepped again is told without them.
+      if (question.value !== null) ask(question.value).catch(() => undefined)
+    },
+    { immediate: true },
+  )
+  return { key, logTable, at: (atUs) => held.value.get(atUs) ?? null }
+}

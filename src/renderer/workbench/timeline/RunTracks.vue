@@ -1,0 +1,136 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { durationText } from '../../kit/time-text.ts'
+import { useSettings } from '../../shell/settings.ts'
+import ConsistencyTrack from './ConsistencyTrack.vue'
+import { together, type FaultBand } from './fault-bands.ts'
+import FaultTrack from './FaultTrack.vue'
+import LeaderTrack from './LeaderTrack.vue'
+import LineTrack from './LineTrack.vue'
+import { useOdds } from '../debug/turning-point.ts'
+import OddsTrack from './TurningPointTrack.vue'
+import RequestTrack from './RequestTrack.vue'
+import { useTimeView } from './time-view.ts'
+import type { TimedRun } from './timed-run.ts'
+import { useTracks } from './use-tracks.ts'
+
+/** Everything of one run that has a time, over each other. */
+const {
+  run,
+  bands,
+  readUs,
+  hasRequests = true,
+} = defineProps<{
+  run: TimedRun
+  bands: readonly FaultBand[]
+  /** The moment that the numbers beside the names tell of; null: the last one. */
+  readUs: number | null
+  hasRequests?: boolean
+}>()
+/** A promise that broke was pressed. */
+const emit = defineEmits<{ evidence: [atUs: number, check: string] }>()
+const { t } = useI18n()
+const settings = useSettings()
+const view = useTimeView()
+const odds = useOdds()
+
+const tracks = useTracks(
+  () => run,
+  () => [
+    ...(['throughput', 'latency'] as const).filter((id) => settings.remembered(`track.${id}`, false)),
+    'availability',
+  ],
+)
+const windowUs = computed(() => run.measures?.series.windowUs ?? 1_000_000)
+/** Of the axis: a shorter time without service has no room for its length. */
+const outageShareMin = 0.03
+const outages = computed(() =>
+  (run.measures?.downtimes ?? [])
+    .filter(({ fromUs, untilUs }) => view.isShown(fromUs, untilUs))
+    .filter(({ fromUs, untilUs }) => view.shareOf(untilUs) - view.shareOf(fromUs) >= outageShareMin)
+    .map(({ fromUs, untilUs }) => ({
+      fromUs,
+      box: view.boxOf(fromUs, untilUs),
+      time: durationText(untilUs - fromUs),
+    })),
+)
+/** What lasts from the first moment to the last would tint everything and tell nothing. */
+const tints = computed(() =>
+  together(bands)
+    .map((band) => ({ ...band, toUs: band.toUs ?? run.ranUs }))
+    .filter(({ fromUs, toUs }) => toUs - fromUs < run.ranUs * 0.95 || run.phase !== 'done')
+    .filter(({ fromUs, toUs }) => toUs > fromUs && view.isShown(fromUs, toUs)),
+)
+</script>
+
+<template>
+  <div class="tracks">
+    <div class="tints">
+      <span
+        v-for="tint in tints"
+        :key="tint.id"
+        class="tint"
+        :class="{ planned: tint.isPlanned }"
+        :style="view.boxOf(tint.fromUs, tint.toUs)"
+      />
+    </div>
+    <FaultTrack :bands="bands" :events="run.faultEvents" :now-us="run.ranUs" />
+    <LeaderTrack v-if="run.protocol?.leaderless !== true" :run="run" />
+    <RequestTrack v-if="hasRequests" :run="run" />
+    <LineTrack
+      v-for="track in tracks"
+      :key="track.id"
+      :track="track"
+      :window-us="windowUs"
+      :span="view.span"
+      :at-us="readUs"
+    >
+      <template v-if="track.id === 'availability'">
+        <span
+          v-for="{ fromUs, box, time } in outages"
+          :key="fromUs"
+          class="outage small"
+          :style="box"
+          :title="t('tracks.outage', { time })"
+          >{{ time }}</span
+        >
+      </template>
+    </LineTrack>
+    <ConsistencyTrack :run="run" @open="(atUs, check) => emit('evidence', atUs, check)" />
+    <OddsTrack v-if="odds.known !== null && odds.known.runId === run.runId" :curve="odds.known.curve" />
+  </div>
+</template>
+
+<style scoped>
+.tracks {
+  position: relative;
+}
+
+.outage {
+  position: absolute;
+  display: flex;
+  justify-content: center;
+  line-height: 16px;
+  white-space: nowrap;
+}
+
+.tints {
+  position: absolute;
+  inset: 0 16px 0 104px;
+  overflow: hidden;
+}
+
+.tint {
+  position: absolute;
+  top: 0;
+  bottom: 0;
+  border-left: 2px solid var(--fault);
+  background: var(--fault-band);
+}
+
+.tint.planned {
+  border-left: 0;
+  background: var(--fault-planned);
+}
+</style>

@@ -1,0 +1,108 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import AxisRuler from '../../kit/AxisRuler.vue'
+import { axisEdgesPx } from '../../kit/time-axis.ts'
+import { clockText, secondsText } from '../../kit/time-text.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useSelection } from '../stores/selection.ts'
+import { useTimeView } from './time-view.ts'
+import { useAxisHand } from './use-axis-gestures.ts'
+import { usePlayhead } from './use-playhead.ts'
+
+/** The time axis and what lies along it: a press goes to a moment, a drag moves the axis, the wheel zooms. */
+const { atUs } = defineProps<{ atUs: number | null }>()
+const { t } = useI18n()
+const bench = useBench()
+const selection = useSelection()
+const view = useTimeView()
+const area = ref<HTMLElement | null>(null)
+const hand = useAxisHand(area)
+const goTo = usePlayhead({ zooms: false })
+
+const lines = computed(() =>
+  [
+    { name: 'pointer', atUs: selection.hoverUs },
+    // A lab keeps its run on the bench: there a moment of one that is over is only marked.
+    { name: 'marked', atUs: bench.pastUs === null ? selection.pinnedUs : null },
+    { name: 'playhead', atUs },
+  ].flatMap(({ name, atUs }) =>
+    atUs === null || !view.isShown(atUs, atUs) ? [] : [{ name, left: leftOf(view.shareOf(atUs)) }],
+  ),
+)
+
+function leftOf(share: number): string {
+  const { left, right } = axisEdgesPx
+  return `calc(${left}px + ${share} * (100% - ${left + right}px))`
+}
+</script>
+
+<template>
+  <div
+    ref="area"
+    class="area"
+    @pointerdown="hand.take"
+    @pointermove="hand.move"
+    @pointerup="hand.release"
+    @pointerleave="selection.hoverUs = null"
+    @wheel="hand.wheel"
+  >
+    <AxisRuler :axis="view" :at="atUs" :flag="secondsText(atUs ?? 0)">
+      <template #gutter><slot name="gutter" /></template>
+      <input
+        class="heard"
+        type="range"
+        min="0"
+        step="1000"
+        :max="bench.endUs"
+        :value="atUs ?? 0"
+        :aria-label="t('tracks.moment')"
+        :aria-valuetext="clockText(atUs ?? 0)"
+        @input="goTo(Number(($event.target as HTMLInputElement).value))"
+      />
+    </AxisRuler>
+    <slot />
+    <span
+      v-for="line in lines"
+      :key="line.name"
+      class="moment"
+      :class="line.name"
+      :style="{ left: line.left }"
+    />
+  </div>
+</template>
+
+<style scoped>
+.area {
+  position: relative;
+  flex: none;
+  padding-bottom: 6px;
+  touch-action: pan-y;
+  user-select: none;
+}
+
+/* The axis for those who go by keys: its focus is shown on the whole row. */
+.heard {
+  position: absolute;
+  inset: 0;
+  width: 100%;
+  margin: 0;
+  opacity: 0;
+  pointer-events: none;
+}
+
+.moment {
+  position: absolute;
+  top: 18px;
+  bottom: 0;
+  width: 1px;
+  background: var(--text-soft);
+  pointer-events: none;
+}
+
+.moment.playhead {
+  width: 2px;
+  margin-left: -1px;
+  background: var(--accent);
+}
+</style>

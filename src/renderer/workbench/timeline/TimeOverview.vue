@@ -1,0 +1,83 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import AxisOverview from '../../kit/AxisOverview.vue'
+import { useBench } from '../stores/workbench.ts'
+import type { FaultBand } from './fault-bands.ts'
+import { linePaths } from './line-track.ts'
+import { useTimeView } from './time-view.ts'
+
+/** The whole run in a strip: how busy it was, and its faults. */
+const { bands, atUs } = defineProps<{ bands: readonly FaultBand[]; atUs: number | null }>()
+const bench = useBench()
+const view = useTimeView()
+
+const share = (us: number): number => Math.max(0, Math.min(1, us / bench.endUs))
+const box = (fromUs: number, toUs: number): Record<string, string> => ({
+  left: `${share(fromUs) * 100}%`,
+  width: `max(2px, ${(share(toUs) - share(fromUs)) * 100}%)`,
+})
+/** How busy it was. */
+const activity = computed(() => {
+  const series = bench.measures?.series
+  if (series === undefined) return null
+  const lines = [{ label: '', values: series.throughput, token: 'text-faint', filled: true }]
+  return linePaths({ lines, isLog: false, max: null }, series.windowUs, { fromUs: 0, untilUs: bench.endUs })
+    .lines[0]!.area
+})
+</script>
+
+<template>
+  <AxisOverview :axis="view">
+    <span
+      v-for="band in bands"
+      :key="band.id"
+      class="band"
+      :class="{ planned: band.isPlanned }"
+      :style="box(band.fromUs, band.toUs ?? bench.ranUs)"
+    />
+    <svg
+      v-if="activity !== null"
+      class="activity"
+      viewBox="0 0 1000 100"
+      preserveAspectRatio="none"
+      aria-hidden="true"
+    >
+      <path :d="activity" />
+    </svg>
+    <span v-if="atUs !== null" class="now" :style="{ left: `${share(atUs) * 100}%` }" />
+  </AxisOverview>
+</template>
+
+<style scoped>
+.band {
+  position: absolute;
+  top: 2px;
+  bottom: 2px;
+  border-left: 2px solid var(--fault);
+  background: var(--fault-band);
+}
+
+.band.planned {
+  border-left-style: dashed;
+  background: var(--fault-planned);
+}
+
+.activity {
+  position: absolute;
+  top: 6px;
+  left: 0;
+  width: 100%;
+  height: 12px;
+  fill: var(--text-faint);
+  opacity: 0.6;
+}
+
+.now {
+  position: absolute;
+  top: 2px;
+  bottom: 2px;
+  width: 2px;
+  margin-left: -1px;
+  background: var(--accent);
+}
+</style>

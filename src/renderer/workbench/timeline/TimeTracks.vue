@@ -1,0 +1,80 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useI18n } from 'vue-i18n'
+import PictureButton from '../../kit/PictureButton.vue'
+import SeriesTable from '../../runs/SeriesTable.vue'
+import { useRunTitle } from '../../runs/use-run-title.ts'
+import { useSettings } from '../../shell/settings.ts'
+import { useBench } from '../stores/workbench.ts'
+import RunTracks from './RunTracks.vue'
+import { useSelection } from '../stores/selection.ts'
+import { useStageFace } from '../stage-views.ts'
+import TimeArea from './TimeArea.vue'
+import TimeOverview from './TimeOverview.vue'
+import { bandsOf } from './timed-run.ts'
+import TrackMenu from './TrackMenu.vue'
+import TransportRow from './TransportRow.vue'
+import { usePlayhead } from './use-playhead.ts'
+
+/** Everything that has a time in the run on the bench, on one axis. */
+const { canFold } = defineProps<{ canFold?: boolean }>()
+const { t } = useI18n()
+const bench = useBench()
+const selection = useSelection()
+const settings = useSettings()
+const stage = useStageFace()
+const goTo = usePlayhead()
+const titleOf = useRunTitle()
+const area = ref<HTMLElement | null>(null)
+
+/** The Metrics view shows the same at full size and needs the room. */
+const isFolded = computed(() => canFold && stage.face === 'metrics' && bench.measures !== null)
+const bands = computed(() => bandsOf(bench))
+/** The playhead stands at the moment that everything shows. */
+const playheadUs = computed(() => (bench.mode === 'empty' ? null : bench.nowUs))
+const readUs = computed(() => selection.hoverUs ?? (bench.isPast ? bench.nowUs : null))
+
+function showEvidence(atUs: number, check: string): void {
+  selection.check = check
+  selection.storyIsOpen = true
+  void goTo(atUs)
+}
+</script>
+
+<template>
+  <section class="time" :aria-label="t('tracks.title')">
+    <TransportRow><TimeOverview :bands="bands" :at-us="playheadUs" /></TransportRow>
+    <div v-if="!isFolded" ref="area" class="area">
+      <TimeArea :at-us="playheadUs">
+        <template #gutter>
+          <TrackMenu />
+          <PictureButton :of="area" :name="titleOf(bench.experiment.name)" />
+        </template>
+        <RunTracks :run="bench" :bands="bands" :read-us="readUs" @evidence="showEvidence" />
+      </TimeArea>
+    </div>
+    <div v-if="settings.remembered('track.table', false)" class="table" tabindex="0">
+      <SeriesTable :measures="bench.measures" />
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.time {
+  display: flex;
+  flex-direction: column;
+  min-height: 0;
+  overflow: auto;
+}
+
+.area {
+  flex: none;
+}
+
+.table {
+  flex: 1;
+  min-height: 120px;
+  overflow: auto;
+  border-top: 1px solid var(--line);
+}
+</style>

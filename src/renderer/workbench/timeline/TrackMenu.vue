@@ -1,0 +1,45 @@
+<script setup lang="ts">
+import {
+  DropdownMenuCheckboxItem,
+  DropdownMenuContent,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuTrigger,
+} from 'reka-ui'
+import { useI18n } from 'vue-i18n'
+import Icon from '../../kit/Icon.vue'
+import { useSettings } from '../../shell/settings.ts'
+import { moreTracks } from './more-tracks.ts'
+
+/** What else the axis may show; remembered. */
+const { choices = moreTracks } = defineProps<{ choices?: readonly (typeof moreTracks)[number][] }>()
+const { t } = useI18n()
+const settings = useSettings()
+</script>
+
+<template>
+  <DropdownMenuRoot :modal="false">
+    <DropdownMenuTrigger
+      class="button quiet narrow"
+      :aria-label="t('tracks.more')"
+      :title="t('tracks.more')"
+      @click.stop
+    >
+      <Icon name="more" />
+    </DropdownMenuTrigger>
+    <DropdownMenuPortal>
+      <DropdownMenuContent class="menu" align="start" :side-offset="4">
+        <DropdownMenuCheckboxItem
+          v-for="track in choices"
+          :key="track"
+          class="menu-item"
+          :model-value="settings.remembered(`track.${track}`, false)"
+          @update:model-value="(is) => settings.remember(`track.${track}`, is === true)"
+        >
+          <Icon v-if="settings.remembered(`track.${track}`, false)" name="check" />
+          {{ t(`tracks.${track}`) }}
+        </DropdownMenuCheckboxItem>
+      </DropdownMenuContent>
+    </DropdownMenuPortal>
+  </DropdownMenuRoot>
+</template>

@@ -1,0 +1,237 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { driverAbilities } from '../../../core/experiment/experiment.ts'
+import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
+import CompareButton from '../../compare/CompareButton.vue'
+import { useEditor } from '../../experiment/editor.ts'
+import Hint from '../../kit/Hint.vue'
+import Icon from '../../kit/Icon.vue'
+import AppLink from '../../shell/AppLink.vue'
+import { clockText } from '../../kit/time-text.ts'
+import { useNavigation } from '../../shell/navigation.ts'
+import { useNotices } from '../../shell/notices.ts'
+import { useSettings } from '../../shell/settings.ts'
+import { useBench } from '../stores/workbench.ts'
+import KeepRunningButton from './KeepRunningButton.vue'
+import { useReplay } from '../stores/replay.ts'
+import RunPhase from '../RunPhase.vue'
+import { useSelection } from '../stores/selection.ts'
+import { useSession } from '../stores/session.ts'
+import { useFaults } from '../faults/use-faults.ts'
+import { useKeptPast } from '../faults/use-kept-past.ts'
+import { useMoments } from '../story/use-moments.ts'
+import { usePlayhead } from './use-playhead.ts'
+import { useRunControl } from './use-run-control.ts'
+
+/** Run, stop, step and the clock, over the time that they move. */
+const { t } = useI18n()
+const bench = useBench()
+const session = useSession()
+const replay = useReplay()
+const editor = useEditor()
+const settings = useSettings()
+const moments = useMoments()
+const control = useRunControl()
+const goTo = usePlayhead({ zooms: false })
+const selection = useSelection()
+const navigation = useNavigation()
+const { canBreak } = useFaults()
+const { keep } = useKeptPast()
+
+const speeds = [0.1, 0.25, 0.5, 1, 2, 5, 10]
+const isReplay = computed(() => bench.mode === 'replay')
+/** What runs cannot change its driver. */
+const isFixed = computed(() => navigation.place.view === 'lab' || session.isOn || isReplay.value)
+const speed = computed(() => (isReplay.value ? replay.speed : (session.state?.speed ?? 1)))
+const hasOwnTime = computed(() => driverAbilities[bench.experiment.driver].hasOwnTime)
+const hasSpeed = computed(() => isReplay.value || (session.isOn && hasOwnTime.value))
+const isLookingBack = computed(
+  () => bench.pastUs !== null || (isReplay.value && replay.timeUs < replay.endUs && !replay.isPlaying),
+)
+
+/** The one button that lets time go on or stand still. */
+const main = computed(() => {
+  if (isReplay.value) return replay.isPlaying ? 'pause' : 'play'
+  if (control.isPaused.value) return 'resume'
+  return session.isOn ? 'pause' : 'run'
+})
+const canPress = computed(() => isReplay.value || control.canRun.value || control.canPause.value)
+const busyReason = computed(() => t(bench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping'))
+const canStep = computed(() => bench.isPast || control.canStep.value)
+const stepReason = computed(() => (control.canPause.value ? t('bench.whyRunning') : busyReason.value))
+/** At the end of a run there is nothing left to branch; the cluster can be kept running instead. */
+const offersBranch = computed(() => bench.isPast && canBreak.value)
+
+async function goOn(): Promise<void> {
+  await keep().catch(useNotices().complain)
+  selection.turnTo('faults')
+  if (navigation.place.view === 'compare') navigation.go({ view: 'workbench' })
+}
+
+async function setSpeed(event: Event): Promise<void> {
+  const chosen = Number((event.target as HTMLSelectElement).value)
+  if (isReplay.value) replay.speed = chosen
+  else await session.setSpeed(chosen)
+}
+</script>
+
+<template>
+  <div class="transport" role="toolbar" :aria-label="t('bench.controls')">
+    <button
+      class="button"
+      :class="{ primary: main !== 'pause', narrow: main === 'pause' }"
+      type="button"
+      :disabled="!canPress"
+      :aria-label="t(`bench.${main}`)"
+      :title="canPress ? t(main === 'pause' ? 'bench.pauseHint' : `bench.${main}`) : busyReason"
+      @click="control.runOrPause()"
+    >
+      <Icon :name="main === 'pause' ? 'pause' : 'run'" />
+      <span v-if="main !== 'pause'">{{ t(`bench.${main}`) }}</span>
+    </button>
+    <Hint
+      v-if="isReplay || (session.isOn && hasOwnTime)"
+      :text="t(bench.isPast ? 'bench.nextHint' : 'bench.stepHint')"
+    >
+      <button
+        class="button"
+        type="button"
+        :disabled="!canStep"
+        :title="canStep ? undefined : stepReason"
+        @click="bench.isPast ? moments.go(1) : control.step()"
+      >
+        <Icon name="step" /><span class="word">{{ t('bench.step') }}</span>
+      </button>
+    </Hint>
+    <Hint v-if="session.isOn && !isReplay" :text="t('bench.finishHint')">
+      <button
+        class="button"
+        type="button"
+        :disabled="!control.canFinish.value"
+        :title="control.canFinish.value ? undefined : busyReason"
+        @click="control.finish()"
+      >
+        <Icon name="finish" />{{ t(isOpenEnded(bench.experiment) ? 'bench.stop' : 'bench.finish') }}
+      </button>
+    </Hint>
+    <span class="clock mono" data-testid="clock">{{ clockText(bench.nowUs) }}</span>
+    <div
+      v-if="!isFixed && settings.drivers.length > 1"
+      class="driver"
+      role="radiogroup"
+      :aria-label="t('bench.driver')"
+    >
+      <Hint v-for="kind in settings.drivers" :key="kind" :text="t(`bench.${kind}Hint`)">
+        <button
+          class="kind"
+          type="button"
+          role="radio"
+          :aria-checked="editor.next.driver === kind"
+          @click="editor.setDriver(kind)"
+        >
+          {{ t(`bench.${kind}`) }}
+        </button>
+      </Hint>
+    </div>
+    <AppLink v-if="!isFixed">{{ t('bench.getLive') }}</AppLink>
+    <RunPhase class="phase" />
+    <button
+      v-if="isLookingBack"
+      class="button end"
+      type="button"
+      :title="t('keys.end')"
+      @click="goTo(bench.endUs)"
+    >
+      {{ t(isReplay ? 'bench.toEnd' : 'bench.toNow') }}
+    </button>
+    <select
+      v-if="hasSpeed"
+      class="speed mono"
+      :value="speed"
+      :aria-label="t('bench.speed')"
+      @change="setSpeed"
+    >
+      <option v-for="choice in speeds" :key="choice" :value="choice">{{ choice }}×</option>
+    </select>
+    <slot />
+    <CompareButton v-if="isReplay && navigation.place.view === 'workbench'" />
+    <Hint v-if="offersBranch" :text="t(isReplay ? 'bench.goOnHint' : 'bench.finishFirst')">
+      <button class="button" type="button" @click="goOn">
+        <Icon name="fork" /><span class="word">{{ t('bench.goOn') }}</span>
+      </button>
+    </Hint>
+    <KeepRunningButton v-else-if="navigation.place.view === 'workbench'" />
+  </div>
+</template>
+
+<style scoped>
+.transport {
+  container-type: inline-size;
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 8px;
+  height: 44px;
+  padding: 0 16px;
+  white-space: nowrap;
+}
+
+/* A narrow row keeps the icons; their words are still heard. */
+@container (width < 800px) {
+  .transport :deep(.word) {
+    position: absolute;
+    width: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+  }
+
+  .phase:not(:has(button)) {
+    display: none;
+  }
+}
+
+/* Beside a lab there is room for the controls only; the axis below moves time as well. */
+@container (width < 560px) {
+  .transport :deep(.strip) {
+    display: none;
+  }
+}
+
+@container (width < 480px) {
+  .transport :deep(.app),
+  .end {
+    display: none;
+  }
+}
+
+.clock {
+  font-size: var(--size-title);
+}
+
+.driver {
+  display: inline-flex;
+  border: 1px solid var(--line-strong);
+  border-radius: 4px;
+}
+
+.kind {
+  min-height: 24px;
+  padding: 0 8px;
+  border: 0;
+  background: transparent;
+  color: var(--text-soft);
+  white-space: nowrap;
+}
+
+.kind[aria-checked='true'] {
+  border-radius: 3px;
+  background: var(--accent-ground);
+  color: var(--text);
+  font-weight: 600;
+}
+
+.speed {
+  width: auto;
+}
+</style>

@@ -1,0 +1,31 @@
+import type { Downtime, Leadership } from '../../../core/measure/measures.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+
+/** A node that led, from when to when. */
+export interface LeaderBar extends Pick<Leadership, 'node' | 'epoch'> {
+  readonly fromUs: number
+  readonly toUs: number
+}
+
+/**
+ * Who led when: until it crashed, as the `story` tells, or somebody else took the lead. Where nobody was served before that,
+ * the one before had lost it.
+ */
+export function leaderBars(
+  leaders: readonly Leadership[],
+  downtimes: readonly Pick<Downtime, 'fromUs' | 'untilUs'>[],
+  story: readonly TraceEvent[],
+  nowUs: number,
+): LeaderBar[] {
+  return leaders.map(({ node, epoch, timeUs: fromUs }, i) => {
+    const untilUs = leaders[i + 1]?.timeUs ?? nowUs
+    const lost = downtimes.find(
+      (gap) => gap.fromUs > fromUs && gap.fromUs < untilUs && gap.untilUs >= untilUs,
+    )
+    const died = story.find(
+      (event) => event.kind === 'crashed' && event.node === node && event.timeUs >= fromUs,
+    )
+    const toUs = Math.min(untilUs, lost?.fromUs ?? Infinity, died?.timeUs ?? Infinity)
+    return { node, epoch, fromUs, toUs: Math.max(fromUs, toUs) }
+  })
+}

@@ -1,0 +1,40 @@
+import type { Outcome } from '../../../core/model/operation.ts'
+import type { ClientId } from '../../../core/model/identity.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+
+/** What a client asked, from its call to its answer. */
+export interface Request {
+  readonly client: ClientId
+  readonly fromUs: number
+  /** Null: nobody has answered so far. */
+  readonly untilUs: number | null
+  readonly outcome: Outcome | null
+}
+
+/** The requests whose call is among these events, in order of it. */
+export function requestsOf(events: readonly TraceEvent[]): Request[] {
+  const requests: Request[] = []
+  const open = new Map<string, number>()
+  for (const event of events) {
+    if (event.kind === 'invoked') {
+      open.set(`${event.client} ${event.op}`, requests.length)
+      requests.push({ client: event.client, fromUs: event.timeUs, untilUs: null, outcome: null })
+    } else if (event.kind === 'completed') {
+      const at = open.get(`${event.client} ${event.op}`)
+      if (at !== undefined) requests[at] = { ...requests[at]!, untilUs: event.timeUs, outcome: event.outcome }
+    }
+  }
+  return requests
+}
+
+/** How many waited, from each moment at which that changed. */
+export function waitingOf(
+  requests: readonly Request[],
+): readonly { readonly atUs: number; readonly count: number }[] {
+  const changes = requests.flatMap(({ fromUs, untilUs }) => [
+    { atUs: fromUs, by: 1 },
+    ...(untilUs === null ? [] : [{ atUs: untilUs, by: -1 }]),
+  ])
+  let count = 0
+  return changes.sort((a, b) => a.atUs - b.atUs).map(({ atUs, by }) => ({ atUs, count: (count += by) }))
+}

@@ -1,0 +1,96 @@
+import { defineStore } from 'pinia'
+import { computed, ref, watch, type ComputedRef, type Ref } from 'vue'
+import { createTimeAxis } from '../../kit/time-axis.ts'
+import { slidingWindowUs, useBench } from '../stores/workbench.ts'
+import { useReplay } from '../stores/replay.ts'
+import { useSession } from '../stores/session.ts'
+
+export interface Span {
+  readonly fromUs: number
+  readonly untilUs: number
+}
+
+type TimeViewState = ReturnType<typeof createTimeAxis> & {
+  readonly span: ComputedRef<Span>
+  readonly lengthUs: ComputedRef<number>
+  /** The playhead is at the newest moment of a run in progress. */
+  readonly isAtNow: ComputedRef<boolean>
+  /** Counts the requests to zoom to the playhead; a space-time diagram answers them. */
+  readonly focusRequests: Ref<number>
+  readonly requestFocus: () => void
+  /** Shows a window of that length around the playhead. */
+  readonly showPlayhead: (lengthUs: number) => void
+  /** Pans to the playhead if it is out of view. */
+  readonly revealPlayhead: () => void
+  /** The sliding window of a run in progress, or else the whole run. */
+  readonly reset: () => void
+}
+
+/** The shortest window. */
+const shortestUs = 200
+/** The position of the newest moment in a sliding window. The window moves in small steps, not on every frame. */
+const nowShare = 0.9
+const slideShare = 0.005
+
+/** The part of the run that the time axis shows. Everything that is drawn along the axis takes its x from here. */
+export const useTimeView = defineStore('time-view', createTimeView)
+/** The window of a space-time diagram that is shown below the cluster, independent of the tracks. */
+export const useDetailView = defineStore('detail-view', createTimeView)
+export type TimeView = ReturnType<typeof useTimeView> | ReturnType<typeof useDetailView>
+
+function createTimeView(): TimeViewState {
+  const bench = useBench()
+  const session = useSession()
+  const replay = useReplay()
+  const axis = createTimeAxis(
+    () => ({ from: 0, to: bench.endUs }),
+    () => shortestUs,
+    Math.round,
+  )
+  const span = computed<Span>(() => ({ fromUs: axis.window.value.from, untilUs: axis.window.value.to }))
+  const lengthUs = computed(() => span.value.untilUs - span.value.fromUs)
+  const isAtNow = computed(() => session.isOn && !bench.isPast)
+
+  function showPlayhead(length: number): void {
+    const from = bench.nowUs - length * (isAtNow.value ? nowShare - slideShare : 0.5)
+    axis.show({ from, to: from + length })
+  }
+  function revealPlayhead(): void {
+    if (!axis.isShown(bench.nowUs, bench.nowUs)) showPlayhead(lengthUs.value)
+  }
+  function reset(): void {
+    if (isAtNow.value) showPlayhead(slidingWindowUs)
+    else axis.showAll()
+  }
+
+  reset()
+  watch(
+    () => ({ id: bench.runId, parentId: replay.detail?.parent?.id, endUs: bench.endUs, isOn: session.isOn }),
+    (run, before) => {
+      // A branch and its parent share their past, so the window stays.
+      const isRelated = run.parentId === before.id || before.parentId === run.id
+      if (run.id !== before.id && !isRelated) return reset()
+      const outgrew = before.endUs <= slidingWindowUs && run.endUs > slidingWindowUs
+      if (outgrew && bench.mode === 'session' && axis.isWhole.value) showPlayhead(slidingWindowUs)
+      const ended = before.isOn && !run.isOn && !bench.isPast
+      if (ended && lengthUs.value === slidingWindowUs) axis.showAll()
+    },
+  )
+  // The window follows the playhead, unless the user has moved it away.
+  watch(
+    () => bench.nowUs,
+    (nowUs, beforeUs) => {
+      if (axis.isWhole.value || !axis.isShown(beforeUs, beforeUs)) return
+      const passedMark = axis.shareOf(beforeUs) <= nowShare && axis.shareOf(nowUs) > nowShare
+      if (isAtNow.value && passedMark) showPlayhead(lengthUs.value)
+      else revealPlayhead()
+    },
+  )
+
+  const focusRequests = ref(0)
+  function requestFocus(): void {
+    focusRequests.value++
+  }
+  const focus = { focusRequests, requestFocus }
+  return { ...axis, ...focus, span, lengthUs, isAtNow, showPlayhead, revealPlayhead, reset }
+}

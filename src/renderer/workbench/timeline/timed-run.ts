@@ -1,0 +1,68 @@
+import type { RunDetail, EventWindow } from '../../../contract/run.ts'
+import type { Experiment } from '../../../core/experiment/experiment.ts'
+import { distancesTold, isDistance } from '../../../core/fault/distance.ts'
+import type { Measures } from '../../../core/measure/measures.ts'
+import type { Verdict } from '../../../core/model/verdict.ts'
+import { cards } from '../../../core/protocol/cards.ts'
+import type { Card } from '../../../core/protocol/contract.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+import type { SessionState } from '../../../contract/session.ts'
+import { faultBands, plannedBands, type FaultBand } from './fault-bands.ts'
+
+/** What the tracks on the time axis are drawn from: the run on the bench, or any recorded one. */
+export interface TimedRun {
+  readonly mode: 'empty' | 'session' | 'replay'
+  readonly phase: SessionState['phase'] | null
+  readonly runId: string | null
+  readonly experiment: Experiment
+  readonly protocol: Card | null
+  /** How far it came. */
+  readonly ranUs: number
+  readonly endUs: number
+  readonly story: readonly TraceEvent[]
+  /** At least every beginning and end of a fault. */
+  readonly faultEvents: readonly TraceEvent[]
+  readonly verdicts: readonly Verdict[] | null
+  readonly measures: Measures | null
+}
+
+export function recordedRun(
+  { summary, experiment, verdicts, measures }: RunDetail,
+  story: EventWindow,
+  faultEvents: readonly TraceEvent[],
+): TimedRun {
+  const distances = distancesTold(experiment.faults, faultEvents)
+  const ranUs = summary.durationUs
+  return {
+    mode: 'replay',
+    phase: 'done',
+    runId: summary.id,
+    experiment,
+    protocol: cards.find(({ id }) => id === experiment.protocol) ?? null,
+    ranUs,
+    endUs: ranUs,
+    story: happenings(story.events, distances),
+    faultEvents: happenings(faultEvents, distances),
+    verdicts,
+    measures,
+  }
+}
+
+/** Without the faults that only say how far apart the machines stand: they are how this cluster is. */
+export function happenings(
+  events: readonly TraceEvent[],
+  distances: ReadonlySet<string>,
+): readonly TraceEvent[] {
+  if (distances.size === 0) return events
+  return events.filter(
+    (event) => (event.kind !== 'injected' && event.kind !== 'healed') || !distances.has(event.fault),
+  )
+}
+
+/** Its faults on the time axis: those that began, and while it goes on those that are still to come. */
+export function bandsOf(run: TimedRun): readonly FaultBand[] {
+  const begun = faultBands(run.faultEvents, run.measures?.faults)
+  if (run.mode === 'replay' || run.phase === 'done') return begun
+  const planned = run.experiment.faults.filter((fault) => !isDistance(fault))
+  return [...begun, ...plannedBands(planned, run.ranUs, run.endUs)]
+}

@@ -1,0 +1,92 @@
+import { computed, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { driverAbilities, type Experiment } from '../../../core/experiment/experiment.ts'
+import { useDraft } from '../../experiment/draft.ts'
+import { useEditor } from '../../experiment/editor.ts'
+import { useNavigation } from '../../shell/navigation.ts'
+import { useNotices } from '../../shell/notices.ts'
+import { useReplay } from '../stores/replay.ts'
+import { useSelection } from '../stores/selection.ts'
+import { useSession } from '../stores/session.ts'
+
+export interface RunControl {
+  readonly canRun: ComputedRef<boolean>
+  readonly canPause: ComputedRef<boolean>
+  readonly canStep: ComputedRef<boolean>
+  readonly canFinish: ComputedRef<boolean>
+  readonly isPaused: ComputedRef<boolean>
+  /** Starts the experiment, by default the one that the editor shows. The draft is not changed. */
+  readonly run: (experiment?: Experiment) => Promise<void>
+  /** What the space bar does: start, pause or go on, whichever fits. */
+  readonly runOrPause: () => Promise<void>
+  readonly step: () => Promise<unknown>
+  readonly finish: () => Promise<unknown>
+}
+
+export function useRunControl(): RunControl {
+  const session = useSession()
+  const replay = useReplay()
+  const notices = useNotices()
+  const run = useRun()
+
+  const phase = computed(() => session.state?.phase ?? null)
+  const isPaused = computed(() => phase.value === 'paused')
+  const canRun = computed(() => !session.isOn || isPaused.value || replay.isOpen)
+  const canPause = computed(() => phase.value === 'running')
+  const canStep = computed(
+    () => isPaused.value && driverAbilities[session.state!.experiment.driver].hasOwnTime,
+  )
+  const canFinish = computed(() => session.acceptsFaults && !replay.isOpen)
+
+  async function said(work: () => Promise<unknown>): Promise<boolean> {
+    try {
+      await work()
+      return true
+    } catch (problem) {
+      notices.complain(problem)
+      return false
+    }
+  }
+
+  async function runOrPause(): Promise<void> {
+    if (replay.isOpen) return replay.togglePlaying()
+    if (isPaused.value) await said(session.resume)
+    else if (canPause.value) await said(session.pause)
+    else if (!session.isOn) await run()
+  }
+
+  return {
+    canRun,
+    canPause,
+    canStep,
+    canFinish,
+    isPaused,
+    run,
+    runOrPause,
+    step: () => said(session.step),
+    finish: () => said(session.finish),
+  }
+}
+
+function useRun(): RunControl['run'] {
+  const { t } = useI18n()
+  const draft = useDraft()
+  const editor = useEditor()
+  const replay = useReplay()
+  const notices = useNotices()
+  const navigation = useNavigation()
+  const selection = useSelection()
+  return async (experiment) => {
+    const isDraft = experiment === undefined && !editor.isViewing
+    const rejected = isDraft ? Object.keys(editor.rejected) : []
+    if (rejected.length > 0)
+      return notices.complain(t('editor.correctFirst', { fields: rejected.join(', ') }))
+    const wanted = draft.runnableHere(experiment ?? editor.next)
+    const named = wanted.name === '' ? { ...wanted, name: t('bench.unnamed') } : wanted
+    selection.clear()
+    replay.close()
+    // A lab has a bench of its own.
+    if (navigation.place.view !== 'lab') navigation.go({ view: 'workbench' })
+    await editor.start(named, isDraft).catch(notices.complain)
+  }
+}

@@ -1,0 +1,51 @@
+import { computed, type ComputedRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { lineStyles, metricChart, type MetricChart } from '../../../core/report/metric-charts.ts'
+import { figuresText, metricFigures } from '../../../core/report/metric-figures.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import type { Track, TrackLine } from './line-track.ts'
+import type { TimedRun } from './timed-run.ts'
+
+/** Compact versions of the Metrics view's charts. */
+export function useTracks(
+  run: () => Pick<TimedRun, 'measures' | 'phase'>,
+  ids: () => readonly Track['id'][],
+): ComputedRef<readonly Track[]> {
+  const { t } = useI18n()
+  const { word, language } = useSpeech()
+  return computed(() =>
+    ids().map((id): Track => {
+      const { measures, phase } = run()
+      const scale = {
+        id,
+        title: word(`metric.name.${id}`),
+        isLog: id === 'latency',
+        max: id === 'availability' ? 100 : null,
+      }
+      if (measures === null) return { ...scale, unit: '', lines: [], sentence: t('tracks.nothing') }
+      const chart = metricChart(id, measures)
+      return {
+        ...scale,
+        unit: word(`metric.unit.${chart.axes[0]!.unit}`),
+        lines: trackLines(chart, measures.series.windowUs),
+        sentence: figuresText(
+          metricFigures(id, measures, phase === 'done' ? 'ended' : 'running'),
+          language.value,
+        ),
+      }
+    }),
+  )
+}
+
+/** A value per window. A track is too low for three percentiles. */
+function trackLines({ lines, intervals }: MetricChart, windowUs: number): TrackLine[] {
+  return lines
+    .filter(({ id }) => id !== 'p95')
+    .map(({ id, values }) => {
+      const perWindow = intervals.flatMap(({ fromUs, untilUs }, i) =>
+        Array.from({ length: Math.round((untilUs - fromUs) / windowUs) }, () => values[i] ?? null),
+      )
+      const { colour, mark } = lineStyles[id]
+      return { label: id, values: perWindow, token: colour, filled: mark === 'area' }
+    })
+}

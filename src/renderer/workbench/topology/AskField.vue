@@ -1,0 +1,126 @@
+<script setup lang="ts">
+import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui'
+import { computed, ref, shallowRef } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { canonicalJson } from '../../../core/base/canonical-json.ts'
+import type { ClientId } from '../../../core/model/identity.ts'
+import type { Operation } from '../../../core/model/operation.ts'
+import { answeredText, operationIn, operationText } from '../../../core/model/operation-text.ts'
+import { durationText } from '../../kit/time-text.ts'
+import { useBench } from '../stores/workbench.ts'
+import { askedAs, useOperations } from '../stores/operations.ts'
+import { useFaults } from '../faults/use-faults.ts'
+
+/** A press on a client: a line to write what it asks next, and what the cluster answered. */
+const { client, example } = defineProps<{ client: ClientId; example: string }>()
+const { t } = useI18n()
+const bench = useBench()
+const operations = useOperations()
+const { canBreak, ask } = useFaults()
+
+const text = ref('')
+const isWrong = ref(false)
+const sent = shallowRef<{ readonly operation: Operation; readonly sinceUs: number } | null>(null)
+
+const answer = computed(() => {
+  if (sent.value === null) return ''
+  const { operation, sinceUs } = sent.value
+  const wanted = canonicalJson(operation)
+  const begun = operations.events.find(
+    (event) =>
+      event.kind === 'invoked' &&
+      event.client === client &&
+      event.timeUs >= sinceUs &&
+      canonicalJson(event.operation as never) === wanted,
+  )
+  const asked = begun?.kind === 'invoked' ? askedAs(operations.events, client, begun.op) : null
+  const given = asked?.answer ?? null
+  if (asked === null || given === null || given.timeUs > bench.nowUs)
+    return `${operationText(operation)}: ${t('clients.onWay')}`
+  const words =
+    given.outcome === 'ok'
+      ? answeredText(operation, given.value)
+      : `${operationText(operation)}: ${t(`outcome.${given.outcome}`)}`
+  return t('clients.given', { answer: words, time: durationText(given.timeUs - asked.sinceUs) })
+})
+
+async function send(): Promise<void> {
+  const operation = operationIn(text.value, bench.experiment.workload.kind)
+  isWrong.value = operation === null
+  if (operation === null) return
+  const sinceUs = Math.floor(bench.nowUs)
+  if (!(await ask(client, operation))) return
+  sent.value = { operation, sinceUs }
+  text.value = ''
+}
+</script>
+
+<template>
+  <PopoverRoot>
+    <PopoverTrigger class="client" :title="t('clients.ask', { client })"><slot /></PopoverTrigger>
+    <PopoverPortal>
+      <PopoverContent class="menu" side="bottom" align="start" :side-offset="2" :collision-padding="8">
+        <div class="ask">
+          <form v-if="canBreak" @submit.prevent="send">
+            <label class="small soft" :for="`ask-${client}`">{{ t('clients.ask', { client }) }}</label>
+            <div class="question">
+              <input
+                :id="`ask-${client}`"
+                v-model="text"
+                class="mono"
+                autocomplete="off"
+                spellcheck="false"
+                :placeholder="example"
+                :aria-invalid="isWrong"
+              />
+              <button
+                class="button primary"
+                type="submit"
+                :disabled="text.trim() === ''"
+                :title="text.trim() === '' ? t('clients.typeFirst') : undefined"
+              >
+                {{ t('clients.send') }}
+              </button>
+            </div>
+            <p v-if="isWrong" class="wrong" role="alert">{{ t('clients.wrong', { text: example }) }}</p>
+            <p v-else-if="answer !== ''" class="mono" role="status">{{ answer }}</p>
+            <p v-else-if="bench.isPast" class="small soft">{{ t('clients.branches') }}</p>
+          </form>
+          <p v-else class="small soft">{{ t('clients.cannot') }}</p>
+        </div>
+      </PopoverContent>
+    </PopoverPortal>
+  </PopoverRoot>
+</template>
+
+<style scoped>
+.client {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  width: 100%;
+  height: 24px;
+  padding: 0 8px;
+  border: 0;
+  border-radius: 4px;
+  background: none;
+  white-space: nowrap;
+}
+
+.client:hover,
+.client[data-state='open'] {
+  background: var(--hover);
+}
+
+/* No wider than the list: one wants to see the question on its way through the cluster. */
+.ask {
+  width: 192px;
+  padding: 4px;
+}
+
+.question {
+  display: flex;
+  gap: 4px;
+  margin: 4px 0;
+}
+</style>

@@ -1,0 +1,92 @@
+<script setup lang="ts">
+import { computed, onBeforeUnmount, ref, watch } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { toldOf } from '../../../core/narrative/caption.ts'
+import { indexAfter } from '../../kit/index-after.ts'
+import { useNavigation } from '../../shell/navigation.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useSession } from '../stores/session.ts'
+import { useUnderWay } from '../stores/in-flight.ts'
+
+/** Two lines over the picture: what has just happened, and what to watch. */
+const { t } = useI18n()
+const { say } = useSpeech()
+const bench = useBench()
+const navigation = useNavigation()
+const underWay = useUnderWay()
+const session = useSession()
+
+/** Nobody can read faster, and what comes meanwhile is in the list of events. A caption that has become false does not wait. */
+const restMs = 1_500
+
+/** Why the run broke off; a node that stops by itself is news like any other. */
+const problem = computed(() => (bench.phase === 'failed' ? (session.state?.problem ?? null) : null))
+const told = computed(() => {
+  if (bench.mode === 'empty' || bench.protocol === null || bench.nodes.length === 0) return null
+  const story = bench.story.slice(0, indexAfter(bench.story, bench.nowUs))
+  const known = (bench.verdicts ?? []).filter(({ atUs = 0 }) => atUs <= bench.nowUs)
+  const { protocol: card, experiment, nowUs, nodes } = bench
+  return toldOf({ card, config: experiment.config, nowUs, story, nodes, verdicts: known })
+})
+/** In a lab the run stays on its bench, to be handed in. */
+const canGoBack = computed(
+  () => bench.mode === 'session' && bench.phase === 'done' && navigation.place.view === 'workbench',
+)
+const news = computed(() => {
+  if (told.value === null) return null
+  const { step } = underWay
+  // What people are told of counts more than the step that brought it about.
+  const isSilent = step !== null && (bench.story.at(-1)?.timeUs ?? 0) <= step.sinceUs
+  return say(isSilent ? step.did : told.value.happened)
+})
+/** What to watch, or do, now. */
+const advice = computed(() => {
+  if (canGoBack.value) return t('told.over')
+  if (told.value === null) return ''
+  const { node, watch: sentence } = told.value
+  return node === undefined ? say(sentence) : `${node}: ${say(sentence)}`
+})
+const happened = ref<string | null>(null)
+const shownSeq = ref<number | undefined>()
+const stillHolds = computed(() => told.value?.current.some(({ seq }) => seq === shownSeq.value) ?? false)
+let saidMs = 0
+let waiting: ReturnType<typeof setTimeout> | undefined
+
+watch(
+  [news, stillHolds],
+  ([next, holds]) => {
+    clearTimeout(waiting)
+    if (next === happened.value) return
+    const tell = (): void => {
+      happened.value = next
+      shownSeq.value = told.value?.event?.seq
+      saidMs = performance.now()
+    }
+    const restLeftMs = bench.phase === 'running' && !bench.isPast ? restMs - (performance.now() - saidMs) : 0
+    if (restLeftMs <= 0 || !holds) tell()
+    else waiting = setTimeout(tell, restLeftMs)
+  },
+  { immediate: true },
+)
+onBeforeUnmount(() => clearTimeout(waiting))
+</script>
+
+<template>
+  <div aria-live="polite">
+    <template v-if="problem !== null">
+      <strong>{{ t('told.failed') }}</strong>
+      <span class="soft whole">{{ problem }}</span>
+    </template>
+    <template v-else-if="told !== null">
+      <strong>{{ happened }}</strong>
+      <span class="soft" :title="advice">{{ advice }}</span>
+    </template>
+    <template v-else>
+      <strong>{{
+        t(bench.mode === 'empty' ? 'told.ready' : 'told.starting', { count: bench.ids.length })
+      }}</strong>
+      <span v-if="bench.mode === 'empty'" class="soft">{{ t('told.press') }}</span>
+    </template>
+  </div>
+</template>

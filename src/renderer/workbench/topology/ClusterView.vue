@@ -1,0 +1,235 @@
+<script setup lang="ts">
+import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { storeToRefs } from 'pinia'
+import { useI18n } from 'vue-i18n'
+import type { MessageMark } from '../../../contract/session.ts'
+import { drawOn } from '../../kit/drawing.ts'
+import { drawGlyphs, drawSides } from './draw-topology.ts'
+import type { Point } from './node-layout.ts'
+import { nodeLook } from './node-look.ts'
+import { strokeCut } from '../../analysis/stroke-cut.ts'
+import { doubtsAbout } from './suspicion.ts'
+import { colourOf } from '../../shell/theme-colours.ts'
+import { useClusterRoom } from './use-cluster-room.ts'
+import { useFaults } from '../faults/use-faults.ts'
+import { useHashRing } from './use-hash-ring.ts'
+import { useMessageCanvas } from './use-message-canvas.ts'
+import { useShownNodes } from './use-shown-nodes.ts'
+import { useStill } from '../../shell/use-still.ts'
+import { useTopology, type LinkPress } from './use-topology.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useSelection } from '../stores/selection.ts'
+import { useSettings } from '../../shell/settings.ts'
+import ClientList from './ClientList.vue'
+import HashRing from './HashRing.vue'
+import LinkMenu from '../faults/LinkMenu.vue'
+import MessageLegend from './MessageLegend.vue'
+import TopologyNode from './TopologyNode.vue'
+
+const { t } = useI18n()
+const bench = useBench()
+const faults = useFaults()
+const { ids, troubles, experiment } = storeToRefs(bench)
+const nodes = useShownNodes()
+const selection = useSelection()
+const { node: selected } = storeToRefs(selection)
+const { theme } = storeToRefs(useSettings())
+
+const graph = ref<HTMLElement | null>(null)
+const under = ref<HTMLCanvasElement | null>(null)
+const over = ref<HTMLCanvasElement | null>(null)
+const moving = ref<HTMLCanvasElement | null>(null)
+const press = shallowRef<LinkPress | null>(null)
+const stroke = shallowRef<readonly Point[]>([])
+const still = useStill()
+
+const { formation, dockOf, roomOf } = useClusterRoom()
+const drawn = { ids, frames: nodes, troubles, selected, theme, formation, roomOf }
+/** The message whose mark was pressed last: a press on it does not mean the link below. */
+let pressed: MessageMark | null = null
+const topology = useTopology(graph, drawn, (link) => {
+  if (stroke.value.length < 3 && pressed === null) press.value = link
+})
+const { places, radius, size, frames } = topology
+const dock = computed(() => dockOf(size.value.width, size.value.height))
+const stands = useHashRing(ids, nodes)
+const { oneOf, perSecond, markAt } = useMessageCanvas(moving, topology, experiment, still, dock)
+
+const { canBreak: canCut } = faults
+const cut = computed(() => strokeCut(stroke.value, places.value))
+const cutText = computed(() => {
+  if (cut.value.kind === 'groups') return cut.value.groups.map((group) => group.join(' ')).join(' | ')
+  if (cut.value.kind === 'links') return cut.value.links.map(([a, b]) => `${a}–${b}`).join(' ')
+  return ''
+})
+const strokePath = computed(() =>
+  stroke.value.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x} ${y}`).join(''),
+)
+
+function paint(): void {
+  const { width, height } = size.value
+  const picture = { places: places.value, radius: radius.value, width, height, colour: colourOf }
+  const { sides, cut: cutLinks } = troubles.value
+  const [named, frames, chosen] = [ids.value, nodes.value, selected.value]
+  drawOn(under.value, width, height, (context) => {
+    if (sides.length > 1) drawSides(context, sides, cutLinks, picture)
+  })
+  drawOn(over.value, width, height, (context) => drawGlyphs(context, named, frames, chosen, picture))
+}
+/** Frames come many times a second; most of them change nothing in this picture. */
+const pictureKey = computed(() => {
+  const looks = nodes.value.map((frame) => {
+    const { decided, length } = frame.view?.progress ?? { decided: 0, length: 0 }
+    return `${frame.node} ${nodeLook(frame)} ${length === 0 ? 0 : Math.round((decided / length) * 60)} ${doubtsAbout(frame.node, nodes.value).length}`
+  })
+  const sides = troubles.value.sides.map((side) => side.join(' '))
+  return [...looks, troubles.value.cut.size, ...sides, selected.value ?? ''].join('|')
+})
+watch([places, pictureKey, theme], paint, { flush: 'post' })
+onMounted(paint)
+
+function pointOf(event: PointerEvent): Point {
+  const box = graph.value!.getBoundingClientRect()
+  return { x: event.clientX - box.left, y: event.clientY - box.top }
+}
+
+function beginStroke(event: PointerEvent): void {
+  if (event.button !== 0 || (event.target as Element).closest('.node') !== null) return
+  pressed = markAt(pointOf(event))
+  if (!canCut.value) return
+  stroke.value = [pointOf(event)]
+}
+
+function goOn(event: PointerEvent): void {
+  const last = stroke.value.at(-1)
+  if (last === undefined) return
+  const point = pointOf(event)
+  if (Math.hypot(point.x - last.x, point.y - last.y) >= 6) stroke.value = [...stroke.value, point]
+}
+
+async function endStroke(): Promise<void> {
+  const made = cut.value
+  const isStroke = stroke.value.length >= 3
+  stroke.value = []
+  if (isStroke) await faults.cut(made)
+  else if (pressed !== null) selection.open(pressed)
+}
+</script>
+
+<template>
+  <div class="whole">
+    <section
+      class="stage"
+      :class="{ cutting: canCut }"
+      :aria-label="t('topology.title')"
+      @pointerdown.capture="beginStroke"
+      @pointermove="goOn"
+      @pointerup="endStroke"
+      @pointerleave="stroke = []"
+    >
+      <canvas ref="under" class="layer" />
+      <svg class="layer" aria-hidden="true">
+        <g v-for="{ name, left, top, width, height } in frames" :key="name">
+          <rect class="group" :x="left" :y="top" :width="width" :height="height" rx="8" />
+          <text class="group-name mono" :x="left + 10" :y="top + 18">{{ name }}</text>
+        </g>
+      </svg>
+      <div ref="graph" class="layer graph" />
+      <HashRing :stands="stands" :places="places" :radius="radius" :selected="selected" />
+      <canvas ref="over" class="layer through" />
+      <canvas ref="moving" class="layer through" />
+      <svg class="layer through" aria-hidden="true">
+        <path v-if="stroke.length > 1" class="stroke" :d="strokePath" />
+      </svg>
+      <ClientList :dock="dock" />
+      <template v-for="id in ids" :key="id">
+        <TopologyNode
+          v-if="places.get(id)"
+          :id="id"
+          :frame="nodes.find((frame) => frame.node === id)"
+          :place="places.get(id)!"
+          :radius="radius"
+          :doubts="doubtsAbout(id, nodes)"
+          :stand="stands.find(({ node }) => node === id)"
+        />
+      </template>
+      <p v-if="cutText !== ''" class="cut-text small" role="status">
+        {{ t('topology.willCut', { what: cutText }) }}
+      </p>
+      <LinkMenu v-model="press" />
+    </section>
+    <MessageLegend :protocol="experiment.protocol" :one-of="oneOf" :per-second="perSecond" :is-still="still">
+      <template v-if="canCut">{{ t('stage.clusterHint') }}</template>
+    </MessageLegend>
+  </div>
+</template>
+
+<style scoped>
+.whole {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+
+.stage {
+  position: relative;
+  flex: 1;
+  width: 100%;
+  min-height: 0;
+  overflow: hidden;
+  background: var(--ground);
+}
+
+.stage.cutting {
+  cursor: crosshair;
+}
+
+.layer {
+  position: absolute;
+  inset: 0;
+  width: 100%;
+  height: 100%;
+}
+
+.through {
+  z-index: 2;
+  pointer-events: none;
+}
+
+.graph {
+  z-index: 1;
+}
+
+.group {
+  fill: none;
+  stroke: var(--line);
+}
+
+.group-name {
+  fill: var(--text-soft);
+  font-size: var(--size-small);
+}
+
+.stroke {
+  fill: none;
+  stroke: var(--fault);
+  stroke-width: 3;
+  stroke-linecap: round;
+  stroke-linejoin: round;
+}
+
+.cut-text {
+  position: absolute;
+  top: 6px;
+  right: 12px;
+  left: 12px;
+  z-index: 4;
+  width: fit-content;
+  margin: 0 auto;
+  padding: 1px 8px;
+  border-radius: 4px;
+  background: var(--panel);
+  color: var(--text-soft);
+  pointer-events: none;
+}
+</style>

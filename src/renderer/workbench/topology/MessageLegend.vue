@@ -1,0 +1,125 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { messageName, messageTypesFor } from '../../../core/model/message-names.ts'
+import { purposes } from '../../../core/model/purpose.ts'
+import { cardOf } from '../../../core/protocol/cards.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import MessageMark from './MessageMark.vue'
+import { useShownPurposes } from './shown-purposes.ts'
+
+const { protocol, oneOf, perSecond, isStill } = defineProps<{
+  protocol: string
+  /** One of so many messages has a mark. */
+  oneOf: number
+  perSecond: number
+  isStill: boolean
+}>()
+const { t } = useI18n()
+const { word } = useSpeech()
+const { hidden, toggle } = useShownPurposes()
+
+/** A label names the first message type, and as many more as fit into this many characters. */
+const labelLengthMax = 20
+
+/** One entry per purpose that the protocol's messages or its clients' requests have. */
+const entries = computed(() => {
+  const card = cardOf(protocol)
+  return purposes.flatMap((purpose) => {
+    const types = messageTypesFor(card, purpose)
+    if (types.length === 0 && purpose !== 'request') return []
+    const names = types.map((type) => messageName(card, type))
+    const kind = t(`purpose.${purpose}`)
+    return {
+      purpose,
+      label: purpose === 'request' ? kind : labelOf(names),
+      tooltip: [kind, ...types.map((type, i) => explanationOf(type, names[i]!))].join('\n'),
+    }
+  })
+})
+const example = computed(
+  () => entries.value.find(({ purpose }) => purpose !== 'request')?.purpose ?? 'request',
+)
+
+/** The prefix of a wrapped message (`Raft.AppendEntries`) appears in the tooltip only. */
+function labelOf(names: readonly string[]): string {
+  const short = names.map((name) => name.slice(name.indexOf('.') + 1))
+  const fitting = short.filter((_, i) => i === 0 || short.slice(0, i + 1).join(', ').length <= labelLengthMax)
+  return fitting.join(', ') + (fitting.length < names.length ? '…' : '')
+}
+
+function explanationOf(type: string, name: string): string {
+  const meaning = word(`${protocol}.message.${type}`)
+  return meaning.startsWith(name) ? meaning : `${name} – ${meaning}`
+}
+</script>
+
+<template>
+  <div class="legend small">
+    <span class="about" data-no-picture><slot /></span>
+    <span v-if="isStill && perSecond > 0">{{ t('topology.perSecond', { count: perSecond }) }}</span>
+    <template v-else>
+      <span v-if="oneOf > 1" class="soft">{{ t('topology.sampled', { count: oneOf }) }}</span>
+      <button
+        v-for="{ purpose, label, tooltip } in entries"
+        :key="purpose"
+        type="button"
+        class="purpose"
+        :title="tooltip"
+        :aria-pressed="!hidden.has(purpose)"
+        @click="toggle(purpose)"
+      >
+        <MessageMark v-if="!hidden.has(purpose)" :purpose="purpose" />{{ label }}
+      </button>
+      <span class="purpose"><MessageMark :purpose="example" is-answer />{{ t('purpose.hollow') }}</span>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.legend {
+  display: flex;
+  flex: none;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: flex-end;
+  gap: 0 4px;
+  min-height: 28px;
+  padding: 0 12px;
+  background: var(--ground);
+  white-space: nowrap;
+}
+
+.purpose {
+  display: inline-flex;
+  align-items: center;
+  gap: 4px;
+  height: 24px;
+  padding: 0 4px;
+  border: 0;
+  background: none;
+  color: var(--text-soft);
+  font-size: var(--size-small);
+}
+
+/* What is left out can be added. */
+.purpose[aria-pressed='false']::before {
+  content: '+';
+}
+
+.about {
+  flex: 1 1 150px;
+  min-width: 0;
+  padding: 0 4px;
+  overflow: hidden;
+  color: var(--text-soft);
+  line-height: 13px;
+  white-space: normal;
+}
+
+@media (width < 600px) {
+  .about {
+    flex-basis: 100%;
+  }
+}
+</style>

@@ -1,0 +1,218 @@
+<script setup lang="ts">
+import { ContextMenuRoot, ContextMenuTrigger } from 'reka-ui'
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import type { NodeFrame } from '../../../contract/session.ts'
+import { lookToken, nodeLook } from './node-look.ts'
+import type { NodePlace } from './node-layout.ts'
+import type { Stand } from './ring-arcs.ts'
+import { doubtText, type Doubt } from './suspicion.ts'
+import { useNodeStatus } from './use-node-status.ts'
+import { useNodeWords } from './use-node-words.ts'
+import { durationText } from '../../kit/time-text.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useSelection } from '../stores/selection.ts'
+import NodeBadges from './NodeBadges.vue'
+import NodeMenu from '../faults/NodeMenu.vue'
+import { openContextMenu } from '../faults/open-context-menu.ts'
+
+const {
+  id,
+  frame,
+  place,
+  radius,
+  doubts = [],
+  stand,
+} = defineProps<{
+  id: string
+  frame: NodeFrame | undefined
+  place: NodePlace
+  radius: number
+  /** Who of the others does not hold it to be alive. */
+  doubts?: readonly Doubt[]
+  /** Its part of a hash ring, if there is one. */
+  stand?: Stand | undefined
+}>()
+const { t } = useI18n()
+const bench = useBench()
+const selection = useSelection()
+
+const look = computed(() => nodeLook(frame))
+const words = useNodeWords()
+const statusOf = useNodeStatus()
+const status = computed(() =>
+  statusOf(frame, { atUs: bench.nowUs, faults: bench.faults, events: bench.story }),
+)
+const role = computed(() => status.value.role)
+/** The trailing space keeps the visible text a substring of the accessible name. */
+const roleText = computed(() => `${role.value} `)
+const epoch = computed(() => words.epoch(frame))
+/** How long it has been down. */
+const fell = computed(() => {
+  if (look.value !== 'down') return ''
+  const death = bench.story.findLast(
+    (event) => event.kind === 'crashed' && event.node === id && event.timeUs <= bench.nowUs,
+  )
+  return death === undefined ? '' : t('topology.ago', { time: durationText(bench.nowUs - death.timeUs) })
+})
+/** A cross or two bars stand where the id stands else; the id goes below then. */
+const idIsBelow = computed(() => look.value === 'down' || look.value === 'paused')
+const doubted = computed(() =>
+  doubts.length === 0 ? '' : t('topology.doubted', { who: doubtText(doubts, t('topology.dead')) }),
+)
+const percent = computed(() => (stand === undefined ? null : Math.round(100 * stand.share)))
+const share = computed(() => (percent.value === null ? '' : t('topology.share', { percent: percent.value })))
+const badges = computed(() => status.value.badges.map((badge) => badge.label))
+const label = computed(() =>
+  [id, role.value, fell.value || epoch.value, share.value, ...badges.value, doubted.value]
+    .filter((part) => part !== '')
+    .join(', '),
+)
+const position = computed(() => ({
+  left: `${place.x - radius}px`,
+  top: `${place.y - radius}px`,
+  width: `${radius * 2}px`,
+  height: `${radius * 2}px`,
+}))
+const colour = computed(() => ({ color: `var(--${lookToken(look.value)})` }))
+</script>
+
+<template>
+  <ContextMenuRoot :modal="false">
+    <ContextMenuTrigger as-child>
+      <button
+        class="node"
+        type="button"
+        :data-node="id"
+        :data-look="look"
+        :aria-label="label"
+        :title="doubted || undefined"
+        :style="position"
+        @click="selection.inspect(id)"
+        @contextmenu="selection.node = id"
+        @keydown.f10.shift.prevent="openContextMenu"
+        @pointerdown.stop
+      >
+        <span v-if="!idIsBelow" class="id mono" :class="look">{{ id }}</span>
+        <span
+          class="words"
+          :class="place.words"
+          :style="{ marginTop: `${place.wordsDown ?? 0}px` }"
+          aria-hidden="true"
+        >
+          <span class="role" :class="look" :style="colour">
+            <span v-if="idIsBelow" class="mono">{{ id }}</span>
+            {{ roleText }}
+          </span>
+          <span class="epoch mono">
+            {{ fell || epoch }}
+            <span v-if="stand !== undefined" class="share">
+              <span class="swatch" :style="{ background: `var(--owner-${stand.colour})` }" />{{ percent }}%
+            </span>
+          </span>
+        </span>
+      </button>
+    </ContextMenuTrigger>
+    <NodeBadges
+      v-if="status.badges.length > 0"
+      :badges="status.badges"
+      :is-compact="radius < 18 || status.badges.length > 2"
+      :style="{ left: `${place.x}px`, top: `${place.y + radius - 4}px` }"
+    />
+    <NodeMenu :node="id" />
+  </ContextMenuRoot>
+</template>
+
+<style scoped>
+.node {
+  position: absolute;
+  z-index: 3;
+  padding: 0;
+  border: 0;
+  border-radius: 50%;
+  background: transparent;
+  touch-action: none;
+}
+
+.node:focus-visible {
+  outline-offset: 12px;
+}
+
+.id {
+  font-size: 14px;
+  font-weight: 700;
+}
+
+.id.leader {
+  position: relative;
+  top: 4px;
+  color: var(--on-leader);
+}
+
+.words {
+  position: absolute;
+  display: grid;
+  line-height: 14px;
+  white-space: nowrap;
+  pointer-events: none;
+  /* A halo keeps the label readable over links and partition lines. */
+  paint-order: stroke;
+  stroke-linejoin: round;
+  -webkit-text-stroke: 4px var(--ground);
+}
+
+.words.above,
+.words.below {
+  left: 50%;
+  justify-items: center;
+  transform: translateX(-50%);
+}
+
+.words.above {
+  bottom: calc(100% + 18px);
+}
+
+.words.below {
+  top: calc(100% + 18px);
+}
+
+.words.left,
+.words.right {
+  top: 50%;
+  width: 96px;
+  white-space: normal;
+  transform: translateY(-50%);
+}
+
+.words.left {
+  right: calc(100% + 20px);
+  justify-items: flex-end;
+}
+
+.words.right {
+  left: calc(100% + 20px);
+  justify-items: flex-start;
+}
+
+.role {
+  font-size: var(--size-small);
+  font-weight: 600;
+}
+
+.role.leader {
+  font-size: var(--size-text);
+}
+
+.epoch {
+  font-size: var(--size-small);
+  color: var(--text-soft);
+}
+
+.swatch {
+  display: inline-block;
+  width: 8px;
+  height: 8px;
+  margin-right: 3px;
+  border-radius: 2px;
+}
+</style>

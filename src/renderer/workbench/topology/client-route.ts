@@ -1,0 +1,62 @@
+import type { NodeId } from '../../../core/model/identity.ts'
+import type { NodePlace, Point } from './node-layout.ts'
+
+interface Circle extends Point {
+  readonly radius: number
+}
+
+/** Sideways offsets of the control point to try, straightest first. */
+const bendsPx = [0, ...Array.from({ length: 16 }, (_, i) => 20 * (i + 1)).flatMap((px) => [-px, px])]
+const sampleCount = 48
+
+/** A point of the quadratic Bézier curve from `from` to `to`, for `t` from 0 to 1. */
+export function curvePoint(from: Point, control: Point, to: Point, t: number): Point {
+  const [a, b, c] = [(1 - t) ** 2, 2 * t * (1 - t), t ** 2]
+  return { x: a * from.x + b * control.x + c * to.x, y: a * from.y + b * control.y + c * to.y }
+}
+
+/** The control point of the straightest curve from a client to a node that avoids the other nodes and all labels. */
+export function clientRoute(
+  client: Point,
+  node: NodeId,
+  places: ReadonlyMap<NodeId, NodePlace>,
+  { radius, height }: { readonly radius: number; readonly height: number },
+): Point {
+  const to = places.get(node)!
+  const nodes = [...places]
+    .filter(([id]) => id !== node)
+    .map(([, { x, y }]) => ({ x, y, radius: radius + 12 }))
+  const labels = [...places.values()].flatMap((place) => labelCircles(place, radius))
+  const length = Math.hypot(to.x - client.x, to.y - client.y) || 1
+  const across = { x: (client.y - to.y) / length, y: (to.x - client.x) / length }
+  let [best, lowest] = [client, Infinity]
+  for (const bend of bendsPx)
+    for (const share of [0.5, 0.75, 1]) {
+      const control = {
+        x: client.x + (to.x - client.x) * share + across.x * bend,
+        y: client.y + (to.y - client.y) * share + across.y * bend,
+      }
+      const points = Array.from({ length: sampleCount }, (_, i) =>
+        curvePoint(client, control, to, i / sampleCount),
+      )
+      const outside = points.filter(({ y }) => y < 4 || y > height - 4).length
+      // Where no curve is free, crossing a label is better than crossing a node.
+      const cost = 100 * (countWithin(points, nodes) + outside) + countWithin(points, labels)
+      if (cost === 0) return control
+      if (cost < lowest) [best, lowest] = [control, cost]
+    }
+  return best
+}
+
+function countWithin(points: readonly Point[], circles: readonly Circle[]): number {
+  return points.filter((point) =>
+    circles.some(({ x, y, radius }) => Math.hypot(point.x - x, point.y - y) < radius),
+  ).length
+}
+
+/** Three circles that cover a node's two-line label. */
+function labelCircles({ x, y, words, wordsDown = 0 }: NodePlace, radius: number): Circle[] {
+  const dx = { left: -radius - 56, right: radius + 56, above: 0, below: 0 }[words]
+  const dy = { left: wordsDown, right: wordsDown, above: -radius - 32, below: radius + 32 }[words]
+  return [-22, 0, 22].map((shift) => ({ x: x + dx + shift, y: y + dy, radius: 20 }))
+}

@@ -1,0 +1,241 @@
+import type { MessageMark } from '../../../contract/session.ts'
+import { isClient } from '../../../core/model/identity.ts'
+import { purposeOf, type MessagePurposes } from '../../../core/model/purpose.ts'
+import { outlineOf } from '../../kit/drawing.ts'
+import { curvePoint } from './client-route.ts'
+import type { Picture } from './draw-topology.ts'
+import { messageLooks } from './message-look.ts'
+import { between } from '../story/mini-places.ts'
+import type { Point } from './node-layout.ts'
+
+/** A mark on its way on the screen: between two moments of the page's clock it goes from one share of its way to another. */
+interface Flight {
+  readonly mark: MessageMark
+  readonly beginsMs: number
+  readonly endsMs: number
+  readonly from: number
+  readonly to: number
+}
+
+/** The eye misses what is quicker. */
+const seenMs = 240
+/** A message that was lost leaves a cross for so long. */
+const crossMs = 300
+const flightsMax = 160
+/** Nobody can say how far a message is whose end is not known: it waits half way. */
+const half = 0.5
+const pressedPx = 14
+
+/** The path of a message: a straight line, or a quadratic Bézier curve if it has a control point. */
+export interface Route {
+  readonly from: Point
+  readonly to: Point
+  readonly control?: Point
+}
+export type RouteOf = (mark: Pick<MessageMark, 'from' | 'to'>) => Route | null
+
+/** How the marks look, and which one has a ring around it. */
+export interface FlightLook extends Picture {
+  /** What each kind of message is for. */
+  readonly messages: MessagePurposes
+  readonly chosen: number | null
+}
+
+/** What the clocks show when marks are taken. */
+interface Frame {
+  readonly nowMs: number
+  /** Until the next one. */
+  readonly frameMs: number
+  readonly atUs: number
+  readonly speed: number
+}
+
+/** The marks that are on their way now. */
+export class MessageFlights {
+  #flights: readonly Flight[] = []
+
+  /** Whether the next picture will be another one: some marks only wait. */
+  isMoving(nowMs: number): boolean {
+    return this.#flights.some(({ endsMs, mark }) => endsMs > 0 && (nowMs < endsMs || mark.endUs !== null))
+  }
+
+  /**
+   * Marks of one frame start one after the other, spread over the time until the next frame; what was sent long before
+   * `atUs` is where it is by then. A second shows `speed` of them.
+   */
+  take(marks: readonly MessageMark[], { nowMs, frameMs, atUs, speed }: Frame): void {
+    const begun = marks.map((mark, i): Flight => {
+      const isLate = (atUs - mark.sentUs) / 1000 / speed > 2 * frameMs
+      return isLate
+        ? goOn(mark, shareOf(mark, atUs), nowMs, speed)
+        : goOn(mark, 0, nowMs + (i / marks.length) * frameMs, speed)
+    })
+    this.#flights = [...this.#flights, ...begun].slice(-flightsMax)
+  }
+
+  /** More is known of where some of them end. */
+  retell(marks: readonly MessageMark[], nowMs: number, speed: number): void {
+    const retold = new Map(marks.map((mark) => [mark.id, mark]))
+    this.#flights = this.#flights.map((flight) => {
+      const mark = retold.get(flight.mark.id)
+      if (mark === undefined) return flight
+      // It goes on from where it is seen.
+      return goOn(mark, shareAt(flight, nowMs), Math.max(nowMs, flight.beginsMs), speed)
+    })
+  }
+
+  /** Time stands still at `atUs`: each mark stands where its message is. */
+  stand(marks: readonly MessageMark[], atUs: number): void {
+    this.#flights = marks.slice(-flightsMax).map((mark) => {
+      const share = shareOf(mark, atUs)
+      return { mark, beginsMs: 0, endsMs: 0, from: share, to: share }
+    })
+  }
+
+  /** Time goes on. */
+  resume(nowMs: number, speed: number): void {
+    this.#flights = this.#flights.map(({ mark, to }) => goOn(mark, to, nowMs, speed))
+  }
+
+  clear(): void {
+    this.#flights = []
+  }
+
+  draw(context: CanvasRenderingContext2D, nowMs: number, routeOf: RouteOf, look: FlightLook): void {
+    this.#flights = this.#flights.filter((flight) => !isOver(flight, nowMs))
+    for (const flight of this.#flights) {
+      const way = wayOf(flight, nowMs, routeOf, look.radius)
+      if (way !== null) drawFlight(context, flight, way, nowMs, look)
+    }
+  }
+
+  /** The message whose mark is nearest to that point, if one is near it. */
+  at(point: Point, nowMs: number, routeOf: RouteOf, radius: number): MessageMark | null {
+    let [found, nearest]: [MessageMark | null, number] = [null, pressedPx]
+    for (const flight of this.#flights) {
+      const way = isOver(flight, nowMs) ? null : wayOf(flight, nowMs, routeOf, radius)
+      const distance = way === null ? Infinity : Math.hypot(way.at.x - point.x, way.at.y - point.y)
+      if (distance < nearest) [found, nearest] = [flight.mark, distance]
+    }
+    return found
+  }
+}
+
+/** How far on its way a message is. */
+function shareOf({ sentUs, endUs }: MessageMark, atUs: number): number {
+  return endUs === null ? half : Math.min(1, (atUs - sentUs) / Math.max(1, endUs - sentUs))
+}
+
+/** What was cut or taken away dies half way; what nobody hears dies at the door. */
+function goalOf({ endUs, fate }: MessageMark): number {
+  return endUs === null || fate === 'cut' || fate === 'loss' || fate === 'hand' ? half : 1
+}
+
+function durationMs({ sentUs, endUs }: MessageMark, from: number, speed: number): number {
+  const trueMs = endUs === null ? 0 : (endUs - sentUs) / 1000 / speed
+  return (1 - from) * Math.max(seenMs, trueMs)
+}
+
+function goOn(mark: MessageMark, from: number, nowMs: number, speed: number): Flight {
+  const to = Math.max(from, goalOf(mark))
+  return { mark, beginsMs: nowMs, endsMs: nowMs + durationMs(mark, from, speed), from, to }
+}
+
+function shareAt({ beginsMs, endsMs, from, to }: Flight, nowMs: number): number {
+  if (nowMs >= endsMs) return to
+  return from + (to - from) * Math.max(0, (nowMs - beginsMs) / (endsMs - beginsMs))
+}
+
+/** Marks that stand still stay, and those whose end is not known. News of what became of the others may be a little late. */
+function isOver({ mark, endsMs }: Flight, nowMs: number): boolean {
+  if (endsMs === 0 || mark.endUs === null) return false
+  return nowMs >= endsMs + (mark.fate === 'delivered' ? 0 : crossMs)
+}
+
+interface Way {
+  readonly at: Point
+  /** One pixel further back. */
+  readonly back: Point
+  readonly gone: number
+}
+
+function wayOf(flight: Flight, nowMs: number, routeOf: RouteOf, radius: number): Way | null {
+  const route = nowMs < flight.beginsMs ? null : routeOf(flight.mark)
+  if (route === null) return null
+  const { from, to, control = between(from, to, 0.5) } = route
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
+  // The curve's parameter at a node's rim; near an end the curve moves twice as fast as its distance to the control point.
+  const rimAt = (address: string, end: Point): number => {
+    const speed = Math.max(length / 2, 2 * Math.hypot(control.x - end.x, control.y - end.y))
+    return Math.min(0.45, (isClient(address) ? 4 : radius + 10) / speed)
+  }
+  const start = rimAt(flight.mark.from, from)
+  const gone = shareAt(flight, nowMs) * (1 - start - rimAt(flight.mark.to, to))
+  const [at, ahead] = [
+    curvePoint(from, control, to, start + gone),
+    curvePoint(from, control, to, start + gone + 0.001),
+  ]
+  const step = Math.hypot(ahead.x - at.x, ahead.y - at.y) || 1
+  const [x, y] = [(ahead.x - at.x) / step, (ahead.y - at.y) / step]
+  // Each direction keeps to its own side of the link.
+  const aside = 4
+  return { at: { x: at.x - y * aside, y: at.y + x * aside }, back: { x: -x, y: -y }, gone: gone * length }
+}
+
+function drawFlight(
+  context: CanvasRenderingContext2D,
+  { mark, endsMs }: Flight,
+  { at, back, gone }: Way,
+  nowMs: number,
+  { colour, messages, chosen }: FlightLook,
+): void {
+  const { purpose, isAnswer } = purposeOf(messages, mark.type)
+  const look = messageLooks[purpose]
+  context.save()
+  context.translate(at.x, at.y)
+  const isLost = mark.fate !== null && mark.fate !== 'delivered'
+  if (isLost && endsMs > 0 && nowMs >= endsMs) {
+    context.globalAlpha = Math.max(0, 1 - (nowMs - endsMs) / crossMs)
+    drawCross(context, colour('fault'))
+  } else {
+    const tail = Math.min(26, gone)
+    context.strokeStyle = colour(look.colour)
+    context.lineWidth = 2
+    context.globalAlpha = 0.55
+    context.beginPath()
+    context.moveTo(0, 0)
+    context.lineTo(back.x * tail, back.y * tail)
+    context.stroke()
+    context.globalAlpha = 1
+    context.lineWidth = 1.6
+    context.fillStyle = isAnswer ? colour('ground') : colour(look.colour)
+    const outline = outlineOf(look.outline)
+    context.fill(outline)
+    context.stroke(outline)
+  }
+  if (mark.id === chosen) drawRing(context, colour('text'))
+  context.restore()
+}
+
+/** Where a message was lost, around the origin. */
+export function drawCross(context: CanvasRenderingContext2D, colour: string): void {
+  context.strokeStyle = colour
+  context.lineWidth = 2
+  context.beginPath()
+  context.moveTo(-4, -4)
+  context.lineTo(4, 4)
+  context.moveTo(4, -4)
+  context.lineTo(-4, 4)
+  context.stroke()
+}
+
+/** Around the chosen message. */
+export function drawRing(context: CanvasRenderingContext2D, colour: string): void {
+  context.strokeStyle = colour
+  context.lineWidth = 1.5
+  context.setLineDash([3, 4])
+  context.beginPath()
+  context.arc(0, 0, 13, 0, 2 * Math.PI)
+  context.stroke()
+  context.setLineDash([])
+}

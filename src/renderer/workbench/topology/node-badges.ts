@@ -1,0 +1,72 @@
+import type { NodeFrame } from '../../../contract/session.ts'
+import { kindNamed } from '../../../core/fault/kinds/index.ts'
+import type { NodeId } from '../../../core/model/identity.ts'
+import type { HeldLock } from '../../../core/model/node-view.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+
+/** A condition of a node that its role does not show. */
+export type NodeBadge =
+  | { readonly kind: 'fault'; readonly fault: string; readonly group: 'node' | 'disk' | 'clock' }
+  /** Its last start found corrupt data on the disk. */
+  | { readonly kind: 'damage' }
+  /** `leaseLeftUs` is negative after expiry, and null if a clock fault makes the holder's clock unknown. */
+  | { readonly kind: 'lock'; readonly lock: HeldLock; readonly leaseLeftUs: number | null }
+
+/** The cluster at one time. `events` contains at least the faults, starts and crashes up to then. */
+export interface BadgeContext {
+  readonly atUs: number
+  readonly faults: readonly { readonly kind: string; readonly targets: readonly NodeId[] }[]
+  readonly events: readonly TraceEvent[]
+}
+
+/** The node's circle shows these by itself. */
+const drawnFaults = ['crash', 'pause']
+
+export function nodeBadges(
+  { node, up, view }: NodeFrame,
+  { atUs, faults, events }: BadgeContext,
+): NodeBadge[] {
+  const kinds = new Set(faults.filter(({ targets }) => targets.includes(node)).map(({ kind }) => kind))
+  const active = [...kinds].flatMap((fault): NodeBadge[] => {
+    const group = kindNamed(fault)?.group
+    const isOnNode = group === 'node' || group === 'disk' || group === 'clock'
+    return isOnNode && !drawnFaults.includes(fault) ? [{ kind: 'fault', fault, group }] : []
+  })
+  const isPast = (event: TraceEvent): boolean => event.timeUs <= atUs
+  const locks = (view?.locks ?? []).map((lock): NodeBadge => {
+    const isSkewed = events.some(
+      (event) =>
+        event.kind === 'injected' &&
+        isPast(event) &&
+        event.targets.includes(node) &&
+        kindNamed(event.faultKind)?.group === 'clock',
+    )
+    return { kind: 'lock', lock, leaseLeftUs: isSkewed ? null : lock.leaseUntilUs - atUs }
+  })
+  const lastStart = up
+    ? undefined
+    : events.findLast(
+        (event) =>
+          (event.kind === 'started' || event.kind === 'refused') && event.node === node && isPast(event),
+      )
+  return [...active, ...(lastStart?.kind === 'refused' ? [{ kind: 'damage' } as const] : []), ...locks]
+}
+
+/** Whether a node that is down stopped because of its disk, and not because it was crashed. */
+export function isStoppedByDisk(
+  node: NodeId,
+  badges: readonly NodeBadge[],
+  { faults }: BadgeContext,
+): boolean {
+  const isCrashed = faults.some(({ kind, targets }) => targets.includes(node) && kindNamed(kind)?.keepsDown)
+  return (
+    !isCrashed &&
+    badges.some((one) => one.kind === 'damage' || (one.kind === 'fault' && stopsNode(one.fault)))
+  )
+}
+
+/** Faults of the disk under which a node cannot continue; the others act through a crash or leave it running. */
+function stopsNode(fault: string): boolean {
+  const kind = kindNamed(fault)
+  return kind?.group === 'disk' && kind.absence === 'while it lasts'
+}

@@ -1,0 +1,40 @@
+import { watch } from 'vue'
+import { isClient } from '../../../core/model/identity.ts'
+import type { MessageMark } from '../../../contract/session.ts'
+import { useBench } from '../stores/workbench.ts'
+import type { Topology } from './use-topology.ts'
+import type { Travelling } from './use-travelling.ts'
+
+/** Who carried something in that time is busy; longer where only a sample of the messages is known. */
+const freshUs = { all: 100_000, sample: 300_000 }
+
+/** The picture of hundreds of links takes long to draw, and there the marks of the messages say the same. */
+const nodesMax = 12
+
+/** Lights the links that carried something just before the shown moment. */
+export function useBusyLinks({ messages, standing }: Travelling, { light, places }: Topology): void {
+  const bench = useBench()
+  let recent: readonly MessageMark[] = []
+  let shown = ''
+
+  watch(
+    [messages, standing, places],
+    ([{ sample, of }, still]) => {
+      if (bench.ids.length > nodesMax) return
+      const sinceUs = bench.nowUs - (of > sample.length ? freshUs.sample : freshUs.all)
+      recent = [...recent, ...sample].filter(({ sentUs }) => sentUs >= sinceUs && sentUs <= bench.nowUs)
+      const links = new Set((still ?? recent).flatMap(({ from, to }) => linkBetween(from, to)))
+      const key = [...links].sort().join()
+      if (key === shown) return
+      shown = key
+      light(links)
+    },
+    { flush: 'post' },
+  )
+}
+
+/** As the graph names it: the lower node first. */
+function linkBetween(a: string, b: string): readonly string[] {
+  if (isClient(a) || isClient(b)) return []
+  return [Number(a.slice(1)) < Number(b.slice(1)) ? `${a}-${b}` : `${b}-${a}`]
+}

@@ -1,0 +1,33 @@
+import { computed, type ComputedRef } from 'vue'
+import type { Experiment } from '../../../core/experiment/experiment.ts'
+import type { Formation } from '../../../core/model/formation.ts'
+import { nodeIds } from '../../../core/model/identity.ts'
+import { completeConfig, type Card } from '../../../core/protocol/contract.ts'
+import { useBench } from '../stores/workbench.ts'
+import { clientDock, type ClientDock } from './client-places.ts'
+import type { Room } from './node-layout.ts'
+
+/** Who stands where on a stage of some size: the clients, and beside them the cluster as its system says. */
+export function useClusterRoom(): {
+  readonly formation: ComputedRef<Formation>
+  readonly dockOf: (width: number, height: number) => ClientDock
+  readonly roomOf: (width: number, height: number) => Room
+} {
+  const bench = useBench()
+  const formation = computed(() => formationOf(bench.protocol, bench.experiment))
+  const dockOf = (width: number, height: number): ClientDock =>
+    clientDock(bench.experiment.workload.clients, bench.ids.length, width, height)
+  const roomOf = (width: number, height: number): Room => {
+    const { width: left } = dockOf(width, height)
+    return { left, width: width - left, height }
+  }
+  return { formation, dockOf, roomOf }
+}
+
+/** How the protocol arranges the nodes of this experiment. */
+export function formationOf(protocol: Card | null, { nodes, config }: Experiment): Formation {
+  return (
+    protocol?.formation?.({ nodes: nodeIds(nodes), config: completeConfig(protocol.configFields, config) }) ??
+    {}
+  )
+}

@@ -1,0 +1,26 @@
+import { useI18n } from 'vue-i18n'
+import type { NodeFrame } from '../../../contract/session.ts'
+import { useSpeech } from '../../shell/use-speech.ts'
+import { nodeLook } from './node-look.ts'
+
+/** What a node is, in words: what keeps it from running comes before its role. Empty where there is nothing to say. */
+export function useNodeWords(): {
+  readonly role: (frame: NodeFrame | undefined) => string
+  /** Its term, ballot or view. */
+  readonly epoch: (frame: NodeFrame | undefined) => string
+} {
+  const { t } = useI18n()
+  const { word, say } = useSpeech()
+  return {
+    role(frame) {
+      const look = nodeLook(frame)
+      if (look === 'idle') return ''
+      if (look === 'down') return t('topology.crashed')
+      return look === 'paused' ? t('topology.paused') : word(frame?.view?.role ?? '')
+    },
+    epoch(frame) {
+      const known = frame?.view?.epochText ?? null
+      return nodeLook(frame) === 'down' || known === null ? '' : say(known)
+    },
+  }
+}

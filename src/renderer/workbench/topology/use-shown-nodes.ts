@@ -1,0 +1,28 @@
+import { computed, type ComputedRef } from 'vue'
+import type { NodeFrame } from '../../../contract/session.ts'
+import { useBench } from '../stores/workbench.ts'
+import { useReplay } from '../stores/replay.ts'
+import { useRunMoment } from '../stores/run-moment.ts'
+import { useNodeMoments } from '../inspector/use-node-moment.ts'
+
+/**
+ * The nodes of the run on the bench for the stage. While a recorded run stands still they are known as
+ * well as in one that goes on; while it plays the trace tells their roles, except of those that never changed theirs.
+ */
+export function useShownNodes(): ComputedRef<readonly NodeFrame[]> {
+  const bench = useBench()
+  const replay = useReplay()
+  const known = useRunMoment()
+  useNodeMoments(() => !replay.isPlaying)
+
+  return computed(() => {
+    if (known.moment === null) return bench.nodes
+    const held = new Map(known.moment.nodes.map((node) => [node.node, node]))
+    return bench.nodes.map((frame) => {
+      const moment = held.get(frame.node)
+      if (moment === undefined || !frame.up || !moment.up || moment.view === null) return frame
+      const isSure = known.isNear && !replay.isPlaying
+      return isSure || frame.view?.role === '' ? { ...frame, view: moment.view } : frame
+    })
+  })
+}

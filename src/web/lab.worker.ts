@@ -1,0 +1,45 @@
+/** The lab itself, on a thread of the page. */
+import { thisThread } from '#platform/threads.ts'
+import type { Settings, StreamName } from '../contract/api.ts'
+import type { BridgeAnswer } from '../contract/bridge.ts'
+import { streams } from '../contract/channels.ts'
+import { Refusal } from '../contract/refusal.ts'
+import type { RunFileFormat } from '../contract/run.ts'
+import { answerCalls } from '../platform/worker-call.ts'
+import { createHost } from '../host/host.ts'
+import { unpackShipped } from './shipped-files.ts'
+import { openStorage } from './storage.ts'
+
+/** What the lab tells by itself; the frame as JSON. */
+export interface LabTold {
+  readonly kind: 'frame'
+  readonly stream: StreamName
+  readonly frame: string
+}
+
+const dataFolder = '/lab'
+const { port, data } = thisThread()
+const tell = (stream: StreamName, frame: unknown): void =>
+  port.postMessage({ kind: 'frame', stream, frame: JSON.stringify(frame) } satisfies LabTold)
+
+unpackShipped()
+await openStorage(dataFolder, (trouble) => tell('storage', trouble))
+const host = await createHost({ dataFolder, shell: 'page', language: data as Settings['language'] })
+for (const stream of streams) host.listen(stream, (frame) => tell(stream, frame))
+
+async function answer(channel: string, parameters: string): Promise<BridgeAnswer> {
+  try {
+    return { value: await host.request(channel, JSON.parse(parameters)) }
+  } catch (error) {
+    if (error instanceof Refusal) return { error: error.message }
+    console.error(error)
+    return { error: `Internal error: ${(error as Error).message}` }
+  }
+}
+
+const calls = {
+  request: async (channel: string, parameters: string) => JSON.stringify(await answer(channel, parameters)),
+  runFile: (id: string, format: RunFileFormat) => host.runFile(id, format),
+}
+export type PageLabCalls = typeof calls
+answerCalls(port, calls)

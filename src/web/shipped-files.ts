@@ -1,0 +1,15 @@
+import { put } from '../platform/web/file-store.ts'
+
+const texts: { readonly [path: string]: string } = import.meta.glob(
+  '../../resources/{presets,labs,lab-revisions,histories}/**/*',
+  { query: '?raw', import: 'default', eager: true },
+)
+
+/** Puts presets, labs and histories where the lab looks for them. */
+export function unpackShipped(): void {
+  for (const [path, text] of Object.entries(texts))
+    put([
+      path.replace(/^.*?(?=\/resources\/)/, ''),
+      { content: new TextEncoder().encode(text), writtenMs: 0 },
+    ])
+}

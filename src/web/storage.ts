@@ -1,0 +1,100 @@
+/** What the browser keeps of the lab: a file a row. Every tab of the page has the same ones. */
+import type { StorageTrouble } from '../contract/api.ts'
+import { onChange, put, type Change, type StoredFile } from '../platform/web/file-store.ts'
+
+const name = 'faultline'
+
+/** The smallest program there is: threads may take one unless their server sends a policy against it. */
+const emptyProgram = new Uint8Array([0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00])
+
+/** A page that is loaded again takes so long at most to leave. */
+const leavingMs = 2_000
+
+/** Brings back the files of a folder, and keeps from then on what changes there. */
+export async function openStorage(folder: string, tell: (trouble: StorageTrouble) => void): Promise<void> {
+  const tabs = new BroadcastChannel(name)
+  tabs.addEventListener('message', ({ data }: MessageEvent<Change>) => put(data, tabs))
+  tellOfOthers(() => tell('shared'))
+  WebAssembly.compile(emptyProgram).catch(() => tell('forbidden'))
+  let database: IDBDatabase
+  try {
+    database = await opened()
+    for (const change of await allIn(database)) put(change, tabs)
+  } catch {
+    return tell('none')
+  }
+  /** What was said last, and is not said again until something was kept. */
+  let said: StorageTrouble | null = null
+  const complain = (trouble: StorageTrouble): void => {
+    if (said !== trouble) tell(trouble)
+    said = trouble
+  }
+  database.addEventListener('close', () => complain('cleared'))
+  onChange((change, from) => {
+    if (from === tabs || !change[0].startsWith(`${folder}/`)) return
+    tabs.postMessage(change)
+    keep(database, change).then(
+      () => (said = null),
+      ({ name: problem }: DOMException) => complain(problem === 'QuotaExceededError' ? 'full' : 'cleared'),
+    )
+  })
+}
+
+/** The first tab holds a lock for as long as it lives; others wait for it. Without https there are none. */
+function tellOfOthers(tell: () => void): void {
+  const waiting = setTimeout(tell, leavingMs)
+  const alone = (): Promise<never> => {
+    clearTimeout(waiting)
+    return new Promise(() => undefined)
+  }
+  if (navigator.locks === undefined) clearTimeout(waiting)
+  else void navigator.locks.request(name, alone)
+}
+
+function opened(): Promise<IDBDatabase> {
+  const opening = indexedDB.open(name, 1)
+  opening.onupgradeneeded = () => opening.result.createObjectStore('files')
+  return answerOf(opening)
+}
+
+async function allIn(database: IDBDatabase): Promise<Change[]> {
+  const files = database.transaction('files').objectStore('files')
+  const [paths, found] = await Promise.all([answerOf(files.getAllKeys()), answerOf(files.getAll())])
+  const changes: Change[] = []
+  for (const [i, path] of paths.entries())
+    changes.push([path as string, await detached(found[i] as StoredFile)])
+  return changes
+}
+
+/**
+ * WebKit invalidates a Blob that came from IndexedDB when its record is deleted, which every move does, in any tab.
+ * A copy does not depend on the record.
+ */
+async function detached(file: StoredFile): Promise<StoredFile> {
+  if (!(file.content instanceof Blob)) return file
+  try {
+    return { ...file, content: new Blob([await file.content.arrayBuffer()]) }
+  } catch {
+    // One unreadable file must not hide the others. Opening it reports the error.
+    return file
+  }
+}
+
+/** Done when it is on the disk. */
+function keep(database: IDBDatabase, [path, file]: Change): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const change = database.transaction('files', 'readwrite')
+    change.oncomplete = () => resolve()
+    change.onabort = () => reject(change.error!)
+    const files = change.objectStore('files')
+    if (file === null) files.delete(path)
+    else files.put(file, path)
+  })
+}
+
+function answerOf<T>(question: IDBRequest<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    question.onsuccess = () => resolve(question.result)
+    question.onerror = () => reject(question.error!)
+  })
+}

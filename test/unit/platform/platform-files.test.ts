@@ -1,0 +1,92 @@
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { join } from 'node:path'
+import { expect, test, vi } from 'vitest'
+import { retryWhileBusy } from '../../../src/platform/node/busy-retry.ts'
+import { remove, writeWhole } from '../../../src/platform/node/files.ts'
+import { Uploads } from '../../../src/host/library/uploads.ts'
+import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
+import { openLibrary } from '../host/open-library.ts'
+import { sampleRun } from '../host/sample-run.ts'
+import { scratchFolder } from '../host/scratch-folder.ts'
+
+/** Root ignores file modes, so a test that runs as root becomes `nobody` for the duration. */
+async function asOrdinaryUser(work: () => Promise<void>): Promise<void> {
+  const isRoot = process.geteuid?.() === 0
+  if (isRoot) process.seteuid!(65_534)
+  try {
+    await work()
+  } finally {
+    if (isRoot) process.seteuid!(0)
+  }
+}
+
+test('An ordinary user can open a read-only run file, which stays unchanged', async () => {
+  const run = await sampleRun()
+  await asOrdinaryUser(async () => {
+    const path = join(scratchFolder(), 'read-only.faultline')
+    writeRunFile(path, run)
+    chmodSync(path, 0o444)
+    expect(() => writeFileSync(path, '')).toThrow(/EACCES|EPERM/)
+    const before = readFileSync(path)
+    const library = openLibrary({ runs: scratchFolder(), bin: scratchFolder() })
+    expect(await library.take(await new Uploads(scratchFolder()).copy(path))).toMatchObject({ id: run.id })
+    expect(readFileSync(path).equals(before)).toBe(true)
+  })
+})
+
+// On Linux, windows-file-locks.ts supplies the errors.
+test.skipIf(process.platform === 'darwin')(
+  'A run that is open elsewhere is neither deleted nor replaced',
+  async () => {
+    const run = await sampleRun()
+    const runs = scratchFolder()
+    const path = join(runs, `${run.id}.faultline`)
+    writeRunFile(path, run)
+    const library = openLibrary({ runs, bin: scratchFolder() })
+    const other = openRunFile(path)
+    expect(() => library.delete(run.id)).toThrow(`${path}: another program is using this file.`)
+    expect(() => writeWhole(path, 'text')).toThrow(`${path}: this file is write-protected or open in another`)
+    other.close()
+    expect(library.list()).toHaveLength(1)
+    library.delete(run.id)
+    expect(readdirSync(runs)).toEqual([])
+  },
+)
+
+test('A brief lock is waited for, but a denied permission is not', () => {
+  const failingOnce = (code: string) =>
+    vi.fn<() => void>().mockImplementationOnce(() => {
+      throw Object.assign(new Error(code), { code })
+    })
+  for (const operation of [failingOnce('EBUSY'), failingOnce('EPERM')]) {
+    retryWhileBusy(operation, 'win32')
+    expect(operation).toHaveBeenCalledTimes(2)
+  }
+  expect(() => retryWhileBusy(failingOnce('EPERM'), 'linux')).toThrow('EPERM')
+})
+
+test('Removing a folder does not follow links, and may be repeated', () => {
+  const [folder, outside] = [join(scratchFolder(), '实验 室'), scratchFolder()]
+  mkdirSync(join(folder, 'inner'), { recursive: true })
+  for (const place of [join(folder, 'inner'), outside]) writeFileSync(join(place, 'file'), '')
+  symlinkSync(outside, join(folder, 'link'), 'junction')
+  remove(folder)
+  remove(folder)
+  expect(existsSync(folder)).toBe(false)
+  expect(readdirSync(outside)).toEqual(['file'])
+})
+
+test('No source calls rmSync, which fails on non-ASCII Windows paths in some Node releases', () => {
+  const sources = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.ts'),
+  )
+  expect(sources.filter((name) => readFileSync(join('src', name), 'utf8').includes('rmSync('))).toEqual([])
+})

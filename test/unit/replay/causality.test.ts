@@ -1,0 +1,158 @@
+import { expect, test } from 'vitest'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { isRoleNote } from '../../../src/core/model/note.ts'
+import type { Causality } from '../../../src/core/debug/replay/causality.ts'
+import type { DropReason, EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
+import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { causalityOf, storyOfWrite, wordOf, writeStory } from './causes.ts'
+import { preset, traceOf } from './stepped-run.ts'
+
+const countMax = 1_000
+
+function stepped(experiment: Experiment): { trace: TraceEvent[]; causality: Causality } {
+  const trace = traceOf(experiment)
+  return { trace, causality: causalityOf(restepSetup(experiment), trace) }
+}
+
+test('Raft answers a write because of the request, its copies and their acknowledgements', () => {
+  const { trace, causality } = stepped(preset('minority-cut-off', { durationSeconds: 1, faults: [] }))
+  expect(storyOfWrite(causality, trace)).toEqual(writeStory)
+})
+
+test('a Raft leader leads because of the votes, each because of the request for it, and these of its timer', () => {
+  const experiment = preset('minority-cut-off', { durationSeconds: 1, faults: [] })
+  const { trace, causality } = stepped({
+    ...experiment,
+    nodes: 3,
+    config: { ...experiment.config, preVote: false },
+  })
+  const directCausesOf = ({ seq }: TraceEvent): TraceEvent[] =>
+    causality.causesOf(seq, countMax).direct.map((cause) => trace[cause - 1]!)
+  const leads = trace.find((event) => event.kind === 'noted' && isRoleNote(event.note) && event.note.leads)!
+  const [arrived] = directCausesOf(leads)
+  const [vote] = directCausesOf(arrived!)
+  expect([arrived!.kind, wordOf(vote!)]).toEqual(['delivered', 'VoteResponse'])
+  // The vote leaves when it is on the disk.
+  const [asked, voted, synced] = directCausesOf(vote!)
+  expect([asked, voted, synced].map((event) => wordOf(event!))).toEqual(['delivered', 'voted', 'synced'])
+  const [request] = directCausesOf(asked!)
+  expect(wordOf(request!)).toBe('RequestVote')
+  expect(directCausesOf(request!).map(wordOf)).toEqual(['election', 'voted', 'synced'])
+
+  const { events, direct } = causality.consequencesOf(leads.seq, countMax)
+  expect(direct).toHaveLength(1)
+  expect(events.filter(({ kind }) => kind === 'sent').map(wordOf)).toEqual(
+    expect.arrayContaining(['AppendEntries']),
+  )
+})
+
+test('of many causes and consequences the nearest are given, and it is said that there are more', () => {
+  const { trace, causality } = stepped(preset('minority-cut-off', { durationSeconds: 1, faults: [] }))
+  const answered = trace.filter(({ kind }) => kind === 'completed').at(-1)!
+  const asked = trace.find(({ kind }) => kind === 'invoked')!
+  for (const all of [
+    causality.causesOf(answered.seq, countMax),
+    causality.consequencesOf(asked.seq, countMax),
+  ])
+    expect(all.isCut).toBe(false)
+  const { events, direct, isCut } = causality.causesOf(answered.seq, 4)
+  expect({ count: events.length, isCut }).toEqual({ count: 4, isCut: true })
+  expect(direct).toEqual(causality.causesOf(answered.seq, countMax).direct)
+  expect(causality.consequencesOf(asked.seq, 4)).toMatchObject({ isCut: true, direct: [asked.seq + 1] })
+})
+
+test('two-phase commit decides because of every vote, and the decision is what a vote leads to', () => {
+  const { trace, causality } = stepped(
+    preset('two-phase-commit-coordinator-dies', { durationSeconds: 2, faults: [] }),
+  )
+  const decided = trace.find(
+    (event): event is EventOf<'noted'> => event.kind === 'noted' && event.note.kind === 'decided',
+  )!
+  const { txid } = decided.note as unknown as { readonly txid: string }
+  const votes = trace.filter(
+    (event): event is EventOf<'sent'> =>
+      event.kind === 'sent' &&
+      event.message.type === 'Vote' &&
+      JSON.stringify(event.message).includes(`"${txid}"`),
+  )
+  expect(votes.length).toBeGreaterThan(1)
+  const { events: causes } = causality.causesOf(decided.seq, countMax)
+  expect(causes).toEqual(expect.arrayContaining(votes))
+  expect(causes[0]!.kind).toBe('invoked')
+  for (const vote of votes) expect(causality.consequencesOf(vote.seq, countMax).events).toContain(decided)
+})
+
+test.each([
+  [{ kind: 'double', afterMs: 3 }, ['delivered', 'delivered']],
+  [{ kind: 'drop' }, ['dropped']],
+  [{ kind: 'edit', members: { term: 0 } }, ['delivered']],
+] as const)('of a message with %o come %j, and the hand is a cause of it', (how, ends) => {
+  const change = { durationSeconds: 1, faults: [] } as const
+  const isCopy = (event: TraceEvent): event is EventOf<'sent'> =>
+    event.kind === 'sent' && event.message.type === 'AppendEntries'
+  const { id: message, timeUs } = traceOf(preset('minority-cut-off', change)).filter(isCopy)[10]!
+  const deed = { kind: 'handle', message, how, atMs: timeUs / 1000 + 0.001 } as const
+  const { trace, causality } = stepped(preset('minority-cut-off', { ...change, deeds: [deed] }))
+  const sent = trace.find((event) => event.kind === 'sent' && event.id === message)!
+  const { events } = causality.consequencesOf(sent.seq, countMax)
+  const came = events.filter((event) => 'id' in event && event.id === message)
+  expect(came.map(({ kind }) => kind)).toEqual(ends)
+  expect(causality.causesOf(came[0]!.seq, countMax).events.at(-1)?.kind).toBe('intervened')
+
+  const all = { ...deed, message: { type: 'AppendEntries', count: null }, how: { kind: 'drop' } } as const
+  const swept = stepped(preset('minority-cut-off', { ...change, deeds: [all] }))
+  const [hand] = swept.trace.filter(({ kind }) => kind === 'intervened')
+  const taken = swept.trace.filter((event) => event.kind === 'dropped' && event.reason === 'hand')
+  expect(taken.length).toBeGreaterThan(1)
+  for (const { seq } of taken) expect(swept.causality.causesOf(seq, countMax).direct).toContain(hand!.seq)
+})
+
+test('what faults do to nodes and messages follows from them, and so does a life from the one before', () => {
+  const faults = [
+    { kind: 'crash', target: 'n1', atMs: 300, untilMs: 500 },
+    { kind: 'partition', shape: 'halves', atMs: 600, untilMs: 900 },
+    { kind: 'pause', target: 'n2', atMs: 1_000, untilMs: 1_100 },
+    { kind: 'transfer-leadership', target: 'n3', atMs: 1_400, untilMs: 1_500 },
+  ] as const
+  const { trace, causality } = stepped(preset('minority-cut-off', { durationSeconds: 2, faults, seed: 1 }))
+  const behind = (isMeant: (event: TraceEvent) => boolean): string[] => {
+    const causes = trace.filter(isMeant).flatMap(({ seq }) => causality.causesOf(seq, countMax).direct)
+    return [...new Set(causes)].map((seq) => {
+      const cause = trace[seq - 1]!
+      return cause.kind === 'injected' ? cause.faultKind : cause.kind
+    })
+  }
+  expect(behind(({ kind }) => kind === 'crashed')).toEqual(['crash'])
+  expect(behind((event) => event.kind === 'started' && event.incarnation === 2)).toEqual(['crashed'])
+  expect(behind(({ kind }) => kind === 'paused' || kind === 'resumed')).toEqual(['pause'])
+  expect(behind(({ kind }) => kind === 'administered')).toEqual(['transfer-leadership'])
+  expect(behind(({ kind }) => kind === 'healed').sort()).toEqual(faults.map(({ kind }) => kind).sort())
+  const lost = (reason: DropReason) => (event: TraceEvent) =>
+    event.kind === 'dropped' && event.reason === reason
+  expect([...new Set(behind(lost('cut')))].sort()).toEqual(['partition', 'sent'])
+  expect([...new Set(behind(lost('down')))].sort()).toEqual(['crashed', 'sent'])
+  const leads = trace.filter((event) => event.kind === 'noted' && isRoleNote(event.note) && event.note.leads)
+  expect(wordOf(causality.causesOf(leads.at(-1)!.seq, countMax).events[0]!)).toBe('injected')
+})
+
+test.each([
+  'pbft-equivocating-primary',
+  'raft-with-a-traitor',
+  'flaky-network',
+  'sharded-commit-coordinator-dies',
+  'dynamo-hinted-handoff',
+  'membership-lossy-phi',
+])('through the faults of %s each deed of a node comes of an input of its own', (id) => {
+  const { faults, ...rest } = preset(id, { durationSeconds: 1.5 })
+  const early = faults.map((fault) => ({ ...fault, atMs: 300, untilMs: 900 }))
+  const { trace, causality } = stepped({ ...rest, faults: early })
+  const sends = new Map<number, number>()
+  for (const event of trace) {
+    const { events: causes, direct } = causality.causesOf(event.seq, 20)
+    expect(causes.every(({ seq }) => seq < event.seq)).toBe(true)
+    if (event.kind === 'sent') sends.set(event.id, event.seq)
+    if (event.kind === 'delivered') expect(direct).toContain(sends.get(event.id))
+    const effect = causality.consequencesOf(event.seq, 20).direct.at(-1)
+    if (effect !== undefined) expect(causality.causesOf(effect, 20).direct).toContain(event.seq)
+  }
+})

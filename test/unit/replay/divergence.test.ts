@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest'
+import { Restepper } from '../../../src/core/debug/replay/replayer.ts'
+import { shownMoment } from '../../../src/core/debug/replay/shown-moment.ts'
+import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { preset, presets, traceOf } from './stepped-run.ts'
+
+const onePerProtocol = new Map(presets.map(({ id, experiment }) => [experiment.protocol, id]))
+
+/** The trace records that a lease-lock node is a worker, but not what the worker is doing. */
+function recordedRole(role: string | null): string | undefined {
+  return role?.replace(/(?<=^lease-lock\.role\.)(idle|waiting|hold\w+)$/, 'worker')
+}
+
+function recordedPart(stepper: Restepper): unknown {
+  const { nodes, underWay } = shownMoment(stepper, stepper.timeUs)
+  return {
+    underWay,
+    nodes: nodes.map(({ up, paused, role, tables }) => ({ up, paused, role: recordedRole(role), tables })),
+  }
+}
+
+test.each([...onePerProtocol])('diverged %s nodes keep their roles, tables and messages', (_, id) => {
+  const faults = [{ kind: 'crash', target: 'n1', atMs: 500, untilMs: 900 }] as const
+  const experiment = preset(id, { durationSeconds: 1.5, faults, deeds: [], storm: null })
+  const setup = restepSetup(experiment)
+  const exact = new Restepper(setup)
+  // Another build: from 300 ms on, its nodes ignore every input.
+  const step: typeof setup.protocol.step = (state, input) =>
+    exact.timeUs < 300_000 ? setup.protocol.step(state, input) : []
+  const changed = { ...setup, protocol: { ...setup.protocol, step } }
+  let other = new Restepper(changed)
+  let checkUs = 0
+  for (const event of traceOf(experiment)) {
+    if (event.timeUs > checkUs) {
+      checkUs = event.timeUs + 200_000
+      other = new Restepper(changed, structuredClone(other.kept))
+      expect(recordedPart(other)).toEqual(recordedPart(exact))
+    }
+    exact.see(event)
+    other.see(event)
+  }
+  expect(exact.difference).toBeNull()
+  const { divergence, nodes, timers } = shownMoment(other, other.timeUs)
+  expect(divergence?.nodes).toContain('n1')
+  expect(nodes[0]).toMatchObject({ state: null, log: [] })
+  expect(timers.filter(({ node }) => node === 'n1')).toEqual([])
+})

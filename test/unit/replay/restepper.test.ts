@@ -1,0 +1,142 @@
+import { describe, expect, test } from 'vitest'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { runSetup } from '../../../src/core/experiment/run-setup.ts'
+import { Restepper } from '../../../src/core/debug/replay/replayer.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
+import { Simulation } from '../../../src/core/simulator/simulation.ts'
+import { trueClock } from '../../../src/core/fault/node-clock.ts'
+import type { EventKind, EventOf, Happening, TraceEvent } from '../../../src/core/trace/event.ts'
+import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { preset, steppedBeside, traceOf } from './stepped-run.ts'
+
+const quiet = preset('minority-cut-off', { durationSeconds: 1, faults: [] })
+const trace = traceOf(quiet)
+
+/** The first difference of a trace that somebody has changed. */
+function differenceOf(
+  events: readonly TraceEvent[],
+  experiment: Experiment = quiet,
+): Restepper['difference'] {
+  const stepper = new Restepper(restepSetup(experiment))
+  for (const event of events) stepper.see(event)
+  return stepper.difference
+}
+
+function some<K extends EventKind>(kind: K, place = 20): EventOf<K> {
+  return trace.filter((event): event is EventOf<K> => event.kind === kind)[place]!
+}
+
+const withEvent = (changed: TraceEvent): TraceEvent[] =>
+  trace.map((event) => (event.seq === changed.seq ? changed : event))
+
+describe('a recorded run, stepped again', () => {
+  test('brings out what was recorded, also from a kept state on', () => {
+    expect(trace.length).toBeGreaterThan(1_000)
+    expect(differenceOf(trace)).toBeNull()
+    expect(steppedBeside(quiet, 500).difference).toBeNull()
+  })
+
+  test.each([
+    'leader-dies',
+    'flaky-network',
+    'pbft-equivocating-primary',
+    'sharded-commit-coordinator-dies',
+    'membership-lossy-phi',
+  ])('does so through the faults of %s, which come early', (id) => {
+    const { faults, ...rest } = preset(id, { durationSeconds: 1.5 })
+    const early = faults.map((fault) => ({ ...fault, atMs: 500, untilMs: 1_000 }))
+    expect(steppedBeside({ ...rest, faults: early }, 2_000).difference).toBeNull()
+  })
+
+  test('does so with clocks that jump and drift', () => {
+    const faults = [
+      { kind: 'clock', target: 'all', offsetMs: 40, driftPercent: 7, atMs: 300, untilMs: 700 },
+      { kind: 'clock', target: 'leader', offsetMs: 0, leapMs: 5, driftPercent: -30, atMs: 500, untilMs: 900 },
+      { kind: 'crash', target: 'leader', atMs: 600, untilMs: 800 },
+    ] as const
+    expect(steppedBeside({ ...quiet, faults, durationSeconds: 2 }).difference).toBeNull()
+  })
+
+  test('knows of a moment what virtual time knows of it', () => {
+    const faults = [
+      { kind: 'crash', target: 'leader', atMs: 300, untilMs: 900 },
+      { kind: 'loss', links: 'all', probability: 0.2, atMs: 200, untilMs: 400 },
+      { kind: 'loss', links: 'all', probability: 0.1, atMs: 600, untilMs: 1_500 },
+    ] as const
+    const experiment = preset('minority-cut-off', { durationSeconds: 2, faults })
+    const stepper = new Restepper(restepSetup(experiment))
+    const simulation = new Simulation(runSetup(experiment), (event) => stepper.see(event))
+    for (const atUs of [250_000, 700_000, 1_200_000]) {
+      simulation.advance(atUs)
+      const { nodes, clients, faults: lasting, messageCount, underWay } = stepper.moment
+      const real = simulation.moment
+      expect({ clients, faults: lasting, messageCount }).toEqual({
+        clients: real.clients,
+        faults: real.faults,
+        messageCount: real.messageCount,
+      })
+      expect(underWay.map(({ id }) => id).sort()).toEqual(real.underWay.map(({ id }) => id).sort())
+      for (const [id, { memory, disk, timers, isUp, gate }] of real.nodes)
+        expect(nodes.get(id)).toMatchObject({ memory, disk, timers, isUp, gate })
+    }
+  })
+
+  test('shows no mail on a real wire whose end has died, though it may still arrive by another way', () => {
+    const stepper = new Restepper({ ...restepSetup(quiet), driver: 'live' })
+    const message = { type: 'Request', seq: 1, operation: { f: 'read', key: 'x' } }
+    const mail = { id: 7, from: 'c1', to: 'n1' }
+    const happenings: Happening[] = [
+      { kind: 'started', node: 'n1', incarnation: 1 },
+      { kind: 'sent', ...mail, message },
+      { kind: 'sent', id: 8, from: 'c2', to: 'n2', message },
+      { kind: 'crashed', node: 'n1', incarnation: 1, lost: [] },
+    ]
+    for (const [i, happening] of happenings.entries()) stepper.see({ ...happening, seq: i + 1, timeUs: i })
+    expect(stepper.moment.underWay.map(({ id }) => id)).toEqual([8])
+    stepper.see({ kind: 'started', node: 'n1', incarnation: 2, seq: 5, timeUs: 5 })
+    stepper.see({ kind: 'woke', node: 'n1', clock: trueClock, seq: 6, timeUs: 6 })
+    stepper.see({ kind: 'delivered', ...mail, seq: 7, timeUs: 7 })
+    // It knows the message: what is missing are the notes of the node's beginning.
+    expect(stepper.difference?.sentence.key).toBe('restep.missing')
+  })
+
+  test('tells of a message that says something else', () => {
+    const sent = trace.find(
+      (event): event is EventOf<'sent'> => event.kind === 'sent' && event.message.type === 'AppendEntries',
+    )!
+    const message = { ...sent.message, term: 99 }
+    const difference = differenceOf(withEvent({ ...sent, message }))!
+    expect(difference).toMatchObject({ seq: sent.seq, node: sent.from, recorded: '99' })
+    expect(speak(difference.sentence, 'en')).toContain(
+      `Event ${sent.seq}, sent of ${sent.from}: term was recorded as 99`,
+    )
+    expect(speak(difference.sentence, 'zh-CN')).toContain(`事件 ${sent.seq}`)
+  })
+
+  test('tells of a write, a note or a timer that is too much, another one, or missing', () => {
+    const [wrote, noted, fired] = [some('wrote'), some('noted'), some('fired')]
+    expect(differenceOf(withEvent({ ...wrote, writes: [] }))).toMatchObject({
+      seq: wrote.seq,
+      node: wrote.node,
+    })
+    expect(differenceOf(withEvent({ ...noted, note: { kind: 'nonsense' } }))?.seq).toBe(noted.seq)
+    expect(differenceOf(withEvent({ ...fired, timer: 'nonsense' }))?.seq).toBe(fired.seq)
+    const gap = trace.filter(({ seq }) => seq !== noted.seq)
+    expect(differenceOf(gap)?.seq).toBeGreaterThan(noted.seq)
+  })
+
+  test('tells of another planted mistake, another setting and another seed', () => {
+    const crash = preset('minority-cut-off', { durationSeconds: 8 })
+    const events = traceOf(crash)
+    expect(differenceOf(events, crash)).toBeNull()
+    expect(differenceOf(events, { ...crash, seed: crash.seed + 1 })).not.toBeNull()
+    expect(differenceOf(events, { ...crash, config: { ...crash.config, heartbeatMs: 77 } })).not.toBeNull()
+  })
+
+  test('names a node that there is not, and a message that nobody sent', () => {
+    const started = { seq: 1, timeUs: 0, kind: 'started', node: 'n9', incarnation: 1 } as const
+    expect(differenceOf([started])).toMatchObject({ seq: 1, node: 'n9' })
+    const arrived = some('delivered')
+    expect(differenceOf(withEvent({ ...arrived, id: 10 ** 9 }))?.seq).toBe(arrived.seq)
+  })
+})
