@@ -114,7 +114,7 @@ async function campaignCommand(
 async function runCampaign(
   source: string | undefined,
   flags: CampaignFlags,
-  crew: Pick<CampaignOptions, 'crew' | 'workers'>,
+  pool: Pick<CampaignOptions, 'crew' | 'workers'>,
   terminal: Terminal,
   signal: AbortSignal | undefined,
 ): Promise<number> {
@@ -123,7 +123,7 @@ async function runCampaign(
   const begunMs = performance.now()
   try {
     await campaign
-      .run({ ...crew, signal, onProgress: progressLine(terminal, flags.language) })
+      .run({ ...pool, signal, onProgress: progressLine(terminal, flags.language) })
       .catch((error: unknown) => {
         // The completed runs are reported even if the campaign ends early.
         if (!(error instanceof Refusal)) throw error

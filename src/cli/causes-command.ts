@@ -2,7 +2,7 @@ import type { Settings } from '../contract/api.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { usualDataFolder } from '../platform/node/folders.ts'
-import { KeptStates } from '../host/debug/state-cache.ts'
+import { StateCache } from '../host/debug/state-cache.ts'
 import { causeLines, lastDecision, runCauses } from '../host/debug/run-causes.ts'
 import { openRunFile } from '../host/recording/run-file.ts'
 import { languageOption, runArgument, type Bar } from './command-bar.ts'
@@ -52,7 +52,7 @@ async function causesCommand(
     if ((event === undefined) === (at === undefined))
       throw new Refusal(phrase`Expected either an event number or --at.`)
     const seq = event ?? lastDecision(file, Math.round(at! * 1_000_000), node)
-    const states = new KeptStates(file, path, usualDataFolder())
+    const states = new StateCache(file, path, usualDataFolder())
     const onProgress = eventProgress(terminal, phrase`replaying`, language)
     const found = await runCauses(file, seq, { states, onProgress, signal })
     if (command.json === true) printJson(terminal, found)

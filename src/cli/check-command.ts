@@ -4,8 +4,8 @@ import {
   ended,
   MemoryReached,
   openHistory,
-  type HistoryJudgement,
-  type HistoryJudging,
+  type HistoryAssessment,
+  type HistoryCheckSettings,
   type HistoryOpening,
   type HistoryProgress,
   type HistorySource,
@@ -17,7 +17,7 @@ import { exitCodes } from './exit-code.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 
-export interface CheckCommand extends HistoryOpening, Omit<HistoryJudging, 'modelFile'> {
+export interface CheckCommand extends HistoryOpening, Omit<HistoryCheckSettings, 'modelFile'> {
   /** A path, or `-` for standard input. */
   readonly file: string
   readonly json?: boolean | undefined
@@ -40,26 +40,26 @@ export async function checkCommand(
     command
   const modelFile = isModelFile(model) ? model : null
   let summary: OpenedSummary | null = null
-  let judgement: HistoryJudgement
+  let assessment: HistoryAssessment
   try {
     const history = await openHistory(source, { format, keyed, lenient, order, map, memoryMb }, options)
     summary = history.summary
     try {
-      judgement = await history.judge({ model, modelFile, checks, level, initial, budgetSeconds }, options)
+      assessment = await history.judge({ model, modelFile, checks, level, initial, budgetSeconds }, options)
     } finally {
       await history.close()
     }
   } catch (error) {
     if (!(error instanceof MemoryReached)) throw error
     // A history that is too large to be read was not judged: that is an answer, and no mistake of the file.
-    judgement = { model, verdicts: (checks ?? ['read']).map((check) => ended(check, 'memory')), cited: [] }
+    assessment = { model, verdicts: (checks ?? ['read']).map((check) => ended(check, 'memory')), cited: [] }
   } finally {
     line.end()
   }
   if (signal?.aborted === true) throw new Refusal(phrase`stopped`)
-  if (command.json === true) printJson(terminal, checkResult(file, summary, judgement, command.language))
-  else terminal.out(`${checkLines(summary, judgement, command.language).map(visibleLine).join('\n')}\n`)
-  return exitCodes[overall(judgement.verdicts)]
+  if (command.json === true) printJson(terminal, checkResult(file, summary, assessment, command.language))
+  else terminal.out(`${checkLines(summary, assessment, command.language).map(visibleLine).join('\n')}\n`)
+  return exitCodes[overall(assessment.verdicts)]
 }
 
 /** A path, or `-` for standard input. */

@@ -1,9 +1,9 @@
 import type { Settings } from '../contract/api.ts'
-import { eventsAheadMax, type Foresight } from '../contract/run.ts'
+import { eventsAheadMax, type ExploreResult } from '../contract/run.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { speak } from '../core/i18n/speak.ts'
 import { branchRun } from '../host/debug/branch.ts'
-import { foresightLines, foresightOf, shownForesight } from '../host/debug/explore.ts'
+import { explorationLines, exploreRun, shownExploration } from '../host/debug/explore.ts'
 import { openRunFile, writeRunFile, type RunFile } from '../host/recording/run-file.ts'
 import { languageOption, runArgument, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
@@ -59,17 +59,17 @@ async function exploreCommand(
   try {
     const atUs = Math.round(at * 1_000_000)
     const question = { atUs, steps, crashes, seconds }
-    const onProgress = ({ states, depth }: Pick<Foresight, 'states' | 'depth'>): void => {
+    const onProgress = ({ states, depth }: Pick<ExploreResult, 'states' | 'depth'>): void => {
       if (terminal.isInteractive)
         terminal.tell(`\r${speak(phrase`${states} states, depth ${depth}`, language)}   `)
     }
-    const found = await foresightOf(file.record, question, { signal, onProgress })
+    const found = await exploreRun(file.record, question, { signal, onProgress })
     if (terminal.isInteractive) terminal.tell('\n')
     const { violation } = found
     if (violation !== null && out !== undefined)
       await saveCounterexample(file, atUs, violation.change, { out, language }, terminal)
-    if (json === true) printJson(terminal, shownForesight(found, language))
-    else terminal.out(`${foresightLines(found, steps, language).map(visibleLine).join('\n')}\n`)
+    if (json === true) printJson(terminal, shownExploration(found, language))
+    else terminal.out(`${explorationLines(found, steps, language).map(visibleLine).join('\n')}\n`)
     if (violation !== null) return exitCodes.illegal
     return found.isWhole ? exitCodes.ok : exitCodes.unknown
   } finally {
@@ -80,7 +80,7 @@ async function exploreCommand(
 async function saveCounterexample(
   file: RunFile,
   atUs: number,
-  change: NonNullable<Foresight['violation']>['change'],
+  change: NonNullable<ExploreResult['violation']>['change'],
   { out, language }: { readonly out: string; readonly language: ExploreCommand['language'] },
   terminal: Terminal,
 ): Promise<void> {

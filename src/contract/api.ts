@@ -5,13 +5,13 @@ import type { Measures } from '../core/measure/measures.ts'
 import type { Fault } from '../core/model/fault.ts'
 import type { Language } from '../core/model/sentence.ts'
 import type { RunAbout } from '../core/report/run-about.ts'
-import type { DeedAction } from '../core/model/intervention.ts'
+import type { InterventionAction } from '../core/model/intervention.ts'
 import type { NodeId } from '../core/model/identity.ts'
 import type { AdminCommand } from '../core/model/input.ts'
 import type { TraceEvent } from '../core/trace/event.ts'
 import type { Verdict } from '../core/model/verdict.ts'
 import type { LabAnswer } from '../core/lab/answers.ts'
-import type { HandInGrade } from '../core/lab/submission.ts'
+import type { SubmissionGrade } from '../core/lab/submission.ts'
 import type { Lab, LabCheckResult } from '../core/lab/lab.ts'
 import type { Story } from '../core/narrative/story.ts'
 import type { CampaignFormat, CampaignPlan, CampaignState, Setting } from './campaign.ts'
@@ -32,7 +32,7 @@ import type { LabCard, LabHistory, LabProgress, ProgressImport } from './lab.ts'
 import type { Preset } from './preset.ts'
 import type {
   EventWindow,
-  Foresight,
+  ExploreResult,
   LibraryProgress,
   MessageQuestion,
   ReportFormat,
@@ -46,7 +46,7 @@ import type {
   UnreadableRun,
   WindowQuestion,
 } from './run.ts'
-import type { MessageSample, SessionFrame, SessionState, TablePage, UnderWay } from './session.ts'
+import type { MessageSample, SessionFrame, SessionState, TablePage, InFlight } from './session.ts'
 
 /** `window`: Electron; `browser`: the same lab over loopback; `page`: all of it in the browser, without a lab behind it. */
 export type Shell = 'window' | 'browser' | 'page'
@@ -107,14 +107,14 @@ export interface LabApi {
   'session.inject'(fault: Fault): Promise<string>
   'session.heal'(faultId: string): Promise<void>
   /** Does something to nodes, clients, timers or messages now; recorded into the schedule. Live nodes keep their settings. */
-  'session.act'(deed: DeedAction): Promise<void>
+  'session.act'(intervention: InterventionAction): Promise<void>
   /** Alias of `session.act` with the kind `administer`. */
   'session.administer'(node: NodeId, command: AdminCommand): Promise<void>
   /**
    * Messages on their way and timers that are set: what `session.act` can reach. Of a live run, while it goes on, only the
    * messages that are held or delayed: all others arrive before anybody could ask.
    */
-  'session.underWay'(): Promise<UnderWay>
+  'session.underWay'(): Promise<InFlight>
   /** Time stands still for every node. */
   'session.pause'(): Promise<void>
   'session.resume'(): Promise<void>
@@ -151,7 +151,7 @@ export interface LabApi {
    * Whether a rule can break within so many events after a moment of a simulated run, had they come in any other order; `runs.cancel`
    * stops it.
    */
-  'runs.lookAhead'(id: string, atUs: number, steps: number): Promise<Foresight>
+  'runs.lookAhead'(id: string, atUs: number, steps: number): Promise<ExploreResult>
   /** The tree of branches that the run belongs to. */
   'runs.family'(id: string): Promise<RunFamily>
   /** The summary of a stored run, from its whole trace. */
@@ -256,7 +256,7 @@ export interface LabApi {
    * Grades one such file: its runs are carried out again, which takes some seconds; `runs.cancel` stops it. What a whole class says
    * together is in `core/lab/class-table.ts`.
    */
-  'labs.grade'(file: FileContent): Promise<HandInGrade>
+  'labs.grade'(file: FileContent): Promise<SubmissionGrade>
   /** Takes a lab.json among the labs, in place of one of the user's own that has its id. */
   'labs.openFile'(file: FileContent): Promise<LabCard>
 }

@@ -172,7 +172,7 @@ export interface SeedResult {
 export type SeedViolation = Pick<ViolationGroup, 'check' | 'rule' | 'promised' | 'sentence'>
 
 /** Some runs of a campaign, as they wait in a queue for whoever carries them out. */
-export interface CampaignPortion {
+export interface CampaignBatch {
   readonly plan: CampaignPlan
   /** The `buildId` of the program that runs the campaign. */
   readonly versions: string
@@ -181,7 +181,7 @@ export interface CampaignPortion {
   readonly baselines: readonly Baseline[]
 }
 
-export interface PortionResult {
+export interface BatchResult {
   /** One a place, in their order. */
   readonly results: readonly SeedResult[]
   /** How long they took on one thread. */

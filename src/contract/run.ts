@@ -132,7 +132,7 @@ export interface RunCauses {
 export const eventsAheadMax = 30
 
 /** What can go wrong within the next events after a moment. */
-export interface Foresight {
+export interface ExploreResult {
   /** So many different states of the cluster were seen, and so many events ahead. */
   readonly states: number
   readonly depth: number

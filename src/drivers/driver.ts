@@ -1,9 +1,9 @@
-import type { ActiveFault, NodeFrame, TablePage, UnderWay } from '../contract/session.ts'
+import type { ActiveFault, NodeFrame, TablePage, InFlight } from '../contract/session.ts'
 import type { DriverKind, Experiment } from '../core/experiment/experiment.ts'
 import type { Fault } from '../core/model/fault.ts'
 import type { Authenticator } from '../core/model/authenticator.ts'
 import type { NodeId } from '../core/model/identity.ts'
-import type { DeedAction } from '../core/model/intervention.ts'
+import type { InterventionAction } from '../core/model/intervention.ts'
 import type { Moment } from '../core/simulator/moment.ts'
 import type { TraceEvent } from '../core/trace/event.ts'
 import type { Port } from '../platform/worker-call.ts'
@@ -56,9 +56,9 @@ export interface Driver {
   resume(): Promise<void>
   inject(fault: Fault): Promise<string>
   heal(fault: string): Promise<void>
-  act(deed: DeedAction): Promise<void>
+  act(intervention: InterventionAction): Promise<void>
   /** What `act` can reach. */
-  underWay(): Promise<UnderWay>
+  underWay(): Promise<InFlight>
   /** The working time is over: `onEnd` follows. */
   finish(): Promise<void>
   /** Ends at once; nothing follows. */

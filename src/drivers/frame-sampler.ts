@@ -2,7 +2,7 @@ import type { MessageMark, SessionFrame } from '../contract/session.ts'
 import { unreachable } from '../core/base/unreachable.ts'
 import { isRoleNote } from '../core/model/note.ts'
 import type { DriverKind } from '../core/experiment/experiment.ts'
-import type { MailMoment } from '../core/simulator/moment.ts'
+import type { MessageMoment } from '../core/simulator/moment.ts'
 import type { NodeId } from '../core/model/identity.ts'
 import type { EventOf, TraceEvent } from '../core/trace/event.ts'
 import { messageMark } from './message-mark.ts'
@@ -93,7 +93,7 @@ export class FrameSampler {
   }
 
   /** What has gathered; the sampler is empty afterwards. `underWay`: when messages will arrive, as far as that is known. */
-  drain(underWay: readonly Pick<MailMoment, 'id' | 'dueUs'>[] = []): FrameEvents {
+  drain(underWay: readonly Pick<MessageMoment, 'id' | 'dueUs'>[] = []): FrameEvents {
     for (const { id, dueUs = null } of underWay) {
       const mark = this.#underWay.get(id)
       if (mark !== undefined && mark.endUs !== dueUs) this.#tellEnd(mark, dueUs, null)

@@ -1,12 +1,12 @@
 import { unbound, writtenOut } from '../core/experiment/all-faults.ts'
 import type { Experiment } from '../core/experiment/experiment.ts'
 import { kindOfFault } from '../core/fault/kinds/index.ts'
-import type { Deed } from '../core/model/intervention.ts'
+import type { Intervention } from '../core/model/intervention.ts'
 import type { Fault } from '../core/model/fault.ts'
 import type { NodeId } from '../core/model/identity.ts'
 
 /** Writes what people do to a run by hand into its experiment, so that running that again does the same. */
-export class HandSchedule {
+export class ManualSchedule {
   #experiment: Experiment
   readonly #byId = new Map<string, Fault>()
 
@@ -38,8 +38,11 @@ export class HandSchedule {
     this.#experiment = { ...this.#experiment, faults }
   }
 
-  onDeed(deed: Deed): void {
-    this.#experiment = { ...unbound(this.#experiment), deeds: [...(this.#experiment.deeds ?? []), deed] }
+  onIntervention(intervention: Intervention): void {
+    this.#experiment = {
+      ...unbound(this.#experiment),
+      deeds: [...(this.#experiment.deeds ?? []), intervention],
+    }
   }
 
   onFinished(nowUs: number): void {

@@ -6,8 +6,8 @@ import { Refusal } from '../contract/refusal.ts'
 import { speak } from '../core/i18n/speak.ts'
 import type { RunFileFormat } from '../contract/run.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { Bench } from './run/workbench.ts'
-import { CampaignDesk } from './campaigns/campaign-service.ts'
+import { Workbench } from './run/workbench.ts'
+import { CampaignService } from './campaigns/campaign-service.ts'
 import { openDataFolder, type DataFolder } from './data-folder.ts'
 import { Histories } from './histories/histories.ts'
 import { labApi } from './lab-api.ts'
@@ -70,11 +70,11 @@ export async function createHost(options: HostOptions): Promise<Host> {
     shutdown
       .guard(clearUp(library, folder))
       .catch((error: Error) => console.warn(`faultline: ${error.message}`))
-    const bench = new Bench(folder, tell('session'))
+    const bench = new Workbench(folder, tell('session'))
     const warn = (sentence: string): void => console.warn(`faultline: skipped: ${sentence}`)
     const histories = new Histories(folder, (id) => library.call('history', id), tell('history'), warn)
     const uploads = new Uploads(inside(folder.path, 'arriving-runs'))
-    const campaigns = new CampaignDesk(inside(folder.path, 'last.campaign'), tell('campaign'))
+    const campaigns = new CampaignService(inside(folder.path, 'last.campaign'), tell('campaign'))
     const settings = new SettingsStore(folder.settings, options.language ?? 'en')
     const api = labApi(options, folder, settings, library, uploads, bench, histories, campaigns)
     const said = (error: unknown): never => {

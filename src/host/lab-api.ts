@@ -1,9 +1,9 @@
 import type { About, LabApi } from '../contract/api.ts'
 import { runFileAddress } from '../contract/run.ts'
 import { inFirstNotation } from '../core/trace/injection.ts'
-import type { Bench } from './run/workbench.ts'
+import type { Workbench } from './run/workbench.ts'
 import { driverKinds } from './run/driver-of.ts'
-import type { CampaignDesk } from './campaigns/campaign-service.ts'
+import type { CampaignService } from './campaigns/campaign-service.ts'
 import type { DataFolder } from './data-folder.ts'
 import { DraftStore } from './draft-store.ts'
 import { parseExperiment, validExperiment } from './experiments/experiment-text.ts'
@@ -30,9 +30,9 @@ export function labApi(
   settings: SettingsStore,
   library: LibraryThread,
   uploads: Uploads,
-  bench: Bench,
+  bench: Workbench,
   histories: Histories,
-  campaigns: CampaignDesk,
+  campaigns: CampaignService,
 ): LabApi {
   const warn = (sentence: string): void => console.warn(`faultline: skipped: ${sentence}`)
   const presets = readPresets(warn)
@@ -66,13 +66,13 @@ export function labApi(
   }
 }
 
-function sessionApi(bench: Bench): Part<'session'> {
+function sessionApi(bench: Workbench): Part<'session'> {
   return {
     'session.start': async (experiment) => (await bench.start(validExperiment(experiment))).state,
     'session.get': async () => bench.session?.frame ?? null,
     'session.inject': async (fault) => bench.running.inject(fault),
     'session.heal': async (fault) => bench.running.heal(fault),
-    'session.act': async (deed) => bench.running.act(deed),
+    'session.act': async (intervention) => bench.running.act(intervention),
     'session.administer': async (node, command) => bench.running.act({ kind: 'administer', node, command }),
     'session.underWay': async () => bench.running.underWay(),
     'session.pause': async () => bench.running.pause(),
@@ -86,20 +86,20 @@ function sessionApi(bench: Bench): Part<'session'> {
   }
 }
 
-function campaignsApi(desk: CampaignDesk, { call }: LibraryThread): Part<'campaigns'> {
+function campaignsApi(service: CampaignService, { call }: LibraryThread): Part<'campaigns'> {
   return {
-    'campaigns.start': (plan) => desk.start({ ...plan, experiment: validExperiment(plan.experiment) }),
-    'campaigns.stop': () => desk.stop(),
-    'campaigns.resume': () => desk.resume(),
-    'campaigns.get': () => desk.state(),
-    'campaigns.export': (format) => desk.export(format),
-    'campaigns.keep': async (settings, seed) => call('carryOut', desk.experimentOf(settings, seed)),
+    'campaigns.start': (plan) => service.start({ ...plan, experiment: validExperiment(plan.experiment) }),
+    'campaigns.stop': () => service.stop(),
+    'campaigns.resume': () => service.resume(),
+    'campaigns.get': () => service.state(),
+    'campaigns.export': (format) => service.export(format),
+    'campaigns.keep': async (settings, seed) => call('carryOut', service.experimentOf(settings, seed)),
   }
 }
 
 function runsApi(
   { call }: LibraryThread,
-  bench: Bench,
+  bench: Workbench,
   uploads: Uploads,
   pdf: HostOptions['pdf'],
 ): Part<'runs'> {

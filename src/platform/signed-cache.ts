@@ -1,5 +1,5 @@
 /** Keeps values where others can write too, and believes only what it wrote itself. */
-export interface Keeper {
+export interface SignedCache {
   /** A value with everything in it that threads can send each other, as bytes. `of`: what it belongs to. */
   seal(of: string, value: unknown): Uint8Array
   /** Null: somebody else wrote it, or it belongs to something else. */

@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto'
 import { Queue, QueueEvents } from 'bullmq'
-import type { CampaignPortion, SeedPlace } from '../contract/campaign.ts'
+import type { CampaignBatch, SeedPlace } from '../contract/campaign.ts'
 import { guarded } from '../contract/guard/guarded.ts'
-import { portionResultGuard } from '../contract/guard/batch-guard.ts'
+import { batchResultGuard } from '../contract/guard/batch-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { buildId, releaseVersion } from '../platform/node/shipped.ts'
-import type { SeedCrew, SeedWork } from '../host/campaigns/campaign.ts'
+import type { SeedPool, SeedWork } from '../host/campaigns/campaign.ts'
 import { allOf } from '../host/campaigns/worker-pool.ts'
 import { nullIfDenied, renewPresence } from './campaign-presence.ts'
 import type { RedisLink } from './redis-link.ts'
@@ -15,7 +15,7 @@ import type { RedisLink } from './redis-link.ts'
 export const queueName = 'faultline-campaign'
 
 /** A portion keeps a thread busy for so long: much longer than its way takes, and little is lost with a worker. */
-const portionMs = 500
+const batchMs = 500
 const runsMax = 500
 /** How often the portions are looked after of which nothing is heard. */
 const lookMs = 10_000
@@ -23,11 +23,11 @@ const lookMs = 10_000
 const keptSeconds = 3_600
 
 /** Whoever works for the queue, on however many machines. */
-export function queueCrew(link: RedisLink, tell: (sentence: string) => void): SeedCrew {
+export function queuePool(link: RedisLink, tell: (sentence: string) => void): SeedPool {
   return async (work, { signal }) => {
     const [baselines = []] = await allOf(work.cells, work.baselines, { signal })
     const kept = { age: keptSeconds }
-    const queue = new Queue<CampaignPortion>(queueName, {
+    const queue = new Queue<CampaignBatch>(queueName, {
       connection: link.client,
       defaultJobOptions: { removeOnComplete: kept, removeOnFail: kept },
       // The events carry the results: ten thousand of them, as is usual, would be a gigabyte.
@@ -40,13 +40,13 @@ export function queueCrew(link: RedisLink, tell: (sentence: string) => void): Se
     // The link tells what goes wrong on a connection.
     queue.on('error', () => undefined)
     events.on('error', () => undefined)
-    const portions = new Portions(link.id, queue, work, baselines)
-    events.on('completed', ({ jobId, returnvalue }) => portions.onResult(jobId, returnvalue))
-    events.on('failed', ({ jobId, failedReason }) => portions.onFailure(jobId, failedReason))
+    const batches = new Batches(link.id, queue, work, baselines)
+    events.on('completed', ({ jobId, returnvalue }) => batches.onResult(jobId, returnvalue))
+    events.on('failed', ({ jobId, failedReason }) => batches.onFailure(jobId, failedReason))
     const look = setInterval(() => {
       // A server that rejects writes also rejects the next job, which reports the error.
       renewPresence(link).catch(() => undefined)
-      portions.lookAfter()
+      batches.lookAfter()
     }, lookMs)
     const begin = async (): Promise<void> => {
       await Promise.all([queue.waitUntilReady(), events.waitUntilReady(), renewPresence(link)])
@@ -54,14 +54,14 @@ export function queueCrew(link: RedisLink, tell: (sentence: string) => void): Se
         tell(
           `No worker is connected to ${link.name} yet: start campaign-worker with the same --queue on any machine.`,
         )
-      portions.fill()
-      await portions.whole
+      batches.fill()
+      await batches.whole
     }
     try {
       await link.during(begin(), signal)
     } finally {
       clearInterval(look)
-      const left = portions.close()
+      const left = batches.close()
       // What nobody has begun is taken back.
       const removed = Promise.allSettled(left.map((id) => queue.remove(id)))
       await link.awaitCleanup([removed.then(() => queue.close()), events.close()])
@@ -70,15 +70,15 @@ export function queueCrew(link: RedisLink, tell: (sentence: string) => void): Se
 }
 
 /** The runs of one campaign in portions, each of which is open until its result is taken. */
-class Portions {
+class Batches {
   /** Settled when every run is taken, or one cannot be carried out. */
   readonly whole: Promise<void>
   #end!: () => void
   #fail!: (error: unknown) => void
   readonly #campaign: string
-  readonly #queue: Queue<CampaignPortion>
+  readonly #queue: Queue<CampaignBatch>
   readonly #work: SeedWork
-  readonly #baselines: CampaignPortion['baselines']
+  readonly #baselines: CampaignBatch['baselines']
   readonly #left: Iterator<SeedPlace>
   readonly #open = new Map<string, readonly SeedPlace[]>()
   /** Runs in the next portion; how long one takes is known after the first. */
@@ -86,9 +86,9 @@ class Portions {
 
   constructor(
     campaign: string,
-    queue: Queue<CampaignPortion>,
+    queue: Queue<CampaignBatch>,
     work: SeedWork,
-    baselines: CampaignPortion['baselines'],
+    baselines: CampaignBatch['baselines'],
   ) {
     this.#campaign = campaign
     this.#queue = queue
@@ -120,12 +120,12 @@ class Portions {
     const places = this.#open.get(id)
     if (places === undefined) return
     this.#attempt(async () => {
-      const { results, ms } = guarded(portionResultGuard, value, 'result')
+      const { results, ms } = guarded(batchResultGuard, value, 'result')
       if (results.length !== places.length)
         throw new Refusal(phrase`result: has ${results.length} runs, expected ${places.length}`)
       this.#open.delete(id)
       for (const [i, place] of places.entries()) this.#work.take(results[i]!, place)
-      this.#size = Math.max(1, Math.min(runsMax, Math.round((places.length * portionMs) / ms)))
+      this.#size = Math.max(1, Math.min(runsMax, Math.round((places.length * batchMs) / ms)))
       this.fill()
       await this.#queue.remove(id)
     })

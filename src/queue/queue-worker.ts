@@ -1,7 +1,7 @@
 import { DelayedError, WaitingError, Worker, type Job } from 'bullmq'
-import type { CampaignPlan, CampaignPortion, PortionResult } from '../contract/campaign.ts'
+import type { CampaignPlan, CampaignBatch, BatchResult } from '../contract/campaign.ts'
 import { guarded } from '../contract/guard/guarded.ts'
-import { portionGuard } from '../contract/guard/batch-guard.ts'
+import { batchGuard } from '../contract/guard/batch-guard.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { buildId, releaseVersion } from '../platform/node/shipped.ts'
@@ -29,11 +29,11 @@ export interface WorkOptions {
 /** Carries out what campaigns leave in the queue, until the signal comes. */
 export async function workFor(link: RedisLink, options: WorkOptions): Promise<void> {
   const { threads, signal } = options
-  const crew = Array.from({ length: threads }, () => hire(signal))
-  const idle = [...crew]
+  const pool = Array.from({ length: threads }, () => hire(signal))
+  const idle = [...pool]
   let fail: (error: unknown) => void
   const failure = new Promise<never>((_, reject) => (fail = reject))
-  const carryOut = async (job: Job<CampaignPortion>, token?: string): Promise<PortionResult> => {
+  const carryOut = async (job: Job<CampaignBatch>, token?: string): Promise<BatchResult> => {
     const thread = idle.pop()!
     try {
       return await resultOf(job.name, job.data, thread.call, options)
@@ -66,17 +66,17 @@ export async function workFor(link: RedisLink, options: WorkOptions): Promise<vo
     if (signal?.aborted !== true) throw error
   } finally {
     await link.awaitCleanup([worker.close(!link.isReady)])
-    await Promise.all(crew.map(({ dismiss }) => dismiss()))
+    await Promise.all(pool.map(({ dismiss }) => dismiss()))
   }
 }
 
 async function resultOf(
   program: string,
-  portion: unknown,
+  batch: unknown,
   call: ReturnType<typeof hire>['call'],
   { onRuns }: WorkOptions,
-): Promise<PortionResult> {
-  const runs = runsOf(program, portion)
+): Promise<BatchResult> {
+  const runs = runsOf(program, batch)
   const begunMs = performance.now()
   // All at once: the thread has the next one when it is done with one.
   const results = await Promise.all(runs.map((run) => call('seed', ...run)))
@@ -93,10 +93,10 @@ function isWaitedFor({ id = '' }: Job, link: RedisLink): Promise<boolean> {
 let known = { text: '', plan: null as CampaignPlan | null, cells: [] as readonly Cell[] }
 
 /** The runs of a portion that this program may carry out. */
-function runsOf(program: string, portion: unknown): Parameters<CampaignCalls['seed']>[] {
+function runsOf(program: string, batch: unknown): Parameters<CampaignCalls['seed']>[] {
   if (program !== releaseVersion())
     throw otherVersion(`Faultline ${program}`, `Faultline ${releaseVersion()}`)
-  const { plan, versions, places, baselines } = guarded(portionGuard, portion)
+  const { plan, versions, places, baselines } = guarded(batchGuard, batch)
   if (versions !== buildId()) throw otherVersion(versions, buildId())
   if (baselines.length !== places.length)
     throw new Refusal(

@@ -1,5 +1,5 @@
-import type { SeedCrew } from '../host/campaigns/campaign.ts'
-import { queueCrew } from './queue-pool.ts'
+import type { SeedPool } from '../host/campaigns/campaign.ts'
+import { queuePool } from './queue-pool.ts'
 import { workFor, type WorkOptions } from './queue-worker.ts'
 import { redisAddressOf } from './redis-address.ts'
 import { RedisLink } from './redis-link.ts'
@@ -9,7 +9,7 @@ export interface CampaignQueue {
   /** Its address, without the password. */
   readonly name: string
   /** Has a campaign carried out by whoever works for the queue. */
-  readonly crew: SeedCrew
+  readonly crew: SeedPool
   /** Works for the queue, until a signal comes. */
   work(options: WorkOptions): Promise<void>
   close(): void
@@ -25,7 +25,7 @@ export async function openQueue(
   await link.open(signal)
   return {
     name: link.name,
-    crew: queueCrew(link, tell),
+    crew: queuePool(link, tell),
     work: (options) => workFor(link, options),
     close: () => link.close(),
   }

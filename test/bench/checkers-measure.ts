@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { assert } from '../../src/core/base/assert.ts'
-import { judgeHistory } from '../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../src/core/check/check-history.ts'
 import { modelNamed } from '../../src/core/check/model-choice.ts'
 import { HistoryReader } from '../../src/core/history/history-reader.ts'
 import type { RecordedHistory } from '../../src/core/history/recorded-history.ts'
@@ -54,7 +54,7 @@ for (const { name, history, expected } of samples()) {
     runs.length >= repeats.max || (runs.length >= repeats.min && performance.now() - begin > repeats.untilMs)
   while (!isEnough()) {
     const [from, cpuFrom] = [performance.now(), process.cpuUsage()]
-    const [verdict] = judgeHistory(history, model)
+    const [verdict] = checkRecordedHistory(history, model)
     const { user, system } = process.cpuUsage(cpuFrom)
     runs.push({ ms: performance.now() - from, cpuMs: (user + system) / 1000, answer: verdict!.answer })
   }

@@ -7,7 +7,7 @@ import { addReadCommitted } from '../../src/core/check/isolation/read-committed.
 import { versionWriters } from '../../src/core/check/isolation/read-faults.ts'
 import { readRegisters } from '../../src/core/check/isolation/read-registers.ts'
 import type { ReadsFrom } from '../../src/core/check/isolation/reads-from.ts'
-import { judgeHistory } from '../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../src/core/check/check-history.ts'
 import { rwRegisterModel } from '../../src/core/check/transactions/transaction-models.ts'
 import { transactionsOf } from '../../src/core/check/transactions/transaction.ts'
 import type { RecordedHistory } from '../../src/core/history/recorded-history.ts'
@@ -66,7 +66,7 @@ function weakFigures(name: string, history: RecordedHistory, tell: (figure: Figu
 /** From the history as it was read to the verdict. */
 function orderFigure(name: string, history: RecordedHistory, level: string): Figure {
   const { value, detail } = measured(() => {
-    const [verdict] = judgeHistory(history, rwRegisterModel, { checks: [level] })
+    const [verdict] = checkRecordedHistory(history, rwRegisterModel, { checks: [level] })
     return `${verdict!.answer}, ${history.operations.length} transactions`
   })
   return { name: `isolation, ${name}`, value, unit: 'ms', limit: null, detail }

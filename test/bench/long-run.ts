@@ -1,7 +1,7 @@
 import { runSetup } from '../../src/core/experiment/run-setup.ts'
 import { Simulation } from '../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
-import { RunningJudge } from '../../src/host/recording/run-checker.ts'
+import { RunChecker } from '../../src/host/recording/run-checker.ts'
 import { RunFileWriter } from '../../src/host/recording/run-file.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import { heapWatch } from '../../src/platform/node/memory.ts'
@@ -32,7 +32,7 @@ export function writeLongRun(begun: string, path: string, eventCount: number): L
   })
   const head = { id: 'long', experiment, appVersion: '0', recordedAt: '2026-01-01T00:00:00.000Z' }
   const file = RunFileWriter.begin(begun, head)
-  const judge = new RunningJudge(experiment)
+  const judge = new RunChecker(experiment)
   let batch: TraceEvent[] = []
   const simulation = new Simulation(runSetup(experiment), (event) => batch.push(event))
   const seconds = { writing: 0, judging: 0, simulating: 0 }

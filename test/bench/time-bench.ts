@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
-import { lookAhead } from '../../src/core/debug/explore/explore.ts'
+import { explore } from '../../src/core/debug/explore/explore.ts'
 import { branchRun } from '../../src/host/debug/branch.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import { replay } from '../../src/host/debug/replay.ts'
@@ -49,7 +49,7 @@ async function lookForward(tell: Tell): Promise<void> {
     durationSeconds: 5,
   })
   const bounds = { events: 10, crashes: 0, states: 300_000 }
-  const { ms, value } = await timed(() => lookAhead(three, 2_000_000, bounds))
+  const { ms, value } = await timed(() => explore(three, 2_000_000, bounds))
   tell({
     name: 'looking ahead, three Raft nodes',
     value: (value.states / ms) * 1000,

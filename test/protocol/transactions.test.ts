@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { modelNamed } from '../../src/core/check/model-choice.ts'
-import { firstMisfit, judgeHistory } from '../../src/core/check/check-history.ts'
+import { firstMisfit, checkRecordedHistory } from '../../src/core/check/check-history.ts'
 import { judge } from '../../src/core/check/check-trace.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { checkSetup, runSetup } from '../../src/core/experiment/run-setup.ts'
@@ -40,7 +40,7 @@ test.each(served)('%s serves %s while its leader dies, and the recorded history 
   const model = modelNamed(kind)!
   expect(firstMisfit(history, model)).toBeNull()
   expect(history.operations.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThan(150)
-  const [verdict] = judgeHistory(history, model)
+  const [verdict] = checkRecordedHistory(history, model)
   expect(verdict).toMatchObject({ answer: 'ok', witness: { data: { level: 'strict-serializable' } } })
 })
 

@@ -2,7 +2,7 @@ import { canonicalJson } from '../../src/core/base/canonical-json.ts'
 import type { Json } from '../../src/core/base/json.ts'
 import { runSetup } from '../../src/core/experiment/run-setup.ts'
 import type { FaultAction } from '../../src/core/model/fault.ts'
-import type { DeedAction } from '../../src/core/model/intervention.ts'
+import type { InterventionAction } from '../../src/core/model/intervention.ts'
 import { isClient } from '../../src/core/model/identity.ts'
 import type { Message } from '../../src/core/model/message.ts'
 import { operationText } from '../../src/core/model/operation-text.ts'
@@ -15,7 +15,7 @@ import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 /** One thing that is done, and how long everybody then watches. */
 export interface Scene {
   readonly title: string
-  readonly deeds?: readonly DeedAction[]
+  readonly deeds?: readonly InterventionAction[]
   /** Whatever is held arrives now. */
   readonly letsGo?: true
   readonly fault?: FaultAction
@@ -48,9 +48,9 @@ export function transcript(protocol: string, change: object, scenes: readonly Sc
     if (said !== '' && event.kind !== 'intervened') lines.push(said)
   })
   simulation.advance(1_000)
-  const pages = scenes.map(({ title, deeds = [], letsGo, fault, forMs }) => {
+  const pages = scenes.map(({ title, deeds: interventions = [], letsGo, fault, forMs }) => {
     lines = []
-    for (const deed of deeds) simulation.act(deed)
+    for (const intervention of interventions) simulation.act(intervention)
     for (const { id, dueUs } of simulation.moment.underWay)
       if (letsGo === true && dueUs === null)
         simulation.act({ kind: 'handle', message: id, how: { kind: 'deliver' } })

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { DeedAction } from '../../src/core/model/intervention.ts'
+import type { InterventionAction } from '../../src/core/model/intervention.ts'
 import type { Operation } from '../../src/core/model/operation.ts'
 import { transcript, type Scene } from './transcript.ts'
 
-const ask = (client: string, operation: Operation): DeedAction => ({ kind: 'ask', client, operation })
-const hold = (from: string, type: string): DeedAction => ({
+const ask = (client: string, operation: Operation): InterventionAction => ({ kind: 'ask', client, operation })
+const hold = (from: string, type: string): InterventionAction => ({
   kind: 'intercept',
   next: { from, type, count: 2 },
   how: { kind: 'hold' },

@@ -6,8 +6,8 @@ import RunTitle from '../../src/renderer/workbench/RunTitle.vue'
 import TransportRow from '../../src/renderer/workbench/timeline/TransportRow.vue'
 import ExperimentEditor from '../../src/renderer/experiment/ExperimentEditor.vue'
 import FaultPalette from '../../src/renderer/workbench/faults/FaultPalette.vue'
-import LastingFaults from '../../src/renderer/workbench/faults/ActiveFaults.vue'
-import LabHandIn from '../../src/renderer/labs/LabExperiment.vue'
+import ActiveFaults from '../../src/renderer/workbench/faults/ActiveFaults.vue'
+import LabSubmission from '../../src/renderer/labs/LabExperiment.vue'
 import LabQuestion from '../../src/renderer/labs/LabQuestion.vue'
 import NoticeList from '../../src/renderer/shell/NoticeList.vue'
 import Prose from '../../src/renderer/kit/Prose.vue'
@@ -206,7 +206,7 @@ describe('The schedule', () => {
     const lab = onLab(fakeLab({ 'session.heal': () => Promise.resolve() }))
     const events = trace(injected({ kind: 'crash', target: 'n1' }, ['n1']))
     useSession().see(frame({ events }))
-    await mounted(LastingFaults).find('.lasting button').trigger('click')
+    await mounted(ActiveFaults).find('.lasting button').trigger('click')
     expect(lab.asked).toEqual([{ channel: 'session.heal', parameters: ['f1'] }])
   })
 })
@@ -305,7 +305,7 @@ describe('A lab', () => {
     await useLabs().open('lab')
     const session = useSession()
     session.see(frame({ state: state({ experiment: handIn.experiment }) }))
-    const page = mounted(LabHandIn, { lab: 'lab', step: handIn })
+    const page = mounted(LabSubmission, { lab: 'lab', step: handIn })
     const button = page.find('[data-testid=hand-in]')
     expect(button.attributes('disabled')).toBeDefined()
     session.see(frame({ state: state({ experiment: handIn.experiment, phase: 'done' }) }))
@@ -319,7 +319,7 @@ describe('A lab', () => {
   test('does not take a run of another experiment', async () => {
     onLab()
     useSession().see(frame({ state: state({ phase: 'done' }) }))
-    const page = mounted(LabHandIn, { lab: 'lab', step: handIn })
+    const page = mounted(LabSubmission, { lab: 'lab', step: handIn })
     expect(page.find('[data-testid=hand-in]').attributes('disabled')).toBeDefined()
   })
 

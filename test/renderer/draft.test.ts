@@ -12,7 +12,7 @@ import { useDraftStorage } from '../../src/renderer/experiment/use-draft-storage
 import { useUndoKeys } from '../../src/renderer/experiment/use-undo-keys.ts'
 import { useNavigation } from '../../src/renderer/shell/navigation.ts'
 import { useNotices } from '../../src/renderer/shell/notices.ts'
-import { useBench } from '../../src/renderer/workbench/stores/workbench.ts'
+import { useWorkbench } from '../../src/renderer/workbench/stores/workbench.ts'
 import { useSession } from '../../src/renderer/workbench/stores/session.ts'
 import { useRunControl, type RunControl } from '../../src/renderer/workbench/timeline/use-run-control.ts'
 import { fakeLab, type FakeLab } from './fake-lab.ts'
@@ -90,7 +90,7 @@ describe('The draft', () => {
     expect(sent('draft.set')).toEqual([])
 
     await click('Edit a copy')
-    expect(useBench()).toMatchObject({ mode: 'empty', experiment: preset })
+    expect(useWorkbench()).toMatchObject({ mode: 'empty', experiment: preset })
     await click('Undo')
     expect(useDraft().experiment).toMatchObject({ name: 'mine', nodes: 7 })
   })
@@ -100,10 +100,10 @@ describe('The draft', () => {
     useNavigation().go({ view: 'lab', id: 'any' })
     useDraft().load(preset)
     useDraft().setConfig('heartbeatMs', 20)
-    expect(useBench().experiment.name).toBe('preset')
+    expect(useWorkbench().experiment.name).toBe('preset')
     useNavigation().go({ view: 'workbench' })
     await flushPromises()
-    expect(useBench().experiment).toEqual(experiment({ name: 'mine' }))
+    expect(useWorkbench().experiment).toEqual(experiment({ name: 'mine' }))
     expect(sent('draft.set')).toEqual([])
   })
 
@@ -111,9 +111,9 @@ describe('The draft', () => {
     await start()
     await control.run()
     await endRun()
-    expect(useBench().mode).toBe('session')
+    expect(useWorkbench().mode).toBe('session')
     await enter('Nodes', '3')
-    expect(useBench()).toMatchObject({ mode: 'empty', ids: ['n1', 'n2', 'n3'] })
+    expect(useWorkbench()).toMatchObject({ mode: 'empty', ids: ['n1', 'n2', 'n3'] })
   })
 
   test('takes over a fault that was injected into its run only when asked to', async () => {
@@ -131,9 +131,13 @@ describe('The draft', () => {
     await control.run()
     await click('New experiment')
     expect(sent('session.finish')).toHaveLength(1)
-    expect(useBench().mode).toBe('session')
+    expect(useWorkbench().mode).toBe('session')
     await endRun()
-    expect(useBench()).toMatchObject({ mode: 'empty', verdicts: null, experiment: { name: '', faults: [] } })
+    expect(useWorkbench()).toMatchObject({
+      mode: 'empty',
+      verdicts: null,
+      experiment: { name: '', faults: [] },
+    })
     window.dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true }))
     expect(useDraft().experiment.name).toBe('mine')
     window.dispatchEvent(new KeyboardEvent('keydown', { key: 'Z', ctrlKey: true, shiftKey: true }))

@@ -1,10 +1,10 @@
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { Foresight } from '../../src/contract/run.ts'
+import type { ExploreResult } from '../../src/contract/run.ts'
 import { measure } from '../../src/core/measure/measures.ts'
 import { sentence } from '../../src/core/model/sentence.ts'
 import { useNavigation } from '../../src/renderer/shell/navigation.ts'
-import OtherCourses from '../../src/renderer/workbench/debug/WhatIfPanel.vue'
+import WhatIfPanel from '../../src/renderer/workbench/debug/WhatIfPanel.vue'
 import { useReplay } from '../../src/renderer/workbench/stores/replay.ts'
 import { fakeLab, type FakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
@@ -12,7 +12,7 @@ import { experiment, summary, trace } from './samples.ts'
 
 const events = trace({ kind: 'started', node: 'n1', incarnation: 1, atMs: 0 })
 const change = { timers: [{ node: 'n2', timer: 'election' }] }
-const broken: Foresight = {
+const broken: ExploreResult = {
   states: 36_088,
   depth: 8,
   isWhole: false,
@@ -31,7 +31,7 @@ const broken: Foresight = {
   },
 }
 
-function labThatForesees(found: Foresight, driver: 'simulated' | 'live' = 'simulated'): FakeLab {
+function labThatForesees(found: ExploreResult, driver: 'simulated' | 'live' = 'simulated'): FakeLab {
   const detail = {
     summary: summary({ durationUs: 5_000_000 }),
     experiment: experiment({ driver }),
@@ -58,7 +58,7 @@ afterEach(() => document.body.replaceChildren())
 async function courses() {
   await useReplay().open('run-1')
   useNavigation().go({ view: 'workbench' })
-  const page = mounted(OtherCourses)
+  const page = mounted(WhatIfPanel)
   const button = (name: string) => page.findAll('button').find((one) => one.text() === name)!
   return { page, button }
 }

@@ -6,7 +6,7 @@ import type { LogRow } from '../../src/core/model/node-view.ts'
 import { measure } from '../../src/core/measure/measures.ts'
 import type { Recording } from '../../src/core/trace/recording.ts'
 import EntryPanel from '../../src/renderer/workbench/logs/EntryPanel.vue'
-import LogsFace from '../../src/renderer/workbench/logs/LogsView.vue'
+import LogsView from '../../src/renderer/workbench/logs/LogsView.vue'
 import NodeInspector from '../../src/renderer/workbench/inspector/NodeInspector.vue'
 import { useReplay } from '../../src/renderer/workbench/stores/replay.ts'
 import { useSelection } from '../../src/renderer/workbench/stores/selection.ts'
@@ -75,7 +75,7 @@ test('A press on an entry says whose wish it was, who has it and what the client
     holding('n3', [committed, open]),
   ]
   useSession().see(frame({ nodes, events }))
-  const face = mounted(LogsFace)
+  const face = mounted(LogsView)
   await flushPromises()
   await face.find('[aria-label="2 at n3: on disk"]').trigger('click')
   const panel = mounted(EntryPanel, { ...useSelection().entry! }).text()
@@ -95,7 +95,7 @@ test('A press on an entry says whose wish it was, who has it and what the client
 test('A system that keeps nothing says so', () => {
   onLab()
   useSession().see(frame({ state: state({ experiment: experiment({ protocol: 'membership' }) }) }))
-  expect(mounted(LogsFace).text()).toContain('Members store no application data')
+  expect(mounted(LogsView).text()).toContain('Members store no application data')
 })
 
 test('At a moment of a recorded run one question serves all who ask, and a dead node shows what its disk keeps', async () => {
@@ -105,7 +105,7 @@ test('At a moment of a recorded run one question serves all who ask, and a dead 
   replay.seek(5_000_000)
   useSelection().node = 'n1'
   mounted(NodeInspector)
-  const face = mounted(LogsFace)
+  const face = mounted(LogsView)
   await flushPromises()
   expect(face.find('[aria-label="2 at n3: on disk"]').exists()).toBe(true)
   const times = lab.asked.flatMap(({ channel, parameters }) =>
@@ -117,7 +117,7 @@ test('At a moment of a recorded run one question serves all who ask, and a dead 
 test('A light recording says that it kept no state, and which setting keeps it', async () => {
   const lab = onLab(labOf('light'))
   await useReplay().open('run-1')
-  const face = mounted(LogsFace)
+  const face = mounted(LogsView)
   await flushPromises()
   expect(face.text()).toContain('Record the next run in full')
   expect(lab.asked.map(({ channel }) => channel)).not.toContain('runs.moment')
@@ -129,7 +129,7 @@ test('Earlier entries come by a press or by the wheel, and stay while new ones a
   const session = useSession()
   const see = (rows: readonly LogRow[]): void => session.see(frame({ nodes: [holding('n1', rows)] }))
   see(log)
-  const face = mounted(LogsFace)
+  const face = mounted(LogsView)
   await flushPromises()
   const last = (): string => face.findAll('thead th').at(-1)!.text()
   expect(last()).toBe('50')

@@ -1,8 +1,8 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, test } from 'vitest'
-import type { MessageMark, UnderWay } from '../../src/contract/session.ts'
-import BenchSide from '../../src/renderer/workbench/WorkbenchSide.vue'
-import ToldLines from '../../src/renderer/workbench/topology/CaptionLines.vue'
+import type { MessageMark, InFlight } from '../../src/contract/session.ts'
+import WorkbenchSide from '../../src/renderer/workbench/WorkbenchSide.vue'
+import CaptionLines from '../../src/renderer/workbench/topology/CaptionLines.vue'
 import { useReplay } from '../../src/renderer/workbench/stores/replay.ts'
 import { useSelection } from '../../src/renderer/workbench/stores/selection.ts'
 import { useSession } from '../../src/renderer/workbench/stores/session.ts'
@@ -21,7 +21,7 @@ const vote: MessageMark = {
   endUs: 1_010_000,
   fate: null,
 }
-const underWay: UnderWay = {
+const underWay: InFlight = {
   atUs: 1_000_000,
   messages: [
     { id: 9, from: 'n1', to: 'n2', message: { type: 'Heartbeat' }, dueUs: null },
@@ -55,7 +55,7 @@ function paused() {
 
 test('a pressed message says what it holds and how far it is, and hands can take it', async () => {
   const { done } = paused()
-  const side = mounted(BenchSide)
+  const side = mounted(WorkbenchSide)
   useSelection().open(vote)
   await flushPromises()
   expect(side.text()).toContain('VoteResponse')
@@ -79,7 +79,7 @@ test('a pressed message says what it holds and how far it is, and hands can take
 
 test('while time stands still everything that can happen is there, soonest first, and a press lets it happen', async () => {
   const { lab, done } = paused()
-  const side = mounted(BenchSide)
+  const side = mounted(WorkbenchSide)
   await flushPromises()
   const rows = side.findAll('.next li')
   expect(rows.map((row) => row.text().replace(/\s+/g, ' '))).toEqual([
@@ -117,7 +117,7 @@ test('in a recorded run a message tells why it was sent, and is changed in a run
     }),
   )
   await useReplay().open('run-1')
-  const side = mounted(BenchSide)
+  const side = mounted(WorkbenchSide)
   useSelection().open(arrived)
   await flushPromises()
   expect(side.text()).toContain('n3 receives RequestVote from n2')
@@ -141,7 +141,7 @@ test('a step says what it did', async () => {
   const paused = state({ phase: 'paused', experiment: experiment({ driver: 'simulated' }) })
   const session = useSession()
   session.see(frame({ state: paused, messages: { sample: [vote], of: 1 } }))
-  const told = mounted(ToldLines)
+  const told = mounted(CaptionLines)
   await flushPromises()
   const arrived = { ...vote, fate: 'delivered' } as const
   session.see(frame({ state: { ...paused, nowUs: 1_010_000 }, retold: [arrived] }))

@@ -7,9 +7,9 @@ import { useSharedDeadline } from '../../src/renderer/compare/use-shared-deadlin
 import { useDraft } from '../../src/renderer/experiment/draft.ts'
 import ExperimentEditor from '../../src/renderer/experiment/ExperimentEditor.vue'
 import { useRuns } from '../../src/renderer/runs/runs.ts'
-import { useBench } from '../../src/renderer/workbench/stores/workbench.ts'
+import { useWorkbench } from '../../src/renderer/workbench/stores/workbench.ts'
 import { consistencySpans } from '../../src/renderer/workbench/timeline/consistency-spans.ts'
-import MetricsFace from '../../src/renderer/workbench/metrics/MetricsView.vue'
+import MetricsView from '../../src/renderer/workbench/metrics/MetricsView.vue'
 import MetricsHead from '../../src/renderer/workbench/metrics/MetricsHead.vue'
 import { useSelection } from '../../src/renderer/workbench/stores/selection.ts'
 import { useSession } from '../../src/renderer/workbench/stores/session.ts'
@@ -60,7 +60,7 @@ function onBench(phase: SessionState['phase']): FakeLab {
 
 test('The Metrics view shows totals, reasons and hover values, and follows a running run', async () => {
   onBench('running')
-  const view = mounted(MetricsFace)
+  const view = mounted(MetricsView)
   expect(view.findAll('h2').map((title) => title.text())).toEqual([
     'Availability',
     'Consistency',
@@ -90,9 +90,9 @@ describe('The deadline', () => {
     expect(lab.asked).toEqual([])
     await head.get('input').setValue('900')
     await flushPromises()
-    expect([useBench().measures?.availability, await exported()]).toEqual([1, ['run-1', 'en', 900]])
+    expect([useWorkbench().measures?.availability, await exported()]).toEqual([1, ['run-1', 'en', 900]])
     await head.get('.deadline button').trigger('click')
-    expect([useBench().measures?.availability, await exported()]).toEqual([0.9, ['run-1', 'en']])
+    expect([useWorkbench().measures?.availability, await exported()]).toEqual([0.9, ['run-1', 'en']])
   })
 
   test('applies to the summary too', async () => {
@@ -157,7 +157,7 @@ test('A request that ends beyond the visible span is not drawn as waiting', () =
     { kind: 'completed', ...request, outcome: 'ok', value: null, reason: null, atMs: 1001 },
   )
   useSession().see(frame({ events }))
-  expect(useRequests(useBench, () => ({ fromUs: 0, untilUs: second })).value).toMatchObject([
+  expect(useRequests(useWorkbench, () => ({ fromUs: 0, untilUs: second })).value).toMatchObject([
     { untilUs: 1_001_000 },
   ])
 })

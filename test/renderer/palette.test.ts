@@ -8,7 +8,7 @@ import CommandPalette from '../../src/renderer/shell/CommandPalette.vue'
 import { useNavigation } from '../../src/renderer/shell/navigation.ts'
 import { useSettings } from '../../src/renderer/shell/settings.ts'
 import { useReplay } from '../../src/renderer/workbench/stores/replay.ts'
-import { useStageFace } from '../../src/renderer/workbench/stage-views.ts'
+import { useStageView } from '../../src/renderer/workbench/stage-views.ts'
 import { fakeLab, type FakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { presetQueries } from './preset-queries.ts'
@@ -123,7 +123,7 @@ test.each([
 test('“throughput” opens the Metrics view of the workbench', async () => {
   await opened(violated)
   await choose('throughput')
-  expect([useNavigation().place.view, useStageFace().face]).toEqual(['workbench', 'metrics'])
+  expect([useNavigation().place.view, useStageView().face]).toEqual(['workbench', 'metrics'])
 })
 
 test('a glossary term opens the glossary at its entry', async () => {

@@ -7,7 +7,7 @@ import { noEffect } from '../../src/core/trace/fault-effect.ts'
 import ScheduleList from '../../src/renderer/experiment/ScheduleList.vue'
 import NodeInspector from '../../src/renderer/workbench/inspector/NodeInspector.vue'
 import { useNavigation } from '../../src/renderer/shell/navigation.ts'
-import { useBench } from '../../src/renderer/workbench/stores/workbench.ts'
+import { useWorkbench } from '../../src/renderer/workbench/stores/workbench.ts'
 import { useReplay } from '../../src/renderer/workbench/stores/replay.ts'
 import { useSelection } from '../../src/renderer/workbench/stores/selection.ts'
 import { useFaults } from '../../src/renderer/workbench/faults/use-faults.ts'
@@ -79,12 +79,12 @@ test('A fault of a run that is over leads back to its moment, as one of a run th
   on('running')
   const schedule = mounted(ScheduleList)
   await schedule.find('button.over').trigger('click')
-  expect(useBench().nowUs).toBe(4_000_000)
-  expect(useBench().mode).toBe('session')
+  expect(useWorkbench().nowUs).toBe(4_000_000)
+  expect(useWorkbench().mode).toBe('session')
   on('done')
   await schedule.find('button.over').trigger('click')
   await flushPromises()
-  expect([useBench().mode, useBench().nowUs]).toEqual(['replay', 4_000_000])
+  expect([useWorkbench().mode, useWorkbench().nowUs]).toEqual(['replay', 4_000_000])
 })
 
 test('What is broken in the past of a run goes on from there as another one, with what was planned for later', async () => {

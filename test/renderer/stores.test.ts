@@ -1,6 +1,6 @@
 import { flushPromises } from '@vue/test-utils'
 import { describe, expect, test } from 'vitest'
-import { useBench } from '../../src/renderer/workbench/stores/workbench.ts'
+import { useWorkbench } from '../../src/renderer/workbench/stores/workbench.ts'
 import { useDraft } from '../../src/renderer/experiment/draft.ts'
 import { useNavigation } from '../../src/renderer/shell/navigation.ts'
 import { useNotices } from '../../src/renderer/shell/notices.ts'
@@ -40,8 +40,8 @@ test('Links that are slow from the first moment to the last are no fault that ha
   const faults = [{ ...far, atMs: 0, untilMs: null }]
   const events = trace({ ...injected(far), fault: 'f2' }, crash)
   useSession().see(frame({ state: state({ experiment: { ...experiment(), faults } }), events }))
-  expect(useBench().faultEvents).toEqual([events[1]])
-  expect(useBench().story).toEqual([events[1]])
+  expect(useWorkbench().faultEvents).toEqual([events[1]])
+  expect(useWorkbench().story).toEqual([events[1]])
 })
 
 describe('The session', () => {
@@ -86,7 +86,7 @@ describe('The session', () => {
     session.see(frame({ nodes }))
     const events = trace({ kind: 'started', node: 'n1', incarnation: 2 })
     session.see(frame({ state: state({ phase: 'done' }), nodes: [], events }))
-    expect(useBench().nodes.map(({ node, up }) => [node, up])).toEqual([
+    expect(useWorkbench().nodes.map(({ node, up }) => [node, up])).toEqual([
       ['n1', true],
       ['n2', true],
       ['n3', true],
@@ -100,7 +100,7 @@ describe('The session', () => {
     await session.discard()
     session.see(frame())
     expect(session.isOn).toBe(false)
-    expect(useBench().mode).toBe('empty')
+    expect(useWorkbench().mode).toBe('empty')
     session.see(frame({ state: state({ runId: 'run-2' }) }))
     expect(session.isOn).toBe(true)
   })
@@ -109,7 +109,7 @@ describe('The session', () => {
     onLab()
     const session = useSession()
     session.see(frame({ state: state({ phase: 'done' }), nodes: [nodeFrame('n1')] }))
-    expect(useBench().nodes.map(({ node }) => node)).toEqual(['n1'])
+    expect(useWorkbench().nodes.map(({ node }) => node)).toEqual(['n1'])
   })
 
   test('has each event once and in order when a frame makes up for missed ones', () => {
@@ -139,8 +139,8 @@ describe('The bench', () => {
   test('shows the draft until something runs', () => {
     onLab()
     useDraft().load(experiment({ nodes: 4 }))
-    expect(useBench().mode).toBe('empty')
-    expect(useBench().ids).toEqual(['n1', 'n2', 'n3', 'n4'])
+    expect(useWorkbench().mode).toBe('empty')
+    expect(useWorkbench().ids).toEqual(['n1', 'n2', 'n3', 'n4'])
   })
 
   test('turns the faults that last into links that are cut', () => {
@@ -149,7 +149,7 @@ describe('The bench', () => {
     const fault = { kind: 'partition', shape: 'halves', atMs: 0, untilMs: null } as const
     const sides = [['n2'], ['n1', 'n3']]
     session.see(frame({ state: state({ activeFaults: [{ id: 'f1', fault, targets: [], sides }] }) }))
-    const { troubles } = useBench()
+    const { troubles } = useWorkbench()
     expect([...troubles.cut].sort()).toEqual(['n1>n2', 'n2>n1', 'n2>n3', 'n3>n2'])
     expect(troubles.sides).toEqual([['n1', 'n3'], ['n2']])
   })
@@ -170,7 +170,7 @@ describe('The bench', () => {
       }),
     )
     const replay = useReplay()
-    const bench = useBench()
+    const bench = useWorkbench()
     await replay.open('run-1')
     expect(bench.nodes[0]).toMatchObject({ node: 'n1', up: false })
     expect(bench.faults.map(({ kind, targets }) => [kind, targets])).toEqual([['crash', ['n1']]])
@@ -193,7 +193,7 @@ describe('The bench', () => {
     useSession().see(frame({ state: state({ phase: 'done', runId: 'run-1' }), events }))
     useDraft().load(experiment({ name: 'as the learner set it' }))
     await usePlayhead()(150_000)
-    expect(useBench()).toMatchObject({ mode: 'replay', nowUs: 150_000 })
+    expect(useWorkbench()).toMatchObject({ mode: 'replay', nowUs: 150_000 })
     expect(useDraft().experiment.name).toBe('as the learner set it')
   })
 })
@@ -232,7 +232,7 @@ describe('A recorded run too long to be held', () => {
       }),
     )
     const replay = useReplay()
-    const bench = useBench()
+    const bench = useWorkbench()
     await replay.open('run-1')
     expect(bench.story).toHaveLength(100)
     expect(bench.faultEvents).toHaveLength(2_000)

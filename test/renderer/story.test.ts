@@ -9,9 +9,9 @@ import { cardOf } from '../../src/core/protocol/cards.ts'
 import { storyOf } from '../../src/core/narrative/story.ts'
 import { workloadDefaults } from '../../src/core/workload/workload.ts'
 import { useNavigation } from '../../src/renderer/shell/navigation.ts'
-import StoryFace from '../../src/renderer/workbench/story/StoryView.vue'
+import StoryView from '../../src/renderer/workbench/story/StoryView.vue'
 import StoryHead from '../../src/renderer/workbench/story/StoryHead.vue'
-import ToldLines from '../../src/renderer/workbench/topology/CaptionLines.vue'
+import CaptionLines from '../../src/renderer/workbench/topology/CaptionLines.vue'
 import { useReplay } from '../../src/renderer/workbench/stores/replay.ts'
 import { useSelection } from '../../src/renderer/workbench/stores/selection.ts'
 import { useSession } from '../../src/renderer/workbench/stores/session.ts'
@@ -26,13 +26,13 @@ import { experiment, frame, state, summary, trace, verdict } from './samples.ts'
 test('a run that broke off says why', () => {
   onLab()
   useSession().see(frame({ state: state({ phase: 'failed', problem: 'The disk is full.' }) }))
-  expect(mounted(ToldLines).text()).toBe('The run failedThe disk is full.')
+  expect(mounted(CaptionLines).text()).toBe('The run failedThe disk is full.')
 })
 
 test('a run in which a node stopped by itself has not broken off', () => {
   onLab()
   useSession().see(frame({ state: state({ phase: 'running', problem: 'The disk of n2 is full.' }) }))
-  expect(mounted(ToldLines).text()).not.toContain('broke off')
+  expect(mounted(CaptionLines).text()).not.toContain('broke off')
 })
 
 afterEach(() => document.body.replaceChildren())
@@ -87,7 +87,7 @@ describe('The story of a run', () => {
     useSession().see(frame({ state: state({ phase: 'done', nowUs: 5_000_000 }), events }))
     useNavigation().go({ view: 'workbench' })
     useSelection().storyIsOpen = true
-    const page = mounted(StoryFace)
+    const page = mounted(StoryView)
     const moments = page.findAll('.moment')
     expect(moments.map((one) => one.find('.says').text())).toEqual([
       'n1 is elected leader for term 1.',
@@ -120,7 +120,7 @@ test('A caption that has become false is replaced at once while the run goes on'
   const running = (seen: typeof events) =>
     frame({ state: state({ phase: 'running', nowUs: 1_100_000 }), nodes, events: seen })
   useSession().see(running(events.slice(0, 4)))
-  const caption = mounted(ToldLines).find('strong')
+  const caption = mounted(CaptionLines).find('strong')
   expect(caption.text()).toMatch(/^n1 is elected leader/)
   useSession().see(running(events.slice(4, 6)))
   await flushPromises()

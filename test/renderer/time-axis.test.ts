@@ -6,7 +6,7 @@ import { useNavigation } from '../../src/renderer/shell/navigation.ts'
 import { useShortcuts } from '../../src/renderer/shell/use-shortcuts.ts'
 import { useDraft } from '../../src/renderer/experiment/draft.ts'
 import { linePaths } from '../../src/renderer/workbench/timeline/line-track.ts'
-import { useBench } from '../../src/renderer/workbench/stores/workbench.ts'
+import { useWorkbench } from '../../src/renderer/workbench/stores/workbench.ts'
 import FaultTrack from '../../src/renderer/workbench/timeline/FaultTrack.vue'
 import { plannedBands } from '../../src/renderer/workbench/timeline/fault-bands.ts'
 import TimeTracks from '../../src/renderer/workbench/timeline/TimeTracks.vue'
@@ -15,7 +15,7 @@ import { useSelection } from '../../src/renderer/workbench/stores/selection.ts'
 import { useSession } from '../../src/renderer/workbench/stores/session.ts'
 import { useFaults } from '../../src/renderer/workbench/faults/use-faults.ts'
 import { usePlayhead } from '../../src/renderer/workbench/timeline/use-playhead.ts'
-import { useAxisHand } from '../../src/renderer/workbench/timeline/use-axis-gestures.ts'
+import { useAxisGestures } from '../../src/renderer/workbench/timeline/use-axis-gestures.ts'
 import { useTimeView } from '../../src/renderer/workbench/timeline/time-view.ts'
 import { mounted, onLab } from './mounted.ts'
 import { frame, state, trace, verdict } from './samples.ts'
@@ -114,7 +114,7 @@ test('Two fingers stretch time between them, and one goes to a moment or moves t
   // A second is 50 pixels wide.
   area.getBoundingClientRect = () =>
     ({ left: 0, right: 1_000 + axisEdgesPx.left + axisEdgesPx.right }) as DOMRect
-  const hand = useAxisHand(ref(area))
+  const hand = useAxisGestures(ref(area))
   const view = useTimeView()
   const finger = (pointerId: number, seconds: number): PointerEvent =>
     new PointerEvent('pointer', {
@@ -172,7 +172,7 @@ test('Whoever looks back sees that moment while the run goes on, may branch ther
   )
   const goOn = (nowUs: number): void => session.see(frame({ state: state({ nowUs }), events: [] }))
   session.see(frame({ state: state({ nowUs: 6 * second }), events }))
-  const bench = useBench()
+  const bench = useWorkbench()
   const isUp = (): boolean => bench.nodes.find(({ node }) => node === 'n1')!.up
   const goTo = usePlayhead()
   await goTo(5 * second)
@@ -199,7 +199,7 @@ test('A key that a tab or a table has used already does not move the playhead, t
     if (isUsed) event.preventDefault()
     document.body.dispatchEvent(event)
     await flushPromises()
-    return useBench().nowUs
+    return useWorkbench().nowUs
   }
   expect(await press(true)).toBe(6 * second)
   expect(await press(false)).toBe(2 * second)

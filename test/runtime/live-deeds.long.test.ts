@@ -1,10 +1,10 @@
 import { afterEach, expect, test } from 'vitest'
-import type { DeedAction } from '../../src/core/model/intervention.ts'
+import type { InterventionAction } from '../../src/core/model/intervention.ts'
 import { nodeIds, type NodeId } from '../../src/core/model/identity.ts'
 import { isRoleNote } from '../../src/core/model/note.ts'
 import { raft } from '../../src/core/protocol/raft/machine.ts'
-import { Restepper } from '../../src/core/debug/replay/replayer.ts'
-import type { UnderWay } from '../../src/core/simulator/moment.ts'
+import { Replayer } from '../../src/core/debug/replay/replayer.ts'
+import type { InFlight } from '../../src/core/simulator/moment.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../src/core/trace/event.ts'
 import type { LiveFrame } from '../../src/drivers/live/cluster/live-frame.ts'
 import { signaturesOfRun } from '../../src/drivers/live/cluster/node-keys.ts'
@@ -16,8 +16,8 @@ afterEach(() => trial.dispose())
 /** Long enough that a busy machine brings about no election of its own. */
 const calm = { electionTimeoutMs: 1000 }
 
-const isDeed =
-  (kind: DeedAction['kind']) =>
+const isIntervention =
+  (kind: InterventionAction['kind']) =>
   (event: TraceEvent): event is EventOf<'intervened'> =>
     event.kind === 'intervened' && event.deed.kind === kind
 
@@ -44,7 +44,7 @@ async function followers(): Promise<readonly [NodeId, NodeId]> {
 }
 
 /** What hands can reach, as soon as it is as wanted. */
-async function underWay(wanted: (reach: UnderWay) => boolean): Promise<UnderWay> {
+async function underWay(wanted: (reach: InFlight) => boolean): Promise<InFlight> {
   for (;;) {
     const reach = await trial.cluster.underWay()
     if (wanted(reach)) return reach
@@ -57,7 +57,7 @@ async function finishAndProve(): Promise<void> {
   const trace = await trial.finish()
   const { nodes, seed } = trial.setup
   const authenticator = signaturesOfRun(nodeIds(nodes), seed)
-  const stepper = new Restepper({ ...trial.setup, driver: 'live', authenticator })
+  const stepper = new Replayer({ ...trial.setup, driver: 'live', authenticator })
   for (const event of trace) stepper.see(event)
   expect(stepper.difference).toBeNull()
 }
@@ -176,7 +176,7 @@ test('while a run stands still hands reach every message that is on its way', as
   const arrivals = (id: number): EventOf<'delivered'>[] => all('delivered').filter((event) => event.id === id)
   expect(
     trial.trace
-      .filter(isDeed('handle'))
+      .filter(isIntervention('handle'))
       .map(({ timeUs }) => timeUs)
       .slice(0, 4),
   ).toEqual(Array(4).fill(atUs))
@@ -204,7 +204,9 @@ test('a schedule does the same to a live run, and says what it did in vain', asy
     trial.next((event) => event.kind === 'invoked' && JSON.stringify(event.operation).includes('by hand')),
   ])
   await finishAndProve()
-  const done = new Map(all('intervened').map(({ deed, isVain = false }) => [deed.kind, !isVain]))
+  const done = new Map(
+    all('intervened').map(({ deed: intervention, isVain = false }) => [intervention.kind, !isVain]),
+  )
   expect(Object.fromEntries(done)).toEqual({ ask: true, handle: false, fire: false, intercept: true })
 })
 

@@ -47,14 +47,14 @@ test('what hands did to a live run stands in its file, is proven, and can be don
   expect(verdicts!.filter(({ answer }) => answer !== 'ok')).toEqual([])
 
   const file = openRunFile(join(folder, 'runs', `${state.runId}.faultline`))
-  const { deeds = [] } = file.record.experiment
-  expect(deeds.map(({ kind }) => kind)).toEqual(['intercept', 'handle', 'fire'])
-  expect(deeds[1]).toMatchObject({ message: { ...next, to: held!.to } })
+  const { deeds: interventions = [] } = file.record.experiment
+  expect(interventions.map(({ kind }) => kind)).toEqual(['intercept', 'handle', 'fire'])
+  expect(interventions[1]).toMatchObject({ message: { ...next, to: held!.to } })
   expect(await replay(file, 1, 'en', {})).toMatchObject({ equal: true, firstDifference: null })
   const { events } = await runExperiment({ ...file.record.experiment, driver: 'simulated' })
   file.close()
   const again = events.filter((event) => event.kind === 'intervened')
-  expect(again.map(({ deed }) => deed.kind)).toEqual(['intercept', 'handle', 'fire'])
+  expect(again.map(({ deed: intervention }) => intervention.kind)).toEqual(['intercept', 'handle', 'fire'])
 })
 
 test('who crashes the leader by hand crashes whoever leads when the live run is repeated', async () => {

@@ -4,7 +4,7 @@ import { judge } from '../../src/core/check/check-trace.ts'
 import { beyondOf } from '../../src/core/fault/beyond.ts'
 import { stormFaults } from '../../src/core/fault/storm.ts'
 import { nodeIds } from '../../src/core/model/identity.ts'
-import { Restepper } from '../../src/core/debug/replay/replayer.ts'
+import { Replayer } from '../../src/core/debug/replay/replayer.ts'
 import { isInert } from '../../src/core/trace/fault-effect.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import type { Protocol } from '../../src/core/protocol/contract.ts'
@@ -80,7 +80,7 @@ async function weather(protocol: Protocol): Promise<() => void> {
 /** A node is a pure `step`: its inputs, as they were recorded, must bring out what was recorded. */
 function stepAgain({ setup, trace }: LiveTrial): void {
   const authenticator = signaturesOfRun(nodeIds(setup.nodes), setup.seed)
-  const stepper = new Restepper({ ...setup, driver: 'live', authenticator })
+  const stepper = new Replayer({ ...setup, driver: 'live', authenticator })
   for (const event of trace) stepper.see(event)
   expect(stepper.difference, setup.protocol.id).toBeNull()
 }

@@ -7,7 +7,7 @@ import { AddressBook } from '../../src/drivers/live/cluster/address-book.ts'
 import { allocateRing, EventRingReader } from '../../src/drivers/live/cluster/event-ring.ts'
 import type { NodeDisk } from '../../src/drivers/live/cluster/node-disk.ts'
 import { NodeLoop } from '../../src/drivers/live/cluster/node-loop.ts'
-import { packed, unpacked, type Parcel } from '../../src/drivers/live/cluster/message-batch.ts'
+import { packed, unpacked, type MessageBatch } from '../../src/drivers/live/cluster/message-batch.ts'
 import { Recorder } from '../../src/drivers/live/cluster/recorder.ts'
 import { runClock } from '../../src/drivers/live/cluster/run-clock.ts'
 import { SharedState } from '../../src/drivers/live/cluster/shared-state.ts'
@@ -85,7 +85,7 @@ async function answers(): Promise<string[]> {
   for (let turn = 0; turn < 20; turn++) await new Promise((resolve) => setImmediate(resolve))
   const texts: string[] = []
   for (let got = receiveMessageOnPort(far); got !== undefined; got = receiveMessageOnPort(far))
-    texts.push(...unpacked(got.message as Parcel)[1].map((message) => JSON.stringify(message)))
+    texts.push(...unpacked(got.message as MessageBatch)[1].map((message) => JSON.stringify(message)))
   return texts
 }
 

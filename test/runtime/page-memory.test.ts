@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { HistoryBench } from '../../src/host/histories/history-session.ts'
+import { HistorySession } from '../../src/host/histories/history-session.ts'
 import { judgingDefaults, openingDefaults } from '../../src/host/histories/history-check.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 
@@ -11,8 +11,8 @@ vi.mock('#platform/memory.ts', () => ({ heldBytes: () => null, memoryMbOf: () =>
 const event = (process: number, type: string, f: string, value: unknown): string =>
   `${JSON.stringify({ process, type, f, value })}\n`
 
-async function openWithOneMb(lines: Iterable<string>): Promise<HistoryBench> {
-  const bench = new HistoryBench({ cancelled: new Int32Array(1), memoryMb: 1 }, () => undefined)
+async function openWithOneMb(lines: Iterable<string>): Promise<HistorySession> {
+  const bench = new HistorySession({ cancelled: new Int32Array(1), memoryMb: 1 }, () => undefined)
   async function* chunks(): AsyncGenerator<Uint8Array> {
     for (const line of lines) yield Buffer.from(line)
   }

@@ -2,7 +2,7 @@ import { MessageChannel, receiveMessageOnPort, type MessagePort } from 'node:wor
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { AddressBook } from '../../src/drivers/live/cluster/address-book.ts'
 import { allocateRing, EventRingReader } from '../../src/drivers/live/cluster/event-ring.ts'
-import type { Mail } from '../../src/drivers/live/cluster/message-batch.ts'
+import type { InFlightMessage } from '../../src/drivers/live/cluster/message-batch.ts'
 import { Recorder } from '../../src/drivers/live/cluster/recorder.ts'
 import { runClock } from '../../src/drivers/live/cluster/run-clock.ts'
 import { SharedState } from '../../src/drivers/live/cluster/shared-state.ts'
@@ -44,10 +44,10 @@ function join(a: Wires, aThread: number, b: Wires, bThread: number): void {
   ports.push(port1)
 }
 
-function mailIn(port: MessagePort): Mail[] {
-  const mail: Mail[] = []
+function mailIn(port: MessagePort): InFlightMessage[] {
+  const mail: InFlightMessage[] = []
   for (let got = receiveMessageOnPort(port); got !== undefined; got = receiveMessageOnPort(port))
-    mail.push(got.message as Mail)
+    mail.push(got.message as InFlightMessage)
   return mail
 }
 
@@ -160,7 +160,7 @@ test('a message that hands took out of its wire is left out, and what comes inst
     text: '{"type":"Other"}',
     isInstead: true,
   } as const
-  viaSwitch.postMessage({ kind: 'letters', letters: [letter] } satisfies Mail)
+  viaSwitch.postMessage({ kind: 'letters', letters: [letter] } satisfies InFlightMessage)
   expect(second.collect().map(({ message }) => message.type)).toEqual(['Again', 'Other'])
   expect(second.collect()).toEqual([])
 })

@@ -22,7 +22,7 @@ export function storms(tier: 'quick' | 'long', place: number, of: number): void 
   const own = protocols.filter((_, i) => i % of === place)
   describe.each(own)('$id survives every storm within its fault model', (protocol) => {
     const { quick, all } = seedsOf[protocol.id] ?? seedsUsual
-    const range = tier === 'quick' ? portions(1, quick) : portions(quick + 1, isSoak ? soakSeeds : all)
+    const range = tier === 'quick' ? batches(1, quick) : batches(quick + 1, isSoak ? soakSeeds : all)
     it.each(range)('seeds %i to %i', (first, last) => {
       let succeeded = 0
       for (let seed = first; seed <= last; seed++) {
@@ -37,7 +37,7 @@ export function storms(tier: 'quick' | 'long', place: number, of: number): void 
   })
 }
 
-function portions(from: number, upTo: number): [number, number][] {
+function batches(from: number, upTo: number): [number, number][] {
   return Array.from({ length: Math.ceil((upTo - from + 1) / seedsPerTest) }, (_, i) => {
     const first = from + i * seedsPerTest
     return [first, Math.min(upTo, first + seedsPerTest - 1)]

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { campaignMeasures, type PortionResult, type SeedPlace, type SeedResult } from '../campaign.ts'
+import { campaignMeasures, type BatchResult, type SeedPlace, type SeedResult } from '../campaign.ts'
 import { choice, flag, list, numberWithin, problem, record, shown, text, wholeNumber } from './field.ts'
 import { sentenceGuard } from './run-guard.ts'
 
@@ -10,7 +10,7 @@ const amount = numberWithin(0, Number.MAX_VALUE)
 const measure = v.nullable(amount)
 
 /** The plan is read by whoever has found that its versions are the same. */
-export const portionGuard = record({
+export const batchGuard = record({
   plan: v.unknown(),
   versions: text(10_000),
   places: list(
@@ -38,7 +38,7 @@ const seedResult = record({
   ),
 }) satisfies v.GenericSchema<unknown, SeedResult>
 
-export const portionResultGuard = record({
+export const batchResultGuard = record({
   results: list(seedResult, runsMax),
   ms: amount,
-}) satisfies v.GenericSchema<unknown, PortionResult>
+}) satisfies v.GenericSchema<unknown, BatchResult>

@@ -7,7 +7,7 @@ import { branchGuard } from './branch-guard.ts'
 import { campaignFormats } from '../campaign.ts'
 import { campaignGuard, settingGuard } from './campaign-guard.ts'
 import { commandGuard } from './command-guard.ts'
-import { deedActionGuard } from './intervention-guard.ts'
+import { interventionActionGuard } from './intervention-guard.ts'
 import { draftGuard } from './draft-guard.ts'
 import { eventKinds } from './event-guard.ts'
 import { deadlineGuard, experimentGuard } from './experiment-guard.ts'
@@ -88,7 +88,7 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
   'session.get': [],
   'session.inject': [['fault', faultGuard]],
   'session.heal': [['faultId', text(40, 1)]],
-  'session.act': [['deed', deedActionGuard]],
+  'session.act': [['deed', interventionActionGuard]],
   'session.administer': [
     ['node', nodeId],
     ['command', commandGuard],

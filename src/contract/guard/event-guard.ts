@@ -5,7 +5,7 @@ import { phrase } from '../../core/model/sentence.ts'
 import type { EventKind, TraceEvent } from '../../core/trace/event.ts'
 import { Refusal } from '../refusal.ts'
 import { commandGuard } from './command-guard.ts'
-import { deedActionGuard } from './intervention-guard.ts'
+import { interventionActionGuard } from './intervention-guard.ts'
 import { injected } from './injection-guard.ts'
 import { choice, mapOf, numberWithin, problem, record, shown, text, wholeNumber } from './field.ts'
 import { guarded } from './guarded.ts'
@@ -67,7 +67,7 @@ const members = {
       wall: v.exactOptional(record(v.entriesFromList(wallErrorParts, v.number()))),
     }),
   },
-  intervened: { deed: deedActionGuard, isVain: v.exactOptional(v.literal(true)) },
+  intervened: { deed: interventionActionGuard, isVain: v.exactOptional(v.literal(true)) },
   wrote: { node: address, version: count, writes: v.array(write) },
   synced: { node: address, upTo: count },
   noted: { node: address, note: tagged('kind') },

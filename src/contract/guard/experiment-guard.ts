@@ -6,7 +6,7 @@ import { faultKinds } from '../../core/fault/kinds/index.ts'
 import { budgets } from '../../core/model/budget.ts'
 import type { WorkloadId } from '../../core/model/operation.ts'
 import { durationSecondsMax } from '../../core/model/run-length.ts'
-import { configGuard, deedGuard } from './intervention-guard.ts'
+import { configGuard, interventionGuard } from './intervention-guard.ts'
 import { faultGuard } from './fault-guard.ts'
 import { choice, flag, id, list, numberWithin, problem, record, shown, text, wholeNumber } from './field.ts'
 
@@ -152,7 +152,7 @@ export const experimentGuard = record({
   ),
   workload: v.exactOptional(workload),
   faults: v.exactOptional(list(faultGuard, 10_000)),
-  deeds: v.exactOptional(list(deedGuard, 10_000)),
+  deeds: v.exactOptional(list(interventionGuard, 10_000)),
   storm: v.exactOptional(v.nullable(storm)),
   budget: v.exactOptional(choice(budgets)),
   deadlineMs: v.exactOptional(deadlineGuard),

@@ -1,6 +1,11 @@
 import * as v from 'valibot'
 import type { Json } from '../../core/base/json.ts'
-import type { Deed, DeedAction, Handling, MessagePattern } from '../../core/model/intervention.ts'
+import type {
+  Intervention,
+  InterventionAction,
+  Handling,
+  MessagePattern,
+} from '../../core/model/intervention.ts'
 import { commandGuard } from './command-guard.ts'
 import { mapOf, numberWithin, problem, record, shown, text, wholeNumber } from './field.ts'
 import { operationGuard } from './operation-guard.ts'
@@ -61,7 +66,7 @@ const actions = {
   fire: { node: address, timer: text(100, 1) },
   handle: { message: someMessages, how: handlingGuard },
   intercept: { next: patternGuard, how: handlingGuard },
-} satisfies { readonly [K in DeedAction['kind']]: v.ObjectEntries }
+} satisfies { readonly [K in InterventionAction['kind']]: v.ObjectEntries }
 
 /** As run files have it: a deed stands in the trace, and the same run must have the same fingerprint when it is carried out again. */
 function inOrder<V>(map: v.GenericSchema<unknown, { readonly [name: string]: V }>) {
@@ -71,7 +76,7 @@ function inOrder<V>(map: v.GenericSchema<unknown, { readonly [name: string]: V }
   )
 }
 
-function deedsWith(when: v.ObjectEntries) {
+function interventionsWith(when: v.ObjectEntries) {
   return v.variant(
     'kind',
     Object.entries(actions).map(([kind, own]) => record({ kind: v.literal(kind), ...own, ...when })) as never,
@@ -81,7 +86,10 @@ function deedsWith(when: v.ObjectEntries) {
 }
 
 /** Something done by hand, now. Whether there is such a node, client or message depends on the run. */
-export const deedActionGuard = deedsWith({}) as v.GenericSchema<unknown, DeedAction>
+export const interventionActionGuard = interventionsWith({}) as v.GenericSchema<unknown, InterventionAction>
 
 /** The same in a schedule, with its time. */
-export const deedGuard = deedsWith({ atMs: milliseconds }) as v.GenericSchema<unknown, Deed>
+export const interventionGuard = interventionsWith({ atMs: milliseconds }) as v.GenericSchema<
+  unknown,
+  Intervention
+>

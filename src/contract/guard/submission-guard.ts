@@ -8,7 +8,7 @@ export const handInKind = 'faultline-hand-in'
 const fileLengthMax = 200_000_000
 
 /** A file that a learner handed in. What its runs show is looked at afterwards, by carrying them out again. */
-export const handInGuard = record({
+export const submissionGuard = record({
   format: v.literal(
     1,
     (issue) => problem`${shown(issue.input)} is not known, expected 1, the only format of this version`,

@@ -5,7 +5,7 @@ import { detect, type Detection } from './detection.ts'
 import { report, runStorm, stormSetup, type Finding } from './storm.ts'
 
 /** A piece of a campaign that one thread does in one go. */
-export type Portion =
+export type Batch =
   | {
       readonly kind: 'storms'
       readonly protocol: string
@@ -34,7 +34,7 @@ export interface StormsDone {
   readonly unknown: readonly (Finding & { readonly seed: number })[]
 }
 
-export function runStorms({ protocol: id, from, upTo, hint }: Portion & { kind: 'storms' }): StormsDone {
+export function runStorms({ protocol: id, from, upTo, hint }: Batch & { kind: 'storms' }): StormsDone {
   const protocol = protocolNamed(id)
   let succeeded = 0
   let serviceRequired = 0
@@ -64,7 +64,7 @@ export function runDetection({
   protocol: id,
   mutant: name,
   seedsMax,
-}: Portion & { kind: 'detection' }): Detection {
+}: Batch & { kind: 'detection' }): Detection {
   const protocol = protocolNamed(id)
   const mutant = required(
     protocol.mutants.find((one) => one.name === name),

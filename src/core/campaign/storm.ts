@@ -232,7 +232,7 @@ export function runStorm(setup: StormSetup, { whole = false } = {}): StormOutcom
   }
   if (whole || findings.length === 0) invariants.end()
   for (const { check: name, answer, sentence, promised } of whole || findings.length === 0
-    ? judgeHistory(check, history)
+    ? checkRecordedHistory(check, history)
     : []) {
     const finding = { check: name, text: `${answer}: ${JSON.stringify(sentence)}` }
     // These histories are short, so a checker that exhausts its budget on one is defective.
@@ -400,7 +400,7 @@ function watchDurability(check: CheckSetup, found: (finding: Finding) => void): 
 }
 
 /** The checks that look at the clients' side only. */
-function judgeHistory(check: CheckSetup, history: readonly TraceEvent[]): Verdict[] {
+function checkRecordedHistory(check: CheckSetup, history: readonly TraceEvent[]): Verdict[] {
   const folded = ['durable-before-send', ...check.invariants.map(({ id }) => id)]
   const checks = checkNames(check).filter((name) => !folded.includes(name))
   return judge({ ...check, checks }, history)

@@ -7,18 +7,18 @@ import { noWitness, type Verdict } from '../model/verdict.ts'
 import { brokenRecording } from './broken-recording.ts'
 import { Budget, stepsDefault, type BoundReached } from './budget.ts'
 import type { HistoryCheck, HistoryModel, HistoryWishes } from './history-check.ts'
-import type { JudgeProgress } from './check-trace.ts'
+import type { CheckProgress } from './check-trace.ts'
 import { anything } from './objects/operation-shape.ts'
 import { otherBeginnings } from './other-beginning.ts'
 
-export interface JudgeHistoryOptions extends Partial<HistoryWishes> {
+export interface CheckHistoryOptions extends Partial<HistoryWishes> {
   /** Names of the checks to make, of those that the model has; absent: all but those made on request only. */
   readonly checks?: readonly string[]
   /** Bound on the work of each check, see `Budget`; absent: grows with the history. */
   readonly stepsMax?: number
   /** Asked now and then; once it names a bound, every check that is not finished answers `unknown`. */
   readonly ask?: (heldBytes: number) => BoundReached | null
-  readonly progress?: (progress: JudgeProgress) => void
+  readonly progress?: (progress: CheckProgress) => void
 }
 
 /** Steps an operation, where the caller sets no bound. */
@@ -29,10 +29,10 @@ const stepsPerOperation = 200
  * judges rely on (`brokenRecording`) is answered `unknown` by each of them. A pure function of its arguments; bounded by
  * what the caller allows.
  */
-export function judgeHistory(
+export function checkRecordedHistory(
   history: RecordedHistory,
   model: HistoryModel,
-  options: JudgeHistoryOptions = {},
+  options: CheckHistoryOptions = {},
 ): Verdict[] {
   const names = options.checks ?? Object.keys(model.checks).filter((name) => !model.onRequest.includes(name))
   const stepsMax = options.stepsMax ?? Math.max(stepsDefault, stepsPerOperation * history.operations.length)

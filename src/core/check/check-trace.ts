@@ -22,17 +22,17 @@ import { checkSiblings } from './siblings.ts'
 import { checkStrictSerializable } from './strict-serializable.ts'
 import { TraceWatch } from './trace-watch.ts'
 
-export interface JudgeOptions {
+export interface CheckOptions {
   /** Bound on the work of each check, see `Budget`. */
   readonly stepsMax?: number
   /** Asked now and then; once true, every check that is not finished answers `unknown`. */
   readonly cancelled?: () => boolean
   /** Told before each check and while a long one is at work. */
-  readonly progress?: (progress: JudgeProgress) => void
+  readonly progress?: (progress: CheckProgress) => void
 }
 
 /** `done` of `of` checks are finished; `check` is at work, `part` of it (0 to 1) is done. */
-export interface JudgeProgress {
+export interface CheckProgress {
   readonly check: string
   readonly done: number
   readonly of: number
@@ -43,7 +43,7 @@ export interface JudgeProgress {
  * Every check that fits the run, or those that the set-up asks for, one verdict each; a wish that does not fit is
  * answered `unknown`. A pure function of its arguments. Of a trace that was watched only its history is judged anew.
  */
-export function judge(setup: CheckSetup, trace: Trace | TraceWatch, options: JudgeOptions = {}): Verdict[] {
+export function judge(setup: CheckSetup, trace: Trace | TraceWatch, options: CheckOptions = {}): Verdict[] {
   const names = setup.checks ?? checkNames(setup)
   const isWatched = trace instanceof TraceWatch
   const history = isWatched ? trace.history : historyOf(trace)

@@ -1,5 +1,5 @@
 /** What is wrong with a node's disk for as long as some faults last: plain data for either driver. */
-export interface DiskAilment {
+export interface DiskFaultState {
   /** Every sync takes that much longer, in whole microseconds. */
   readonly syncDelayUs: number
   /** It takes no more writes: a node that needs one stops. */
@@ -14,7 +14,7 @@ export interface DiskAilment {
   readonly isBackedUp: boolean
 }
 
-export const soundDisk: DiskAilment = {
+export const soundDisk: DiskFaultState = {
   syncDelayUs: 0,
   isFull: false,
   failsWrites: false,

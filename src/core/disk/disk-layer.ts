@@ -3,7 +3,7 @@ import { damageOf } from '../model/damage.ts'
 import type { DurableWrite, Key } from '../model/durable.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { DiskFindings } from '../trace/event.ts'
-import { soundDisk, type DiskAilment } from './disk-fault-state.ts'
+import { soundDisk, type DiskFaultState } from './disk-fault-state.ts'
 import { examine, type ExaminedRow, type LedgerLine } from './examination.ts'
 import { placeOf, type Harm, type RowHarm, type Medium, type StoredRow } from './medium.ts'
 import type { DiskChecks, DiskProtection } from './protection.ts'
@@ -33,7 +33,7 @@ export class DiskLayer {
   readonly #medium: Medium
   readonly #checks: DiskChecks
   readonly #isMirrored: boolean
-  #ailment = soundDisk
+  #faultState = soundDisk
   /** Harm under a running node, by place: the row as it was, and as it is to be. */
   readonly #hidden = new Map<string, { readonly was: StoredRow; readonly is: StoredRow }>()
   /** What is really on the disk while it lies. */
@@ -49,8 +49,8 @@ export class DiskLayer {
   }
 
   /** As its node feels it. */
-  get ailment(): DiskAilment {
-    return this.#ailment
+  get ailment(): DiskFaultState {
+    return this.#faultState
   }
 
   /** Whether reading the disk through finds anything. */
@@ -59,11 +59,11 @@ export class DiskLayer {
   }
 
   /** A disk that no longer lies has written what it had in its cache. */
-  ail(change: Partial<DiskAilment>): void {
+  ail(change: Partial<DiskFaultState>): void {
     // Of two disks one that works is enough.
     const spared = this.#isMirrored ? { failsReads: false, failsWrites: false } : {}
-    this.#ailment = { ...this.#ailment, ...change, ...spared }
-    const { isLying, isBackedUp } = this.#ailment
+    this.#faultState = { ...this.#faultState, ...change, ...spared }
+    const { isLying, isBackedUp } = this.#faultState
     this.#platter = isLying ? (this.#platter ?? this.#medium.rows()) : null
     if (isBackedUp) this.#backup ??= this.#medium.rows()
   }
@@ -84,7 +84,7 @@ export class DiskLayer {
 
   /** The node is down. */
   losePower(): void {
-    const backup = this.#ailment.isBackedUp ? null : this.#backup
+    const backup = this.#faultState.isBackedUp ? null : this.#backup
     if (backup !== null) this.#backup = null
     const earlier = backup ?? this.#platter
     if (earlier !== null) {
@@ -103,7 +103,7 @@ export class DiskLayer {
 
   /** The node is about to start: leaves on the medium what it is to read, and says how that differs from what was safe. Null: in nothing that it can see. */
   open(protocol: Identifying): DiskFindings | null {
-    if (this.#ailment.failsReads) return null
+    if (this.#faultState.failsReads) return null
     if (this.#before === null) return null
     const { safe, mirror } = this.#before
     this.#before = null

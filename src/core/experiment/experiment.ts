@@ -2,7 +2,7 @@ import type { DetectorSettings } from '../detect/settings.ts'
 import type { DiskProtection } from '../disk/protection.ts'
 import type { Budget } from '../model/budget.ts'
 import type { WorkloadSettings } from '../workload/workload.ts'
-import type { Deed } from '../model/intervention.ts'
+import type { Intervention } from '../model/intervention.ts'
 import type { Fault, FaultKind } from '../model/fault.ts'
 import type { SupervisorSettings } from '../recovery/supervisor.ts'
 import type { Config } from '../protocol/contract.ts'
@@ -43,7 +43,7 @@ export interface Experiment {
   readonly workload: WorkloadSettings
   readonly faults: readonly Fault[]
   /** What else is done to the run, by hand or on purpose; absent: nothing. */
-  readonly deeds?: readonly Deed[]
+  readonly deeds?: readonly Intervention[]
   readonly storm: Storm | null
   /** What the faults may cost at most: a schedule beyond it is refused, and the storm keeps within it. Absent: anything. */
   readonly budget?: Budget

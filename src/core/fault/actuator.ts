@@ -1,4 +1,4 @@
-import type { DiskAilment } from '../disk/disk-fault-state.ts'
+import type { DiskFaultState } from '../disk/disk-fault-state.ts'
 import type { Harm, RowHarm } from '../disk/medium.ts'
 import type { Betrayal } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
@@ -26,7 +26,7 @@ export interface Actuator {
   /** The node needs that much longer for each message, in whole microseconds, in later lives too. */
   slow(node: NodeId, stepUs: number): void
   /** From now on, and in later lives too; what is not named stays as it is. */
-  ailDisk(node: NodeId, change: Partial<DiskAilment>): void
+  ailDisk(node: NodeId, change: Partial<DiskFaultState>): void
   /** The node has been crashed. */
   harmDisk(node: NodeId, harm: Harm): void
   /** Calls the director's `turn` for that fault at that time of the run. */

@@ -6,7 +6,7 @@ import type { Message } from '../model/message.ts'
 import { editProblem } from './edit-problem.ts'
 
 /** A message on its way, as far as hands look at it. */
-export interface Mail {
+export interface InFlightMessage {
   readonly from: Address
   readonly to: Address
   readonly message: Message
@@ -36,8 +36,8 @@ export class MessageRules {
   }
 
   /** What the first rule that means it wants to be done to a message that was just sent; null: nothing. */
-  rulingOn(mail: Mail): Handling | null {
-    const rule = this.#rules.find(({ next, how }) => fits(next, mail) && canHappen(how, mail.message))
+  rulingOn(inFlight: InFlightMessage): Handling | null {
+    const rule = this.#rules.find(({ next, how }) => fits(next, inFlight) && canHappen(how, inFlight.message))
     if (rule === undefined) return null
     const { skip = 0, count = 1 } = rule.next
     if (skip > 0) this.#replace(rule, { skip: skip - 1 })
@@ -55,26 +55,30 @@ export class MessageRules {
  * Of messages on their way, in the order in which they were sent, those that somebody means; where there is none to which
  * this can be done, why: a sentence without its point.
  */
-export function meantOf<M extends Mail & { readonly id: number }>(
+export function meantOf<M extends InFlightMessage & { readonly id: number }>(
   which: number | MessagePattern,
   how: Handling,
-  mails: readonly M[],
+  messages: readonly M[],
 ): readonly M[] | string {
   if (typeof which !== 'number') {
     const { skip = 0, count = 1 } = which
-    const meant = fitting(which, how, mails).slice(skip, count === null ? undefined : skip + count)
+    const meant = fitting(which, how, messages).slice(skip, count === null ? undefined : skip + count)
     return meant.length > 0 ? meant : 'no matching message is in flight'
   }
-  const mail = mails.find(({ id }) => id === which)
-  if (mail === undefined) return `message ${which} is not in flight`
-  const problem = how.kind === 'edit' ? editProblem(mail.message, how.members) : null
-  return problem === null ? [mail] : `message ${which} cannot be edited: ${problem}`
+  const inFlight = messages.find(({ id }) => id === which)
+  if (inFlight === undefined) return `message ${which} is not in flight`
+  const problem = how.kind === 'edit' ? editProblem(inFlight.message, how.members) : null
+  return problem === null ? [inFlight] : `message ${which} cannot be edited: ${problem}`
 }
 
 /** One of them by what it is: in another run it has another number. */
-export function namedByKind<M extends Mail>(mail: M, how: Handling, mails: readonly M[]): MessagePattern {
-  const pattern = { type: mail.message.type, to: mail.to }
-  const skip = fitting(pattern, how, mails).indexOf(mail)
+export function namedByKind<M extends InFlightMessage>(
+  inFlight: M,
+  how: Handling,
+  messages: readonly M[],
+): MessagePattern {
+  const pattern = { type: inFlight.message.type, to: inFlight.to }
+  const skip = fitting(pattern, how, messages).indexOf(inFlight)
   return skip === 0 ? pattern : { ...pattern, skip }
 }
 
@@ -106,11 +110,15 @@ export function handled(
   }
 }
 
-function fitting<M extends Mail>(pattern: MessagePattern, how: Handling, mails: readonly M[]): M[] {
-  return mails.filter((mail) => fits(pattern, mail) && canHappen(how, mail.message))
+function fitting<M extends InFlightMessage>(
+  pattern: MessagePattern,
+  how: Handling,
+  messages: readonly M[],
+): M[] {
+  return messages.filter((inFlight) => fits(pattern, inFlight) && canHappen(how, inFlight.message))
 }
 
-function fits(pattern: MessagePattern, { from, to, message }: Mail): boolean {
+function fits(pattern: MessagePattern, { from, to, message }: InFlightMessage): boolean {
   return (
     (pattern.type ?? message.type) === message.type &&
     (pattern.from ?? from) === from &&

@@ -104,11 +104,11 @@ export class Network<M extends Addressed = Addressed> {
   }
 
   /** Asked as a message is about to arrive. True: it is stuck in a clog, until `flush` gives it back. */
-  keeps(mail: M): boolean {
-    const clog = this.#ruleOn('clog', mail.from, mail.to)
+  keeps(inFlight: M): boolean {
+    const clog = this.#ruleOn('clog', inFlight.from, inFlight.to)
     if (clog === undefined) return false
     clog.counts.delayed++
-    this.#clogged.push(mail)
+    this.#clogged.push(inFlight)
     return true
   }
 

@@ -1,7 +1,7 @@
 import type { Words } from '../model/sentence.ts'
 
 /** What is said over the picture of a run. */
-export const toldWords: Words = {
+export const captionWords: Words = {
   en: {
     'told.began': '{count} {count:node|nodes} {count:starts|start}',
     'told.running': '{up} of {count} nodes {up:is|are} up',

@@ -4,16 +4,16 @@ import { faultWords } from '../fault/words.ts'
 import { labWords } from '../lab/words.ts'
 import type { Language, Words } from '../model/sentence.ts'
 import { cards } from '../protocol/cards.ts'
-import { restepWords } from '../debug/replay/words.ts'
+import { replayWords } from '../debug/replay/words.ts'
 import { budgetWords } from './budget-words.ts'
-import { deedWords } from './intervention-words.ts'
+import { interventionWords } from './intervention-words.ts'
 import { metricWords } from './metric-words.ts'
 import { diskWords } from './disk-words.ts'
 import { figureSources } from '../narrative/key-figures/sources.ts'
 import { phraseWords } from './phrase-words.ts'
 import { reportWords } from './report-words.ts'
 import { storyWords } from './story-words.ts'
-import { toldWords } from './caption-words.ts'
+import { captionWords } from './caption-words.ts'
 import { traceWords } from './trace-words.ts'
 import { verdictWords } from './verdict-words.ts'
 import { workloadNames } from './workload-names.ts'
@@ -24,7 +24,7 @@ function sources(): readonly Words[] {
     faultWords,
     traceWords,
     diskWords,
-    deedWords,
+    interventionWords,
     checkWords,
     labWords,
     verdictWords,
@@ -32,10 +32,10 @@ function sources(): readonly Words[] {
     metricWords,
     reportWords,
     budgetWords,
-    toldWords,
+    captionWords,
     storyWords,
     ...figureSources.map((source) => source.words),
-    restepWords,
+    replayWords,
     exploreWords,
     ...cards.map((card) => card.words),
   ]

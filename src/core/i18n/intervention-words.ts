@@ -1,29 +1,37 @@
 import { unreachable } from '../base/unreachable.ts'
-import type { DeedAction, MessagePattern } from '../model/intervention.ts'
+import type { InterventionAction, MessagePattern } from '../model/intervention.ts'
 import { operationText } from '../model/operation-text.ts'
 import { sentence, type Sentence, type Words } from '../model/sentence.ts'
 
 /** What somebody did to a run, and whether it was in vain. */
-export function deedSentences(deed: DeedAction, isVain: boolean): readonly Sentence[] {
-  return isVain ? [deedSentence(deed), sentence('deed.vain')] : [deedSentence(deed)]
+export function interventionSentences(
+  intervention: InterventionAction,
+  isVain: boolean,
+): readonly Sentence[] {
+  return isVain
+    ? [interventionSentence(intervention), sentence('deed.vain')]
+    : [interventionSentence(intervention)]
 }
 
-function deedSentence(deed: DeedAction): Sentence {
-  switch (deed.kind) {
+function interventionSentence(intervention: InterventionAction): Sentence {
+  switch (intervention.kind) {
     case 'administer':
-      return sentence('deed.administer', { node: deed.node, command: deed.command.kind })
+      return sentence('deed.administer', { node: intervention.node, command: intervention.command.kind })
     case 'configure': {
-      const settings = Object.entries(deed.config ?? {}).map(([name, value]) => `${name} ${value}`)
-      const mistake = deed.mutant === undefined ? [] : [`mutant ${deed.mutant}`]
+      const settings = Object.entries(intervention.config ?? {}).map(([name, value]) => `${name} ${value}`)
+      const mistake = intervention.mutant === undefined ? [] : [`mutant ${intervention.mutant}`]
       return sentence('deed.configure', { settings: [...settings, ...mistake].join(', ') })
     }
     case 'ask':
-      return sentence('deed.ask', { client: deed.client, operation: operationText(deed.operation) })
+      return sentence('deed.ask', {
+        client: intervention.client,
+        operation: operationText(intervention.operation),
+      })
     case 'fire':
-      return sentence('deed.fire', { node: deed.node, timer: deed.timer })
+      return sentence('deed.fire', { node: intervention.node, timer: intervention.timer })
     case 'handle': {
-      const { message } = deed
-      const how = `deed.how.${deed.how.kind}`
+      const { message } = intervention
+      const how = `deed.how.${intervention.how.kind}`
       if (typeof message === 'number') return sentence('deed.handle', { message, how })
       const { type, from, to, count = 1 } = message
       if (type !== undefined && from !== undefined && to !== undefined && count === 1)
@@ -32,11 +40,11 @@ function deedSentence(deed: DeedAction): Sentence {
     }
     case 'intercept':
       return sentence('deed.intercept', {
-        messages: patternText(deed.next),
-        how: `deed.how.${deed.how.kind}`,
+        messages: patternText(intervention.next),
+        how: `deed.how.${intervention.how.kind}`,
       })
     default:
-      return unreachable(deed)
+      return unreachable(intervention)
   }
 }
 
@@ -45,7 +53,7 @@ function patternText({ type = '*', from = '*', to = '*', count = 1 }: MessagePat
   return `${count ?? '*'} ${type} ${from}>${to}`
 }
 
-export const deedWords: Words = {
+export const interventionWords: Words = {
   en: {
     'deed.administer': 'Intervention: {node} receives the command {command}',
     'deed.configure': 'Intervention: all nodes switch to {settings}',

@@ -1,9 +1,9 @@
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { LabAnswer } from './answers.ts'
-import type { ClassQuestion, HandInGrade } from './submission.ts'
+import type { ClassQuestion, SubmissionGrade } from './submission.ts'
 
 /** The same hand-ins, each with what only a look at all of them shows: runs that are in several, and people who handed in twice. */
-export function comparedGrades(grades: readonly HandInGrade[]): HandInGrade[] {
+export function comparedGrades(grades: readonly SubmissionGrade[]): SubmissionGrade[] {
   const runs = grouped(grades.flatMap((grade) => runMarks(grade).map((mark) => [mark, grade] as const)))
   const newest = newestOfEach(grades)
   return grades.map((grade) => {
@@ -21,7 +21,7 @@ export function comparedGrades(grades: readonly HandInGrade[]): HandInGrade[] {
  * By what a run is known again: its name, and where somebody did something by hand the hash of what happened. Without a hand in it
  * the run of a simulated lab is the same for everybody.
  */
-function runMarks({ steps }: HandInGrade): string[] {
+function runMarks({ steps }: SubmissionGrade): string[] {
   return steps.flatMap(({ run }) => {
     if (run === null) return []
     return [run.id, ...(run.isHandmade ? [run.fingerprint] : [])]
@@ -29,12 +29,12 @@ function runMarks({ steps }: HandInGrade): string[] {
 }
 
 /** Who it is of: a person hands in a lab once. */
-function nameOf({ student, lab }: HandInGrade): string {
+function nameOf({ student, lab }: SubmissionGrade): string {
   return `${lab} ${student.trim().toLowerCase()}`
 }
 
 /** Of files that were made at the same moment, as two copies of one are, the last counts. */
-function newestOfEach(grades: readonly HandInGrade[]): Map<string, HandInGrade> {
+function newestOfEach(grades: readonly SubmissionGrade[]): Map<string, SubmissionGrade> {
   const inOrder = grades.toSorted((a, b) => Number(a.madeAt > b.madeAt) - Number(a.madeAt < b.madeAt))
   return new Map(inOrder.map((grade) => [nameOf(grade), grade]))
 }
@@ -46,7 +46,7 @@ function grouped<T>(pairs: readonly (readonly [string, T])[]): Map<string, T[]> 
 }
 
 /** What the class believed before the lab told them anything: the question that most got wrong first. */
-export function classQuestions(grades: readonly HandInGrade[]): ClassQuestion[] {
+export function classQuestions(grades: readonly SubmissionGrade[]): ClassQuestion[] {
   const given = grouped(
     [...newestOfEach(grades).values()].flatMap(({ lab, steps }) =>
       steps.flatMap((step) => {

@@ -4,7 +4,7 @@ import type { LabCheckItem, LabStep } from './lab.ts'
 import type { Sentence } from '../model/sentence.ts'
 
 /** What a learner hands in for a lab: one file of JSON text. Nothing in it is believed that can be looked at again. */
-export interface HandIn {
+export interface Submission {
   readonly format: 1
   readonly kind: 'faultline-hand-in'
   readonly student: string
@@ -52,7 +52,7 @@ export interface GradedStep {
   readonly items: readonly LabCheckItem[]
 }
 
-export interface HandInGrade {
+export interface SubmissionGrade {
   /** As the teacher knows it. */
   readonly file: string
   readonly student: string

@@ -30,7 +30,7 @@ export interface MessagePattern {
 }
 
 /** What somebody does to a run, other than breaking it with a fault. */
-export type DeedAction =
+export type InterventionAction =
   | { readonly kind: 'administer'; readonly node: NodeId; readonly command: AdminCommand }
   /** All nodes go on with these settings, and with this planted mistake (null: none). What is absent stays. */
   | {
@@ -58,15 +58,17 @@ export function timerProblem(
 }
 
 /** A deed with its time, in milliseconds since the run's start: a schedule of them makes the run repeatable. */
-export type Deed = DeedAction & { readonly atMs: number }
+export type Intervention = InterventionAction & { readonly atMs: number }
 
 /** The planted mistake of a run: the one that it began with, or the first that somebody switched on later; `secret` if it is one. */
 export function mistakeIn(run: {
   readonly mutant: string | null
-  readonly deeds?: readonly Deed[]
+  readonly deeds?: readonly Intervention[]
   readonly secret?: string
 }): string | null {
   if (run.mutant !== null) return run.secret === undefined ? run.mutant : 'secret'
-  const later = (run.deeds ?? []).flatMap((deed) => (deed.kind === 'configure' ? [deed.mutant ?? null] : []))
+  const later = (run.deeds ?? []).flatMap((intervention) =>
+    intervention.kind === 'configure' ? [intervention.mutant ?? null] : [],
+  )
   return later.find((mutant) => mutant !== null) ?? null
 }

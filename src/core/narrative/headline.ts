@@ -4,10 +4,10 @@ import type { Card } from '../protocol/contract.ts'
 import type { KeyFigure } from './key-figures/key-figure.ts'
 import { isRuleOf, type BrokenPromise, type Contradiction } from './story-proof.ts'
 import { troubleClause, type Trouble } from './story-troubles.ts'
-import type { ToldRun } from './narrated-run.ts'
+import type { NarratedRun } from './narrated-run.ts'
 import { checkName } from '../i18n/verdict-text.ts'
 
-interface AnalysedRun extends ToldRun {
+interface AnalysedRun extends NarratedRun {
   readonly card: Card
   readonly troubles: readonly Trouble[]
   readonly figures: readonly KeyFigure[]

@@ -1,7 +1,7 @@
 import type { DetectorSettings } from '../detect/settings.ts'
 import type { DiskProtection } from '../disk/protection.ts'
 import type { Measures } from '../measure/measures.ts'
-import type { Deed } from '../model/intervention.ts'
+import type { Intervention } from '../model/intervention.ts'
 import type { Fault } from '../model/fault.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { Config } from '../protocol/contract.ts'
@@ -11,7 +11,7 @@ import type { Recording } from '../trace/recording.ts'
 import type { WorkloadSettings } from '../workload/workload.ts'
 
 /** The input of a summary. While a run is in progress, it covers the run so far. */
-export interface ToldRun {
+export interface NarratedRun {
   readonly experiment: ToldExperiment
   /** At least the run's `summaryEvents`, oldest first. */
   readonly story: readonly TraceEvent[]
@@ -40,7 +40,7 @@ export interface ToldExperiment {
   readonly recording: Recording
   readonly mutant: string | null
   readonly secret?: string
-  readonly deeds?: readonly Deed[]
+  readonly deeds?: readonly Intervention[]
   readonly detector?: DetectorSettings | null
   readonly disk?: Partial<DiskProtection>
 }

@@ -5,7 +5,7 @@ import { selectors, type Selector } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import { isRepairNote, isRoleNote } from '../model/note.ts'
 import type { Note } from '../model/effect.ts'
-import { deedSentences } from '../i18n/intervention-words.ts'
+import { interventionSentences } from '../i18n/intervention-words.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { isInert, type FaultEffect } from '../trace/fault-effect.ts'
@@ -56,7 +56,7 @@ export function narrate(event: TraceEvent, explain: Explain): readonly Sentence[
     case 'injected':
       return [injectedSentence(event)]
     case 'intervened':
-      return deedSentences(event.deed, event.isVain === true)
+      return interventionSentences(event.deed, event.isVain === true)
     case 'healed':
       return [sentence(`fault.healed.${event.faultKind}`), ...effectSentences(event.effect)]
     case 'completed':

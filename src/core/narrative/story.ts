@@ -25,7 +25,7 @@ import {
   withoutMisses,
   type Trouble,
 } from './story-troubles.ts'
-import type { ToldExperiment, ToldRun } from './narrated-run.ts'
+import type { ToldExperiment, NarratedRun } from './narrated-run.ts'
 
 /** The summary of a run. The workbench, the list of runs, reports and the command line all show this value. */
 export interface Story {
@@ -46,7 +46,7 @@ export interface Story {
   readonly outage: Outage | null
 }
 
-export function storyOf(given: ToldRun): Story {
+export function storyOf(given: NarratedRun): Story {
   const { experiment, measures, verdicts } = given
   const card = cardOf(experiment.protocol)
   const nodes = nodeIds(experiment.nodes)
@@ -89,7 +89,7 @@ function mainTrouble(troubles: readonly Trouble[], outage: Outage | null): Troub
   return blamed ?? later[0] ?? troubles[0] ?? null
 }
 
-function counterexampleOf(broken: readonly BrokenPromise[], run: ToldRun): Contradiction | null {
+function counterexampleOf(broken: readonly BrokenPromise[], run: NarratedRun): Contradiction | null {
   const noticed = noticedOf(broken.filter(({ verdict }) => verdict.check !== 'liveness'))
   if (noticed === null) return null
   const places = new Set(noticed.witness.operations)

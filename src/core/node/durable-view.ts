@@ -3,7 +3,7 @@ import type { LogKind, LogRow, NodeView } from '../model/node-view.ts'
 import type { GatedWrite } from './gate.ts'
 
 /** What of a node is safe, and what waits for it. */
-export interface DiskSight {
+export interface DurableState {
   readonly waiting: readonly Pick<GatedWrite, 'writes'>[]
   has(table: string, key: Key): boolean
 }
@@ -12,7 +12,7 @@ export interface DiskSight {
  * What a person may see of a node: what its protocol tells of it, and which rows of its log a crash would take. The disk is
  * asked, not the protocol: one with a planted mistake may take for safe what never went there.
  */
-export function nodeSight(view: NodeView, log: LogKind | null, disk: DiskSight): NodeView {
+export function durableView(view: NodeView, log: LogKind | null, disk: DurableState): NodeView {
   const { tables, isKeptWhileOpen = false } = log ?? {}
   if (tables === undefined) return view
   const waiting = new Set(

@@ -15,7 +15,7 @@ export interface RestartPlan {
 }
 
 /** What the supervisor of a run's nodes needs of its driver: its time, and hands. */
-export interface SupervisionHands {
+export interface SupervisionActions {
   nowUs(): number
   /** Gives the plan back, to `carryOut`, after that time. */
   after(delayUs: number, plan: RestartPlan): void
@@ -35,13 +35,13 @@ export interface SupervisionHands {
  */
 export class Supervision {
   readonly #supervisor: Supervisor
-  readonly #hands: SupervisionHands
+  readonly #hands: SupervisionActions
   /** Nodes that are down and will be restarted, with the number of the plan that does it: the latest one. */
   readonly #planned = new Map<NodeId, number>()
   #planCount = 0
   #isOver = false
 
-  constructor(settings: SupervisorSettings, nodes: readonly NodeId[], hands: SupervisionHands) {
+  constructor(settings: SupervisorSettings, nodes: readonly NodeId[], hands: SupervisionActions) {
     this.#hands = hands
     this.#supervisor = createSupervisor(settings, nodes, 0)
   }

@@ -1,10 +1,10 @@
 import { unreachable } from '../base/unreachable.ts'
 import { handled, meantOf, MessageRules, type MessageRule } from '../fault/message-rules.ts'
-import { timerProblem, type DeedAction, type Handling } from '../model/intervention.ts'
+import { timerProblem, type InterventionAction, type Handling } from '../model/intervention.ts'
 import type { ClientId, NodeId } from '../model/identity.ts'
 import type { Happening } from '../trace/event.ts'
 import type { Agenda, Entry } from './agenda.ts'
-import type { Mail } from './planned.ts'
+import type { InFlightMessage } from './planned.ts'
 import type { SimulatedClient } from './simulated-client.ts'
 import type { SimulatedNode } from './simulated-node.ts'
 
@@ -14,7 +14,7 @@ export interface Reach {
   readonly nodes: ReadonlyMap<NodeId, SimulatedNode>
   readonly clients: ReadonlyMap<ClientId, SimulatedClient>
   readonly emit: (happening: Happening) => void
-  readonly configure: (change: DeedAction & { readonly kind: 'configure' }) => void
+  readonly configure: (change: InterventionAction & { readonly kind: 'configure' }) => void
   /** Nodes may meet what no protocol would say: from now on one that trips over it stops, alone. */
   readonly deceive: () => void
 }
@@ -23,7 +23,7 @@ export interface Reach {
  * What people do to a run, by hand or by its schedule. Each deed is done between two events of virtual time and leaves
  * the streams of chance alone, so that the same deeds at the same times give the same trace.
  */
-export class Hands {
+export class Interventions {
   readonly #reach: Reach
   readonly #rules = new MessageRules()
 
@@ -32,55 +32,58 @@ export class Hands {
   }
 
   /** Why it would do nothing now, as a sentence without its point, or null. */
-  problemOf(deed: DeedAction): string | null {
+  problemOf(intervention: InterventionAction): string | null {
     const { nodes } = this.#reach
-    switch (deed.kind) {
+    switch (intervention.kind) {
       case 'administer':
-        return nodes.get(deed.node)!.isUp ? null : `${deed.node} is down and cannot receive a command`
+        return nodes.get(intervention.node)!.isUp
+          ? null
+          : `${intervention.node} is down and cannot receive a command`
       case 'fire':
-        return timerProblem(deed, [...nodes.get(deed.node)!.moment.timers.keys()])
+        return timerProblem(intervention, [...nodes.get(intervention.node)!.moment.timers.keys()])
       case 'handle': {
-        const meant = this.#meantBy(deed)
+        const meant = this.#meantBy(intervention)
         return typeof meant === 'string' ? meant : null
       }
       case 'configure': {
-        const fixed = [...new Set([...nodes.values()].flatMap((node) => node.fixedOf(deed)))]
+        const fixed = [...new Set([...nodes.values()].flatMap((node) => node.fixedOf(intervention)))]
         return fixed.length === 0 ? null : `${fixed.join(', ')} cannot be changed while the nodes are running`
       }
       case 'ask':
       case 'intercept':
         return null
       default:
-        return unreachable(deed)
+        return unreachable(intervention)
     }
   }
 
-  act(deed: DeedAction): void {
+  act(intervention: InterventionAction): void {
     const { nodes, clients, emit, configure } = this.#reach
-    const isVain = this.problemOf(deed) !== null
+    const isVain = this.problemOf(intervention) !== null
     // The node itself tells of a command, when it takes it.
-    if (deed.kind !== 'administer') emit({ kind: 'intervened', deed, ...(isVain ? { isVain } : {}) })
+    if (intervention.kind !== 'administer')
+      emit({ kind: 'intervened', deed: intervention, ...(isVain ? { isVain } : {}) })
     if (isVain) return
-    switch (deed.kind) {
+    switch (intervention.kind) {
       case 'administer':
-        return nodes.get(deed.node)!.administer(deed.command)
+        return nodes.get(intervention.node)!.administer(intervention.command)
       case 'configure':
-        return configure(deed)
+        return configure(intervention)
       case 'ask':
-        return clients.get(deed.client)!.feed({ kind: 'prompted', operation: deed.operation })
+        return clients.get(intervention.client)!.feed({ kind: 'prompted', operation: intervention.operation })
       case 'fire':
-        return nodes.get(deed.node)!.hasten(deed.timer)
+        return nodes.get(intervention.node)!.hasten(intervention.timer)
       case 'handle': {
-        const meant = this.#meantBy(deed)
+        const meant = this.#meantBy(intervention)
         if (typeof meant === 'string') return
         for (const { entry } of meant) this.#reach.agenda.remove(entry)
-        for (const { entry } of meant) this.handle(entry.what.mail, entry.atUs, deed.how)
+        for (const { entry } of meant) this.handle(entry.what.mail, entry.atUs, intervention.how)
         return
       }
       case 'intercept':
-        return this.#rules.add({ next: deed.next, how: deed.how })
+        return this.#rules.add({ next: intervention.next, how: intervention.how })
       default:
-        return unreachable(deed)
+        return unreachable(intervention)
     }
   }
 
@@ -105,31 +108,36 @@ export class Hands {
   }
 
   /** What is to be done to a message that was just sent; null: nothing. */
-  rulingOn(mail: Mail): Handling | null {
-    return this.#rules.rulingOn(mail)
+  rulingOn(inFlight: InFlightMessage): Handling | null {
+    return this.#rules.rulingOn(inFlight)
   }
 
   /** `dueUs`: when the message would have arrived; infinite: it is held. */
-  handle(mail: Mail, dueUs: number, how: Handling): void {
+  handle(inFlight: InFlightMessage, dueUs: number, how: Handling): void {
     const { agenda, emit, deceive } = this.#reach
-    const { id, from, to, message } = mail
+    const { id, from, to, message } = inFlight
     const { arrivalsUs, restated } = handled(message, how, { dueUs, nowUs: agenda.nowUs })
     if (arrivalsUs.length === 0) emit({ kind: 'dropped', id, from, to, reason: 'hand' })
     if (how.kind === 'edit') deceive()
-    const sent = restated === null ? mail : { ...mail, message: restated, isRestated: true }
+    const sent = restated === null ? inFlight : { ...inFlight, message: restated, isRestated: true }
     for (const atUs of arrivalsUs) agenda.after(atUs - agenda.nowUs, { kind: 'arrive', mail: sent })
   }
 
-  #meantBy({ message, how }: DeedAction & { readonly kind: 'handle' }): readonly Reachable[] | string {
+  #meantBy({
+    message,
+    how,
+  }: InterventionAction & { readonly kind: 'handle' }): readonly Reachable[] | string {
     const isArrival = (entry: Entry): entry is Arrival => entry.what.kind === 'arrive'
-    const mails = this.#reach.agenda.entries.filter(isArrival).map((entry) => ({ ...entry.what.mail, entry }))
+    const messages = this.#reach.agenda.entries
+      .filter(isArrival)
+      .map((entry) => ({ ...entry.what.mail, entry }))
     return meantOf(
       message,
       how,
-      mails.sort((a, b) => a.id - b.id),
+      messages.sort((a, b) => a.id - b.id),
     )
   }
 }
 
 type Arrival = Entry & { readonly what: { readonly kind: 'arrive' } }
-type Reachable = Mail & { readonly entry: Arrival }
+type Reachable = InFlightMessage & { readonly entry: Arrival }

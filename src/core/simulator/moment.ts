@@ -37,7 +37,7 @@ export interface ClientMoment {
 }
 
 /** A message on its way. */
-export interface MailMoment {
+export interface MessageMoment {
   readonly id: number
   readonly from: Address
   readonly to: Address
@@ -49,10 +49,10 @@ export interface MailMoment {
 }
 
 /** What hands can reach at one instant. Times in microseconds. */
-export interface UnderWay {
+export interface InFlight {
   readonly atUs: number
   /** Earliest first; `dueUs` null: held. */
-  readonly messages: readonly MailMoment[]
+  readonly messages: readonly MessageMoment[]
   /** `dueUs` by the node's own clock. */
   readonly timers: readonly { readonly node: NodeId; readonly timer: string; readonly dueUs: number }[]
 }
@@ -67,7 +67,7 @@ export interface Moment {
   readonly nodes: ReadonlyMap<NodeId, NodeMoment>
   readonly clients: ReadonlyMap<ClientId, ClientMoment>
   /** Earliest first, where that is known; a message that comes twice stands here twice. */
-  readonly underWay: readonly MailMoment[]
+  readonly underWay: readonly MessageMoment[]
   /** What is to be done to messages that will be sent. */
   readonly rules: readonly MessageRule[]
   /** Those that last, by the names that the trace gives them. */

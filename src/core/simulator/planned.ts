@@ -1,12 +1,12 @@
 import type { Fault } from '../model/fault.ts'
-import type { DeedAction } from '../model/intervention.ts'
+import type { InterventionAction } from '../model/intervention.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
 import type { Message } from '../model/message.ts'
 import type { RestartPlan } from '../recovery/supervision.ts'
 import type { Happening } from '../trace/event.ts'
 
 /** A message on its way. `id` is its number in the trace; `as`: a traitor sent it in that node's name. */
-export interface Mail {
+export interface InFlightMessage {
   readonly id: number
   readonly from: Address
   readonly to: Address
@@ -21,7 +21,7 @@ export type Planned =
   | { readonly kind: 'start'; readonly node: NodeId }
   | { readonly kind: 'begin'; readonly client: ClientId }
   /** `isRead`: it was there before, and its receiver comes to it only now. */
-  | { readonly kind: 'arrive'; readonly mail: Mail; readonly isRead?: true }
+  | { readonly kind: 'arrive'; readonly mail: InFlightMessage; readonly isRead?: true }
   /** A timer that was set anew since then has another token, and this one does nothing. */
   | { readonly kind: 'fire'; readonly node: NodeId; readonly timer: string; readonly token: number }
   | { readonly kind: 'wake'; readonly client: ClientId; readonly token: number }
@@ -31,7 +31,7 @@ export type Planned =
   | { readonly kind: 'heal'; readonly fault: string }
   | { readonly kind: 'turn'; readonly fault: string }
   | { readonly kind: 'restart'; readonly plan: RestartPlan }
-  | { readonly kind: 'act'; readonly deed: DeedAction }
+  | { readonly kind: 'act'; readonly deed: InterventionAction }
   /** The working time is over. */
   | { readonly kind: 'finish' }
   /** A look at whether the clients have read everything. */
@@ -39,7 +39,7 @@ export type Planned =
   | { readonly kind: 'end' }
 
 /** What the trace says when it has arrived. */
-export function deliveryOf({ id, from, to, message, as, isRestated }: Mail): Happening {
+export function deliveryOf({ id, from, to, message, as, isRestated }: InFlightMessage): Happening {
   if (!isRestated) return { kind: 'delivered', id, from, to }
   return { kind: 'delivered', id, from, to, message, ...(as === null ? {} : { as }) }
 }

@@ -2,12 +2,12 @@ import type { Actuator } from '../fault/actuator.ts'
 import type { Network } from '../fault/network.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { Agenda } from './agenda.ts'
-import type { Mail } from './planned.ts'
+import type { InFlightMessage } from './planned.ts'
 import type { SimulatedNode } from './simulated-node.ts'
 
 export interface ActuatorSetup {
   readonly nodes: ReadonlyMap<NodeId, SimulatedNode>
-  readonly network: Network<Mail>
+  readonly network: Network<InFlightMessage>
   readonly agenda: Agenda
   /** Connections to a node break. */
   readonly reset: (node: NodeId) => void
@@ -45,7 +45,7 @@ export function simulatedActuator({ nodes, network, agenda, reset, deceive }: Ac
     addRule: (id, rule) => network.add(id, rule),
     removeRule: (id, counted) => {
       counted(network.remove(id))
-      for (const mail of network.flush()) agenda.after(0, { kind: 'arrive', mail })
+      for (const inFlight of network.flush()) agenda.after(0, { kind: 'arrive', mail: inFlight })
     },
     planTurn: (fault, atUs) => agenda.after(atUs - agenda.nowUs, { kind: 'turn', fault }),
   }

@@ -1,5 +1,5 @@
 import { prng, prngFrom, type Prng } from '../base/prng.ts'
-import { diskStops, type DiskAilment } from '../disk/disk-fault-state.ts'
+import { diskStops, type DiskFaultState } from '../disk/disk-fault-state.ts'
 import { DiskLayer } from '../disk/disk-layer.ts'
 import type { Harm, RowHarm } from '../disk/medium.ts'
 import { nextScrubUs, type DiskProtection } from '../disk/protection.ts'
@@ -15,14 +15,14 @@ import type { AdminCommand, UntimedInput } from '../model/input.ts'
 import type { Message } from '../model/message.ts'
 import type { NodeView } from '../model/node-view.ts'
 import { Gate, type NodeDriver } from '../node/gate.ts'
-import { nodeSight } from '../node/durable-view.ts'
+import { durableView } from '../node/durable-view.ts'
 import type { NodeContext, Protocol } from '../protocol/contract.ts'
 import { memoryOf, revived } from '../protocol/memory.ts'
 import type { Happening } from '../trace/event.ts'
 import type { Agenda } from './agenda.ts'
 import type { Environment } from './environment.ts'
 import type { NodeMoment } from './moment.ts'
-import { deliveryOf, type Mail } from './planned.ts'
+import { deliveryOf, type InFlightMessage } from './planned.ts'
 import { shaping } from './shaping.ts'
 import { SimulatedDisk } from './simulated-disk.ts'
 
@@ -61,7 +61,7 @@ interface Alarm {
 
 /** What came to a paused node. */
 type Held =
-  | { readonly kind: 'mail'; readonly mail: Mail }
+  | { readonly kind: 'mail'; readonly mail: InFlightMessage }
   | { readonly kind: 'command'; readonly command: AdminCommand }
   | { readonly kind: 'fire'; readonly timer: string; readonly token: number }
   | { readonly kind: 'synced' }
@@ -147,13 +147,13 @@ export class SimulatedNode {
   }
 
   /** Messages that wait for the end of its pause. */
-  get waiting(): readonly Mail[] {
+  get waiting(): readonly InFlightMessage[] {
     return (this.#held ?? []).flatMap((what) => (what.kind === 'mail' ? [what.mail] : []))
   }
 
   view(): NodeView | null {
     if (!this.isUp) return null
-    return nodeSight(this.#protocol.describe(this.#state), this.#protocol.log, {
+    return durableView(this.#protocol.describe(this.#state), this.#protocol.log, {
       waiting: this.#gate.writes,
       has: (table, key) => this.#disk.image.get(table)?.has(key) ?? false,
     })
@@ -246,7 +246,7 @@ export class SimulatedNode {
     return this.#freeUs - nowUs
   }
 
-  ailDisk(change: Partial<DiskAilment>): void {
+  ailDisk(change: Partial<DiskFaultState>): void {
     this.#layer.ail(change)
   }
 
@@ -289,21 +289,21 @@ export class SimulatedNode {
   }
 
   /** A message has come: the node takes it now, or when it wakes from its pause. */
-  receive(mail: Mail): void {
-    if (!this.isUp) return this.#miss(mail)
+  receive(inFlight: InFlightMessage): void {
+    if (!this.isUp) return this.#miss(inFlight)
     if (this.#held !== null) {
-      this.#held.push({ kind: 'mail', mail })
+      this.#held.push({ kind: 'mail', mail: inFlight })
       return
     }
-    const { from, message, as } = mail
-    this.#world.emit(deliveryOf(mail))
+    const { from, message, as } = inFlight
+    this.#world.emit(deliveryOf(inFlight))
     if (isClient(from)) {
       const { seq, operation } = message as Request
       this.#step({ kind: 'requested', client: from, seq, operation })
     } else this.#step({ kind: 'received', from: as ?? from, message })
   }
 
-  #miss({ id, from, to }: Mail): void {
+  #miss({ id, from, to }: InFlightMessage): void {
     this.#world.emit({ kind: 'dropped', id, from, to, reason: 'down' })
   }
 

@@ -12,7 +12,7 @@ import type { Request, Response } from '../model/envelope.ts'
 import type { Message } from '../model/message.ts'
 import type { NodeView } from '../model/node-view.ts'
 import type { DiskImage } from '../model/durable.ts'
-import type { Deed, DeedAction } from '../model/intervention.ts'
+import type { Intervention, InterventionAction } from '../model/intervention.ts'
 import type { Fault } from '../model/fault.ts'
 import { FaultDirector, type SupervisorOrder } from '../fault/director.ts'
 import { Network } from '../fault/network.ts'
@@ -25,11 +25,11 @@ import { isResting, type ClientInput } from '../workload/client.ts'
 import { createPool } from '../workload/policy/client-pool.ts'
 import type { WorkloadSettings } from '../workload/workload.ts'
 import { Agenda } from './agenda.ts'
-import { Hands } from './interventions.ts'
+import { Interventions } from './interventions.ts'
 import { defaultEnvironment, type Environment } from './environment.ts'
 import { SimulatedClient } from './simulated-client.ts'
-import type { MailMoment, Moment } from './moment.ts'
-import { deliveryOf, type Mail, type Planned } from './planned.ts'
+import type { MessageMoment, Moment } from './moment.ts'
+import { deliveryOf, type InFlightMessage, type Planned } from './planned.ts'
 import { standInAuthenticator } from './stand-in-authenticator.ts'
 import { simulatedActuator } from './simulated-actuator.ts'
 import { chanceOf, SimulatedNode, type World } from './simulated-node.ts'
@@ -48,7 +48,7 @@ export interface SimulationSetup {
   /** How long the cluster is left alone after that; absent: not at all. */
   readonly quietUs?: number
   /** What else is done to the run, and when. */
-  readonly deeds?: readonly Deed[]
+  readonly deeds?: readonly Intervention[]
   /** It goes on from there with that very memory, and with what is planned for later times; absent: from the beginning. */
   readonly from?: Moment
   /** The signatures of a node, where those of another run must be known; absent: stand-ins from the seed. */
@@ -76,12 +76,12 @@ type Placed = Happening & { seq: number; timeUs: number }
 export class Simulation {
   readonly setup: SimulationSetup
   readonly #agenda = new Agenda((what) => this.#carryOut(what))
-  readonly #network = new Network<Mail>()
+  readonly #network = new Network<InFlightMessage>()
   #networkPrng: Prng
   readonly #nodes: Map<NodeId, SimulatedNode>
   readonly #clients: Map<ClientId, SimulatedClient>
   readonly #director: FaultDirector
-  readonly #hands: Hands
+  readonly #interventions: Interventions
   /** The settings and the planted mistake in force. */
   #given: { readonly config: Config; readonly mutant: string | null }
   readonly #sink: (event: TraceEvent) => void
@@ -140,7 +140,7 @@ export class Simulation {
       (happening) => this.#emit(happening),
       this.#supervisor(nodes),
     )
-    this.#hands = new Hands({
+    this.#interventions = new Interventions({
       agenda: this.#agenda,
       nodes: this.#nodes,
       clients: this.#clients,
@@ -200,7 +200,7 @@ export class Simulation {
       nodes: new Map([...this.#nodes].map(([id, node]) => [id, node.moment])),
       clients: new Map([...this.#clients].map(([id, client]) => [id, client.moment])),
       underWay: this.underWay,
-      rules: this.#hands.rules,
+      rules: this.#interventions.rules,
       faults: new Map(
         [...this.#director.active].map(([id, { fault, sinceUs, targets, sides }]) => [
           id,
@@ -212,8 +212,8 @@ export class Simulation {
   }
 
   /** Messages on their way, earliest first. */
-  get underWay(): readonly MailMoment[] {
-    const shown = ({ id, from, to, message, as }: Mail, dueUs: number | null): MailMoment => ({
+  get underWay(): readonly MessageMoment[] {
+    const shown = ({ id, from, to, message, as }: InFlightMessage, dueUs: number | null): MessageMoment => ({
       id,
       from,
       to,
@@ -223,7 +223,7 @@ export class Simulation {
     })
     const waiting = [...this.#nodes.values()].flatMap((node) => node.waiting)
     return [
-      ...[...waiting, ...this.#network.clogged].map((mail) => shown(mail, this.#agenda.nowUs)),
+      ...[...waiting, ...this.#network.clogged].map((inFlight) => shown(inFlight, this.#agenda.nowUs)),
       ...this.#agenda.entries.flatMap(({ atUs, what }) =>
         what.kind === 'arrive' ? [shown(what.mail, Number.isFinite(atUs) ? atUs : null)] : [],
       ),
@@ -263,13 +263,13 @@ export class Simulation {
   }
 
   /** Why a deed would do nothing now, as a sentence without its point, or null. */
-  problemOf(deed: DeedAction): string | null {
-    return this.#hands.problemOf(deed)
+  problemOf(intervention: InterventionAction): string | null {
+    return this.#interventions.problemOf(intervention)
   }
 
   /** Does it now. */
-  act(deed: DeedAction): void {
-    this.#hands.act(deed)
+  act(intervention: InterventionAction): void {
+    this.#interventions.act(intervention)
   }
 
   /** Begins a fault by hand, now; gives its id. */
@@ -296,7 +296,7 @@ export class Simulation {
     if (this.#finishing) return
     this.#finishing = true
     this.#director.healAll(this.#agenda.nowUs)
-    this.#hands.letGo()
+    this.#interventions.letGo()
     for (const client of this.#clients.values()) client.finish()
     this.#agenda.after(this.setup.settleUs, { kind: 'end' })
     this.#watchRest()
@@ -319,11 +319,11 @@ export class Simulation {
 
   /** The schedule, from that time on. */
   #plan(fromUs: number): void {
-    const { faults, deeds = [], durationUs } = this.setup
+    const { faults, deeds: interventions = [], durationUs } = this.setup
     for (const fault of faults)
       if (fault.atMs * 1000 >= fromUs) this.#at(Math.round(fault.atMs * 1000), { kind: 'inject', fault })
-    for (const { atMs, ...deed } of deeds)
-      if (atMs * 1000 >= fromUs) this.#at(Math.round(atMs * 1000), { kind: 'act', deed })
+    for (const { atMs, ...intervention } of interventions)
+      if (atMs * 1000 >= fromUs) this.#at(Math.round(atMs * 1000), { kind: 'act', deed: intervention })
     this.#at(durationUs, { kind: 'finish' })
   }
 
@@ -333,12 +333,12 @@ export class Simulation {
     this.#seq = seq
     this.#messageCount = messageCount
     this.#director.continueFrom(faults, faultCount, atUs)
-    this.#hands.continueFrom(rules)
+    this.#interventions.continueFrom(rules)
     const { hopUs } = this.setup.environment ?? defaultEnvironment
-    for (const { dueUs, as = null, ...mail } of underWay) {
+    for (const { dueUs, as = null, ...inFlight } of underWay) {
       const delayUs =
         dueUs === undefined ? this.#networkPrng.integer(hopUs.from, hopUs.to) : (dueUs ?? Infinity) - atUs
-      this.#agenda.after(delayUs, { kind: 'arrive', mail: { ...mail, as, isRestated: true } })
+      this.#agenda.after(delayUs, { kind: 'arrive', mail: { ...inFlight, as, isRestated: true } })
     }
     for (const [id, node] of nodes) this.#nodes.get(id)!.continueFrom(node)
     for (const [id, client] of clients) this.#clients.get(id)!.continueFrom(client)
@@ -424,16 +424,16 @@ export class Simulation {
     // Whoever trips over it stops, alone.
     if (damaged !== null) this.#isDeceived = true
     const isRestated = damaged !== null || route.delaysUs.length > 1
-    const mail = { id, from, to, message: damaged ?? message, as, isRestated }
-    const how = this.#hands.rulingOn(mail)
+    const inFlight = { id, from, to, message: damaged ?? message, as, isRestated }
+    const how = this.#interventions.rulingOn(inFlight)
     for (const delayUs of route.delaysUs) {
       const hop = this.#networkPrng.integer(hopUs.from, hopUs.to)
-      if (how === null) this.#agenda.after(hop + delayUs, { kind: 'arrive', mail })
-      else this.#hands.handle(mail, this.#agenda.nowUs + hop + delayUs, how)
+      if (how === null) this.#agenda.after(hop + delayUs, { kind: 'arrive', mail: inFlight })
+      else this.#interventions.handle(inFlight, this.#agenda.nowUs + hop + delayUs, how)
     }
   }
 
-  #configure({ config, mutant = this.#given.mutant }: DeedAction & { kind: 'configure' }): void {
+  #configure({ config, mutant = this.#given.mutant }: InterventionAction & { kind: 'configure' }): void {
     this.#given = { config: { ...this.#given.config, ...config }, mutant }
     // No protocol is made for it: a node that trips over what the others still think stops, alone.
     this.#isDeceived = true
@@ -446,21 +446,21 @@ export class Simulation {
     this.#emit({ kind: 'dropped', id, from, to, reason })
   }
 
-  #arrive(mail: Mail, isRead: boolean): void {
-    const { id, from, to, message } = mail
+  #arrive(inFlight: InFlightMessage, isRead: boolean): void {
+    const { id, from, to, message } = inFlight
     const node = this.#nodes.get(to)
     // A partition also stops what was under way when it began.
     if (!isRead && this.#network.isCut(from, to)) return this.#drop(id, from, to, 'cut')
-    if (!isRead && this.#network.keeps(mail)) return
+    if (!isRead && this.#network.keeps(inFlight)) return
     const waitUs = isRead ? 0 : (node?.queue() ?? 0)
-    if (waitUs > 0) return this.#agenda.after(waitUs, { kind: 'arrive', mail, isRead: true })
+    if (waitUs > 0) return this.#agenda.after(waitUs, { kind: 'arrive', mail: inFlight, isRead: true })
     if (node === undefined) {
-      this.#emit(deliveryOf(mail))
+      this.#emit(deliveryOf(inFlight))
       this.#clients.get(to)?.feed(repliedBy(from, message as Response))
       return
     }
     const isRefused = !node.isUp && isClient(from)
-    node.receive(mail)
+    node.receive(inFlight)
     if (isRefused) this.#clients.get(from)?.feed({ kind: 'refused', node: to, seq: (message as Request).seq })
   }
 

@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts'
 import type { DurableWrite, Row } from '../model/durable.ts'
 import type { ClockSetting } from '../model/clock-setting.ts'
-import type { DeedAction } from '../model/intervention.ts'
+import type { InterventionAction } from '../model/intervention.ts'
 import type { Note } from '../model/effect.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
 import type { AdminCommand } from '../model/input.ts'
@@ -106,7 +106,7 @@ export type Happening =
       readonly clock: ClockSetting
     }
   /** Somebody did this to the run, by hand or by its schedule; in vain where there was nothing to do it to. */
-  | { readonly kind: 'intervened'; readonly deed: DeedAction; readonly isVain?: true }
+  | { readonly kind: 'intervened'; readonly deed: InterventionAction; readonly isVain?: true }
   | {
       readonly kind: 'wrote'
       readonly node: NodeId

@@ -3,7 +3,7 @@ import type { Message } from '../model/message.ts'
 import type { TraceEvent } from './event.ts'
 
 /** A message on its way. */
-export interface SentMail {
+export interface SentMessage {
   readonly id: number
   /** Of its sending, in the trace. */
   readonly seq: number
@@ -21,36 +21,37 @@ export interface SentMail {
 }
 
 /** A fold over a full trace: what was sent and has neither arrived nor been lost. */
-export class MailUnderWay {
-  readonly #mail: Map<number, SentMail>
+export class MessagesInFlight {
+  readonly #inFlight: Map<number, SentMessage>
   readonly #isLive: boolean
 
-  constructor(driver: 'live' | 'simulated', kept: ReadonlyMap<number, SentMail> = new Map()) {
-    this.#mail = new Map(kept)
+  constructor(driver: 'live' | 'simulated', kept: ReadonlyMap<number, SentMessage> = new Map()) {
+    this.#inFlight = new Map(kept)
     this.#isLive = driver === 'live'
   }
 
   /** All of it, in the order of sending; shared with the fold. */
-  get all(): ReadonlyMap<number, SentMail> {
-    return this.#mail
+  get all(): ReadonlyMap<number, SentMessage> {
+    return this.#inFlight
   }
 
   /** What is there for sure. */
-  get certain(): SentMail[] {
-    return [...this.#mail.values()].filter(({ isDoubtful }) => isDoubtful !== true)
+  get certain(): SentMessage[] {
+    return [...this.#inFlight.values()].filter(({ isDoubtful }) => isDoubtful !== true)
   }
 
   see(event: TraceEvent): void {
     if (event.kind === 'sent') {
       const { id, seq, from, to, message, as, timeUs } = event
       const named = as === undefined ? {} : { as }
-      this.#mail.set(id, { id, seq, from, to, sentUs: timeUs, message, ...named })
-    } else if (event.kind === 'delivered' || event.kind === 'dropped') this.#mail.delete(event.id)
+      this.#inFlight.set(id, { id, seq, from, to, sentUs: timeUs, message, ...named })
+    } else if (event.kind === 'delivered' || event.kind === 'dropped') this.#inFlight.delete(event.id)
     else if (event.kind === 'crashed' && this.#isLive) this.#doubt(event.node)
   }
 
   #doubt(end: NodeId): void {
-    for (const [id, mail] of this.#mail)
-      if (mail.from === end || mail.to === end) this.#mail.set(id, { ...mail, isDoubtful: true })
+    for (const [id, inFlight] of this.#inFlight)
+      if (inFlight.from === end || inFlight.to === end)
+        this.#inFlight.set(id, { ...inFlight, isDoubtful: true })
   }
 }

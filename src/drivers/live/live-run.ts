@@ -1,13 +1,13 @@
 import { Refusal } from '../../contract/refusal.ts'
-import type { UnderWay } from '../../contract/session.ts'
+import type { InFlight } from '../../contract/session.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { deedProblem } from '../../core/experiment/validation/intervention-problem.ts'
+import { interventionProblem } from '../../core/experiment/validation/intervention-problem.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
 import { faultProblem, nodeNames } from '../../core/experiment/validation/fault-problem.ts'
 import { protocolOf, runSetup } from '../../core/experiment/run-setup.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { nodeIds, type NodeId } from '../../core/model/identity.ts'
-import type { DeedAction } from '../../core/model/intervention.ts'
+import type { InterventionAction } from '../../core/model/intervention.ts'
 import { isRoleNote } from '../../core/model/note.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
@@ -16,7 +16,7 @@ import { LiveCluster } from './cluster/live-cluster.ts'
 import type { LiveFrame } from './cluster/live-frame.ts'
 import type { DriverListener } from '../driver.ts'
 import { FrameSampler } from '../frame-sampler.ts'
-import { asMeant, HandSchedule } from '../manual-schedule.ts'
+import { asMeant, ManualSchedule } from '../manual-schedule.ts'
 import type { TraceSink } from '../trace-sink.ts'
 
 /** Where the nodes' databases lie, and how large each may become in pages of 4 KiB; without: as the disk allows. */
@@ -32,7 +32,7 @@ interface Disks {
  */
 export class LiveRun {
   readonly #cluster: LiveCluster
-  readonly #schedule: HandSchedule
+  readonly #schedule: ManualSchedule
   readonly #sampler = new FrameSampler('live')
   readonly #experiment: Experiment
   readonly #nodes: readonly NodeId[]
@@ -55,7 +55,7 @@ export class LiveRun {
     listener: DriverListener,
   ) {
     this.#cluster = cluster
-    this.#schedule = new HandSchedule(experiment)
+    this.#schedule = new ManualSchedule(experiment)
     this.#experiment = experiment
     this.#nodes = nodeIds(experiment.nodes)
     this.#played = clusterAtStart(this.#nodes)
@@ -108,14 +108,14 @@ export class LiveRun {
     await asked(this.#cluster.heal(id))
   }
 
-  async act(deed: DeedAction): Promise<void> {
+  async act(intervention: InterventionAction): Promise<void> {
     const { experiment } = this.#schedule
-    const problem = deedProblem(deed, experiment, protocolOf(experiment.protocol))
+    const problem = interventionProblem(intervention, experiment, protocolOf(experiment.protocol))
     if (problem !== null) throw new Refusal(phrase`deed.${problem}`)
-    this.#schedule.onDeed(await asked(this.#cluster.act(deed)))
+    this.#schedule.onIntervention(await asked(this.#cluster.act(intervention)))
   }
 
-  underWay(): Promise<UnderWay> {
+  underWay(): Promise<InFlight> {
     return asked(this.#cluster.underWay())
   }
 

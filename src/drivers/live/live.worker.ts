@@ -3,7 +3,7 @@ import { thisThread } from '#platform/threads.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import type { NodeId } from '../../core/model/identity.ts'
-import type { DeedAction } from '../../core/model/intervention.ts'
+import type { InterventionAction } from '../../core/model/intervention.ts'
 import { LiveRun } from './live-run.ts'
 import { answerCalls, type Port } from '../../platform/worker-call.ts'
 import { recorderAt } from '../trace-sink.ts'
@@ -29,7 +29,7 @@ const calls = {
   resume: async () => (await starting).resume(),
   inject: async (fault: Fault) => (await starting).inject(fault),
   heal: async (id: string) => (await starting).heal(id),
-  act: async (deed: DeedAction) => (await starting).act(deed),
+  act: async (intervention: InterventionAction) => (await starting).act(intervention),
   underWay: async () => (await starting).underWay(),
   finish: async () => (await starting).finish(),
   tables: async (node: NodeId) => (await starting).tables(node),

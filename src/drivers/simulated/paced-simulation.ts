@@ -1,19 +1,19 @@
-import type { TablePage, UnderWay } from '../../contract/session.ts'
+import type { TablePage, InFlight } from '../../contract/session.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { deedProblem } from '../../core/experiment/validation/intervention-problem.ts'
+import { interventionProblem } from '../../core/experiment/validation/intervention-problem.ts'
 import { cardOf } from '../../core/protocol/cards.ts'
 import { faultProblem, nodeNames } from '../../core/experiment/validation/fault-problem.ts'
 import { protocolOf, runSetup } from '../../core/experiment/run-setup.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { nodeIds, type NodeId } from '../../core/model/identity.ts'
-import type { DeedAction } from '../../core/model/intervention.ts'
+import type { InterventionAction } from '../../core/model/intervention.ts'
 import { phrase, type Sentence } from '../../core/model/sentence.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { DriverEnd, DriverFrame, TableCount } from '../driver.ts'
 import { FrameSampler } from '../frame-sampler.ts'
-import { HandSchedule } from '../manual-schedule.ts'
+import { ManualSchedule } from '../manual-schedule.ts'
 
 /** No experiment is shorter, so a run that is finished at once lasts that long: its file could not be read again. */
 export const shortestUs = 100_000
@@ -25,7 +25,7 @@ export const shortestUs = 100_000
  */
 export class PacedSimulation {
   readonly #simulation: Simulation
-  readonly #schedule: HandSchedule
+  readonly #schedule: ManualSchedule
   readonly #sampler = new FrameSampler('simulated')
   readonly #experiment: Experiment
   readonly #nodes: readonly NodeId[]
@@ -39,7 +39,7 @@ export class PacedSimulation {
   constructor(experiment: Experiment, sink: (event: TraceEvent) => void) {
     this.#experiment = experiment
     this.#nodes = nodeIds(experiment.nodes)
-    this.#schedule = new HandSchedule(experiment)
+    this.#schedule = new ManualSchedule(experiment)
     this.#simulation = new Simulation({ ...runSetup(experiment), fingerprinted: false }, (event) => {
       this.#sampler.add(event)
       sink(event)
@@ -102,21 +102,21 @@ export class PacedSimulation {
   }
 
   /** Does something by hand to nodes, clients, timers or messages. */
-  act(deed: DeedAction): void {
+  act(intervention: InterventionAction): void {
     const { experiment } = this.#schedule
-    const problem = deedProblem(deed, experiment, protocolOf(experiment.protocol))
+    const problem = interventionProblem(intervention, experiment, protocolOf(experiment.protocol))
     if (problem !== null) throw new Refusal(phrase`deed.${problem}`)
     this.#toGap(phrase`do that`)
     if (this.isFinishing)
       throw new Refusal(phrase`The workload has ended: no more faults or interventions are accepted.`)
-    const vain = this.#simulation.problemOf(deed)
+    const vain = this.#simulation.problemOf(intervention)
     if (vain !== null) throw new Refusal(phrase`The intervention had no effect: ${vain}.`)
-    this.#simulation.act(deed)
-    this.#schedule.onDeed({ ...deed, atMs: this.#simulation.nowUs / 1000 })
+    this.#simulation.act(intervention)
+    this.#schedule.onIntervention({ ...intervention, atMs: this.#simulation.nowUs / 1000 })
   }
 
   /** What hands can reach now. */
-  underWay(): UnderWay {
+  underWay(): InFlight {
     const { atUs, underWay, nodes } = this.#simulation.moment
     const timers = [...nodes].flatMap(([node, { timers: set }]) =>
       [...set].map(([timer, dueUs]) => ({ node, timer, dueUs })),

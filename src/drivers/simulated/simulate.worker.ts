@@ -3,7 +3,7 @@ import { thisThread } from '#platform/threads.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import type { NodeId } from '../../core/model/identity.ts'
-import type { DeedAction } from '../../core/model/intervention.ts'
+import type { InterventionAction } from '../../core/model/intervention.ts'
 import { startSimulatedRun } from './simulated-run.ts'
 import { answerCalls, type Port } from '../../platform/worker-call.ts'
 
@@ -22,7 +22,7 @@ const simulation = startSimulatedRun(experiment, tracePort, {
 const calls = {
   inject: (fault: Fault) => simulation.inject(fault),
   heal: (id: string) => simulation.heal(id),
-  act: (deed: DeedAction) => simulation.act(deed),
+  act: (intervention: InterventionAction) => simulation.act(intervention),
   underWay: () => simulation.underWay(),
   pause: () => simulation.pause(),
   resume: () => simulation.resume(),

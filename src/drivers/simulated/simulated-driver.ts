@@ -34,7 +34,7 @@ export function startSimulated(experiment: Experiment, tracePort: Port, listener
     resume: () => call('resume'),
     inject: (fault) => call('inject', fault),
     heal: (id) => call('heal', id),
-    act: (deed) => call('act', deed),
+    act: (intervention) => call('act', intervention),
     underWay: () => call('underWay'),
     finish: () => call('finish'),
     tables: (node) => call('tables', node),

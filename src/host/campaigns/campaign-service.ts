@@ -14,7 +14,7 @@ const frameMsMin = 500
 const frameShareMax = 0.05
 
 /** The one campaign of the screen. It stays in its file until the next one begins, so it can go on however the lab ended. */
-export class CampaignDesk {
+export class CampaignService {
   readonly #path: string
   readonly #tell: (state: CampaignState) => void
   /** Invariant: its file is open only while it goes on. */

@@ -16,7 +16,7 @@ import { CampaignFile } from './campaign-file.ts'
 import { campaignResult } from './campaign-result.ts'
 import { cellBaselines, type CellBaselines } from './cell-baselines.ts'
 import { cellsOf, runCountOf, seedExperiment, type Cell } from './cells.ts'
-import { shareOut, type CrewOptions } from './worker-pool.ts'
+import { distribute, type PoolOptions } from './worker-pool.ts'
 import { runSeed } from './seed-run.ts'
 import { settingText } from './setting-text.ts'
 
@@ -31,11 +31,11 @@ export interface SeedWork {
 }
 
 /** Whoever carries the runs of a campaign out, until all are taken, or until a signal or a failure ends it early. */
-export type SeedCrew = (work: SeedWork, options: CrewOptions) => Promise<void>
+export type SeedPool = (work: SeedWork, options: PoolOptions) => Promise<void>
 
 /** The threads of this machine. */
-const threads: SeedCrew = ({ plan, cells, baselines, places, take }, options) =>
-  shareOut(
+const threads: SeedPool = ({ plan, cells, baselines, places, take }, options) =>
+  distribute(
     places,
     async (call, [cell, seed]) =>
       call('seed', seedExperiment(cells[cell]!, seed, plan.swarm), (await baselines(call))[cell]),
@@ -43,8 +43,8 @@ const threads: SeedCrew = ({ plan, cells, baselines, places, take }, options) =>
     options,
   )
 
-export interface CampaignOptions extends CrewOptions {
-  readonly crew?: SeedCrew | undefined
+export interface CampaignOptions extends PoolOptions {
+  readonly crew?: SeedPool | undefined
   readonly onProgress?: (progress: CampaignProgress) => void
 }
 
@@ -92,7 +92,7 @@ export class Campaign {
   }
 
   /** Does what is left. A signal ends it early; what was done by then counts. */
-  async run({ crew = threads, onProgress, ...options }: CampaignOptions): Promise<void> {
+  async run({ crew: pool = threads, onProgress, ...options }: CampaignOptions): Promise<void> {
     const of = runCountOf(this.plan)
     let { done, failed } = this.#file.count()
     if (done >= of) return
@@ -116,7 +116,7 @@ export class Campaign {
       this.#file.saveDeadline(deadlineMs)
     })
     const work = { plan: this.plan, cells: this.#cells, baselines, places: this.#missing(), take }
-    await crew(work, options).catch((error: unknown) => {
+    await pool(work, options).catch((error: unknown) => {
       if (options.signal?.aborted !== true) throw error
     })
   }

@@ -8,11 +8,11 @@ import type { Baseline } from '../../core/measure/meter.ts'
 import { sentence } from '../../core/model/sentence.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
-import { RunningJudge } from '../recording/run-checker.ts'
+import { RunChecker } from '../recording/run-checker.ts'
 
 /** One seed of a campaign, carried out and judged; nobody holds its trace. `baseline` defaults to the experiment's own. */
 export function runSeed(experiment: Experiment, baseline?: Baseline): SeedResult {
-  const judge = new RunningJudge(experiment, baseline)
+  const judge = new RunChecker(experiment, baseline)
   const setup = { ...runSetup(experiment), fingerprinted: false }
   const weight = new MessageWeight()
   const simulation = new Simulation(setup, (event) => {

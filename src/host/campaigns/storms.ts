@@ -9,7 +9,7 @@ import type { Mutant, Protocol, StormHint } from '../../core/protocol/contract.t
 import { protocols } from '../../core/protocol/registry.ts'
 import { allOf, type WatchedOptions } from './worker-pool.ts'
 
-const seedsPerPortion = 50
+const seedsPerBatch = 50
 const latestGenerator = 2
 
 interface StormOptions extends WatchedOptions {
@@ -33,10 +33,10 @@ export async function stormCampaign(campaign: StormCampaign): Promise<StormsDone
   const { workload, generator = latestGenerator } = campaign
   const chosen = serving(chosenProtocols(campaign.protocols), workload)
   const upTo = campaign.from + campaign.seeds - 1
-  const portions = chosen.flatMap(({ id }) =>
-    Array.from({ length: Math.ceil(campaign.seeds / seedsPerPortion) }, (_, i) => {
-      const from = campaign.from + i * seedsPerPortion
-      const last = Math.min(upTo, from + seedsPerPortion - 1)
+  const batches = chosen.flatMap(({ id }) =>
+    Array.from({ length: Math.ceil(campaign.seeds / seedsPerBatch) }, (_, i) => {
+      const from = campaign.from + i * seedsPerBatch
+      const last = Math.min(upTo, from + seedsPerBatch - 1)
       return {
         kind: 'storms' as const,
         protocol: id,
@@ -46,7 +46,7 @@ export async function stormCampaign(campaign: StormCampaign): Promise<StormsDone
       }
     }),
   )
-  const done = await allOf(portions, (call, portion) => call('storms', portion), campaign)
+  const done = await allOf(batches, (call, batch) => call('storms', batch), campaign)
   return chosen.map(({ id }) => {
     const own = done.filter(({ protocol }) => protocol === id)
     return {
@@ -65,7 +65,7 @@ export async function stormCampaign(campaign: StormCampaign): Promise<StormsDone
 export function detectionCampaign(
   options: StormOptions & { readonly seedsMax: number },
 ): Promise<Detection[]> {
-  const portions = chosenProtocols(options.protocols).flatMap(({ id, mutants }) =>
+  const batches = chosenProtocols(options.protocols).flatMap(({ id, mutants }) =>
     mutants.map(({ name }) => ({
       kind: 'detection' as const,
       protocol: id,
@@ -73,7 +73,7 @@ export function detectionCampaign(
       seedsMax: options.seedsMax,
     })),
   )
-  return allOf(portions, (call, portion) => call('detection', portion), options)
+  return allOf(batches, (call, batch) => call('detection', batch), options)
 }
 
 /** The rows as a document. */

@@ -4,13 +4,13 @@ import { phrase } from '../../core/model/sentence.ts'
 import { caller, type Caller } from '../../platform/worker-call.ts'
 import type { CampaignCalls } from './campaign.worker.ts'
 
-export interface CrewOptions {
+export interface PoolOptions {
   readonly signal?: AbortSignal | undefined
   /** Threads that work at the same time; absent: one a core. */
   readonly workers?: number | undefined
 }
 
-export interface WatchedOptions extends CrewOptions {
+export interface WatchedOptions extends PoolOptions {
   readonly progress?: (done: number, of: number) => void
 }
 
@@ -37,11 +37,11 @@ type Work<P, R> = (call: Caller<CampaignCalls>, piece: P) => Promise<R>
  * Hands pieces of work out to threads, one at a time to each, and takes every result once, as it comes. A signal ends the
  * threads in the midst of their pieces, and the whole with a refusal.
  */
-export async function shareOut<P, R>(
+export async function distribute<P, R>(
   pieces: Iterable<P>,
   work: Work<P, R>,
   take: (result: R, piece: P) => void,
-  { signal, workers = coreCount }: CrewOptions,
+  { signal, workers = coreCount }: PoolOptions,
 ): Promise<void> {
   const left = pieces[Symbol.iterator]()
   let isOver = false
@@ -72,7 +72,7 @@ export async function allOf<P, R>(
 ): Promise<R[]> {
   const results = new Array<R>(pieces.length)
   let done = 0
-  await shareOut(
+  await distribute(
     pieces.entries(),
     (call, [, piece]) => work(call, piece),
     (result, [place]) => {

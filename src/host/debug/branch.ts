@@ -2,13 +2,13 @@ import { Refusal } from '../../contract/refusal.ts'
 import { branchOf, branchProblem, type BranchChange } from '../../core/debug/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { protocolOf } from '../../core/experiment/run-setup.ts'
-import type { Deed } from '../../core/model/intervention.ts'
+import type { Intervention } from '../../core/model/intervention.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { TraceComparison } from '../../core/debug/replay/trace-comparison.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Beginning, RunOptions } from '../../drivers/driver.ts'
 import type { RecordedRun } from '../recording/recorded-run.ts'
-import { repeatable, restepSetups } from './replay-setup.ts'
+import { repeatable, replaySetups } from './replay-setup.ts'
 import { runExperiment } from '../run/run-experiment.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { provenTo } from './run-moment.ts'
@@ -54,7 +54,7 @@ async function beginningOf(
       onProgress?.({ phase: 'running', nowUs: (atUs * eventCount) / of, eventCount, check: null }),
     signal,
   })
-  const { before } = restepSetups(file.record)
+  const { before } = replaySetups(file.record)
   return {
     events: file.events(0, stepper.seq),
     moment: { ...stepper.moment, atUs },
@@ -80,12 +80,14 @@ function checkBeginning(file: RunFile, events: readonly TraceEvent[], atUs: numb
 }
 
 /** Whether there is such a message, and whether nodes can change that setting while they run, shows only then. */
-function checkEffect(events: readonly TraceEvent[], changes: readonly Deed[]): void {
-  const wanted = changes.map(({ atMs: _, ...deed }) => JSON.stringify(deed))
+function checkEffect(events: readonly TraceEvent[], changes: readonly Intervention[]): void {
+  const wanted = changes.map(({ atMs: _, ...intervention }) => JSON.stringify(intervention))
   for (const event of events) {
     if (event.kind !== 'intervened' || event.isVain !== true) continue
-    const deed = JSON.stringify(event.deed)
-    if (wanted.includes(deed))
-      throw new Refusal(phrase`At ${event.timeUs / 1_000_000} s the intervention has no target: ${deed}.`)
+    const intervention = JSON.stringify(event.deed)
+    if (wanted.includes(intervention))
+      throw new Refusal(
+        phrase`At ${event.timeUs / 1_000_000} s the intervention has no target: ${intervention}.`,
+      )
   }
 }

@@ -4,10 +4,10 @@ import type { TablePage } from '../../contract/session.ts'
 import { differingKeys } from '../../core/measure/differing-keys.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { divergenceOf } from '../../core/debug/replay/divergence.ts'
-import type { Restepper } from '../../core/debug/replay/replayer.ts'
-import type { SteppedNode } from '../../core/debug/replay/replayed-node.ts'
+import type { Replayer } from '../../core/debug/replay/replayer.ts'
+import type { ReplayedNode } from '../../core/debug/replay/replayed-node.ts'
 import { openRunFile } from '../recording/run-file.ts'
-import { KeptStates } from './state-cache.ts'
+import { StateCache } from './state-cache.ts'
 import { runCauses } from './run-causes.ts'
 import { steppedRun } from './run-moment.ts'
 import { divergenceRefusal } from './run-version.ts'
@@ -17,27 +17,27 @@ import type { States, WrittenRun } from './replayed-run.ts'
 const rowsMax = 200
 
 /** A run as the desk gets it. */
-interface DeskRun {
+interface DebuggedRun {
   /** As far as it is written just now. */
   readonly written: () => WrittenRun
   readonly states: States
   readonly close?: () => void
 }
 
-interface Opened extends DeskRun {
+interface Opened extends DebuggedRun {
   readonly path: string
   readonly giveUp: AbortController
   /** Where the last moment left it: a later one begins there. */
-  stepper: Restepper | null
+  stepper: Replayer | null
 }
 
 /** Shows what the nodes of recorded runs held and why, one moment after the other, as somebody goes through a run. */
-export class MomentDesk {
-  readonly #runAt: (path: string) => DeskRun
+export class DebugService {
+  readonly #runAt: (path: string) => DebuggedRun
   #opened: Opened | null = null
   #last: Promise<unknown> = Promise.resolve()
 
-  constructor(runAt: (path: string) => DeskRun) {
+  constructor(runAt: (path: string) => DebuggedRun) {
     this.#runAt = runAt
   }
 
@@ -98,19 +98,19 @@ export class MomentDesk {
 }
 
 /** The desk for whole runs. `labFolder`: where this lab keeps its key. */
-export function fileDesk(labFolder: string): MomentDesk {
-  return new MomentDesk((path) => {
+export function fileDebugService(labFolder: string): DebugService {
+  return new DebugService((path) => {
     const file = openRunFile(path, 'trusting')
-    return { written: () => file, states: new KeptStates(file, path, labFolder), close: () => file.close() }
+    return { written: () => file, states: new StateCache(file, path, labFolder), close: () => file.close() }
   })
 }
 
-async function stepTo(opened: Opened, timeUs: number): Promise<Restepper> {
+async function stepTo(opened: Opened, timeUs: number): Promise<Replayer> {
   const { written, states, stepper: from, giveUp } = opened
   return (opened.stepper = await steppedRun(written(), timeUs, { states, from, signal: giveUp.signal }))
 }
 
-function momentNode(node: string, stepped: SteppedNode): MomentNode {
+function momentNode(node: string, stepped: ReplayedNode): MomentNode {
   const { isUp: up, isPaused: paused, disk } = stepped.now
   const tables = [...disk].map(([table, rows]): TablePage => {
     const sorted = [...rows].sort(([a], [b]) => (a < b ? -1 : 1)).slice(-rowsMax)

@@ -1,12 +1,12 @@
-import { eventsAheadMax, type Foresight, type ForeseenStep } from '../../contract/run.ts'
+import { eventsAheadMax, type ExploreResult, type ForeseenStep } from '../../contract/run.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
-import { lookAhead } from '../../core/debug/explore/explore.ts'
+import { explore } from '../../core/debug/explore/explore.ts'
 import { allFaults } from '../../core/experiment/all-faults.ts'
 import type { BranchChange } from '../../core/debug/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { protocolOf } from '../../core/experiment/run-setup.ts'
-import type { Sight } from '../../core/debug/explore/explorer.ts'
+import type { SearchResult } from '../../core/debug/explore/explorer.ts'
 import { phrase, sentence, type Language, type Sentence } from '../../core/model/sentence.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { eventSentences } from '../../core/narrative/event-sentences.ts'
@@ -20,7 +20,7 @@ import { requireReproducible } from './run-version.ts'
 /** Some hundred megabytes. */
 const statesMax = 500_000
 
-export interface ForesightQuestion {
+export interface ExploreRequest {
   readonly atUs: number
   /** How many events ahead. */
   readonly steps: number
@@ -32,17 +32,17 @@ export interface ForesightQuestion {
 
 export const usualBounds = { crashes: 0, seconds: 20 }
 
-interface ForesightOptions {
+interface ExploreOptions {
   readonly signal?: AbortSignal | undefined
-  readonly onProgress?: (sight: Sight) => void
+  readonly onProgress?: (sight: SearchResult) => void
 }
 
 /** Whether anything can go wrong within the next events after a moment of a simulated run. Refuses a run or a moment of which nobody could tell. */
-export async function foresightOf(
+export async function exploreRun(
   record: RunRecord,
-  { atUs, steps, crashes, seconds }: ForesightQuestion,
-  { signal, onProgress }: ForesightOptions = {},
-): Promise<Foresight> {
+  { atUs, steps, crashes, seconds }: ExploreRequest,
+  { signal, onProgress }: ExploreOptions = {},
+): Promise<ExploreResult> {
   const experiment = repeatable(record)
   refuseMoment(record, experiment, atUs)
   refuseNumber('steps', steps, 1, eventsAheadMax)
@@ -50,7 +50,7 @@ export async function foresightOf(
   await requireReproducible(record, signal)
   const untilMs = performance.now() + seconds * 1000
   const bounds = { events: steps, crashes, states: statesMax }
-  const { violation, change, ...sight } = await lookAhead(experiment, atUs, bounds, async (seen) => {
+  const { violation, change, ...sight } = await explore(experiment, atUs, bounds, async (seen) => {
     onProgress?.(seen)
     await breath(signal)
     return performance.now() < untilMs
@@ -89,9 +89,9 @@ function refuseNumber(name: string, value: number, min: number, max: number): vo
 }
 
 /** What leads to a violation: what happened to nodes, and what they made of it as far as people are told. */
-function stepsOf(way: readonly TraceEvent[], explain: Explain): ForeseenStep[] {
+function stepsOf(path: readonly TraceEvent[], explain: Explain): ForeseenStep[] {
   const steps: { readonly event: ForeseenStep['event']; readonly then: ForeseenStep['then'][number][] }[] = []
-  for (const event of way) {
+  for (const event of path) {
     if (event.kind === 'wrote' || event.kind === 'synced' || event.kind === 'sent') continue
     if (event.kind === 'noted') steps.at(-1)?.then.push(...narrate(event, explain))
     else {
@@ -103,7 +103,7 @@ function stepsOf(way: readonly TraceEvent[], explain: Explain): ForeseenStep[] {
 }
 
 /** What a program is told: sentences in words. */
-export interface ShownForesight extends Pick<Foresight, 'states' | 'depth'> {
+export interface ShownExploration extends Pick<ExploreResult, 'states' | 'depth'> {
   readonly violation: {
     readonly check: string
     readonly rule: string
@@ -113,7 +113,10 @@ export interface ShownForesight extends Pick<Foresight, 'states' | 'depth'> {
   } | null
 }
 
-export function shownForesight({ states, depth, violation }: Foresight, language: Language): ShownForesight {
+export function shownExploration(
+  { states, depth, violation }: ExploreResult,
+  language: Language,
+): ShownExploration {
   const say = (one: Sentence): string => speak(one, language)
   if (violation === null) return { states, depth, violation }
   const { check, rule, change } = violation
@@ -122,8 +125,8 @@ export function shownForesight({ states, depth, violation }: Foresight, language
 }
 
 /** The same for people. */
-export function foresightLines(found: Foresight, steps: number, language: Language): string[] {
-  const { states, depth, violation } = shownForesight(found, language)
+export function explorationLines(found: ExploreResult, steps: number, language: Language): string[] {
+  const { states, depth, violation } = shownExploration(found, language)
   if (violation === null)
     return [
       speak(sentence(`explore.${found.isWhole ? 'nothing' : 'bound'}`, { steps, states, depth }), language),

@@ -3,7 +3,7 @@ import { experimentProblem } from '../../core/experiment/validation/experiment-p
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { protocolOf, runSetup } from '../../core/experiment/run-setup.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import type { RestepSetup } from '../../core/debug/replay/replayer.ts'
+import type { ReplaySetup } from '../../core/debug/replay/replayer.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
 import { signaturesOf } from '../run/driver-of.ts'
 
@@ -21,23 +21,23 @@ export function repeatable({ experiment }: Pick<RunRecord, 'experiment'>): Exper
  * What is needed to step a recorded run again, up to that time and after it. One that was branched off a live run goes on
  * in virtual time, with the signatures of its live nodes.
  */
-export function restepSetups(record: Pick<RunRecord, 'experiment' | 'parent'>): {
-  readonly before: RestepSetup
+export function replaySetups(record: Pick<RunRecord, 'experiment' | 'parent'>): {
+  readonly before: ReplaySetup
   readonly untilUs: number
-  readonly after: RestepSetup
+  readonly after: ReplaySetup
 } {
   const experiment = repeatable(record)
   const { liveUs = 0 } = record.parent ?? {}
   if (liveUs === 0) {
-    const setup = restepSetup(experiment)
+    const setup = replaySetup(experiment)
     return { before: setup, untilUs: Infinity, after: setup }
   }
-  const before = restepSetup({ ...experiment, driver: 'live' })
+  const before = replaySetup({ ...experiment, driver: 'live' })
   return { before, untilUs: liveUs, after: { ...before, driver: 'simulated' } }
 }
 
 /** What is needed to step a recorded run of the experiment again. */
-export function restepSetup(experiment: Experiment): RestepSetup {
+export function replaySetup(experiment: Experiment): ReplaySetup {
   const { driver } = experiment
   return { ...runSetup(experiment), driver, authenticator: signaturesOf(experiment) }
 }

@@ -1,9 +1,9 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import { Restepper, type KeptState } from '../../core/debug/replay/replayer.ts'
+import { Replayer, type KeptState } from '../../core/debug/replay/replayer.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { breath } from '../../platform/event-loop.ts'
-import { restepSetups } from './replay-setup.ts'
+import { replaySetups } from './replay-setup.ts'
 import type { RunHead, RunRecord } from '../recording/recorded-run.ts'
 import type { RunFile } from '../recording/run-file.ts'
 
@@ -24,11 +24,11 @@ export interface SteppingOptions {
   /** From where a kept state spares the way, and where new ones go; absent: it is stepped from its beginning. */
   readonly states?: States
   /** Where an earlier moment of the same run ended: a later one that is near begins there. */
-  readonly from?: Restepper | null
+  readonly from?: Replayer | null
   /** Is shown each event from that time on, as soon as the stepper has seen it. */
   readonly beside?: {
     readonly fromUs: number
-    readonly see: (event: TraceEvent, stepper: Restepper) => void
+    readonly see: (event: TraceEvent, stepper: Replayer) => void
   }
   /** Continue past the first difference, with what the trace records of the diverged nodes. */
   readonly toleratesDivergence?: boolean
@@ -49,23 +49,23 @@ export async function steppedTo(
   file: WrittenRun,
   untilUs: number,
   { states, from = null, beside, toleratesDivergence = false, onProgress, signal }: SteppingOptions = {},
-): Promise<Restepper> {
+): Promise<Replayer> {
   const { experiment } = file.record
   if (experiment.recording === 'light')
     throw new Refusal(
       phrase`This run has a light recording, without messages, timers or writes, so node states and causes are not available.`,
     )
-  const { before, after, untilUs: liveUs } = restepSetups(file.record)
+  const { before, after, untilUs: liveUs } = replaySetups(file.record)
   const aheadUs = from === null ? -1 : untilUs - from.timeUs
   const isNear = aheadUs >= 0 && aheadUs <= nearUs
   const kept = isNear ? null : (states?.before(beside?.fromUs ?? untilUs) ?? null)
   let stepper =
-    from !== null && isNear ? from : new Restepper((kept?.timeUs ?? 0) < liveUs ? before : after, kept)
+    from !== null && isNear ? from : new Replayer((kept?.timeUs ?? 0) < liveUs ? before : after, kept)
   try {
     for (const event of file.after(stepper.seq)) {
       if (event.timeUs > untilUs || (stepper.difference !== null && !toleratesDivergence)) break
       // From here on it went on in virtual time.
-      if (event.timeUs >= liveUs && stepper.timeUs < liveUs) stepper = new Restepper(after, stepper.kept)
+      if (event.timeUs >= liveUs && stepper.timeUs < liveUs) stepper = new Replayer(after, stepper.kept)
       stepper.see(event)
       if (beside !== undefined && event.timeUs >= beside.fromUs) beside.see(event, stepper)
       if (event.seq % keptEvery === 0) states?.put(stepper.kept)

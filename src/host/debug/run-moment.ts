@@ -1,10 +1,10 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { type Language, phrase } from '../../core/model/sentence.ts'
 import { divergenceNotice } from '../../core/debug/replay/divergence.ts'
-import type { Restepper } from '../../core/debug/replay/replayer.ts'
+import type { Replayer } from '../../core/debug/replay/replayer.ts'
 import { shownMoment, type ShownMoment } from '../../core/debug/replay/shown-moment.ts'
 import { speak, wordOf } from '../../core/i18n/speak.ts'
-import { KeptStates } from './state-cache.ts'
+import { StateCache } from './state-cache.ts'
 import { divergenceRefusal, otherVersion } from './run-version.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { steppedTo, type SteppingOptions, type WrittenRun } from './replayed-run.ts'
@@ -22,7 +22,7 @@ export async function runMoment(
   { path, labFolder }: RunPlace,
   options: Omit<SteppingOptions, 'states'> = {},
 ): Promise<ShownMoment> {
-  const states = new KeptStates(file, path, labFolder)
+  const states = new StateCache(file, path, labFolder)
   return shownMoment(await steppedRun(file, atUs, { ...options, states }), atUs)
 }
 
@@ -31,7 +31,7 @@ export async function steppedRun(
   file: WrittenRun,
   atUs: number,
   options: SteppingOptions,
-): Promise<Restepper> {
+): Promise<Replayer> {
   checkMoment(file, atUs)
   return inspectedTo(file, atUs, options)
 }
@@ -46,13 +46,13 @@ export function checkMoment(file: WrittenRun, atUs: number): void {
 }
 
 /** Replays a run for display. Nodes may diverge if another build recorded it; under this build that means a corrupt trace. */
-export function inspectedTo(file: WrittenRun, atUs: number, options: SteppingOptions): Promise<Restepper> {
+export function inspectedTo(file: WrittenRun, atUs: number, options: SteppingOptions): Promise<Replayer> {
   if (otherVersion(file.record) === null) return provenTo(file, atUs, options)
   return steppedTo(file, atUs, { ...options, toleratesDivergence: true })
 }
 
 /** Steps a recorded run again up to and with that moment; refuses one that comes out otherwise. */
-export async function provenTo(file: WrittenRun, atUs: number, options: SteppingOptions): Promise<Restepper> {
+export async function provenTo(file: WrittenRun, atUs: number, options: SteppingOptions): Promise<Replayer> {
   const stepper = await steppedTo(file, atUs, options)
   if (stepper.difference === null) return stepper
   throw divergenceRefusal(file.record, stepper.difference)

@@ -7,7 +7,7 @@ import type {
 } from '../../contract/run.ts'
 import type { MessageSample } from '../../contract/session.ts'
 import { messageMarks } from './message-marks.ts'
-import { MomentDesk } from './debug-service.ts'
+import { DebugService } from './debug-service.ts'
 import { RecentStates } from './recent-states.ts'
 import type { WrittenRun } from './replayed-run.ts'
 
@@ -28,7 +28,7 @@ interface Writer {
 
 /** Answers on the thread that writes the file: a reader on another one would lock the writer out. */
 export function runSoFar(writer: Writer): RunSoFar {
-  const desk = new MomentDesk(() => ({ written: () => writer.written(), states: new RecentStates() }))
+  const service = new DebugService(() => ({ written: () => writer.written(), states: new RecentStates() }))
   async function unlessKept<T>(ask: () => T | Promise<T>): Promise<T | null> {
     try {
       return await ask()
@@ -39,9 +39,9 @@ export function runSoFar(writer: Writer): RunSoFar {
     }
   }
   return {
-    moment: (timeUs) => unlessKept(() => desk.at(writer.path, timeUs)),
-    copies: (timesUs) => unlessKept(() => desk.copies(writer.path, timesUs)),
-    causes: (seq) => unlessKept(() => desk.causes(writer.path, seq)),
+    moment: (timeUs) => unlessKept(() => service.at(writer.path, timeUs)),
+    copies: (timesUs) => unlessKept(() => service.copies(writer.path, timesUs)),
+    causes: (seq) => unlessKept(() => service.causes(writer.path, seq)),
     messages: (question) => unlessKept(() => messageMarks(writer.written(), question)),
     window: (question) => unlessKept(() => writer.written().window(question)),
   }

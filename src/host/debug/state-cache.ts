@@ -1,9 +1,9 @@
 import { inside } from '#platform/files.ts'
-import { keeperAt } from '#platform/signed-cache.ts'
+import { signedCacheAt } from '#platform/signed-cache.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { KeptState } from '../../core/debug/replay/replayer.ts'
 import { appVersion, buildId } from '#platform/shipped.ts'
-import type { Keeper } from '../../platform/signed-cache.ts'
+import type { SignedCache } from '../../platform/signed-cache.ts'
 import { keepBeside, type RunFile } from '../recording/run-file.ts'
 
 /** Another word when a state holds other things: labs of one version may differ. */
@@ -14,11 +14,11 @@ const kind = 'state 4'
  * nearest one. They are sealed with a key of this lab: what another one wrote, or another version, is not looked at, and
  * they are worked out again. So they are where the file cannot be written.
  */
-export class KeptStates {
+export class StateCache {
   readonly #file: RunFile
   readonly #path: string
   readonly #run: string
-  readonly #keeper: Keeper | null
+  readonly #cache: SignedCache | null
   #waiting: { readonly seq: number; readonly atUs: number; readonly bytes: Uint8Array }[] = []
 
   /** `labFolder`: where this lab keeps its key. */
@@ -27,21 +27,21 @@ export class KeptStates {
     this.#file = file
     this.#path = path
     this.#run = `${id} ${fingerprint} ${appVersion()} ${buildId()}`
-    this.#keeper = keeperAt(inside(labFolder, 'kept-states.key'))
+    this.#cache = signedCacheAt(inside(labFolder, 'kept-states.key'))
   }
 
   /** The last state that is no later than that moment. */
   before(timeUs: number): KeptState | null {
     const kept = this.#file.kept(kind, timeUs)
-    if (this.#keeper === null || kept === null) return null
-    return this.#keeper.unseal(this.#nameOf(kept.seq), kept.bytes) as KeptState | null
+    if (this.#cache === null || kept === null) return null
+    return this.#cache.unseal(this.#nameOf(kept.seq), kept.bytes) as KeptState | null
   }
 
   /** Packs a state; `flush` writes it. */
   put(state: KeptState): void {
-    if (this.#keeper === null) return
+    if (this.#cache === null) return
     const { seq, timeUs } = state
-    this.#waiting.push({ seq, atUs: timeUs, bytes: this.#keeper.seal(this.#nameOf(seq), state) })
+    this.#waiting.push({ seq, atUs: timeUs, bytes: this.#cache.seal(this.#nameOf(seq), state) })
   }
 
   flush(): void {

@@ -17,7 +17,7 @@ import type { RecordedOperation } from '../../core/history/recorded-history.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { noWitness, type Verdict } from '../../core/model/verdict.ts'
 import type { HistoryCheckCalls } from './history-check.worker.ts'
-import type { HistoryBenchSetup } from './history-session.ts'
+import type { HistorySessionSetup } from './history-session.ts'
 import type { Exported, ExportRequest } from './history-export.ts'
 import type { HistoryReadOptions, ReadProgress } from './history-file.ts'
 import { caller } from '../../platform/worker-call.ts'
@@ -42,7 +42,7 @@ export interface HistoryOpening extends HistoryReadOptions {
   readonly memoryMb: number
 }
 
-export interface HistoryJudging {
+export interface HistoryCheckSettings {
   /** Id of a model, or `auto`. */
   readonly model: string
   /** The user's own model in place of it: a module of this machine, which is run. Never taken from a page. */
@@ -66,7 +66,7 @@ export const openingDefaults: HistoryOpening = {
   memoryMb: memoryMbOf(),
 }
 
-export const judgingDefaults: HistoryJudging = {
+export const judgingDefaults: HistoryCheckSettings = {
   model: 'auto',
   modelFile: null,
   checks: null,
@@ -96,7 +96,7 @@ export interface OpenedSummary extends HistorySummary {
 /** An operation with the line of the file on which it begins (from 1), null in a run file. */
 export type PlacedOperation = RecordedOperation & { readonly line: number | null }
 
-export interface HistoryJudgement {
+export interface HistoryAssessment {
   /** Id of the model; as it was asked for where the work ended before that was known. */
   readonly model: string
   /** One a check, in the order of the checks. */
@@ -131,7 +131,7 @@ export interface HistoryCheckOptions {
 export interface OpenHistory {
   readonly summary: OpenedSummary
   /** Can be asked again, with another model or other checks; not twice at the same time. */
-  judge(request: Partial<HistoryJudging>, options?: HistoryCheckOptions): Promise<HistoryJudgement>
+  judge(request: Partial<HistoryCheckSettings>, options?: HistoryCheckOptions): Promise<HistoryAssessment>
   operations(from: number, limit: number): Promise<PlacedOperation[]>
   columns(): Promise<HistoryColumns>
   /** Writes it to local files. */
@@ -184,7 +184,7 @@ type BenchThread = ReturnType<typeof startBench>
 
 function startBench(memoryMb: number) {
   const cancelled = sharedNumber()
-  const data: HistoryBenchSetup = { cancelled, memoryMb }
+  const data: HistorySessionSetup = { cancelled, memoryMb }
   const worker = startThread('history-check', import.meta.url, { data, memoryMb })
   const { call, abandon } = caller<HistoryCheckCalls>(worker)
   const thread = {
@@ -265,9 +265,9 @@ function openHistoryOn(thread: BenchThread, summary: OpenedSummary): OpenHistory
 /** Judges; a thread that does not stop when it should, or runs out of memory, is ended, and what is missing is `unknown`. */
 async function judge(
   thread: BenchThread,
-  request: HistoryJudging,
+  request: HistoryCheckSettings,
   { signal, progress }: HistoryCheckOptions,
-): Promise<HistoryJudgement> {
+): Promise<HistoryAssessment> {
   const done: Verdict[] = []
   let [atWork, model] = ['', request.model]
   let reached: BoundReached = 'memory'
@@ -303,7 +303,7 @@ async function judge(
 
 /** Verdicts for the checks whose thread had to be ended. */
 function missing(
-  { checks }: HistoryJudging,
+  { checks }: HistoryCheckSettings,
   model: string,
   atWork: string,
   done: readonly Verdict[],

@@ -1,13 +1,13 @@
 /** An open history, on a thread of its own. */
 import { thisThread } from '#platform/threads.ts'
-import { HistoryBench, type HistoryBenchSetup } from './history-session.ts'
-import type { HistoryOpening, HistoryJudging } from './history-check.ts'
+import { HistorySession, type HistorySessionSetup } from './history-session.ts'
+import type { HistoryOpening, HistoryCheckSettings } from './history-check.ts'
 import type { ExportRequest } from './history-export.ts'
 import { answerCalls } from '../../platform/worker-call.ts'
 import { ChunkQueue } from './chunk-queue.ts'
 
 const { port, data } = thisThread()
-const bench = new HistoryBench(data as HistoryBenchSetup, (progress) =>
+const bench = new HistorySession(data as HistorySessionSetup, (progress) =>
   port.postMessage({ kind: 'progress', progress }),
 )
 const queue = new ChunkQueue()
@@ -18,7 +18,7 @@ const calls = {
     bench.open(name, queue, bytesTotal, opening),
   /** Answers when there is room for the next one; null: that was the last. */
   chunk: (chunk: Uint8Array | null) => queue.push(chunk),
-  judge: (request: HistoryJudging) => bench.judge(request),
+  judge: (request: HistoryCheckSettings) => bench.judge(request),
   operations: (from: number, limit: number) => bench.operations(from, limit),
   columns: () => bench.columns(),
   exportTo: (request: ExportRequest) => bench.exportTo(request),

@@ -5,7 +5,7 @@ import { phrase, type Language, type Sentence } from '../../core/model/sentence.
 import type { Answer, Verdict } from '../../core/model/verdict.ts'
 import { speak } from '../../core/i18n/speak.ts'
 import { verdictStatement } from '../../core/i18n/verdict-text.ts'
-import type { HistoryJudgement, OpenedSummary, PlacedOperation } from './history-check.ts'
+import type { HistoryAssessment, OpenedSummary, PlacedOperation } from './history-check.ts'
 
 export type { Language }
 
@@ -19,7 +19,7 @@ export function overall(verdicts: readonly Verdict[]): Answer {
 export function checkResult(
   file: string,
   summary: OpenedSummary | null,
-  { model, verdicts, cited }: HistoryJudgement,
+  { model, verdicts, cited }: HistoryAssessment,
   language: Language,
 ) {
   return {
@@ -50,7 +50,7 @@ function told(verdict: Verdict, language: Language) {
 /** The same for people: what was read, each verdict with its reasons, and the operations that prove it. */
 export function checkLines(
   summary: OpenedSummary | null,
-  { model, verdicts, cited }: HistoryJudgement,
+  { model, verdicts, cited }: HistoryAssessment,
   language: Language,
 ): string[] {
   return [

@@ -5,7 +5,7 @@ import { Refusal } from '../../contract/refusal.ts'
 import type { Json } from '../../core/base/json.ts'
 import type { BoundReached } from '../../core/check/budget.ts'
 import type { HistoryModel } from '../../core/check/history-check.ts'
-import { checkNamed, judgeHistory, firstMisfit } from '../../core/check/check-history.ts'
+import { checkNamed, checkRecordedHistory, firstMisfit } from '../../core/check/check-history.ts'
 import { unlessNothingSucceeded } from '../../core/check/nothing-succeeded.ts'
 import {
   closestModel,
@@ -27,12 +27,12 @@ import type { Verdict } from '../../core/model/verdict.ts'
 import { fileChunks, readHistory, UnreadableHistory, type FileReading } from './history-file.ts'
 import { memoryText } from './history-check.ts'
 import type {
-  HistoryJudgement,
+  HistoryAssessment,
   HistoryOpening,
   HistoryProgress,
   OpenedSummary,
   PlacedOperation,
-  HistoryJudging,
+  HistoryCheckSettings,
 } from './history-check.ts'
 import { exportHistory, type Exported, type ExportRequest } from './history-export.ts'
 import type { Chunks } from './history-text.ts'
@@ -40,7 +40,7 @@ import { modelOfFile } from './model-module.ts'
 import { historyFileAt } from './store-folder.ts'
 import { textParsers } from './text-parsers.ts'
 
-export interface HistoryBenchSetup {
+export interface HistorySessionSetup {
   /** Raised by the other side when the work is to end. */
   readonly cancelled: Int32Array
   readonly memoryMb: number
@@ -51,8 +51,8 @@ const memoryPart = 0.85
 /** Time between two looks at the memory, and between two reports. */
 const lookMs = 50
 
-export class HistoryBench {
-  readonly #setup: HistoryBenchSetup
+export class HistorySession {
+  readonly #setup: HistorySessionSetup
   readonly #tell: (progress: HistoryProgress) => void
   #name = ''
   /** Estimated size of the history, for engines that do not report their heap. */
@@ -61,7 +61,7 @@ export class HistoryBench {
   #reading: (FileReading & { readonly recorded: RecordedHistory }) | null = null
   #fitting: readonly string[] = []
 
-  constructor(setup: HistoryBenchSetup, tell: (progress: HistoryProgress) => void) {
+  constructor(setup: HistorySessionSetup, tell: (progress: HistoryProgress) => void) {
     this.#setup = setup
     this.#tell = tell
   }
@@ -111,7 +111,7 @@ export class HistoryBench {
     }
   }
 
-  async judge(request: HistoryJudging): Promise<HistoryJudgement> {
+  async judge(request: HistoryCheckSettings): Promise<HistoryAssessment> {
     const model = await this.#model(request)
     const history = beginningWith(this.#historyFor(request), model, this.#initialText(request.initial))
     const names = request.checks?.map((name) => name.toLowerCase()) ?? usualChecks(model)
@@ -131,7 +131,7 @@ export class HistoryBench {
       const startMs = performance.now()
       const untilMs = startMs + (endMs - startMs) / (names.length - done)
       let toldMs = -Infinity
-      const [verdict] = judgeHistory(history, model, {
+      const [verdict] = checkRecordedHistory(history, model, {
         checks: [check],
         level,
         // The clock is the bound here: a number of steps would only be another one, and nobody has asked for it.
@@ -165,7 +165,7 @@ export class HistoryBench {
     return historyColumns(this.#opened().history)
   }
 
-  #historyFor({ modelFile }: HistoryJudging): RecordedHistory {
+  #historyFor({ modelFile }: HistoryCheckSettings): RecordedHistory {
     return modelFile === null ? this.#opened().history : this.#opened().recorded
   }
 
@@ -180,7 +180,7 @@ export class HistoryBench {
     return this.#reading
   }
 
-  async #model(request: HistoryJudging): Promise<HistoryModel> {
+  async #model(request: HistoryCheckSettings): Promise<HistoryModel> {
     const { model: wanted, modelFile } = request
     const history = this.#historyFor(request)
     const { lines } = this.#opened()

@@ -1,5 +1,5 @@
 import type { GivenAnswer } from '../../core/lab/answers.ts'
-import type { GradedStep, HandInGrade } from '../../core/lab/submission.ts'
+import type { GradedStep, SubmissionGrade } from '../../core/lab/submission.ts'
 import { answerText, questionName, stepName } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { phrase, type Language, type Sentence } from '../../core/model/sentence.ts'
@@ -45,14 +45,14 @@ class ClassTable {
     return [...names, phrase`steps passed`, phrase`remarks`].map((name) => this.#say(name))
   }
 
-  head({ file, student, lab, madeAt, passed, steps, remarks }: HandInGrade): string[] {
+  head({ file, student, lab, madeAt, passed, steps, remarks }: SubmissionGrade): string[] {
     const done = phrase`${steps.filter((step) => step.passed).length} of ${steps.length}`
     const said = remarks.map((remark) => this.#say(remark)).join(' ')
     const title = titleOf(lab, this.#labs, this.#language)
     return [file, student, title, madeAt, this.yesOrNo(passed), this.#say(done), said]
   }
 
-  columns({ step: id }: GradedStep, { lab: labId }: HandInGrade): string[] {
+  columns({ step: id }: GradedStep, { lab: labId }: SubmissionGrade): string[] {
     const lab = this.#labs.find((one) => one.id === labId && one.steps.some((step) => step.id === id))!
     const title = lab.title[this.#language]
     const step = askingStep(id, labId, this.#labs)
@@ -63,7 +63,7 @@ class ClassTable {
     )
   }
 
-  cells(step: GradedStep, grade: HandInGrade): [column: string, cell: string][] {
+  cells(step: GradedStep, grade: SubmissionGrade): [column: string, cell: string][] {
     const [first, last] = this.columns(step, grade)
     if (last === undefined) return [[first!, this.yesOrNo(step.passed)]]
     const asked = askingStep(step.step, grade.lab, this.#labs)!

@@ -1,19 +1,19 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { classQuestions, comparedGrades } from '../../core/lab/class-table.ts'
-import type { ClassQuestion, HandInGrade } from '../../core/lab/submission.ts'
+import type { ClassQuestion, SubmissionGrade } from '../../core/lab/submission.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import type { Sentence } from '../../core/model/sentence.ts'
-import { gradeHandIn } from './submission-grading.ts'
+import { gradeSubmission } from './submission-grading.ts'
 
 /** A hand-in that could not be graded, and why. */
-export interface RefusedHandIn {
+export interface RefusedSubmission {
   readonly file: string
   readonly problem: Sentence
 }
 
 export interface ClassGrading {
-  readonly grades: readonly HandInGrade[]
-  readonly refused: readonly RefusedHandIn[]
+  readonly grades: readonly SubmissionGrade[]
+  readonly refused: readonly RefusedSubmission[]
   /** What most got wrong first. */
   readonly questions: readonly ClassQuestion[]
 }
@@ -30,12 +30,12 @@ export async function gradeClass(
   labs: readonly Lab[],
   { signal, onProgress }: GradingOptions = {},
 ): Promise<ClassGrading> {
-  const grades: HandInGrade[] = []
-  const refused: RefusedHandIn[] = []
+  const grades: SubmissionGrade[] = []
+  const refused: RefusedSubmission[] = []
   for (const [index, { file, read }] of files.entries()) {
     onProgress?.(file, index)
     try {
-      grades.push(await gradeHandIn(file, read(), labs, signal))
+      grades.push(await gradeSubmission(file, read(), labs, signal))
     } catch (error) {
       if (!(error instanceof Refusal) || signal?.aborted === true) throw error
       refused.push({ file, problem: error.sentence })

@@ -136,7 +136,7 @@ function judge(
   folder: string,
   answers: { readonly [step: string]: LabAnswer } | null,
 ): readonly LabCheckItem[] | null {
-  if (step.kind === 'experiment') return judgeRun(step, folder)
+  if (step.kind === 'experiment') return checkRun(step, folder)
   if (step.kind !== 'question') return null
   const given = answers?.[step.id]
   if (given === undefined) return [{ passed: false, sentence: phrase`no answer in ${answersName}` }]
@@ -149,7 +149,7 @@ function judge(
   ]
 }
 
-function judgeRun(step: ExperimentStep, folder: string): readonly LabCheckItem[] {
+function checkRun(step: ExperimentStep, folder: string): readonly LabCheckItem[] {
   const [path, other] = [step.id, step.against].map((id) => inside(folder, `${id}${ending}`)) as [
     string,
     string,

@@ -4,7 +4,7 @@ import { temporaryFolder } from '#platform/folders.ts'
 import { buildId } from '#platform/shipped.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
 import { isObject } from '../../contract/guard/field.ts'
-import { handInGuard, handInKind } from '../../contract/guard/submission-guard.ts'
+import { submissionGuard, handInKind } from '../../contract/guard/submission-guard.ts'
 import { refuseNewerFormat } from '../../contract/guard/newer-format.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
@@ -12,7 +12,13 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { AskingStep, LabAnswer } from '../../core/lab/answers.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import type { LabRun } from '../../core/lab/evidence.ts'
-import type { GradedStep, HandedRun, HandIn, HandInGrade, RunProof } from '../../core/lab/submission.ts'
+import type {
+  GradedStep,
+  HandedRun,
+  Submission,
+  SubmissionGrade,
+  RunProof,
+} from '../../core/lab/submission.ts'
 import { forStudent } from '../../core/lab/for-student.ts'
 import type { ExperimentStep, Lab, LabStep } from '../../core/lab/lab.ts'
 import { stepName } from '../../core/lab/lab-names.ts'
@@ -28,10 +34,10 @@ import { isEvidence, judgedHistory } from './lab-history.ts'
 import { findLab } from './labs.ts'
 
 /** A file that was handed in, or a refusal that says what is wrong with it. */
-export function openHandIn(text: string): HandIn {
+export function openSubmission(text: string): Submission {
   const value = parsed(text)
   refuseNewerFormat(value, 1)
-  const { runs, ...rest } = guarded(handInGuard, value)
+  const { runs, ...rest } = guarded(submissionGuard, value)
   const complete: { [step: string]: HandedRun } = {}
   for (const [step, run] of Object.entries(runs))
     complete[step] = { ...run, experiment: recordedExperiment(run.experiment) }
@@ -53,13 +59,13 @@ function parsed(text: string): unknown {
 }
 
 /** Carries every run out again and judges what comes out. `file`: as the teacher knows it. `labs`: current revisions first. */
-export async function gradeHandIn(
+export async function gradeSubmission(
   file: string,
   text: string,
   labs: readonly Lab[],
   signal?: AbortSignal,
-): Promise<HandInGrade> {
-  const handed = openHandIn(text)
+): Promise<SubmissionGrade> {
+  const handed = openSubmission(text)
   const { revision, remarks: onRevision } = revisionFor(handed, labs)
   const lab = forStudent(revision, handed.student)
   const runs = new GradedRuns(handed, signal)
@@ -80,7 +86,7 @@ export async function gradeHandIn(
 
 /** The revision that a submission was done for, or else the current one. */
 function revisionFor(
-  { lab: { id, hash }, runs }: HandIn,
+  { lab: { id, hash }, runs }: Submission,
   labs: readonly Lab[],
 ): { revision: Lab; remarks: Sentence[] } {
   const current = findLab(labs, id)
@@ -111,7 +117,7 @@ function remarksOn(steps: readonly GradedStep[], lab: Lab): Sentence[] {
 async function gradeStep(
   step: LabStep,
   lab: Lab,
-  handed: HandIn,
+  handed: Submission,
   runs: GradedRuns,
 ): Promise<GradedStep | null> {
   if (step.kind === 'story' || step.kind === 'explanation') return null
@@ -166,9 +172,9 @@ function missing(step: Sentence): GradedStep['items'][number] {
 }
 
 /** A schedule has round times. Whoever presses a button hits a moment that nobody else hits. */
-function isHandmade(asked: Experiment, { faults, deeds = [] }: Experiment): boolean {
+function isHandmade(asked: Experiment, { faults, deeds: interventions = [] }: Experiment): boolean {
   const own = new Set([...asked.faults, ...(asked.deeds ?? [])].map(({ atMs }) => atMs))
-  return [...faults, ...deeds].some(({ atMs }) => atMs % 10 !== 0 && !own.has(atMs))
+  return [...faults, ...interventions].some(({ atMs }) => atMs % 10 !== 0 && !own.has(atMs))
 }
 
 interface RunAgain {
@@ -181,12 +187,12 @@ const eventsMax = 1_500_000
 
 /** The runs of one hand-in, each carried out once more when it is first asked for. */
 class GradedRuns {
-  readonly #runs: HandIn['runs']
+  readonly #runs: Submission['runs']
   readonly #signal: AbortSignal | undefined
   readonly #again = new Map<string, RunAgain>()
   readonly #closing: (() => void)[] = []
 
-  constructor({ runs }: HandIn, signal: AbortSignal | undefined) {
+  constructor({ runs }: Submission, signal: AbortSignal | undefined) {
     this.#runs = runs
     this.#signal = signal
   }

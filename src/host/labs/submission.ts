@@ -1,7 +1,7 @@
 import type { FileContent } from '../../contract/api.ts'
 import type { LabProgress } from '../../contract/lab.ts'
 import { Refusal } from '../../contract/refusal.ts'
-import type { HandedRun, HandIn } from '../../core/lab/submission.ts'
+import type { HandedRun, Submission } from '../../core/lab/submission.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { LibraryThread } from '../library/library-thread.ts'
@@ -28,7 +28,7 @@ export async function handIn(
     }
   }
   if (Object.keys(handed).length === 0) throw new Refusal(phrase`${lab.id}: there is no run to submit yet.`)
-  const content: HandIn = {
+  const content: Submission = {
     kind: 'faultline-hand-in',
     format: 1,
     student,

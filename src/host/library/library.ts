@@ -15,7 +15,7 @@ import type { FileContent } from '../../contract/api.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type {
   EventWindow,
-  Foresight,
+  ExploreResult,
   LibraryProgress,
   MessageQuestion,
   ReportFormat,
@@ -38,7 +38,7 @@ import type { TurningPoints } from '../../core/debug/turning-point/turning-point
 import { type Language, phrase } from '../../core/model/sentence.ts'
 import type { RunProgress } from '../../drivers/driver.ts'
 import type { ExperimentStep, Lab, LabCheckResult } from '../../core/lab/lab.ts'
-import type { HandedRun, HandInGrade } from '../../core/lab/submission.ts'
+import type { HandedRun, SubmissionGrade } from '../../core/lab/submission.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
 import { factsOf, type Facts } from '../../core/lab/facts.ts'
 import type { Measures } from '../../core/measure/measures.ts'
@@ -56,10 +56,10 @@ import { noteBranch } from '../debug/branch-notes.ts'
 import { runFamily } from '../debug/run-family.ts'
 import { partingOf } from '../debug/run-comparison.ts'
 import { branchRun } from '../debug/branch.ts'
-import { fileDesk, type MomentDesk } from '../debug/debug-service.ts'
+import { fileDebugService, type DebugService } from '../debug/debug-service.ts'
 import { runEnding as ending } from '../recording/unfinished-runs.ts'
 import { recoverRun } from '../recording/recovered-run.ts'
-import { gradeHandIn } from '../labs/submission-grading.ts'
+import { gradeSubmission } from '../labs/submission-grading.ts'
 import { handedRun } from '../labs/submitted-run.ts'
 import { storyOfRecord } from '../recording/run-story.ts'
 import { summarizeAndClose, withResolvedOrigins } from './file-summary.ts'
@@ -90,7 +90,7 @@ export class Library {
   readonly #index: RunIndex
   /** Opened last, because events are asked for page by page; two runs may be looked at side by side. */
   readonly #open = new Map<string, RunFile>()
-  readonly #moments: MomentDesk
+  readonly #moments: DebugService
   readonly #studies: RunStudies
   /** Labs whose secret was found out. */
   #found: readonly string[] = []
@@ -100,7 +100,7 @@ export class Library {
   constructor(folders: LibraryFolders, tell: (progress: LibraryProgress) => void = () => undefined) {
     this.#folders = folders
     this.#tell = tell
-    this.#moments = fileDesk(folderOf(folders.runs))
+    this.#moments = fileDebugService(folderOf(folders.runs))
     this.#index = new RunIndex(inside(folderOf(folders.runs), 'summary-cache'), (path) =>
       summarizeAndClose(this.#read(path)),
     )
@@ -189,7 +189,7 @@ export class Library {
     return this.#studies.turningPoints(this.#opened(id).record)
   }
 
-  lookAhead(id: string, atUs: number, steps: number): Promise<Foresight> {
+  lookAhead(id: string, atUs: number, steps: number): Promise<ExploreResult> {
     return this.#studies.lookAhead(this.#opened(id).record, atUs, steps)
   }
 
@@ -375,11 +375,11 @@ export class Library {
   }
 
   /** Grades one file that a learner handed in; `cancel` stops it. */
-  async grade({ name, content, encoding }: FileContent, labs: readonly Lab[]): Promise<HandInGrade> {
+  async grade({ name, content, encoding }: FileContent, labs: readonly Lab[]): Promise<SubmissionGrade> {
     const { signal } = (this.#work = new AbortController())
     try {
       const text = decodeText(bytesOf(content, encoding), writtenBytesMax.submission)
-      return await gradeHandIn(name, text, labs, signal)
+      return await gradeSubmission(name, text, labs, signal)
     } catch (error) {
       throw error instanceof Refusal ? new Refusal(phrase`${name}: ${error.sentence}`) : error
     }

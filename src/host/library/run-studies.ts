@@ -1,7 +1,7 @@
-import type { Foresight, LibraryProgress, ReportFormat } from '../../contract/run.ts'
+import type { ExploreResult, LibraryProgress, ReportFormat } from '../../contract/run.ts'
 import type { TurningPoints } from '../../core/debug/turning-point/turning-point.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
-import { foresightOf, usualBounds } from '../debug/explore.ts'
+import { exploreRun, usualBounds } from '../debug/explore.ts'
 import { shrinkRun } from '../debug/shrink.ts'
 import { tellsDecision, toldTurningPoints, turningPointsOf } from '../debug/turning-point.ts'
 import type { RecordedRun, RunRecord } from '../recording/recorded-run.ts'
@@ -50,10 +50,10 @@ export class RunStudies {
     return this.#decided.found
   }
 
-  lookAhead(record: RunRecord, atUs: number, steps: number): Promise<Foresight> {
+  lookAhead(record: RunRecord, atUs: number, steps: number): Promise<ExploreResult> {
     const { name } = record.experiment
     return this.#study((signal) =>
-      foresightOf(
+      exploreRun(
         record,
         { atUs, steps, ...usualBounds },
         { signal, onProgress: (sight) => this.#tell({ kind: 'exploring', name, part: null, ...sight }) },

@@ -14,5 +14,5 @@ const calls = {
   keep: (end: DriverEnd) => recorder.keep(end),
   ...runSoFar(recorder),
 }
-export type JudgeCalls = typeof calls
+export type CheckerCalls = typeof calls
 answerCalls(port, calls)

@@ -6,10 +6,10 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { DriverEnd } from '../../drivers/driver.ts'
 import type { RunSoFar } from '../debug/run-so-far.ts'
-import type { JudgeCalls } from './checker.worker.ts'
+import type { CheckerCalls } from './checker.worker.ts'
 import type { RunHead } from './recorded-run.ts'
 import { runEnding } from './unfinished-runs.ts'
-import type { JudgeTold, RunRecorderSetup } from './run-recorder.ts'
+import type { CheckerNotice, RunRecorderSetup } from './run-recorder.ts'
 import { caller, type Caller, type Port } from '../../platform/worker-call.ts'
 
 export interface Recorder {
@@ -27,14 +27,14 @@ export interface Recorder {
 export function startRecorder(
   head: RunHead,
   folders: { readonly runs: string; readonly journals: string },
-  heard: (told: JudgeTold) => void,
+  heard: (told: CheckerNotice) => void,
 ): Recorder {
   const [near, far] = newChannel()
   const data: RunRecorderSetup = { head, ...folders, tracePort: far }
   const thread = startThread('checker', import.meta.url, { data, ports: [far] })
-  const { call, abandon } = caller<JudgeCalls>(thread)
+  const { call, abandon } = caller<CheckerCalls>(thread)
   thread.on('message', (message) => {
-    const told = message as JudgeTold
+    const told = message as CheckerNotice
     if (told.kind === 'measured' || told.kind === 'judged' || told.kind === 'failed') heard(told)
   })
   thread.onFailure((error) => {

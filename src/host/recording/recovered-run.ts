@@ -1,6 +1,6 @@
 import { move, remove } from '#platform/files.ts'
 import type { LibraryProgress } from '../../contract/run.ts'
-import { RunningJudge } from './run-checker.ts'
+import { RunChecker } from './run-checker.ts'
 import { interrupted } from './recorded-run.ts'
 import { RunFileWriter } from './run-file.ts'
 
@@ -26,7 +26,7 @@ export function recoverRun(left: string, path: string, tell: (progress: LibraryP
       remove(left)
       return false
     }
-    const judge = new RunningJudge(experiment)
+    const judge = new RunChecker(experiment)
     for (const event of trace) {
       judge.see(event)
       if (event.seq % eventsPerReport === 0)

@@ -1,4 +1,4 @@
-import { judge, type JudgeOptions } from '../../core/check/check-trace.ts'
+import { judge, type CheckOptions } from '../../core/check/check-trace.ts'
 import { withLostWrite } from '../../core/check/lost-write-verdict.ts'
 import { TraceWatch } from '../../core/check/trace-watch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -11,26 +11,26 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import { runMeterOptions } from './remeasure.ts'
 
-export interface Judgement {
+export interface RunAssessment {
   readonly verdicts: readonly Verdict[]
   readonly measures: Measures
 }
 
 /** Everything that is concluded from a trace. */
-export function judgeRun(experiment: Experiment, events: Trace, options: JudgeOptions = {}): Judgement {
+export function checkRun(experiment: Experiment, events: Trace, options: CheckOptions = {}): RunAssessment {
   const meter = createMeter(runMeterOptions(experiment))
   for (const event of events) meter.see(event)
-  return judgementOf(experiment, judge(checkSetup(experiment), events, options), meter)
+  return assessmentOf(experiment, judge(checkSetup(experiment), events, options), meter)
 }
 
-function judgementOf(experiment: Experiment, safety: readonly Verdict[], meter: Meter): Judgement {
+function assessmentOf(experiment: Experiment, safety: readonly Verdict[], meter: Meter): RunAssessment {
   const measures = meter.snapshot()
   const verdicts = safety.map((verdict) => withLostWrite(verdict, () => meter.lostWrites()))
   return { verdicts: [...verdicts, ...enforcedLiveness(experiment, measures)], measures }
 }
 
 /** The same for a trace that grows, or is too long to be held: each event is seen once. */
-export class RunningJudge {
+export class RunChecker {
   readonly #watch: TraceWatch
   #experiment: Experiment
   #meter: Meter
@@ -80,8 +80,8 @@ export class RunningJudge {
     return this.#meter.snapshot()
   }
 
-  judgement(options: JudgeOptions = {}): Judgement {
-    return judgementOf(
+  judgement(options: CheckOptions = {}): RunAssessment {
+    return assessmentOf(
       this.#experiment,
       judge(checkSetup(this.#experiment), this.#watch, options),
       this.#meter,

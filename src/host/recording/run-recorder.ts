@@ -8,7 +8,7 @@ import { createFingerprint } from '../../core/trace/fingerprint.ts'
 import type { DriverEnd, TracePortMessage } from '../../drivers/driver.ts'
 import type { Port } from '../../platform/worker-call.ts'
 import type { WrittenRun } from '../debug/replayed-run.ts'
-import { RunningJudge, type Judgement } from './run-checker.ts'
+import { RunChecker, type RunAssessment } from './run-checker.ts'
 import { summaryOf, type RunHead } from './recorded-run.ts'
 import { runEnding } from './unfinished-runs.ts'
 import { RunFileWriter } from './run-file.ts'
@@ -22,9 +22,9 @@ export interface RunRecorderSetup {
 }
 
 /** What the recorder tells by itself. */
-export type JudgeTold =
+export type CheckerNotice =
   | { readonly kind: 'measured'; readonly measures: Measures }
-  | { readonly kind: 'judged'; readonly judgement: Judgement; readonly judgedUs: number }
+  | { readonly kind: 'judged'; readonly judgement: RunAssessment; readonly judgedUs: number }
   | { readonly kind: 'failed'; readonly problem: string }
 
 const flushMs = 1_000
@@ -43,9 +43,9 @@ export class RunRecorder {
   /** Where the file lies until it has its end. */
   readonly path: string
   readonly #setup: RunRecorderSetup
-  readonly #tell: (told: JudgeTold) => void
+  readonly #tell: (told: CheckerNotice) => void
   readonly #file: RunFileWriter
-  readonly #judge: RunningJudge
+  readonly #judge: RunChecker
   /** Here and not where the run goes on: it would take two fifths of a simulation's speed. */
   readonly #fingerprint = createFingerprint()
   /** Events that the judge has not seen yet; null: there were too many. */
@@ -65,16 +65,16 @@ export class RunRecorder {
   #judging: ReturnType<typeof setTimeout>
   #judgedUs = 0
 
-  constructor(setup: RunRecorderSetup, tell: (told: JudgeTold) => void) {
+  constructor(setup: RunRecorderSetup, tell: (told: CheckerNotice) => void) {
     const { head, journals, tracePort } = setup
     this.#setup = setup
     this.#tell = tell
     this.path = inside(journals, head.id + runEnding)
     this.#file = RunFileWriter.begin(this.path, head)
-    this.#judge = new RunningJudge(head.experiment)
+    this.#judge = new RunChecker(head.experiment)
     this.#flushing = setInterval(() => this.#flush(), flushMs)
     this.#looking = setTimeout(() => this.#look(), lookMs)
-    this.#judging = setTimeout(() => this.#judgeSoFar(), flushMs - lookMs / 2)
+    this.#judging = setTimeout(() => this.#checkSoFar(), flushMs - lookMs / 2)
     this.#ended = new Promise((resolve) => (this.#end = resolve))
     tracePort.on('message', (message) => this.#take(message as TracePortMessage))
   }
@@ -111,11 +111,11 @@ export class RunRecorder {
     this.#file.flush()
     this.#judge.amend(experiment, () => this.#file.trace())
     while (this.#judge.length < this.#written) this.#see(this.#written)
-    const judgement = this.#judge.judgement()
-    this.#tell({ kind: 'judged', judgement, judgedUs: durationUs })
+    const assessment = this.#judge.judgement()
+    this.#tell({ kind: 'judged', judgement: assessment, judgedUs: durationUs })
     const { head, runs } = this.#setup
     const fingerprint = this.#fingerprint.digest()
-    const run = { ...head, experiment, fingerprint, durationUs, ...judgement, notes: experiment.notes }
+    const run = { ...head, experiment, fingerprint, durationUs, ...assessment, notes: experiment.notes }
     this.#isKept = true
     const store = this.#file.store()
     const summary = summaryOf(run, store.trace.length, store.after(0, ['story']))
@@ -196,11 +196,11 @@ export class RunRecorder {
     this.#looking = setTimeout(() => this.#look(), Math.max(lookMs, restMs))
   }
 
-  #judgeSoFar(): void {
+  #checkSoFar(): void {
     const startedMs = performance.now()
     const judgedUs = this.#judge.seenUs
     if (judgedUs > this.#judgedUs) {
-      const judgement = this.#judge.judgement({
+      const assessment = this.#judge.judgement({
         cancelled: () => {
           this.#keepUp()
           // What would be said "so far" is said for good in a moment.
@@ -208,9 +208,9 @@ export class RunRecorder {
         },
       })
       this.#judgedUs = judgedUs
-      if (!this.#isEnded) this.#tell({ kind: 'judged', judgement, judgedUs })
+      if (!this.#isEnded) this.#tell({ kind: 'judged', judgement: assessment, judgedUs })
     }
     const restMs = restsPerWork * (performance.now() - startedMs)
-    this.#judging = setTimeout(() => this.#judgeSoFar(), Math.max(flushMs, restMs))
+    this.#judging = setTimeout(() => this.#checkSoFar(), Math.max(flushMs, restMs))
   }
 }

@@ -5,7 +5,7 @@ import { withLostWrite } from '../../core/check/lost-write-verdict.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { createMeter } from '../../core/measure/meter.ts'
 import type { Database } from '../../platform/database.ts'
-import type { Judgement } from './run-checker.ts'
+import type { RunAssessment } from './run-checker.ts'
 import { runMeterOptions } from './remeasure.ts'
 import { metaOf, type RunContent } from './run-content.ts'
 
@@ -15,7 +15,7 @@ const cachedMax = 200
 const count = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 const countsGuard = record({ ok: count, fail: count, info: count })
 
-const recomputed = new Map<string, Judgement>()
+const recomputed = new Map<string, RunAssessment>()
 
 interface OpenFile {
   readonly path: string
@@ -28,7 +28,7 @@ interface OpenFile {
  * The measures of a run file, and its verdicts with anomalies named as the measures count them. For an earlier format
  * they are computed from the trace, once; the file is not changed.
  */
-export function storedMeasures({ path, version, database, content }: OpenFile): Judgement {
+export function storedMeasures({ path, version, database, content }: OpenFile): RunAssessment {
   const meta = metaOf(database)
   if (version >= currentSinceFormat)
     return {
@@ -36,10 +36,10 @@ export function storedMeasures({ path, version, database, content }: OpenFile): 
       measures: guarded(measuresGuard, JSON.parse(meta('measures')), 'measures'),
     }
   const key = `${meta('contentHash')} ${path}`
-  const judgement = recomputed.get(key) ?? remeasured(content, version === 1 ? recordedCounts(database) : {})
+  const assessment = recomputed.get(key) ?? remeasured(content, version === 1 ? recordedCounts(database) : {})
   if (recomputed.size >= cachedMax) recomputed.clear()
-  recomputed.set(key, judgement)
-  return judgement
+  recomputed.set(key, assessment)
+  return assessment
 }
 
 /** Format 1 counted every operation of the history, including those after the workload's end. Its counts stand. */
@@ -48,7 +48,7 @@ function recordedCounts(database: Database): Partial<Measures> {
   return { operations: guarded(countsGuard, JSON.parse(String(row?.[0])), 'measures.operations') }
 }
 
-function remeasured(content: RunContent, recorded: Partial<Measures>): Judgement {
+function remeasured(content: RunContent, recorded: Partial<Measures>): RunAssessment {
   const { experiment, verdicts } = content.record
   const meter = createMeter(runMeterOptions(experiment))
   for (const event of content.store().trace) meter.see(event)

@@ -2,7 +2,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { fingerprintOf } from '../../core/trace/fingerprint.ts'
 import { breath } from '../../platform/event-loop.ts'
 import type { RunOptions } from '../../drivers/driver.ts'
-import { judgeRun } from '../recording/run-checker.ts'
+import { checkRun } from '../recording/run-checker.ts'
 import type { RecordedRun } from '../recording/recorded-run.ts'
 import { machineText } from '#platform/machine.ts'
 import { appVersion, buildId } from '#platform/shipped.ts'
@@ -15,7 +15,7 @@ export async function runExperiment(experiment: Experiment, options: RunOptions 
   const trace = await driverOf(experiment.driver).run(experiment, options)
   const told = { phase: 'judging', nowUs: trace.durationUs, eventCount: trace.events.length } as const
   options.onProgress?.({ ...told, check: null })
-  const judgement = judgeRun(trace.experiment ?? experiment, trace.events, {
+  const assessment = checkRun(trace.experiment ?? experiment, trace.events, {
     progress: ({ check }) => options.onProgress?.({ ...told, check }),
   })
   // A signal that came while judging is heard now.
@@ -30,6 +30,6 @@ export async function runExperiment(experiment: Experiment, options: RunOptions 
     notes: experiment.notes,
     ...trace,
     fingerprint: fingerprintOf(trace.events),
-    ...judgement,
+    ...assessment,
   }
 }

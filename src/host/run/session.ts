@@ -2,11 +2,11 @@ import { machineText } from '#platform/machine.ts'
 import { buildId } from '#platform/shipped.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import { Refusal } from '../../contract/refusal.ts'
-import type { NodeFrame, SessionFrame, SessionState, TablePage, UnderWay } from '../../contract/session.ts'
+import type { NodeFrame, SessionFrame, SessionState, TablePage, InFlight } from '../../contract/session.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import type { NodeId } from '../../core/model/identity.ts'
-import type { DeedAction } from '../../core/model/intervention.ts'
+import type { InterventionAction } from '../../core/model/intervention.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { phrase, type Sentence } from '../../core/model/sentence.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
@@ -14,7 +14,7 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import type { DataFolder } from '../data-folder.ts'
 import type { Driver, DriverEnd, DriverFrame, Pace, TableCount } from '../../drivers/driver.ts'
 import type { FrameEvents } from '../../drivers/frame-sampler.ts'
-import type { JudgeTold } from '../recording/run-recorder.ts'
+import type { CheckerNotice } from '../recording/run-recorder.ts'
 import { driverOf } from './driver-of.ts'
 import { newRunId } from './run-id.ts'
 import { startRecorder, type Recorder } from '../recording/recorder.ts'
@@ -102,12 +102,12 @@ export class Session {
     await this.#driver.heal(fault)
   }
 
-  async act(deed: DeedAction): Promise<void> {
+  async act(intervention: InterventionAction): Promise<void> {
     this.#expect(['running', 'paused'], phrase`intervene`)
-    await this.#driver.act(deed)
+    await this.#driver.act(intervention)
   }
 
-  async underWay(): Promise<UnderWay> {
+  async underWay(): Promise<InFlight> {
     this.#expectDriver()
     return this.#driver.underWay()
   }
@@ -179,7 +179,7 @@ export class Session {
     this.#isJudgedAnew = false
   }
 
-  #onJudge(told: JudgeTold): void {
+  #onJudge(told: CheckerNotice): void {
     if (this.#isOver) return
     if (told.kind === 'failed') return this.#onFailure(told.problem)
     this.#measures = told.kind === 'measured' ? told.measures : told.judgement.measures

@@ -7,7 +7,7 @@ import { appVersion } from '#platform/shipped.ts'
 import { Session } from './session.ts'
 
 /** The place for the one run that is under way or was just made. */
-export class Bench {
+export class Workbench {
   readonly #folder: DataFolder
   readonly #tell: (frame: SessionFrame) => void
   #session: Session | null = null

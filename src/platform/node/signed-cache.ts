@@ -3,14 +3,14 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { deserialize, serialize } from 'node:v8'
 import { inflateRawSync } from 'node:zlib'
-import type { Keeper } from '../signed-cache.ts'
+import type { SignedCache } from '../signed-cache.ts'
 import { pack } from './bytes.ts'
 import { makeFolder } from './files.ts'
 
 const sealBytes = 32
 
 /** With the secret in that file. Null: it can neither be read nor be made. */
-export function keeperAt(path: string): Keeper | null {
+export function signedCacheAt(path: string): SignedCache | null {
   const secret = secretIn(path)
   if (secret === null) return null
   // The window and the command line share the secret, but their V8 versions use different serialization formats.

@@ -1,7 +1,7 @@
 import type { Port } from '../worker-call.ts'
 import { onChange, put, type Change, type StoredFile } from './file-store.ts'
 
-interface Parcel {
+interface MessageBatch {
   readonly said: unknown
   readonly files: readonly Change[]
 }
@@ -16,13 +16,13 @@ export function sharingPort(port: MessagePort): Port & { close(): void } {
     if (from !== port) untold.set(path, file)
   })
   const listeners: ((said: unknown) => void)[] = []
-  port.addEventListener('message', ({ data }: MessageEvent<Parcel>) => {
+  port.addEventListener('message', ({ data }: MessageEvent<MessageBatch>) => {
     for (const change of data.files) put(change, port)
     for (const heard of listeners) heard(data.said)
   })
   return {
     postMessage(said) {
-      port.postMessage({ said, files: [...untold] } satisfies Parcel)
+      port.postMessage({ said, files: [...untold] } satisfies MessageBatch)
       untold.clear()
     },
     on(_, heard) {

@@ -2,9 +2,9 @@ import { useI18n } from 'vue-i18n'
 import type { RunBranch, RunFamily } from '../../contract/run.ts'
 import type { BranchDifference } from '../../core/debug/branch/branch.ts'
 import { targetText } from '../../core/fault/target-text.ts'
-import type { Deed } from '../../core/model/intervention.ts'
+import type { Intervention } from '../../core/model/intervention.ts'
 import type { Fault } from '../../core/model/fault.ts'
-import { deedSentences } from '../../core/i18n/intervention-words.ts'
+import { interventionSentences } from '../../core/i18n/intervention-words.ts'
 import { secondsText } from '../kit/time-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useFaultText } from '../workbench/faults/use-fault-text.ts'
@@ -22,12 +22,14 @@ export function useChangeWords(): ChangeWords {
   const targetOf = useFaultText()
   const named = (fault: Fault): string => `${word(`fault.kind.${fault.kind}`)} ${targetOf(targetText(fault))}`
 
-  function changed({ added, leftOut, deeds }: BranchDifference): string {
+  function changed({ added, leftOut, deeds: interventions }: BranchDifference): string {
     const said = [
       ...added.map(named),
       ...leftOut.map((fault) => t('compare.without', { fault: named(fault) })),
-      ...deeds.map((deed) =>
-        removesBug(deed) ? t('compare.withoutBug') : sayAll(deedSentences(deed, false)),
+      ...interventions.map((intervention) =>
+        removesBug(intervention)
+          ? t('compare.withoutBug')
+          : sayAll(interventionSentences(intervention, false)),
       ),
     ]
     return said.length === 0 ? t('compare.unchanged') : said.join(' · ')
@@ -45,6 +47,8 @@ export function useChangeWords(): ChangeWords {
   }
 }
 
-function removesBug(deed: Deed): boolean {
-  return deed.kind === 'configure' && deed.mutant === null && deed.config === undefined
+function removesBug(intervention: Intervention): boolean {
+  return (
+    intervention.kind === 'configure' && intervention.mutant === null && intervention.config === undefined
+  )
 }

@@ -4,12 +4,12 @@ import { budgetOf } from '../../core/experiment/all-faults.ts'
 import { budgetOutcome } from '../../core/experiment/budget/budget-outcome.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { useSpeech } from '../shell/use-speech.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 
 /** `isJudged`: it is the experiment of the run on the bench, which is over. */
 const props = defineProps<{ experiment: Experiment; isJudged?: boolean }>()
 const { word, say } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 
 const budget = computed(() => {
   const { faults, storm } = props.experiment

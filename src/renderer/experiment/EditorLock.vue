@@ -2,14 +2,14 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { useEditor } from './editor.ts'
 import { useLockReason } from './use-field-state.ts'
 import { useShowDraft } from './use-show-draft.ts'
 
 /** Says why the editor is read-only or differs from the shown run, and offers the ways to an editable experiment. */
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const editor = useEditor()
 const reason = useLockReason()
 const showDraft = useShowDraft()

@@ -10,7 +10,7 @@ import { fileName } from '../kit/file-name.ts'
 import { chooseFile, textOf, saveFile } from '../shell/file-dialog.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useSpeech } from '../shell/use-speech.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { useSession } from '../workbench/stores/session.ts'
 import { useDraft } from './draft.ts'
 import { useEditor } from './editor.ts'
@@ -19,7 +19,7 @@ import { useNewExperiment } from './use-new-experiment.ts'
 
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const draft = useDraft()
 const editor = useEditor()
 const session = useSession()

@@ -6,7 +6,7 @@ import type { FaultAction, PartitionShape } from '../../core/model/fault.ts'
 import ChoiceField from '../kit/ChoiceField.vue'
 import NumberField from '../kit/NumberField.vue'
 import { useSpeech } from '../shell/use-speech.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { useFaultText } from '../workbench/faults/use-fault-text.ts'
 import DraftChoiceField from './DraftChoiceField.vue'
 import DraftNumberField from './DraftNumberField.vue'
@@ -20,7 +20,7 @@ const emit = defineEmits<{ change: [action: FaultAction] }>()
 const { t } = useI18n()
 const { word } = useSpeech()
 const textOf = useFaultText()
-const bench = useBench()
+const bench = useWorkbench()
 
 const NumberInput: Component = path === undefined ? NumberField : DraftNumberField
 const ChoiceInput: Component = path === undefined ? ChoiceField : DraftChoiceField

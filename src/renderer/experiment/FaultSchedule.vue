@@ -2,7 +2,7 @@
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { budgets, type Budget } from '../../core/model/budget.ts'
-import { deedSentences } from '../../core/i18n/intervention-words.ts'
+import { interventionSentences } from '../../core/i18n/intervention-words.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import DraftChoiceField from './DraftChoiceField.vue'
 import FaultRow from './FaultRow.vue'
@@ -30,7 +30,7 @@ const order = computed<number[]>((before) => {
 const shown = computed(() => order.value.filter((index) => faults.value[index]!.atMs > afterMs))
 const deeds = computed(() =>
   (editor.experiment.deeds ?? [])
-    .map((deed, index) => ({ index, atMs: deed.atMs, text: sayAll(deedSentences(deed, false)) }))
+    .map((deed, index) => ({ index, atMs: deed.atMs, text: sayAll(interventionSentences(deed, false)) }))
     .filter(({ atMs }) => atMs > afterMs),
 )
 const storm = computed(() => {

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { NodeId } from '../../core/model/identity.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { toggledGroups } from './fault-edits.ts'
 import { useLockReason } from './use-field-state.ts'
 
@@ -10,7 +10,7 @@ import { useLockReason } from './use-field-state.ts'
 const { groups, inDraft } = defineProps<{ groups: readonly (readonly NodeId[])[]; inDraft: boolean }>()
 const emit = defineEmits<{ change: [groups: NodeId[][]] }>()
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const lockReason = useLockReason()
 
 const reason = computed(() => (inDraft ? lockReason.value : ''))

@@ -9,7 +9,7 @@ import { faultBands } from '../workbench/timeline/fault-bands.ts'
 import { secondsText } from '../kit/time-text.ts'
 import { useFaultText } from '../workbench/faults/use-fault-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { useEditor } from './editor.ts'
 import { usePlayhead } from '../workbench/timeline/use-playhead.ts'
 import { useSession } from '../workbench/stores/session.ts'
@@ -19,7 +19,7 @@ import FaultSchedule from './FaultSchedule.vue'
 const { t } = useI18n()
 const { word, sayAll } = useSpeech()
 const textOf = useFaultText()
-const bench = useBench()
+const bench = useWorkbench()
 const editor = useEditor()
 const session = useSession()
 const goTo = usePlayhead()

@@ -1,5 +1,5 @@
 import { configProblem, mutantProblem } from '../../core/experiment/validation/config-problem.ts'
-import { deedProblem } from '../../core/experiment/validation/intervention-problem.ts'
+import { interventionProblem } from '../../core/experiment/validation/intervention-problem.ts'
 import { detectorProblem } from '../../core/experiment/validation/detector-problem.ts'
 import { protectionProblem } from '../../core/experiment/validation/disk-problem.ts'
 import {
@@ -21,7 +21,7 @@ export interface DraftProblem {
 
 /** Why the host would refuse the experiment. The host stops at the first problem; the editor marks every field and row. */
 export function draftProblems(experiment: Experiment, card: Card): readonly DraftProblem[] {
-  const { faults, deeds = [], mutant, storm } = experiment
+  const { faults, deeds: interventions = [], mutant, storm } = experiment
   const found = [
     ...located(nodesProblem(experiment, card)),
     ...located(mutantProblem(mutant, card)),
@@ -32,7 +32,9 @@ export function draftProblems(experiment: Experiment, card: Card): readonly Draf
       return located(faultProblem(fault, experiment, card), `faults[${i}].`)
     }),
     ...(storm?.kinds ?? []).flatMap((kind) => located(kindProblem(kind, card), 'storm')),
-    ...deeds.flatMap((deed, i) => located(deedProblem(deed, experiment, card), `deeds[${i}].`)),
+    ...interventions.flatMap((intervention, i) =>
+      located(interventionProblem(intervention, experiment, card), `deeds[${i}].`),
+    ),
     ...located(checksProblem(experiment, card)),
     ...located(detectorProblem(experiment, card)),
     ...located(protectionProblem(experiment)),

@@ -3,7 +3,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import type { Draft } from '../../contract/draft.ts'
 import type { DriverKind, Experiment } from '../../core/experiment/experiment.ts'
 import { cards } from '../../core/protocol/cards.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { useReplay } from '../workbench/stores/replay.ts'
 import { useSelection } from '../workbench/stores/selection.ts'
 import { useSession } from '../workbench/stores/session.ts'
@@ -21,7 +21,7 @@ interface Launch {
 /** The experiment that the editor shows: the draft, or read-only that of a preset, link or recorded run on the workbench. */
 export const useEditor = defineStore('editor', () => {
   const draft = useDraft()
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const selection = useSelection()

@@ -4,7 +4,7 @@ import { useNavigation } from '../shell/navigation.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useSelection } from '../workbench/stores/selection.ts'
 import { useSession } from '../workbench/stores/session.ts'
-import { useStageFace } from '../workbench/stage-views.ts'
+import { useStageView } from '../workbench/stage-views.ts'
 import { blankDraft } from './draft-edits.ts'
 import { useDraft } from './draft.ts'
 import { useEditor } from './editor.ts'
@@ -19,7 +19,7 @@ export function useShowDraft(): (replacement?: Draft) => Promise<void> {
   const editor = useEditor()
   const session = useSession()
   const selection = useSelection()
-  const stage = useStageFace()
+  const stage = useStageView()
   const navigation = useNavigation()
   const notices = useNotices()
 

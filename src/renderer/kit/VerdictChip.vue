@@ -5,14 +5,14 @@ import { verdictLabel, verdictStatement } from '../../core/i18n/verdict-text.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useCheckTitle } from './use-check-title.ts'
 import { verdictState } from './verdict-state.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { useSelection } from '../workbench/stores/selection.ts'
 import Icon from './Icon.vue'
 
 const { t } = useI18n()
 const checkTitle = useCheckTitle()
 const { say } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const selection = useSelection()
 
 const state = computed(() => verdictState(bench.verdicts, bench.phase))

@@ -2,7 +2,7 @@
 import { computed, shallowRef, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { classQuestions } from '../../core/lab/class-table.ts'
-import type { HandInGrade } from '../../core/lab/submission.ts'
+import type { SubmissionGrade } from '../../core/lab/submission.ts'
 import { answerText } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { lab as host } from '../api/lab.ts'
@@ -12,7 +12,7 @@ import Icon from '../kit/Icon.vue'
 import Prose from '../kit/Prose.vue'
 
 /** What a class believed before the lab told them anything, in the words of the lab; what most got wrong comes first. */
-const { grades } = defineProps<{ grades: readonly HandInGrade[] }>()
+const { grades } = defineProps<{ grades: readonly SubmissionGrade[] }>()
 const { t } = useI18n()
 const { language } = useSpeech()
 const notices = useNotices()

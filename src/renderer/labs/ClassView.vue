@@ -3,7 +3,7 @@ import { computed, onBeforeUnmount, shallowRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { reasonOf } from '../../contract/refusal.ts'
 import { comparedGrades } from '../../core/lab/class-table.ts'
-import type { HandInGrade } from '../../core/lab/submission.ts'
+import type { SubmissionGrade } from '../../core/lab/submission.ts'
 import type { LabCheckItem } from '../../core/lab/lab.ts'
 import { lab as host } from '../api/lab.ts'
 import { chooseFiles, contentOf } from '../shell/file-dialog.ts'
@@ -21,7 +21,7 @@ const labs = useLabs()
 const navigation = useNavigation()
 const notices = useNotices()
 
-const found = shallowRef<readonly HandInGrade[]>([])
+const found = shallowRef<readonly SubmissionGrade[]>([])
 const refused = shallowRef<readonly string[]>([])
 const work = shallowRef<{ readonly done: number; readonly all: number } | null>(null)
 let isStopped = false
@@ -69,11 +69,11 @@ function titleOf(id: string): string {
   return labs.cards.find((card) => card.id === id)?.title[language.value] ?? id
 }
 
-function missedBy({ steps }: HandInGrade): readonly LabCheckItem[] {
+function missedBy({ steps }: SubmissionGrade): readonly LabCheckItem[] {
   return steps.flatMap(({ items }) => items.filter(({ passed }) => !passed))
 }
 
-function passedOf({ steps }: HandInGrade): string {
+function passedOf({ steps }: SubmissionGrade): string {
   return t('labs.progress', { done: steps.filter(({ passed }) => passed).length, of: steps.length })
 }
 </script>

@@ -2,18 +2,18 @@
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui'
 import { useI18n } from 'vue-i18n'
 import { usePanes } from '../shell/use-panes.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { useSelection } from '../workbench/stores/selection.ts'
 import EventFeed from '../workbench/events/EventFeed.vue'
 import MessagePanel from '../workbench/inspector/MessagePanel.vue'
 import NodeInspector from '../workbench/inspector/NodeInspector.vue'
 import StorySide from '../workbench/story/StorySide.vue'
 import TimeTracks from '../workbench/timeline/TimeTracks.vue'
-import BenchStage from '../workbench/WorkbenchStage.vue'
+import WorkbenchStage from '../workbench/WorkbenchStage.vue'
 
 /** The workbench as a lab needs it: the cluster, its time and its events, and a node's inside when asked for. */
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const selection = useSelection()
 const rows = usePanes('labRows', [60, 40])
 </script>
@@ -21,7 +21,7 @@ const rows = usePanes('labRows', [60, 40])
 <template>
   <SplitterGroup direction="vertical" @layout="rows.onLayout">
     <SplitterPanel class="stage" :default-size="rows.size(0)" :min-size="30">
-      <BenchStage class="cluster" />
+      <WorkbenchStage class="cluster" />
       <MessagePanel v-if="selection.message !== null" class="inspector" />
       <NodeInspector v-else-if="selection.inspectorIsOpen" class="inspector" />
       <StorySide v-else-if="selection.storyIsOpen && bench.mode !== 'empty'" class="inspector" />

@@ -30,9 +30,9 @@ export function useOriginText(): (origin: RunOrigin) => OriginText {
       return { title: t('runs.shrunk'), change: figures.join(' · ') }
     }
     const { atUs, difference, schedule } = origin
-    const { added, leftOut, deeds } = difference
+    const { added, leftOut, deeds: interventions } = difference
     const changes = [
-      ...(added.length + leftOut.length + deeds.length > 0 ? [changed(difference)] : []),
+      ...(added.length + leftOut.length + interventions.length > 0 ? [changed(difference)] : []),
       ...(schedule === undefined ? [] : [t('runs.otherSchedule')]),
     ]
     const title =

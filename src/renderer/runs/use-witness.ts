@@ -4,7 +4,7 @@ import type { Verdict } from '../../core/model/verdict.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { historyOf } from '../../core/trace/history.ts'
 import { lab } from '../api/lab.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { useSession } from '../workbench/stores/session.ts'
 import { newest } from '../kit/newest.ts'
 
@@ -12,7 +12,7 @@ const nothing: RunWitness = { operations: [], events: [] }
 
 /** What a verdict rests on. A run that is over is asked for it; of one that goes on there is what the page holds. */
 export function useWitness(verdict: () => Verdict | null): ComputedRef<RunWitness> {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const recorded = shallowRef(nothing)
   const ask = newest(async ({ id, check }: { readonly id: string; readonly check: string }) => {

@@ -1,14 +1,14 @@
 import { useEventListener, watchDebounced } from '@vueuse/core'
 import { computed, shallowRef, watch } from 'vue'
 import { lab } from '../api/lab.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { hashOf } from './link.ts'
 import { useNotices } from './notices.ts'
 import { useLinks } from './use-links.ts'
 
 /** Keeps the run and the shown moment in the address, so that a bookmark or a copy of it leads back there, here and elsewhere. */
 export function useAddress(): { readonly follow: () => Promise<void> } {
-  const bench = useBench()
+  const bench = useWorkbench()
   const notices = useNotices()
   const links = useLinks()
   const follow = (): Promise<void> => links.follow(location.hash)

@@ -5,7 +5,7 @@ import { isRepeatable } from '../../core/debug/branch/branch.ts'
 import { lab } from '../api/lab.ts'
 import { usePresets } from '../experiment/presets.ts'
 import { useRunExport } from '../runs/use-run-export.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { useReplay } from '../workbench/stores/replay.ts'
 import { useRunControl } from '../workbench/timeline/use-run-control.ts'
 import { copyText } from './copy-text.ts'
@@ -29,7 +29,7 @@ export interface Links {
 export function useLinks(): Links {
   const navigation = useNavigation()
   const replay = useReplay()
-  const bench = useBench()
+  const bench = useWorkbench()
   const here = computed((): Partial<Link> => {
     const { place } = navigation
     if (place.view === 'lab') return { lab: place.id }
@@ -46,7 +46,7 @@ export function useLinks(): Links {
 
 function useCopying(here: ComputedRef<Partial<Link>>): () => Promise<void> {
   const { t } = useI18n()
-  const bench = useBench()
+  const bench = useWorkbench()
   const notices = useNotices()
   const replay = useReplay()
   const settings = useSettings()

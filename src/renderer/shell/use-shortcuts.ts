@@ -1,14 +1,14 @@
 import { onBeforeUnmount, onMounted } from 'vue'
 import { axisKeys } from '../kit/time-axis.ts'
-import { useBench } from '../workbench/stores/workbench.ts'
+import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { useNavigation } from './navigation.ts'
 import { useSelection } from '../workbench/stores/selection.ts'
 import { useFaults } from '../workbench/faults/use-faults.ts'
-import { useMessageHand } from '../workbench/faults/use-message-interventions.ts'
+import { useMessageInterventions } from '../workbench/faults/use-message-interventions.ts'
 import { useMoments } from '../workbench/story/use-moments.ts'
 import { usePlayhead } from '../workbench/timeline/use-playhead.ts'
 import { useRunControl } from '../workbench/timeline/use-run-control.ts'
-import { useStageFace } from '../workbench/stage-views.ts'
+import { useStageView } from '../workbench/stage-views.ts'
 import { useTimeView } from '../workbench/timeline/time-view.ts'
 
 /** The keys of what can be done to the selected node. */
@@ -72,10 +72,10 @@ export function useShortcuts(): void {
 
 /** Looks elsewhere in time, or at the same moment in another way; true when the key means that. */
 function useLookKeys(): (event: KeyboardEvent) => boolean {
-  const bench = useBench()
+  const bench = useWorkbench()
   const moments = useMoments()
   const time = useTimeView()
-  const face = useStageFace()
+  const face = useStageView()
   const goTo = usePlayhead()
   return ({ key, shiftKey }) => {
     const ways: { readonly [key: string]: () => unknown } = {
@@ -97,7 +97,7 @@ function useLookKeys(): (event: KeyboardEvent) => boolean {
 /** Does something to the run, or to what is chosen in it; true when the key means that. */
 function useActionKeys(): (key: string) => boolean {
   const selection = useSelection()
-  const bench = useBench()
+  const bench = useWorkbench()
   const faults = useFaults()
   const control = useRunControl()
   const moments = useMoments()
@@ -140,7 +140,7 @@ function useActionKeys(): (key: string) => boolean {
 function useBreakKeys(): (key: 'c' | 'p' | 'x') => boolean {
   const selection = useSelection()
   const faults = useFaults()
-  const hand = useMessageHand()
+  const hand = useMessageInterventions()
   return (key) => {
     const { message, node } = selection
     if (message !== null && key !== 'c') void hand.act({ kind: key === 'p' ? 'hold' : 'drop' })

@@ -2,13 +2,13 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { isOpenEnded } from '../../core/experiment/sandbox.ts'
-import { useBench } from './stores/workbench.ts'
+import { useWorkbench } from './stores/workbench.ts'
 import { useOpenRun } from './use-open-run.ts'
 import { useSession } from './stores/session.ts'
 
 /** Where the run is in its life; once it is kept, the way to look back at it. */
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const session = useSession()
 const openRun = useOpenRun()
 

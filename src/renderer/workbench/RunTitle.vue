@@ -13,13 +13,13 @@ import { useRunTitle } from '../runs/use-run-title.ts'
 import Icon from '../kit/Icon.vue'
 import RunLabels from '../runs/RunLabels.vue'
 import VerdictChip from '../kit/VerdictChip.vue'
-import { useBench } from './stores/workbench.ts'
+import { useWorkbench } from './stores/workbench.ts'
 import { useReplay } from './stores/replay.ts'
 
 /** Which run this is, and what became of it. */
 const { t } = useI18n()
 const { word } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const replay = useReplay()
 const titleOf = useRunTitle()
 const name = computed(() => titleOf(bench.experiment.name) || t('bench.unnamed'))

@@ -3,7 +3,7 @@ import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { storeToRefs } from 'pinia'
 import { computed, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useBench } from './stores/workbench.ts'
+import { useWorkbench } from './stores/workbench.ts'
 import { useSelection } from './stores/selection.ts'
 import { useSession } from './stores/session.ts'
 import ExperimentEditor from '../experiment/ExperimentEditor.vue'
@@ -11,7 +11,7 @@ import RunNotes from '../runs/RunNotes.vue'
 import EntryPanel from './logs/EntryPanel.vue'
 import EventFeed from './events/EventFeed.vue'
 import FaultPalette from './faults/FaultPalette.vue'
-import LastingFaults from './faults/ActiveFaults.vue'
+import ActiveFaults from './faults/ActiveFaults.vue'
 import MessagePanel from './inspector/MessagePanel.vue'
 import NextSteps from './inspector/NextSteps.vue'
 import NodeInspector from './inspector/NodeInspector.vue'
@@ -21,7 +21,7 @@ import StorySide from './story/StorySide.vue'
 
 /** The side panel: the editor before a run, events during it, or the details of the selected item. */
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const session = useSession()
 const selection = useSelection()
 
@@ -62,13 +62,13 @@ watch(
         }}</TabsTrigger>
       </TabsList>
       <TabsContent class="tabs events" value="events">
-        <LastingFaults />
+        <ActiveFaults />
         <NextSteps v-if="selection.message === null" />
         <EventFeed class="feed" />
       </TabsContent>
       <TabsContent class="tab-body" value="faults">
         <FaultPalette />
-        <LastingFaults />
+        <ActiveFaults />
         <ScheduleList />
       </TabsContent>
       <TabsContent class="tab-body" value="experiment"><ExperimentEditor /></TabsContent>

@@ -4,27 +4,27 @@ import { computed, defineAsyncComponent, ref, type Component } from 'vue'
 import { useI18n } from 'vue-i18n'
 import PictureButton from '../kit/PictureButton.vue'
 import { useRunTitle } from '../runs/use-run-title.ts'
-import { useBench } from './stores/workbench.ts'
-import { faces, useStageFace, type Face } from './stage-views.ts'
-import ClusterFace from './topology/ClusterView.vue'
-import LogsFace from './logs/LogsView.vue'
+import { useWorkbench } from './stores/workbench.ts'
+import { faces, useStageView, type Face } from './stage-views.ts'
+import ClusterView from './topology/ClusterView.vue'
+import LogsView from './logs/LogsView.vue'
 import MetricsHead from './metrics/MetricsHead.vue'
-import StoryFace from './story/StoryView.vue'
+import StoryView from './story/StoryView.vue'
 import StoryHead from './story/StoryHead.vue'
-import SpaceTimeFace from './space-time/SpaceTimeView.vue'
-import ToldLines from './topology/CaptionLines.vue'
+import SpaceTimeView from './space-time/SpaceTimeView.vue'
+import CaptionLines from './topology/CaptionLines.vue'
 
 /** What has just happened, in words and in the picture that was chosen for it. */
 const { t } = useI18n()
-const bench = useBench()
-const stage = useStageFace()
+const bench = useWorkbench()
+const stage = useStageView()
 const titleOf = useRunTitle()
 const pictures: { readonly [face in Face]: Component } = {
-  cluster: ClusterFace,
-  logs: LogsFace,
+  cluster: ClusterView,
+  logs: LogsView,
   metrics: defineAsyncComponent(() => import('./metrics/MetricsView.vue')),
-  story: StoryFace,
-  'space-time': SpaceTimeFace,
+  story: StoryView,
+  'space-time': SpaceTimeView,
 }
 
 /** A large screen has room for the cluster and, below it, for how it came to that. */
@@ -47,7 +47,7 @@ const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.
         class="told"
       />
       <MetricsHead v-else-if="hasMetrics" class="controls" />
-      <ToldLines v-else class="told" />
+      <CaptionLines v-else class="told" />
       <div v-if="faces.length > 1" class="faces segments" role="radiogroup" :aria-label="t('stage.faces')">
         <button
           v-for="face in faces"
@@ -65,7 +65,7 @@ const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.
     </header>
     <div ref="shown" class="shown">
       <component :is="pictures[stage.face]" class="picture" :class="{ upper: isBoth }" />
-      <SpaceTimeFace v-if="isBoth" class="picture" has-own-axis />
+      <SpaceTimeView v-if="isBoth" class="picture" has-own-axis />
     </div>
   </div>
 </template>

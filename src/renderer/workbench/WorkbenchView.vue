@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import BenchSide from './WorkbenchSide.vue'
+import WorkbenchSide from './WorkbenchSide.vue'
 import LibraryWork from '../runs/LibraryWork.vue'
 import TimeTracks from './timeline/TimeTracks.vue'
-import BenchStage from './WorkbenchStage.vue'
+import WorkbenchStage from './WorkbenchStage.vue'
 import { useUndoKeys } from '../experiment/use-undo-keys.ts'
 import { useEnding } from './story/use-ending.ts'
 
@@ -14,10 +14,10 @@ useUndoKeys()
   <div class="bench">
     <div class="column">
       <LibraryWork class="work" />
-      <BenchStage class="stage" />
+      <WorkbenchStage class="stage" />
       <TimeTracks class="time" can-fold />
     </div>
-    <BenchSide class="side" />
+    <WorkbenchSide class="side" />
   </div>
 </template>
 

@@ -8,7 +8,7 @@ export const faces = ['cluster', 'space-time', 'logs', 'metrics', 'story'] as co
 export type Face = (typeof faces)[number]
 
 /** The face that the stage shows; the next run begins with it again. */
-export const useStageFace = defineStore('stage-face', () => {
+export const useStageView = defineStore('stage-face', () => {
   const settings = useSettings()
   const selection = useSelection()
   const face = computed<Face>(() => {

@@ -4,7 +4,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { useNavigation } from '../shell/navigation.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useSettings } from '../shell/settings.ts'
-import { useBench } from './stores/workbench.ts'
+import { useWorkbench } from './stores/workbench.ts'
 import { useReplay } from './stores/replay.ts'
 import { defaultCluster, sandboxOf } from '../../core/experiment/sandbox.ts'
 import { useSelection } from './stores/selection.ts'
@@ -22,7 +22,7 @@ export interface Sandbox {
 /** Starts clusters that run until they are stopped. The draft is not touched; errors are shown as notices. */
 export function useSandbox(): Sandbox {
   const { t } = useI18n()
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const selection = useSelection()

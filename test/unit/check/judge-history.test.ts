@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { firstMisfit, judgeHistory } from '../../../src/core/check/check-history.ts'
+import { firstMisfit, checkRecordedHistory } from '../../../src/core/check/check-history.ts'
 import { kvModel } from '../../../src/core/check/linearizable/register-history.ts'
 import { generatedHistory } from '../../bench/generated-history.ts'
 import { speak } from '../../../src/core/i18n/speak.ts'
@@ -22,7 +22,7 @@ describe('the judge of histories from anywhere', () => {
       operation(2, { key: 'y', output: null }),
       operation(3, { output: null }),
     )
-    const [verdict] = judgeHistory(stale, kvModel)
+    const [verdict] = checkRecordedHistory(stale, kvModel)
     expect(verdict).toMatchObject({ check: 'linearizable', answer: 'illegal' })
     expect(verdict?.witness.operations).toEqual([0, 3])
   })
@@ -30,7 +30,7 @@ describe('the judge of histories from anywhere', () => {
   it('leaves open what depends on a first value that nobody wrote down, and names one that explains it', () => {
     const early = history(operation(0, { output: 0 }), operation(1, { f: 'write', input: 5 }))
     const verdict = (over: Partial<RecordedHistory>): string => {
-      const { answer, sentence } = judgeHistory({ ...early, ...over }, kvModel)[0]!
+      const { answer, sentence } = checkRecordedHistory({ ...early, ...over }, kvModel)[0]!
       return `${answer} ${speak(sentence, 'en')}`
     }
     expect(verdict({ isInitialGuessed: true })).toMatch(/^unknown .*With 0 instead of null/)
@@ -45,15 +45,15 @@ describe('the judge of histories from anywhere', () => {
     const long = history(
       ...Array.from({ length: 5000 }, (_, i) => operation(i, { f: 'write', input: i % 2 })),
     )
-    const [verdict] = judgeHistory(long, kvModel, { ask: () => 'time' })
+    const [verdict] = checkRecordedHistory(long, kvModel, { ask: () => 'time' })
     expect(verdict).toMatchObject({ answer: 'unknown', sentence: { key: 'check.bound.time' } })
   })
 
   it('says entry 12 of a history whose times are entries of a log, in both languages', () => {
-    const { sentence } = judgeHistory(history(operation(6, { output: 7 })), kvModel)[0]!
+    const { sentence } = checkRecordedHistory(history(operation(6, { output: 7 })), kvModel)[0]!
     expect(speak(sentence, 'en')).toBe('p0 observed 7 in x at entry 13, but that value was never written.')
     expect(speak(sentence, 'zh-CN')).toBe('p0 在第 13 条从 x 读到 7，但该值从未被写入。')
-    const lone = judgeHistory(history(operation(6, { output: 7, key: null })), kvModel)[0]!
+    const lone = checkRecordedHistory(history(operation(6, { output: 7, key: null })), kvModel)[0]!
     expect(speak(lone.sentence, 'en')).toContain('observed 7 in the object')
   })
 
@@ -78,7 +78,7 @@ describe('the judge of histories from anywhere', () => {
     ],
   ])('cannot judge %s', (_, changes, expected) => {
     const broken = history(...changes.map((over, index) => operation(index, over)))
-    const [verdict] = judgeHistory(broken, kvModel)
+    const [verdict] = checkRecordedHistory(broken, kvModel)
     expect(verdict).toMatchObject({ check: 'linearizable', answer: 'unknown' })
     expect(speak(verdict!.sentence, 'en')).toContain(expected)
   })
@@ -88,7 +88,7 @@ describe('the judge of histories from anywhere', () => {
     { operations: 500, clients: 5, unknown: 0.05, seed: 1 },
   ])('finds a late contradiction among repeated values without trying all that came before: %o', (plan) => {
     const long = generatedHistory({ ...plan, keys: 1, values: 5, cas: 0.3, violation: true })
-    const [verdict] = judgeHistory(long, kvModel, { stepsMax: 400_000 })
+    const [verdict] = checkRecordedHistory(long, kvModel, { stepsMax: 400_000 })
     expect(verdict).toMatchObject({ answer: 'illegal', witness: { data: { isMinimal: true } } })
     expect(verdict!.witness.operations.length).toBeLessThan(10)
     expect(verdict!.witness.operations).toContain(verdict!.witness.blocked)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { CheckSetup } from '../../../src/core/check/check-setup.ts'
 import { checkNames } from '../../../src/core/check/check-names.ts'
-import { judge, type JudgeProgress } from '../../../src/core/check/check-trace.ts'
+import { judge, type CheckProgress } from '../../../src/core/check/check-trace.ts'
 import { sentence } from '../../../src/core/model/sentence.ts'
 import type { Invariant } from '../../../src/core/trace/invariant.ts'
 import { english, HistoryScript } from './history-script.ts'
@@ -88,7 +88,7 @@ describe('the judge', () => {
   })
 
   it('tells its progress, check by check', () => {
-    const seen: JudgeProgress[] = []
+    const seen: CheckProgress[] = []
     judge(setup, twoTimers().trace(), { progress: (progress) => seen.push(progress) })
     expect(seen.filter(({ part }) => part === 0).map(({ check, done, of }) => [check, done, of])).toEqual([
       ['linearizable', 0, 4],

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Json } from '../../../src/core/base/json.ts'
-import { judgeHistory } from '../../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../../src/core/check/check-history.ts'
 import { registerModel as model } from '../../../src/core/check/linearizable/models/register.ts'
 import { registerModel } from '../../../src/core/check/linearizable/register-history.ts'
 import type { RecordedHistory } from '../../../src/core/history/recorded-history.ts'
@@ -29,7 +29,7 @@ it('a register that nobody knows the first value of is judged as trying every fi
         })),
         ...{ clock: 'index', order: 'realtime', initial: null, isInitialGuessed: true, model: null },
       }
-      const [verdict] = judgeHistory(history, registerModel, { checks: ['linearizable'] })
+      const [verdict] = checkRecordedHistory(history, registerModel, { checks: ['linearizable'] })
       const expected = usual === true ? 'ok' : others.includes(true) ? 'unknown' : 'illegal'
       expect(verdict!.answer).toBe(expected)
     }),

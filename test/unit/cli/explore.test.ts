@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { runCommandLine } from '../../../src/cli/command-line.ts'
 import { runExperiment } from '../../../src/host/run/run-experiment.ts'
-import type { ShownForesight } from '../../../src/host/debug/explore.ts'
+import type { ShownExploration } from '../../../src/host/debug/explore.ts'
 import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { figure8 } from '../simulator/figure-8.ts'
 
@@ -32,7 +32,7 @@ beforeEach(() => void (printed = { out: '', err: '' }))
 
 test('what can go wrong is told event by event, and the exit code says so', async () => {
   expect(await explore('run', '--at', '2.44', '--steps', '8', '--json')).toBe(2)
-  const { states, depth, violation } = JSON.parse(printed.out) as ShownForesight
+  const { states, depth, violation } = JSON.parse(printed.out) as ShownExploration
   expect(states).toBeGreaterThan(100)
   expect(depth).toBeLessThanOrEqual(8)
   expect(violation).toMatchObject({ check: 'R4', rule: 'RAFT-9' })

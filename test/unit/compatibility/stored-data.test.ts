@@ -16,7 +16,7 @@ import { PartialRun } from '../../../src/cli/partial-run.ts'
 import { firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
 import { writeWhole } from '../../../src/platform/node/files.ts'
 import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
-import { openHandIn } from '../../../src/host/labs/submission-grading.ts'
+import { openSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { labOf } from '../../../src/host/labs/lab-file.ts'
 import { summarizeAndClose } from '../../../src/host/library/file-summary.ts'
 import { Library } from '../../../src/host/library/library.ts'
@@ -46,7 +46,7 @@ describe('a file of a newer version', () => {
   test.each([
     ['an experiment', () => parseExperiment(newer)],
     ['a lab', () => labOf(newer, { presets: [], folder: null })],
-    ['a submission', () => openHandIn(newer)],
+    ['a submission', () => openSubmission(newer)],
   ])('%s asks for an upgrade, whatever keys it has', (_, read) => {
     expect(read).toThrow(/^format: 9 .*Upgrade Faultline/)
   })

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
-import { deedActionGuard } from '../../../src/contract/guard/intervention-guard.ts'
+import { interventionActionGuard } from '../../../src/contract/guard/intervention-guard.ts'
 import { guarded } from '../../../src/contract/guard/guarded.ts'
 
 test('a deed reads the same in whatever order it was written: it stands in the trace, whose hash must come out again', () => {
-  const text = (deed: object): string => JSON.stringify(guarded(deedActionGuard, deed))
+  const text = (intervention: object): string =>
+    JSON.stringify(guarded(interventionActionGuard, intervention))
   expect(text({ kind: 'configure', config: { noop: true, heartbeatMs: 40 } })).toBe(
     text({ config: { heartbeatMs: 40, noop: true }, kind: 'configure' }),
   )

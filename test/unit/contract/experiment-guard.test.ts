@@ -173,9 +173,9 @@ describe('a refusal names the path, the value and what was expected', () => {
     ['r x', '"r x" is not a micro-operation'],
   ])('the step %j of a transaction', (step, sentence) => {
     const operation = { f: 'txn', steps: [['r', 'x', null], step] }
-    const deeds = [{ kind: 'ask', client: 'c1', operation, atMs: 5 }]
+    const interventions = [{ kind: 'ask', client: 'c1', operation, atMs: 5 }]
     const workload = { kind: 'rw-register' }
-    expect(refusal({ ...least, driver: 'simulated', workload, deeds })).toContain(
+    expect(refusal({ ...least, driver: 'simulated', workload, deeds: interventions })).toContain(
       `deeds[0].operation.steps[1]: ${sentence}`,
     )
   })

@@ -7,7 +7,7 @@ import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'
 import { stormKinds } from '../../../src/core/fault/kinds/index.ts'
 import type { FaultAction } from '../../../src/core/model/fault.ts'
 import { speak } from '../../../src/core/i18n/speak.ts'
-import { HandSchedule } from '../../../src/drivers/manual-schedule.ts'
+import { ManualSchedule } from '../../../src/drivers/manual-schedule.ts'
 import { refusalText } from '../../refusal-text.ts'
 import { preset } from '../replay/stepped-run.ts'
 import { judged, planned } from './budget-trial.ts'
@@ -116,7 +116,7 @@ describe('a budget', () => {
   test('binds neither hands nor branches, and the storm stays what it was', () => {
     const bound = planned({ storm, budget: 'must-survive' })
     const [fault] = timed(crash('all'))
-    const hands = new HandSchedule(bound)
+    const hands = new ManualSchedule(bound)
     hands.onInjected('f99', fault!)
     expect(allFaults(hands.experiment).filter((one) => one !== fault)).toEqual(allFaults(bound))
     for (const changed of [hands.experiment, branchOf(bound, 1000, { faults: [fault!] })])

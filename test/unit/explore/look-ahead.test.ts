@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { lookAhead } from '../../../src/core/debug/explore/explore.ts'
+import { explore } from '../../../src/core/debug/explore/explore.ts'
 import { protocolOf, runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { LookAhead } from '../../../src/core/debug/explore/explorer.ts'
+import { Explorer } from '../../../src/core/debug/explore/explorer.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import { completeConfig } from '../../../src/core/protocol/contract.ts'
-import { Restepper } from '../../../src/core/debug/replay/replayer.ts'
+import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { standInAuthenticator } from '../../../src/core/simulator/stand-in-authenticator.ts'
-import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 import { preset, traceOf } from '../replay/stepped-run.ts'
 import { figure8 } from '../simulator/figure-8.ts'
 
@@ -17,27 +17,27 @@ const whileN2IsDownUs = 2_333_300
 const bounds = { crashes: 0, states: 100_000 }
 
 test('the leader that will overwrite the entry of Figure 8 is foreseen', async () => {
-  const { violation } = await lookAhead(figure8, countedUs, { ...bounds, events: 8 })
+  const { violation } = await explore(figure8, countedUs, { ...bounds, events: 8 })
   expect(violation?.invariant.id).toBe('R4')
   expect(violation?.sentence.values).toMatchObject({ node: 'n2', index: 23 })
   expect(violation?.way.at(-1)).toMatchObject({ node: 'n2', note: { kind: 'role', leads: true } })
 })
 
 test('every order is tried, and the right protocol comes through', async () => {
-  const found = await lookAhead({ ...figure8, mutant: null }, countedUs, { ...bounds, events: 5 })
+  const found = await explore({ ...figure8, mutant: null }, countedUs, { ...bounds, events: 5 })
   expect(found).toMatchObject({ isWhole: true, violation: null, depth: 5 })
   expect(found.states).toBeGreaterThan(5_000)
 })
 
 test('a way is what a run could have been: nodes that are stepped along it do the same', async () => {
-  const { violation } = await lookAhead(figure8, whileN2IsDownUs, { ...bounds, states: 400_000, events: 9 })
-  const { way } = violation!
-  expect(way.map(({ kind }) => kind)).toEqual(
+  const { violation } = await explore(figure8, whileN2IsDownUs, { ...bounds, states: 400_000, events: 9 })
+  const { way: path } = violation!
+  expect(path.map(({ kind }) => kind)).toEqual(
     expect.arrayContaining(['started', 'healed', 'fired', 'delivered']),
   )
-  const stepper = new Restepper(restepSetup(figure8))
+  const stepper = new Replayer(replaySetup(figure8))
   const past = traceOf(figure8).filter(({ timeUs }) => timeUs <= whileN2IsDownUs)
-  for (const event of [...past, ...way]) stepper.see(event)
+  for (const event of [...past, ...path]) stepper.see(event)
   expect(stepper.difference).toBeNull()
   expect(stepper.nodes.get('n2')!.view()).toMatchObject({ leads: true })
 })
@@ -45,11 +45,11 @@ test('a way is what a run could have been: nodes that are stepped along it do th
 test('with crashes there are more states, and a bound or a person ends the search', async () => {
   const raft = preset('duelling-leaders', { mutant: null, durationSeconds: 2 })
   const seen = async (crashes: number): Promise<number> =>
-    (await lookAhead(raft, 1_000_000, { crashes, states: 50_000, events: 3 })).states
+    (await explore(raft, 1_000_000, { crashes, states: 50_000, events: 3 })).states
   expect(await seen(1)).toBeGreaterThan(await seen(0))
   const few = { crashes: 0, states: 50, events: 8 }
-  expect(await lookAhead(raft, 1_000_000, few)).toMatchObject({ isWhole: false, violation: null })
-  const stopped = await lookAhead(raft, 1_000_000, { ...bounds, events: 8 }, ({ states }) =>
+  expect(await explore(raft, 1_000_000, few)).toMatchObject({ isWhole: false, violation: null })
+  const stopped = await explore(raft, 1_000_000, { ...bounds, events: 8 }, ({ states }) =>
     Promise.resolve(states === 0),
   )
   expect(stopped).toMatchObject({ isWhole: false, violation: null })
@@ -72,7 +72,7 @@ test('a node that trips over its own assertion stays as it is, and the others go
       return { self, nodes, ...given, authenticator: standInAuthenticator(self, 1) }
     })
     const outset = { protocol: { ...raft, step }, contexts, moment: simulation.moment, isCut: () => false }
-    const ahead = new LookAhead(outset, { ...bounds, events: 2 }, () => false)
+    const ahead = new Explorer(outset, { ...bounds, events: 2 }, () => false)
     expect(await ahead.search(() => Promise.resolve(true))).toBe(true)
     return ahead.sight.states
   }

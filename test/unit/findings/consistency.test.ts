@@ -11,13 +11,13 @@ import {
   contradictionOf,
   noticedOf,
 } from '../../../src/core/narrative/story-proof.ts'
-import { judgeRun } from '../../../src/host/recording/run-checker.ts'
+import { checkRun } from '../../../src/host/recording/run-checker.ts'
 import { preset, traceOf } from '../replay/stepped-run.ts'
 
 function run(id: string, change: Partial<Experiment> = {}) {
   const experiment = preset(id, change)
   const trace = traceOf(experiment)
-  const { verdicts, measures } = judgeRun(experiment, trace)
+  const { verdicts, measures } = checkRun(experiment, trace)
   const verdictOf = (name: string): Verdict => verdicts.find(({ check }) => check === name)!
   return {
     experiment,

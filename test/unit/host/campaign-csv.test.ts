@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { campaignMeasures, type GridAxis, type SeedResult } from '../../../src/contract/campaign.ts'
 import { writeWhole } from '../../../src/platform/node/files.ts'
 import { cellsCsv, runsCsv } from '../../../src/host/campaigns/campaign-csv.ts'
-import { CampaignDesk } from '../../../src/host/campaigns/campaign-service.ts'
+import { CampaignService } from '../../../src/host/campaigns/campaign-service.ts'
 import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { faultline } from '../cli/printed-command.ts'
@@ -65,7 +65,7 @@ test.each([cellsCsv, runsCsv])(
 test('the command line prints the same CSV from the file that the app saves', async () => {
   const folder = scratchFolder()
   const [stored, saved] = [join(folder, 'last.campaign'), join(folder, 'saved.campaign')]
-  const desk = new CampaignDesk(stored, () => undefined)
+  const desk = new CampaignService(stored, () => undefined)
   await expect(desk.export('cells')).rejects.toThrow('No campaign has been started')
   campaign(stored).close()
   const file = await desk.export('file')

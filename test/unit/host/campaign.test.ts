@@ -7,7 +7,7 @@ import { openDatabase } from '../../../src/platform/node/database.ts'
 import type { Caller } from '../../../src/platform/worker-call.ts'
 import { runExperiment } from '../../../src/host/run/run-experiment.ts'
 import type { CampaignReport } from '../../../src/host/campaigns/campaign-text.ts'
-import { Campaign, type SeedCrew } from '../../../src/host/campaigns/campaign.ts'
+import { Campaign, type SeedPool } from '../../../src/host/campaigns/campaign.ts'
 import type { CampaignCalls } from '../../../src/host/campaigns/campaign.worker.ts'
 import { cellBaselines } from '../../../src/host/campaigns/cell-baselines.ts'
 import { cellsOf, seedExperiment } from '../../../src/host/campaigns/cells.ts'
@@ -43,7 +43,7 @@ const probe = (async (_: string, experiment: CampaignPlan['experiment']) =>
   baselineOf(experiment)) as unknown as Caller<CampaignCalls>
 
 /** Saves the start of a thread. */
-const inProcess: SeedCrew = async ({ plan, cells, baselines, places, take }) => {
+const inProcess: SeedPool = async ({ plan, cells, baselines, places, take }) => {
   const known = await baselines(probe)
   for (const [cell, seed] of places)
     take(runSeed(seedExperiment(cells[cell]!, seed, plan.swarm), known[cell]), [cell, seed])

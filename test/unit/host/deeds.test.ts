@@ -3,16 +3,16 @@ import { prng, type Prng } from '../../../src/core/base/prng.ts'
 import type { Json } from '../../../src/core/base/json.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
-import type { DeedAction, Handling } from '../../../src/core/model/intervention.ts'
+import type { InterventionAction, Handling } from '../../../src/core/model/intervention.ts'
 import type { Protocol } from '../../../src/core/protocol/contract.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
-import { Restepper } from '../../../src/core/debug/replay/replayer.ts'
+import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { createFingerprint } from '../../../src/core/trace/fingerprint.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { PacedSimulation } from '../../../src/drivers/simulated/paced-simulation.ts'
-import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 
 const never = (): boolean => false
 
@@ -42,7 +42,7 @@ function toEnd(paced: PacedSimulation): Experiment {
 }
 
 /** What somebody might do next, of everything that is there to be done. */
-function drawn(paced: PacedSimulation, protocol: Protocol, chance: Prng): DeedAction {
+function drawn(paced: PacedSimulation, protocol: Protocol, chance: Prng): InterventionAction {
   const mutants = protocol.mutants.map(({ name }) => name).filter((name) => !name.includes('logarithm'))
   if (chance.chance(0.2)) return { kind: 'configure', mutant: chance.pick([null, ...mutants]) }
   const { messages, timers } = paced.underWay()
@@ -93,7 +93,7 @@ test.each(protocols.map((protocol) => [protocol.id, protocol] as const))(
     const again = validExperiment(JSON.parse(JSON.stringify(done)))
     const { trace, fingerprint: repeated } = traceOf(again)
     expect(repeated).toBe(seen.digest())
-    const stepped = new Restepper(restepSetup(again))
+    const stepped = new Replayer(replaySetup(again))
     for (const event of trace) stepped.see(event)
     expect(stepped.difference).toBe(null)
   },
@@ -116,8 +116,8 @@ test('a command, other settings, a planted mistake and a question by hand are re
 
 test('rules catch what is sent from then on, as many as they say and no others', () => {
   const next = { type: 'AppendEntries', to: 'n2', skip: 1, count: 2 }
-  const deeds = [{ kind: 'intercept', atMs: 1000, next, how: { kind: 'drop' } }]
-  const { trace } = traceOf(experiment({ deeds }))
+  const interventions = [{ kind: 'intercept', atMs: 1000, next, how: { kind: 'drop' } }]
+  const { trace } = traceOf(experiment({ deeds: interventions }))
   const sent = trace.filter(
     (event) =>
       event.kind === 'sent' &&
@@ -134,9 +134,12 @@ test('rules catch what is sent from then on, as many as they say and no others',
 
 test('what is held arrives when it is let go, at the latest when the working time is over', () => {
   const next = { type: 'Response', to: 'c1', count: 1 }
-  const deeds = [{ kind: 'intercept', atMs: 500, next, how: { kind: 'hold' } }]
+  const interventions = [{ kind: 'intercept', atMs: 500, next, how: { kind: 'hold' } }]
   const { trace } = traceOf(
-    experiment({ deeds, workload: { clients: 1, policy: { timeoutMs: 60_000, giveUpMs: 60_000 } } }),
+    experiment({
+      deeds: interventions,
+      workload: { clients: 1, policy: { timeoutMs: 60_000, giveUpMs: 60_000 } },
+    }),
   )
   const held = trace.find(
     (event) => event.kind === 'sent' && event.timeUs > 500_000 && event.message.type === 'Response',
@@ -149,12 +152,12 @@ test('what is held arrives when it is let go, at the latest when the working tim
 
 test('what is held is named by what it is too, and let go all at once or one after the other', () => {
   const held = { type: 'AppendEntries', to: 'n2' }
-  const deeds = [
+  const interventions = [
     { kind: 'intercept', atMs: 1000, next: { ...held, count: 3 }, how: { kind: 'hold' } },
     { kind: 'handle', atMs: 1200, message: { ...held, skip: 1 }, how: { kind: 'drop' } },
     { kind: 'handle', atMs: 1300, message: { ...held, count: null }, how: { kind: 'deliver' } },
   ]
-  const { trace } = traceOf(experiment({ deeds }))
+  const { trace } = traceOf(experiment({ deeds: interventions }))
   const fates = trace
     .filter((event) => event.kind === 'sent' && event.timeUs >= 1_000_000 && event.to === held.to)
     .flatMap((event) => (event.kind === 'sent' && event.message.type === held.type ? [event.id] : []))
@@ -178,8 +181,8 @@ test('an answer that no client can read is none, and the run goes on', () => {
 test('a node that trips over a changed message stops alone, and says why', () => {
   const next = { type: 'AppendEntries', members: {}, count: null }
   const members = { entries: [null] }
-  const deeds = [{ kind: 'intercept', atMs: 1000, next, how: { kind: 'edit', members } }]
-  const { trace } = traceOf(experiment({ deeds }))
+  const interventions = [{ kind: 'intercept', atMs: 1000, next, how: { kind: 'edit', members } }]
+  const { trace } = traceOf(experiment({ deeds: interventions }))
   const stopped = trace.filter((event) => event.kind === 'crashed' && event.reason !== undefined)
   expect(stopped.length).toBeGreaterThan(0)
   expect(trace.at(-1)!.timeUs).toBeGreaterThan(1_900_000)
@@ -189,9 +192,9 @@ test('what cannot be done is refused with what is there, and leaves no trace', (
   const seen: TraceEvent[] = []
   const paced = new PacedSimulation(experiment(), (event) => seen.push(event))
   paced.advance(1000, never)
-  const refusal = (deed: DeedAction): string => {
+  const refusal = (intervention: InterventionAction): string => {
     try {
-      paced.act(deed)
+      paced.act(intervention)
       return 'done'
     } catch (error) {
       return (error as Error).message

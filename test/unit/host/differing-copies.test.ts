@@ -2,13 +2,13 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { runExperiment } from '../../../src/host/run/run-experiment.ts'
-import { fileDesk } from '../../../src/host/debug/debug-service.ts'
+import { fileDebugService } from '../../../src/host/debug/debug-service.ts'
 import { writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
 
 test('the copy of a node that is cut off differs, until it has caught up', async () => {
   const folder = temporaryFolder()
-  const desk = fileDesk(folder.path)
+  const desk = fileDebugService(folder.path)
   onTestFinished(() => {
     desk.close()
     folder.remove()

@@ -44,13 +44,13 @@ describe('Refused in a sentence is a link that', () => {
   })
 
   test('would be too long to be made', () => {
-    const deeds = Array.from({ length: 3_000 }, (_, i) => ({
+    const interventions = Array.from({ length: 3_000 }, (_, i) => ({
       kind: 'fire' as const,
       node: `n${(i * 7919) % 5}`,
       timer: `${(i * 104_729) % 9973}`,
       atMs: (i * 15_485_863) % 12_000,
     }))
-    expect(() => linkOf({ ...first!.experiment, deeds })).toThrow(/export it as a file/)
+    expect(() => linkOf({ ...first!.experiment, deeds: interventions })).toThrow(/export it as a file/)
   })
 })
 

@@ -4,7 +4,7 @@ import type { LabProgress } from '../../../src/contract/lab.ts'
 import type { GivenAnswer } from '../../../src/core/lab/answers.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { forStudent } from '../../../src/core/lab/for-student.ts'
-import type { HandIn } from '../../../src/core/lab/submission.ts'
+import type { Submission } from '../../../src/core/lab/submission.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { speak } from '../../../src/core/i18n/speak.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
@@ -12,7 +12,7 @@ import { runExperiment } from '../../../src/host/run/run-experiment.ts'
 import { classCsv } from '../../../src/host/labs/class-csv.ts'
 import { classLines, refusedLines } from '../../../src/host/labs/class-text.ts'
 import { gradeClass, type ClassGrading } from '../../../src/host/labs/class-grading.ts'
-import { gradeHandIn } from '../../../src/host/labs/submission-grading.ts'
+import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { handedRun } from '../../../src/host/labs/submitted-run.ts'
 import { handIn } from '../../../src/host/labs/submission.ts'
 import { labOf } from '../../../src/host/labs/lab-file.ts'
@@ -69,13 +69,13 @@ async function learner(name: string, atMs: number, answer: GivenAnswer, change: 
   return (await handIn(lab, progress, name, library)).content
 }
 
-function changed(text: string, change: (handed: HandIn) => object): string {
-  const handed = JSON.parse(text) as HandIn
+function changed(text: string, change: (handed: Submission) => object): string {
+  const handed = JSON.parse(text) as Submission
   return JSON.stringify({ ...handed, ...change(handed) })
 }
 
 /** Her run with the crash at another time: the file says that it was so. */
-function withCrashAt(atMs: number, { runs }: HandIn): HandIn['runs'] {
+function withCrashAt(atMs: number, { runs }: Submission): Submission['runs'] {
   const { experiment: own, ...run } = runs['crash']!
   return {
     crash: { ...run, experiment: { ...own, faults: own.faults.map((fault) => ({ ...fault, atMs })) } },
@@ -142,7 +142,7 @@ describe('a class hands in', () => {
         fingerprint: 'another',
         ...(build !== undefined && { protocolVersion: build }),
       })
-      const grade = await gradeHandIn(
+      const grade = await gradeSubmission(
         'ida',
         changed(text, () => ({ runs: { crash: handedRun(path) } })),
         labs,
@@ -161,7 +161,7 @@ describe('a class hands in', () => {
         },
       },
     }))
-    expect(await gradeHandIn('jo', text, labs)).toMatchObject({
+    expect(await gradeSubmission('jo', text, labs)).toMatchObject({
       passed: false,
       remarks: [{ key: 'lab.hand-in.other-version-failed' }],
     })
@@ -255,8 +255,8 @@ test('where the run comes from the name, nobody can hand in the one of another',
   }
   const { seed } = stepOf(forStudent(personal, 'Ada'), 'crash', ['experiment']).experiment
   const hers = await learner('Ada', 1503.217, right, { seed })
-  expect((await gradeHandIn('ada', hers, [personal])).passed).toBe(true)
-  const his = await gradeHandIn(
+  expect((await gradeSubmission('ada', hers, [personal])).passed).toBe(true)
+  const his = await gradeSubmission(
     'ben',
     changed(hers, () => ({ student: 'Ben' })),
     [personal],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judgeRun, RunningJudge } from '../../../src/host/recording/run-checker.ts'
+import { checkRun, RunChecker } from '../../../src/host/recording/run-checker.ts'
 import { sampleRun } from './sample-run.ts'
 
 const storm = { kinds: ['crash', 'partition'], meanIntervalMs: 200, meanDurationMs: 200 }
@@ -12,22 +12,22 @@ test.each([
   ['of another protocol', { protocol: 'two-phase-commit', workload: { kind: 'bank' } }],
 ])('a run %s is judged alike, whole or while it grows', async (_what, change) => {
   const { experiment, events } = await sampleRun(change)
-  const judge = new RunningJudge(experiment)
+  const judge = new RunChecker(experiment)
   const half = events.length >> 1
   for (const event of events.slice(0, half)) judge.see(event)
-  expect(judge.judgement()).toEqual(judgeRun(experiment, events.slice(0, half)))
+  expect(judge.judgement()).toEqual(checkRun(experiment, events.slice(0, half)))
   for (const event of events.slice(half)) judge.see(event)
-  expect(judge.judgement()).toEqual(judgeRun(experiment, events))
+  expect(judge.judgement()).toEqual(checkRun(experiment, events))
 })
 
 test('a run that ends earlier than planned is measured up to there, whatever was seen before', async () => {
   const { experiment, events } = await sampleRun()
   const shorter = { ...experiment, durationSeconds: 1 }
   for (const seen of [0, events.length >> 2, events.length]) {
-    const judge = new RunningJudge(experiment)
+    const judge = new RunChecker(experiment)
     for (const event of events.slice(0, seen)) judge.see(event)
     judge.amend(shorter, () => events)
     for (const event of events.slice(seen)) judge.see(event)
-    expect(judge.measures).toEqual(judgeRun(shorter, events).measures)
+    expect(judge.measures).toEqual(checkRun(shorter, events).measures)
   }
 })

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { Restepper } from '../../../src/core/debug/replay/replayer.ts'
-import { KeptStates } from '../../../src/host/debug/state-cache.ts'
-import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
+import { StateCache } from '../../../src/host/debug/state-cache.ts'
+import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 import { runExperiment } from '../../../src/host/run/run-experiment.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { preset } from '../replay/stepped-run.ts'
@@ -17,23 +17,23 @@ test('a run is stepped on from a state that lies in its file, and from none that
   const run = await runExperiment(preset('minority-cut-off', { durationSeconds: 1, faults: [] }))
   const path = join(folder, 'run.faultline')
   writeRunFile(path, run)
-  const setup = restepSetup(run.experiment)
-  const whole = new Restepper(setup)
+  const setup = replaySetup(run.experiment)
+  const whole = new Replayer(setup)
   const file = openRunFile(path)
-  const states = new KeptStates(file, path, folder)
+  const states = new StateCache(file, path, folder)
   for (const event of run.events) {
     whole.see(event)
     if (event.seq === 500 || event.seq === 900) states.put(whole.kept)
   }
   states.flush()
 
-  const later = new KeptStates(file, path, folder)
+  const later = new StateCache(file, path, folder)
   const [at500, at900] = [run.events[499]!.timeUs, run.events[899]!.timeUs]
   expect(later.before(at500 - 1)).toBeNull()
   expect(later.before(at900 - 1)?.seq).toBe(500)
   const kept = later.before(run.durationUs)
   expect(kept?.seq).toBe(900)
-  const rest = new Restepper(setup, kept)
+  const rest = new Replayer(setup, kept)
   for (const event of run.events.slice(900)) rest.see(event)
   expect(rest.difference).toBeNull()
   expect(rest.nodes.get('n2')!.memory).toEqual(whole.nodes.get('n2')!.memory)
@@ -41,8 +41,8 @@ test('a run is stepped on from a state that lies in its file, and from none that
   // The run is still whole, and says nothing to a lab with another key or about another run.
   openRunFile(path).close()
   const other = { ...file, record: { ...file.record, id: 'another' } }
-  expect(new KeptStates(other, path, folder).before(at900)).toBeNull()
+  expect(new StateCache(other, path, folder).before(at900)).toBeNull()
   const elsewhere = mkdtempSync(join(folder, 'lab-'))
-  expect(new KeptStates(file, path, elsewhere).before(at900)).toBeNull()
+  expect(new StateCache(file, path, elsewhere).before(at900)).toBeNull()
   file.close()
 })

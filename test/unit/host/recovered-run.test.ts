@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { judgeRun } from '../../../src/host/recording/run-checker.ts'
+import { checkRun } from '../../../src/host/recording/run-checker.ts'
 import type { Library } from '../../../src/host/library/library.ts'
 import { leftRuns } from '../../../src/host/recording/unfinished-runs.ts'
 import { openRunFile, RunFileWriter, writeRunFile } from '../../../src/host/recording/run-file.ts'
@@ -47,7 +47,7 @@ test('a run that a crash of the lab interrupted is in the library at the next st
   const { record, trace, close } = openRunFile(join(folders.runs, `${id}.faultline`))
   expect(record.experiment.durationSeconds).toBe(1.5)
   expect([...trace]).toEqual(run.events.slice(0, kept))
-  const { verdicts, measures } = judgeRun(record.experiment, run.events.slice(0, kept))
+  const { verdicts, measures } = checkRun(record.experiment, run.events.slice(0, kept))
   expect(record).toMatchObject({ verdicts, measures })
   close()
 })

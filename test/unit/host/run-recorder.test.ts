@@ -4,16 +4,16 @@ import { MessageChannel, type MessagePort } from 'node:worker_threads'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { recorderAt } from '../../../src/drivers/trace-sink.ts'
-import { judgeRun } from '../../../src/host/recording/run-checker.ts'
+import { checkRun } from '../../../src/host/recording/run-checker.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { openRunFile, RunFileWriter } from '../../../src/host/recording/run-file.ts'
-import { RunRecorder, type JudgeTold } from '../../../src/host/recording/run-recorder.ts'
+import { RunRecorder, type CheckerNotice } from '../../../src/host/recording/run-recorder.ts'
 import { sampleRun } from './sample-run.ts'
 import { closeAfterTest, scratchFolder } from './scratch-folder.ts'
 
 let run: RecordedRun
 let folders: { journals: string; runs: string }
-let told: JudgeTold[]
+let told: CheckerNotice[]
 let recorder: RunRecorder
 let driver: MessagePort
 let recorderPort: MessagePort
@@ -113,7 +113,7 @@ test('a run that is ended by hand is measured up to there, however late the reco
   recorderAt(driver).end()
   await recorder.keep({ ...run, experiment })
   const { record, close } = openRunFile(join(folders.runs, `${run.id}.faultline`))
-  expect(record.measures).toEqual(judgeRun(experiment, run.events).measures)
+  expect(record.measures).toEqual(checkRun(experiment, run.events).measures)
   expect(record.measures).not.toEqual(run.measures)
   close()
 })
@@ -138,6 +138,6 @@ test('more than the judge has time for waits in the file, and is judged all the 
   const summary = await recorder.keep(run)
   expect(summary.eventCount).toBe(run.events.length + many.length)
   const { record, close } = openRunFile(join(folders.runs, `${run.id}.faultline`), 'trusting')
-  expect(record).toMatchObject(judgeRun(run.experiment, [...run.events, ...many]))
+  expect(record).toMatchObject(checkRun(run.experiment, [...run.events, ...many]))
   close()
 })

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { Refusal } from '../../../src/contract/refusal.ts'
 import { decodeText } from '../../../src/contract/written-text.ts'
-import { openHandIn } from '../../../src/host/labs/submission-grading.ts'
+import { openSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { parseJson, TruncatedJson } from '../../../src/host/written-json.ts'
 import { faultline } from '../cli/printed-command.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
@@ -104,7 +104,7 @@ describe('decodeText', () => {
 })
 
 test('a damaged submission is not called truncated', () => {
-  expect(() => openHandIn('{"kind": "faultline-hand-in", "student": Ada}')).toThrow('line 1, column 42: ')
+  expect(() => openSubmission('{"kind": "faultline-hand-in", "student": Ada}')).toThrow('line 1, column 42: ')
 })
 
 test.each([

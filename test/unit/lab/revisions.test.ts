@@ -6,7 +6,7 @@ import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
 import { hashOf } from '../../../src/core/base/hash.ts'
 import type { Json } from '../../../src/core/base/json.ts'
 import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
-import type { HandIn, HandInGrade } from '../../../src/core/lab/submission.ts'
+import type { Submission, SubmissionGrade } from '../../../src/core/lab/submission.ts'
 import type { Lab } from '../../../src/core/lab/lab.ts'
 import { findRevision, firstRelease, releases, secondRelease } from '../../../src/core/lab/revision.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
@@ -69,9 +69,12 @@ test('work of the first release passes for learner and teacher, until the learne
   expect(await ask('labs.grade', file)).toMatchObject({ passed: true, remarks: earlierRemark })
 
   // The second release submitted the same run under its own revision.
-  const handed = JSON.parse(file.content) as HandIn
+  const handed = JSON.parse(file.content) as Submission
   const { hash } = findRevision(labs, handed.lab.id, secondRelease)!
-  const grade = await ask<HandInGrade>('labs.grade', asFile(JSON.stringify({ ...handed, lab: { id, hash } })))
+  const grade = await ask<SubmissionGrade>(
+    'labs.grade',
+    asFile(JSON.stringify({ ...handed, lab: { id, hash } })),
+  )
   expect(grade.steps.find(({ step }) => step === 'block')).toMatchObject({ passed: true })
 
   await ask('labs.reset', id)
@@ -85,7 +88,7 @@ test('a teacher who edits a lab does not fail work for its former revision', asy
   await ask('labs.openFile', asFile(harder))
   const handed = fixture(secondRelease, 'hand-ins/four-nodes.handin')
   expect(await ask('labs.grade', asFile(handed))).toMatchObject({ passed: true, remarks: earlierRemark })
-  expect(await ask('labs.open', 'four-nodes')).toMatchObject((JSON.parse(handed) as HandIn).lab)
+  expect(await ask('labs.open', 'four-nodes')).toMatchObject((JSON.parse(handed) as Submission).lab)
   // Only its wording has changed, so the learner sees the corrected text.
   expect(await ask('labs.open', 'leader-dies')).not.toHaveProperty('earlier')
 })
@@ -106,7 +109,7 @@ test("a teacher's lab keeps the preset of the release that it was taken in", () 
 test('the lenient first revision does not excuse a new run with wrong settings', async () => {
   const folder = join(scratchFolder(), 'leader-dies')
   mkdirSync(folder)
-  const { runs } = JSON.parse(fixture(secondRelease, 'hand-ins/leader-dies.handin')) as HandIn
+  const { runs } = JSON.parse(fixture(secondRelease, 'hand-ins/leader-dies.handin')) as Submission
   writeRunFile(
     join(folder, 'crash.faultline'),
     await runExperiment({ ...runs['crash']!.experiment, nodes: 3 }),

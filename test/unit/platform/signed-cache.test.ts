@@ -1,23 +1,23 @@
 import { join } from 'node:path'
 import { Serializer } from 'node:v8'
 import { afterEach, expect, test, vi } from 'vitest'
-import { keeperAt } from '../../../src/platform/node/signed-cache.ts'
+import { signedCacheAt } from '../../../src/platform/node/signed-cache.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 
 afterEach(() => void vi.restoreAllMocks())
 
 test('A value cached by another version of V8 is a cache miss', () => {
-  const keeper = keeperAt(join(scratchFolder(), 'key'))!
-  const sealed = keeper.seal('state', 7)
-  expect(keeper.unseal('state', sealed)).toBe(7)
+  const cache = signedCacheAt(join(scratchFolder(), 'key'))!
+  const sealed = cache.seal('state', 7)
+  expect(cache.unseal('state', sealed)).toBe(7)
   const versions = { ...process.versions, v8: '99.0' }
   vi.spyOn(process, 'versions', 'get').mockReturnValue(versions)
-  expect(keeper.unseal('state', sealed)).toBeNull()
+  expect(cache.unseal('state', sealed)).toBeNull()
 })
 
 test('A value in a newer serialization format is a cache miss', () => {
-  const keeper = keeperAt(join(scratchFolder(), 'key'))!
+  const cache = signedCacheAt(join(scratchFolder(), 'key'))!
   // The version tag, format 99, and the value true.
   vi.spyOn(Serializer.prototype, 'releaseBuffer').mockReturnValueOnce(Buffer.of(0xff, 99, 0x54))
-  expect(keeper.unseal('state', keeper.seal('state', true))).toBeNull()
+  expect(cache.unseal('state', cache.seal('state', true))).toBeNull()
 })

@@ -3,7 +3,7 @@ import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { isRoleNote } from '../../../src/core/model/note.ts'
 import type { Causality } from '../../../src/core/debug/replay/causality.ts'
 import type { DropReason, EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
-import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 import { causalityOf, storyOfWrite, wordOf, writeStory } from './causes.ts'
 import { preset, traceOf } from './stepped-run.ts'
 
@@ -11,7 +11,7 @@ const countMax = 1_000
 
 function stepped(experiment: Experiment): { trace: TraceEvent[]; causality: Causality } {
   const trace = traceOf(experiment)
-  return { trace, causality: causalityOf(restepSetup(experiment), trace) }
+  return { trace, causality: causalityOf(replaySetup(experiment), trace) }
 }
 
 test('Raft answers a write because of the request, its copies and their acknowledgements', () => {
@@ -91,15 +91,19 @@ test.each([
   const isCopy = (event: TraceEvent): event is EventOf<'sent'> =>
     event.kind === 'sent' && event.message.type === 'AppendEntries'
   const { id: message, timeUs } = traceOf(preset('minority-cut-off', change)).filter(isCopy)[10]!
-  const deed = { kind: 'handle', message, how, atMs: timeUs / 1000 + 0.001 } as const
-  const { trace, causality } = stepped(preset('minority-cut-off', { ...change, deeds: [deed] }))
+  const intervention = { kind: 'handle', message, how, atMs: timeUs / 1000 + 0.001 } as const
+  const { trace, causality } = stepped(preset('minority-cut-off', { ...change, deeds: [intervention] }))
   const sent = trace.find((event) => event.kind === 'sent' && event.id === message)!
   const { events } = causality.consequencesOf(sent.seq, countMax)
   const came = events.filter((event) => 'id' in event && event.id === message)
   expect(came.map(({ kind }) => kind)).toEqual(ends)
   expect(causality.causesOf(came[0]!.seq, countMax).events.at(-1)?.kind).toBe('intervened')
 
-  const all = { ...deed, message: { type: 'AppendEntries', count: null }, how: { kind: 'drop' } } as const
+  const all = {
+    ...intervention,
+    message: { type: 'AppendEntries', count: null },
+    how: { kind: 'drop' },
+  } as const
   const swept = stepped(preset('minority-cut-off', { ...change, deeds: [all] }))
   const [hand] = swept.trace.filter(({ kind }) => kind === 'intervened')
   const taken = swept.trace.filter((event) => event.kind === 'dropped' && event.reason === 'hand')

@@ -2,26 +2,26 @@ import { expect } from 'vitest'
 import { isClient, nodeIds } from '../../../src/core/model/identity.ts'
 import { Causality } from '../../../src/core/debug/replay/causality.ts'
 import { nodeOf } from '../../../src/core/debug/replay/difference.ts'
-import { Restepper, type RestepSetup } from '../../../src/core/debug/replay/replayer.ts'
+import { Replayer, type ReplaySetup } from '../../../src/core/debug/replay/replayer.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
 
 /** The inputs of a node. A live one takes its first step when it `woke`. */
 const inputs: readonly EventKind[] = ['delivered', 'fired', 'administered', 'started', 'woke', 'synced']
-const deeds: readonly EventKind[] = ['sent', 'wrote', 'noted']
+const interventions: readonly EventKind[] = ['sent', 'wrote', 'noted']
 
 /**
  * What followed from what in a whole run. Each thing that a node did must come of an earlier input of that very node, and
  * of nothing else but what it did before.
  */
-export function causalityOf(setup: RestepSetup, trace: readonly TraceEvent[]): Causality {
-  const stepper = new Restepper(setup)
+export function causalityOf(setup: ReplaySetup, trace: readonly TraceEvent[]): Causality {
+  const stepper = new Replayer(setup)
   const causality = new Causality(nodeIds(setup.nodes))
   const strange: TraceEvent[] = []
   for (const event of trace) {
     stepper.see(event)
     const causes = stepper.causesOf(event)
     causality.see(event, causes)
-    if (!deeds.includes(event.kind) || isClient(nodeOf(event))) continue
+    if (!interventions.includes(event.kind) || isClient(nodeOf(event))) continue
     const [input, ...others] = causes.map((seq) => trace[seq - 1]!)
     const isOwn = [input, ...others].every((cause) => cause !== undefined && nodeOf(cause) === nodeOf(event))
     const isEarlier = causes.every((seq) => seq < event.seq)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { Restepper } from '../../../src/core/debug/replay/replayer.ts'
+import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import { shownMoment } from '../../../src/core/debug/replay/shown-moment.ts'
-import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 import { preset, presets, traceOf } from './stepped-run.ts'
 
 const onePerProtocol = new Map(presets.map(({ id, experiment }) => [experiment.protocol, id]))
@@ -11,7 +11,7 @@ function recordedRole(role: string | null): string | undefined {
   return role?.replace(/(?<=^lease-lock\.role\.)(idle|waiting|hold\w+)$/, 'worker')
 }
 
-function recordedPart(stepper: Restepper): unknown {
+function recordedPart(stepper: Replayer): unknown {
   const { nodes, underWay } = shownMoment(stepper, stepper.timeUs)
   return {
     underWay,
@@ -22,18 +22,18 @@ function recordedPart(stepper: Restepper): unknown {
 test.each([...onePerProtocol])('diverged %s nodes keep their roles, tables and messages', (_, id) => {
   const faults = [{ kind: 'crash', target: 'n1', atMs: 500, untilMs: 900 }] as const
   const experiment = preset(id, { durationSeconds: 1.5, faults, deeds: [], storm: null })
-  const setup = restepSetup(experiment)
-  const exact = new Restepper(setup)
+  const setup = replaySetup(experiment)
+  const exact = new Replayer(setup)
   // Another build: from 300 ms on, its nodes ignore every input.
   const step: typeof setup.protocol.step = (state, input) =>
     exact.timeUs < 300_000 ? setup.protocol.step(state, input) : []
   const changed = { ...setup, protocol: { ...setup.protocol, step } }
-  let other = new Restepper(changed)
+  let other = new Replayer(changed)
   let checkUs = 0
   for (const event of traceOf(experiment)) {
     if (event.timeUs > checkUs) {
       checkUs = event.timeUs + 200_000
-      other = new Restepper(changed, structuredClone(other.kept))
+      other = new Replayer(changed, structuredClone(other.kept))
       expect(recordedPart(other)).toEqual(recordedPart(exact))
     }
     exact.see(event)

@@ -1,23 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { Restepper } from '../../../src/core/debug/replay/replayer.ts'
+import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import { speak } from '../../../src/core/i18n/speak.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { trueClock } from '../../../src/core/fault/node-clock.ts'
 import type { EventKind, EventOf, Happening, TraceEvent } from '../../../src/core/trace/event.ts'
-import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 import { preset, steppedBeside, traceOf } from './stepped-run.ts'
 
 const quiet = preset('minority-cut-off', { durationSeconds: 1, faults: [] })
 const trace = traceOf(quiet)
 
 /** The first difference of a trace that somebody has changed. */
-function differenceOf(
-  events: readonly TraceEvent[],
-  experiment: Experiment = quiet,
-): Restepper['difference'] {
-  const stepper = new Restepper(restepSetup(experiment))
+function differenceOf(events: readonly TraceEvent[], experiment: Experiment = quiet): Replayer['difference'] {
+  const stepper = new Replayer(replaySetup(experiment))
   for (const event of events) stepper.see(event)
   return stepper.difference
 }
@@ -64,7 +61,7 @@ describe('a recorded run, stepped again', () => {
       { kind: 'loss', links: 'all', probability: 0.1, atMs: 600, untilMs: 1_500 },
     ] as const
     const experiment = preset('minority-cut-off', { durationSeconds: 2, faults })
-    const stepper = new Restepper(restepSetup(experiment))
+    const stepper = new Replayer(replaySetup(experiment))
     const simulation = new Simulation(runSetup(experiment), (event) => stepper.see(event))
     for (const atUs of [250_000, 700_000, 1_200_000]) {
       simulation.advance(atUs)
@@ -82,7 +79,7 @@ describe('a recorded run, stepped again', () => {
   })
 
   test('shows no mail on a real wire whose end has died, though it may still arrive by another way', () => {
-    const stepper = new Restepper({ ...restepSetup(quiet), driver: 'live' })
+    const stepper = new Replayer({ ...replaySetup(quiet), driver: 'live' })
     const message = { type: 'Request', seq: 1, operation: { f: 'read', key: 'x' } }
     const mail = { id: 7, from: 'c1', to: 'n1' }
     const happenings: Happening[] = [

@@ -1,11 +1,11 @@
 import type { Preset } from '../../../src/contract/preset.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { Restepper } from '../../../src/core/debug/replay/replayer.ts'
+import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
-import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 
 export const presets: readonly Preset[] = readPresets((sentence) => {
   throw new Error(sentence)
@@ -28,13 +28,13 @@ export function traceOf(experiment: Experiment): TraceEvent[] {
  * Steps a run again while it happens. In the middle of every `keptEvery` events the stepper is given up, and another one
  * goes on from a copy of its kept state.
  */
-export function steppedBeside(experiment: Experiment, keptEvery = Infinity): Restepper {
-  const setup = restepSetup(experiment)
-  let stepper = new Restepper(setup)
+export function steppedBeside(experiment: Experiment, keptEvery = Infinity): Replayer {
+  const setup = replaySetup(experiment)
+  let stepper = new Replayer(setup)
   const simulation = new Simulation({ ...runSetup(experiment), fingerprinted: false }, (event) => {
     stepper.see(event)
     if (event.seq % keptEvery === 0 && stepper.difference === null)
-      stepper = new Restepper(setup, structuredClone(stepper.kept))
+      stepper = new Replayer(setup, structuredClone(stepper.kept))
   })
   simulation.run()
   return stepper

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { Restepper } from '../../../src/core/debug/replay/replayer.ts'
+import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import { restepSetup } from '../../../src/host/debug/replay-setup.ts'
+import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { broken, continued, expectContinued } from './continued-run.ts'
 import { figure8 } from './figure-8.ts'
@@ -32,13 +32,13 @@ const handled: Experiment = validExperiment({
 
 test('what hands hold stays held, and their rules stay in force, whichever way the moment was reached', () => {
   const first = new Simulation(runSetup(handled), (event) => stepper.see(event))
-  const stepper = new Restepper(restepSetup(handled))
+  const stepper = new Replayer(replaySetup(handled))
   first.advance(1_000_000)
   const held = first.moment.underWay.filter(({ dueUs }) => dueUs === null).map(({ id }) => id)
   expect(held.length).toBeGreaterThan(0)
   for (const from of [
     first.moment,
-    new Restepper(restepSetup(handled), structuredClone(stepper.kept)).moment,
+    new Replayer(replaySetup(handled), structuredClone(stepper.kept)).moment,
   ]) {
     const trace: TraceEvent[] = []
     new Simulation({ ...runSetup(handled), from: structuredClone(from) }, (event) => trace.push(event)).run()

@@ -7,7 +7,7 @@ import { historyOf } from '../../../src/core/trace/history.ts'
 import { sayHeadline, sayWhole, storyOf, type Story } from '../../../src/core/narrative/story.ts'
 import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
 import { summaryText } from '../../../src/core/narrative/summary-text.ts'
-import type { ToldRun } from '../../../src/core/narrative/narrated-run.ts'
+import type { NarratedRun } from '../../../src/core/narrative/narrated-run.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
 import { runExperiment } from '../../../src/host/run/run-experiment.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
@@ -15,7 +15,7 @@ import { readPresets } from '../../../src/host/presets/presets.ts'
 const presets = readPresets(() => undefined)
 
 /** All that a screen knows of a run that was simulated and judged. */
-async function ran(experiment: Experiment): Promise<ToldRun> {
+async function ran(experiment: Experiment): Promise<NarratedRun> {
   const { events, measures, verdicts } = await runExperiment({ ...experiment, driver: 'simulated' })
   const story = summaryEvents(cardOf(experiment.protocol), events)
   return {
@@ -28,7 +28,7 @@ async function ran(experiment: Experiment): Promise<ToldRun> {
   }
 }
 
-const preset = (id: string): Promise<ToldRun> => ran(presets.find((one) => one.id === id)!.experiment)
+const preset = (id: string): Promise<NarratedRun> => ran(presets.find((one) => one.id === id)!.experiment)
 const headline = (story: Story): string => sayHeadline(story.headline, 'en')
 const moments = ({ moments: told }: Story): string[] =>
   told.map(({ sentence, tag }) => `${tag === null ? '' : `${tag}: `}${sayWhole(sentence, 'en')}`)
@@ -109,7 +109,7 @@ const short = (protocol: string, change: Partial<Experiment> = {}): Experiment =
 }
 
 /** Every word is there, every hole filled, every moment within the run and in order. */
-function expectTold(run: ToldRun): Story {
+function expectTold(run: NarratedRun): Story {
   const story = storyOf(run)
   for (const language of ['en', 'zh-CN'] as const) {
     const said = [
@@ -161,10 +161,10 @@ test('A base link delay is not a fault, even if a busy machine injects it late',
 test('The headline denies a loss only after final reads and a conclusive check of the history', async () => {
   const run = await ran(short('raft'))
   const [measures, verdicts] = [run.measures!, run.verdicts!]
-  const withLost = (lostWrites: number | null): Partial<ToldRun> => ({
+  const withLost = (lostWrites: number | null): Partial<NarratedRun> => ({
     measures: { ...measures, consistency: { ...measures.consistency, lostWrites } },
   })
-  const ending = (change: Partial<ToldRun>): string | undefined =>
+  const ending = (change: Partial<NarratedRun>): string | undefined =>
     headline(storyOf({ ...run, ...change })).split(', and ')[1]
   expect(ending({})).toBe('no acknowledged write was lost.')
   const experiment = { ...run.experiment, workload: { ...workloadDefaults, kind: 'counter' } } as const

@@ -1,5 +1,5 @@
 import { sentence } from '../../model/sentence.ts'
-import type { Judgement } from './finding-list.ts'
+import type { RunAssessment } from './finding-list.ts'
 import { judgeCounter } from './judge-counter.ts'
 import { lastReads } from './last-reads.ts'
 import { undecided, workloadCheck } from './workload-check.ts'
@@ -15,6 +15,6 @@ export const counterAtLast = workloadCheck('counter', true, (matter) => {
   return last.size === 0 ? noLastReads() : judgeCounter(matter, (read) => last.has(read))
 })
 
-export function noLastReads(): Judgement {
+export function noLastReads(): RunAssessment {
   return undecided(sentence('check.no-last-reads'))
 }

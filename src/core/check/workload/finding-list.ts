@@ -4,7 +4,7 @@ import { sentence, type Sentence } from '../../model/sentence.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 
 /** A verdict without the name of the check that made it. */
-export type Judgement = Omit<Verdict, 'check'>
+export type RunAssessment = Omit<Verdict, 'check'>
 
 /** One thing that is wrong, with the smallest set of operations that proves it. */
 export interface Finding {
@@ -40,7 +40,7 @@ export class FindingList<Kind extends string> {
   }
 
   /** The gravest finding is the sentence and the others are reasons; `otherwise` where nothing counts. */
-  judgement(otherwise: { answer: 'ok' | 'unknown'; sentence: Sentence }, data: Json): Judgement {
+  judgement(otherwise: { answer: 'ok' | 'unknown'; sentence: Sentence }, data: Json): RunAssessment {
     const findings = this.#counting.flatMap((kind) => this.#told.get(kind) ?? [])
     const [first, ...others] = findings
     if (first === undefined) return { ...otherwise, witness: { ...noWitness, data } }

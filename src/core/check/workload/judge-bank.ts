@@ -7,7 +7,7 @@ import type { Budget } from '../budget.ts'
 import { firstUnreached, move, type BankReading, type BankTransfer } from './bank-ledger.ts'
 import { orderOf } from './bank-order.ts'
 import { isSheet, sheetFault, type BankSheet } from './bank-sheets.ts'
-import type { Judgement } from './finding-list.ts'
+import type { RunAssessment } from './finding-list.ts'
 import { undecided, type WorkloadMatter } from './workload-check.ts'
 
 /** A bank's history: what was read, what was transferred, and what certainly was not. */
@@ -31,7 +31,7 @@ interface Books {
  * all readings and transfers have one order in keeping with real time. Cheap conditions come first, because they give
  * the better evidence; the last one is searched for within the budget, and `unknown` when that runs out.
  */
-export function judgeBank(matter: WorkloadMatter, opening: BankSheet): Judgement {
+export function judgeBank(matter: WorkloadMatter, opening: BankSheet): RunAssessment {
   const { operations, moment, budget } = matter
   const accounts = Object.keys(opening)
   const malformed = operations.find((one) => isReading(one) && !isWhole(one.output, accounts))
@@ -105,7 +105,7 @@ function booksOf(
 }
 
 /** A reading that is wrong by itself. */
-function unsound({ accounts, opening, moment }: Books, { source }: BankReading): Judgement | null {
+function unsound({ accounts, opening, moment }: Books, { source }: BankReading): RunAssessment | null {
   const expected = opening.reduce((sum, balance) => sum + balance, 0)
   const fault = sheetFault(source.output as BankSheet, accounts, expected)
   if (fault === null) return null
@@ -117,7 +117,7 @@ function unsound({ accounts, opening, moment }: Books, { source }: BankReading):
  * Compares a reading with the last one that returned before it began (or the opening): each account's change must lie
  * between what the transfers in between must and may have done to it.
  */
-function outOfRange(books: Books, reading: BankReading): Judgement | null {
+function outOfRange(books: Books, reading: BankReading): RunAssessment | null {
   const before = books.readings[countWhile(books.readings, ({ end }) => end < reading.begin) - 1] ?? null
   const since = before?.begin ?? -Infinity
   const known = books.known.slice(
@@ -148,7 +148,10 @@ interface Gap {
   readonly may: readonly BankTransfer[]
 }
 
-function outOfRangeVerdict(books: Books, { reading, before, account, missing, must, may }: Gap): Judgement {
+function outOfRangeVerdict(
+  books: Books,
+  { reading, before, account, missing, must, may }: Gap,
+): RunAssessment {
   const touching = (transfer: BankTransfer): boolean => effectOn(transfer, account) !== 0
   const [due, open] = [must.filter(touching), may.filter(touching)]
   const gains = open.reduce((sum, transfer) => sum + Math.max(0, effectOn(transfer, account)), 0)
@@ -202,7 +205,7 @@ function outOfRangeVerdict(books: Books, { reading, before, account, missing, mu
 }
 
 /** The search for one order of everything; null when it ended without an answer. */
-function ordered(books: Books, budget: Budget): Judgement | null {
+function ordered(books: Books, budget: Budget): RunAssessment | null {
   const { opening } = books
   const order = orderOf(opening, [...books.known, ...books.unknown], books.readings, budget)
   switch (order.kind) {
@@ -262,7 +265,7 @@ function illegal(
   why: Sentence,
   operations: readonly RecordedOperation[],
   reasons: readonly Sentence[] = [],
-): Judgement {
+): RunAssessment {
   const rising = (numbers: readonly number[]): number[] => [...new Set(numbers)].sort((a, b) => a - b)
   const indexes = rising(operations.map(({ index }) => index))
   return {

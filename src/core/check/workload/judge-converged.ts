@@ -4,7 +4,7 @@ import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { amountOf } from '../linearizable/models/counter.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import { noLastReads } from './counter-bounds.ts'
-import { FindingList, type Finding, type Judgement } from './finding-list.ts'
+import { FindingList, type Finding, type RunAssessment } from './finding-list.ts'
 import { isRead, lastReads } from './last-reads.ts'
 import { workloadCheck } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
@@ -36,7 +36,7 @@ interface Compared {
  * Whether all last reads of an object show the same. What copies may order differently (sets, versions side by side, the
  * appends of several clients) is compared without order. Unknown when no object was read by two processes at the end.
  */
-export function judgeConverged(objects: readonly Compared[]): Judgement {
+export function judgeConverged(objects: readonly Compared[]): RunAssessment {
   const list = new FindingList<'differ'>(['differ'])
   let open: Sentence | null = null
   const compared = objects.filter(({ reads }) => new Set(reads.map((one) => one.process)).size > 1)

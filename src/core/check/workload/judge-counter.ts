@@ -3,7 +3,7 @@ import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { sentence } from '../../model/sentence.ts'
 import type { Budget } from '../budget.ts'
 import { amountOf as changeOf } from '../linearizable/models/counter.ts'
-import { FindingList, type Finding, type Judgement } from './finding-list.ts'
+import { FindingList, type Finding, type RunAssessment } from './finding-list.ts'
 import { lastReads } from './last-reads.ts'
 import { undecided, type WorkloadMatter } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
@@ -21,7 +21,7 @@ const sumsMax = 20_000
 export function judgeCounter(
   { operations, initial, moment, budget }: WorkloadMatter,
   isHeld: (read: RecordedOperation) => boolean = () => true,
-): Judgement | null {
+): RunAssessment | null {
   const list = new FindingList<Kind>(['low', 'high', 'apart'])
   let [acknowledged, judged] = [0, 0]
   for (const { name, operations: own } of workloadObjects(operations, 'workload.the-counter')) {

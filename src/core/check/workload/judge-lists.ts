@@ -2,7 +2,7 @@ import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { sentence } from '../../model/sentence.ts'
-import { FindingList, type Judgement } from './finding-list.ts'
+import { FindingList, type RunAssessment } from './finding-list.ts'
 import { isRead } from './last-reads.ts'
 import type { WorkloadMatter } from './workload-check.ts'
 import { workloadObjects, type WorkloadObject } from './workload-object.ts'
@@ -17,7 +17,7 @@ type Kind = 'lost' | 'unexpected' | 'duplicate' | 'order'
 export function judgeLists(
   { operations, budget }: WorkloadMatter,
   isLast: (read: RecordedOperation) => boolean,
-): Judgement | null {
+): RunAssessment | null {
   const list = new FindingList<Kind>(['lost', 'unexpected', 'duplicate', 'order'])
   let [acknowledged, reads] = [0, 0]
   for (const topic of workloadObjects(operations, 'workload.the-log')) {

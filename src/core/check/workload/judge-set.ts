@@ -3,7 +3,7 @@ import { countWhile } from '../../base/count-while.ts'
 import type { Json } from '../../base/json.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
-import { FindingList, type Judgement } from './finding-list.ts'
+import { FindingList, type RunAssessment } from './finding-list.ts'
 import { quantiles } from './quantiles.ts'
 import { setElements, type SetElements } from './set-elements.ts'
 import type { WorkloadMatter } from './workload-check.ts'
@@ -41,7 +41,7 @@ const examplesMax = 10
 export function judgeSet(
   { operations, initial, moment, recorded, budget }: WorkloadMatter,
   { mayBeStale, mayBeUnread }: SetDemands,
-): Judgement | null {
+): RunAssessment | null {
   const kinds: Kind[] = ['lost', 'unexpected', 'gone', 'duplicate']
   const tally: Tally = {
     list: new FindingList(mayBeStale ? kinds : [...kinds, 'stale']),
@@ -56,7 +56,7 @@ export function judgeSet(
   for (const { name, operations: own } of workloadObjects(operations, 'workload.the-set')) {
     const elements = setElements(own, initial, budget)
     if (elements === null || !budget.spend(Math.ceil(elements.ids.size / 100))) return null
-    new SetJudge(name, elements, { moment, recorded }, tally).judge()
+    new SetChecker(name, elements, { moment, recorded }, tally).judge()
   }
   const isUnread = tally.reads === 0 && tally.acknowledged > 0 && !mayBeUnread
   return tally.list.judgement(
@@ -99,7 +99,7 @@ function dataOf({
 }
 
 /** The elements of one set, one by one. */
-class SetJudge {
+class SetChecker {
   readonly #key: string
   readonly #elements: SetElements
   readonly #moment: (time: number) => string

@@ -3,7 +3,7 @@ import type { Json } from '../../base/json.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { sentence } from '../../model/sentence.ts'
 import { ValueIds } from '../linearizable/value-ids.ts'
-import { FindingList, type Judgement } from './finding-list.ts'
+import { FindingList, type RunAssessment } from './finding-list.ts'
 import { workloadCheck, type WorkloadMatter } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
 
@@ -50,7 +50,7 @@ export const exactlyOnce = workloadCheck('exactly-once', true, (matter) => judge
 function judgeQueue(
   { operations, initial, moment, budget }: WorkloadMatter,
   mayRepeat: boolean,
-): Judgement | null {
+): RunAssessment | null {
   const kinds: Kind[] = ['lost', 'unexpected']
   const tally: Tally = {
     list: new FindingList(mayRepeat ? kinds : [...kinds, 'duplicate']),

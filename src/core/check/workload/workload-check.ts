@@ -10,7 +10,7 @@ import type { HistoryCheck } from '../history-check.ts'
 import { brokenAssumption } from '../linearizable/assumptions.ts'
 import { ProcessTies, withTieReason, type Retimed } from '../process-ties.ts'
 import { timeText } from '../time-text.ts'
-import type { Judgement } from './finding-list.ts'
+import type { RunAssessment } from './finding-list.ts'
 
 /** What a judge of a workload is given. An operation of unknown outcome returns at Infinity, whatever was recorded. */
 export interface WorkloadMatter {
@@ -25,14 +25,14 @@ export interface WorkloadMatter {
 }
 
 /** What it finds, or null when the budget was used up. */
-export type WorkloadJudge = (matter: WorkloadMatter) => Judgement | null
+export type WorkloadChecker = (matter: WorkloadMatter) => RunAssessment | null
 
 /**
  * A judge as a check of histories from anywhere. `needsTimes`: it rests on what had returned before another was called.
  * Where a history recorded no such order every operation may have met every other; what is wrong even then is wrong, and
  * nothing else can be said.
  */
-export function workloadCheck(check: string, needsTimes: boolean, judge: WorkloadJudge): HistoryCheck {
+export function workloadCheck(check: string, needsTimes: boolean, judge: WorkloadChecker): HistoryCheck {
   return ({ history, budget }) => {
     const isTimed = history.order === 'realtime'
     const verdict =
@@ -49,7 +49,7 @@ export function runVerdict(
   check: string,
   history: readonly HistoryOperation[],
   budget: Budget,
-  judge: WorkloadJudge,
+  judge: WorkloadChecker,
 ): Verdict {
   const broken = brokenAssumption(history)
   if (broken !== null) return { check, ...undecided(broken) }
@@ -71,7 +71,7 @@ const searching: readonly string[] = ['bank', 'bank-order']
 /** Checks again with finer times where a process returns and calls at one recorded time. */
 function judgedInProcessOrder(
   check: string,
-  judge: WorkloadJudge,
+  judge: WorkloadChecker,
   history: RecordedHistory,
   budget: Budget,
 ): Verdict {
@@ -95,7 +95,7 @@ function judgedInProcessOrder(
 
 function judged(
   check: string,
-  judge: WorkloadJudge,
+  judge: WorkloadChecker,
   history: RecordedHistory,
   budget: Budget,
   recorded = (time: number): number => time,
@@ -108,8 +108,8 @@ function judged(
     recorded,
     budget,
   }
-  const judgement = budget.spend(Math.ceil(operations.length / 100)) ? judge(matter) : null
-  return { check, ...(judgement ?? undecided(boundSentence(budget))) }
+  const assessment = budget.spend(Math.ceil(operations.length / 100)) ? judge(matter) : null
+  return { check, ...(assessment ?? undecided(boundSentence(budget))) }
 }
 
 function timeless(history: RecordedHistory): RecordedHistory {
@@ -118,6 +118,6 @@ function timeless(history: RecordedHistory): RecordedHistory {
 }
 
 /** No answer, and why. */
-export function undecided(why: Sentence): Judgement {
+export function undecided(why: Sentence): RunAssessment {
   return { answer: 'unknown', sentence: why, witness: noWitness }
 }

@@ -1,11 +1,11 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Fault } from '../../model/fault.ts'
-import type { Deed, Handling, MessagePattern } from '../../model/intervention.ts'
+import type { Intervention, Handling, MessagePattern } from '../../model/intervention.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation } from '../../model/operation.ts'
 import { phrase, type Sentence } from '../../model/sentence.ts'
 import type { Card, Config } from '../../protocol/contract.ts'
-import { deedProblem } from '../../experiment/validation/intervention-problem.ts'
+import { interventionProblem } from '../../experiment/validation/intervention-problem.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 import { faultProblem } from '../../experiment/validation/fault-problem.ts'
 import { allFaults, unbound } from '../../experiment/all-faults.ts'
@@ -63,8 +63,11 @@ export function isRepeatable({
  * experiment and its seed, so nothing has to be copied: what is otherwise stands in the schedule.
  */
 export function branchOf(experiment: Experiment, atMs: number, change: BranchChange): Experiment {
-  const deeds = [...(experiment.deeds ?? []), ...deedsOf(change, atMs).map(({ deed }) => deed)]
-  const branch = { ...unbound(experiment), deeds }
+  const interventions = [
+    ...(experiment.deeds ?? []),
+    ...interventionsOf(change, atMs).map(({ deed: intervention }) => intervention),
+  ]
+  const branch = { ...unbound(experiment), deeds: interventions }
   if (change.faults === undefined) return branch
   const begun = allFaults(experiment).filter((fault) => fault.atMs < atMs)
   return { ...branch, faults: [...begun, ...change.faults], storm: null }
@@ -75,7 +78,7 @@ export interface BranchDifference {
   /** Faults that only the branch has, and that only the run before it has. */
   readonly added: readonly Fault[]
   readonly leftOut: readonly Fault[]
-  readonly deeds: readonly Deed[]
+  readonly deeds: readonly Intervention[]
 }
 
 export function branchDifference(
@@ -92,7 +95,7 @@ export function branchDifference(
   return {
     added: without(after, before),
     leftOut: without(before, after),
-    deeds: deedsOf(change, atMs).map(({ deed }) => deed),
+    deeds: interventionsOf(change, atMs).map(({ deed: intervention }) => intervention),
   }
 }
 
@@ -109,18 +112,18 @@ export function branchProblem(
     const problem = early(fault.atMs) ?? faultProblem(fault, experiment, protocol)
     if (problem !== null) return phrase`faults[${index}].${problem}`
   }
-  for (const { place, deed } of deedsOf(change, atMs)) {
-    const problem = early(deed.atMs) ?? deedProblem(deed, experiment, protocol)
+  for (const { place, deed: intervention } of interventionsOf(change, atMs)) {
+    const problem = early(intervention.atMs) ?? interventionProblem(intervention, experiment, protocol)
     if (problem !== null) return phrase`${place}${problem}`
   }
   return null
 }
 
 /** The changes as deeds, each with the place where people wrote it. */
-function deedsOf(
+function interventionsOf(
   { config, mutant, operations = [], messages = [], timers = [] }: BranchChange,
   nowMs: number,
-): { readonly place: string; readonly deed: Deed }[] {
+): { readonly place: string; readonly deed: Intervention }[] {
   const given = { ...(config === undefined ? {} : { config }), ...(mutant === undefined ? {} : { mutant }) }
   const isOther = Object.keys(given).length > 0
   return [

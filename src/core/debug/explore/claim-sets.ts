@@ -1,7 +1,7 @@
 import type { Memory } from './node-steps.ts'
 
 /** What was ever claimed on a way, in any order: equal ones have one number. 0: nothing. */
-export class Pasts {
+export class ClaimSets {
   readonly #all: ReadonlySet<number>[] = [new Set()]
   readonly #ids = new Map<string, number>([['', 0]])
   readonly #grown = [new Map<number, number>()]

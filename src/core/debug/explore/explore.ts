@@ -1,6 +1,6 @@
 import { brokenRule, type BrokenRule } from './invariant-violation.ts'
-import { LookAhead, type Bounds, type Sight } from './explorer.ts'
-import { toldWay } from './path-trace.ts'
+import { Explorer, type Bounds, type SearchResult } from './explorer.ts'
+import { pathTrace } from './path-trace.ts'
 import { completeConfig, type NodeContext } from '../../protocol/contract.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { Simulation } from '../../simulator/simulation.ts'
@@ -12,7 +12,7 @@ import { checkSetup, runSetup } from '../../experiment/run-setup.ts'
 import { changeAlong } from './path-branch.ts'
 
 /** What may come of a moment. */
-export interface Prospect extends Sight {
+export interface Exploration extends SearchResult {
   /** Every order of the next events was tried. */
   readonly isWhole: boolean
   /** A rule that can break, and how: as the trace of a run would tell it from that moment on. */
@@ -27,12 +27,12 @@ const sliceUs = 1_000_000
  * Whether a rule of the protocol can break within the next events after a moment of a simulated run. `tried` is told how far that is, and
  * answers whether to go on.
  */
-export async function lookAhead(
+export async function explore(
   experiment: Experiment,
   atUs: number,
   bounds: Bounds,
-  tried: (sight: Sight) => Promise<boolean> = () => Promise.resolve(true),
-): Promise<Prospect> {
+  tried: (sight: SearchResult) => Promise<boolean> = () => Promise.resolve(true),
+): Promise<Exploration> {
   const base = inVirtualTime(experiment)
   const setup = { ...runSetup(base), fingerprinted: false }
   const past: TraceEvent[] = []
@@ -52,14 +52,14 @@ export async function lookAhead(
     const authenticator = standInAuthenticator(self, setup.seed)
     return { ...context, ...given, self, authenticator }
   })
-  let violation = null as Prospect['violation']
-  const ahead: LookAhead = new LookAhead(
+  let violation = null as Exploration['violation']
+  const ahead: Explorer = new Explorer(
     { protocol: setup.protocol, contexts, moment, isCut: (from, to) => simulation.isCut(from, to) },
     bounds,
-    (world) => {
-      const way = toldWay(moment, ahead, world)
-      const broken = brokenRule(invariants, context, past, way)
-      if (broken !== null) violation = { ...broken, way: way.filter(({ seq }) => seq <= broken.seq) }
+    (globalState) => {
+      const path = pathTrace(moment, ahead, globalState)
+      const broken = brokenRule(invariants, context, past, path)
+      if (broken !== null) violation = { ...broken, way: path.filter(({ seq }) => seq <= broken.seq) }
       return broken !== null
     },
   )

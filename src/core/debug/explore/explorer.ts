@@ -1,12 +1,12 @@
 import { isClient, type Address, type NodeId } from '../../model/identity.ts'
 import type { NodeContext, Protocol } from '../../protocol/contract.ts'
 import type { Moment } from '../../simulator/moment.ts'
-import { Chances, type Chance } from './transitions.ts'
+import { Transitions, type Transition } from './transitions.ts'
 import { NodeSteps, type Memory, type Outcome } from './node-steps.ts'
-import { Pasts } from './claim-sets.ts'
+import { ClaimSets } from './claim-sets.ts'
 
 /** From where is looked ahead. */
-export interface Outset {
+export interface InitialState {
   readonly protocol: Protocol
   /** One a node, in their order. */
   readonly contexts: readonly NodeContext[]
@@ -24,7 +24,7 @@ export interface Bounds {
 }
 
 /** The cluster as it may come to be: what its nodes are, and what is under way. */
-export interface World {
+export interface GlobalState {
   readonly memories: readonly Memory[]
   /** Messages that may arrive: their numbers, rising. How often an equal one is under way makes no difference. */
   readonly mail: readonly number[]
@@ -35,18 +35,18 @@ export interface World {
   readonly crashes: number
   /** What was claimed on the way, by number. */
   readonly past: number
-  readonly way: Way | null
+  readonly way: Path | null
 }
 
 /** How a world came about. */
-export interface Way {
-  readonly from: World
+export interface Path {
+  readonly from: GlobalState
   /** Null: partitions and pauses ended. */
-  readonly by: Chance | null
+  readonly by: Transition | null
   readonly outcome: Outcome | null
 }
 
-export interface Sight {
+export interface SearchResult {
   readonly states: number
   /** So many events ahead. */
   readonly depth: number
@@ -65,38 +65,38 @@ const promptLooks = 20
  * Rules are asked about whole ways, and not about each: when something is claimed for the first time (an entry is decided, a node leads),
  * and for each step of a node of which it has something to tell.
  */
-export class LookAhead {
-  readonly outset: World
+export class Explorer {
+  readonly outset: GlobalState
   /** What each node did at the outset, when its disk had done what waited for it. */
   readonly settled: readonly Outcome[]
   /** The messages that were under way at the outset, by the numbers of their arrivals. */
   readonly underWay = new Map<number, number>()
   readonly #nodes: readonly NodeId[]
-  readonly #isCut: Outset['isCut']
+  readonly #isCut: InitialState['isCut']
   readonly #paused: ReadonlySet<number>
   readonly #bounds: Bounds
-  readonly #chances = new Chances()
+  readonly #chances = new Transitions()
   readonly #steps: NodeSteps
-  readonly #pasts = new Pasts()
+  readonly #pasts = new ClaimSets()
   /** Each world that was seen, and how far ahead. */
   readonly #seen = new Map<number, number>()
   /** By time-outs and crashes, then by events. */
-  readonly #waiting: World[][][] = []
-  readonly #isWrong: (world: World) => boolean
+  readonly #waiting: GlobalState[][][] = []
+  readonly #isWrong: (globalState: GlobalState) => boolean
   /** Worlds the way to which is still to be looked at, for the sake of what is new there. */
-  #doubts: { readonly world: World; readonly news: World | number }[] = []
+  #doubts: { readonly world: GlobalState; readonly news: GlobalState | number }[] = []
   readonly #told = new Set<number>()
   /** What was on a way that was looked at. */
-  readonly #looked = new Set<World | number>()
+  readonly #looked = new Set<GlobalState | number>()
   #prompt = promptLooks
   #isFound = false
   #depth = 0
 
   /** `isWrong`: whether a rule breaks on the way to a world. */
   constructor(
-    { protocol, contexts, moment, isCut }: Outset,
+    { protocol, contexts, moment, isCut }: InitialState,
     bounds: Bounds,
-    isWrong: (world: World) => boolean,
+    isWrong: (globalState: GlobalState) => boolean,
   ) {
     const nodes = [...moment.nodes]
     this.#nodes = nodes.map(([id]) => id)
@@ -111,12 +111,12 @@ export class LookAhead {
     this.outset = this.#beginning(moment)
   }
 
-  get sight(): Sight {
+  get sight(): SearchResult {
     return { states: this.#seen.size, depth: this.#depth }
   }
 
   /** Goes on until something is wrong, or as far as the bounds and `tried` let it; true: nothing was left out. */
-  async search(tried: (sight: Sight) => Promise<boolean>): Promise<boolean> {
+  async search(tried: (sight: SearchResult) => Promise<boolean>): Promise<boolean> {
     this.#add(this.outset, 0, 0)
     for (let harm = 0; harm < this.#waiting.length; harm++) {
       const isWhole = await this.#searchWith(harm, tried)
@@ -125,11 +125,11 @@ export class LookAhead {
     return true
   }
 
-  async #searchWith(harm: number, tried: (sight: Sight) => Promise<boolean>): Promise<boolean> {
+  async #searchWith(harm: number, tried: (sight: SearchResult) => Promise<boolean>): Promise<boolean> {
     let left = 0
     for (let depth = 0; depth < this.#bounds.events; depth++)
-      for (const world of this.#waiting[harm]![depth] ?? []) {
-        this.#expand(world, harm, depth)
+      for (const globalState of this.#waiting[harm]![depth] ?? []) {
+        this.#expand(globalState, harm, depth)
         if (this.#isFound || this.#seen.size >= this.#bounds.states) return false
         if (++left % worldsPerReport === 0 && !(await tried(this.sight))) return false
       }
@@ -137,38 +137,38 @@ export class LookAhead {
   }
 
   /** The last ones first: on the ways to them lie most of the others. */
-  async #lookAtDoubts(tried: (sight: Sight) => Promise<boolean>): Promise<boolean> {
+  async #lookAtDoubts(tried: (sight: SearchResult) => Promise<boolean>): Promise<boolean> {
     const doubts = this.#doubts.reverse()
     this.#doubts = []
-    for (const { world, news } of doubts) {
+    for (const { world: globalState, news } of doubts) {
       if (this.#isFound) return false
       if (this.#looked.has(news)) continue
-      this.#look(world)
+      this.#look(globalState)
       if (!(await tried(this.sight))) return false
     }
     return !this.#isFound
   }
 
-  #doubt(world: World): void {
-    const news = world.way?.outcome?.news ?? null
-    if (this.#pasts.isNew(world.past)) {
-      if (this.#prompt-- > 0) this.#look(world)
-      else this.#doubts.push({ world, news: world })
+  #doubt(globalState: GlobalState): void {
+    const news = globalState.way?.outcome?.news ?? null
+    if (this.#pasts.isNew(globalState.past)) {
+      if (this.#prompt-- > 0) this.#look(globalState)
+      else this.#doubts.push({ world: globalState, news: globalState })
     } else if (news !== null && !this.#told.has(news)) {
       this.#told.add(news)
-      this.#doubts.push({ world, news })
+      this.#doubts.push({ world: globalState, news })
     }
   }
 
-  #look(world: World): void {
-    for (let at: World | undefined = world; at !== undefined; at = at.way?.from) {
+  #look(globalState: GlobalState): void {
+    for (let at: GlobalState | undefined = globalState; at !== undefined; at = at.way?.from) {
       this.#looked.add(at)
       if (at.way?.outcome) this.#looked.add(at.way.outcome.news ?? 0)
     }
-    if (this.#isWrong(world)) this.#isFound = true
+    if (this.#isWrong(globalState)) this.#isFound = true
   }
 
-  #beginning({ underWay }: Moment): World {
+  #beginning({ underWay }: Moment): GlobalState {
     for (const { id, from, to, message } of underWay) {
       if (isClient(to)) continue
       const arrival = this.#chances.of({ kind: 'arrive', node: this.#nodes.indexOf(to), from, message })
@@ -189,60 +189,64 @@ export class LookAhead {
     }
   }
 
-  #expand(world: World, harm: number, depth: number): void {
-    const { memories, mail, isCalm } = world
-    for (const id of mail) {
+  #expand(globalState: GlobalState, harm: number, depth: number): void {
+    const { memories, mail: inFlight, isCalm } = globalState
+    for (const id of inFlight) {
       const chance = this.#chances.at(id)
       if (memories[chance.node]!.state === null) continue
       if (!isCalm && (this.#paused.has(chance.node) || this.#isApart(id))) continue
-      this.#happen(world, chance, harm, depth)
+      this.#happen(globalState, chance, harm, depth)
     }
     for (let node = 0; node < memories.length; node++) {
       const { state, timers } = memories[node]!
       if (!isCalm && this.#paused.has(node)) continue
       if (state === null) {
-        this.#happen(world, this.#chances.of({ kind: 'start', node }), harm, depth)
+        this.#happen(globalState, this.#chances.of({ kind: 'start', node }), harm, depth)
         continue
       }
-      for (const timer of timers) this.#happen(world, timer, harm + 1, depth)
-      if (world.crashes < this.#bounds.crashes)
-        this.#happen(world, this.#chances.of({ kind: 'crash', node }), harm + 1, depth)
+      for (const timer of timers) this.#happen(globalState, timer, harm + 1, depth)
+      if (globalState.crashes < this.#bounds.crashes)
+        this.#happen(globalState, this.#chances.of({ kind: 'crash', node }), harm + 1, depth)
     }
     if (!isCalm)
-      this.#add({ ...world, isCalm: true, way: { from: world, by: null, outcome: null } }, harm, depth + 1)
+      this.#add(
+        { ...globalState, isCalm: true, way: { from: globalState, by: null, outcome: null } },
+        harm,
+        depth + 1,
+      )
   }
 
-  #happen(world: World, chance: Chance, harm: number, depth: number): void {
+  #happen(globalState: GlobalState, chance: Transition, harm: number, depth: number): void {
     const { node, kind } = chance
-    const before = world.memories[node]!
-    const afterUs = kind === 'fire' ? world.afterUs + chance.waitUs : world.afterUs
+    const before = globalState.memories[node]!
+    const afterUs = kind === 'fire' ? globalState.afterUs + chance.waitUs : globalState.afterUs
     const outcome = this.#steps.outcome(before, chance, afterUs)
     const { next, sent, news } = outcome
     // What changes nothing may as well never happen.
     if (next === before && sent.length === 0 && news === null) return
-    const left = kind === 'arrive' ? world.mail.filter((id) => id !== chance.id) : world.mail
-    const leaving = world.isCalm ? sent : sent.filter((id) => !this.#isApart(id))
-    const made: World = {
-      memories: world.memories.with(node, next),
+    const left = kind === 'arrive' ? globalState.mail.filter((id) => id !== chance.id) : globalState.mail
+    const leaving = globalState.isCalm ? sent : sent.filter((id) => !this.#isApart(id))
+    const made: GlobalState = {
+      memories: globalState.memories.with(node, next),
       mail: leaving.length === 0 ? left : merged(left, leaving),
       afterUs,
-      isCalm: world.isCalm,
-      crashes: kind === 'crash' ? world.crashes + 1 : world.crashes,
-      past: this.#pasts.grown(world.past, next),
-      way: { from: world, by: chance, outcome },
+      isCalm: globalState.isCalm,
+      crashes: kind === 'crash' ? globalState.crashes + 1 : globalState.crashes,
+      past: this.#pasts.grown(globalState.past, next),
+      way: { from: globalState, by: chance, outcome },
     }
     this.#add(made, harm, depth + 1)
   }
 
-  #add(world: World, harm: number, depth: number): void {
-    this.#doubt(world)
-    const key = keyOf(world)
+  #add(globalState: GlobalState, harm: number, depth: number): void {
+    this.#doubt(globalState)
+    const key = keyOf(globalState)
     const known = this.#seen.get(key)
     if (known !== undefined && known <= depth) return
     this.#seen.set(key, depth)
     this.#depth = Math.max(this.#depth, depth)
     const row = (this.#waiting[harm] ??= [])
-    ;(row[depth] ??= []).push(world)
+    ;(row[depth] ??= []).push(globalState)
   }
 
   #isApart(arrival: number): boolean {
@@ -257,7 +261,7 @@ function merged(some: readonly number[], others: readonly number[]): number[] {
 }
 
 /** A number of 52 bits. */
-function keyOf({ memories, mail, afterUs, isCalm, crashes, past }: World): number {
+function keyOf({ memories, mail: inFlight, afterUs, isCalm, crashes, past }: GlobalState): number {
   let low = 0x811c9dc5
   let high = 0x41c6ce57
   const mix = (word: number): void => {
@@ -268,7 +272,7 @@ function keyOf({ memories, mail, afterUs, isCalm, crashes, past }: World): numbe
   }
   for (const { id } of memories) mix(id)
   mix(-1)
-  for (const id of mail) mix(id)
+  for (const id of inFlight) mix(id)
   mix(-2)
   mix(afterUs)
   mix(past)

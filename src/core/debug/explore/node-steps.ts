@@ -13,7 +13,7 @@ import type { NodeContext, Protocol } from '../../protocol/contract.ts'
 import { memoryOf, revived } from '../../protocol/memory.ts'
 import type { NodeMoment } from '../../simulator/moment.ts'
 import type { Happening } from '../../trace/event.ts'
-import type { Chance, Chances, TimeOut } from './transitions.ts'
+import type { Transition, Transitions, TimeOut } from './transitions.ts'
 import { pastRepair } from '../../model/damage.ts'
 
 /** All that a node is while nothing happens to it. Equal ones are one object. */
@@ -57,7 +57,7 @@ const timeMax = 2 ** 30
 export class NodeSteps {
   readonly #protocol: Protocol
   readonly #seats: readonly Seat[]
-  readonly #chances: Chances
+  readonly #chances: Transitions
   readonly #fromUs: number
   /** Without crashes nobody reads a disk again. */
   readonly #keepsDisks: boolean
@@ -69,7 +69,7 @@ export class NodeSteps {
   constructor(
     protocol: Protocol,
     seats: readonly Seat[],
-    chances: Chances,
+    chances: Transitions,
     { fromUs, keepsDisks }: { readonly fromUs: number; readonly keepsDisks: boolean },
   ) {
     this.#protocol = protocol
@@ -92,7 +92,7 @@ export class NodeSteps {
    * `afterUs`: since the moment from which is looked ahead. A node that trips over its own assertion stays as it is: that is another mistake than
    * the broken rules that are looked for.
    */
-  outcome(memory: Memory, chance: Chance, afterUs: number): Outcome {
+  outcome(memory: Memory, chance: Transition, afterUs: number): Outcome {
     const key = chance.id * timeMax + afterUs
     let outcome = memory.outcomes.get(key)
     if (outcome !== undefined) return outcome
@@ -105,7 +105,7 @@ export class NodeSteps {
     return outcome
   }
 
-  #step(memory: Memory, chance: Chance, afterUs: number): Outcome {
+  #step(memory: Memory, chance: Transition, afterUs: number): Outcome {
     const { node, kind } = chance
     const { state, disk } = memory
     const step = (input: UntimedInput, timers = memory.timers): Outcome =>

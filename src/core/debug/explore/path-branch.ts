@@ -14,7 +14,7 @@ type Timer = NonNullable<BranchChange['timers']>[number]
 type Handled = NonNullable<BranchChange['messages']>[number]
 
 /** A way that was foreseen from a moment. */
-export interface ForeseenWay {
+export interface ExploredPath {
   readonly atUs: number
   /** Something was under way by then. */
   readonly hasMail: boolean
@@ -27,15 +27,15 @@ export interface ForeseenWay {
  * It as a change of the run: its events happen one after the other, and all other messages come after them. Null: the run that comes out
  * keeps the rule on the way, because faults that last cannot be ended from outside, or time matters to a node.
  */
-export function changeAlong(way: ForeseenWay, experiment: Experiment): BranchChange | null {
+export function changeAlong(path: ExploredPath, experiment: Experiment): BranchChange | null {
   const base = inVirtualTime(experiment)
-  const fromMs = way.atUs / 1000
-  const moves = way.events.filter(({ kind }) => !['wrote', 'synced', 'sent', 'noted'].includes(kind))
+  const fromMs = path.atUs / 1000
+  const moves = path.events.filter(({ kind }) => !['wrote', 'synced', 'sent', 'noted'].includes(kind))
   const spanMs = (moves.length + 1) * gapMs
   const slow = { kind: 'delay', links: 'all', meanMs: spanMs, jitterMs: 0 } as const
   const faults: Fault[] = [{ ...slow, atMs: fromMs, untilMs: fromMs + spanMs }]
   const timers: Timer[] = []
-  const messages: Handled[] = way.hasMail
+  const messages: Handled[] = path.hasMail
     ? [{ message: { count: null }, how: { kind: 'delay', byMs: spanMs } }]
     : []
   for (const [i, event] of moves.entries()) {
@@ -49,7 +49,7 @@ export function changeAlong(way: ForeseenWay, experiment: Experiment): BranchCha
   const later = allFaults(base).filter(({ atMs }) => atMs >= fromMs)
   const change = { faults: [...faults, ...later], timers, messages }
   const branch = branchOf(base, fromMs, change)
-  const breaksUs = brokenUs(branch, [way.check], traceOf(branch)) ?? Infinity
+  const breaksUs = brokenUs(branch, [path.check], traceOf(branch)) ?? Infinity
   return breaksUs <= (fromMs + spanMs) * 1000 ? change : null
 }
 

@@ -2,14 +2,14 @@ import { isClient, type NodeId } from '../../model/identity.ts'
 import type { Moment } from '../../simulator/moment.ts'
 import type { Happening, TraceEvent } from '../../trace/event.ts'
 import { noEffect } from '../../trace/fault-effect.ts'
-import type { Chance } from './transitions.ts'
-import type { LookAhead, Way, World } from './explorer.ts'
+import type { Transition } from './transitions.ts'
+import type { Explorer, Path, GlobalState } from './explorer.ts'
 import type { Outcome } from './node-steps.ts'
 
 /** A way as the trace of a run would tell it from the outset on. */
-export function toldWay(moment: Moment, ahead: LookAhead, world: World): TraceEvent[] {
-  const ways: Way[] = []
-  for (let { way } = world; way !== null; way = way.from.way) ways.unshift(way)
+export function pathTrace(moment: Moment, ahead: Explorer, globalState: GlobalState): TraceEvent[] {
+  const ways: Path[] = []
+  for (let { way: path } = globalState; path !== null; path = path.from.way) ways.unshift(path)
   const teller = new Teller(moment, ahead.underWay)
   for (const [node, outcome] of ahead.settled.entries()) teller.tellOutcome(node, outcome)
   for (const { from, by, outcome } of ways) {
@@ -53,7 +53,7 @@ class Teller {
     for (const [node, { isPaused }] of this.#moment.nodes) if (isPaused) this.#tell({ kind: 'resumed', node })
   }
 
-  tellChance(chance: Chance): void {
+  tellChance(chance: Transition): void {
     const { node: place } = chance
     const node = this.#nodes[place]!
     if (chance.kind === 'arrive') {

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../model/identity.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
-import type { Restepper } from './replayer.ts'
+import type { Replayer } from './replayer.ts'
 
 /** The nodes whose recorded behaviour this build does not reproduce. */
 export interface Divergence {
@@ -10,7 +10,7 @@ export interface Divergence {
 }
 
 /** The optional `divergence` member of a result: absent if every node has been verified so far. */
-export function divergenceOf({ difference, nodes }: Restepper): { readonly divergence?: Divergence } {
+export function divergenceOf({ difference, nodes }: Replayer): { readonly divergence?: Divergence } {
   if (difference === null) return {}
   const diverged = [...nodes].filter(([, node]) => node.now.hasDiverged).map(([id]) => id)
   return { divergence: { nodes: diverged, event: difference.seq } }

@@ -19,7 +19,7 @@ export class Interference {
   /** Where the last life of a node began, ended, or was given back to it. */
   readonly #lives = new Map<NodeId, number>()
   /** Where somebody laid hands on a message, by its number, or on a timer: `n1 election`. */
-  readonly #hands = new Map<number | string, number>()
+  readonly #interventions = new Map<number | string, number>()
 
   constructor(nodes: readonly NodeId[]) {
     this.#nodes = nodes
@@ -29,11 +29,11 @@ export class Interference {
   behind(event: TraceEvent): readonly number[] {
     switch (event.kind) {
       case 'delivered':
-        return known(this.#hands.get(event.id))
+        return known(this.#interventions.get(event.id))
       case 'dropped':
         return this.#behindLoss(event)
       case 'fired':
-        return known(this.#hands.get(`${event.node} ${event.timer}`))
+        return known(this.#interventions.get(`${event.node} ${event.timer}`))
       case 'administered':
         return known(this.#commands.get(event.command.kind))
       case 'healed':
@@ -76,17 +76,21 @@ export class Interference {
       if (command !== undefined) this.#commands.set(command, seq)
     } else if (kind === 'healed') this.#faults.delete(event.fault)
     else if (kind === 'administered') this.#commands.delete(event.command.kind)
-    else if (kind === 'fired') this.#hands.delete(`${event.node} ${event.timer}`)
+    else if (kind === 'fired') this.#interventions.delete(`${event.node} ${event.timer}`)
     else if (kind === 'started' || kind === 'crashed' || kind === 'supervised')
       this.#lives.set(event.node, seq)
-    else if (kind === 'intervened' && event.isVain !== true) this.#onDeed(event, underWay)
+    else if (kind === 'intervened' && event.isVain !== true) this.#onIntervention(event, underWay)
   }
 
-  #onDeed({ deed, seq }: EventOf<'intervened'>, underWay: ReadonlyMap<number, EventOf<'sent'>>): void {
-    if (deed.kind === 'fire') this.#hands.set(`${deed.node} ${deed.timer}`, seq)
-    if (deed.kind !== 'handle') return
-    const meant = meantOf(deed.message, deed.how, [...underWay.values()])
-    if (typeof meant !== 'string') for (const { id } of meant) this.#hands.set(id, seq)
+  #onIntervention(
+    { deed: intervention, seq }: EventOf<'intervened'>,
+    underWay: ReadonlyMap<number, EventOf<'sent'>>,
+  ): void {
+    if (intervention.kind === 'fire')
+      this.#interventions.set(`${intervention.node} ${intervention.timer}`, seq)
+    if (intervention.kind !== 'handle') return
+    const meant = meantOf(intervention.message, intervention.how, [...underWay.values()])
+    if (typeof meant !== 'string') for (const { id } of meant) this.#interventions.set(id, seq)
   }
 
   /** The faults that last and do this to the node. */
@@ -97,7 +101,7 @@ export class Interference {
   }
 
   #behindLoss({ id, from, to, reason }: EventOf<'dropped'>): readonly number[] {
-    if (reason === 'hand') return known(this.#hands.get(id))
+    if (reason === 'hand') return known(this.#interventions.get(id))
     if (reason === 'down') return known(this.#lives.get(to))
     if (reason === 'stale') return known(this.#lives.get(from))
     const kinds = reason === 'loss' ? ['loss', 'corrupt', 'bandwidth'] : ['partition', 'byzantine']

@@ -4,7 +4,7 @@ import type { Json } from '../../base/json.ts'
 import { prng, prngFrom, type Prng, type PrngPlace } from '../../base/prng.ts'
 import { ownTime, timed, trueClock } from '../../fault/node-clock.ts'
 import type { ClockSetting } from '../../model/clock-setting.ts'
-import type { DeedAction } from '../../model/intervention.ts'
+import type { InterventionAction } from '../../model/intervention.ts'
 import { applyWrite, emptyDisk, type DiskImage, type DurableWrite, type Key } from '../../model/durable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { Address } from '../../model/identity.ts'
@@ -13,7 +13,7 @@ import type { Message } from '../../model/message.ts'
 import type { NodeView } from '../../model/node-view.ts'
 import { isRoleNote } from '../../model/note.ts'
 import { Gate, type GateMoment, type NodeDriver } from '../../node/gate.ts'
-import { nodeSight } from '../../node/durable-view.ts'
+import { durableView } from '../../node/durable-view.ts'
 import type { Config, NodeContext, Protocol } from '../../protocol/contract.ts'
 import { memoryOf, revived } from '../../protocol/memory.ts'
 import type { NodeMoment } from '../../simulator/moment.ts'
@@ -91,7 +91,7 @@ export interface KeptNode extends Readonly<Standing> {
   readonly chance: PrngPlace | null
 }
 
-export interface SteppedNodeSetup {
+export interface ReplayedNodeSetup {
   readonly protocol: Protocol
   readonly context: NodeContext
   readonly seed: number
@@ -102,14 +102,14 @@ export interface SteppedNodeSetup {
  * One node of a recorded run, stepped again: its inputs come from the trace, and whatever its steps bring out must be
  * what the trace tells next. What gives a mismatch gives the first one that it finds, or null.
  */
-export class SteppedNode {
-  readonly #setup: SteppedNodeSetup
+export class ReplayedNode {
+  readonly #setup: ReplayedNodeSetup
   readonly #now: Standing
   readonly #gate: Gate<Origin>
   #state: unknown = null
   #chance: Prng | null = null
 
-  constructor(setup: SteppedNodeSetup, kept: KeptNode | null = null) {
+  constructor(setup: ReplayedNodeSetup, kept: KeptNode | null = null) {
     this.#setup = setup
     if (kept === null) {
       this.#now = unborn(setup)
@@ -155,7 +155,7 @@ export class SteppedNode {
   view(): NodeView | null {
     if (this.#state === null) return null
     const { protocol } = this.#setup
-    return nodeSight(protocol.describe(this.#state), protocol.log, {
+    return durableView(protocol.describe(this.#state), protocol.log, {
       waiting: this.#gate.writes,
       has: (table, key) => this.#now.disk.get(table)?.has(key) ?? false,
     })
@@ -198,7 +198,10 @@ export class SteppedNode {
   }
 
   /** It goes on with other settings, or with another planted mistake. */
-  configure({ config, mutant = this.#now.mutant }: DeedAction & { readonly kind: 'configure' }): void {
+  configure({
+    config,
+    mutant = this.#now.mutant,
+  }: InterventionAction & { readonly kind: 'configure' }): void {
     Object.assign(this.#now, { config: { ...this.#now.config, ...config }, mutant })
     if (this.#state !== null)
       this.#state = revived(memoryOf(this.#state), this.#fresh(emptyDisk(this.#setup.protocol.tables)))
@@ -415,7 +418,7 @@ function causesOf({ causes, after }: Made<unknown>): Causes {
   return after === null || after.seq === 0 ? causes : [...causes, after.seq]
 }
 
-function unborn({ protocol, context: { config, mutant } }: SteppedNodeSetup): Standing {
+function unborn({ protocol, context: { config, mutant } }: ReplayedNodeSetup): Standing {
   return {
     config,
     mutant,
@@ -446,7 +449,7 @@ function idle(): Pick<Standing, 'unsynced' | 'notedRole' | 'timers' | 'facts' | 
 }
 
 /** The disk as that driver gives it to a new life: SQLite reads in order of key, virtual time in order of writing. */
-function readBack(disk: DiskImage, driver: SteppedNodeSetup['driver']): DiskImage {
+function readBack(disk: DiskImage, driver: ReplayedNodeSetup['driver']): DiskImage {
   const inOrder = (rows: ReadonlyMap<Key, Json>): [Key, Json][] =>
     driver === 'live' ? [...rows].sort(([a], [b]) => (a < b ? -1 : 1)) : [...rows]
   return new Map([...disk].map(([table, rows]) => [table, new Map(inOrder(rows))]))

@@ -7,15 +7,15 @@ import { isClient, nodeIds, type NodeId } from '../../model/identity.ts'
 import type { WorkloadId } from '../../model/operation.ts'
 import { completeConfig, type Config, type Protocol } from '../../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
-import { MailUnderWay, type SentMail } from '../../trace/messages-in-flight.ts'
+import { MessagesInFlight, type SentMessage } from '../../trace/messages-in-flight.ts'
 import type { Moment } from '../../simulator/moment.ts'
 import { differenceAt, nodeOf, type Difference, type Mismatch } from './difference.ts'
-import { HandsStanding, type KeptHands } from './intervention-state.ts'
-import { RunStanding, type KeptStanding } from './run-state.ts'
-import { SteppedNode, type Causes, type KeptNode } from './replayed-node.ts'
+import { InterventionState, type SavedInterventionState } from './intervention-state.ts'
+import { RunState, type SavedRunState } from './run-state.ts'
+import { ReplayedNode, type Causes, type KeptNode } from './replayed-node.ts'
 
 /** What must be known of a recorded run besides its trace. */
-export interface RestepSetup {
+export interface ReplaySetup {
   readonly driver: 'live' | 'simulated'
   readonly protocol: Protocol
   readonly config: Config
@@ -38,9 +38,9 @@ export interface KeptState {
   readonly seq: number
   readonly timeUs: number
   readonly nodes: ReadonlyMap<NodeId, KeptNode>
-  readonly underWay: ReadonlyMap<number, SentMail>
-  readonly standing: KeptStanding
-  readonly hands: KeptHands
+  readonly underWay: ReadonlyMap<number, SentMessage>
+  readonly standing: SavedRunState
+  readonly hands: SavedInterventionState
   readonly difference: Difference | null
 }
 
@@ -49,16 +49,16 @@ export interface KeptState {
  * and its inputs are in the trace, so this gives every node's exact state at any moment; and each time a proof, because
  * what the steps bring out must be what was recorded.
  */
-export class Restepper {
-  readonly #nodes: ReadonlyMap<NodeId, SteppedNode>
-  readonly #mail: MailUnderWay
-  readonly #standing: RunStanding
-  readonly #hands: HandsStanding
+export class Replayer {
+  readonly #nodes: ReadonlyMap<NodeId, ReplayedNode>
+  readonly #inFlight: MessagesInFlight
+  readonly #standing: RunState
+  readonly #interventions: InterventionState
   #seq: number
   #timeUs: number
   #difference: Difference | null
 
-  constructor(setup: RestepSetup, kept: KeptState | null = null) {
+  constructor(setup: ReplaySetup, kept: KeptState | null = null) {
     const { protocol, mutant, workload, seed, driver } = setup
     const nodes = nodeIds(setup.nodes)
     const common = {
@@ -71,12 +71,12 @@ export class Restepper {
     this.#nodes = new Map(
       nodes.map((self) => {
         const context = { ...common, self, authenticator: setup.authenticator(self) }
-        return [self, new SteppedNode({ protocol, context, seed, driver }, kept?.nodes.get(self))]
+        return [self, new ReplayedNode({ protocol, context, seed, driver }, kept?.nodes.get(self))]
       }),
     )
-    this.#mail = new MailUnderWay(driver, kept?.underWay)
-    this.#standing = new RunStanding(workload.clients, setup.faults, kept?.standing)
-    this.#hands = new HandsStanding(kept?.hands)
+    this.#inFlight = new MessagesInFlight(driver, kept?.underWay)
+    this.#standing = new RunState(workload.clients, setup.faults, kept?.standing)
+    this.#interventions = new InterventionState(kept?.hands)
     this.#seq = kept?.seq ?? 0
     this.#timeUs = kept?.timeUs ?? 0
     this.#difference = kept?.difference ?? null
@@ -95,26 +95,26 @@ export class Restepper {
     return this.#difference
   }
 
-  get nodes(): ReadonlyMap<NodeId, SteppedNode> {
+  get nodes(): ReadonlyMap<NodeId, ReplayedNode> {
     return this.#nodes
   }
 
-  get underWay(): SentMail[] {
-    return this.#mail.certain
+  get underWay(): SentMessage[] {
+    return this.#inFlight.certain
   }
 
   /** Plain data, but shared with the nodes: to be packed before the next event. */
   get kept(): KeptState {
     const nodes = new Map([...this.#nodes].map(([id, node]) => [id, node.kept]))
     const { now: standing } = this.#standing
-    const { now: hands } = this.#hands
+    const { now: interventions } = this.#interventions
     return {
       seq: this.#seq,
       timeUs: this.#timeUs,
       nodes,
-      underWay: this.#mail.all,
+      underWay: this.#inFlight.all,
       standing,
-      hands,
+      hands: interventions,
       difference: this.#difference,
     }
   }
@@ -128,8 +128,8 @@ export class Restepper {
       messageCount,
       nodes: new Map([...this.#nodes].map(([id, node]) => [id, node.moment])),
       clients,
-      underWay: this.#hands.underWay(this.underWay),
-      rules: this.#hands.now.rules,
+      underWay: this.#interventions.underWay(this.underWay),
+      rules: this.#interventions.now.rules,
       faults,
       faultCount: [...begun.values()].reduce((sum, count) => sum + count, 0),
     }
@@ -140,8 +140,8 @@ export class Restepper {
     const isForeign = 'node' in event && !this.#nodes.has(event.node)
     const mismatch = isForeign ? ({ reason: 'down' } as const) : this.#onEvent(event)
     if (mismatch !== null) this.#diverge(event, mismatch)
-    this.#mail.see(event)
-    this.#hands.see(event, () => this.underWay)
+    this.#inFlight.see(event)
+    this.#interventions.see(event, () => this.underWay)
     this.#standing.see(event)
     this.#seq = event.seq
     this.#timeUs = event.timeUs
@@ -191,7 +191,7 @@ export class Restepper {
         this.#onLife(event, this.#node(event))
         return null
       case 'intervened':
-        this.#onDeed(event)
+        this.#onIntervention(event)
         return null
       case 'injected':
         if (event.faultKind === 'byzantine')
@@ -212,7 +212,7 @@ export class Restepper {
 
   #onLife(
     event: EventOf<'started' | 'woke' | 'crashed' | 'wiped' | 'damaged' | 'paused' | 'resumed'>,
-    node: SteppedNode,
+    node: ReplayedNode,
   ): void {
     switch (event.kind) {
       case 'started':
@@ -234,15 +234,16 @@ export class Restepper {
   }
 
   /** What hands do to messages shows when they arrive, and what clients ask when they do. */
-  #onDeed({ deed, isVain }: EventOf<'intervened'>): void {
+  #onIntervention({ deed: intervention, isVain }: EventOf<'intervened'>): void {
     if (isVain === true) return
-    if (deed.kind === 'fire') this.#nodes.get(deed.node)?.hasten(deed.timer)
-    if (deed.kind === 'configure') for (const node of this.#nodes.values()) node.configure(deed)
+    if (intervention.kind === 'fire') this.#nodes.get(intervention.node)?.hasten(intervention.timer)
+    if (intervention.kind === 'configure')
+      for (const node of this.#nodes.values()) node.configure(intervention)
   }
 
   #onDelivered(event: EventOf<'delivered'>): Mismatch | null {
     const { id, from, to } = event
-    const sent = event.message === undefined ? this.#mail.all.get(id) : event
+    const sent = event.message === undefined ? this.#inFlight.all.get(id) : event
     const node = this.#nodes.get(to)
     if (node === undefined) return null
     if (sent?.message === undefined) return { reason: 'unsent' }
@@ -252,7 +253,7 @@ export class Restepper {
     return node.take({ kind: 'requested', client: from, seq, operation }, event)
   }
 
-  #node({ node }: { readonly node: NodeId }): SteppedNode {
+  #node({ node }: { readonly node: NodeId }): ReplayedNode {
     return required(this.#nodes.get(node), `There is no node ${node} in this run.`)
   }
 }

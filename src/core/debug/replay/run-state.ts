@@ -6,7 +6,7 @@ import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { sidesOf } from '../../trace/injection.ts'
 
 /** What stands around the nodes at one moment; plain data. */
-export interface KeptStanding {
+export interface SavedRunState {
   readonly clients: ReadonlyMap<ClientId, ClientMoment>
   readonly faults: ReadonlyMap<string, LastingFault>
   /** How many faults of each kind have begun. */
@@ -16,7 +16,7 @@ export interface KeptStanding {
 }
 
 /** A fold over the trace: what clients wait for, and which faults last. */
-export class RunStanding {
+export class RunState {
   readonly #clients: Map<ClientId, ClientMoment>
   readonly #faults: Map<string, LastingFault>
   readonly #begun: Map<string, number>
@@ -24,7 +24,7 @@ export class RunStanding {
   #messageCount: number
 
   /** `planned`: all faults of the run, in order of their beginning. */
-  constructor(clientCount: number, planned: readonly Fault[], kept: KeptStanding | null = null) {
+  constructor(clientCount: number, planned: readonly Fault[], kept: SavedRunState | null = null) {
     const idle = clientIds(clientCount).map(
       (id, process) => [id, { process, asked: 0, pending: null }] as const,
     )
@@ -36,7 +36,7 @@ export class RunStanding {
   }
 
   /** Shared with the fold. */
-  get now(): KeptStanding {
+  get now(): SavedRunState {
     return {
       clients: this.#clients,
       faults: this.#faults,

@@ -3,10 +3,10 @@ import { ownTime, realSpan } from '../../fault/node-clock.ts'
 import type { DiskImage } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { LogRow } from '../../model/node-view.ts'
-import type { SentMail } from '../../trace/messages-in-flight.ts'
+import type { SentMessage } from '../../trace/messages-in-flight.ts'
 import { divergenceOf, type Divergence } from './divergence.ts'
-import type { Restepper } from './replayer.ts'
-import type { SteppedNode } from './replayed-node.ts'
+import type { Replayer } from './replayer.ts'
+import type { ReplayedNode } from './replayed-node.ts'
 
 /** A node at one moment of a run. */
 export interface ShownNode {
@@ -28,7 +28,7 @@ export interface ShownMoment {
   readonly atUs: number
   readonly nodes: readonly ShownNode[]
   /** Oldest first. */
-  readonly underWay: readonly SentMail[]
+  readonly underWay: readonly SentMessage[]
   /** When they fire if nothing happens before, by the run's time; the next one first. */
   readonly timers: readonly { readonly node: NodeId; readonly timer: string; readonly dueUs: number }[]
   /** These nodes have no `state`, `log` or timers. */
@@ -36,7 +36,7 @@ export interface ShownMoment {
 }
 
 /** The run as it stands after the events that the stepper has seen, none of which is later than `atUs`. */
-export function shownMoment(stepper: Restepper, atUs: number): ShownMoment {
+export function shownMoment(stepper: Replayer, atUs: number): ShownMoment {
   const { nodes, underWay } = stepper
   return {
     atUs,
@@ -49,7 +49,7 @@ export function shownMoment(stepper: Restepper, atUs: number): ShownMoment {
   }
 }
 
-function shownNode(node: NodeId, stepped: SteppedNode): ShownNode {
+function shownNode(node: NodeId, stepped: ReplayedNode): ShownNode {
   const view = stepped.view()
   const { isUp: up, isPaused: paused, disk } = stepped.now
   return {
@@ -67,7 +67,7 @@ function shownTables(disk: DiskImage): ShownNode['tables'] {
   return Object.fromEntries([...disk].map(([table, rows]) => [table, Object.fromEntries(rows)]))
 }
 
-function timersOf(node: NodeId, { now }: SteppedNode, atUs: number): ShownMoment['timers'][number][] {
+function timersOf(node: NodeId, { now }: ReplayedNode, atUs: number): ShownMoment['timers'][number][] {
   const ownUs = ownTime(now.clock, atUs)
   return [...now.timers].map(([timer, dueUs]) => ({
     node,

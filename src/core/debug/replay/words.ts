@@ -1,7 +1,7 @@
 import type { Words } from '../../model/sentence.ts'
 
 /** What is said where a recorded run and its nodes, stepped again, part. */
-export const restepWords: Words = {
+export const replayWords: Words = {
   en: {
     'restep.other':
       'Event {seq}, {kind} of {node}: {place} was recorded as {recorded}, but the replay gives {expected}',

@@ -1,4 +1,4 @@
-import type { Deed } from '../../model/intervention.ts'
+import type { Intervention } from '../../model/intervention.ts'
 import type { Fault } from '../../model/fault.ts'
 import { clientIds } from '../../model/identity.ts'
 import { cardOf } from '../../protocol/cards.ts'
@@ -55,13 +55,13 @@ export async function shrink(
 
 /** `operations`: what clients asked in its run. */
 export function sizeOf(
-  { faults, deeds = [], nodes, workload, durationSeconds }: Experiment,
+  { faults, deeds: interventions = [], nodes, workload, durationSeconds }: Experiment,
   operations: number,
 ): RunSize {
   return {
     faults: faults.length,
     operations,
-    messages: deeds.filter(({ kind }) => kind === 'handle' || kind === 'intercept').length,
+    messages: interventions.filter(({ kind }) => kind === 'handle' || kind === 'intercept').length,
     nodes,
     clients: workload.clients,
     seconds: durationSeconds,
@@ -93,7 +93,7 @@ class Shrinker {
       before = JSON.stringify(smallest)
       smallest = await this.#shorter(smallest)
       smallest = await this.#withoutFaults(smallest)
-      smallest = await this.#withoutDeeds(smallest)
+      smallest = await this.#withoutInterventions(smallest)
       smallest = await this.#withFewer(smallest)
     }
     return smallest
@@ -101,14 +101,14 @@ class Shrinker {
 
   /** What clients asked becomes part of the schedule: single operations can be taken away, draws of chance cannot. */
   async #withOperationsByName(found: Experiment): Promise<Experiment> {
-    const { workload, deeds = [] } = found
-    const asked = askedIn(found, traceOf(found)).map(({ client, operation, timeUs }): Deed => {
+    const { workload, deeds: interventions = [] } = found
+    const asked = askedIn(found, traceOf(found)).map(({ client, operation, timeUs }): Intervention => {
       return { kind: 'ask', client, operation, atMs: timeUs / 1000 }
     })
     const named = {
       ...found,
       workload: { ...workload, ratePerSecond: almostNever },
-      deeds: [...deeds, ...asked],
+      deeds: [...interventions, ...asked],
     }
     return (await this.#breaks(named)) ? named : found
   }
@@ -117,13 +117,13 @@ class Shrinker {
     let smallest = experiment
     for (const share of [0.25, 0.5, 0.75, 0.9]) {
       const durationSeconds = Math.ceil(smallest.durationSeconds * share * 10) / 10
-      const { deeds = [], faults } = smallest
+      const { deeds: interventions = [], faults } = smallest
       const endMs = durationSeconds * 1000
       const candidate = {
         ...smallest,
         durationSeconds,
         faults: faults.filter(({ atMs }) => atMs < endMs),
-        deeds: deeds.filter(({ atMs }) => atMs < endMs),
+        deeds: interventions.filter(({ atMs }) => atMs < endMs),
       }
       if (durationSeconds < smallest.durationSeconds && (await this.#breaks(candidate))) smallest = candidate
     }
@@ -135,15 +135,20 @@ class Shrinker {
     return having(await this.#fewest(experiment.faults, having))
   }
 
-  async #withoutDeeds(experiment: Experiment): Promise<Experiment> {
-    const having = (deeds: readonly Deed[]): Experiment => ({ ...experiment, deeds })
+  async #withoutInterventions(experiment: Experiment): Promise<Experiment> {
+    const having = (interventions: readonly Intervention[]): Experiment => ({
+      ...experiment,
+      deeds: interventions,
+    })
     return having(await this.#fewest(experiment.deeds ?? [], having))
   }
 
   async #withFewer(experiment: Experiment): Promise<Experiment> {
     let smallest = experiment
     const asking = new Set(
-      (smallest.deeds ?? []).flatMap((deed) => (deed.kind === 'ask' ? [deed.client] : [])),
+      (smallest.deeds ?? []).flatMap((intervention) =>
+        intervention.kind === 'ask' ? [intervention.client] : [],
+      ),
     )
     const needed = clientIds(smallest.workload.clients).findLastIndex((client) => asking.has(client)) + 1
     for (let clients = Math.max(1, needed); clients < smallest.workload.clients; clients++) {

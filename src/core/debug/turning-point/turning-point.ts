@@ -5,7 +5,7 @@ import { breaks, brokenUs, inVirtualTime, traceOf } from '../reproduce.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 
 /** How a run would have ended had luck been different from a moment on: in so many futures the same checks fail. */
-export interface Odds {
+export interface FailureProbability {
   readonly atUs: number
   readonly broken: number
   readonly futures: number
@@ -13,7 +13,7 @@ export interface Odds {
 
 export interface TurningPoints {
   /** In order of time, up to where the promise broke. */
-  readonly curve: readonly Odds[]
+  readonly curve: readonly FailureProbability[]
   /** The event after which half of all futures break it; null: that was so from the beginning, or never before it broke. */
   readonly likely: TraceEvent | null
   /** The one after which all of them do. */
@@ -63,7 +63,7 @@ export async function turningPoints(
       atUs === null ? [] : [instants[instants.indexOf(atUs) - 1] ?? 0, atUs],
     ),
   ])
-  const curve: Odds[] = []
+  const curve: FailureProbability[] = []
   for (const atUs of [...shown].sort((a, b) => a - b)) curve.push(await looks.at(atUs))
   const [likely, certain] = [eventAt(base, trace, likelyUs), eventAt(base, trace, certainUs)]
   return { curve, likely, certain, types: typesOf([likely, certain], trace) }
@@ -137,7 +137,7 @@ class Looks {
   }
 
   /** With all futures that the search has tried there, so that the curve does not contradict it. */
-  async at(atUs: number): Promise<Odds> {
+  async at(atUs: number): Promise<FailureProbability> {
     for (let future = 0; future < futures; future++) await this.#breaks(atUs, future)
     const known = this.#known.get(atUs)!
     return { atUs, broken: known.filter((isBroken) => isBroken).length, futures: known.length }

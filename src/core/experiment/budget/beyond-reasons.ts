@@ -5,7 +5,7 @@ import { nodeIds } from '../../model/identity.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import { completeConfig, type Card } from '../../protocol/contract.ts'
 import type { Experiment } from '../experiment.ts'
-import { driftIn, goneIn, moments, tollsOf, type Toll } from './fault-impact.ts'
+import { driftIn, goneIn, moments, impactsOf, type FaultImpact } from './fault-impact.ts'
 
 /** Why a protocol promises nothing under these faults; none: it does. `faults` has the storm's draws too. */
 export function beyondReasons(planned: Experiment, card: Card): Sentence[] {
@@ -31,7 +31,7 @@ function foreignKinds({ faults }: Experiment, card: Card): Sentence[] {
 function tooManyTraitors(planned: Experiment, { faultModel, configFields, title }: Card): Sentence[] {
   if (faultModel.processes !== 'byzantine') return []
   const cluster = { nodes: nodeIds(planned.nodes), config: completeConfig(configFields, planned.config) }
-  const traitors = cluster.nodes.slice(0, goneIn(tollsOfKind(planned, 'byzantine')).length)
+  const traitors = cluster.nodes.slice(0, goneIn(impactsOfKind(planned, 'byzantine')).length)
   const isBorne =
     faultModel.servesWithout?.(traitors, cluster) ??
     traitors.length <= faultModel.toleratedFailures(planned.nodes)
@@ -44,7 +44,7 @@ function tooMuchDrift(planned: Experiment, { faultModel, configFields, title }: 
   const allowed =
     faultModel.driftPercentMax?.(completeConfig(configFields, planned.config)) ??
     (faultModel.beyond.includes('clock') ? 0 : Infinity)
-  for (const { lasting } of moments(tollsOfKind(planned, 'clock'))) {
+  for (const { lasting } of moments(impactsOfKind(planned, 'clock'))) {
     const percent = Math.ceil(driftIn(lasting))
     if (percent <= allowed) continue
     return [
@@ -73,6 +73,6 @@ function unguardedDamage(planned: Experiment, { faultModel, title }: Card): Sent
   return [...reasons.values()]
 }
 
-function tollsOfKind({ faults, nodes }: Experiment, kind: string): Toll[] {
-  return faults.flatMap((fault) => (fault.kind === kind ? tollsOf(fault, nodeIds(nodes)) : []))
+function impactsOfKind({ faults, nodes }: Experiment, kind: string): FaultImpact[] {
+  return faults.flatMap((fault) => (fault.kind === kind ? impactsOf(fault, nodeIds(nodes)) : []))
 }

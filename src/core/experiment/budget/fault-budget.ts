@@ -9,7 +9,7 @@ import { completeConfig, type Card, type Cluster } from '../../protocol/contract
 import { beyondReasons } from './beyond-reasons.ts'
 import { brokenRule } from '../validation/config-problem.ts'
 import type { Experiment } from '../experiment.ts'
-import { changesMembers, driftIn, goneIn, moments, tollsOf, type Toll } from './fault-impact.ts'
+import { changesMembers, driftIn, goneIn, moments, impactsOf, type FaultImpact } from './fault-impact.ts'
 import { recoveryBoundMs } from './recovery-bound.ts'
 
 /** What a schedule may cost, known before it runs. */
@@ -47,7 +47,7 @@ export function faultBudget(experiment: Experiment, card: Card): FaultBudget {
 /** Whether the others could do without every node whose disk is damaged at some time. Else the wait may be for ever. */
 export function leavesGoodCopies(planned: Experiment, card: Card): boolean {
   const bearer = bearerOf(planned, card)
-  const damaged = goneIn(planned.faults.filter(isDamaging).flatMap((fault) => tollsOf(fault, bearer.nodes)))
+  const damaged = goneIn(planned.faults.filter(isDamaging).flatMap((fault) => impactsOf(fault, bearer.nodes)))
   return isServedWithout(damaged, bearer)
 }
 
@@ -68,10 +68,10 @@ export function lingerMs({ supervisor, config }: Experiment, { faultModel, confi
 }
 
 function meddling(planned: Experiment, card: Card): Sentence | null {
-  const isMeddled = planned.deeds?.some((deed) =>
-    deed.kind === 'configure'
-      ? Object.keys(deed.config ?? {}).length > 0
-      : 'how' in deed && deed.how.kind === 'edit',
+  const isMeddled = planned.deeds?.some((intervention) =>
+    intervention.kind === 'configure'
+      ? Object.keys(intervention.config ?? {}).length > 0
+      : 'how' in intervention && intervention.how.kind === 'edit',
   )
   if (isMeddled === true) return sentence('budget.meddled')
   return planned.unsafe === true ? brokenRule(planned, card) : null
@@ -88,7 +88,9 @@ function serviceBudget(bearer: Bearer): FaultBudget {
   let lateMs = 0
   let lostShare = 0
   let strain: Sentence | null = null
-  for (const { atMs, lasting } of moments(planned.faults.flatMap((fault) => tollsOf(fault, nodes, linger)))) {
+  for (const { atMs, lasting } of moments(
+    planned.faults.flatMap((fault) => impactsOf(fault, nodes, linger)),
+  )) {
     const gone = goneIn(lasting)
     const dated = (why: Sentence | null): Sentence | null =>
       why && sentence(why.key, { ...why.values, ...values, seconds: (atMs / 1000).toFixed(1) })
@@ -147,7 +149,7 @@ function isServedWithout(gone: readonly Target[], bearer: Bearer): boolean {
 }
 
 /** Whomever it strikes: a leader that limps is worse than a dead one, for nobody replaces it. */
-function strainProblem(lasting: readonly Toll[], { card, planned, config }: Bearer): Sentence | null {
+function strainProblem(lasting: readonly FaultImpact[], { card, planned, config }: Bearer): Sentence | null {
   for (const { fault, gone, lateMs } of lasting) {
     if (changesMembers(fault) || fault.kind === 'promote') return sentence('budget.order')
     if (isDamaging(fault) && card.faultModel.waits !== undefined) return sentence('budget.onlyCopy')
@@ -167,7 +169,7 @@ function strainProblem(lasting: readonly Toll[], { card, planned, config }: Bear
 }
 
 /** The most that one link may have to bear: faults that name different pairs of nodes do not add up. */
-function onOneLink(lasting: readonly Toll[], what: 'lostShare' | 'lateMs'): number {
+function onOneLink(lasting: readonly FaultImpact[], what: 'lostShare' | 'lateMs'): number {
   let everywhere = 0
   const byLink = new Map<string, number>()
   for (const { fault, [what]: amount = 0 } of lasting) {

@@ -5,7 +5,7 @@ import type { Fault, Target } from '../../model/fault.ts'
 import type { NodeId } from '../../model/identity.ts'
 
 /** What a fault takes from a cluster for a time, as far as a schedule can say it. */
-export interface Toll extends Strain {
+export interface FaultImpact extends Strain {
   readonly fault: Fault
   readonly atMs: number
   readonly untilMs: number
@@ -14,14 +14,14 @@ export interface Toll extends Strain {
 }
 
 /** `lingerMs`: how long a node that was gone counts as gone afterwards. */
-export function tollsOf(fault: Fault, nodes: readonly NodeId[], lingerMs = 0): Toll[] {
+export function impactsOf(fault: Fault, nodes: readonly NodeId[], lingerMs = 0): FaultImpact[] {
   const kind = kindOfFault(fault.kind)
   const untilMs = leavesMark(fault) ? Infinity : (fault.untilMs ?? Infinity)
-  const toll = { fault, atMs: fault.atMs, untilMs, gone: [], ...kind.strain?.(fault) }
+  const impact = { fault, atMs: fault.atMs, untilMs, gone: [], ...kind.strain?.(fault) }
   const gone = goneBy(fault, nodes)
-  if (gone.length === 0) return [toll]
+  if (gone.length === 0) return [impact]
   const turns = kind.turns?.(fault)
-  if (turns === undefined) return [{ ...toll, gone, lostShare: 0, untilMs: untilMs + lingerMs }]
+  if (turns === undefined) return [{ ...impact, gone, lostShare: 0, untilMs: untilMs + lingerMs }]
   return gone.flatMap((node, place) => {
     const atMs = fault.atMs + place * (turns.forMs + turns.gapMs)
     return atMs < untilMs
@@ -40,25 +40,27 @@ export function changesMembers({ kind }: Fault): boolean {
 }
 
 /** What lasts at each moment at which one of them begins, earliest first. */
-export function* moments(tolls: readonly Toll[]): Generator<{ atMs: number; lasting: readonly Toll[] }> {
-  const sorted = tolls.toSorted((a, b) => a.atMs - b.atMs)
-  let lasting: readonly Toll[] = []
-  for (const [place, toll] of sorted.entries()) {
+export function* moments(
+  impacts: readonly FaultImpact[],
+): Generator<{ atMs: number; lasting: readonly FaultImpact[] }> {
+  const sorted = impacts.toSorted((a, b) => a.atMs - b.atMs)
+  let lasting: readonly FaultImpact[] = []
+  for (const [place, impact] of sorted.entries()) {
     // What ends at this very moment may still be there: the order of the two is not known.
-    lasting = [...lasting.filter(({ untilMs }) => untilMs >= toll.atMs), toll]
-    if (sorted[place + 1]?.atMs !== toll.atMs) yield { atMs: toll.atMs, lasting }
+    lasting = [...lasting.filter(({ untilMs }) => untilMs >= impact.atMs), impact]
+    if (sorted[place + 1]?.atMs !== impact.atMs) yield { atMs: impact.atMs, lasting }
   }
 }
 
 /** Who is gone, each name once. Selectors are taken to mean different nodes. */
-export function goneIn(tolls: readonly Toll[]): Target[] {
-  const all = tolls.flatMap(({ gone }) => gone)
+export function goneIn(impacts: readonly FaultImpact[]): Target[] {
+  const all = impacts.flatMap(({ gone }) => gone)
   return [...new Set(all.filter((one) => !isSelector(one))), ...all.filter(isSelector)]
 }
 
 /** By how many percent the fastest monotonic clock may go faster than the slowest; infinite when one leaps. */
-export function driftIn(tolls: readonly Toll[]): number {
-  const clocks = tolls.flatMap(({ fault }) => (fault.kind === 'clock' ? [fault] : []))
+export function driftIn(impacts: readonly FaultImpact[]): number {
+  const clocks = impacts.flatMap(({ fault }) => (fault.kind === 'clock' ? [fault] : []))
   if (clocks.some(({ leapMs = 0 }) => leapMs > 0)) return Infinity
   const furthest = (sign: number): number => {
     const same = clocks.filter(({ driftPercent }) => Math.sign(driftPercent) === sign)

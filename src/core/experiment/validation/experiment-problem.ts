@@ -5,7 +5,7 @@ import type { FaultKind } from '../../model/fault.ts'
 import { phrase, type Sentence } from '../../model/sentence.ts'
 import { namedOn, type Card } from '../../protocol/contract.ts'
 import { configProblem, hint, mutantProblem } from './config-problem.ts'
-import { deedProblem } from './intervention-problem.ts'
+import { interventionProblem } from './intervention-problem.ts'
 import { detectorProblem } from './detector-problem.ts'
 import { protectionProblem } from './disk-problem.ts'
 import { driverAbilities, type Experiment } from '../experiment.ts'
@@ -24,7 +24,7 @@ export function experimentProblem(experiment: Experiment, protocol: Card): Sente
     configProblem(experiment, protocol) ??
     workloadProblem(experiment, protocol) ??
     faultsProblem(experiment, protocol) ??
-    deedsProblem(experiment, protocol) ??
+    interventionsProblem(experiment, protocol) ??
     checksProblem(experiment, protocol) ??
     detectorProblem(experiment, protocol) ??
     protectionProblem(experiment) ??
@@ -69,9 +69,9 @@ function workloadProblem({ workload }: Experiment, protocol: Card): Sentence | n
   return inUse > 0 ? null : phrase`workload.mix: all weights are 0, expected at least one above 0`
 }
 
-function deedsProblem(experiment: Experiment, protocol: Card): Sentence | null {
-  for (const [index, deed] of (experiment.deeds ?? []).entries()) {
-    const problem = deedProblem(deed, experiment, protocol)
+function interventionsProblem(experiment: Experiment, protocol: Card): Sentence | null {
+  for (const [index, intervention] of (experiment.deeds ?? []).entries()) {
+    const problem = interventionProblem(intervention, experiment, protocol)
     if (problem !== null) return phrase`deeds[${index}].${problem}`
   }
   return null

@@ -1,5 +1,5 @@
 import { unreachable } from '../../base/unreachable.ts'
-import type { DeedAction, MessagePattern } from '../../model/intervention.ts'
+import type { InterventionAction, MessagePattern } from '../../model/intervention.ts'
 import { clientIds, nodeIds, type Address } from '../../model/identity.ts'
 import type { Operation, WorkloadId } from '../../model/operation.ts'
 import { phrase, type Sentence } from '../../model/sentence.ts'
@@ -25,40 +25,47 @@ const asked: { readonly [workload in WorkloadId]: readonly Operation['f'][] } = 
 }
 
 /** What is wrong with a deed in that experiment, as `node: "n9" does not exist, …`, or null. Its shape is right already. */
-export function deedProblem(deed: DeedAction, experiment: Experiment, protocol: Card): Sentence | null {
+export function interventionProblem(
+  intervention: InterventionAction,
+  experiment: Experiment,
+  protocol: Card,
+): Sentence | null {
   const nodes = nodeIds(experiment.nodes)
   const clients = clientIds(experiment.workload.clients)
   const ends = [...nodes, ...clients]
-  switch (deed.kind) {
+  switch (intervention.kind) {
     case 'administer': {
       const { administers = [], id } = protocol
-      if (!administers.includes(deed.command.kind))
-        return phrase`command.kind: ${id} does not support "${deed.command.kind}", expected ${administers.length === 0 ? phrase`no commands` : phrase`one of ${administers.join(', ')}`}`
-      return unknown('node', deed.node, nodes)
+      if (!administers.includes(intervention.command.kind))
+        return phrase`command.kind: ${id} does not support "${intervention.command.kind}", expected ${administers.length === 0 ? phrase`no commands` : phrase`one of ${administers.join(', ')}`}`
+      return unknown('node', intervention.node, nodes)
     }
     case 'configure': {
       if (!driverAbilities[experiment.driver].canConfigure)
         return phrase`kind: "configure" is not available in a live run, expected another intervention or the simulated driver`
-      const config = { ...experiment.config, ...deed.config }
+      const config = { ...experiment.config, ...intervention.config }
       return (
-        mutantProblem(deed.mutant ?? null, protocol) ?? configProblem({ ...experiment, config }, protocol)
+        mutantProblem(intervention.mutant ?? null, protocol) ??
+        configProblem({ ...experiment, config }, protocol)
       )
     }
     case 'ask': {
       const { kind } = experiment.workload
-      const { f } = deed.operation
+      const { f } = intervention.operation
       if (!asked[kind].includes(f))
         return phrase`operation.f: "${f}" is not an operation of ${kind}, expected one of ${asked[kind].join(', ')}`
-      return stepsProblem(deed.operation, kind) ?? unknown('client', deed.client, clients)
+      return stepsProblem(intervention.operation, kind) ?? unknown('client', intervention.client, clients)
     }
     case 'fire':
-      return unknown('node', deed.node, nodes)
+      return unknown('node', intervention.node, nodes)
     case 'handle':
-      return typeof deed.message === 'number' ? null : endsProblem('message', deed.message, ends)
+      return typeof intervention.message === 'number'
+        ? null
+        : endsProblem('message', intervention.message, ends)
     case 'intercept':
-      return endsProblem('next', deed.next, ends)
+      return endsProblem('next', intervention.next, ends)
     default:
-      return unreachable(deed)
+      return unreachable(intervention)
   }
 }
 

@@ -4,7 +4,7 @@ import { sentence, type Sentence, type Words } from '../../model/sentence.ts'
 import type { Card, Cluster } from '../../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { Trouble } from '../story-troubles.ts'
-import type { ToldRun } from '../narrated-run.ts'
+import type { NarratedRun } from '../narrated-run.ts'
 
 /** A number that shows what one mechanism did in a run, with the sentence that explains it. */
 export interface KeyFigure {
@@ -19,7 +19,7 @@ export interface KeyFigure {
 }
 
 /** A measured run with its complete protocol settings and its injected faults. */
-export interface MeasuredRun extends ToldRun, Cluster {
+export interface MeasuredRun extends NarratedRun, Cluster {
   readonly card: Card
   readonly measures: Measures
   readonly troubles: readonly Trouble[]

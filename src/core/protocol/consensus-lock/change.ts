@@ -1,12 +1,12 @@
 /** The worker: a session with the lock service, and one errand at a time for each lock. */
 import { dequeue, shedExpired } from '../../model/admission-queue.ts'
 import {
-  createErrand,
+  createCriticalSection,
   mayHaveWritten,
   onGranted,
   onValue,
   onWritten,
-  type Errand,
+  type CriticalSection,
 } from '../../model/critical-section.ts'
 import type { Operation } from '../../model/operation.ts'
 import { resourceOf } from './membership.ts'
@@ -39,7 +39,10 @@ export function onKeepTimer(node: WorkerNode): void {
   // CL-10. Ticks are counted instead of time, so that a worker does not blame others for its own pause.
   const graceTicks = node.settings.graceUs / keepUs(node)
   const active = [...node.errands.values()].flatMap((jobs) => jobs.slice(0, 1))
-  if (++node.ticksUnanswered > graceTicks && active.some(({ errand }) => errand.stage !== 'waiting')) {
+  if (
+    ++node.ticksUnanswered > graceTicks &&
+    active.some(({ errand: section }) => section.stage !== 'waiting')
+  ) {
     note(node, { kind: 'sessionAbandoned', session: sessionOf(node) })
     return replaceSession(node)
   }
@@ -81,12 +84,12 @@ function replaceSession(node: WorkerNode): void {
   for (const [lock, jobs] of node.errands) {
     const job = jobs[0]
     if (job === undefined) continue
-    const { errand } = job
-    if (errand.token > 0 && errand.stage !== 'releasing')
-      note(node, { kind: 'letGo', lock, token: errand.token })
-    if (mayHaveWritten(errand)) abandon(node, errand)
-    if (mayHaveWritten(errand) || errand.stage === 'releasing') jobs.shift()
-    else Object.assign(errand, { stage: 'waiting', token: 0 })
+    const { errand: section } = job
+    if (section.token > 0 && section.stage !== 'releasing')
+      note(node, { kind: 'letGo', lock, token: section.token })
+    if (mayHaveWritten(section)) abandon(node, section)
+    if (mayHaveWritten(section) || section.stage === 'releasing') jobs.shift()
+    else Object.assign(section, { stage: 'waiting', token: 0 })
   }
   beginSession(node)
 }
@@ -105,8 +108,8 @@ export function onWish(node: WorkerNode, client: string, seq: number, operation:
   node.seen.set(client, seq)
   const { key, by } = operation
   const jobs: Job[] = node.errands.get(key) ?? []
-  const errand = createErrand(client, seq, key, by)
-  jobs.push({ client, seq, sinceUs: node.nowUs, errand, request: 0, ticksUnanswered: 0 })
+  const section = createCriticalSection(client, seq, key, by)
+  jobs.push({ client, seq, sinceUs: node.nowUs, errand: section, request: 0, ticksUnanswered: 0 })
   node.errands.set(key, jobs)
   start(node, key)
 }
@@ -124,9 +127,9 @@ function start(node: WorkerNode, lock: string): void {
 }
 
 /** Asks whoever is to be asked at this stage, the first time or again. */
-function proceed(node: WorkerNode, { errand, request }: Job): void {
-  const { key, token, stage, value, client, seq } = errand
-  errand.askedUs = node.nowUs
+function proceed(node: WorkerNode, { errand: section, request }: Job): void {
+  const { key, token, stage, value, client, seq } = section
+  section.askedUs = node.nowUs
   const session = sessionOf(node)
   const resource = resourceOf(node.nodes)
   if (stage === 'acquiring') ask(node, { kind: 'acquire', session, lock: key, request })
@@ -198,22 +201,22 @@ function letGo(node: WorkerNode, job: Job): void {
   proceed(node, job)
 }
 
-function abandon(node: WorkerNode, errand: Errand): void {
-  const { client, seq, key } = errand
+function abandon(node: WorkerNode, section: CriticalSection): void {
+  const { client, seq, key } = section
   note(node, { kind: 'abandoned', client, seq, key })
   const reason = 'the lock was lost'
   reply(
     node,
     client,
     seq,
-    mayHaveWritten(errand) ? { kind: 'unknown', reason } : { kind: 'rejected', reason },
+    mayHaveWritten(section) ? { kind: 'unknown', reason } : { kind: 'rejected', reason },
   )
 }
 
 export function onReleased(node: WorkerNode, { lock, token }: MessageOf<'Released'>): void {
   const jobs = node.errands.get(lock)
-  const errand = jobs?.[0]?.errand
-  if (jobs === undefined || errand?.stage !== 'releasing' || errand.token !== token) return
+  const section = jobs?.[0]?.errand
+  if (jobs === undefined || section?.stage !== 'releasing' || section.token !== token) return
   jobs.shift()
   start(node, lock)
 }

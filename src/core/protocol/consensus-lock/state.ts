@@ -4,7 +4,7 @@ import type { DurableWrite } from '../../model/durable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { FencedRegister } from '../../model/fenced-register.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
-import type { Errand } from '../../model/critical-section.ts'
+import type { CriticalSection } from '../../model/critical-section.ts'
 import type { Reply } from '../../model/operation.ts'
 import type { Config } from '../contract.ts'
 import { Nested, type Group, type GroupReply, type Member } from '../nested.ts'
@@ -106,7 +106,7 @@ export interface ReplicaNode extends Common {
 
 /** A client's increment at a worker. */
 export interface Job extends QueuedRequest {
-  readonly errand: Errand
+  readonly errand: CriticalSection
   /** The number of its acquire request. */
   request: number
   /** Keep-alive intervals for which its read or write has been unanswered. */

@@ -58,7 +58,7 @@ function noteOf(event: TraceEvent): DetectorNote | null {
 }
 
 /** The messages under way that a fold wants to know again when they arrive; the oldest are forgotten. */
-class Mail<T> {
+class InFlightMessage<T> {
   readonly #known = new Map<number, T>()
 
   sent(id: number, what: T): void {
@@ -77,7 +77,7 @@ class Mail<T> {
  * of life that still came in, or when the watcher itself began to run. SWIM that probes at random promises no bound.
  */
 function completeness({ nodes, settings }: Frame): InvariantFold {
-  const heartbeats = new Mail<NodeId>()
+  const heartbeats = new InFlightMessage<NodeId>()
   const lookout = new Lookout(nodes, settings)
   return {
     see(event) {
@@ -214,7 +214,7 @@ type See = (event: TraceEvent) => Violation | null
 
 /** A heartbeat came in, and less than the time-out (phi: less than the claimed silence) later its sender is suspected. */
 function suspectedEarly({ settings }: Frame): See {
-  const heartbeats = new Mail<NodeId>()
+  const heartbeats = new InFlightMessage<NodeId>()
   const heard = new Map<string, { readonly timeUs: number; readonly seq: number }>()
   const paused = new Set<NodeId>()
   return (event) => {
@@ -279,7 +279,7 @@ class Helpers {
 /** SWIM: a probe failed although an answer came in, or without anybody else having been asked. */
 function suspectedUnasked({ nodes, settings }: Frame): See {
   const probes = new Map<NodeId, Map<number, ProbeSeen>>(nodes.map((node) => [node, new Map()]))
-  const acks = new Mail<{ readonly number: number; readonly of: NodeId }>()
+  const acks = new InFlightMessage<{ readonly number: number; readonly of: NodeId }>()
   const helpers = new Helpers(nodes)
   const paused = new Set<NodeId>()
   const unsafe = new Set<NodeId>()

@@ -18,7 +18,7 @@ import type { Recorder } from './recorder.ts'
 import type { Halt } from './run-clock.ts'
 import type { Arrival, Outgoing, Wires } from './wires.ts'
 
-export interface ClientDeskSetup {
+export interface ClientControllerSetup {
   readonly book: AddressBook
   readonly workload: WorkloadSettings
   readonly terms: ClientTerms
@@ -37,9 +37,9 @@ interface Seat {
 }
 
 /** All clients of a run in one thread, with one real timer between them. */
-export class ClientDesk {
-  readonly #setup: ClientDeskSetup
-  readonly #seats: readonly Seat[]
+export class ClientController {
+  readonly #setup: ClientControllerSetup
+  readonly #handles: readonly Seat[]
   /** When each client's timer is due, by number of the client; Infinity: never. */
   readonly #dueUs: Float64Array
   #alarm: NodeJS.Timeout | null = null
@@ -48,21 +48,21 @@ export class ClientDesk {
   #isFinishing = false
   #nowUs = 0
 
-  constructor(setup: ClientDeskSetup) {
+  constructor(setup: ClientControllerSetup) {
     this.#setup = setup
     const pool = createPool(setup.workload.policy, setup.book.nodes, prng(setup.seed, 'pool'))
-    this.#seats = setup.book.clients.map((_, index) => newSeat(setup, index, pool))
-    this.#dueUs = new Float64Array(this.#seats.length).fill(Infinity)
+    this.#handles = setup.book.clients.map((_, index) => newSeat(setup, index, pool))
+    this.#dueUs = new Float64Array(this.#handles.length).fill(Infinity)
   }
 
   begin(): void {
-    this.#turn(() => this.#seats.forEach((_, index) => this.#feed(index, { kind: 'started' })))
+    this.#turn(() => this.#handles.forEach((_, index) => this.#feed(index, { kind: 'started' })))
   }
 
   /** The connection to a node broke. */
   reset(node: NodeId): void {
     this.#turn(() =>
-      this.#seats.forEach((_, index) => this.#feed(index, { kind: 'reset', nowUs: this.#nowUs, node })),
+      this.#handles.forEach((_, index) => this.#feed(index, { kind: 'reset', nowUs: this.#nowUs, node })),
     )
   }
 
@@ -77,7 +77,7 @@ export class ClientDesk {
   finish(): void {
     this.#isFinishing = true
     this.#turn(() =>
-      this.#seats.forEach(({ source }, index) =>
+      this.#handles.forEach(({ source }, index) =>
         this.#feed(index, { kind: 'finish', nowUs: this.#nowUs, operations: source.last() }),
       ),
     )
@@ -106,7 +106,7 @@ export class ClientDesk {
     }
     recorder.end()
     this.#arm()
-    if (this.#isFinishing && this.#seats.every(({ client }) => isResting(client))) {
+    if (this.#isFinishing && this.#handles.every(({ client }) => isResting(client))) {
       this.#isFinishing = false
       this.#setup.rested()
     }
@@ -145,7 +145,7 @@ export class ClientDesk {
   }
 
   #feed(index: number, input: ClientInput): void {
-    const { client } = this.#seats[index]!
+    const { client } = this.#handles[index]!
     for (const effect of stepClient(client, input)) this.#carryOut(index, effect)
   }
 
@@ -158,7 +158,7 @@ export class ClientDesk {
         return wires.send(id, effect.to, request)
       }
       case 'setTimer':
-        this.#dueUs[index] = this.#nowUs + this.#seats[index]!.timers.integer(effect.fromUs, effect.toUs)
+        this.#dueUs[index] = this.#nowUs + this.#handles[index]!.timers.integer(effect.fromUs, effect.toUs)
         return
       case 'invoked':
       case 'completed':
@@ -190,7 +190,11 @@ export class ClientDesk {
   }
 }
 
-function newSeat({ book, workload, terms, seed }: ClientDeskSetup, index: number, pool: ClientPool): Seat {
+function newSeat(
+  { book, workload, terms, seed }: ClientControllerSetup,
+  index: number,
+  pool: ClientPool,
+): Seat {
   const id = book.clients[index]!
   const source = operationSource(workload, index, prng(seed, `workload ${id}`))
   const settings = {

@@ -1,6 +1,6 @@
 import { unreachable } from '../../../core/base/unreachable.ts'
 import { AddressBook } from './address-book.ts'
-import { ClientDesk } from './client-controller.ts'
+import { ClientController } from './client-controller.ts'
 import { Recorder } from './recorder.ts'
 import { runClock } from './run-clock.ts'
 import { SharedState } from './shared-state.ts'
@@ -11,7 +11,7 @@ import { Wires } from './wires.ts'
 export class ClientThread {
   readonly #data: ClientThreadData
   readonly #report: (message: ClientReport) => void
-  #desk: ClientDesk | null = null
+  #controller: ClientController | null = null
   #wires: Wires | null = null
 
   constructor(data: ClientThreadData, report: (message: ClientReport) => void) {
@@ -26,13 +26,13 @@ export class ClientThread {
       case 'connect':
         return this.#wires?.connect(order.wire.thread, order.wire.port)
       case 'begin':
-        return this.#desk?.begin()
+        return this.#controller?.begin()
       case 'reset':
-        return this.#desk?.reset(order.node)
+        return this.#controller?.reset(order.node)
       case 'prompt':
-        return this.#desk?.prompt(order.client, order.operation)
+        return this.#controller?.prompt(order.client, order.operation)
       case 'finish':
-        return this.#desk?.finish()
+        return this.#controller?.finish()
       default:
         return unreachable(order)
     }
@@ -51,11 +51,11 @@ export class ClientThread {
       shared,
       recorder,
       isDying: () => false,
-      wake: () => this.#desk?.wake(),
+      wake: () => this.#controller?.wake(),
     })
     for (const { thread, port } of ends) wires.connect(thread, port)
     const rested = (): void => this.#report({ kind: 'rested' })
     this.#wires = wires
-    this.#desk = new ClientDesk({ book, workload, terms, seed, recorder, wires, halt, rested })
+    this.#controller = new ClientController({ book, workload, terms, seed, recorder, wires, halt, rested })
   }
 }

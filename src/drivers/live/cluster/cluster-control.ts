@@ -3,22 +3,22 @@ import { protectionOf } from '../../../core/disk/protection.ts'
 import { required } from '../../../core/base/assert.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { Deed, DeedAction } from '../../../core/model/intervention.ts'
-import type { UnderWay } from '../../../core/simulator/moment.ts'
+import type { Intervention, InterventionAction } from '../../../core/model/intervention.ts'
+import type { InFlight } from '../../../core/simulator/moment.ts'
 import type { Happening } from '../../../core/trace/event.ts'
 import { AddressBook } from './address-book.ts'
 import { databaseFile, prepareFolder } from './data-folder.ts'
 import { DatabaseMedium } from './database-medium.ts'
 import { readTable, readTables, type TablePage, type TableSummary } from './database-reader.ts'
-import { DeedDesk } from './intervention-controller.ts'
+import { InterventionController } from './intervention-controller.ts'
 import { allocateRing } from './event-ring.ts'
 import { Exchange } from './exchange.ts'
-import { FaultDesk } from './fault-controller.ts'
+import { FaultController } from './fault-controller.ts'
 import { frameParts } from './frame-parts.ts'
 import type { ClusterCalls, ClusterData, ClusterReport } from './host-message.ts'
 import type { LiveFrame, NodeProblem } from './live-frame.ts'
 import { keysOfRun } from './node-keys.ts'
-import { NodeSeat } from './node-handle.ts'
+import { NodeHandle } from './node-handle.ts'
 import { RunAlarms, runAlarm } from './run-alarm.ts'
 import type { RunClock } from './run-clock.ts'
 import { SharedState } from './shared-state.ts'
@@ -48,10 +48,10 @@ export class ClusterControl implements Calls {
   readonly #realUs = (): number => Number(process.hrtime.bigint() - this.#startNs) / 1000
   /** What is planned for the working time. */
   readonly #alarms: RunAlarms
-  readonly #faults: FaultDesk
-  readonly #deeds: DeedDesk
+  readonly #faults: FaultController
+  readonly #interventions: InterventionController
   readonly #keys: ReturnType<typeof keysOfRun>
-  readonly #seats: readonly NodeSeat[]
+  readonly #handles: readonly NodeHandle[]
   readonly #switch: Thread<SwitchOrder>
   readonly #clients: Thread<ClientOrder>
   #startNs = 0n
@@ -74,21 +74,21 @@ export class ClusterControl implements Calls {
     const gate = new Promise<void>((resolve) => (this.#openGate = resolve))
     prepareFolder(data.dataFolder, this.#book.nodes)
     this.#keys = keysOfRun(this.#book.nodes, data.seed)
-    this.#seats = this.#book.nodes.map((_, node) => this.#newSeat(node, gate))
+    this.#handles = this.#book.nodes.map((_, node) => this.#newSeat(node, gate))
     this.#switch = this.#startSwitch()
     this.#clients = this.#startClients()
     this.#alarms = new RunAlarms({ clock, halt })
     const emit = (happening: Happening): void => this.#merger.record(happening)
     const postToSwitch = (order: SwitchOrder): void => this.#switch.post(order)
-    this.#deeds = new DeedDesk({
-      seat: (node) => this.#seat(node),
+    this.#interventions = new InterventionController({
+      seat: (node) => this.#handle(node),
       alarms: this.#alarms,
       emit,
       postToSwitch,
       postToClients: (order) => this.#clients.post(order),
     })
-    this.#faults = new FaultDesk({
-      seats: this.#seats,
+    this.#faults = new FaultController({
+      seats: this.#handles,
       shared: this.#shared,
       book: this.#book,
       clock,
@@ -103,17 +103,21 @@ export class ClusterControl implements Calls {
 
   /** Resolves when every node is up and the clients have begun. */
   async open(): Promise<void> {
-    for (const seat of this.#seats) seat.start()
-    await Promise.all([this.#switch.ready, this.#clients.ready, ...this.#seats.map((seat) => seat.loaded)])
+    for (const handle of this.#handles) handle.start()
+    await Promise.all([
+      this.#switch.ready,
+      this.#clients.ready,
+      ...this.#handles.map((handle) => handle.loaded),
+    ])
     this.#startNs = process.hrtime.bigint()
     this.#exchange.join(switchThread, this.#switch, this.#startNs)
     this.#exchange.join(this.#book.clientThread, this.#clients, this.#startNs)
     this.#openGate()
-    await Promise.all(this.#seats.map((seat) => seat.settled))
+    await Promise.all(this.#handles.map((handle) => handle.settled))
     if (this.#ending !== null) throw new Error('The cluster was stopped during startup.')
     this.#clients.post({ kind: 'begin' })
     this.#faults.schedule(this.#data.faults)
-    this.#deeds.schedule(this.#data.deeds ?? [])
+    this.#interventions.schedule(this.#data.deeds ?? [])
     this.#endAfter(this.#data.durationUs, () => this.finish())
     this.#frameTimer = setInterval(() => this.#tellFrame(), frameEveryMs)
   }
@@ -127,24 +131,24 @@ export class ClusterControl implements Calls {
     await this.#faults.heal(id)
   }
 
-  async act(deed: DeedAction, still: Still | null): Promise<Deed> {
+  async act(intervention: InterventionAction, still: Still | null): Promise<Intervention> {
     if (this.#phase !== 'running')
       throw new Error('The workload has ended: no more faults or interventions are accepted.')
     const atMs = this.#clock.nowUs() / 1000
-    const done = await this.#deeds.act(deed, still)
+    const done = await this.#interventions.act(intervention, still)
     if (typeof done === 'string') throw new Error(`The intervention had no effect: ${done}.`)
     return { ...done, atMs }
   }
 
-  async underWay(still: Still | null): Promise<UnderWay> {
-    const messages = await this.#deeds.underWay(still)
-    const timers = this.#seats.flatMap((seat) => seat.timers)
+  async underWay(still: Still | null): Promise<InFlight> {
+    const messages = await this.#interventions.underWay(still)
+    const timers = this.#handles.flatMap((handle) => handle.timers)
     return { atUs: Math.floor(this.#clock.nowUs()), messages, timers }
   }
 
   /** Starts a node that stopped by itself. */
   restart(node: NodeId): void {
-    if (this.#phase !== 'ended') this.#faults.restart(this.#seat(node).id)
+    if (this.#phase !== 'ended') this.#faults.restart(this.#handle(node).id)
   }
 
   /** Heals everything, lets the clients read everything once more, and ends the run. Gives how long it worked. */
@@ -173,11 +177,11 @@ export class ClusterControl implements Calls {
   }
 
   tables(node: NodeId): TableSummary[] {
-    return readTables(databaseFile(this.#data.dataFolder, this.#seat(node).id))
+    return readTables(databaseFile(this.#data.dataFolder, this.#handle(node).id))
   }
 
   table(node: NodeId, table: string, offset: number, limit: number): TablePage {
-    return readTable(databaseFile(this.#data.dataFolder, this.#seat(node).id), table, offset, limit)
+    return readTable(databaseFile(this.#data.dataFolder, this.#handle(node).id), table, offset, limit)
   }
 
   /** Ends the run at once, if it lasts. Afterwards no thread of it is left and no file is open. */
@@ -203,7 +207,7 @@ export class ClusterControl implements Calls {
     this.#alarms.callOff()
     this.#openGate()
     await this.#clients.worker.terminate()
-    await Promise.all(this.#seats.map((seat) => seat.close()))
+    await Promise.all(this.#handles.map((handle) => handle.close()))
     await this.#switch.worker.terminate()
     this.#tellFrame()
     this.#report({ kind: 'ended' })
@@ -215,7 +219,7 @@ export class ClusterControl implements Calls {
       nowUs: Math.floor(this.#clock.nowUs()),
       phase: this.#phase,
       isHalted: this.#merger.isStill,
-      nodes: this.#seats.map(({ id, isUp, isPaused, view }) => ({
+      nodes: this.#handles.map(({ id, isUp, isPaused, view }) => ({
         node: id,
         up: isUp,
         paused: isPaused,
@@ -227,17 +231,17 @@ export class ClusterControl implements Calls {
     this.#problems = []
     for (const part of frameParts(frame, events)) this.#report(part)
     // Who stands still answers nothing, and would have to answer everything afterwards.
-    if (this.#phase !== 'ended' && !frame.isHalted) for (const seat of this.#seats) seat.describe()
+    if (this.#phase !== 'ended' && !frame.isHalted) for (const handle of this.#handles) handle.describe()
   }
 
-  #seat(node: NodeId): NodeSeat {
-    const seat = this.#seats.find((one) => one.id === node)
-    if (seat === undefined)
-      throw new Error(`There is no node ${node}; there are n1 to n${this.#seats.length}.`)
-    return seat
+  #handle(node: NodeId): NodeHandle {
+    const handle = this.#handles.find((one) => one.id === node)
+    if (handle === undefined)
+      throw new Error(`There is no node ${node}; there are n1 to n${this.#handles.length}.`)
+    return handle
   }
 
-  #newSeat(node: number, gate: Promise<void>): NodeSeat {
+  #newSeat(node: number, gate: Promise<void>): NodeHandle {
     const { dataFolder, diskPagesMax, protocol, config, workload, mutant, tables } = this.#data
     const id = this.#book.nodeOf(node)
     const common = this.#threadData(nodeRingBytes)
@@ -254,7 +258,7 @@ export class ClusterControl implements Calls {
       mutant,
       keys: required(this.#keys.get(id), `${id} has keys.`),
     }
-    return new NodeSeat({
+    return new NodeHandle({
       node,
       id,
       dataFolder,
@@ -285,7 +289,7 @@ export class ClusterControl implements Calls {
       data,
       (report) => {
         if (report.kind === 'counted') this.#faults.counted(report.id, report.counts)
-        else if (report.kind !== 'ready') this.#deeds.answered(report)
+        else if (report.kind !== 'ready') this.#interventions.answered(report)
       },
       fatal,
     )

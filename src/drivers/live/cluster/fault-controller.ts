@@ -10,14 +10,14 @@ import type { SupervisorSettings } from '../../../core/recovery/supervisor.ts'
 import type { Happening } from '../../../core/trace/event.ts'
 import type { AddressBook } from './address-book.ts'
 import type { LiveFault } from './live-frame.ts'
-import type { NodeSeat } from './node-handle.ts'
+import type { NodeHandle } from './node-handle.ts'
 import type { RunAlarms } from './run-alarm.ts'
 import type { RunClock } from './run-clock.ts'
 import type { SharedState } from './shared-state.ts'
 import type { SwitchOrder } from './thread-message.ts'
 
-export interface FaultDeskSetup {
-  readonly seats: readonly NodeSeat[]
+export interface FaultControllerSetup {
+  readonly seats: readonly NodeHandle[]
   readonly shared: SharedState
   readonly book: AddressBook
   readonly clock: RunClock
@@ -30,14 +30,14 @@ export interface FaultDeskSetup {
 }
 
 /** Begins and ends faults on the live cluster, by schedule and by hand. */
-export class FaultDesk {
-  readonly #setup: FaultDeskSetup
+export class FaultController {
+  readonly #setup: FaultControllerSetup
   readonly #director: FaultDirector
   /** Rules that have ended and whose counts the switch has not told yet. */
   readonly #counting = new Map<string, (counts: RuleCounts) => void>()
   #onCounted: (() => void)[] = []
 
-  constructor(setup: FaultDeskSetup) {
+  constructor(setup: FaultControllerSetup) {
     this.#setup = setup
     const { book, seed, emit } = setup
     const homes = new Map(book.clients.map((client, i) => [client, book.nodeOf(i % book.nodes.length)]))
@@ -115,7 +115,9 @@ export class FaultDesk {
   }
 
   async #settled(nodes: readonly NodeId[]): Promise<void> {
-    await Promise.all(this.#setup.seats.filter(({ id }) => nodes.includes(id)).map((seat) => seat.settled))
+    await Promise.all(
+      this.#setup.seats.filter(({ id }) => nodes.includes(id)).map((handle) => handle.settled),
+    )
   }
 
   #supervisor(): SupervisorOrder | null {
@@ -126,43 +128,43 @@ export class FaultDesk {
     return settings === null ? null : { settings, nodes: book.nodes, nowUs, after }
   }
 
-  #hideHarm(seat: NodeSeat, harm: RowHarm): void {
+  #hideHarm(handle: NodeHandle, harm: RowHarm): void {
     const { alarms, protection } = this.#setup
-    seat.hideHarm(harm)
+    handle.hideHarm(harm)
     const dueUs = nextScrubUs(protection, this.#nowUs)
     if (dueUs === null) return
     alarms.at(dueUs, () => {
-      if (seat.scrub()) this.restart(seat.id)
+      if (handle.scrub()) this.restart(handle.id)
     })
   }
 
   #actuator(): Actuator {
-    const { seats, shared, postToSwitch } = this.#setup
-    const seat = (id: string): NodeSeat => seats.find((one) => one.id === id)!
+    const { seats: handles, shared, postToSwitch } = this.#setup
+    const handle = (id: string): NodeHandle => handles.find((one) => one.id === id)!
     return {
       cluster: () =>
-        seats.map((one, node) => ({
+        handles.map((one, node) => ({
           node: one.id,
           up: one.isUp,
           leads: shared.leads(node),
           epoch: shared.epoch(node),
         })),
-      crash: (id, wipe, lost) => seat(id).crash(wipe, lost),
-      restart: (id) => seat(id).start(),
-      pause: (id) => seat(id).pause(),
-      resume: (id) => seat(id).resume(),
-      administer: (id, command) => seat(id).administer(command),
-      betray: (id, kinds) => seat(id).betray(kinds),
+      crash: (id, wipe, lost) => handle(id).crash(wipe, lost),
+      restart: (id) => handle(id).start(),
+      pause: (id) => handle(id).pause(),
+      resume: (id) => handle(id).resume(),
+      administer: (id, command) => handle(id).administer(command),
+      betray: (id, kinds) => handle(id).betray(kinds),
       betrayed: (id) => {
-        const { twisted, forged, replayed } = shared.betrayed(seats.indexOf(seat(id)))
+        const { twisted, forged, replayed } = shared.betrayed(handles.indexOf(handle(id)))
         return { twisted, forged, replayed }
       },
-      setClock: (id, change) => seat(id).setClock(this.#nowUs, change),
-      slow: (id, stepUs) => shared.setStep(seats.indexOf(seat(id)), stepUs),
-      ailDisk: (id, change) => seat(id).ailDisk(change),
+      setClock: (id, change) => handle(id).setClock(this.#nowUs, change),
+      slow: (id, stepUs) => shared.setStep(handles.indexOf(handle(id)), stepUs),
+      ailDisk: (id, change) => handle(id).ailDisk(change),
       planTurn: (id, atUs) => this.#setup.alarms.at(atUs, () => void this.#turn(id)),
-      harmDisk: (id, harm) => seat(id).harmDisk(harm),
-      hideHarm: (id, harm) => this.#hideHarm(seat(id), harm),
+      harmDisk: (id, harm) => handle(id).harmDisk(harm),
+      hideHarm: (id, harm) => this.#hideHarm(handle(id), harm),
       addRule: (id: string, rule: NetworkRule) => postToSwitch({ kind: 'addRule', id, rule }),
       removeRule: (id, counted) => {
         this.#counting.set(id, counted)

@@ -2,9 +2,9 @@ import type { TableSpec } from '../../../core/model/durable.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import type { ClientTerms } from '../../../core/model/client-terms.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { Deed, DeedAction } from '../../../core/model/intervention.ts'
+import type { Intervention, InterventionAction } from '../../../core/model/intervention.ts'
 import type { Config } from '../../../core/protocol/contract.ts'
-import type { UnderWay } from '../../../core/simulator/moment.ts'
+import type { InFlight } from '../../../core/simulator/moment.ts'
 import type { TablePage, TableSummary } from './database-reader.ts'
 import type { LiveFrame } from './live-frame.ts'
 import type { LiveSetup } from './live-setup.ts'
@@ -23,8 +23,8 @@ export interface ClusterCalls {
   open(): void
   inject(fault: Fault): string
   heal(id: string): void
-  act(deed: DeedAction, still: Still | null): Deed
-  underWay(still: Still | null): UnderWay
+  act(intervention: InterventionAction, still: Still | null): Intervention
+  underWay(still: Still | null): InFlight
   restart(node: NodeId): void
   finish(): number | null
   pause(): void

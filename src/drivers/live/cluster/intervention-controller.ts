@@ -1,14 +1,14 @@
 import { unreachable } from '../../../core/base/unreachable.ts'
-import { timerProblem, type Deed, type DeedAction } from '../../../core/model/intervention.ts'
+import { timerProblem, type Intervention, type InterventionAction } from '../../../core/model/intervention.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { MailMoment } from '../../../core/simulator/moment.ts'
+import type { MessageMoment } from '../../../core/simulator/moment.ts'
 import type { Happening } from '../../../core/trace/event.ts'
-import type { NodeSeat } from './node-handle.ts'
+import type { NodeHandle } from './node-handle.ts'
 import type { RunAlarms } from './run-alarm.ts'
 import type { ClientOrder, Still, SwitchOrder, SwitchReport } from './thread-message.ts'
 
-export interface DeedDeskSetup {
-  readonly seat: (node: NodeId) => NodeSeat
+export interface InterventionControllerSetup {
+  readonly seat: (node: NodeId) => NodeHandle
   readonly alarms: RunAlarms
   readonly emit: (happening: Happening) => void
   readonly postToSwitch: (order: SwitchOrder) => void
@@ -19,59 +19,65 @@ export interface DeedDeskSetup {
  * Does to the live cluster what people want, by hand and by schedule. Each deed is written down by the thread that does it:
  * only there its place among the happenings is known.
  */
-export class DeedDesk {
-  readonly #setup: DeedDeskSetup
+export class InterventionController {
+  readonly #setup: InterventionControllerSetup
   readonly #asked = new Map<number, (answer: SwitchAnswer) => void>()
   #count = 0
 
-  constructor(setup: DeedDeskSetup) {
+  constructor(setup: InterventionControllerSetup) {
     this.#setup = setup
   }
 
   /** Plans deeds by the run's clock. */
-  schedule(deeds: readonly Deed[]): void {
-    for (const { atMs, ...deed } of deeds)
-      this.#setup.alarms.at(atMs * 1000, () => void this.#actAsPlanned(deed))
+  schedule(interventions: readonly Intervention[]): void {
+    for (const { atMs, ...intervention } of interventions)
+      this.#setup.alarms.at(atMs * 1000, () => void this.#actAsPlanned(intervention))
   }
 
   /**
    * Gives the deed as another run can do it too; or why nothing was done, as a sentence without its point. While the run
    * stands still a node or client does it as soon as it goes on.
    */
-  async act(deed: DeedAction, still: Still | null): Promise<DeedAction | string> {
-    const { seat, postToClients } = this.#setup
-    switch (deed.kind) {
+  async act(intervention: InterventionAction, still: Still | null): Promise<InterventionAction | string> {
+    const { seat: handle, postToClients } = this.#setup
+    switch (intervention.kind) {
       case 'administer': {
-        if (!seat(deed.node).isUp) return `${deed.node} is down and cannot receive a command`
-        seat(deed.node).administer(deed.command)
-        return deed
+        if (!handle(intervention.node).isUp)
+          return `${intervention.node} is down and cannot receive a command`
+        handle(intervention.node).administer(intervention.command)
+        return intervention
       }
       case 'fire': {
-        const { timers } = seat(deed.node)
+        const { timers } = handle(intervention.node)
         const problem = timerProblem(
-          deed,
+          intervention,
           timers.map(({ timer }) => timer),
         )
-        if (problem === null) seat(deed.node).fire(deed.timer)
-        return problem ?? deed
+        if (problem === null) handle(intervention.node).fire(intervention.timer)
+        return problem ?? intervention
       }
       case 'ask':
-        postToClients({ kind: 'prompt', client: deed.client, operation: deed.operation })
-        return deed
+        postToClients({ kind: 'prompt', client: intervention.client, operation: intervention.operation })
+        return intervention
       case 'handle':
       case 'intercept': {
-        const { done } = await this.#ask<'acted'>((number) => ({ kind: 'act', number, deed, still }))
+        const { done } = await this.#ask<'acted'>((number) => ({
+          kind: 'act',
+          number,
+          deed: intervention,
+          still,
+        }))
         return done
       }
       case 'configure':
         return 'the settings of live nodes cannot change'
       default:
-        return unreachable(deed)
+        return unreachable(intervention)
     }
   }
 
   /** The messages that hands can reach. */
-  async underWay(still: Still | null): Promise<readonly MailMoment[]> {
+  async underWay(still: Still | null): Promise<readonly MessageMoment[]> {
     const { messages } = await this.#ask<'listed'>((number) => ({ kind: 'list', number, still }))
     return messages
   }
@@ -91,10 +97,10 @@ export class DeedDesk {
     })
   }
 
-  async #actAsPlanned(deed: DeedAction): Promise<void> {
-    const done = await this.act(deed, null)
-    if (typeof done === 'string' && deed.kind !== 'administer')
-      this.#setup.emit({ kind: 'intervened', deed, isVain: true })
+  async #actAsPlanned(intervention: InterventionAction): Promise<void> {
+    const done = await this.act(intervention, null)
+    if (typeof done === 'string' && intervention.kind !== 'administer')
+      this.#setup.emit({ kind: 'intervened', deed: intervention, isVain: true })
   }
 }
 

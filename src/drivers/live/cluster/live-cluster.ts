@@ -1,11 +1,11 @@
 import type { Worker } from 'node:worker_threads'
 import type { Fault } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { Deed, DeedAction } from '../../../core/model/intervention.ts'
+import type { Intervention, InterventionAction } from '../../../core/model/intervention.ts'
 import { clientTerms, completeConfig } from '../../../core/protocol/contract.ts'
-import type { UnderWay } from '../../../core/simulator/moment.ts'
+import type { InFlight } from '../../../core/simulator/moment.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
-import { MailUnderWay } from '../../../core/trace/messages-in-flight.ts'
+import { MessagesInFlight } from '../../../core/trace/messages-in-flight.ts'
 import type { TablePage, TableSummary } from './database-reader.ts'
 import type { CallName, ClusterCalls, ClusterData, ClusterReport } from './host-message.ts'
 import type { LiveFrame } from './live-frame.ts'
@@ -32,7 +32,7 @@ export class LiveCluster {
   #isUnpacking = false
   /** Frames that came before anybody listened. */
   #early: LiveFrame[] = []
-  readonly #mail = new MailUnderWay('live')
+  readonly #mail = new MessagesInFlight('live')
   /** Since when the run stands still; null: it goes on. */
   #stillUs: number | null = null
   #callCount = 0
@@ -89,15 +89,15 @@ export class LiveCluster {
   }
 
   /** Does it now; gives it as the schedule of another run has to say it. */
-  act(deed: DeedAction): Promise<Deed> {
-    return this.#call('act', deed, this.#still)
+  act(intervention: InterventionAction): Promise<Intervention> {
+    return this.#call('act', intervention, this.#still)
   }
 
   /**
    * What hands can reach: messages that are held or delayed and, while a fully recorded run stands still, all that are on
    * their way.
    */
-  underWay(): Promise<UnderWay> {
+  underWay(): Promise<InFlight> {
     return this.#call('underWay', this.#still)
   }
 

@@ -1,4 +1,4 @@
-import { diskStops, type DiskAilment } from '../../../core/disk/disk-fault-state.ts'
+import { diskStops, type DiskFaultState } from '../../../core/disk/disk-fault-state.ts'
 import type { DiskLayer } from '../../../core/disk/disk-layer.ts'
 import type { Harm, RowHarm } from '../../../core/disk/medium.ts'
 import type { Row } from '../../../core/model/durable.ts'
@@ -7,7 +7,7 @@ import { resetClock, trueClock, type ClockChange } from '../../../core/fault/nod
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { AdminCommand } from '../../../core/model/input.ts'
 import type { NodeView } from '../../../core/model/node-view.ts'
-import type { UnderWay } from '../../../core/simulator/moment.ts'
+import type { InFlight } from '../../../core/simulator/moment.ts'
 import type { Happening } from '../../../core/trace/event.ts'
 import { databaseFile, wipeDatabase } from './data-folder.ts'
 import { readSafeVersion } from './database-reader.ts'
@@ -15,7 +15,7 @@ import type { SharedState } from './shared-state.ts'
 import type { NodeOrder, NodeReport, NodeThreadData } from './thread-message.ts'
 import { startThread, type Thread } from './thread.ts'
 
-export interface NodeSeatSetup {
+export interface NodeHandleSetup {
   readonly node: number
   readonly id: NodeId
   readonly dataFolder: string
@@ -48,9 +48,9 @@ interface Life {
  * One node through all its lives. Orders to die are carried out at once; everything else about lives happens in
  * turn, so that no life begins before the one before it has really ended.
  */
-export class NodeSeat {
+export class NodeHandle {
   readonly id: NodeId
-  readonly #setup: NodeSeatSetup
+  readonly #setup: NodeHandleSetup
   #life: Life | null = null
   /** Between the order to start and the end of that life; what selectors and faults take for being there. */
   #isWanted = false
@@ -61,12 +61,12 @@ export class NodeSeat {
   #order = 0
   #turn: Promise<void> = Promise.resolve()
   view: NodeView | null = null
-  #timers: UnderWay['timers'] = []
+  #timers: InFlight['timers'] = []
   /** Resolves when the first life has loaded, or failed to. */
   readonly loaded: Promise<void>
   #setLoaded: () => void = () => undefined
 
-  constructor(setup: NodeSeatSetup) {
+  constructor(setup: NodeHandleSetup) {
     this.#setup = setup
     this.id = setup.id
     this.loaded = new Promise((resolve) => (this.#setLoaded = resolve))
@@ -110,7 +110,7 @@ export class NodeSeat {
   }
 
   /** In turn, as all that is done to the disk: a crash before this one still finds it as it was then. */
-  ailDisk(change: Partial<DiskAilment>): void {
+  ailDisk(change: Partial<DiskFaultState>): void {
     const { shared, node, disk } = this.#setup
     this.#inTurn(async () => {
       disk.ail(change)
@@ -146,7 +146,7 @@ export class NodeSeat {
   }
 
   /** Those that the node had set when it last told. */
-  get timers(): UnderWay['timers'] {
+  get timers(): InFlight['timers'] {
     return this.isUp ? this.#timers : []
   }
 

@@ -8,9 +8,9 @@ import type { AdminCommand, UntimedInput } from '../../../core/model/input.ts'
 import type { NodeView } from '../../../core/model/node-view.ts'
 import { isRoleNote } from '../../../core/model/note.ts'
 import { Gate, type NodeDriver } from '../../../core/node/gate.ts'
-import { nodeSight } from '../../../core/node/durable-view.ts'
+import { durableView } from '../../../core/node/durable-view.ts'
 import type { NodeContext, Protocol } from '../../../core/protocol/contract.ts'
-import type { UnderWay } from '../../../core/simulator/moment.ts'
+import type { InFlight } from '../../../core/simulator/moment.ts'
 import type { Happening } from '../../../core/trace/event.ts'
 import type { NodeDisk } from './node-disk.ts'
 import { NodeTimers } from './node-timers.ts'
@@ -104,7 +104,7 @@ export class NodeLoop {
     this.wake()
   }
 
-  get timers(): UnderWay['timers'] {
+  get timers(): InFlight['timers'] {
     const { self: node } = this.#setup.context
     return [...this.#timers.all].map(([timer, dueUs]) => ({ node, timer, dueUs }))
   }
@@ -114,7 +114,7 @@ export class NodeLoop {
     if (!this.#hasChanged || this.#isStopped) return null
     this.#hasChanged = false
     const { protocol, disk } = this.#setup
-    return nodeSight(protocol.describe(this.#state), protocol.log, {
+    return durableView(protocol.describe(this.#state), protocol.log, {
       waiting: this.#gate.writes,
       has: (table, key) => disk.has(table, key),
     })
@@ -233,9 +233,9 @@ export class NodeLoop {
 
   #fireAhead(timer: string): void {
     const { recorder, context } = this.#setup
-    const deed = { kind: 'fire', node: context.self, timer } as const
+    const intervention = { kind: 'fire', node: context.self, timer } as const
     const isSet = this.#timers.all.has(timer)
-    recorder.record({ kind: 'intervened', deed, ...(isSet ? {} : { isVain: true }) })
+    recorder.record({ kind: 'intervened', deed: intervention, ...(isSet ? {} : { isVain: true }) })
     if (isSet) this.#timers.set(timer, 0)
   }
 

@@ -1,5 +1,5 @@
 import { betrayalBits, betrayalsOf, type BetrayalCounts } from '../../../core/fault/byzantine.ts'
-import type { DiskAilment } from '../../../core/disk/disk-fault-state.ts'
+import type { DiskFaultState } from '../../../core/disk/disk-fault-state.ts'
 import { withWall } from '../../../core/fault/node-clock.ts'
 import { wallErrorParts, type ClockSetting, type WallError } from '../../../core/model/clock-setting.ts'
 import type { Betrayal } from '../../../core/model/fault.ts'
@@ -166,7 +166,7 @@ export class SharedState {
   }
 
   /** What is wrong with the node's disk while the node uses it; it outlives the node's lives. */
-  setDisk(node: number, { syncDelayUs, isFull, failsWrites }: DiskAilment): void {
+  setDisk(node: number, { syncDelayUs, isFull, failsWrites }: DiskFaultState): void {
     this.#set(node, word.syncDelayUs, syncDelayUs)
     this.#set(node, word.diskError, isFull ? 1 : failsWrites ? 2 : 0)
   }

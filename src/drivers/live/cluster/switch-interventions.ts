@@ -3,11 +3,11 @@ import { handled, meantOf, MessageRules, namedByKind } from '../../../core/fault
 import { link, type Link } from '../../../core/fault/partition.ts'
 import type { Handling } from '../../../core/model/intervention.ts'
 import type { Message } from '../../../core/model/message.ts'
-import type { MailMoment } from '../../../core/simulator/moment.ts'
+import type { MessageMoment } from '../../../core/simulator/moment.ts'
 import type { DropReason, Happening } from '../../../core/trace/event.ts'
 import type { AddressBook } from './address-book.ts'
 import type { Letter } from './message-batch.ts'
-import type { MessageDeed, Still } from './thread-message.ts'
+import type { MessageIntervention, Still } from './thread-message.ts'
 
 /** A letter that waits in the switch. Infinite: somebody holds it. */
 export interface Waiting {
@@ -28,18 +28,18 @@ export interface SwitchReach {
   /** Lets the letter arrive at that time. */
   readonly plan: (letter: Letter, dueUs: number) => void
   /** Takes a message out of the wire on which it stands still; gives it as a letter. */
-  readonly takeOver: (mail: MailMoment) => Letter
+  readonly takeOver: (mail: MessageMoment) => Letter
   /** Other links concern the rules now. */
   readonly linksChanged: () => void
 }
 
-interface Reachable extends MailMoment {
+interface Reachable extends MessageMoment {
   /** Null: it stands still on a direct wire. */
   readonly waiting: Waiting | null
 }
 
 /** What people do to the messages of a live run, by hand or by its schedule: by the same rules as in virtual time. */
-export class SwitchHands {
+export class SwitchInterventions {
   readonly #reach: SwitchReach
   readonly #rules = new MessageRules()
   /** Handled since the run stands still: the trace that others know may have them on a wire yet. */
@@ -61,29 +61,31 @@ export class SwitchHands {
   }
 
   /** Gives the deed as it can be done in another run too; or why it does nothing, as a sentence without its point. */
-  act(deed: MessageDeed, still: Still | null): MessageDeed | string {
+  act(intervention: MessageIntervention, still: Still | null): MessageIntervention | string {
     const { record, linksChanged, waiting } = this.#reach
-    if (deed.kind === 'intercept') {
-      this.#rules.add({ next: deed.next, how: deed.how })
+    if (intervention.kind === 'intercept') {
+      this.#rules.add({ next: intervention.next, how: intervention.how })
       linksChanged()
-      record({ kind: 'intervened', deed })
-      return deed
+      record({ kind: 'intervened', deed: intervention })
+      return intervention
     }
-    const { message, how } = deed
+    const { message, how } = intervention
     const mails = this.#reachable(
       waiting.sorted.sort((a, b) => a.order - b.order),
       still,
     )
     const meant = meantOf(message, how, mails)
     if (typeof meant === 'string') return meant
-    record({ kind: 'intervened', deed })
+    record({ kind: 'intervened', deed: intervention })
     const letters = meant.map((mail) => [this.#take(mail), mail.waiting?.dueUs] as const)
     for (const [letter, dueUs = this.#reach.nowUs()] of letters) this.handle(letter, dueUs, how)
-    return typeof message === 'number' ? { ...deed, message: namedByKind(meant[0]!, how, mails) } : deed
+    return typeof message === 'number'
+      ? { ...intervention, message: namedByKind(meant[0]!, how, mails) }
+      : intervention
   }
 
   /** What can be reached now, earliest first. */
-  underWay(still: Still | null): MailMoment[] {
+  underWay(still: Still | null): MessageMoment[] {
     return this.#reachable(this.#reach.waiting.sorted, still).map(({ waiting: _, ...mail }) => mail)
   }
 

@@ -6,14 +6,14 @@ import { unreachable } from '../../../core/base/unreachable.ts'
 import { Network } from '../../../core/fault/network.ts'
 import { isClient } from '../../../core/model/identity.ts'
 import type { Message } from '../../../core/model/message.ts'
-import type { MailMoment } from '../../../core/simulator/moment.ts'
+import type { MessageMoment } from '../../../core/simulator/moment.ts'
 import type { DropReason } from '../../../core/trace/event.ts'
 import { AddressBook } from './address-book.ts'
-import type { Letter, Mail, Parcel } from './message-batch.ts'
+import type { Letter, InFlightMessage, MessageBatch } from './message-batch.ts'
 import { Recorder } from './recorder.ts'
 import { runClock } from './run-clock.ts'
 import { SharedState } from './shared-state.ts'
-import { SwitchHands, type Waiting } from './switch-interventions.ts'
+import { SwitchInterventions, type Waiting } from './switch-interventions.ts'
 import type { SwitchOrder, SwitchReport, ThreadData } from './thread-message.ts'
 
 /**
@@ -33,7 +33,7 @@ export class SwitchThread {
   readonly #waiting = new PriorityQueue<Waiting>(
     (a, b) => a.dueUs < b.dueUs || (a.dueUs === b.dueUs && a.order < b.order),
   )
-  readonly #hands: SwitchHands
+  readonly #interventions: SwitchInterventions
   #recorder: Recorder | null = null
   #order = 0
   #alarm: NodeJS.Timeout | null = null
@@ -44,7 +44,7 @@ export class SwitchThread {
     this.#book = new AddressBook(data.nodes, data.clients)
     this.#shared = new SharedState(data.shared)
     this.#chance = prng(data.seed, 'network')
-    this.#hands = new SwitchHands({
+    this.#interventions = new SwitchInterventions({
       book: this.#book,
       waiting: this.#waiting,
       nowUs: () => this.#nowUs,
@@ -80,18 +80,18 @@ export class SwitchThread {
       }
       case 'act':
         return this.#turn(() => {
-          const done = this.#hands.act(order.deed, order.still)
+          const done = this.#interventions.act(order.deed, order.still)
           this.#report({ kind: 'acted', number: order.number, done })
         })
       case 'list':
         return this.#turn(() => {
-          const messages = this.#hands.underWay(order.still)
+          const messages = this.#interventions.underWay(order.still)
           this.#report({ kind: 'listed', number: order.number, messages })
         })
       case 'resume':
-        return this.#turn(() => this.#hands.resume())
+        return this.#turn(() => this.#interventions.resume())
       case 'letGo':
-        return this.#turn(() => this.#hands.letGo())
+        return this.#turn(() => this.#interventions.letGo())
       default:
         return unreachable(order)
     }
@@ -102,14 +102,14 @@ export class SwitchThread {
   }
 
   #markLinks(): void {
-    const links = new Set([...this.#network.troubledLinks(), ...this.#hands.links])
+    const links = new Set([...this.#network.troubledLinks(), ...this.#interventions.links])
     this.#shared.setTroubled(links, this.#book)
   }
 
   #connect(thread: number, port: MessagePort): void {
     this.#ports.get(thread)?.close()
     this.#ports.set(thread, port)
-    port.on('message', (mail: Exclude<Mail, Parcel>) => {
+    port.on('message', (mail: Exclude<InFlightMessage, MessageBatch>) => {
       if (mail.kind === 'letters') this.#turn(() => mail.letters.forEach((letter) => this.#route(letter)))
     })
   }
@@ -132,11 +132,11 @@ export class SwitchThread {
     const text = route.damaged === undefined ? letter.text : JSON.stringify(route.damaged)
     const isRestated = text !== letter.text || route.delaysUs.length > 1
     const sent: Letter = isRestated ? { ...letter, text, isRestated } : letter
-    const how = this.#hands.rulingOn(letter)
+    const how = this.#interventions.rulingOn(letter)
     for (const delayUs of route.delaysUs) {
       const dueUs = this.#nowUs + delayUs
       if (how === null) this.#plan(sent, dueUs)
-      else this.#hands.handle(sent, dueUs, how)
+      else this.#interventions.handle(sent, dueUs, how)
     }
   }
 
@@ -157,7 +157,7 @@ export class SwitchThread {
     if (isClient(letter.from)) this.#post(this.#book.clientThread, { kind: 'returned', letters: [letter] })
   }
 
-  #post(thread: number, mail: Mail): void {
+  #post(thread: number, mail: InFlightMessage): void {
     this.#ports.get(thread)?.postMessage(mail)
   }
 
@@ -166,7 +166,7 @@ export class SwitchThread {
   }
 
   /** A message that stands still on a direct wire goes on from here. */
-  #takeOver({ id, from, to, message, as }: MailMoment): Letter {
+  #takeOver({ id, from, to, message, as }: MessageMoment): Letter {
     const receiver = required(this.#book.threadOf(to), `${to} is there.`)
     const sender = required(this.#book.threadOf(from), `${from} is there.`)
     this.#post(receiver, { kind: 'void', id })

@@ -4,12 +4,12 @@ import type { RuleCounts, NetworkRule } from '../../../core/fault/network.ts'
 import type { ClientTerms } from '../../../core/model/client-terms.ts'
 import type { Row } from '../../../core/model/durable.ts'
 import type { ClientId, NodeId } from '../../../core/model/identity.ts'
-import type { DeedAction } from '../../../core/model/intervention.ts'
+import type { InterventionAction } from '../../../core/model/intervention.ts'
 import type { AdminCommand } from '../../../core/model/input.ts'
 import type { NodeView } from '../../../core/model/node-view.ts'
 import type { Operation, WorkloadId } from '../../../core/model/operation.ts'
 import type { Config } from '../../../core/protocol/contract.ts'
-import type { MailMoment, UnderWay } from '../../../core/simulator/moment.ts'
+import type { MessageMoment, InFlight } from '../../../core/simulator/moment.ts'
 import type { Recording } from '../../../core/trace/recording.ts'
 import type { WorkloadSettings } from '../../../core/workload/workload.ts'
 import type { NodeKeys } from './node-keys.ts'
@@ -75,7 +75,7 @@ export type NodeOrder =
 
 export type NodeReport =
   | { readonly kind: 'ready' }
-  | { readonly kind: 'view'; readonly view: NodeView; readonly timers: UnderWay['timers'] }
+  | { readonly kind: 'view'; readonly view: NodeView; readonly timers: InFlight['timers'] }
   | {
       readonly kind: 'failed'
       readonly sentence: string
@@ -85,12 +85,12 @@ export type NodeReport =
   /** It cannot read that row on its disk, and does not start. */
   | { readonly kind: 'refused'; readonly row: Row | null }
 
-export type MessageDeed = DeedAction & { readonly kind: 'handle' | 'intercept' }
+export type MessageIntervention = InterventionAction & { readonly kind: 'handle' | 'intercept' }
 
 /** What is on its way while the run stands still, by its trace, and since when it does. */
 export interface Still {
   readonly atUs: number
-  readonly mails: readonly MailMoment[]
+  readonly mails: readonly MessageMoment[]
 }
 
 export type SwitchOrder =
@@ -101,7 +101,7 @@ export type SwitchOrder =
   | {
       readonly kind: 'act'
       readonly number: number
-      readonly deed: MessageDeed
+      readonly deed: MessageIntervention
       readonly still: Still | null
     }
   | { readonly kind: 'list'; readonly number: number; readonly still: Still | null }
@@ -114,8 +114,8 @@ export type SwitchReport =
   | { readonly kind: 'ready' }
   | { readonly kind: 'counted'; readonly id: string; readonly counts: RuleCounts }
   /** `done`: the deed as another run can do it too; or why nothing was done, as a sentence without its point. */
-  | { readonly kind: 'acted'; readonly number: number; readonly done: MessageDeed | string }
-  | { readonly kind: 'listed'; readonly number: number; readonly messages: readonly MailMoment[] }
+  | { readonly kind: 'acted'; readonly number: number; readonly done: MessageIntervention | string }
+  | { readonly kind: 'listed'; readonly number: number; readonly messages: readonly MessageMoment[] }
 
 export type ClientOrder =
   | ThreadOrder

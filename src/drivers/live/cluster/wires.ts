@@ -2,7 +2,7 @@ import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads'
 import type { Address, NodeId } from '../../../core/model/identity.ts'
 import type { Message } from '../../../core/model/message.ts'
 import type { AddressBook } from './address-book.ts'
-import { packed, unpacked, type Letter, type Mail, type Parcel } from './message-batch.ts'
+import { packed, unpacked, type Letter, type InFlightMessage, type MessageBatch } from './message-batch.ts'
 import type { Recorder } from './recorder.ts'
 import type { SharedState } from './shared-state.ts'
 
@@ -59,7 +59,7 @@ export class Wires {
   readonly #ports = new Map<number, MessagePort>()
   readonly #out: Outgoing[][]
   readonly #messageCounts: number[]
-  #in: Mail[] = []
+  #in: InFlightMessage[] = []
   #toSelf: Arrival[] = []
   /** Hands took these out of a wire while they stood still there. */
   readonly #void = new Set<number>()
@@ -79,7 +79,7 @@ export class Wires {
   connect(thread: number, port: MessagePort): void {
     this.#ports.get(thread)?.close()
     this.#ports.set(thread, port)
-    port.on('message', (mail: Mail) => {
+    port.on('message', (mail: InFlightMessage) => {
       this.#in.push(mail)
       this.#setup.wake()
     })
@@ -126,7 +126,7 @@ export class Wires {
     this.#in = []
     for (const port of this.#ports.values()) {
       for (let got = receiveMessageOnPort(port); got !== undefined; got = receiveMessageOnPort(port))
-        this.#open(got.message as Mail, arrivals)
+        this.#open(got.message as InFlightMessage, arrivals)
     }
     if (this.#void.size === 0) return arrivals
     return arrivals.filter(({ id, isInstead }) => isInstead === true || !this.#void.delete(id))
@@ -184,8 +184,8 @@ export class Wires {
     if (direct.length > 0) {
       const id = this.#nextId(thread, direct.length)
       direct.forEach((message, i) => this.#tell(message, id + i * this.#idStep))
-      const parcel = this.#parcel(thread, id, direct, isClientWire)
-      posts.push(() => this.#ports.get(thread)?.postMessage(parcel))
+      const batch = this.#batch(thread, id, direct, isClientWire)
+      posts.push(() => this.#ports.get(thread)?.postMessage(batch))
     }
     if (others.length === 0) return
     const letters = others.map((message): Letter => {
@@ -204,11 +204,11 @@ export class Wires {
 
   #mail(thread: number, letters: readonly Letter[], posts: (() => void)[]): void {
     if (letters.length === 0) return
-    const mail: Mail = { kind: 'letters', letters }
+    const mail: InFlightMessage = { kind: 'letters', letters }
     posts.push(() => this.#ports.get(thread)?.postMessage(mail))
   }
 
-  #parcel(thread: number, id: number, messages: readonly Outgoing[], isClientWire: boolean): Parcel {
+  #batch(thread: number, id: number, messages: readonly Outgoing[], isClientWire: boolean): MessageBatch {
     const toClients = thread === this.#setup.book.clientThread
     const clients = isClientWire ? messages.map(({ from, to }) => (toClients ? to : from)) : []
     const texts = messages.map(({ text }) => text)
@@ -239,7 +239,7 @@ export class Wires {
     return counted * this.#idStep + this.#setup.thread * book.threadCount + thread + 1
   }
 
-  #open(mail: Mail, arrivals: Arrival[]): void {
+  #open(mail: InFlightMessage, arrivals: Arrival[]): void {
     if (typeof mail === 'string') {
       this.#unpack(mail, arrivals)
       return
@@ -254,9 +254,9 @@ export class Wires {
     }
   }
 
-  #unpack(parcel: Parcel, arrivals: Arrival[]): void {
+  #unpack(batch: MessageBatch, arrivals: Arrival[]): void {
     const { book, thread } = this.#setup
-    const [[sender, incarnation, firstId, clients], messages] = unpacked(parcel)
+    const [[sender, incarnation, firstId, clients], messages] = unpacked(batch)
     const here = thread === book.clientThread ? null : book.nodeOf(thread)
     const there = sender === book.clientThread ? null : book.nodeOf(sender)
     const fate = there === null ? 'delivered' : this.#fate(there, incarnation)

@@ -4,11 +4,11 @@ import { useAnalysis } from '../../analysis/analysis.ts'
 import { useFamily } from '../../compare/family.ts'
 import { useRuns } from '../../runs/runs.ts'
 import { useRunTitle } from '../../runs/use-run-title.ts'
-import { useBench } from '../../workbench/stores/workbench.ts'
+import { useWorkbench } from '../../workbench/stores/workbench.ts'
 import { useSelection } from '../../workbench/stores/selection.ts'
 import { useKeptPast } from '../../workbench/faults/use-kept-past.ts'
 import { useObstacle } from '../../workbench/faults/use-obstacle.ts'
-import { useOtherCourse } from '../../workbench/debug/use-what-if.ts'
+import { useWhatIf } from '../../workbench/debug/use-what-if.ts'
 import { useRunStudies } from '../../workbench/debug/use-run-studies.ts'
 import { useNavigation } from '../navigation.ts'
 import type { Command } from './command.ts'
@@ -18,7 +18,7 @@ import { useSavedRunObstacle } from './use-saved-run-obstacle.ts'
 /** Finding out why a run went as it did. */
 export function useDebugCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
-  const bench = useBench()
+  const bench = useWorkbench()
   const selection = useSelection()
   const navigation = useNavigation()
   const family = useFamily()
@@ -63,12 +63,12 @@ export function useDebugCommands(): ComputedRef<readonly Command[]> {
 /** The commands that run the saved run again. */
 function useStudyCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
-  const bench = useBench()
+  const bench = useWorkbench()
   const runs = useRuns()
   const selection = useSelection()
   const navigation = useNavigation()
   const studies = useRunStudies()
-  const takeOtherCourse = useOtherCourse()
+  const takeOtherCourse = useWhatIf()
   const onWorkbench = useOnWorkbench()
   const savedRunObstacle = useSavedRunObstacle()
   const unless = (isMet: boolean, key: string): string | null => (isMet ? null : t(key))

@@ -3,7 +3,7 @@ import { useI18n } from 'vue-i18n'
 import { campaignFormats } from '../../../contract/campaign.ts'
 import { useCampaignExport } from '../../campaigns/use-campaign-export.ts'
 import { exportFormats, useRunExport } from '../../runs/use-run-export.ts'
-import { useBench } from '../../workbench/stores/workbench.ts'
+import { useWorkbench } from '../../workbench/stores/workbench.ts'
 import { useLinks } from '../use-links.ts'
 import type { Command } from './command.ts'
 import { useSavedRunObstacle } from './use-saved-run-obstacle.ts'
@@ -11,7 +11,7 @@ import { useSavedRunObstacle } from './use-saved-run-obstacle.ts'
 /** Exporting the shown run or the campaign, in each format. */
 export function useExportCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
-  const bench = useBench()
+  const bench = useWorkbench()
   const links = useLinks()
   const exportRun = useRunExport()
   const campaign = useCampaignExport()

@@ -2,7 +2,7 @@ import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { faultKinds } from '../../../core/fault/kinds/index.ts'
 import type { FaultAction } from '../../../core/model/fault.ts'
-import { useBench } from '../../workbench/stores/workbench.ts'
+import { useWorkbench } from '../../workbench/stores/workbench.ts'
 import { useSelection } from '../../workbench/stores/selection.ts'
 import { useFaults } from '../../workbench/faults/use-faults.ts'
 import { useObstacle } from '../../workbench/faults/use-obstacle.ts'
@@ -18,7 +18,7 @@ const isolateLeader: FaultAction = { kind: 'partition', shape: 'isolate', target
 export function useFaultCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
   const { word } = useSpeech()
-  const bench = useBench()
+  const bench = useWorkbench()
   const selection = useSelection()
   const faults = useFaults()
   const cannotInject = useObstacle()

@@ -1,8 +1,8 @@
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useBench } from '../../workbench/stores/workbench.ts'
+import { useWorkbench } from '../../workbench/stores/workbench.ts'
 import { useSelection } from '../../workbench/stores/selection.ts'
-import { faces, useStageFace } from '../../workbench/stage-views.ts'
+import { faces, useStageView } from '../../workbench/stage-views.ts'
 import { useNavigation } from '../navigation.ts'
 import { useSettings } from '../settings.ts'
 import type { Command } from './command.ts'
@@ -35,10 +35,10 @@ export function useScreenCommands(): ComputedRef<readonly Command[]> {
 /** The views of the stage, and the tabs beside it. */
 export function useViewCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
-  const bench = useBench()
+  const bench = useWorkbench()
   const selection = useSelection()
   const navigation = useNavigation()
-  const stage = useStageFace()
+  const stage = useStageView()
   const onWorkbench = useOnWorkbench()
   return computed(() => {
     const noRun = bench.mode === 'empty' ? t('command.whyNoRun') : null

@@ -3,7 +3,7 @@ import { useI18n } from 'vue-i18n'
 import { useDraft } from '../../experiment/draft.ts'
 import { useNewExperiment } from '../../experiment/use-new-experiment.ts'
 import { useShowDraft } from '../../experiment/use-show-draft.ts'
-import { useBench } from '../../workbench/stores/workbench.ts'
+import { useWorkbench } from '../../workbench/stores/workbench.ts'
 import { useMoments } from '../../workbench/story/use-moments.ts'
 import { useRunControl } from '../../workbench/timeline/use-run-control.ts'
 import { useSandbox } from '../../workbench/use-sandbox.ts'
@@ -15,7 +15,7 @@ import { useOnWorkbench } from './use-on-workbench.ts'
 /** Starting, stepping and stopping a run. */
 export function useRunCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const navigation = useNavigation()
   const control = useRunControl()

@@ -1,11 +1,11 @@
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { useBench } from '../../workbench/stores/workbench.ts'
+import { useWorkbench } from '../../workbench/stores/workbench.ts'
 
 /** Why the workbench does not show a saved run; null if it does. */
 export function useSavedRunObstacle(): ComputedRef<string | null> {
   const { t } = useI18n()
-  const bench = useBench()
+  const bench = useWorkbench()
   return computed(() => {
     if (bench.runId === null) return t('command.whyNoRun')
     if (bench.phase === 'failed') return t('bench.whyFailed')

@@ -5,16 +5,16 @@ import { sentence } from '../../../core/model/sentence.ts'
 import Icon from '../../kit/Icon.vue'
 import { secondsText } from '../../kit/time-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
-import { eventsAhead, useForesight } from './explore.ts'
-import { useOtherCourse } from './use-what-if.ts'
+import { useWorkbench } from '../stores/workbench.ts'
+import { eventsAhead, useExplore } from './explore.ts'
+import { useWhatIf } from './use-what-if.ts'
 
 /** What can go wrong after a moment: the events that lead there, one by one, and the run in which they happen. */
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useBench()
-const foresight = useForesight()
-const takeOtherCourse = useOtherCourse()
+const bench = useWorkbench()
+const foresight = useExplore()
+const takeOtherCourse = useWhatIf()
 
 /** The answer comes below what is shown. */
 const part = ref<HTMLElement | null>(null)

@@ -6,23 +6,23 @@ import { secondsText } from '../../kit/time-text.ts'
 import { useRuns } from '../../runs/runs.ts'
 import { useNavigation } from '../../shell/navigation.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useStory } from '../story/story.ts'
-import { useOdds } from './turning-point.ts'
-import { useOtherCourse } from './use-what-if.ts'
+import { useTurningPointStore } from './turning-point.ts'
+import { useWhatIf } from './use-what-if.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 import { useRunStudies } from './use-run-studies.ts'
 import { whatIfs } from './what-ifs.ts'
 import Icon from '../../kit/Icon.vue'
-import ForesightPart from './ExplorePanel.vue'
+import ExplorePanel from './ExplorePanel.vue'
 
 /** What to try next with a run that is over: without its mistake, as small as it can be, or with something else broken. */
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const navigation = useNavigation()
 const story = useStory()
-const takeOtherCourse = useOtherCourse()
-const odds = useOdds()
+const takeOtherCourse = useWhatIf()
+const odds = useTurningPointStore()
 const { isSimulated, shrink, findPointOfNoReturn, explore } = useRunStudies()
 const runs = useRuns()
 const goTo = usePlayhead()
@@ -40,7 +40,7 @@ const hasMutant = computed(
   () => canBranch.value && bench.experiment.mutant !== null && (story.told?.broken.length ?? 0) > 0,
 )
 const canShrink = computed(() => canBranch.value && (story.told?.broken.length ?? 0) > 0)
-const canLookAhead = computed(() => canBranch.value && isSimulated.value)
+const canExplore = computed(() => canBranch.value && isSimulated.value)
 const hintOf = (key: string): string => t(runs.work === null ? key : 'runs.busy')
 const isAtEnd = computed(() => bench.nowUs >= bench.endUs)
 const ifs = computed(() =>
@@ -81,7 +81,7 @@ watch(decisionPart, (part) => part?.scrollIntoView({ block: 'nearest' }))
         <Icon name="target" />{{ t('story.shrink') }}
       </button>
       <button
-        v-if="canShrink && canLookAhead && decision === null"
+        v-if="canShrink && canExplore && decision === null"
         class="button"
         type="button"
         :disabled="runs.work !== null"
@@ -91,7 +91,7 @@ watch(decisionPart, (part) => part?.scrollIntoView({ block: 'nearest' }))
         <Icon name="wait" />{{ t('story.decided') }}
       </button>
       <button
-        v-if="canLookAhead"
+        v-if="canExplore"
         class="button"
         type="button"
         :disabled="runs.work !== null || isAtEnd"
@@ -114,7 +114,7 @@ watch(decisionPart, (part) => part?.scrollIntoView({ block: 'nearest' }))
     <p v-if="canBranch && !isSimulated" class="said small soft">
       {{ t(canShrink ? 'story.needsSimulator' : 'story.exploreNeedsSimulator') }}
     </p>
-    <ForesightPart />
+    <ExplorePanel />
     <section v-if="decision !== null" ref="decisionPart">
       <h3 class="part">{{ t('story.decidedTitle') }}</h3>
       <p v-if="decision.why !== null" class="said">{{ say(decision.why) }}</p>

@@ -4,7 +4,7 @@ import type { TurningPoints } from '../../../core/debug/turning-point/turning-po
 import { lab } from '../../api/lab.ts'
 
 /** When it was decided that a run would break its promise, of the run that was last asked about. */
-export const useOdds = defineStore('odds', () => {
+export const useTurningPointStore = defineStore('odds', () => {
   const known = shallowRef<(TurningPoints & { readonly runId: string }) | null>(null)
 
   async function ask(runId: string): Promise<void> {

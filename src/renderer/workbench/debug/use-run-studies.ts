@@ -2,9 +2,9 @@ import { computed, type ComputedRef } from 'vue'
 import { isRepeatable } from '../../../core/debug/branch/branch.ts'
 import { lab } from '../../api/lab.ts'
 import { useNotices } from '../../shell/notices.ts'
-import { useBench } from '../stores/workbench.ts'
-import { useForesight } from './explore.ts'
-import { useOdds } from './turning-point.ts'
+import { useWorkbench } from '../stores/workbench.ts'
+import { useExplore } from './explore.ts'
+import { useTurningPointStore } from './turning-point.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSelection } from '../stores/selection.ts'
 
@@ -20,12 +20,12 @@ export interface RunStudies {
 
 /** Analyses of the saved run on the workbench. Results appear in its summary, errors as notices. */
 export function useRunStudies(): RunStudies {
-  const bench = useBench()
+  const bench = useWorkbench()
   const replay = useReplay()
   const selection = useSelection()
   const notices = useNotices()
-  const odds = useOdds()
-  const foresight = useForesight()
+  const odds = useTurningPointStore()
+  const foresight = useExplore()
 
   async function shrink(): Promise<void> {
     const { id } = await lab().request('runs.shrink', bench.runId!)

@@ -3,7 +3,7 @@ import { joinedWindows, turningPointQuestions } from '../../../contract/turning-
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 
 /**
@@ -11,7 +11,7 @@ import { useReplay } from '../stores/replay.ts'
  * run would be told in another way at each: there its turning points are asked for.
  */
 export function useTurningPoints(): ComputedRef<readonly TraceEvent[]> {
-  const bench = useBench()
+  const bench = useWorkbench()
   const replay = useReplay()
   const found = shallowRef<readonly TraceEvent[] | null>(null)
   const longId = computed(() =>

@@ -8,7 +8,7 @@ import { useSelection } from '../stores/selection.ts'
  * Takes the run that is over back to a moment and lets it go on from there with something changed. One that is another run from
  * its beginning on is told at once.
  */
-export function useOtherCourse(): (atUs: number, change: BranchChange) => Promise<void> {
+export function useWhatIf(): (atUs: number, change: BranchChange) => Promise<void> {
   const goTo = usePlayhead()
   const replay = useReplay()
   const selection = useSelection()

@@ -9,7 +9,7 @@ import { isStruck } from '../../../core/trace/injection.ts'
 import { eventTypeOf, type EventType } from './event-types.ts'
 import { feedItems, foldFeed, type FeedItem } from './fold-feed.ts'
 import { indexAfter } from '../../kit/index-after.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 import { useSelection } from '../stores/selection.ts'
@@ -17,7 +17,7 @@ import FeedFilters from './FeedFilters.vue'
 import FeedLine from './FeedLine.vue'
 
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const replay = useReplay()
 const selection = useSelection()
 const goTo = usePlayhead()

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { eventTypes, type EventType } from './event-types.ts'
 import { useSelection } from '../stores/selection.ts'
 
 /** Narrows the event list to one type of event, one node, or both. */
 const type = defineModel<EventType | null>('type', { required: true })
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const selection = useSelection()
 
 const labels: Readonly<Record<EventType, string>> = {

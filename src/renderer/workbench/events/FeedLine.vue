@@ -7,7 +7,7 @@ import { narrate } from '../../../core/narrative/narration.ts'
 import type { FeedItem } from './fold-feed.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 
 /** One line of the feed: when and what; a folded one shows its count and expands. */
 const { item, isCurrent, isOpened } = defineProps<{
@@ -18,7 +18,7 @@ const { item, isCurrent, isOpened } = defineProps<{
 const emit = defineEmits<{ pick: [event: TraceEvent]; toggle: [] }>()
 const { t } = useI18n()
 const { sayAll } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 
 /** The event that the line stands for. */
 const event = computed(() => item.repeat ?? item.row.events[0])

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { faultBands } from '../timeline/fault-bands.ts'
 import { useSession } from '../stores/session.ts'
 import { useFaultText } from './use-fault-text.ts'
@@ -12,7 +12,7 @@ import { useFaults } from './use-faults.ts'
 const { t } = useI18n()
 const { word } = useSpeech()
 const textOf = useFaultText()
-const bench = useBench()
+const bench = useWorkbench()
 const session = useSession()
 const faults = useFaults()
 

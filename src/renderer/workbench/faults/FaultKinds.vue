@@ -5,13 +5,13 @@ import { faultKinds, isOffered, kindOfFault } from '../../../core/fault/kinds/in
 import type { FaultKind } from '../../../core/model/fault.ts'
 import { faultGroups } from '../../experiment/fault-edits.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 
 const props = defineProps<{ chosen: FaultKind }>()
 const emit = defineEmits<{ choose: [kind: FaultKind] }>()
 const { t } = useI18n()
 const { word } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 
 const offered = computed(() => faultKinds.filter((kind) => isOffered(kind, bench.protocol?.administers)))
 const kindsOf = (group: string): FaultKind[] =>

@@ -14,14 +14,14 @@ import Icon from '../../kit/Icon.vue'
 import NumberField from '../../kit/NumberField.vue'
 import { secondsText } from '../../kit/time-text.ts'
 import FaultKinds from './FaultKinds.vue'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useSession } from '../stores/session.ts'
 import { useFaults } from './use-faults.ts'
 
 /** Composes a fault, and adds it to the draft or injects it into the shown run. */
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const draft = useDraft()
 const editor = useEditor()
 const session = useSession()

@@ -14,12 +14,12 @@ import { touchedLinks } from '../../../core/fault/trouble.ts'
 import { useFaults } from './use-faults.ts'
 import { useObstacle } from './use-obstacle.ts'
 import type { LinkPress } from '../topology/use-topology.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import ObstacleLabel from './ObstacleLabel.vue'
 
 const press = defineModel<LinkPress | null>({ required: true })
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const faults = useFaults()
 
 const links = computed(() => (press.value === null ? '' : `${press.value.from}-${press.value.to}`))

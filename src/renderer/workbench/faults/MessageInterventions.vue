@@ -2,14 +2,14 @@
 import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Handling } from '../../../core/model/intervention.ts'
-import { useBench } from '../stores/workbench.ts'
-import { useMessageHand } from './use-message-interventions.ts'
+import { useWorkbench } from '../stores/workbench.ts'
+import { useMessageInterventions } from './use-message-interventions.ts'
 import { useFieldWords } from '../inspector/use-field-words.ts'
 
 /** What hands can do to the chosen message. */
 const { t } = useI18n()
-const bench = useBench()
-const hand = useMessageHand()
+const bench = useWorkbench()
+const hand = useMessageInterventions()
 const { nameOf } = useFieldWords()
 
 const simple = computed<readonly { readonly word: string; readonly how: Handling }[]>(() => {

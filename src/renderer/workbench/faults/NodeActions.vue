@@ -3,7 +3,7 @@ import { ContextMenuRoot, ContextMenuTrigger } from 'reka-ui'
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import Icon from '../../kit/Icon.vue'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import NodeMenu from './NodeMenu.vue'
 import { openContextMenu } from './open-context-menu.ts'
 import { useObstacle } from './use-obstacle.ts'
@@ -12,7 +12,7 @@ import { useNodeActions } from './use-node-actions.ts'
 /** The most common faults of a node as buttons, and the full menu behind one more. */
 const { node } = defineProps<{ node: string }>()
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const obstacle = useObstacle()
 const actions = useNodeActions(() => node)
 const note = computed(() => {

@@ -21,14 +21,14 @@ export function isHeldAt(
 }
 
 function handlingOf(
-  { deed, timeUs, isVain }: EventOf<'intervened'>,
+  { deed: intervention, timeUs, isVain }: EventOf<'intervened'>,
   mark: MessageMark,
 ): readonly { readonly kind: string; readonly timeUs: number }[] {
   if (isVain === true) return []
-  if (deed.kind === 'handle' && timeUs >= mark.sentUs && matches(deed.message, mark))
-    return [{ kind: deed.how.kind, timeUs }]
-  if (deed.kind === 'intercept' && timeUs <= mark.sentUs && matches(deed.next, mark))
-    return [{ kind: deed.how.kind, timeUs }]
+  if (intervention.kind === 'handle' && timeUs >= mark.sentUs && matches(intervention.message, mark))
+    return [{ kind: intervention.how.kind, timeUs }]
+  if (intervention.kind === 'intercept' && timeUs <= mark.sentUs && matches(intervention.next, mark))
+    return [{ kind: intervention.how.kind, timeUs }]
   return []
 }
 

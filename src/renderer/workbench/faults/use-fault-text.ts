@@ -2,13 +2,13 @@ import { useI18n } from 'vue-i18n'
 import { targetWords } from '../../../core/i18n/target-words.ts'
 import { roleName } from '../../experiment/fault-targets.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 
 /** Translates the targets of a fault, with the role names of the protocol on the workbench. */
 export function useFaultText(): (text: string) => string {
   const { t } = useI18n()
   const { language } = useSpeech()
-  const bench = useBench()
+  const bench = useWorkbench()
   const translate = (part: string): string => {
     const role = roleName(part, bench.protocol)
     return role === null ? targetWords(part, language.value) : t(`faults.role-${role}`)

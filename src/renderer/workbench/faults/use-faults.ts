@@ -3,7 +3,7 @@ import { allFaults } from '../../../core/experiment/all-faults.ts'
 import type { Fault, FaultAction } from '../../../core/model/fault.ts'
 import type { ClientId } from '../../../core/model/identity.ts'
 import type { Operation } from '../../../core/model/operation.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useNotices } from '../../shell/notices.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSession } from '../stores/session.ts'
@@ -35,7 +35,7 @@ const clients = 'home'
 /** Faults by hand: whatever goes wrong with one is said as a notice. */
 export function useFaults(): Faults {
   const session = useSession()
-  const bench = useBench()
+  const bench = useWorkbench()
   const breaking = useBreaking()
   const notices = useNotices()
   const obstacle = useObstacleKey()
@@ -95,7 +95,7 @@ function useBreaking(): {
   readonly ask: (client: ClientId, operation: Operation) => Promise<unknown>
 } {
   const session = useSession()
-  const bench = useBench()
+  const bench = useWorkbench()
   const replay = useReplay()
   const { keep } = useKeptPast()
   const begun = (action: FaultAction, atMs: number): Fault => ({ ...action, atMs, untilMs: null })

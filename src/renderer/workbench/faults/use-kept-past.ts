@@ -1,7 +1,7 @@
 import { until } from '@vueuse/core'
 import { computed, type ComputedRef } from 'vue'
 import { useNavigation } from '../../shell/navigation.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useSession } from '../stores/session.ts'
@@ -14,7 +14,7 @@ interface KeptPast {
 }
 
 export function useKeptPast(): KeptPast {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const selection = useSelection()
   const navigation = useNavigation()

@@ -4,12 +4,12 @@ import type { MessageMark } from '../../../contract/session.ts'
 import type { Handling, MessagePattern } from '../../../core/model/intervention.ts'
 import { lab } from '../../api/lab.ts'
 import { useNotices } from '../../shell/notices.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { isHeldAt } from './held-message.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useSession } from '../stores/session.ts'
-import { useUnderWay } from '../stores/in-flight.ts'
+import { useInFlight } from '../stores/in-flight.ts'
 import { useKeptPast } from './use-kept-past.ts'
 import { useObstacle } from './use-obstacle.ts'
 
@@ -20,7 +20,7 @@ interface ChosenMessage {
   readonly isUnderWay: ComputedRef<boolean>
 }
 
-export interface MessageHand extends ChosenMessage {
+export interface MessageInterventionControls extends ChosenMessage {
   readonly canAct: ComputedRef<boolean>
   /** Why `canAct` is false, for the user. */
   readonly obstacle: ComputedRef<string | null>
@@ -33,7 +33,7 @@ export interface MessageHand extends ChosenMessage {
 }
 
 export function useChosenMessage(): ChosenMessage {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const selection = useSelection()
   const mark = computed(() => {
@@ -52,12 +52,12 @@ export function useChosenMessage(): ChosenMessage {
 }
 
 /** What hands can do to the message that is looked at. */
-export function useMessageHand(): MessageHand {
-  const bench = useBench()
+export function useMessageInterventions(): MessageInterventionControls {
+  const bench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const notices = useNotices()
-  const underWay = useUnderWay()
+  const underWay = useInFlight()
   const selection = useSelection()
   const { t } = useI18n()
   const { keep } = useKeptPast()
@@ -107,8 +107,8 @@ export function useMessageHand(): MessageHand {
 }
 
 function useIsHeld({ mark, isUnderWay }: ChosenMessage): ComputedRef<boolean> {
-  const bench = useBench()
-  const underWay = useUnderWay()
+  const bench = useWorkbench()
+  const underWay = useInFlight()
   return computed(() => {
     const chosen = mark.value
     if (chosen === null || !isUnderWay.value) return false
@@ -147,7 +147,7 @@ function named(
 
 /** The run beside the one that was changed has the same message, with an end of its own. */
 export function useSameMessage(): void {
-  const bench = useBench()
+  const bench = useWorkbench()
   const selection = useSelection()
   watch(
     () => bench.runId,

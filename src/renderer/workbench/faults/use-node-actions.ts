@@ -8,7 +8,7 @@ import { defaultAction } from '../../experiment/fault-edits.ts'
 import { useNotices } from '../../shell/notices.ts'
 import { nodeKeys } from '../../shell/use-shortcuts.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSession } from '../stores/session.ts'
 import { useFaults } from './use-faults.ts'
 import { useObstacle } from './use-obstacle.ts'
@@ -36,7 +36,7 @@ export interface NodeActions {
 export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   const { t } = useI18n()
   const { word } = useSpeech()
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const notices = useNotices()
   const faults = useFaults()
@@ -133,7 +133,7 @@ interface NodeState {
 
 function useNodeState(nodeOf: () => NodeId): NodeState {
   const { t } = useI18n()
-  const bench = useBench()
+  const bench = useWorkbench()
   const runObstacle = useObstacle()
   const frame = computed(() => bench.nodes.find(({ node }) => node === nodeOf()))
   const isDown = computed(() => frame.value?.up === false)

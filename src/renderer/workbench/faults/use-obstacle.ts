@@ -1,7 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useNavigation } from '../../shell/navigation.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSession } from '../stores/session.ts'
 import { useKeptPast } from './use-kept-past.ts'
 
@@ -14,7 +14,7 @@ export function useObstacle(atUs?: () => number): ComputedRef<string | null> {
 
 /** The locale key of that sentence. */
 export function useObstacleKey(atUs?: () => number): ComputedRef<string | null> {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const navigation = useNavigation()
   const { canBranch } = useKeptPast()

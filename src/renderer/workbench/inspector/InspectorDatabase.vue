@@ -3,7 +3,7 @@ import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vu
 import { useI18n } from 'vue-i18n'
 import type { TablePage } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSession } from '../stores/session.ts'
 import Icon from '../../kit/Icon.vue'
 
@@ -14,7 +14,7 @@ const { node, recorded, unknown } = defineProps<{
   unknown: string
 }>()
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const session = useSession()
 
 const pageLength = 50

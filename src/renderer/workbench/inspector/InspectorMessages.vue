@@ -5,7 +5,7 @@ import type { MessageMark } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
 import { secondsText } from '../../kit/time-text.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useNotices } from '../../shell/notices.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useSession } from '../stores/session.ts'
@@ -13,7 +13,7 @@ import { useSession } from '../stores/session.ts'
 /** The messages to and from the node: a sample of the newest, all of them at a past moment. */
 const { node } = defineProps<{ node: string }>()
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const session = useSession()
 const selection = useSelection()
 

@@ -3,13 +3,13 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { NodeFrame } from '../../../contract/session.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 
 /** `unknown`: why a recorded node's memory is not known. */
 const { frame, unknown } = defineProps<{ frame: NodeFrame | undefined; unknown: string }>()
 const { t } = useI18n()
 const { word, say } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 
 const view = computed(() => frame?.view ?? null)
 const store = computed(() => Object.entries(view.value?.store ?? {}))

@@ -11,25 +11,25 @@ import { narrate } from '../../../core/narrative/narration.ts'
 import Icon from '../../kit/Icon.vue'
 import { durationText, secondsText } from '../../kit/time-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useCauses } from './causes.ts'
-import MessageDeeds from '../faults/MessageInterventions.vue'
+import MessageInterventions from '../faults/MessageInterventions.vue'
 import MessageMark from '../topology/MessageMark.vue'
 import NextSteps from './NextSteps.vue'
 import { useSelection } from '../stores/selection.ts'
 import { useFieldWords } from './use-field-words.ts'
-import { useMessageHand, useSameMessage } from '../faults/use-message-interventions.ts'
+import { useMessageInterventions, useSameMessage } from '../faults/use-message-interventions.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 
 /** The message that was pressed: what it says, how far it is, why it was sent and where it leads. */
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const selection = useSelection()
 const causes = useCauses()
 const goTo = usePlayhead()
 const { typeName, nameOf, valueOf } = useFieldWords()
-const { mark, isUnderWay, isHeld } = useMessageHand()
+const { mark, isUnderWay, isHeld } = useMessageInterventions()
 useSameMessage()
 
 const shownMax = 3
@@ -143,7 +143,7 @@ const unknown = computed(() => {
         </template>
       </dl>
       <p v-if="unknown !== ''" class="soft small unknown">{{ unknown }}</p>
-      <MessageDeeds />
+      <MessageInterventions />
       <NextSteps />
     </div>
   </section>

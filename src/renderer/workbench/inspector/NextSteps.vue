@@ -2,25 +2,25 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { driverAbilities } from '../../../core/experiment/experiment.ts'
-import type { DeedAction } from '../../../core/model/intervention.ts'
+import type { InterventionAction } from '../../../core/model/intervention.ts'
 import { purposeOf, type Purpose } from '../../../core/model/purpose.ts'
 import { cardOf } from '../../../core/protocol/cards.ts'
 import Icon from '../../kit/Icon.vue'
 import { durationText } from '../../kit/time-text.ts'
 import { useNotices } from '../../shell/notices.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import MessageMark from '../topology/MessageMark.vue'
 import { useSelection } from '../stores/selection.ts'
 import { useSession } from '../stores/session.ts'
-import { useUnderWay } from '../stores/in-flight.ts'
+import { useInFlight } from '../stores/in-flight.ts'
 
 /** While time stands still: everything that can happen next, soonest first. A press lets it happen. */
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const session = useSession()
 const selection = useSelection()
 const notices = useNotices()
-const underWay = useUnderWay()
+const underWay = useInFlight()
 
 const shownMax = 12
 
@@ -31,7 +31,7 @@ interface Next {
   readonly where: string
   /** Infinite: it is held; absent: on a real wire, which does not say. */
   readonly dueUs: number | undefined
-  readonly deed: DeedAction
+  readonly deed: InterventionAction
 }
 
 const hasOwnTime = computed(() => driverAbilities[bench.experiment.driver].hasOwnTime)

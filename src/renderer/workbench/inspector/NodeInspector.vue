@@ -6,7 +6,7 @@ import { lookToken, nodeLook } from '../topology/node-look.ts'
 import { useNodeMoment } from './use-node-moment.ts'
 import { useNodeStatus } from '../topology/use-node-status.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 import Icon from '../../kit/Icon.vue'
 import InspectorDatabase from './InspectorDatabase.vue'
@@ -17,7 +17,7 @@ import NodeActions from '../faults/NodeActions.vue'
 
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const selection = useSelection()
 const tab = ref('state')
 

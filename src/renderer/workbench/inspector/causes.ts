@@ -5,7 +5,7 @@ import type { RunCauses } from '../../../contract/run.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useChosenMessage } from '../faults/use-message-interventions.ts'
 
@@ -17,7 +17,7 @@ const againMs = 500
 
 /** Why the chosen message was sent, and what came of it. */
 export const useCauses = defineStore('causes', () => {
-  const bench = useBench()
+  const bench = useWorkbench()
   const selection = useSelection()
   const { mark } = useChosenMessage()
   const known = shallowRef<RunCauses | null>(null)

@@ -1,11 +1,11 @@
-import type { MessageMark, UnderWay } from '../../../contract/session.ts'
+import type { MessageMark, InFlight } from '../../../contract/session.ts'
 import { sentence, type Sentence } from '../../../core/model/sentence.ts'
 
 /**
  * What a step did, by what could have happened before and after it: the message that is no longer on its way, or the timer
  * that was due. Null: something else, or somebody's hand.
  */
-export function lastStep(before: UnderWay, after: UnderWay, heard: readonly MessageMark[]): Sentence | null {
+export function lastStep(before: InFlight, after: InFlight, heard: readonly MessageMark[]): Sentence | null {
   const left = new Set(after.messages.map(({ id }) => id))
   const gone = before.messages.find(({ id }) => !left.has(id))
   if (gone !== undefined) {

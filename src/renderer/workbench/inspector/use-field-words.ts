@@ -2,7 +2,7 @@ import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { fieldName, messageName } from '../../../core/model/message-names.ts'
 import { cardOf } from '../../../core/protocol/cards.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 
 /** The selected message's type and fields under the names of the protocol's paper. */
@@ -12,7 +12,7 @@ export function useFieldWords(): {
   readonly valueOf: (value: string | number | boolean) => string
 } {
   const { t } = useI18n()
-  const bench = useBench()
+  const bench = useWorkbench()
   const selection = useSelection()
   const card = computed(() => cardOf(bench.experiment.protocol))
   const type = computed(() => selection.message?.type ?? '')

@@ -4,7 +4,7 @@ import type { MomentNode } from '../../../contract/run.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { divergenceNotice } from '../../../core/debug/replay/divergence.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useRunMoment } from '../stores/run-moment.ts'
 
 /** What the nodes held at the past moment that is shown; else why it is not known, or '' where the present is shown. */
@@ -14,7 +14,7 @@ export function useNodeMoments(isWanted: () => boolean): {
 } {
   const { t } = useI18n()
   const { say } = useSpeech()
-  const bench = useBench()
+  const bench = useWorkbench()
   const known = useRunMoment()
   watch(
     [isWanted, () => bench.pastRunId, () => bench.nowUs],

@@ -9,7 +9,7 @@ import { sentence } from '../../../core/model/sentence.ts'
 import { wordsOf } from '../../../core/i18n/catalogue.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { epochOf, logMatrix, lookWord } from './log-matrix.ts'
 import { useLogs } from './logs.ts'
 import { askedAs, useOperations } from '../stores/operations.ts'
@@ -21,7 +21,7 @@ import Icon from '../../kit/Icon.vue'
 const { index, node } = defineProps<{ index: LogRow['index']; node: NodeId }>()
 const { t } = useI18n()
 const { word, say } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const logs = useLogs()
 const operations = useOperations()
 const selection = useSelection()

@@ -10,7 +10,7 @@ import { moveInTable } from './move-in-table.ts'
 import { lookToken, nodeLook } from '../topology/node-look.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useMatrixSize } from './use-matrix-size.ts'
-import TurnButtons from '../debug/TurningPointButtons.vue'
+import TurningPointButtons from '../debug/TurningPointButtons.vue'
 
 const { kind, frames } = defineProps<{ kind: LogKind; frames: readonly NodeFrame[] }>()
 const { t } = useI18n()
@@ -95,7 +95,7 @@ watch(
       <thead>
         <tr class="mono">
           <td class="turns">
-            <TurnButtons
+            <TurningPointButtons
               :earlier="matrix.end > room ? t('logs.earlier') : null"
               :later="last === null ? null : t('logs.later')"
               @turn="(by) => turn(by * Math.ceil(room / 2))"

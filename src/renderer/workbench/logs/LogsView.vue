@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { storeToRefs } from 'pinia'
 import { useI18n } from 'vue-i18n'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useLogs } from './logs.ts'
 import { useNodeMoments } from '../inspector/use-node-moment.ts'
 import LogMatrix from './LogMatrix.vue'
@@ -11,7 +11,7 @@ import LogMatrix from './LogMatrix.vue'
 /** Who has what: the logs of all nodes side by side. */
 const { t } = useI18n()
 const { word } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const { kind, frames } = storeToRefs(useLogs())
 const { unknown } = useNodeMoments(() => kind.value !== null)
 

@@ -5,13 +5,13 @@ import type { NodeId } from '../../../core/model/identity.ts'
 import type { NodeView } from '../../../core/model/node-view.ts'
 import { lab } from '../../api/lab.ts'
 import { useNotices } from '../../shell/notices.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useRunMoment } from '../stores/run-moment.ts'
 import { useSession } from '../stores/session.ts'
 
 /** What the nodes of the run on the bench have in their logs; of those that are down, what their disks keep. */
 export const useLogs = defineStore('logs', () => {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const known = useRunMoment()
   const kind = computed(() => bench.protocol?.log ?? null)
@@ -36,7 +36,7 @@ function onDisk(view: NodeView): NodeView {
 
 /** How nodes that are down at the past moment were just before they crashed. */
 function useFallen() {
-  const bench = useBench()
+  const bench = useWorkbench()
   const known = useRunMoment()
   const views = shallowRef<ReadonlyMap<NodeId, NodeView>>(new Map())
 

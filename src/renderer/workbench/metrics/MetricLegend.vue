@@ -3,13 +3,13 @@ import { computed } from 'vue'
 import { lineStyles, valuesAt, type MetricChart } from '../../../core/report/metric-charts.ts'
 import { quantity } from '../../../core/report/metric-figures.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 
 /** The lines of a chart, with their values under the pointer or, in the past, at the playhead. */
 const { chart } = defineProps<{ chart: MetricChart }>()
 const { say, word } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const selection = useSelection()
 
 const readUs = computed(() => selection.hoverUs ?? (bench.nowUs < bench.ranUs ? bench.nowUs : null))

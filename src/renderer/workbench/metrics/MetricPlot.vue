@@ -4,10 +4,10 @@ import { computed, ref } from 'vue'
 import type { MetricChart } from '../../../core/report/metric-charts.ts'
 import { tickText } from '../../kit/time-axis.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useTimeView } from '../timeline/time-view.ts'
-import { useAxisHand } from '../timeline/use-axis-gestures.ts'
+import { useAxisGestures } from '../timeline/use-axis-gestures.ts'
 import { plotMarginsPx } from './plot-frame.ts'
 import PlotBands from './PlotBands.vue'
 import { usePlot } from './use-plot.ts'
@@ -19,12 +19,12 @@ const { chart, scroller } = defineProps<{
   scroller: HTMLElement | null
 }>()
 const { word } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const selection = useSelection()
 const view = useTimeView()
 const host = ref<HTMLElement | null>(null)
 const { width, height } = useElementSize(host)
-const hand = useAxisHand(host, undefined, { edgesPx: plotMarginsPx, scroller: () => scroller })
+const hand = useAxisGestures(host, undefined, { edgesPx: plotMarginsPx, scroller: () => scroller })
 usePlot(
   host,
   computed(() => ({ chart, window: view.window, width: width.value, height: height.value })),

@@ -7,12 +7,12 @@ import Icon from '../../kit/Icon.vue'
 import { useRunTitle } from '../../runs/use-run-title.ts'
 import { saveFile } from '../../shell/file-dialog.ts'
 import { useSettings } from '../../shell/settings.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import RunDeadline from './RunDeadline.vue'
 
 /** The controls of the Metrics view. */
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const titleOf = useRunTitle()
 const settings = useSettings()
 const hasTable = computed(() => settings.remembered('track.table', false))

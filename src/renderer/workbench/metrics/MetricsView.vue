@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { metricChart, metricIds } from '../../../core/report/metric-charts.ts'
 import { figuresText, metricFigures } from '../../../core/report/metric-figures.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import MetricLegend from './MetricLegend.vue'
 import MetricPlot from './MetricPlot.vue'
 import MetricTotals from './MetricTotals.vue'
@@ -12,7 +12,7 @@ import MetricTotals from './MetricTotals.vue'
 /** The Metrics view: the four charts of the run on the workbench, each with its totals. */
 const { t } = useI18n()
 const { word, language } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const root = ref<HTMLElement | null>(null)
 
 const panels = computed(() => {

@@ -4,7 +4,7 @@ import { computed, ref } from 'vue'
 import { widthOf } from '../../../core/report/svg.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { faultBands, together } from '../timeline/fault-bands.ts'
 import { useTimeView } from '../timeline/time-view.ts'
 import { useFaultText } from '../faults/use-fault-text.ts'
@@ -13,7 +13,7 @@ import { useFaultText } from '../faults/use-fault-text.ts'
 defineProps<{ inset: string }>()
 const { word } = useSpeech()
 const targetText = useFaultText()
-const bench = useBench()
+const bench = useWorkbench()
 const view = useTimeView()
 const root = ref<HTMLElement | null>(null)
 const { width } = useElementSize(root)

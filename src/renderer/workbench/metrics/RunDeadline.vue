@@ -3,12 +3,12 @@ import { useI18n } from 'vue-i18n'
 import DeadlineField from '../../experiment/DeadlineField.vue'
 import { useDeadlines } from '../../runs/deadlines.ts'
 import { useNotices } from '../../shell/notices.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 
 /** Measures the finished run on the workbench again, with another deadline. */
 const { runId } = defineProps<{ runId: string }>()
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const deadlines = useDeadlines()
 const notices = useNotices()
 

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { MessageMark } from '../../../contract/session.ts'
 import { secondsText } from '../../kit/time-text.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { lookToken, nodeLook } from '../topology/node-look.ts'
 import { useSelection } from '../stores/selection.ts'
 import { laneHeight, laneY, timeX } from './space-time.ts'
@@ -13,7 +13,7 @@ import { useDetailView, useTimeView } from '../timeline/time-view.ts'
 import { useNodeWords } from '../topology/use-node-words.ts'
 import { useShownNodes } from '../topology/use-shown-nodes.ts'
 import { useSpaceTime } from './use-space-time.ts'
-import { useSpaceTimeHand } from './use-space-time-gestures.ts'
+import { useSpaceTimeGestures } from './use-space-time-gestures.ts'
 import MessageLegend from '../topology/MessageLegend.vue'
 
 /** When things happened and who heard of them: a lane a node, a line a message from its sending to where it ended. */
@@ -23,7 +23,7 @@ const { hasOwnAxis } = defineProps<{
 }>()
 const { t } = useI18n()
 const view = hasOwnAxis ? useDetailView() : useTimeView()
-const bench = useBench()
+const bench = useWorkbench()
 const selection = useSelection()
 const words = useNodeWords()
 const nodes = useShownNodes()
@@ -31,7 +31,7 @@ const frame = ref<HTMLElement | null>(null)
 const canvas = ref<HTMLCanvasElement | null>(null)
 
 const { plot, messages, near, oneOf } = useSpaceTime(canvas, frame, view)
-const hand = useSpaceTimeHand(frame, messages, view)
+const hand = useSpaceTimeGestures(frame, messages, view)
 
 const lanes = computed(() =>
   bench.ids.map((id) => {

@@ -3,7 +3,7 @@ import type { MessageMark, MessageSample } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
 import { useNotices } from '../../shell/notices.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { heardWithin } from '../stores/heard-messages.ts'
 import { hasEnoughMessages, messageWindowUs, type Motion } from './message-window.ts'
 import { useReplay } from '../stores/replay.ts'
@@ -21,7 +21,7 @@ const tolerance = 2
  * event is clicked. Closing the diagram undoes the zoom, unless the user has changed it.
  */
 export function useMessageFocus(view: TimeView, isShown: (mark: MessageMark) => boolean): void {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const requests = useTimeView()
@@ -72,7 +72,7 @@ function useIdealLength(
   view: TimeView,
   isShown: (mark: MessageMark) => boolean,
 ): (id: string, motion: Motion) => Promise<number | null> {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
 
   async function messagesNear(id: string, atUs: number, reachUs: number): Promise<MessageSample> {

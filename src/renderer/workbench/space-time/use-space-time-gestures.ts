@@ -3,19 +3,19 @@ import type { Point } from '../topology/node-layout.ts'
 import { useSelection } from '../stores/selection.ts'
 import { foldAt, messageAt, type SpaceTime } from './space-time.ts'
 import type { TimeView } from '../timeline/time-view.ts'
-import { useAxisHand, type AxisHand } from '../timeline/use-axis-gestures.ts'
+import { useAxisGestures, type AxisGestures } from '../timeline/use-axis-gestures.ts'
 
-export interface SpaceTimeHand extends AxisHand {
+export interface SpaceTimeGestures extends AxisGestures {
   /** The pointer is on something that can be pressed. */
   readonly isOnMark: Ref<boolean>
 }
 
 /** The pointer on messages over time: a press opens one, or looks closer at those that are folded. */
-export function useSpaceTimeHand(
+export function useSpaceTimeGestures(
   frame: Ref<HTMLElement | null>,
   messages: Ref<SpaceTime>,
   view: TimeView,
-): SpaceTimeHand {
+): SpaceTimeGestures {
   const selection = useSelection()
   const isOnMark = ref(false)
 
@@ -37,7 +37,7 @@ export function useSpaceTimeHand(
     return act !== null
   }
 
-  const hand = useAxisHand(frame, click, undefined, view)
+  const hand = useAxisGestures(frame, click, undefined, view)
   return {
     ...hand,
     isOnMark,

@@ -8,7 +8,7 @@ import { clusterAtStart } from '../../../core/trace/playback.ts'
 import { drawOn } from '../../kit/drawing.ts'
 import { useSettings } from '../../shell/settings.ts'
 import { colourOf } from '../../shell/theme-colours.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useCauses } from '../inspector/causes.ts'
 import { drawSpaceTime, type SpaceTimePicture } from './draw-space-time.ts'
 import { playedLook } from '../stores/played-frame.ts'
@@ -40,7 +40,7 @@ export function useSpaceTime(
   frame: Ref<HTMLElement | null>,
   view: TimeView,
 ): SpaceTimeCanvas {
-  const bench = useBench()
+  const bench = useWorkbench()
   const selection = useSelection()
   const causes = useCauses()
   const settings = useSettings()
@@ -104,7 +104,7 @@ function nearest({ lines }: SpaceTime, nowUs: number): readonly MessageMark[] {
 
 /** Who was what, from when to when. */
 function useLanes(): ComputedRef<SpaceTimePicture['lanes']> {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   return computed(() =>

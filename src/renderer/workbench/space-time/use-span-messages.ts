@@ -3,7 +3,7 @@ import type { MessageSample } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
 import { useNotices } from '../../shell/notices.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { heardWithin } from '../stores/heard-messages.ts'
 import { useSession } from '../stores/session.ts'
 import type { Span, TimeView } from '../timeline/time-view.ts'
@@ -17,7 +17,7 @@ interface Answer extends MessageSample, Span {
 
 /** The messages of the part of the run that the time axis shows; of a part that still grows, those that were heard of. */
 export function useSpanMessages(view: TimeView): ComputedRef<MessageSample> {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const answer = shallowRef<Answer | null>(null)
   const runId = computed(() => {

@@ -1,18 +1,18 @@
 import { defineStore } from 'pinia'
 import { computed, shallowRef, watch } from 'vue'
-import type { UnderWay } from '../../../contract/session.ts'
+import type { InFlight } from '../../../contract/session.ts'
 import type { Sentence } from '../../../core/model/sentence.ts'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
-import { useBench } from './workbench.ts'
+import { useWorkbench } from './workbench.ts'
 import { lastStep } from '../inspector/last-step.ts'
 import { useSession } from './session.ts'
 
 /** What can happen next in the run on the bench; known only while time stands still. */
-export const useUnderWay = defineStore('under-way', () => {
-  const bench = useBench()
+export const useInFlight = defineStore('under-way', () => {
+  const bench = useWorkbench()
   const session = useSession()
-  const known = shallowRef<UnderWay | null>(null)
+  const known = shallowRef<InFlight | null>(null)
   const isPaused = computed(() => !bench.isPast && bench.phase === 'paused')
 
   /** What the last step did, and from when on. */

@@ -7,7 +7,7 @@ import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
 import { useNotices } from '../../shell/notices.ts'
-import { useBench } from './workbench.ts'
+import { useWorkbench } from './workbench.ts'
 import { useSession } from './session.ts'
 
 /** Of a recorded run so many events around the shown moment are held. */
@@ -15,7 +15,7 @@ const eventsMax = 4_000
 
 /** What clients asked and were answered, up to the shown moment; of a long recorded run the last of it. */
 export const useOperations = defineStore('operations', () => {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const recorded = shallowRef<EventWindow | null>(null)
   /** The run whose recording is read: a saved run, or a running one at a moment whose operations have expired. */

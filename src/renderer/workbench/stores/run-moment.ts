@@ -3,14 +3,14 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import type { RunMoment } from '../../../contract/run.ts'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
-import { useBench } from './workbench.ts'
+import { useWorkbench } from './workbench.ts'
 
 /** An answer that is further away from the shown moment than this tells of another one. */
 const lagMaxUs = 500_000
 
 /** What the nodes held at the past moment that is shown: one question, whoever wants to know. */
 export const useRunMoment = defineStore('run-moment', () => {
-  const bench = useBench()
+  const bench = useWorkbench()
   const moment = shallowRef<RunMoment | null>(null)
   const problem = ref('')
   let asked = ''

@@ -2,7 +2,7 @@ import { until } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, markRaw, shallowRef } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
-import type { DeedAction } from '../../../core/model/intervention.ts'
+import type { InterventionAction } from '../../../core/model/intervention.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Measures } from '../../../core/measure/measures.ts'
@@ -131,7 +131,7 @@ export const useSession = defineStore('session', () => {
     await lab().request('session.discard')
     putAway()
   }
-  const act = (deed: DeedAction): Promise<void> => lab().request('session.act', deed)
+  const act = (intervention: InterventionAction): Promise<void> => lab().request('session.act', intervention)
 
   const commands = { start, inject, heal, healAll, pause, resume, step, setSpeed, finish, discard, act }
   const picture = { state, nodes, fallen, verdicts, measures, story, operations, messages, retold, heard }

@@ -23,7 +23,7 @@ import { happenings } from '../timeline/timed-run.ts'
 export const slidingWindowUs = 20_000_000
 
 /** What stands on the bench: a run that goes on or is over, a recorded run, or nothing but the draft. */
-export const useBench = defineStore('bench', () => {
+export const useWorkbench = defineStore('bench', () => {
   const session = useSession()
   const replay = useReplay()
   const draft = useDraft()

@@ -11,7 +11,7 @@ import { secondsText } from '../../kit/time-text.ts'
 import { toneOf } from '../../kit/verdict-state.ts'
 import { useWitness } from '../../runs/use-witness.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 import WitnessBars from '../../analysis/WitnessBars.vue'
 
@@ -21,7 +21,7 @@ const factsMax = 3
 const { verdict } = defineProps<{ verdict: Verdict }>()
 const { t } = useI18n()
 const speech = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const goTo = usePlayhead()
 
 const witness = useWitness(() => verdict)

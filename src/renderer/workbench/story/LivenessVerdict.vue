@@ -3,11 +3,11 @@ import { computed } from 'vue'
 import { livenessOf } from '../../../core/experiment/budget/liveness.ts'
 import { verdictLabel } from '../../../core/i18n/verdict-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 
 /** The liveness verdict of a finished run, whether or not a fault budget enforces it. */
 const { say } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 
 const verdict = computed(() => {
   const { experiment, measures, verdicts, phase, protocol } = bench

@@ -7,12 +7,12 @@ import type { Json } from '../../../core/base/json.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { usePresets } from '../../experiment/presets.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 
 /** The description of the preset that the experiment on the bench came from. */
 const { t } = useI18n()
 const { language } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const presets = usePresets()
 
 const preset = computed(() => presetNamed(bench.experiment.name, presets.presets))

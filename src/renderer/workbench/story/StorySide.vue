@@ -9,16 +9,16 @@ import { byAnswer, toneOf, verdictState } from '../../kit/verdict-state.ts'
 import { useRunTitle } from '../../runs/use-run-title.ts'
 import { useNavigation } from '../../shell/navigation.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useStory } from './story.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 import AnalyseButton from '../../runs/AnalyseButton.vue'
 import ExportMenu from '../../runs/ExportMenu.vue'
 import Icon from '../../kit/Icon.vue'
-import CheckEvidence from './CheckCounterexample.vue'
+import CheckCounterexample from './CheckCounterexample.vue'
 import LivenessVerdict from './LivenessVerdict.vue'
-import OtherCourses from '../debug/WhatIfPanel.vue'
+import WhatIfPanel from '../debug/WhatIfPanel.vue'
 import ShrinkFigures from '../debug/ShrinkFigures.vue'
 
 /** Beside the story: why it is impossible, or what was checked, and what to try next. */
@@ -26,7 +26,7 @@ const { t } = useI18n()
 const checkTitle = useCheckTitle()
 const { say } = useSpeech()
 const titleOf = useRunTitle()
-const bench = useBench()
+const bench = useWorkbench()
 const navigation = useNavigation()
 const selection = useSelection()
 const story = useStory()
@@ -87,7 +87,7 @@ async function note(): Promise<void> {
     <div class="body">
       <div ref="top" />
       <p v-if="shown === null" class="empty">{{ t('evidence.waiting') }}</p>
-      <CheckEvidence v-else :verdict="shown" />
+      <CheckCounterexample v-else :verdict="shown" />
       <ShrinkFigures />
       <section v-if="broken.length > 0">
         <h3 class="part">{{ t('story.broken') }}</h3>
@@ -107,7 +107,7 @@ async function note(): Promise<void> {
           </li>
         </ul>
       </section>
-      <OtherCourses />
+      <WhatIfPanel />
       <LivenessVerdict v-if="shown?.check !== 'liveness'" />
       <details v-if="verdicts.length > 1" class="checks">
         <summary class="part">

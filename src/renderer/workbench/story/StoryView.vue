@@ -5,7 +5,7 @@ import { sayWhole } from '../../../core/narrative/story.ts'
 import { shortTimes } from '../../../core/i18n/speak.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useStory } from './story.ts'
 import { formationOf } from '../topology/use-cluster-room.ts'
 import { useHeldValues } from './use-held-values.ts'
@@ -20,7 +20,7 @@ import StoryTable from './StoryTable.vue'
 /** The run in four or five moments, each a small picture that leads there. */
 const { t } = useI18n()
 const { language } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const story = useStory()
 const goTo = usePlayhead()
 

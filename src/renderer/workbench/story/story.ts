@@ -5,7 +5,7 @@ import { storyOf, type Story } from '../../../core/narrative/story.ts'
 import { lab } from '../../api/lab.ts'
 import { useDeadlines } from '../../runs/deadlines.ts'
 import { useWitness } from '../../runs/use-witness.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useTurningPoints } from '../debug/use-turning-point.ts'
 
@@ -14,7 +14,7 @@ import { useTurningPoints } from '../debug/use-turning-point.ts'
  * computed from the events that the page has seen.
  */
 export const useStory = defineStore('story', () => {
-  const bench = useBench()
+  const bench = useWorkbench()
   const selection = useSelection()
   const deadlines = useDeadlines()
   const noticed = computed(() =>

@@ -1,15 +1,15 @@
 import { watch } from 'vue'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSelection } from '../stores/selection.ts'
-import { useStageFace } from '../stage-views.ts'
+import { useStageView } from '../stage-views.ts'
 
 /** When a run on the workbench is over, or one was played to its end, its story is told, unless the Metrics view is open. */
 export function useEnding(): void {
-  const bench = useBench()
+  const bench = useWorkbench()
   const replay = useReplay()
   const selection = useSelection()
-  const stage = useStageFace()
+  const stage = useStageView()
   function openStory(): void {
     if (stage.face !== 'metrics') selection.storyIsOpen = true
   }

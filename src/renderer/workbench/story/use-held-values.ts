@@ -1,7 +1,7 @@
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { logEnds, logTableOf, valuesOfKey, type HeldValues } from './held-values.ts'
 import { useStory } from './story.ts'
 
@@ -15,7 +15,7 @@ export function useHeldValues(): {
   readonly logTable: ComputedRef<string | null>
   readonly at: (atUs: number) => HeldValues | null
 } {
-  const bench = useBench()
+  const bench = useWorkbench()
   const story = useStory()
   const held = shallowRef<ReadonlyMap<number, HeldValues>>(new Map())
   const key = computed(() => {

@@ -2,13 +2,13 @@ import { computed, shallowRef, watch } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 
 /** Adds the locks that a node held at one of these times to its frame. The trace has only roles, so the nodes are replayed. */
 export function useMomentLocks(
   timesUs: () => readonly number[],
 ): (frame: NodeFrame, atUs: number) => NodeFrame {
-  const bench = useBench()
+  const bench = useWorkbench()
   const replayed = shallowRef<ReadonlyMap<number, readonly NodeFrame[]>>(new Map())
   const question = computed(() =>
     bench.phase === 'done' && bench.runId !== null && bench.protocol?.hasLocks && !bench.isLight

@@ -7,7 +7,7 @@ import type { StoryMoment } from '../../../core/narrative/story-moments.ts'
 import type { MessageMark, NodeFrame } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import type { SentMark } from './MiniCluster.vue'
 import type { BadgeContext } from '../topology/node-badges.ts'
 import { playedPicture, withPendingCrashes } from '../stores/played-frame.ts'
@@ -30,7 +30,7 @@ const sentMax = 4
 export function useMomentPictures(
   moments: () => readonly StoryMoment[],
 ): ComputedRef<readonly MomentPicture[]> {
-  const bench = useBench()
+  const bench = useWorkbench()
   const story = useStory()
   const sent = shallowRef<ReadonlyMap<number, readonly MessageMark[]>>(new Map())
   const withLocks = useMomentLocks(() => moments().map(({ atUs }) => atUs))

@@ -1,5 +1,5 @@
 import { narrate } from '../../../core/narrative/narration.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 
 export interface Moments {
@@ -9,7 +9,7 @@ export interface Moments {
 
 /** From one moment that is told to the next. */
 export function useMoments(): Moments {
-  const bench = useBench()
+  const bench = useWorkbench()
   const goTo = usePlayhead()
   return {
     go(by, grave = false) {

@@ -2,11 +2,11 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { TraceEvent } from '../../../core/trace/event.ts'
-import { deedSentences } from '../../../core/i18n/intervention-words.ts'
+import { interventionSentences } from '../../../core/i18n/intervention-words.ts'
 import { together, type FaultBand } from './fault-bands.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useTimeView } from './time-view.ts'
-import { usePlanHand } from './use-schedule-gestures.ts'
+import { useScheduleGestures } from './use-schedule-gestures.ts'
 import { useFaultText } from '../faults/use-fault-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 
@@ -24,7 +24,7 @@ const { t } = useI18n()
 const view = useTimeView()
 const { word, sayAll } = useSpeech()
 const textOf = useFaultText()
-const plan = usePlanHand()
+const plan = useScheduleGestures()
 const lanesMax = 4
 
 /** Faults that overlap lie below each other. */
@@ -50,7 +50,7 @@ const marks = computed(() => {
     toUs: all[index + 1]?.timeUs ?? Infinity,
     lane: bands.length === 0 ? 0 : laneCount.value,
     isVain,
-    label: sayAll(deedSentences(deed, isVain === true)),
+    label: sayAll(interventionSentences(deed, isVain === true)),
   }))
 })
 const shownMarks = computed(() => marks.value.filter(({ fromUs }) => view.isShown(fromUs, fromUs)))

@@ -8,8 +8,8 @@ import { together, type FaultBand } from './fault-bands.ts'
 import FaultTrack from './FaultTrack.vue'
 import LeaderTrack from './LeaderTrack.vue'
 import LineTrack from './LineTrack.vue'
-import { useOdds } from '../debug/turning-point.ts'
-import OddsTrack from './TurningPointTrack.vue'
+import { useTurningPointStore } from '../debug/turning-point.ts'
+import TurningPointTrack from './TurningPointTrack.vue'
 import RequestTrack from './RequestTrack.vue'
 import { useTimeView } from './time-view.ts'
 import type { TimedRun } from './timed-run.ts'
@@ -33,7 +33,7 @@ const emit = defineEmits<{ evidence: [atUs: number, check: string] }>()
 const { t } = useI18n()
 const settings = useSettings()
 const view = useTimeView()
-const odds = useOdds()
+const odds = useTurningPointStore()
 
 const tracks = useTracks(
   () => run,
@@ -98,7 +98,10 @@ const tints = computed(() =>
       </template>
     </LineTrack>
     <ConsistencyTrack :run="run" @open="(atUs, check) => emit('evidence', atUs, check)" />
-    <OddsTrack v-if="odds.known !== null && odds.known.runId === run.runId" :curve="odds.known.curve" />
+    <TurningPointTrack
+      v-if="odds.known !== null && odds.known.runId === run.runId"
+      :curve="odds.known.curve"
+    />
   </div>
 </template>
 

@@ -4,20 +4,20 @@ import { useI18n } from 'vue-i18n'
 import AxisRuler from '../../kit/AxisRuler.vue'
 import { axisEdgesPx } from '../../kit/time-axis.ts'
 import { clockText, secondsText } from '../../kit/time-text.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useTimeView } from './time-view.ts'
-import { useAxisHand } from './use-axis-gestures.ts'
+import { useAxisGestures } from './use-axis-gestures.ts'
 import { usePlayhead } from './use-playhead.ts'
 
 /** The time axis and what lies along it: a press goes to a moment, a drag moves the axis, the wheel zooms. */
 const { atUs } = defineProps<{ atUs: number | null }>()
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const selection = useSelection()
 const view = useTimeView()
 const area = ref<HTMLElement | null>(null)
-const hand = useAxisHand(area)
+const hand = useAxisGestures(area)
 const goTo = usePlayhead({ zooms: false })
 
 const lines = computed(() =>

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import AxisOverview from '../../kit/AxisOverview.vue'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import type { FaultBand } from './fault-bands.ts'
 import { linePaths } from './line-track.ts'
 import { useTimeView } from './time-view.ts'
 
 /** The whole run in a strip: how busy it was, and its faults. */
 const { bands, atUs } = defineProps<{ bands: readonly FaultBand[]; atUs: number | null }>()
-const bench = useBench()
+const bench = useWorkbench()
 const view = useTimeView()
 
 const share = (us: number): number => Math.max(0, Math.min(1, us / bench.endUs))

@@ -5,10 +5,10 @@ import PictureButton from '../../kit/PictureButton.vue'
 import SeriesTable from '../../runs/SeriesTable.vue'
 import { useRunTitle } from '../../runs/use-run-title.ts'
 import { useSettings } from '../../shell/settings.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import RunTracks from './RunTracks.vue'
 import { useSelection } from '../stores/selection.ts'
-import { useStageFace } from '../stage-views.ts'
+import { useStageView } from '../stage-views.ts'
 import TimeArea from './TimeArea.vue'
 import TimeOverview from './TimeOverview.vue'
 import { bandsOf } from './timed-run.ts'
@@ -19,10 +19,10 @@ import { usePlayhead } from './use-playhead.ts'
 /** Everything that has a time in the run on the bench, on one axis. */
 const { canFold } = defineProps<{ canFold?: boolean }>()
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const selection = useSelection()
 const settings = useSettings()
-const stage = useStageFace()
+const stage = useStageView()
 const goTo = usePlayhead()
 const titleOf = useRunTitle()
 const area = ref<HTMLElement | null>(null)

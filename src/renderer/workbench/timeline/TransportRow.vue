@@ -12,7 +12,7 @@ import { clockText } from '../../kit/time-text.ts'
 import { useNavigation } from '../../shell/navigation.ts'
 import { useNotices } from '../../shell/notices.ts'
 import { useSettings } from '../../shell/settings.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import KeepRunningButton from './KeepRunningButton.vue'
 import { useReplay } from '../stores/replay.ts'
 import RunPhase from '../RunPhase.vue'
@@ -26,7 +26,7 @@ import { useRunControl } from './use-run-control.ts'
 
 /** Run, stop, step and the clock, over the time that they move. */
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const session = useSession()
 const replay = useReplay()
 const editor = useEditor()

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia'
 import { computed, ref, watch, type ComputedRef, type Ref } from 'vue'
 import { createTimeAxis } from '../../kit/time-axis.ts'
-import { slidingWindowUs, useBench } from '../stores/workbench.ts'
+import { slidingWindowUs, useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSession } from '../stores/session.ts'
 
@@ -39,7 +39,7 @@ export const useDetailView = defineStore('detail-view', createTimeView)
 export type TimeView = ReturnType<typeof useTimeView> | ReturnType<typeof useDetailView>
 
 function createTimeView(): TimeViewState {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const axis = createTimeAxis(

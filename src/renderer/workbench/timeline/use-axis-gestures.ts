@@ -4,7 +4,7 @@ import { useSelection } from '../stores/selection.ts'
 import { useTimeView, type TimeView } from './time-view.ts'
 import { usePlayhead } from './use-playhead.ts'
 
-export interface AxisHand {
+export interface AxisGestures {
   readonly take: (event: PointerEvent) => void
   readonly move: (event: PointerEvent) => void
   readonly release: (event: PointerEvent) => void
@@ -25,12 +25,12 @@ const tremblePx = 4
  * two fingers stretch time between them.
  * `press` is asked first: true where it meant something that stands there.
  */
-export function useAxisHand(
+export function useAxisGestures(
   area: Ref<HTMLElement | null>,
   press: (event: PointerEvent) => boolean = () => false,
   { edgesPx, scroller }: AxisLayout = { edgesPx: axisEdgesPx, scroller: () => area.value!.parentElement },
   view: TimeView = useTimeView(),
-): AxisHand {
+): AxisGestures {
   const selection = useSelection()
   const goTo = usePlayhead({ zooms: false })
   /** Where pointers are pressed down. */

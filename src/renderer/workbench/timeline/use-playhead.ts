@@ -1,5 +1,5 @@
 import { useNotices } from '../../shell/notices.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useTimeView } from './time-view.ts'
@@ -13,7 +13,7 @@ export function usePlayhead({ zooms = true }: { readonly zooms?: boolean } = {})
   atUs: number,
 ) => Promise<void> {
   const view = useTimeView()
-  const bench = useBench()
+  const bench = useWorkbench()
   const replay = useReplay()
   const selection = useSelection()
   const notices = useNotices()

@@ -1,11 +1,11 @@
 import { computed, type ComputedRef } from 'vue'
 import type { Fault } from '../../../core/model/fault.ts'
 import { useDraft } from '../../experiment/draft.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import type { FaultBand } from './fault-bands.ts'
 import { useTimeView } from './time-view.ts'
 
-export interface PlanHand {
+export interface ScheduleGestures {
   /** Only the preview of a draft can be edited. */
   readonly canMove: ComputedRef<boolean>
   readonly take: (event: PointerEvent, band: FaultBand) => void
@@ -17,8 +17,8 @@ export interface PlanHand {
 const edgePx = 6
 
 /** Dragging of scheduled faults on the time axis. */
-export function usePlanHand(): PlanHand {
-  const bench = useBench()
+export function useScheduleGestures(): ScheduleGestures {
+  const bench = useWorkbench()
   const draft = useDraft()
   const view = useTimeView()
   let held: {

@@ -7,14 +7,14 @@ import type { ClientId } from '../../../core/model/identity.ts'
 import type { Operation } from '../../../core/model/operation.ts'
 import { answeredText, operationIn, operationText } from '../../../core/model/operation-text.ts'
 import { durationText } from '../../kit/time-text.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { askedAs, useOperations } from '../stores/operations.ts'
 import { useFaults } from '../faults/use-faults.ts'
 
 /** A press on a client: a line to write what it asks next, and what the cluster answered. */
 const { client, example } = defineProps<{ client: ClientId; example: string }>()
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const operations = useOperations()
 const { canBreak, ask } = useFaults()
 

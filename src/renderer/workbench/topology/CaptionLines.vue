@@ -5,16 +5,16 @@ import { toldOf } from '../../../core/narrative/caption.ts'
 import { indexAfter } from '../../kit/index-after.ts'
 import { useNavigation } from '../../shell/navigation.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSession } from '../stores/session.ts'
-import { useUnderWay } from '../stores/in-flight.ts'
+import { useInFlight } from '../stores/in-flight.ts'
 
 /** Two lines over the picture: what has just happened, and what to watch. */
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const navigation = useNavigation()
-const underWay = useUnderWay()
+const underWay = useInFlight()
 const session = useSession()
 
 /** Nobody can read faster, and what comes meanwhile is in the list of events. A caption that has become false does not wait. */

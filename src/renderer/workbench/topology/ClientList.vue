@@ -5,7 +5,7 @@ import { clientIds, type ClientId } from '../../../core/model/identity.ts'
 import { answeredText, operationText } from '../../../core/model/operation-text.ts'
 import { durationText } from '../../kit/time-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { clientRowPx, type ClientDock } from './client-places.ts'
 import { lastAsked, useOperations, type Asked } from '../stores/operations.ts'
 import AskField from './AskField.vue'
@@ -14,7 +14,7 @@ import AskField from './AskField.vue'
 const { dock } = defineProps<{ dock: ClientDock }>()
 const { t } = useI18n()
 const { word } = useSpeech()
-const bench = useBench()
+const bench = useWorkbench()
 const operations = useOperations()
 
 /** Whoever waits longer than this is held up. */

@@ -17,7 +17,7 @@ import { useMessageCanvas } from './use-message-canvas.ts'
 import { useShownNodes } from './use-shown-nodes.ts'
 import { useStill } from '../../shell/use-still.ts'
 import { useTopology, type LinkPress } from './use-topology.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useSettings } from '../../shell/settings.ts'
 import ClientList from './ClientList.vue'
@@ -27,7 +27,7 @@ import MessageLegend from './MessageLegend.vue'
 import TopologyNode from './TopologyNode.vue'
 
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const faults = useFaults()
 const { ids, troubles, experiment } = storeToRefs(bench)
 const nodes = useShownNodes()

@@ -10,7 +10,7 @@ import { doubtText, type Doubt } from './suspicion.ts'
 import { useNodeStatus } from './use-node-status.ts'
 import { useNodeWords } from './use-node-words.ts'
 import { durationText } from '../../kit/time-text.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 import NodeBadges from './NodeBadges.vue'
 import NodeMenu from '../faults/NodeMenu.vue'
@@ -34,7 +34,7 @@ const {
   stand?: Stand | undefined
 }>()
 const { t } = useI18n()
-const bench = useBench()
+const bench = useWorkbench()
 const selection = useSelection()
 
 const look = computed(() => nodeLook(frame))

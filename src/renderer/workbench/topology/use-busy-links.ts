@@ -1,7 +1,7 @@
 import { watch } from 'vue'
 import { isClient } from '../../../core/model/identity.ts'
 import type { MessageMark } from '../../../contract/session.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import type { Topology } from './use-topology.ts'
 import type { Travelling } from './use-travelling.ts'
 
@@ -13,7 +13,7 @@ const nodesMax = 12
 
 /** Lights the links that carried something just before the shown moment. */
 export function useBusyLinks({ messages, standing }: Travelling, { light, places }: Topology): void {
-  const bench = useBench()
+  const bench = useWorkbench()
   let recent: readonly MessageMark[] = []
   let shown = ''
 

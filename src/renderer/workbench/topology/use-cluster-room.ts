@@ -3,7 +3,7 @@ import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { Formation } from '../../../core/model/formation.ts'
 import { nodeIds } from '../../../core/model/identity.ts'
 import { completeConfig, type Card } from '../../../core/protocol/contract.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { clientDock, type ClientDock } from './client-places.ts'
 import type { Room } from './node-layout.ts'
 
@@ -13,7 +13,7 @@ export function useClusterRoom(): {
   readonly dockOf: (width: number, height: number) => ClientDock
   readonly roomOf: (width: number, height: number) => Room
 } {
-  const bench = useBench()
+  const bench = useWorkbench()
   const formation = computed(() => formationOf(bench.protocol, bench.experiment))
   const dockOf = (width: number, height: number): ClientDock =>
     clientDock(bench.experiment.workload.clients, bench.ids.length, width, height)

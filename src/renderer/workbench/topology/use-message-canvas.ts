@@ -5,7 +5,7 @@ import { purposeOf } from '../../../core/model/purpose.ts'
 import { cardOf } from '../../../core/protocol/cards.ts'
 import { drawOn } from '../../kit/drawing.ts'
 import { colourOf } from '../../shell/theme-colours.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import type { ClientDock } from './client-places.ts'
 import { MessageFlights } from './message-flights.ts'
 import type { Point } from './node-layout.ts'
@@ -100,7 +100,7 @@ function useFlights(
     readonly onChange: () => void
   },
 ): void {
-  const bench = useBench()
+  const bench = useWorkbench()
   const isFlying = (): boolean => standing.value === null && !isStill.value
   watch(messages, ({ sample }) => {
     if (sample.length === 0 || !isFlying()) return

@@ -1,6 +1,6 @@
 import { computed, type ComputedRef } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useRunMoment } from '../stores/run-moment.ts'
 import { useNodeMoments } from '../inspector/use-node-moment.ts'
@@ -10,7 +10,7 @@ import { useNodeMoments } from '../inspector/use-node-moment.ts'
  * well as in one that goes on; while it plays the trace tells their roles, except of those that never changed theirs.
  */
 export function useShownNodes(): ComputedRef<readonly NodeFrame[]> {
-  const bench = useBench()
+  const bench = useWorkbench()
   const replay = useReplay()
   const known = useRunMoment()
   useNodeMoments(() => !replay.isPlaying)

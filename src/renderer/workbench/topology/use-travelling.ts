@@ -3,7 +3,7 @@ import type { MessageMark, MessageSample } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
 import { useNotices } from '../../shell/notices.ts'
-import { useBench } from '../stores/workbench.ts'
+import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSession } from '../stores/session.ts'
 
@@ -23,7 +23,7 @@ export interface Travelling {
 const standingMax = 160
 
 export function useTravelling(): Travelling {
-  const bench = useBench()
+  const bench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const isReplay = computed(() => bench.mode === 'replay')

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { historyModels } from '../../../../src/core/check/history-models.ts'
-import { firstMisfit, judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { firstMisfit, checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import { conformanceFiles, conformanceFolder } from './conformance-history.ts'
 import { recordedConformance } from './recorded-conformance.ts'
 
@@ -17,7 +17,7 @@ for (const folder of ['linearizability', 'synthetic']) {
       const { header, history } = recordedConformance(file)
       const model = historyModels.find((one) => one.id === header.model)!
       expect(firstMisfit(history, model)).toBeNull()
-      const [verdict] = judgeHistory(history, model, { checks: ['linearizable'] })
+      const [verdict] = checkRecordedHistory(history, model, { checks: ['linearizable'] })
       expect(verdict?.answer).toBe(header.expect === true ? 'ok' : 'illegal')
       if (verdict?.answer === 'illegal') expect(verdict.witness.operations.length).toBeGreaterThan(0)
     })

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import { modelNamed } from '../../../../src/core/check/model-choice.ts'
 import { reading } from '../../history/read.ts'
 import { conformanceFiles, conformanceFolder } from './conformance-history.ts'
@@ -14,7 +14,7 @@ else
       const { history } = reading(readFileSync(`${conformanceFolder}/${file}`, 'utf8'))
       const header = readFileSync(`${conformanceFolder}/${file}`, 'utf8').split('\n', 1)[0]!
       const { expect: expected } = JSON.parse(header) as { expect: boolean }
-      const answers = judgeHistory(history, modelNamed(history.model!)!).map(({ answer }) => answer)
+      const answers = checkRecordedHistory(history, modelNamed(history.model!)!).map(({ answer }) => answer)
       expect(answers.every((answer) => answer === 'ok')).toBe(expected)
       expect(answers.includes('illegal')).toBe(!expected)
     })

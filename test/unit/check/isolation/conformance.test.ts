@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
 import { isolationChecks } from '../../../../src/core/check/isolation/isolation-checks.ts'
-import { judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import { rwRegisterModel } from '../../../../src/core/check/transactions/transaction-models.ts'
 import { conformanceFiles, conformanceFolder } from '../conformance/conformance-history.ts'
 import { readTransactions } from '../transactions/transaction-file.ts'
@@ -46,6 +46,6 @@ if (files.length === 0) {
 }
 
 function answer(history: RecordedHistory, level: string): string {
-  const [verdict] = judgeHistory(history, rwRegisterModel, { checks: [level] })
+  const [verdict] = checkRecordedHistory(history, rwRegisterModel, { checks: [level] })
   return verdict!.answer
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import { rwRegisterModel } from '../../../../src/core/check/transactions/transaction-models.ts'
 import { checkWords } from '../../../../src/core/check/words.ts'
 import { fill, type Sentence } from '../../../../src/core/model/sentence.ts'
@@ -8,7 +8,7 @@ import { transactionHistory } from '../transactions/transaction-history.ts'
 
 function judge(level: string, ...lines: string[]): Verdict {
   const history = transactionHistory('rw-register', lines, 'session')
-  return judgeHistory(history, rwRegisterModel, { checks: [level] })[0]!
+  return checkRecordedHistory(history, rwRegisterModel, { checks: [level] })[0]!
 }
 
 const say = ({ key, values }: Sentence): string => fill(checkWords.en[key] ?? key, values)
@@ -38,7 +38,7 @@ describe('the judges of isolation levels', () => {
   it('take the order in which transactions returned, where that explains everything', () => {
     const lines = ['p0 w x 1 w y 1', 'info p3 w x 2', 'p1 r x 2 w y 3', 'p2 r x 2 r y 3']
     const history = transactionHistory('rw-register', lines)
-    const [verdict] = judgeHistory(history, rwRegisterModel, { checks: ['serializable'] })
+    const [verdict] = checkRecordedHistory(history, rwRegisterModel, { checks: ['serializable'] })
     expect(verdict?.witness).toMatchObject({ order: [0, 1, 2, 3], data: { choices: 0, conflicts: 0 } })
   })
 
@@ -75,7 +75,7 @@ describe('the judges of isolation levels', () => {
   it.each(rwRegisterModel.onRequest)('%s answers unknown with the bound that was reached', (level) => {
     const lines = Array.from({ length: 400 }, (_, i) => `p${i % 4} w k${i % 3} ${i} r z null`)
     const history = transactionHistory('rw-register', lines, 'session')
-    const [verdict] = judgeHistory(history, rwRegisterModel, { checks: [level], stepsMax: 3 })
+    const [verdict] = checkRecordedHistory(history, rwRegisterModel, { checks: [level], stepsMax: 3 })
     expect(verdict).toMatchObject({ answer: 'unknown', sentence: { key: 'check.bound' } })
   })
 })

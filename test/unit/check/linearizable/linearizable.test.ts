@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Budget } from '../../../../src/core/check/budget.ts'
 import { historyModels } from '../../../../src/core/check/history-models.ts'
-import { judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import { checkLinearizable } from '../../../../src/core/check/linearizable/linearizable.ts'
 import { linearizationPoints } from '../../../../src/core/check/linearizable/linearization-points.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
@@ -274,7 +274,7 @@ describe('contradictions and their sentences', () => {
   it('says what one operation says alone', () => {
     const model = historyModels.find(({ id }) => id === 'stack')!
     const alone = new Recorded().ok('p0', 'pop', null, 7, 0, 1).history()
-    const { sentence, witness } = judgeHistory(alone, model)[0]!
+    const { sentence, witness } = checkRecordedHistory(alone, model)[0]!
     expect(speak(sentence, 'en')).toBe(
       'No linearization explains the result that p0 got from the object at entry 1.',
     )

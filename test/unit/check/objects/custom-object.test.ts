@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { firstMisfit, judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { firstMisfit, checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import { customModelProblem, type CustomModel } from '../../../../src/core/check/linearizable/custom-model.ts'
 import { customObject } from '../../../../src/core/check/objects/custom-object.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
@@ -33,7 +33,7 @@ const bag: CustomModel = {
 }
 
 const verdictOf = (model: CustomModel, script: Recorded): Verdict =>
-  judgeHistory(script.history(), customObject(model))[0]!
+  checkRecordedHistory(script.history(), customObject(model))[0]!
 
 describe('a model that a user wrote', () => {
   it('judges histories, with operations of unknown outcome', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Json } from '../../../../src/core/base/json.ts'
 import { historyModels } from '../../../../src/core/check/history-models.ts'
-import { firstMisfit, judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { firstMisfit, checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
 import { speak } from '../../../../src/core/i18n/speak.ts'
 import { english } from '../history-script.ts'
@@ -11,7 +11,7 @@ function verdictOf(id: string, script: Recorded, initial: Json = null): Verdict 
   const history = script.history(initial)
   const model = historyModels.find((one) => one.id === id)!
   expect(firstMisfit(history, model)).toBeNull()
-  return judgeHistory(history, model)[0]!
+  return checkRecordedHistory(history, model)[0]!
 }
 
 function told(id: string, script: Recorded, initial: Json = null): string {

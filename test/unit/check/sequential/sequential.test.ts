@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Json } from '../../../../src/core/base/json.ts'
 import { Budget } from '../../../../src/core/check/budget.ts'
 import { historyModels } from '../../../../src/core/check/history-models.ts'
-import { judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import { modelOf } from '../../../../src/core/check/linearizable/model-of.ts'
 import type { SequentialObject } from '../../../../src/core/check/linearizable/sequential-object.ts'
 import type { TimedOperation } from '../../../../src/core/check/linearizable/timed-operation.ts'
@@ -18,7 +18,7 @@ const ample = (): Budget => new Budget(1_000_000)
 
 function verdictOf(script: Recorded, id = 'kv', stepsMax = 1_000_000): Verdict {
   const model = historyModels.find((one) => one.id === id)!
-  return judgeHistory(script.history(), model, { checks: ['sequential'], stepsMax })[0]!
+  return checkRecordedHistory(script.history(), model, { checks: ['sequential'], stepsMax })[0]!
 }
 
 interface Draft {
@@ -140,7 +140,7 @@ describe('sequential consistency', () => {
     expect(verdict.answer).toBe('ok')
     expect(verdict.witness.order).toEqual([1, 0, 2])
     const model = historyModels.find((one) => one.id === 'kv')!
-    expect(judgeHistory(stale.history(), model)[0]?.answer).toBe('illegal')
+    expect(checkRecordedHistory(stale.history(), model)[0]?.answer).toBe('illegal')
   })
 
   it('looks at all keys together: each alone is fine, both are not', () => {
@@ -181,7 +181,7 @@ describe('sequential consistency', () => {
   it('is all that can be asked of a recording without real time', () => {
     const history = new Recorded().ok('a', 'write', 1, null, 0, 1, 'x').history(null, 'session')
     const model = historyModels.find((one) => one.id === 'kv')!
-    const [linearizable, sequential] = judgeHistory(history, model, {
+    const [linearizable, sequential] = checkRecordedHistory(history, model, {
       checks: ['linearizable', 'sequential'],
     })
     expect(linearizable?.answer).toBe('unknown')

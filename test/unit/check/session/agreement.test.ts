@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { kvModel } from '../../../../src/core/check/linearizable/register-history.ts'
-import { judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
 import { holds as holdsIsolation } from '../isolation/brute-force.ts'
 import { holds, type Guarantee, type SmallOperation } from './brute-force.ts'
@@ -52,7 +52,7 @@ function recorded(operations: readonly SmallOperation[]): RecordedHistory {
 }
 
 function answer(operations: readonly SmallOperation[], check: string): string {
-  return judgeHistory(recorded(operations), kvModel, { checks: [check] })[0]!.answer
+  return checkRecordedHistory(recorded(operations), kvModel, { checks: [check] })[0]!.answer
 }
 
 /** Without these nothing can be said of a guarantee. */

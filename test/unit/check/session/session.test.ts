@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import { kvModel, registerModel } from '../../../../src/core/check/linearizable/register-history.ts'
 import { checkWords } from '../../../../src/core/check/words.ts'
 import { fill, type Sentence } from '../../../../src/core/model/sentence.ts'
@@ -23,7 +23,7 @@ function history(...lines: readonly string[]): RecordedHistory {
 }
 
 function judge(check: string, ...lines: readonly string[]): Verdict {
-  return judgeHistory(history(...lines), kvModel, { checks: [check] })[0]!
+  return checkRecordedHistory(history(...lines), kvModel, { checks: [check] })[0]!
 }
 
 const say = ({ key, values }: Sentence): string => fill(checkWords.en[key] ?? key, values)
@@ -41,7 +41,7 @@ describe('the judges of session guarantees say', () => {
   it('the object, where a history of one object has no keys', () => {
     const { operations, ...rest } = history('a write x 1', 'a write x 2', 'a read x 1')
     const single = { ...rest, operations: operations.map((one) => ({ ...one, key: null })) }
-    const [verdict] = judgeHistory(single, registerModel, { checks: ['read-your-writes'] })
+    const [verdict] = checkRecordedHistory(single, registerModel, { checks: ['read-your-writes'] })
     expect(speak(verdict!.sentence, 'en')).toContain('T2 (a) read the object as 1, after its own session')
   })
 
@@ -110,7 +110,7 @@ describe('what cannot be judged is named', () => {
   })
 
   it('and every guarantee is made on request only', () => {
-    expect(judgeHistory(history('a write x 1'), registerModel).map((one) => one.check)).toEqual([
+    expect(checkRecordedHistory(history('a write x 1'), registerModel).map((one) => one.check)).toEqual([
       'linearizable',
     ])
     for (const check of registerModel.onRequest)

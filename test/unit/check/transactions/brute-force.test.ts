@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Budget } from '../../../../src/core/check/budget.ts'
-import { judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import {
   impliedLevels,
   type IsolationLevel,
@@ -35,7 +35,7 @@ describe('on tiny histories of rw-register with a search', () => {
     const counts = { ok: 0, illegal: 0 }
     for (const seed of seeds) {
       const history = tinyHistory(seed, 'rw-register', 'realtime')
-      const [verdict] = judgeHistory(history, rwRegisterModel, { level, checks: ['transactions'] })
+      const [verdict] = checkRecordedHistory(history, rwRegisterModel, { level, checks: ['transactions'] })
       const { answer, sentence, witness } = verdict!
       // Blind writes alone.
       if (sentence.key === 'transactions.no-order') continue

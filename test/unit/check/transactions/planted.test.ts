@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Json } from '../../../../src/core/base/json.ts'
 import { prng } from '../../../../src/core/base/prng.ts'
 import type { Anomaly } from '../../../../src/core/check/transactions/anomaly.ts'
-import { judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import {
   listAppendModel,
   rwRegisterModel,
@@ -66,7 +66,7 @@ function planted(model: Model, lines: readonly string[], seed: number): Recorded
 
 function judge(history: RecordedHistory): Verdict {
   const model = history.model === 'list-append' ? listAppendModel : rwRegisterModel
-  return judgeHistory(history, model, { checks: ['transactions'] })[0]!
+  return checkRecordedHistory(history, model, { checks: ['transactions'] })[0]!
 }
 
 describe('histories of a strictly serializable database', () => {

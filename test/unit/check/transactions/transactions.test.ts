@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Budget } from '../../../../src/core/check/budget.ts'
-import { judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import {
   listAppendModel,
   rwRegisterModel,
@@ -13,7 +13,7 @@ import { transactionHistory } from './transaction-history.ts'
 
 function judge(history: RecordedHistory, level: string | null = null): Verdict {
   const model = history.model === 'list-append' ? listAppendModel : rwRegisterModel
-  return judgeHistory(history, model, { level, checks: ['transactions'] })[0]!
+  return checkRecordedHistory(history, model, { level, checks: ['transactions'] })[0]!
 }
 
 function says({ answer, sentence, witness }: Verdict): string[] {

@@ -1,5 +1,5 @@
 import { historyModels } from '../../../../src/core/check/history-models.ts'
-import { firstMisfit, judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { firstMisfit, checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import { checkWords } from '../../../../src/core/check/words.ts'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
 import type { Sentence } from '../../../../src/core/model/sentence.ts'
@@ -11,7 +11,7 @@ export function ask(model: string, check: string, history: RecordedHistory): Ver
   const found = historyModels.find(({ id }) => id === model)!
   const misfit = firstMisfit(history, found)
   if (misfit !== null) throw new Error(`operation ${misfit.index}: ${misfit.expected}`)
-  return judgeHistory(history, found, { checks: [check] })[0]!
+  return checkRecordedHistory(history, found, { checks: [check] })[0]!
 }
 
 /** A verdict in a line: its answer, its operations and its sentences, with every hole filled in both languages. */

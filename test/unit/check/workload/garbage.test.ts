@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Json } from '../../../../src/core/base/json.ts'
 import { historyModels } from '../../../../src/core/check/history-models.ts'
-import { firstMisfit, judgeHistory } from '../../../../src/core/check/check-history.ts'
+import { firstMisfit, checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import type { RecordedHistory, RecordedOperation } from '../../../../src/core/history/recorded-history.ts'
 import { sampled } from '../../sample.ts'
 
@@ -60,16 +60,20 @@ describe.each(historyModels.map((model) => [model.id, model] as const))(
           .filter((one) => firstMisfit({ ...drawn, operations: [one] }, model) === null)
           .sort((a, b) => (a.call < b.call ? -1 : a.call > b.call ? 1 : 0))
           .map((one, index) => ({ ...one, index }))
-        for (const verdict of judgeHistory({ ...drawn, operations }, model, {
+        for (const verdict of checkRecordedHistory({ ...drawn, operations }, model, {
           checks: Object.keys(model.checks),
           stepsMax: 20_000,
         }))
           expect(['ok', 'illegal', 'unknown']).toContain(verdict.answer)
         const whole = operations.map((one, i) => ({ ...one, process: `p${i}`, call: i, return: i + 3 }))
-        for (const verdict of judgeHistory({ ...drawn, operations: whole, order: 'realtime' }, model, {
-          checks: Object.keys(model.checks),
-          stepsMax: 20_000,
-        }))
+        for (const verdict of checkRecordedHistory(
+          { ...drawn, operations: whole, order: 'realtime' },
+          model,
+          {
+            checks: Object.keys(model.checks),
+            stepsMax: 20_000,
+          },
+        ))
           if (verdict.answer === 'illegal') expect(verdict.witness.operations).not.toEqual([])
       })
       fc.assert(judged, { numRuns: sampled(300) })
