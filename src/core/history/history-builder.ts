@@ -7,7 +7,7 @@ import { EventPairing, type EventOrder } from './event-pairing.ts'
 import { layoutOf, mappedTarget } from './field-names.ts'
 import { eventOf, type RecordContext } from './history-event.ts'
 import { Misreading, quoted, shown, type TextPlace } from './history-problem.ts'
-import { unwrapKeys, type Keyed } from './independent-keys.ts'
+import { noteMergedKeys, unwrapKeys, type Keyed } from './independent-keys.ts'
 import { missingField, requiredFields } from './missing-fields.ts'
 import type { DraftHistory, OperationDraft } from './operation-draft.ts'
 import { operationOf } from './operation-record.ts'
@@ -105,6 +105,7 @@ export class HistoryBuilder {
     const { columns } = this
     const draft = columns?.layout === 'operations' ? this.#wholeOperations() : this.#pairedOperations()
     if (draft.operations.length === 0) return draft
+    noteMergedKeys(draft.operations, this.notes)
     const isThere = (name: string): boolean =>
       columns?.columns.some((column) => mappedTarget(column.name, { [name]: '' }) !== undefined) ?? false
     const absent = Object.keys(this.#options.map).find((name) => !isThere(name))

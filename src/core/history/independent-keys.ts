@@ -2,6 +2,7 @@ import type { Json } from '../base/json.ts'
 import { phrase } from '../model/sentence.ts'
 import { Misreading } from './history-problem.ts'
 import type { OperationDraft } from './operation-draft.ts'
+import type { ReadingNotes } from './reading-notes.ts'
 
 export type Keyed = 'yes' | 'no' | 'auto'
 
@@ -27,6 +28,16 @@ export function unwrapKeys(operations: readonly OperationDraft[], keyed: Keyed):
     operation.input = input[1]
     if (outputKnown && isPair(output)) operation.output = f === 'cas' ? true : output[1]
   }
+}
+
+/** The checkers name an object by the text of its key, so `1` and `"1"` are one object. */
+export function noteMergedKeys(operations: readonly OperationDraft[], notes: ReadingNotes): void {
+  const keys = new Set<Json>()
+  for (const { key } of operations) if (typeof key !== 'object') keys.add(key)
+  const merged = [...keys].find((key) => typeof key !== 'string' && keys.has(JSON.stringify(key)))
+  if (merged === undefined) return
+  const text = JSON.stringify(merged)
+  notes.add('merged keys', 1, () => phrase`the keys ${text} and "${text}" count as one key`)
 }
 
 function hasKeys(operations: readonly OperationDraft[]): boolean {

@@ -129,6 +129,7 @@ export const historyPhrases = {
   // Notes on a reading.
   note: '注意',
   'columns recognised by synonym: {0}': '按同义词识别的列：{0}',
+  'the keys {0} and "{1}" count as one key': '键 {0} 和 "{1}" 视为同一个键',
   'columns that were ignored: {0}': '已忽略的列：{0}',
   'operation names read by the built-in models as: {0}': '内置模型对操作名的理解：{0}',
   '{0} is read as {1} ({2}, first in line {3})': '{0} 按 {1} 读取（{2} 处，首次在第 {3} 行）',
