@@ -59,7 +59,10 @@ export class RecordFields {
 
   /** Ignored columns that may hold a field under a name that is not known. */
   get unexplained(): readonly Column[] {
-    return this.ignored.filter(({ name, source }) => source === null && !isAnnotation(name))
+    const isStandard = (name: string): boolean => recognisedColumn(name, this.layout, {}).source === 'name'
+    return this.ignored.filter(
+      ({ name, source }) => source === null && !isAnnotation(name) && !isStandard(name),
+    )
   }
 
   get rows(): PreviewRow[] {
@@ -146,8 +149,9 @@ function noFields(): Fields {
   return { process: none, type: none, f: none, key: none, value: none, output: none, time: none, index: none }
 }
 
-function rank({ source }: ReadColumn): number {
-  return source === 'map' ? 2 : source === 'name' ? 1 : 0
+/** `call` goes before `callNs`: where a file has both, the first is its order and the second an annotation. */
+function rank({ source, unit }: ReadColumn): number {
+  return source === 'map' ? 3 : source === 'name' ? (unit === null ? 2 : 1) : 0
 }
 
 function twoColumns(name: string, other: string, field: HistoryField, place: TextPlace): Misreading {

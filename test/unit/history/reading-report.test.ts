@@ -62,6 +62,7 @@ test.each([
   ['{:process 0 :type :invoke :f :write :value 1 :node "n1"}', 'columns that were ignored: "node"'],
   ['{"client":0,"type":"invoke","f":"write","value":1}', 'columns recognised by synonym: "client" → process'],
   [`${header},key\n0,read,,,0,1,1\n0,read,,,2,3,"""1"""`, 'the keys 1 and "1" count as one key'],
+  ['process,f,call,return,callNs\n0,acquire,0,1,77', 'columns that were ignored: "callNs"'],
   [`${header}\n0,read,,None,0,1`, '"None" is read as null (1, first in line 2)'],
   [`${header},outcome\n0,write,1,,0,1,Failed`, 'the outcome "Failed" is read as fail'],
   [
