@@ -17,17 +17,27 @@ function csvRow(text: string, delimiter: string): ReturnType<TextParsers['csvRow
   return errors.some(({ code }) => code === 'InvalidQuotes') ? 'malformed' : 'unclosed'
 }
 
-/** The engine's parser is several times faster, but rounds long integers, knows no comments and reports no position. */
+/** The engine's parser is several times faster, but rounds long integers, hides duplicate keys, knows no comments and reports no position. */
 function json(record: TextRecord): Json | undefined {
   const { text } = record
   if (!/\d{16}/.test(text) && (text.length <= 2 * nestingMax || hasFewBrackets(text))) {
     try {
-      return JSON.parse(text) as Json
+      const value = JSON.parse(text) as Json
+      // Every key ends in a quote and a colon, so equal counts rule out a duplicate.
+      if (keyCountOf(value) === (text.match(/"\s*:/g)?.length ?? 0)) return value
     } catch {
       // Parsed again below.
     }
   }
   return jsonWithComments(record)
+}
+
+function keyCountOf(value: Json): number {
+  if (typeof value !== 'object' || value === null) return 0
+  const members = Object.values(value) as Json[]
+  let count = Array.isArray(value) ? 0 : members.length
+  for (const member of members) count += keyCountOf(member)
+  return count
 }
 
 function hasFewBrackets(text: string): boolean {
@@ -42,6 +52,8 @@ function hasFewBrackets(text: string): boolean {
 function jsonWithComments(record: TextRecord): Json | undefined {
   /** The items of every open list; of an open object, names and values in turn. */
   const open: Json[][] = [[]]
+  /** The keys of every open object. */
+  const keys: Set<string>[] = []
   const add = (value: Json): void => void open.at(-1)!.push(value)
   const enter = (offset: number): void => {
     if (open.push([]) > nestingMax + 1)
@@ -54,10 +66,25 @@ function jsonWithComments(record: TextRecord): Json | undefined {
   visit(
     record.text,
     {
-      onObjectBegin: enter,
+      onObjectBegin(offset) {
+        enter(offset)
+        keys.push(new Set())
+      },
       onArrayBegin: enter,
-      onObjectProperty: add,
-      onObjectEnd: () => add(objectOf(open.pop()!)),
+      onObjectProperty(key, offset) {
+        if (keys.at(-1)!.has(key))
+          throw new Misreading(
+            placeIn(record, offset),
+            phrase`the key ${quoted(key)} twice`,
+            phrase`distinct keys`,
+          )
+        keys.at(-1)!.add(key)
+        add(key)
+      },
+      onObjectEnd() {
+        keys.pop()
+        add(objectOf(open.pop()!))
+      },
       onArrayEnd: () => add(open.pop()!),
       onLiteralValue(value: Json, offset, length) {
         const token = typeof value === 'number' ? record.text.slice(offset, offset + length) : null

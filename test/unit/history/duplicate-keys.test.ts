@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { problem, told } from './read.ts'
+
+const operation = (rest: string) => `{"process":0,"f":"write","call":0,"return":1,${rest}}\n`
+
+test.each([
+  ['a field', '"value":1,"value":2', /^1:56 the key "value" twice/],
+  ['a key inside a value', '"value":{"a":1,"a" :2}', /^1:61 the key "a" twice/],
+  ['a key in another spelling', '"value":{"a":1,"\\u0061":2}', /the key "a" twice/],
+])('%s that occurs twice in a JSON record is refused with its place', (_, rest, expected) => {
+  expect(problem(operation(rest))).toMatch(expected)
+})
+
+test('equal keys of different objects, and colons inside strings, are no duplicates', () => {
+  expect(told(operation('"value":[{"a":"\\":"},{"a":{"a":1}}]'))).toHaveLength(1)
+})
