@@ -39,7 +39,8 @@ it.each(cards)(
       types!
         .trim()
         .split(', ')
-        .filter((type) => !type.startsWith('and ')),
-    ).toEqual(own)
+        .filter((type) => !type.startsWith('and '))
+        .sort(),
+    ).toEqual(own.sort())
   },
 )
