@@ -9,6 +9,7 @@ export type Localised = { readonly [language in Language]: string }
 export interface LabCard {
   readonly id: string
   readonly title: Localised
+  readonly subtitle?: Localised
   /** The misconception that it removes. */
   readonly belief: Localised
   readonly summary: Localised

@@ -58,7 +58,7 @@ const measureNames = [
   'outageMs',
 ] as const satisfies readonly MeasureName[]
 
-const during = v.exactOptional(choice(['run', 'fault']))
+const during = v.exactOptional(choice(['run', 'fault', ...faultKinds]))
 const measure = { measure: choice(measureNames), during }
 const noted = {
   note: name,
@@ -83,6 +83,8 @@ function measureOrNote<M extends v.ObjectEntries, N extends v.ObjectEntries>(ofM
 }
 
 const help = { help: v.exactOptional(localised) }
+const ofFault = { fault: v.exactOptional(choice(faultKinds)) }
+const minMs = numberWithin(0, 3_600_000)
 const ratio = { kind: v.literal('ratio'), ...bounds, ...help }
 
 const plainCheck = v.variant(
@@ -94,11 +96,12 @@ const plainCheck = v.variant(
       target: v.optional(choice(['leader', 'any']), 'any'),
       ...help,
     }),
-    record({ kind: v.literal('fail-over'), ...help }),
-    record({ kind: v.literal('served-after-fault'), ...help }),
+    record({ kind: v.literal('fail-over'), ...ofFault, ...help }),
+    record({ kind: v.literal('served-after-fault'), ...ofFault, ...help }),
     record({ kind: v.literal('minority-silent'), ...help }),
     record({ kind: v.literal('majority-served'), ...help }),
-    record({ kind: v.literal('blocked'), minMs: numberWithin(0, 3_600_000), ...help }),
+    record({ kind: v.literal('blocked'), minMs, ...help }),
+    record({ kind: v.literal('down'), count: wholeNumber(1, 100), minMs, ...help }),
     record({ kind: v.literal('no-inert-fault'), ...help }),
     record({ kind: v.literal('verdict'), check: name, answer: choice(['ok', 'illegal']), ...help }),
     record({ kind: v.literal('measure'), ...measure, ...bounds, ...help }),
@@ -113,6 +116,7 @@ const checkKinds = [
   'minority-silent',
   'majority-served',
   'blocked',
+  'down',
   'no-inert-fault',
   'verdict',
   'measure',
@@ -153,6 +157,7 @@ const stepGuard = v.variant(
       unit: localised,
       fact: name,
       closeFactor: v.optional(numberWithin(1, 1000), 2),
+      theoretical: v.exactOptional(numberWithin(0, 1e12)),
     }),
     record({
       kind: v.literal('experiment'),
@@ -168,7 +173,13 @@ const stepGuard = v.variant(
       perStudent: v.optional(flag(), false),
     }),
     record({ ...history, sample: v.exactOptional(id), file: v.exactOptional(fileName) }),
-    record({ kind: v.literal('explanation'), id, text: localised, about: id }),
+    record({
+      kind: v.literal('explanation'),
+      id,
+      text: localised,
+      about: id,
+      atMs: v.exactOptional(numberWithin(0, 3_600_000)),
+    }),
   ],
   (issue) =>
     problem`${shown(issue.input)} is not a kind of step, expected story, prediction, question, estimate, experiment, history or explanation`,
@@ -183,6 +194,9 @@ export const labGuard = record({
   ),
   id,
   title: localised,
+  subtitle: v.exactOptional(localised),
+  systemModel: v.exactOptional(localised),
+  terms: v.exactOptional(list(record({ term: localised, definition: localised }), 50)),
   belief: localised,
   summary: localised,
   minutes: wholeNumber(1, 600),
@@ -207,6 +221,8 @@ export const progressGuard = record({
   labs: mapOf(progress),
   /** The revision that each lab was begun with: its hash, or a release. */
   revisions: mapOf(name),
+  /** The first answers from before a lab was started over. */
+  firstAnswers: v.exactOptional(mapOf(mapOf(v.nullable(answerGuard)))),
 }) satisfies v.GenericSchema<unknown, { readonly labs: { readonly [lab: string]: LabProgress } }>
 
 /** Format 2. Only the migration from format 1 supplies `revisions`. */

@@ -23,9 +23,27 @@ export function answered(
 ): GivenAnswer {
   if (step.kind === 'question' || step.kind === 'history')
     return { first: before?.first ?? answer, last: answer }
-  const later = lab.steps.slice(lab.steps.indexOf(step))
-  const isTold = later.some(({ kind, id }) => kind === 'experiment' && handedIn(id))
-  return { first: isTold ? (before?.first ?? null) : answer, last: answer }
+  return { first: hasLaterRun(lab, step, handedIn) ? (before?.first ?? null) : answer, last: answer }
+}
+
+function hasLaterRun({ steps }: Lab, step: LabStep, hasRun: (experiment: string) => boolean): boolean {
+  return steps.slice(steps.indexOf(step)).some(({ kind, id }) => kind === 'experiment' && hasRun(id))
+}
+
+/** By step id. Null: the result was revealed before the learner answered. */
+export type FirstAnswers = { readonly [step: string]: LabAnswer | null }
+
+/** The first answers that can no longer change, because the lab has revealed the result. */
+export function finalFirstAnswers(
+  lab: Lab,
+  answers: { readonly [step: string]: GivenAnswer },
+  hasRun: (experiment: string) => boolean,
+): FirstAnswers {
+  const isRevealed = (step: LabStep): boolean =>
+    step.kind === 'prediction' || step.kind === 'estimate'
+      ? hasLaterRun(lab, step, hasRun)
+      : step.id in answers
+  return Object.fromEntries(lab.steps.filter(isRevealed).map(({ id }) => [id, answers[id]?.first ?? null]))
 }
 
 /** Steps that want an answer. */

@@ -6,6 +6,7 @@ import { namedOn } from '../protocol/contract.ts'
 import { acknowledgedDuring, gather, type Evidence, type FaultSpan, type LabRun } from './evidence.ts'
 import type { ExperimentStep, LabCheck, LabCheckItem, LabCheckResult } from './lab.ts'
 import { hitLeader, mainFault, successor } from './main-fault.ts'
+import { peakNodesDown } from './nodes-down.ts'
 import { numberCheck, ratioCheck } from './number-check.ts'
 import { foreignRunProblem } from './own-run.ts'
 import { notesFor } from './quantity.ts'
@@ -42,15 +43,17 @@ function evaluate(check: LabCheck, evidence: Evidence, other: Evidence | null): 
     case 'fault':
       return faultHappened(check.fault, check.target, evidence)
     case 'fail-over':
-      return failOver(evidence)
+      return failOver(mainFault(evidence, check.fault), evidence)
     case 'served-after-fault':
-      return servedAfterFault(evidence)
+      return servedAfterFault(mainFault(evidence, check.fault), evidence)
     case 'minority-silent':
       return minoritySilent(evidence)
     case 'majority-served':
       return majorityServed(evidence)
     case 'blocked':
       return blocked(check.minMs, evidence)
+    case 'down':
+      return nodesDown(check.count, check.minMs, evidence)
     case 'no-inert-fault': {
       const all = evidence.faults.length
       const inert = evidence.faults.filter((fault) => fault.inert).length
@@ -83,8 +86,7 @@ function faultHappened(kind: string, target: 'leader' | 'any', evidence: Evidenc
   return item(hit !== undefined, target === 'leader' ? 'fault-leader' : 'fault', values)
 }
 
-function failOver(evidence: Evidence): LabCheckItem {
-  const fault = mainFault(evidence)
+function failOver(fault: FaultSpan | null, evidence: Evidence): LabCheckItem {
   const next = fault === null ? null : successor(fault, evidence)
   return item(next !== null, 'fail-over', {
     old: fault?.leader ?? '',
@@ -93,8 +95,7 @@ function failOver(evidence: Evidence): LabCheckItem {
   })
 }
 
-function servedAfterFault(evidence: Evidence): LabCheckItem {
-  const fault = mainFault(evidence)
+function servedAfterFault(fault: FaultSpan | null, evidence: Evidence): LabCheckItem {
   const after =
     fault === null
       ? []
@@ -137,6 +138,12 @@ function blocked(minMs: number, evidence: Evidence): LabCheckItem {
   )
   const ms = longest === null ? 0 : Math.round((longest.untilUs - longest.fromUs) / 1000)
   return item(ms >= minMs, 'blocked', { node: longest?.node ?? '', ms, min: minMs })
+}
+
+function nodesDown(required: number, minMs: number, { faults }: Evidence): LabCheckItem {
+  const { count, ms } = peakNodesDown(faults)
+  if (count !== required) return item(false, 'down-count', { count, required })
+  return item(ms >= minMs, 'down', { count, ms, min: minMs })
 }
 
 function verdict(name: string, answer: 'ok' | 'illegal', { run }: Evidence): LabCheckItem {

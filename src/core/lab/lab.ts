@@ -13,6 +13,12 @@ export interface Lab {
   readonly format: 2
   readonly id: string
   readonly title: Text
+  /** The topic, in the terms of the literature. */
+  readonly subtitle?: Text
+  /** The assumptions about nodes, network and timing. */
+  readonly systemModel?: Text
+  /** The technical terms that the lab introduces, listed at its end. */
+  readonly terms?: readonly { readonly term: Text; readonly definition: Text }[]
   /** The misconception that it removes. */
   readonly belief: Text
   readonly summary: Text
@@ -53,7 +59,14 @@ export type LabStep =
   | ExperimentStep
   | HistoryStep
   /** Its `{holes}` are facts of the run of the experiment `about`, `{step.fact}` those of another one. */
-  | { readonly kind: 'explanation'; readonly id: string; readonly text: Text; readonly about: string }
+  | {
+      readonly kind: 'explanation'
+      readonly id: string
+      readonly text: Text
+      readonly about: string
+      /** Where the replay beside the text opens; by default at the first fault. */
+      readonly atMs?: number
+    }
 
 /** A number to guess before the run says it. Any guess goes on. */
 export interface EstimateStep {
@@ -65,6 +78,8 @@ export interface EstimateStep {
   readonly fact: string
   /** 2: from half to double of what was measured is close. */
   readonly closeFactor: number
+  /** The value that theory predicts. If present, the estimate is compared with it instead of the measurement. */
+  readonly theoretical?: number
   /** What the learner's own run said; absent until there is one. */
   readonly measured?: number
 }
@@ -108,15 +123,17 @@ type LabCheckKind =
   /** A fault of that kind hit the node that was leading (`leader`; a cut: left it on the smaller side), or any node. */
   | { readonly kind: 'fault'; readonly fault: string; readonly target: 'leader' | 'any' }
   /** Another node took the lead after the first such fault. */
-  | { readonly kind: 'fail-over' }
+  | { readonly kind: 'fail-over'; readonly fault?: string }
   /** An operation invoked after the fault was acknowledged. */
-  | { readonly kind: 'served-after-fault' }
+  | { readonly kind: 'served-after-fault'; readonly fault?: string }
   /** While the fault lasted, no operation through a node on the smaller side was acknowledged. */
   | { readonly kind: 'minority-silent' }
   /** While the fault lasted, operations on the larger side were acknowledged. */
   | { readonly kind: 'majority-served' }
   /** A node told that it is blocked for at least that long. */
   | { readonly kind: 'blocked'; readonly minMs: number }
+  /** `count` nodes, and never more, were down at the same time for at least `minMs`. */
+  | { readonly kind: 'down'; readonly count: number; readonly minMs: number }
   /** All faults had an effect. */
   | { readonly kind: 'no-inert-fault' }
   /** The named check (or any, with `any`) gave that answer. */

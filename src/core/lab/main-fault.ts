@@ -1,9 +1,22 @@
 import type { Evidence, FaultSpan } from './evidence.ts'
 
-/** The fault that a lab is about: the first that hit somebody, a leader's crash before others. */
-export function mainFault(evidence: Evidence): FaultSpan | null {
-  const effective = evidence.faults.filter((fault) => !fault.inert)
-  return effective.find(hitLeader) ?? effective[0] ?? null
+/**
+ * The fault that a check refers to, optionally of one `kind`: the first that hit the leader, or else the first that had an
+ * effect. Background latency counts only if there is no other fault.
+ */
+export function mainFault(evidence: Evidence, kind?: string): FaultSpan | null {
+  const effective = evidence.faults.filter((fault) => !fault.inert && (kind ?? fault.kind) === fault.kind)
+  const background = backgroundLatency(evidence)
+  const foreground = effective.filter((fault) => !background.includes(fault))
+  return foreground.find(hitLeader) ?? foreground[0] ?? effective[0] ?? null
+}
+
+/** Delays that are scheduled for the whole run. They are injected before any other delay. */
+function backgroundLatency({ run, faults }: Evidence): FaultSpan[] {
+  const scheduled = run.experiment.faults.filter(
+    ({ kind, atMs, untilMs }) => kind === 'delay' && atMs === 0 && untilMs === null,
+  )
+  return faults.filter(({ kind }) => kind === 'delay').slice(0, scheduled.length)
 }
 
 /** The first leadership of another node after a fault began, or null. */

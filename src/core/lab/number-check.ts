@@ -45,13 +45,17 @@ function shown(value: number | null): string {
 
 /** What is measured, of whom, and when, as values of a sentence. */
 function named(quantity: Quantity): Sentence['values'] {
-  const when = quantity.during === 'fault' ? 'lab.during.fault' : ''
+  const when = (quantity.during ?? 'run') === 'run' ? '' : 'lab.during.fault'
   if ('measure' in quantity) return { what: `lab.measure.${quantity.measure}`, of: '', when }
   const { node, where = {} } = quantity
   const word = wordFor(quantity)
   if (word === null) return { what: noteText(quantity), of: '', when }
   const names = [node, ...Object.values(where)].filter((value) => typeof value === 'string')
-  return { what: word, of: names.length === 0 ? '' : ` (${names.join(' → ')})`, when }
+  const numbers = Object.entries(where).flatMap(([name, value]) =>
+    typeof value === 'number' ? `${name} = ${value}` : [],
+  )
+  const details = [names.join(' → '), ...numbers].filter((detail) => detail !== '')
+  return { what: word, of: details.length === 0 ? '' : ` (${details.join(', ')})`, when }
 }
 
 /** The key of what people call these notes; null for those that only the lab's own name says. */

@@ -1,5 +1,6 @@
 import { unreachable } from '../base/unreachable.ts'
 import type { Note } from '../model/effect.ts'
+import type { FaultAction } from '../model/fault.ts'
 import type { NodeId } from '../model/identity.ts'
 import { isRoleNote } from '../model/note.ts'
 import type { Measures } from '../measure/measures.ts'
@@ -40,8 +41,12 @@ function percent(share: number | null): number | null {
 export type MeasureName = keyof typeof readers
 export const measureNames = Object.keys(readers) as readonly MeasureName[]
 
-/** `fault`: only while the fault lasted that the run is about. */
-type During = 'run' | 'fault'
+/** The whole run, its main fault, or its main fault of one kind. */
+type During = 'run' | 'fault' | FaultAction['kind']
+
+function faultFor(during: Exclude<During, 'run'>, evidence: Evidence): FaultSpan | null {
+  return mainFault(evidence, during === 'fault' ? undefined : during)
+}
 
 export interface MeasureQuantity {
   readonly measure: MeasureName
@@ -76,9 +81,9 @@ export function quantityOf(quantity: Quantity, evidence: Evidence): Found {
   return 'measure' in quantity ? measured(quantity, evidence) : noted(quantity, evidence)
 }
 
-function measured({ measure, during }: MeasureQuantity, evidence: Evidence): number | null {
-  if (during !== 'fault') return readers[measure](evidence.measures)
-  const fault = mainFault(evidence)
+function measured({ measure, during = 'run' }: MeasureQuantity, evidence: Evidence): number | null {
+  if (during === 'run') return readers[measure](evidence.measures)
+  const fault = faultFor(during, evidence)
   return fault === null ? null : readers[measure](measuresDuring(fault, evidence))
 }
 
@@ -129,8 +134,11 @@ function noted(quantity: NoteQuantity, evidence: Evidence): Found {
   }
 }
 
-function matching({ note, node, where = {}, during }: NoteQuantity, evidence: Evidence): EventOf<'noted'>[] {
-  const span = during === 'fault' ? mainFault(evidence) : { fromUs: 0, untilUs: Infinity }
+function matching(
+  { note, node, where = {}, during = 'run' }: NoteQuantity,
+  evidence: Evidence,
+): EventOf<'noted'>[] {
+  const span = during === 'run' ? { fromUs: 0, untilUs: Infinity } : faultFor(during, evidence)
   if (span === null) return []
   return evidence.notes.filter(
     (event) =>

@@ -34,7 +34,7 @@ function criteriaOf(step: LabStep): unknown[] {
       return []
     case 'prediction':
     case 'question':
-      return [step.kind, step.id, step.correct, step.options.map(({ id }) => id)]
+      return [step.kind, step.id, step.correct, step.options.map(({ id }) => id).sort()]
     case 'estimate':
       return [step.kind, step.id, step.fact]
     case 'history':

@@ -47,9 +47,9 @@ export function labOf(text: string, sources: LabSources): Lab {
         ? { ...step, experiment: migrateClockFaults(step.experiment) }
         : step,
     )
-  const { id, title, belief, summary, minutes, needs, keep, reading } = complete
-  const yourWay = wayOf(complete, steps, sources)
-  const content = { id, title, belief, summary, minutes, needs, steps, keep, reading, yourWay }
+  // An optional field that is absent stays absent, so adding one to the format changes no existing lab's hash.
+  const { $schema: _schema, format: _format, ...fields } = complete
+  const content = { ...fields, steps, yourWay: wayOf(complete, steps, sources) }
   const hash = hashOf(canonicalJson(content as unknown as Json))
   const lab: Lab = { format: 2, languages, ...content, hash }
   const problems = labProblems(lab, (experiment) => runSetup(experiment).protocol.notes)

@@ -1,7 +1,13 @@
 import { guarded } from '../../contract/guard/guarded.ts'
 import { firstProgressGuard, progressGuard, secondProgressGuard } from '../../contract/guard/lab-guard.ts'
 import type { LabCard, LabProgress, ProgressImport } from '../../contract/lab.ts'
-import { answered, type AskingStep, type LabAnswer } from '../../core/lab/answers.ts'
+import {
+  answered,
+  finalFirstAnswers,
+  type AskingStep,
+  type FirstAnswers,
+  type LabAnswer,
+} from '../../core/lab/answers.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import { currentLabId, firstRelease, secondRelease } from '../../core/lab/revision.ts'
 import { VersionedFile, type StoredFormat } from '../versioned-file.ts'
@@ -9,6 +15,8 @@ import { VersionedFile, type StoredFormat } from '../versioned-file.ts'
 interface AllProgress {
   readonly labs: { readonly [lab: string]: LabProgress }
   readonly revisions: { readonly [lab: string]: string }
+  /** The first answers from before a lab was started over. */
+  readonly firstAnswers?: { readonly [lab: string]: FirstAnswers }
 }
 
 const progressFormat: StoredFormat<AllProgress> = {
@@ -53,15 +61,30 @@ export class LabProgressStore {
     // A story and an explanation are read, not passed.
     const stepCount = steps.filter(({ kind }) => kind !== 'story' && kind !== 'explanation').length
     const progress = this.of(id)
-    return { id, title, belief, summary, minutes, languages, needs, isShipped, stepCount, progress }
+    const subtitle = lab.subtitle === undefined ? {} : { subtitle: lab.subtitle }
+    return {
+      id,
+      title,
+      ...subtitle,
+      belief,
+      summary,
+      minutes,
+      languages,
+      needs,
+      isShipped,
+      stepCount,
+      progress,
+    }
   }
 
   answer(lab: Lab, step: AskingStep, answer: LabAnswer, passes: boolean): LabProgress {
     const before = this.of(lab.id)
     const given = answered(lab, step, before.answers[step.id], answer, (id) => id in before.runs)
+    const kept = this.#progress.firstAnswers?.[lab.id]?.[step.id]
+    const first = kept !== undefined && isAnswerTo(step, kept) ? kept : given.first
     return this.#set(lab, {
       ...before,
-      answers: { ...before.answers, [step.id]: given },
+      answers: { ...before.answers, [step.id]: { ...given, first } },
       passed: passes ? withStep(before.passed, step.id) : before.passed,
     })
   }
@@ -77,8 +100,12 @@ export class LabProgressStore {
     })
   }
 
+  /** Clears the progress, except for the first answers whose result the learner has seen. */
   reset(lab: Lab): LabProgress {
-    return this.#set(lab, nothingDone)
+    const { answers, runs } = this.of(lab.id)
+    const { firstAnswers } = this.#progress
+    const kept = { ...finalFirstAnswers(lab, answers, (id) => id in runs), ...firstAnswers?.[lab.id] }
+    return this.#set(lab, nothingDone, { firstAnswers: { ...firstAnswers, [lab.id]: kept } })
   }
 
   /** Takes each lab of the backup that has not been started here or has more passed steps. */
@@ -93,18 +120,31 @@ export class LabProgressStore {
       labs[id] = progress
       restored.push(id)
     }
-    this.#file.write({ labs, revisions })
-    this.#progress = { labs, revisions }
+    const firstAnswers = { ...backup.firstAnswers, ...this.#progress.firstAnswers }
+    const merged = { labs, revisions, ...(Object.keys(firstAnswers).length > 0 ? { firstAnswers } : {}) }
+    this.#file.write(merged)
+    this.#progress = merged
     return { restored, kept: Object.keys(backup.labs).filter((id) => !restored.includes(id)) }
   }
 
-  #set({ id, hash }: Lab, progress: LabProgress): LabProgress {
+  #set({ id, hash }: Lab, progress: LabProgress, more: Partial<AllProgress> = {}): LabProgress {
     const { labs, revisions } = this.#progress
-    const changed = { labs: { ...labs, [id]: progress }, revisions: { ...revisions, [id]: hash } }
+    const changed = {
+      ...this.#progress,
+      ...more,
+      labs: { ...labs, [id]: progress },
+      revisions: { ...revisions, [id]: hash },
+    }
     this.#file.write(changed)
     this.#progress = changed
     return progress
   }
+}
+
+/** A later revision of the lab may have removed the option, or changed the kind of the step. */
+function isAnswerTo(step: AskingStep, answer: LabAnswer | null): boolean {
+  if (answer === null) return true
+  return 'options' in step ? step.options.some(({ id }) => id === answer) : typeof answer === 'number'
 }
 
 /** The first version remembered the last answer only. */

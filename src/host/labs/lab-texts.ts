@@ -3,7 +3,10 @@ import { type Language, phrase, type Sentence } from '../../core/model/sentence.
 import { LabRefusal } from './lab-refusal.ts'
 
 /** Where a lab has texts for people; whatever else has such a name stands below one of the others. */
-const textKeys = ['title', 'belief', 'summary', 'keep', 'text', 'question', 'unit', 'hint', 'why', 'help']
+const textKeys = [
+  ...['title', 'subtitle', 'systemModel', 'belief', 'summary', 'keep', 'term', 'definition'],
+  ...['text', 'question', 'unit', 'hint', 'why', 'help'],
+]
 const otherKeys = ['experiment', 'yourWay', 'facts', 'where']
 
 type WrittenText = { readonly [L in Language]?: string }

@@ -1,18 +1,12 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { studentSetting } from '../../contract/api.ts'
-import { isPersonal } from '../../core/lab/for-student.ts'
 import type { Lab } from '../../core/lab/lab.ts'
-import { lab as host } from '../api/lab.ts'
-import { saveFile } from '../shell/file-dialog.ts'
 import { useNavigation } from '../shell/navigation.ts'
-import { useNotices } from '../shell/notices.ts'
-import { useSettings } from '../shell/settings.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useRunControl } from '../workbench/timeline/use-run-control.ts'
 import { useLabs } from './labs.ts'
-import Icon from '../kit/Icon.vue'
+import LabSubmitForm from './LabSubmitForm.vue'
 import Prose from '../kit/Prose.vue'
 
 /** What to keep of a lab, and where to go from it. */
@@ -21,37 +15,38 @@ const { t } = useI18n()
 const { language } = useSpeech()
 const labs = useLabs()
 const navigation = useNavigation()
-const notices = useNotices()
 const control = useRunControl()
-const settings = useSettings()
 
 const next = computed(() => {
   const rest = labs.cards.slice(labs.cards.findIndex(({ id }) => id === lab.id) + 1)
   return rest.find(({ progress, stepCount }) => progress.passed.length < stepCount) ?? null
 })
-const student = ref(settings.remembered(studentSetting, ''))
 
 function breakIt(): void {
   navigation.go({ view: 'workbench' })
   void control.run(lab.yourWay)
-}
-
-async function handIn(): Promise<void> {
-  try {
-    if (!isPersonal(lab)) await settings.remember(studentSetting, student.value.trim())
-    saveFile(await host().request('labs.handIn', lab.id, student.value.trim()))
-  } catch (problem) {
-    notices.complain(problem)
-  }
 }
 </script>
 
 <template>
   <div>
     <blockquote class="keep"><Prose :text="lab.keep[language]" /></blockquote>
+    <template v-if="lab.terms?.length">
+      <h2>{{ t('labs.terms') }}</h2>
+      <dl class="terms">
+        <template v-for="{ term, definition } in lab.terms" :key="term.en">
+          <dt>
+            {{ term[language] }}
+            <span v-if="term[language] !== term.en" class="soft" lang="en">({{ term.en }})</span>
+          </dt>
+          <dd>{{ definition[language] }}</dd>
+        </template>
+      </dl>
+    </template>
     <p v-for="one in lab.reading" :key="one.source" class="soft small">
       {{ one.title[language] }}, {{ one.source }}
     </p>
+    <LabSubmitForm :lab="lab" />
     <div class="ways">
       <button
         v-if="next"
@@ -63,22 +58,6 @@ async function handIn(): Promise<void> {
       </button>
       <button class="button" type="button" @click="breakIt">{{ t('labs.yourWay') }}</button>
     </div>
-    <details class="hand-in">
-      <summary>{{ t('labs.forTeacher') }}</summary>
-      <form class="form" @submit.prevent="handIn">
-        <label :for="`student-${lab.id}`">{{ t('labs.yourName') }}</label>
-        <input
-          :id="`student-${lab.id}`"
-          v-model="student"
-          class="name"
-          type="text"
-          maxlength="100"
-          required
-          :readonly="isPersonal(lab)"
-        />
-        <button class="button" type="submit"><Icon name="save" />{{ t('labs.handInLab') }}</button>
-      </form>
-    </details>
   </div>
 </template>
 
@@ -101,20 +80,18 @@ async function handIn(): Promise<void> {
   margin: 16px 0;
 }
 
-.hand-in summary {
-  cursor: pointer;
+.terms {
+  max-width: 68ch;
+  margin: 4px 0 12px;
+}
+
+.terms dt {
+  margin-top: 6px;
+  font-weight: 600;
+}
+
+.terms dd {
+  margin: 0;
   color: var(--text-soft);
-}
-
-.form {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 8px;
-  margin-top: 8px;
-}
-
-.name {
-  width: 180px;
 }
 </style>

@@ -26,9 +26,11 @@ const prediction = computed(() => {
 })
 const estimate = computed(() => {
   if (step.kind !== 'estimate' || typeof first.value !== 'number' || step.measured === undefined) return null
+  const { theoretical } = step
   const unit = step.unit[language.value]
   return {
-    isRight: isClose(step, first.value, step.measured),
+    isRight: isClose(step, first.value, theoretical ?? step.measured),
+    theory: theoretical === undefined ? null : `${shownNumber(theoretical)} ${unit}`,
     scale: guessScale(unit),
     marks: [
       { value: first.value, label: t('labs.you', { value: `${first.value} ${unit}` }), kind: 'guess' },
@@ -52,6 +54,7 @@ const isRight = computed(
       {{ t(isRight ? 'labs.predictionRight' : 'labs.predictionOther') }}
     </p>
     <GuessScale v-if="estimate" :scale="estimate.scale" :marks="estimate.marks" />
+    <p v-if="estimate?.theory" class="soft">{{ t('labs.theoretical', { value: estimate.theory }) }}</p>
     <template v-if="prediction">
       <p class="soft">{{ t('labs.youSaid', { text: prediction.chosen.text[language] }) }}</p>
       <Prose v-if="prediction.chosen.why" :text="prediction.chosen.why[language]" />

@@ -2,11 +2,13 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Lab, LabStep } from '../../core/lab/lab.ts'
+import { pendingSteps } from '../../core/lab/spoilers.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import Prose from '../kit/Prose.vue'
 import { useLabs } from './labs.ts'
 import LabEnd from './LabEnd.vue'
 import LabExpected from './LabExpected.vue'
+import LabSubmitForm from './LabSubmitForm.vue'
 
 /** What somebody expected beside what happened, why, and the one sentence to keep. */
 const { lab, step } = defineProps<{ lab: Lab; step: LabStep & { readonly kind: 'explanation' } }>()
@@ -15,6 +17,8 @@ const { language } = useSpeech()
 const labs = useLabs()
 
 const place = computed(() => lab.steps.findIndex(({ id }) => id === step.id))
+const isLast = computed(() => place.value === lab.steps.length - 1)
+const pending = computed(() => pendingSteps(lab, place.value, labs.progress))
 /** What was asked since the explanation before this one. */
 const asked = computed(() => {
   const before = lab.steps.slice(0, place.value)
@@ -32,7 +36,11 @@ const isFilled = computed(() => text.value === step.text[language.value])
 </script>
 
 <template>
-  <div>
+  <div v-if="pending.length > 0">
+    <p class="soft note">{{ t('labs.explanationLocked', { steps: pending.join(', ') }) }}</p>
+    <LabSubmitForm v-if="isLast" :lab="lab" />
+  </div>
+  <div v-else>
     <p v-if="!isFilled" class="soft note">{{ t('labs.noRun') }}</p>
     <p v-else-if="notPassed.length > 0" class="soft note">
       {{ t('labs.notPassed', { steps: notPassed.join(', ') }) }}
@@ -41,7 +49,7 @@ const isFilled = computed(() => text.value === step.text[language.value])
       <LabExpected v-if="one.kind === 'prediction' || one.kind === 'estimate'" :step="one" />
     </template>
     <Prose :text="text" />
-    <LabEnd v-if="place === lab.steps.length - 1" :lab="lab" />
+    <LabEnd v-if="isLast" :lab="lab" />
   </div>
 </template>
 

@@ -8,13 +8,15 @@ import { isPassed } from './labs.ts'
 import Hint from '../kit/Hint.vue'
 import StepMark from './StepMark.vue'
 
-/** A lab on the map. Pointing at it says which belief it removes. */
+/** A lab on the map. Its misconception would reveal the answers, so the tooltip names it only once the lab is passed. */
 const { card, number, isNext } = defineProps<{ card: LabCard; number: number; isNext: boolean }>()
 const { t } = useI18n()
 const { language } = useSpeech()
 const navigation = useNavigation()
 const about = computed(() =>
-  t('labs.removes', { belief: card.belief[language.value], minutes: card.minutes }),
+  isPassed(card)
+    ? t('labs.removes', { belief: card.belief[language.value], minutes: card.minutes })
+    : t('labs.preview', { summary: card.summary[language.value], minutes: card.minutes }),
 )
 const description = computed(() =>
   [t('labs.progress', { done: card.progress.passed.length, of: card.stepCount }), about.value].join('. '),
@@ -32,7 +34,10 @@ const description = computed(() =>
       @click="navigation.go({ view: 'lab', id: card.id })"
     >
       <StepMark :number="number" :state="isPassed(card) ? 'done' : isNext ? 'now' : 'open'" />
-      <span class="title">{{ card.title[language] }}</span>
+      <span class="title">
+        {{ card.title[language] }}
+        <span v-if="card.subtitle" class="subtitle soft small">{{ card.subtitle[language] }}</span>
+      </span>
     </button>
   </Hint>
 </template>
@@ -58,6 +63,11 @@ const description = computed(() =>
 .lab.next {
   background: var(--accent-ground);
   font-weight: 600;
+}
+
+.subtitle {
+  display: block;
+  font-weight: 400;
 }
 
 .passed .title {

@@ -2,8 +2,10 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { LabStep } from '../../core/lab/lab.ts'
+import { shuffledOptions } from '../../core/lab/spoilers.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useLabs } from './labs.ts'
+import { useOptionSeed } from './use-option-seed.ts'
 import { useNotices } from '../shell/notices.ts'
 import Icon from '../kit/Icon.vue'
 import Prose from '../kit/Prose.vue'
@@ -17,6 +19,8 @@ const { language } = useSpeech()
 const labs = useLabs()
 const notices = useNotices()
 
+const seed = useOptionSeed()
+const options = computed(() => shuffledOptions(step.options, `${seed} ${lab} ${step.id}`))
 const chosen = computed(() => labs.progress.answers[step.id]?.last ?? null)
 const isRight = computed(() => chosen.value === step.correct)
 /** A prediction is not judged yet: the explanation comes back to it. A question is. */
@@ -49,7 +53,7 @@ async function choose(option: string): Promise<void> {
     <Prose :text="step.question[language]" />
     <div class="options" role="radiogroup" :aria-label="t(`step.${step.kind}`)">
       <button
-        v-for="option in step.options"
+        v-for="option in options"
         :key="option.id"
         class="option"
         type="button"

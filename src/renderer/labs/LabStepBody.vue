@@ -42,6 +42,11 @@ const isOpen = computed(() => {
     <LabExperiment v-else-if="step.kind === 'experiment'" :lab="lab.id" :step="step" />
     <LabHistory v-else-if="step.kind === 'history'" :lab="lab.id" :step="step" />
     <LabExplanation v-else-if="step.kind === 'explanation'" :lab="lab" :step="step" />
+    <Prose
+      v-if="index === 0 && lab.systemModel"
+      class="model"
+      :text="`**${t('labs.systemModel')}**\n\n${lab.systemModel[language]}`"
+    />
     <button v-if="!isLast" class="button next" :class="{ primary: !isOpen }" type="button" @click="index++">
       {{ t('labs.next') }}
     </button>
@@ -51,6 +56,13 @@ const isOpen = computed(() => {
 <style scoped>
 .body {
   outline: none;
+}
+
+.model {
+  margin-top: 12px;
+  padding-left: 10px;
+  border-left: 3px solid var(--line-strong);
+  color: var(--text-soft);
 }
 
 .next {

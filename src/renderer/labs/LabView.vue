@@ -17,12 +17,14 @@ import { useSpeech } from '../shell/use-speech.ts'
 import { useReplay } from '../workbench/stores/replay.ts'
 import { useRunControl } from '../workbench/timeline/use-run-control.ts'
 import { useSession } from '../workbench/stores/session.ts'
+import { useStageView } from '../workbench/stage-views.ts'
 import { decisiveUs } from './decisive-moment.ts'
 import { useLabs } from './labs.ts'
 import Icon from '../kit/Icon.vue'
 import LabBench from './LabBench.vue'
 import LabName from './LabName.vue'
 import LabStepList from './LabStepList.vue'
+import StartOverButton from './StartOverButton.vue'
 
 /** A lab: its steps on the left, and beside them the cluster that they speak of. */
 const { id } = defineProps<{ id: string }>()
@@ -36,6 +38,7 @@ const notices = useNotices()
 const navigation = useNavigation()
 const control = useRunControl()
 const settings = useSettings()
+const stage = useStageView()
 const titleOf = useRunTitle()
 const columns = usePanes('lab', [34, 66])
 
@@ -73,6 +76,8 @@ async function said(work: () => Promise<unknown>): Promise<void> {
 
 onMounted(() =>
   said(async () => {
+    // The instructions refer to the nodes, whichever view the previous lab left open.
+    if (stage.face !== 'cluster') stage.show('cluster').catch(notices.complain)
     await labs.open(id)
     const isToDo = (one: { kind: string; id: string }): boolean =>
       one.kind !== 'story' && one.kind !== 'explanation' && !labs.progress.passed.includes(one.id)
@@ -85,16 +90,16 @@ onMounted(() =>
 
 watch(
   () => step.value?.id,
-  () => (step.value?.kind === 'explanation' ? showRunOf(step.value.about) : makeReady()),
+  () => (step.value?.kind === 'explanation' ? showRunOf(step.value.about, step.value.atMs) : makeReady()),
 )
 
 /** What is explained stands beside the text, at the moment that it is about. */
-async function showRunOf(experimentId: string): Promise<void> {
+async function showRunOf(experimentId: string, atMs?: number): Promise<void> {
   const run = labs.progress.runs[experimentId]
   makeReady()
   if (run === undefined) return
   await said(() => replay.open(run))
-  const atUs = decisiveUs(replay.faultEvents)
+  const atUs = atMs !== undefined ? atMs * 1000 : decisiveUs(replay.faultEvents)
   if (atUs !== null) replay.seek(atUs)
 }
 
@@ -121,10 +126,11 @@ async function reset(): Promise<void> {
         <button class="button quiet small back" type="button" @click="navigation.go({ view: 'labs' })">
           <Icon name="back" />{{ t('labs.back') }}
         </button>
-        <button class="button quiet small" type="button" @click="reset">{{ t('labs.reset') }}</button>
+        <StartOverButton @confirmed="reset" />
       </header>
       <p class="soft small">{{ about }}</p>
       <h1 class="title">{{ lab.title[language] }}</h1>
+      <p v-if="lab.subtitle" class="subtitle soft">{{ lab.subtitle[language] }}</p>
       <p v-if="lab.earlier" class="soft small">{{ t('labs.earlierRevision') }}</p>
       <LabName v-if="isNameless" @known="said(() => labs.open(id))" />
       <LabStepList v-else v-model="index" :lab="lab" />
@@ -171,6 +177,10 @@ async function reset(): Promise<void> {
   color: var(--text);
   font-size: 24px;
   line-height: 30px;
+}
+
+.subtitle {
+  margin: -12px 0 16px;
 }
 
 .taken {

@@ -34,6 +34,35 @@ describe('what a learner answered first', () => {
     expect(answer(store, prediction, 'all')).toEqual({ first: null, last: 'all' })
   })
 
+  test('survives starting over, a restart of the app and a backup', () => {
+    const store = new LabProgressStore(path)
+    answer(store, prediction, 'recent')
+    store.onChecked(bug, 'power-cut', 'run-1', true)
+    answer(store, question, 'quorum-is-half')
+    store.reset(bug)
+    store.reset(bug)
+    const restored = new LabProgressStore(join(scratchFolder(), 'other.json'))
+    restored.merge(store.all)
+    for (const later of [new LabProgressStore(path), restored]) {
+      expect(answer(later, prediction, 'all')).toEqual({ first: 'recent', last: 'all' })
+      expect(answer(later, question, 'keeps-log-in-memory')?.first).toBe('quorum-is-half')
+    }
+  })
+
+  test('is nothing when they saw the run and then started over', () => {
+    const store = new LabProgressStore(path)
+    store.onChecked(bug, 'power-cut', 'run-1', true)
+    store.reset(bug)
+    expect(answer(store, prediction, 'all')).toEqual({ first: null, last: 'all' })
+  })
+
+  test('is open again after starting over if nothing had been revealed', () => {
+    const store = new LabProgressStore(path)
+    answer(store, prediction, 'recent')
+    store.reset(bug)
+    expect(answer(store, prediction, 'all')).toEqual({ first: 'all', last: 'all' })
+  })
+
   test('stays at once where the lab says whether it is right', () => {
     const store = new LabProgressStore(path)
     answer(store, question, 'quorum-is-half')

@@ -32,6 +32,44 @@ describe('a lab check reads the recorded run', () => {
     expect(holds({ kind: 'fault', fault: 'crash', target: 'leader' }, former.run())).toBe(false)
   })
 
+  test('nodes count as down together only while their crashes overlap', () => {
+    const two = { kind: 'down', count: 2, minMs: 300 } as const
+    const crashes = (...spans: [node: string, fromMs: number, untilMs: number][]): LabRun => {
+      const story = new RunStory()
+      for (let ms = 0; ms <= 1000; ms += 100)
+        for (const [index, [node, fromMs, untilMs]] of spans.entries()) {
+          if (ms === fromMs) story.begins(ms, `f${index}`, 'crash', [node])
+          if (ms === untilMs) story.heals(ms, `f${index}`, 'crash', { nodeDownUs: 1 })
+        }
+      return story.run()
+    }
+    expect(holds(two, crashes(['n1', 100, 600], ['n2', 300, 900]))).toBe(true)
+    expect(holds(two, crashes(['n1', 100, 500], ['n2', 300, 900]))).toBe(false)
+    expect(holds(two, crashes(['n1', 100, 500], ['n2', 500, 900]))).toBe(false)
+    expect(holds(two, crashes(['n1', 100, 900], ['n1', 200, 900]))).toBe(false)
+    expect(holds(two, crashes(['n1', 100, 900], ['n2', 100, 900], ['n3', 800, 900]))).toBe(false)
+    expect(holds(two, crashes())).toBe(false)
+  })
+
+  test('background latency is not the main fault, and a check can name its fault', () => {
+    const faults = [{ kind: 'delay', links: 'all', meanMs: 5, jitterMs: 0, atMs: 0, untilMs: null }] as const
+    const run = new RunStory()
+      .begins(0, 'f1', 'delay', ['n1', 'n2'])
+      .serves(20, 25, 'n1')
+      .begins(100, 'f2', 'crash', ['n2'])
+      .serves(200, 205, 'n1')
+      .heals(300, 'f2', 'crash', { nodeDownUs: 1 })
+      .begins(400, 'f3', 'pause', ['n2'])
+      .heals(500, 'f3', 'pause', { nodeDownUs: 1 })
+      .serves(600, 605, 'n1')
+      .run([], { faults })
+    const during = (fault: 'fault' | 'delay' | 'pause', count: number): boolean =>
+      holds({ kind: 'measure', measure: 'operations', during: fault, min: count, max: count }, run)
+    expect([during('fault', 1), during('delay', 3), during('pause', 0)]).toEqual([true, true, true])
+    expect(holds({ kind: 'served-after-fault', fault: 'crash' }, run)).toBe(true)
+    expect(holds({ kind: 'served-after-fault', fault: 'pause' }, run)).toBe(false)
+  })
+
   test('fail-over wants another node to lead after the fault', () => {
     expect(holds({ kind: 'fail-over' }, leaderCrash().run())).toBe(true)
     const same = new RunStory().leads(10, 'n1', 1).begins(100, 'f1', 'crash', ['n1']).leads(400, 'n1', 2)

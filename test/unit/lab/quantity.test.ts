@@ -61,7 +61,7 @@ describe('a check over a number', () => {
     )
     expect(said({ ...ratio, max: 0.5 }, calm)).toMatch(/^\+/)
     const alone = evaluateChecks([ratio], story().run())
-    expect(speak(alone.items[0]!.sentence, 'en')).toContain('Submit the baseline run first.')
+    expect(speak(alone.items[0]!.sentence, 'en')).toContain('Check the baseline run first.')
   })
 
   test('gives the help of the lab to whoever missed it, and to nobody else', () => {

@@ -1,0 +1,21 @@
+import type { FaultSpan } from './evidence.ts'
+
+/** The largest number of nodes that were down at the same time, and the longest period for which that many were. */
+export function peakNodesDown(faults: readonly FaultSpan[]): { count: number; ms: number } {
+  const outages = faults.filter(({ kind }) => kind === 'crash' || kind === 'wipe')
+  const times = [...new Set(outages.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]))].sort(
+    (a, b) => a - b,
+  )
+  let peak = { count: 0, ms: 0 }
+  let period = { count: 0, fromUs: 0 }
+  for (const timeUs of times) {
+    const active = outages.filter(({ fromUs, untilUs }) => fromUs <= timeUs && timeUs < untilUs)
+    const count = new Set(active.flatMap(({ targets }) => targets)).size
+    if (count === period.count) continue
+    const ms = Math.round((timeUs - period.fromUs) / 1000)
+    const isPeak = period.count > peak.count || (period.count === peak.count && ms > peak.ms)
+    if (period.count > 0 && isPeak) peak = { count: period.count, ms }
+    period = { count, fromUs: timeUs }
+  }
+  return peak
+}

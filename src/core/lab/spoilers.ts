@@ -1,0 +1,25 @@
+/** Keeps a lab's presentation from revealing its answers. */
+import { hashOf } from '../base/hash.ts'
+import type { Lab, LabOption } from './lab.ts'
+
+/** The options in a pseudorandom order that depends only on the seed and their ids. */
+export function shuffledOptions(options: readonly LabOption[], seed: string): LabOption[] {
+  // A single round leaves the hashes of similar ids correlated.
+  const rank = ({ id }: LabOption): string => hashOf(hashOf(`${id} ${seed}`))
+  return [...options].sort((a, b) => (rank(a) < rank(b) ? -1 : 1))
+}
+
+/**
+ * The numbers of the steps before `index` that still need an answer or a run. A run need not pass, so that a learner who
+ * is stuck can read the explanation.
+ */
+export function pendingSteps(
+  { steps }: Pick<Lab, 'steps'>,
+  index: number,
+  { passed, runs }: { readonly passed: readonly string[]; readonly runs: object },
+): number[] {
+  return steps.slice(0, index).flatMap(({ kind, id }, position) => {
+    const isDone = kind === 'story' || kind === 'explanation' || passed.includes(id) || id in runs
+    return isDone ? [] : [position + 1]
+  })
+}

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { pendingSteps, shuffledOptions } from '../../../src/core/lab/spoilers.ts'
+import { findLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
+
+const lab = findLab(
+  readLabs((sentence) => expect.fail(sentence)),
+  'find-the-planted-bug',
+)
+const { options } = stepOf(lab, 'name-it', ['question'])
+
+test('every order of the options is about equally likely', () => {
+  const counts = new Map<string, number>()
+  for (let seed = 0; seed < 4800; seed++) {
+    const order = shuffledOptions(options, String(seed))
+      .map(({ id }) => id)
+      .join()
+    counts.set(order, (counts.get(order) ?? 0) + 1)
+  }
+  // Each of the 4! orders is expected 200 times, with a standard deviation of 14.
+  expect(counts.size).toBe(24)
+  for (const count of counts.values()) expect(Math.abs(count - 200)).toBeLessThan(56)
+})
+
+test('the order depends on the seed, not on the order in the file', () => {
+  expect(shuffledOptions(options.toReversed(), 'a')).toEqual(shuffledOptions(options, 'a'))
+})
+
+test('an explanation waits for every answer and run before it, but not for a run that passes', () => {
+  const pending = (passed: string[], runs: object): number[] => pendingSteps(lab, 4, { passed, runs })
+  expect(pending([], {})).toEqual([2, 3, 4])
+  expect(pending(['prediction'], { 'power-cut': 'failed-run' })).toEqual([4])
+  expect(pending(['prediction', 'name-it'], { 'power-cut': 'failed-run' })).toEqual([])
+})
