@@ -61,7 +61,7 @@ test('The leader dies: a run without a crash fails, one with a fail-over passes,
   await handIn(bench, true)
   await bench.button('labs.next').click()
   await expect(app.getByText(t('labs.predictionRight'))).toHaveCount(2)
-  const explained = new RegExp(`In your run ${leader} led and died .* ${next} led \\d+ ms later`)
+  const explained = new RegExp(`the leader ${leader} crashed .* ${next} was elected \\d+ ms later`)
   await expect(app.getByRole('main')).toContainText(explained)
   await expect(app.getByRole('main')).not.toContainText(/[{}]/)
 
@@ -73,9 +73,17 @@ test('The leader dies: a run without a crash fails, one with a fail-over passes,
   await expect(app.locator('[data-lab=leader-dies]')).toHaveAccessibleDescription(
     new RegExp(t('labs.progress', { done: 3, of: 3 })),
   )
+
+  await app.locator('[data-lab=leader-dies]').click()
+  await bench.button('labs.reset').click()
+  await bench.button('labs.resetCancel').click()
+  await expect(app.getByRole('main')).toContainText(explained)
+  await bench.button('labs.reset').click()
+  await bench.button('labs.resetConfirm').click()
+  await expect(app.locator('[data-step=story]')).toHaveAttribute('aria-current', 'step')
 })
 
-test('Cut off with the minority: a run without a cut fails, one that leaves the leader alone passes', async ({
+test('The leader in the minority: a run without a cut fails, one that leaves the leader alone passes', async ({
   app,
 }) => {
   const bench = await open(app, 'minority-cut-off', 'larger')
@@ -116,10 +124,14 @@ test('The bank without its coordinator: only a run whose participant is left in 
   await handIn(bench, true)
 })
 
-test('Find the planted bug: finishing before the power cut fails; after it the evidence names the bug', async ({
+test('Find the injected bug: finishing before the power cut fails; after it the evidence names the bug', async ({
   app,
 }) => {
   const bench = await open(app, 'find-the-planted-bug', 'all')
+  await app.locator('[data-step=explanation]').click()
+  await expect(app.getByRole('main')).toContainText(t('labs.explanationLocked', { steps: '3, 4' }))
+  await expect(app.getByRole('main')).not.toContainText('fsync')
+  await app.locator('[data-step=experiment]').click()
   // Nothing is waited for: on a busy machine the power cut would come first.
   await bench.button('bench.run').click()
   await handIn(bench, false)
@@ -135,7 +147,7 @@ test('Find the planted bug: finishing before the power cut fails; after it the e
   await app.locator('[data-option=keeps-log-in-memory]').click()
   await expect(app.getByRole('status')).toContainText(t('labs.right'))
   await bench.button('labs.next').click()
-  await expect(app.getByRole('main')).toContainText(/The planted mistake: Acknowledges entries/)
+  await expect(app.getByRole('main')).toContainText(/The injected bug: Acknowledged entries/)
 })
 
 test('Two proposers: the same settings fail again, a random wait passes, and both runs are told', async ({
@@ -146,7 +158,7 @@ test('Two proposers: the same settings fail again, a random wait passes, and bot
   await bench.button('labs.next').click()
   await letItEnd(bench, false)
   await expect(app.getByTestId('lab-result')).toContainText(
-    'What should a proposer do after it has lost a duel?',
+    'What should a proposer do after it is preempted?',
   )
 
   await app
@@ -154,8 +166,8 @@ test('Two proposers: the same settings fail again, a random wait passes, and bot
     .selectOption({ label: 'randomized backoff' })
   await letItEnd(bench, true)
   await bench.button('labs.next').click()
-  await expect(app.getByRole('main')).toContainText(/so does the other: \d+ times in your run/)
-  await expect(app.getByRole('main')).toContainText(/overtook each other \d+ times, .* it was \d+ times/)
+  await expect(app.getByRole('main')).toContainText(/That happened \d+ times in your first run/)
+  await expect(app.getByRole('main')).toContainText(/preempted \d+ times and .* it was \d+ times/)
 })
 
 test('The end of a lab: what to keep, the next one, and a file that the teacher can grade', async ({
@@ -177,12 +189,10 @@ test('The end of a lab: what to keep, the next one, and a file that the teacher 
   await app.getByRole('combobox', { name: 'Placement' }).selectOption({ label: 'consistent hashing (ring)' })
   await letItEnd(bench, true)
   await bench.button('labs.next').click()
-  await expect(
-    app.getByText('Choose the rule by what moves when the number of machines changes.'),
-  ).toBeVisible()
+  await expect(app.getByText('and consistent hashing about 1/n.')).toBeVisible()
   await expect(app.getByRole('button', { name: /^Next: You hold the lock/ })).toBeVisible()
 
-  await app.getByText(t('labs.forTeacher'), { exact: true }).click()
+  await expect(app.getByRole('term')).toContainText(['shard', 'consistent hashing'])
   await app.getByLabel(t('labs.yourName')).fill('Ada')
   const saved = app.waitForEvent('download')
   await bench.button('labs.handInLab').click()
@@ -260,8 +270,6 @@ test('A whole lab by keyboard alone: no step loses the place, and every key that
   await keyboard.press('ArrowRight')
   await expect(clock).not.toHaveText(shown!)
 
-  await goTo(app.getByText(t('labs.forTeacher'), { exact: true }))
-  await keyboard.press('Enter')
   await goTo(app.getByLabel(t('labs.yourName')))
   await keyboard.type('Ada')
   const saved = app.waitForEvent('download')

@@ -45,7 +45,9 @@ export const learners: {
   'no-answer': {
     forgetful: {
       right: {},
-      strays: [{ who: 'finishes while the links are quick', hands: watch(2), told: /slow for some seconds/ }],
+      strays: [
+        { who: 'finishes while the links are quick', hands: watch(2), told: /slow for several seconds/ },
+      ],
     },
     careful: {
       right: {},
@@ -66,13 +68,13 @@ export const learners: {
   'one-phase-more': {
     crash: {
       right: {},
-      strays: [{ who: 'finishes before the crash', hands: watch(3), told: /Leave the planned crashes/ }],
+      strays: [{ who: 'finishes before the crash', hands: watch(3), told: /Leave the scheduled faults/ }],
     },
     cut: {
       right: { hands: isolate('n1', 8, 3) },
       strays: [
-        { who: 'cuts off a participant', hands: isolate('n3', 2, 3), told: /Cut off n1, the coordinator/ },
-        { who: 'heals the cut at once', hands: isolate('n1', 2, 0.2), told: /ended alike on all nodes/ },
+        { who: 'cuts off a participant', hands: isolate('n3', 2, 3), told: /Isolate n1, the coordinator/ },
+        { who: 'heals the cut at once', hands: isolate('n1', 2, 0.2), told: /same outcome on all nodes/ },
       ],
     },
   },
@@ -80,13 +82,13 @@ export const learners: {
     duel: {
       right: {},
       strays: [
-        { who: 'finishes before the links are slow', hands: watch(0.9), told: /Leave the slow links/ },
+        { who: 'finishes before the links are slow', hands: watch(0.9), told: /Leave the scheduled faults/ },
       ],
     },
     truce: {
       right: { set: ({ config }) => ({ config: { ...config, backOff: 'random' } }) },
       strays: [
-        { who: 'changes nothing', told: /What should a proposer do after it has lost a duel/ },
+        { who: 'changes nothing', told: /What should a proposer do after it is preempted/ },
         {
           who: 'lets one node propose only',
           set: ({ config }) => ({ config: { ...config, proposers: 1 } }),
@@ -125,13 +127,20 @@ export const learners: {
         {
           who: 'crashes one after the other',
           hands: faultsOf(crash('n1', 2), crash('n2', 2)),
-          told: /down at the same time/,
+          told: /down at the same time: 1\. This step needs exactly 2/,
         },
       ],
     },
     five: {
       right: { hands: crashTwo },
-      strays: [{ who: 'crashes only one', hands: crashAFollower, told: /Two nodes must crash/ }],
+      strays: [
+        { who: 'crashes only one', hands: crashAFollower, told: /needs exactly 2/ },
+        {
+          who: 'crashes one node twice',
+          hands: faultsOf(crash('n1', 0.2), crash('n1', 0.2)),
+          told: /needs exactly 2/,
+        },
+      ],
     },
     halves: {
       right: { hands: cutOffTheLeader(1) },
@@ -143,7 +152,7 @@ export const learners: {
   'three-of-five-disks': {
     counted: {
       right: {},
-      strays: [{ who: 'finishes early', hands: watch(2), told: /Let the whole schedule happen/ }],
+      strays: [{ who: 'finishes early', hands: watch(2), told: /let the run end by itself/ }],
     },
     right: {
       right: {},
@@ -153,19 +162,34 @@ export const learners: {
           set: () => ({ mutant: 'commits-old-term-entries' }),
           told: /mutant is commits-old-term-entries/,
         },
+        {
+          who: 'finishes before the overwrite',
+          hands: watch(2.5),
+          told: /Log truncations \(n4, from = 23\): 0/,
+        },
+      ],
+    },
+    'no-op': {
+      right: {},
+      strays: [
+        {
+          who: 'finishes before n3 leads',
+          hands: watch(1.5),
+          told: /Commit index updates \(n3, index = 25, term = 4\): 0/,
+        },
       ],
     },
   },
   'new-disk': {
-    lucky: { right: {}, strays: [{ who: 'finishes early', hands: watch(2), told: /whole schedule/ }] },
-    unlucky: { right: {}, strays: [{ who: 'finishes early', hands: watch(4), told: /whole schedule/ }] },
+    lucky: { right: {}, strays: [{ who: 'finishes early', hands: watch(2), told: /end by itself/ }] },
+    unlucky: { right: {}, strays: [{ who: 'finishes early', hands: watch(4), told: /end by itself/ }] },
     guarded: {
       right: { set: () => ({ disk: { checks: 'ledger' } }) },
       strays: [
         {
           who: 'takes checksums',
           set: () => ({ disk: { checks: 'checksums' } }),
-          told: /Every checksum of a backup is right/,
+          told: /Every checksum of a backup is valid/,
         },
         {
           who: 'takes a mirror',
@@ -183,7 +207,7 @@ export const learners: {
     'your-choice': {
       right: { set: ({ config }) => ({ config: { ...config, mode: 'semi-synchronous' } }) },
       strays: [
-        { who: 'changes nothing', told: /Who must have a write before the client is told/ },
+        { who: 'changes nothing', told: /Which nodes must store a write/ },
         {
           who: 'takes the crash away',
           set: ({ config }) => ({ config: { ...config, mode: 'synchronous' }, faults: [] }),
@@ -195,11 +219,15 @@ export const learners: {
   'r-plus-w': {
     'stand-ins': {
       right: {},
-      strays: [{ who: 'finishes before the cut', hands: watch(1.5), told: /Leave the planned cut/ }],
+      strays: [{ who: 'finishes before the cut', hands: watch(1.5), told: /Leave the scheduled faults/ }],
     },
     strict: {
       right: { set: ({ config }) => ({ config: { ...config, sloppy: false } }) },
-      strays: [{ who: 'changes nothing', told: /two readers and two writers need not meet/ }],
+      strays: [{ who: 'changes nothing', told: /need not overlap/ }],
+    },
+    concurrent: {
+      right: {},
+      strays: [{ who: 'finishes before the inversion', hands: watch(1), told: /Linearizability held/ }],
     },
   },
   'one-machine-more': {
@@ -209,14 +237,18 @@ export const learners: {
     },
     better: {
       right: { set: ({ config }) => ({ config: { ...config, placement: 'ring' } }) },
-      strays: [{ who: 'changes nothing', told: /Which rule leaves the others where they are/ }],
+      strays: [{ who: 'changes nothing', told: /Which rule moves keys only to the new owner/ }],
     },
   },
   'holding-the-lock': {
     expires: {
       right: {},
       strays: [
-        { who: 'finishes before anybody stands still', hands: watch(0.7), told: /Leave the planned pauses/ },
+        {
+          who: 'finishes before anybody stands still',
+          hands: watch(0.7),
+          told: /Leave the scheduled faults/,
+        },
       ],
     },
     safe: {
@@ -234,7 +266,7 @@ export const learners: {
     storm: {
       right: {},
       strays: [
-        { who: 'finishes while the links are quick', hands: watch(2), told: /Leave the planned slow links/ },
+        { who: 'finishes while the links are quick', hands: watch(2), told: /Leave the scheduled faults/ },
       ],
     },
     calm: {
