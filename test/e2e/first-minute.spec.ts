@@ -36,7 +36,7 @@ test('One press starts a cluster whose leader dies; another takes over, and the 
   expect(report).toContain('Crash')
 })
 
-test('The keyboard alone starts a run, breaks and heals it, reads its story, and lets it go on otherwise', async ({
+test('The keyboard alone starts a run, breaks and heals it, reads its summary, and branches it', async ({
   app,
 }) => {
   const bench = new Workbench(app)
@@ -73,7 +73,8 @@ test('The keyboard alone starts a run, breaks and heals it, reads its story, and
   await app.keyboard.press(other.slice(1))
   await app.keyboard.press('Escape')
   await app.keyboard.press('c')
-  await expect(app.getByRole('button', { name: t('bench.pause'), exact: true })).toBeVisible()
+  await expect(app.getByText(/^Branch at [\d.]+ s$/)).toBeVisible()
+  await expect(bench.button('bench.play')).toBeVisible()
   await expect(bench.node(other)).toHaveAccessibleName(new RegExp(t('topology.crashed')))
   await app.keyboard.press('e')
   await expect(story.getByRole('button').first()).toBeVisible()
