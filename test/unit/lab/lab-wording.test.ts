@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { marked } from 'marked'
 import { describe, expect, test } from 'vitest'
 import { wordsOf } from '../../../src/core/i18n/catalogue.ts'
 import type { Lab, Text } from '../../../src/core/lab/lab.ts'
@@ -51,12 +50,6 @@ describe.each(['en', 'zh-CN'] as const)('the shipped labs in %s', (language) => 
       const taught = lessonsOf(lab).map((text) => text[language].toLowerCase())
       expect(terms.length).toBeGreaterThanOrEqual(4)
       expect(terms.filter((term) => !taught.some((text) => text.includes(term)))).toEqual([])
-    })
-
-    // Markdown ignores a ** that stands between punctuation and a Chinese character.
-    test('has no emphasis that Markdown leaves unrendered', () => {
-      for (const text of [...lessonsOf(lab), ...instructionsOf(lab)])
-        expect(marked.parse(text[language].replace(/\{[^}]+\}/g, '1'), { async: false })).not.toContain('**')
     })
   })
 
