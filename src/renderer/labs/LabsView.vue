@@ -118,7 +118,7 @@ async function openFile(): Promise<void> {
 .labs {
   display: grid;
   flex: 1;
-  grid-template-columns: repeat(auto-fill, minmax(200px, 1fr));
+  grid-template-columns: repeat(auto-fill, minmax(260px, 1fr));
   gap: 4px 8px;
 }
 </style>
