@@ -13,6 +13,7 @@ export const storyWords: Words = {
     'story.had.refused': 'An operator command was refused',
     'story.had.crash.all': 'Every node crashed',
     'story.had.split': 'The network was partitioned',
+    'story.had.noMessage': 'A link fault affected no message',
     'story.had.nobody': 'A fault hit no node',
     'story.nothingLost': 'no acknowledged write was lost',
     'story.noLossDetected': 'no lost write was detected',
@@ -73,6 +74,8 @@ export const storyWords: Words = {
     'story.answered.nobody': 'None of {count} operations succeeded.',
     'story.outages': '{count} outages of {time} in total',
     'story.outage.nobodyLed': 'Availability was {share} %, with {outages} until there was a leader again.',
+    'story.outage.noCoordinator':
+      'Availability was {share} %, with {outages} until a coordinator was running again.',
     'story.outage.tooFew': 'Availability was {share} %, with {outages} while no quorum was up.',
     'story.outage.inDoubt': 'Availability was {share} %, with {outages} while transactions were in doubt.',
     'story.outage.late':
@@ -98,6 +101,7 @@ export const storyWords: Words = {
     'story.had.refused': '一条运维命令被拒绝',
     'story.had.crash.all': '所有节点崩溃',
     'story.had.split': '网络发生分区',
+    'story.had.noMessage': '链路故障没有影响任何消息',
     'story.had.nobody': '故障没有影响任何节点',
     'story.nothingLost': '已确认的写入没有丢失',
     'story.noLossDetected': '未检测到写入丢失',
@@ -158,6 +162,7 @@ export const storyWords: Words = {
     'story.answered.nobody': '{count} 个操作没有一个成功。',
     'story.outages': '中断 {count} 次，共 {time}',
     'story.outage.nobodyLed': '可用性为 {share} %；等待领导者期间{outages}。',
+    'story.outage.noCoordinator': '可用性为 {share} %；等待协调者期间{outages}。',
     'story.outage.tooFew': '可用性为 {share} %；缺少法定人数期间{outages}。',
     'story.outage.inDoubt': '可用性为 {share} %；事务未决期间{outages}。',
     'story.outage.late': '可用性为 {share} %；因响应超过 {deadline} 的时限而{outages}。',

@@ -1,3 +1,4 @@
+import { kindNamed } from '../fault/kinds/index.ts'
 import { linkConditions } from '../model/link-condition.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Card } from '../protocol/contract.ts'
@@ -31,11 +32,14 @@ function faultClauses({ troubles, experiment, story, measures }: AnalysedRun): r
   const refused = new Set(
     measures?.faults.flatMap(({ fault, inert, refusals }) => (inert && refusals?.length ? [fault] : [])),
   )
-  const clauses = troubles.map((trouble) =>
-    trouble.events.every(({ fault }) => refused.has(fault))
-      ? sentence('story.had.refused')
-      : troubleClause(trouble, experiment.nodes),
-  )
+  const inert = new Set(measures?.faults.flatMap((one) => (one.inert ? [one.fault] : [])))
+  const clauses = troubles.map((trouble) => {
+    if (trouble.events.every(({ fault }) => refused.has(fault))) return sentence('story.had.refused')
+    const isOnLinks = kindNamed(trouble.kind)?.group === 'network' && trouble.kind !== 'partition'
+    if (isOnLinks && trouble.events.every(({ fault }) => inert.has(fault)))
+      return sentence('story.had.noMessage')
+    return troubleClause(trouble, experiment.nodes)
+  })
   const [fault] = clauses
   if (fault === undefined) {
     const count = story.filter((event) => event.kind === 'intervened' && event.isVain !== true).length

@@ -1,5 +1,6 @@
 import type { Downtime, Measures } from '../measure/measures.ts'
 import type { NodeId } from '../model/identity.ts'
+import { isRoleNote } from '../model/note.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Card, Cluster } from '../protocol/contract.ts'
 import { blockagesOf } from '../trace/blockages.ts'
@@ -16,7 +17,7 @@ export interface Outage {
   readonly reason: Reason
 }
 
-type Reason = 'nobodyLed' | 'tooFew' | 'inDoubt' | 'late' | 'unnamed'
+type Reason = 'nobodyLed' | 'noCoordinator' | 'tooFew' | 'inDoubt' | 'late' | 'unnamed'
 
 /** Looking for a common cause reads the events once per outage. */
 const explainedMax = 20
@@ -66,7 +67,8 @@ function reasonOf(run: MeasuredRun, outage: Downtime): Reason {
   )
     return 'tooFew'
   const next = hasStableLeader(card) && !outage.isOpen ? nextLeader(story, middleUs) : null
-  if (next !== null && next.timeUs <= outage.untilUs) return 'nobodyLed'
+  if (next !== null && next.timeUs <= outage.untilUs)
+    return isRoleNote(next.note) && next.note.role.endsWith('.coordinator') ? 'noCoordinator' : 'nobodyLed'
   return 2 * sum(stalls.map(lengthUs)) < lengthUs(outage) ? 'late' : 'unnamed'
 }
 

@@ -65,6 +65,19 @@ describe('A run is told', () => {
     ])
   })
 
+  test('without claiming an effect for a link fault that had none', async () => {
+    const loss = (probability: number) =>
+      ran(short('raft', { faults: [{ kind: 'loss', links: 'all', probability, atMs: 500, untilMs: 550 }] }))
+    expect(headline(storyOf(await loss(1e-9)))).toMatch(/^A link fault affected no message/)
+    expect(headline(storyOf(await loss(1)))).toMatch(/^The network dropped/)
+  })
+
+  test('with a coordinator, not a leader, in two-phase commit', async () => {
+    const faults = [{ kind: 'crash', target: 'coordinator', atMs: 1000, untilMs: 2000 }] as const
+    const { lines } = storyOf(await ran(short('two-phase-commit', { faults, durationSeconds: 4 })))
+    expect(sayWhole(lines.at(-1)!, 'en')).toMatch(/until a coordinator was running again\.$/)
+  })
+
   test('when a write is lost: where a rule first broke, and what a client read', async () => {
     const run = await preset('lost-write')
     const story = storyOf(run)
