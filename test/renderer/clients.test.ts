@@ -29,6 +29,15 @@ test('Each client says what it asked last, and how long it waits or waited', () 
   expect(rows).toEqual(['c1 read x → 7 12 ms', 'c2 read x waiting 0.50 s', 'c3'])
 })
 
+test('A counter is not mistaken for the client of the same name', () => {
+  onLab()
+  const counters = experiment({ workload: { ...workload, kind: 'counter' } })
+  const events = trace(asks('c2', 100, { f: 'read', key: 'c1' }), answers('c2', 112, 7))
+  useSession().see(frame({ state: state({ experiment: counters }), events }))
+  const list = mounted(ClientList, { dock: clientDock(3, 5, 960, 316) })
+  expect(list.findAll('.what')[1]!.text()).toBe('read counter c1 → 7')
+})
+
 test('More than nine clients are one row that says how many wait', () => {
   onLab()
   const many = experiment({ workload: { ...workload, clients: 64 } })

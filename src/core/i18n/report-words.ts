@@ -10,7 +10,7 @@ export const reportWords: Words = {
     'report.short.notRequired': 'not required',
     'label.unsafe': 'unsafe settings',
     'label.beyond': 'beyond the fault model',
-    'label.busy': 'overloaded machine',
+    'label.busy': 'host overloaded',
     'label.busyDetail':
       'Nodes waited up to {seconds} s for a CPU, so machine load may have caused timeouts and elections.',
     'label.tooFewNodes': 'The protocol needs at least {min} nodes, but this run has {nodes}.',

@@ -87,7 +87,7 @@ const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>
         <strong class="mono">{{ lane.id }}</strong>
         <span class="words">
           <span class="role" :style="lane.colour">{{ lane.role }}</span>
-          <span v-if="!isTight" class="epoch mono">{{ lane.epoch }}</span>
+          <span v-if="!isTight" class="epoch">{{ lane.epoch }}</span>
         </span>
       </button>
       <ol class="hidden-text">
@@ -145,7 +145,7 @@ const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>
   left: 4px;
   display: flex;
   align-items: center;
-  gap: 8px;
+  gap: 4px;
   height: 32px;
   padding: 0 0 0 12px;
   border: 0;

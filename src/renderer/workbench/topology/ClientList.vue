@@ -33,7 +33,12 @@ const isOver = computed(() => bench.mode === 'session' && bench.phase === 'done'
 const waitUs = (one: Asked): number => (one.answer === null && !isOver.value ? bench.nowUs - one.sinceUs : 0)
 const rows = computed<readonly Row[]>(() => {
   const byClient = new Map(asked.value.map((one) => [one.client, one]))
-  return clients.value.map((client) => rowOf(client, byClient.get(client)))
+  return clients.value.map((client) => {
+    const row = rowOf(client, byClient.get(client))
+    // Counters are named c1, c2, …, like the clients beside them.
+    const isCounter = bench.experiment.workload.kind === 'counter'
+    return isCounter ? { ...row, what: row.what.replace(/ (c\d+)\b/, ' counter $1') } : row
+  })
 })
 const together = computed(() => {
   const waits = asked.value.map(waitUs).filter((us) => us > patienceUs)
