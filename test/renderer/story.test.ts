@@ -12,6 +12,7 @@ import { useNavigation } from '../../src/renderer/shell/navigation.ts'
 import StoryView from '../../src/renderer/workbench/story/StoryView.vue'
 import StoryHead from '../../src/renderer/workbench/story/StoryHead.vue'
 import CaptionLines from '../../src/renderer/workbench/topology/CaptionLines.vue'
+import { useDraft } from '../../src/renderer/experiment/draft.ts'
 import { useReplay } from '../../src/renderer/workbench/stores/replay.ts'
 import { useSelection } from '../../src/renderer/workbench/stores/selection.ts'
 import { useSession } from '../../src/renderer/workbench/stores/session.ts'
@@ -27,6 +28,14 @@ test('a run that broke off says why', () => {
   onLab()
   useSession().see(frame({ state: state({ phase: 'failed', problem: 'The disk is full.' }) }))
   expect(mounted(CaptionLines).text()).toBe('The run failedThe disk is full.')
+})
+
+test('the preview of an invalid draft does not ask to click Run', () => {
+  onLab()
+  expect(mounted(CaptionLines).text()).toContain('Click Run')
+  const draft = useDraft()
+  draft.load({ ...draft.experiment, nodes: 0 })
+  expect(mounted(CaptionLines).text()).toMatch(/^The experiment cannot run yet/)
 })
 
 test('a run in which a node stopped by itself has not broken off', () => {

@@ -9,6 +9,7 @@ import { useSpeech } from '../../shell/use-speech.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 import Icon from '../../kit/Icon.vue'
+import TermText from '../../kit/TermText.vue'
 import InspectorDatabase from './InspectorDatabase.vue'
 import InspectorLog from './InspectorLog.vue'
 import InspectorMessages from './InspectorMessages.vue'
@@ -44,7 +45,7 @@ const epoch = computed(() => {
     <header class="panel-head">
       <strong class="mono">{{ node }}</strong>
       <span class="role" :style="{ color: `var(--${lookToken(look)})` }" :title="role">{{ role }}</span>
-      <span v-if="epoch !== ''" class="epoch">· {{ epoch }}</span>
+      <span v-if="epoch !== ''" class="epoch">· <TermText :text="epoch" /></span>
       <button
         class="button quiet narrow close"
         type="button"

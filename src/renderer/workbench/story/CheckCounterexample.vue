@@ -13,6 +13,7 @@ import { useWitness } from '../../runs/use-witness.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
+import TermText from '../../kit/TermText.vue'
 import WitnessBars from '../../analysis/WitnessBars.vue'
 
 /** One verdict with everything that it rests on. */
@@ -43,7 +44,7 @@ const definition = computed(() =>
 <template>
   <section class="shown" :class="toneOf(verdict)">
     <h3 class="answer" :class="toneOf(verdict)">
-      {{ speech.say(verdictStatement(verdict, bench.protocol)) }}
+      <TermText :text="speech.say(verdictStatement(verdict, bench.protocol))" />
     </h3>
     <ul v-if="told.length > 0" class="told">
       <li v-for="operation in told" :key="operation.index">

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { livenessOf } from '../../../core/experiment/budget/liveness.ts'
 import { verdictLabel } from '../../../core/i18n/verdict-text.ts'
+import TermText from '../../kit/TermText.vue'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 
@@ -18,7 +19,7 @@ const verdict = computed(() => {
 
 <template>
   <p v-if="verdict !== null" class="liveness" data-testid="liveness" :data-answer="verdict.answer">
-    <strong>{{ say(verdictLabel(verdict, null)) }}</strong>
+    <strong><TermText :text="say(verdictLabel(verdict, null))" /></strong>
     <span class="soft">{{ say(verdict.sentence) }}</span>
   </p>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { summaryText } from '../../../core/narrative/summary-text.ts'
+import TermText from '../../kit/TermText.vue'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { useStory } from './story.ts'
 
@@ -15,6 +16,6 @@ const lines = computed(() => summary.value?.lines.join(language.value === 'zh-CN
 <template>
   <div aria-live="polite" data-testid="story-head">
     <strong :title="headline">{{ headline }}</strong>
-    <span class="soft lines">{{ lines }}</span>
+    <span class="soft lines"><TermText :text="lines ?? ''" /></span>
   </div>
 </template>

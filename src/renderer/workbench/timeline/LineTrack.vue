@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import Term from '../../kit/Term.vue'
 import { linePaths, numberText, type Track } from './line-track.ts'
 import type { Span } from './time-view.ts'
 
@@ -25,7 +26,7 @@ const readouts = computed(() =>
 <template>
   <figure class="track-row" :aria-label="track.sentence">
     <figcaption class="caption" :title="track.sentence">
-      <span class="name">{{ track.title }}</span>
+      <span class="name" title=""><Term :name="track.id">{{ track.title }}</Term></span>
       <span
         v-for="readout in readouts"
         :key="readout.label"
@@ -83,5 +84,10 @@ const readouts = computed(() =>
   font-size: 10px;
   line-height: 12px;
   pointer-events: none;
+}
+
+/* The underline would be part of the exported image. */
+.name :deep(.term) {
+  border-bottom: 0;
 }
 </style>

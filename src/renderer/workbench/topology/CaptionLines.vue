@@ -2,6 +2,8 @@
 import { computed, onBeforeUnmount, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { toldOf } from '../../../core/narrative/caption.ts'
+import { useEditor } from '../../experiment/editor.ts'
+import TermText from '../../kit/TermText.vue'
 import { indexAfter } from '../../kit/index-after.ts'
 import { useNavigation } from '../../shell/navigation.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
@@ -16,12 +18,14 @@ const bench = useWorkbench()
 const navigation = useNavigation()
 const underWay = useInFlight()
 const session = useSession()
+const editor = useEditor()
 
 /** Nobody can read faster, and what comes meanwhile is in the list of events. A caption that has become false does not wait. */
 const restMs = 1_500
 
 /** Why the run broke off; a node that stops by itself is news like any other. */
 const problem = computed(() => (bench.phase === 'failed' ? (session.state?.problem ?? null) : null))
+const isInvalid = computed(() => editor.problems.length + Object.keys(editor.rejected).length > 0)
 const told = computed(() => {
   if (bench.mode === 'empty' || bench.protocol === null || bench.nodes.length === 0) return null
   const story = bench.story.slice(0, indexAfter(bench.story, bench.nowUs))
@@ -79,8 +83,12 @@ onBeforeUnmount(() => clearTimeout(waiting))
       <span class="soft whole">{{ problem }}</span>
     </template>
     <template v-else-if="told !== null">
-      <strong>{{ happened }}</strong>
-      <span class="soft" :title="advice">{{ advice }}</span>
+      <strong><TermText :text="happened ?? ''" /></strong>
+      <span class="soft" :title="advice"><TermText :text="advice" /></span>
+    </template>
+    <template v-else-if="bench.mode === 'empty' && isInvalid">
+      <strong>{{ t('told.invalid') }}</strong>
+      <span class="soft">{{ t('told.correct') }}</span>
     </template>
     <template v-else>
       <strong>{{
