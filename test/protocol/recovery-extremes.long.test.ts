@@ -8,6 +8,7 @@ import { isReadOnly } from '../../src/core/model/operation.ts'
 import { completeConfig, type Config, type Protocol } from '../../src/core/protocol/contract.ts'
 import { Simulation } from '../../src/core/simulator/simulation.ts'
 import { clientPolicyDefaults } from '../../src/core/workload/policy/client-policy.ts'
+import { isSoak } from '../soak.ts'
 
 /** A protocol, its node count, the nodes that it must serve without, and the settings to try. */
 const cases: readonly (readonly [string, number, readonly NodeId[], readonly Config[]])[] = [
@@ -132,7 +133,7 @@ describe.each(cases)('%s with %i nodes recovers within its bound', (id, nodes, d
     const file = { name: id, protocol: id, nodes, config, workload, recording: 'light' } as const
     const setup = { ...runSetup(completedExperiment(file, protocol)), durationUs: 4000 * limitMs }
     // View changes among 13 replicas are expensive to simulate.
-    for (let seed = 1; seed <= (nodes > 9 ? 1 : 4); seed++) {
+    for (let seed = 1; seed <= (nodes > 9 || !isSoak ? 1 : 4); seed++) {
       const under =
         (faults: readonly Fault[]): Simulate =>
         (onEvent) =>
