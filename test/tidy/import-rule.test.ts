@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { cycleOffences, importOffences, loadOffences } from './import-rule.ts'
-import { importTable, notForThePage } from './import-table.ts'
+import { importTable, loadableByRenderer } from './import-table.ts'
 import { filesBelow } from './repository.ts'
 
 const files = filesBelow('src', '.ts', '.vue')
@@ -13,8 +13,8 @@ test('imports between zones point one way', () => {
   expect(cycleOffences(files)).toEqual([])
 })
 
-test('the page loads neither machines nor judges', () => {
-  expect(loadOffences(files, 'src/renderer/', notForThePage)).toEqual([])
+test('the renderer loads neither protocol code nor checkers', () => {
+  expect(loadOffences(files, 'src/renderer/', loadableByRenderer)).toEqual([])
 })
 
 test('what is loaded on the way is found, what is only a type is not', () => {
@@ -24,8 +24,18 @@ test('what is loaded on the way is found, what is only a type is not', () => {
     { path: 'src/renderer/c.ts', text: "import type { Raft } from '../core/protocol/raft/state.ts'" },
     { path: 'src/core/protocol/raft/machine.ts', text: '' },
   ]
-  expect(loadOffences(way, 'src/renderer/', notForThePage)).toEqual([
+  expect(loadOffences(way, 'src/renderer/', loadableByRenderer)).toEqual([
     'src/renderer/ must not load src/core/protocol/raft/machine.ts <- src/core/i18n/b.ts <- src/renderer/a.ts',
+  ])
+})
+
+test('a protocol file with a new name is refused until it is listed', () => {
+  const sources = [
+    { path: 'src/renderer/a.ts', text: "import { elect } from '../core/protocol/zab/discovery.ts'" },
+    { path: 'src/renderer/b.ts', text: "import { card } from '../core/protocol/zab/card.ts'" },
+  ]
+  expect(loadOffences(sources, 'src/renderer/', loadableByRenderer)).toEqual([
+    'src/renderer/ must not load src/core/protocol/zab/discovery.ts <- src/renderer/a.ts',
   ])
 })
 
@@ -40,7 +50,10 @@ test.each([
   ['src/core/protocol/sharded-commit/step.ts', "import { lastIndex } from '../raft/state.ts'"],
   ['src/core/protocol/sharded-commit/step.ts', "import { paxos } from '../paxos/machine.ts'"],
   ['src/core/protocol/raft/step.ts', "import { refuse } from '../atomic-commitment/votes.ts'"],
-  ['src/core/protocol/atomic-commitment/votes.ts', "import { abort } from '../two-phase-commit/change.ts'"],
+  [
+    'src/core/protocol/atomic-commitment/votes.ts',
+    "import { abort } from '../two-phase-commit/termination.ts'",
+  ],
   ['src/contract/api.ts', "import { check } from '../core/check/check.ts'"],
   ['src/contract/api.ts', "import { type Check, check } from '../core/check/check.ts'"],
   ['src/host/lab.ts', "import { app } from 'electron'"],

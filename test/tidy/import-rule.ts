@@ -36,12 +36,17 @@ export function cycleOffences(files: readonly SourceText[]): string[] {
   return ring === undefined ? [] : [`zones import each other in a ring: ${ring.join(' -> ')}`]
 }
 
-/** Files that a folder loads although it must not, each with the way to it, as sentences; types are not loaded. */
+/** Files that `folder` loads although `loadable` does not list them, each with its import chain. Type imports do not count. */
 export function loadOffences(
   files: readonly SourceText[],
   folder: string,
-  forbidden: readonly RegExp[],
+  loadable: Readonly<Record<string, readonly RegExp[]>>,
 ): string[] {
+  const isForbidden = (path: string): boolean =>
+    Object.entries(loadable).some(
+      ([prefix, allowed]) =>
+        path.startsWith(prefix) && !allowed.some((one) => one.test(path.slice(prefix.length))),
+    )
   const loads = new Map<string, string[]>(files.map(({ path }) => [path, []]))
   for (const { from, specifier, typesOnly } of files.flatMap(importsOf))
     if (isOurs(specifier) && !typesOnly) loads.get(from)!.push(resolved(from, specifier))
@@ -50,7 +55,7 @@ export function loadOffences(
   )
   const offences: string[] = []
   for (const [path, way] of ways) {
-    if (forbidden.some((one) => one.test(path))) offences.push(`${folder} must not load ${way}`)
+    if (isForbidden(path)) offences.push(`${folder} must not load ${way}`)
     else for (const next of loads.get(path) ?? []) if (!ways.has(next)) ways.set(next, `${next} <- ${way}`)
   }
   return offences

@@ -51,17 +51,21 @@ export const commonGround: Readonly<Record<string, readonly string[]>> = {
 }
 
 /**
- * What the page must not load, however long the way to it: it shows what others have run and judged. Of a protocol it
- * needs the card, of the judges their names and words.
+ * Folders from which the renderer may load, directly or indirectly, only the files that match. It displays results
+ * and never runs a protocol or a checker, so it needs their cards, names and text, but not their code.
  */
-export const notForThePage: readonly RegExp[] = [
-  /^src\/core\/(simulator|campaign)\//,
-  /^src\/core\/debug\/explore\/(?!words\.ts$)/,
-  /^src\/core\/check\/(?!.*(words|check-names|anomaly|isolation-level|linearization-points)\.ts$)/,
-  /^src\/core\/protocol\/registry\.ts$/,
-  /^src\/core\/protocol\/[^/]+\/(machine|step|normal|read|change|recovery|durability|invariants|describe|mutants)\.ts$/,
-  /^src\/core\/protocol\/atomic-commitment\/(?!(membership|words|invariant-words)\.ts$)/,
-]
+export const loadableByRenderer: Readonly<Record<string, readonly RegExp[]>> = {
+  'src/core/simulator/': [],
+  'src/core/campaign/': [],
+  'src/core/debug/explore/': [/^words\.ts$/],
+  'src/core/check/': [/(words|check-names|anomaly|isolation-level|linearization-points)\.ts$/],
+  'src/core/protocol/': [
+    /^(cards|contract|nested)\.ts$/,
+    /^[^/]+\/(card|words|invariant-words|membership)\.ts$/,
+    /^(?!atomic-commitment\/)[^/]+\/(messages|state)\.ts$/,
+    /^sharding\/placement\.ts$/,
+  ],
+}
 
 /**
  * Who may import whom. A zone is a folder of src/, and in src/core/ a folder below it. What is not written here

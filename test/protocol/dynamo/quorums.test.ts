@@ -3,7 +3,7 @@ import { distinctOwners, placeOf, ringOf } from '../../../src/core/model/hash-ri
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import { completeConfig } from '../../../src/core/protocol/contract.ts'
 import { dynamo } from '../../../src/core/protocol/dynamo/machine.ts'
-import { activeList } from '../../../src/core/protocol/dynamo/membership.ts'
+import { activeList } from '../../../src/core/protocol/dynamo/preference-list.ts'
 import { Script } from './script.ts'
 
 const strict = { N: 3, R: 2, W: 2, sloppy: false }

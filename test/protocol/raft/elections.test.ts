@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { NodeId } from '../../../src/core/model/identity.ts'
 import { diskWith, disksWith, electionUs, entry, RaftCluster } from './raft-cluster.ts'
-import { becomeCandidate, becomeLeader, becomePreCandidate } from '../../../src/core/protocol/raft/change.ts'
+import {
+  becomeCandidate,
+  becomeLeader,
+  becomePreCandidate,
+} from '../../../src/core/protocol/raft/election.ts'
 
 /** Brings n1 of three into a role at term 1, with nothing on its way. */
 function inRole(role: string, config = {}): RaftCluster {

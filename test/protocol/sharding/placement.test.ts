@@ -10,7 +10,7 @@ import {
   textbookOwner,
   type Method,
   type Placement,
-} from '../../../src/core/protocol/sharding/membership.ts'
+} from '../../../src/core/protocol/sharding/placement.ts'
 import { rulesOf } from '../../../src/core/protocol/sharding/mutants.ts'
 
 const owners = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i + 1}`)

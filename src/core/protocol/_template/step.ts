@@ -2,7 +2,7 @@ import { unreachable } from '../../base/unreachable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { Input } from '../../model/input.ts'
 import type { TemplateMessage } from './messages.ts'
-import { onRequested } from './normal.ts'
+import { onRequested } from './requests.ts'
 import { onStarted } from './recovery.ts'
 import type { TemplateNode } from './state.ts'
 

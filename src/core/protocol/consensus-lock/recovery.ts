@@ -6,7 +6,7 @@ import { completeConfig, type NodeContext } from '../contract.ts'
 import { raft, raftOver } from '../raft/machine.ts'
 import { lockGroupOf, raftConfig, resourceOf } from './membership.ts'
 import { rulesOf, type Rules } from './mutants.ts'
-import { apply } from './normal.ts'
+import { apply } from './lock-service.ts'
 import { nested, settingsOf, type LockCommand, type LockData, type LockNode, type Session } from './state.ts'
 
 /** A node with that disk: what it is follows from its place among the nodes. */

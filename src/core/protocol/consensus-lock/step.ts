@@ -16,11 +16,11 @@ import {
   onResourceWritten,
   onRetryTimer,
   onWish,
-} from './change.ts'
+} from './worker.ts'
 import { workersOf } from './membership.ts'
 import type { LockMessage } from './messages.ts'
-import { onAsk, onResult, propose } from './normal.ts'
-import { onRead, onWrite } from './read.ts'
+import { onAsk, onResult, propose } from './lock-service.ts'
+import { onRead, onWrite } from './resource.ts'
 import {
   dataOf,
   nested,

@@ -25,7 +25,7 @@ import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
 import { traceRules, type See } from '../trace-rules.ts'
 import { diskCopies, hintNamed } from './durability.ts'
 import type { DynamoMessage, DynamoNote, MessageOf } from './messages.ts'
-import { requestId } from './normal.ts'
+import { requestId } from './coordinator.ts'
 
 const { invariant, violation } = traceRules('dynamo', 'broken')
 

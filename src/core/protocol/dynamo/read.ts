@@ -12,7 +12,7 @@ import {
 import type { NodeId } from '../../model/identity.ts'
 import type { Reply } from '../../model/operation.ts'
 import { keep } from './durability.ts'
-import { keeps, slotsOf } from './membership.ts'
+import { keeps, slotsOf } from './preference-list.ts'
 import type { MessageOf } from './messages.ts'
 import {
   answerers,
@@ -23,7 +23,7 @@ import {
   countAnswered,
   endWork,
   requestId,
-} from './normal.ts'
+} from './coordinator.ts'
 import { note, send, versionsAt, type Asker, type DynamoNode, type Work } from './state.ts'
 
 /** Begins a read; a `write` without context begins so too, because it needs one (DYN-11). */

@@ -15,7 +15,7 @@ import {
 } from '../../model/version-vector.ts'
 import type { NodeContext } from '../contract.ts'
 import { hintNamed, keep, keepHint, siblingsOnDisk } from './durability.ts'
-import { keeps } from './membership.ts'
+import { keeps } from './preference-list.ts'
 import type { MessageOf } from './messages.ts'
 import { rulesOf } from './mutants.ts'
 import {

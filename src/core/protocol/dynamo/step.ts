@@ -2,10 +2,10 @@ import { unreachable } from '../../base/unreachable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { wallTime, type Input } from '../../model/input.ts'
-import { onForwardLate, onHandoffTime, onWorkLate } from './change.ts'
-import { heardFrom } from './membership.ts'
+import { onForwardLate, onHandoffTime, onWorkLate } from './hinted-handoff.ts'
+import { heardFrom } from './preference-list.ts'
 import type { DynamoMessage } from './messages.ts'
-import { onAnswer, onForward, onRequested, onStore, onStored } from './normal.ts'
+import { onAnswer, onForward, onRequested, onStore, onStored } from './coordinator.ts'
 import { onGet, onGot } from './read.ts'
 import {
   onAntiEntropyTime,

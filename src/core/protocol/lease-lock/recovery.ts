@@ -4,7 +4,7 @@ import { layoutOf } from './membership.ts'
 import type { Cell, Lease } from './messages.ts'
 import { rulesOf } from './mutants.ts'
 import { note, settingsOf, type LeaseLockNode } from './state.ts'
-import { onLeaseOver } from './change.ts'
+import { onLeaseOver } from './lock-store.ts'
 
 export function create({ self, nodes, config, mutant }: NodeContext, disk: DiskImage): LeaseLockNode {
   const layout = layoutOf(nodes, config['replicatedStore'] === true)

@@ -2,10 +2,10 @@ import { createDetector, type DetectorInput } from '../../detect/detector.ts'
 import { incarnationOn } from '../../detect/incarnation-row.ts'
 import type { DiskImage } from '../../model/durable.ts'
 import type { NodeContext } from '../contract.ts'
-import { becomeMember } from './change.ts'
+import { becomeMember } from './roles.ts'
 import { peersOf } from './membership.ts'
 import { rulesOf } from './mutants.ts'
-import { detect } from './normal.ts'
+import { detect } from './detection.ts'
 import { settingsOf, type MembershipNode } from './state.ts'
 
 /** A node with that disk. Opinions are not kept: a new life begins by believing that everybody is alive (MEM-1). */

@@ -3,7 +3,7 @@ import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
 import { execute } from '../../model/store.ts'
 import { compareBallots, type MessageOf, type PaxosMessage } from './messages.ts'
-import { answer } from './normal.ts'
+import { answer } from './replication.ts'
 import { isAlone, sendEarly, type Effects, type Leadership, type PaxosState } from './state.ts'
 
 /**

@@ -8,11 +8,11 @@ import type { AdminCommand } from '../../model/input.ts'
 import { restoreSessions, sessionsSnapshot } from '../../model/session.ts'
 import { restoreStore, storeFor, storeSnapshot } from '../../model/store.ts'
 import type { NodeContext } from '../contract.ts'
-import { armSuspicion, leadWhenPromised, tellRole } from './change.ts'
+import { armSuspicion, leadWhenPromised, tellRole } from './election.ts'
 import { snapshotSlotOf } from './durability.ts'
 import { sameCommand, type Ballot, type Command, type MessageOf, type Vote, type VoteId } from './messages.ts'
 import { rulesOf, type Rules } from './mutants.ts'
-import { answer, executeChosen, flush, propose } from './normal.ts'
+import { answer, executeChosen, flush, propose } from './replication.ts'
 import {
   acceptorRow,
   note,

@@ -11,9 +11,9 @@ import {
   onPreVoteGranted,
   onPromise,
   onSuspectTimer,
-} from './change.ts'
+} from './election.ts'
 import type { DoneTag, PaxosMessage } from './messages.ts'
-import { onAccept, onAccepted, onPersistedVotes, onRequest } from './normal.ts'
+import { onAccept, onAccepted, onPersistedVotes, onRequest } from './replication.ts'
 import { onHeartbeatAck } from './read.ts'
 import {
   endRepairWhenWhole,

@@ -12,7 +12,7 @@ import { countOf, descends, mergeVectors, type VersionVector } from '../../model
 import type { Violation } from '../../model/verdict.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { Invariant } from '../../trace/invariant.ts'
-import { dotOfWritten, type Copy, type Data } from './change.ts'
+import { dotOfWritten, type Copy, type Data } from './merge.ts'
 import type { Intent, MultiPrimaryNote, NoteOf } from './messages.ts'
 
 /** One update as its maker announced it. */

@@ -5,7 +5,7 @@ import type { PnCounter } from '../../model/crdt/pn-counter.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { roleNotes, type NoteTableOf, type RoleNote } from '../../model/note.ts'
 import type { VersionVector } from '../../model/version-vector.ts'
-import type { Copy } from './change.ts'
+import type { Copy } from './merge.ts'
 import { nodeOf } from './membership.ts'
 
 /**

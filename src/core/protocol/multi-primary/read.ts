@@ -5,7 +5,7 @@ import { versionsOf } from '../../model/crdt/mv-register.ts'
 import { elementsOf } from '../../model/crdt/or-set.ts'
 import { counterValue } from '../../model/crdt/pn-counter.ts'
 import type { Operation } from '../../model/operation.ts'
-import type { Data } from './change.ts'
+import type { Data } from './merge.ts'
 
 /** What a node answers from its own copy, without asking anybody (MMP-1). */
 export function readCopy(data: Data, operation: Operation): Json {

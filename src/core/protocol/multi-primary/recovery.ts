@@ -3,11 +3,11 @@ import { row } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { countOf, descends, mergeVectors, type VersionVector } from '../../model/version-vector.ts'
 import type { NodeContext } from '../contract.ts'
-import { becomePrimary, mergeCopies, type Copy } from './change.ts'
+import { becomePrimary, mergeCopies, type Copy } from './merge.ts'
 import { peersOf } from './membership.ts'
 import type { Actor, MultiPrimaryMessage } from './messages.ts'
 import { rulesOf } from './mutants.ts'
-import { carryOutWaiting, copyOf, learnClock, replaceCopy } from './normal.ts'
+import { carryOutWaiting, copyOf, learnClock, replaceCopy } from './replication.ts'
 import { copyWrites, note, send, settingsOf, dataKind, type MultiPrimaryNode } from './state.ts'
 
 type MessageOf<T extends MultiPrimaryMessage['type']> = MultiPrimaryMessage & { readonly type: T }

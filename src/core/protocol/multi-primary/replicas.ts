@@ -3,7 +3,7 @@ import { versionsOf } from '../../model/crdt/mv-register.ts'
 import { durableRows } from '../../trace/durable-rows.ts'
 import type { ReplicaListener, ReplicaModel, ReplicaVersion } from '../../trace/replica-model.ts'
 import type { ReplicaSetup } from '../contract.ts'
-import type { Copy } from './change.ts'
+import type { Copy } from './merge.ts'
 import { valueOf } from './read.ts'
 
 /** Every node is a replica; its state is the durable value of each key, or all its siblings. */

@@ -6,7 +6,7 @@ import type { NodeId } from '../../model/identity.ts'
 import type { WorkloadId } from '../../model/operation.ts'
 import type { VersionVector } from '../../model/version-vector.ts'
 import type { Config } from '../contract.ts'
-import type { Copy, Data } from './change.ts'
+import type { Copy, Data } from './merge.ts'
 import type { Actor, MultiPrimaryMessage, MultiPrimaryNote, Update } from './messages.ts'
 import type { Rules } from './mutants.ts'
 

@@ -3,7 +3,7 @@ import type { Effect } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { wallTime, type Input } from '../../model/input.ts'
 import type { MultiPrimaryMessage } from './messages.ts'
-import { onRequested, onUpdate } from './normal.ts'
+import { onRequested, onUpdate } from './replication.ts'
 import { onDigest, onGossipTime, onStarted, onState } from './recovery.ts'
 import type { MultiPrimaryNode } from './state.ts'
 

@@ -1,6 +1,6 @@
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { MessageOf } from './messages.ts'
-import { answer, learn } from './normal.ts'
+import { answer, learn } from './acceptor.ts'
 import { reply, send, type PaxosNode } from './state.ts'
 
 /** Decrees in one answer to a Pull at most. */

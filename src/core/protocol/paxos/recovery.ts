@@ -1,7 +1,7 @@
 import type { Json } from '../../base/json.ts'
 import { rowsByIndex, type DiskImage } from '../../model/durable.ts'
 import type { NodeContext } from '../contract.ts'
-import { tellRole } from './change.ts'
+import { tellRole } from './proposer.ts'
 import { rolesOf } from './membership.ts'
 import type { Decided } from './messages.ts'
 import { rulesOf } from './mutants.ts'

@@ -5,7 +5,7 @@ import type { NodeId } from '../../model/identity.ts'
 import { restoreSessions, sessionsSnapshot } from '../../model/session.ts'
 import { restoreStore, storeFor, storeSnapshot } from '../../model/store.ts'
 import type { NodeContext } from '../contract.ts'
-import { provesOrdered, provesPrepared, provesStable, tellRole, viewChangeNow } from './change.ts'
+import { provesOrdered, provesPrepared, provesStable, tellRole, viewChangeNow } from './view-change.ts'
 import {
   stateDigest,
   type Checkpoint,
@@ -27,7 +27,7 @@ import {
   orderNext,
   orderWaiting,
   tryPrepared,
-} from './normal.ts'
+} from './normal-case.ts'
 import {
   entryAt,
   faultsOf,

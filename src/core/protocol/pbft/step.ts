@@ -1,10 +1,10 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
-import { onNewView, onNewViewTimer, onRequestTimer, onViewChange } from './change.ts'
+import { onNewView, onNewViewTimer, onRequestTimer, onViewChange } from './view-change.ts'
 import { onCommand } from './membership.ts'
 import { isSigned, type DoneTag, type PbftMessage } from './messages.ts'
-import { onCommit, onForward, onPersisted, onPrepare, onPrePrepare, onRequest } from './normal.ts'
+import { onCommit, onForward, onPersisted, onPrepare, onPrePrepare, onRequest } from './normal-case.ts'
 import {
   onCheckpoint,
   onRepairRequest,

@@ -14,7 +14,7 @@ import type {
   RecordName,
   View,
 } from './messages.ts'
-import { withRecord } from './normal.ts'
+import { withRecord } from './replication.ts'
 import { epochAt, isAhead, type Mode } from './state.ts'
 
 /** What every server holds, as far as the trace tells: which records, in which view. */

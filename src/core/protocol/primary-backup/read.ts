@@ -1,7 +1,7 @@
 import type { ClientId } from '../../model/identity.ts'
 import type { Operation } from '../../model/operation.ts'
 import { execute } from '../../model/store.ts'
-import { awaitBackups, sendRecords } from './normal.ts'
+import { awaitBackups, sendRecords } from './replication.ts'
 import { roundsPerLife, type Server } from './state.ts'
 
 /**

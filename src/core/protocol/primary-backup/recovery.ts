@@ -5,11 +5,11 @@ import type { NodeId } from '../../model/identity.ts'
 import { applyOnce, restoreSessions, sessionsSnapshot } from '../../model/session.ts'
 import { restoreStore, storeFor, storeSnapshot } from '../../model/store.ts'
 import type { NodeContext } from '../contract.ts'
-import { becomePrimary, enterView, follow, ping } from './change.ts'
+import { becomePrimary, enterView, follow, ping } from './view-change.ts'
 import { isViewService, viewServiceOf } from './membership.ts'
 import type { LogHistory, LogRecord, MessageOf, StateCopy, View } from './messages.ts'
 import { rulesOf, type Rules } from './mutants.ts'
-import { becomeInitialised, withRecord } from './normal.ts'
+import { becomeInitialised, withRecord } from './replication.ts'
 import {
   epochAt,
   isAhead,

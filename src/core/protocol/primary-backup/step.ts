@@ -1,10 +1,10 @@
 import { unreachable } from '../../base/unreachable.ts'
 import type { Effect } from '../../model/effect.ts'
 import type { Input } from '../../model/input.ts'
-import { onPromote, onView, ping } from './change.ts'
+import { onPromote, onView, ping } from './view-change.ts'
 import { onCheck, onPing } from './membership.ts'
 import type { PrimaryBackupMessage } from './messages.ts'
-import { onBeat, onReplicate, onReplicated, onRequested } from './normal.ts'
+import { onBeat, onReplicate, onReplicated, onRequested } from './replication.ts'
 import {
   collectIfNeeded,
   fetchState,

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { LogRow, NodeView } from '../../model/node-view.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
-import { isFirst } from './change.ts'
+import { isFirst } from './subscription.ts'
 import { publisherOf } from './membership.ts'
 import type { Copy, PubSubNode } from './state.ts'
 

@@ -2,12 +2,12 @@
 import type { DiskImage } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { NodeContext } from '../contract.ts'
-import { onRenew, takeRole } from './change.ts'
+import { onRenew, takeRole } from './subscription.ts'
 import { entriesOf } from './durability.ts'
 import { publisherOf, publishersOf } from './membership.ts'
 import type { MessageOf } from './messages.ts'
 import { rulesOf } from './mutants.ts'
-import { acknowledge, apply } from './normal.ts'
+import { acknowledge, apply } from './delivery.ts'
 import { copyOf, note, publicationOf, send, sendNow, settingsOf, type PubSubNode } from './state.ts'
 
 /** Entries that one message carries at most. */

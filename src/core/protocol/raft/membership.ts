@@ -1,8 +1,8 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { AdminCommand } from '../../model/input.ts'
-import { abortTransfer, becomeFollower } from './change.ts'
+import { abortTransfer, becomeFollower } from './election.ts'
 import type { RefusalReason } from './messages.ts'
-import { appendAsLeader, replicateTo } from './normal.ts'
+import { appendAsLeader, replicateTo } from './replication.ts'
 import {
   hasCommittedInTerm,
   isJoint,

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../model/identity.ts'
 import { configurationOf, quorumValue } from './membership.ts'
 import type { MessageOf } from './messages.ts'
-import { broadcastHeartbeat, redirect } from './normal.ts'
+import { broadcastHeartbeat, redirect } from './replication.ts'
 import {
   hasCommittedInTerm,
   note,

@@ -6,11 +6,11 @@ import { restoreSessions, sessionsSnapshot } from '../../model/session.ts'
 import type { StateMachine } from '../../model/state-machine.ts'
 import type { Store } from '../../model/store.ts'
 import type { Config, NodeContext } from '../contract.ts'
-import { armElectionTimer, becomeFollower } from './change.ts'
+import { armElectionTimer, becomeFollower } from './election.ts'
 import { configurationAt, hasQuorum, initialConfiguration } from './membership.ts'
 import type { MessageOf } from './messages.ts'
 import { rulesOf, type Rules } from './mutants.ts'
-import { commitTo, entriesPerMessageMax, onMatch, truncate } from './normal.ts'
+import { commitTo, entriesPerMessageMax, onMatch, truncate } from './replication.ts'
 import { releaseFollowerReads } from './read.ts'
 import {
   cancelTimer,

@@ -14,7 +14,7 @@ import {
   onTransferCommand,
   onTransferTimer,
   onVoteResponse,
-} from './change.ts'
+} from './election.ts'
 import { onMembershipCommand } from './membership.ts'
 import type { RaftMessage } from './messages.ts'
 import {
@@ -25,7 +25,7 @@ import {
   onHeartbeatTimer,
   onOwnAppendDurable,
   onRequested,
-} from './normal.ts'
+} from './replication.ts'
 import { onReadIndex, onReadIndexResponse } from './read.ts'
 import {
   onInstallResponse,

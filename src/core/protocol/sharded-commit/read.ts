@@ -5,7 +5,7 @@
  */
 import { questionOperation } from '../nested.ts'
 import { shardNames } from './membership.ts'
-import { open, sendDecision } from './normal.ts'
+import { open, sendDecision } from './commit.ts'
 import {
   cancelTimer,
   feed,

@@ -9,7 +9,7 @@ import type { Group } from '../nested.ts'
 import { raft, raftOver } from '../raft/machine.ts'
 import { accountsOf, groupsOf, raftConfig, coordinatorName } from './membership.ts'
 import { rulesOf } from './mutants.ts'
-import { applyToCoordinator, applyToShard } from './normal.ts'
+import { applyToCoordinator, applyToShard } from './commit.ts'
 import {
   asJson,
   nested,

@@ -6,7 +6,7 @@ import type { Effect } from '../../model/effect.ts'
 import type { Input } from '../../model/input.ts'
 import type { Operation } from '../../model/operation.ts'
 import type { GroupDone, GroupReply } from '../nested.ts'
-import { onAgain, onRetry, onVotesLate, otherLeader, watchLeadership } from './change.ts'
+import { onAgain, onRetry, onVotesLate, otherLeader, watchLeadership } from './failover.ts'
 import { addressee, leaderOf, learnLeader, passOn, tryNextMember, coordinatorName } from './membership.ts'
 import type { BetweenGroups, ShardedMessage } from './messages.ts'
 import {
@@ -20,7 +20,7 @@ import {
   onVote,
   vote,
   voteAhead,
-} from './normal.ts'
+} from './commit.ts'
 import { onConfirmed } from './read.ts'
 import { onStarted } from './recovery.ts'
 import { roleOf } from './describe.ts'

@@ -1,7 +1,7 @@
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
-import { methods } from './membership.ts'
+import { methods } from './placement.ts'
 import type { ShardingMessage } from './messages.ts'
 import { tables } from './state.ts'
 import { explain, words } from './words.ts'

@@ -4,7 +4,7 @@ import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { Violation } from '../../model/verdict.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
-import { lookupHash, modMovement } from './membership.ts'
+import { lookupHash, modMovement } from './placement.ts'
 import type { NoteOf, ShardingNote } from './messages.ts'
 
 type See = (note: ShardingNote, node: NodeId, event: TraceEvent) => Sentence | null

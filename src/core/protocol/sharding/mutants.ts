@@ -1,7 +1,7 @@
 import { pointAt } from '../../model/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { ruleTable, type Mistake } from '../rule-table.ts'
-import { rebalanced, rightLookup, type LookupRules } from './membership.ts'
+import { rebalanced, rightLookup, type LookupRules } from './placement.ts'
 import type { KeyRecord } from './messages.ts'
 
 /** The decisions on which the promises rest. A mutant is the right value with one of them replaced. */

@@ -1,11 +1,11 @@
 import { row, rowsByIndex, type DiskImage } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { NodeContext } from '../contract.ts'
-import { configure } from './change.ts'
-import { mayMove } from './membership.ts'
+import { configure } from './reconfiguration.ts'
+import { mayMove } from './placement.ts'
 import type { Bundle, Configuration, KeyRecord, MessageOf } from './messages.ts'
 import { rulesOf } from './mutants.ts'
-import { resume } from './normal.ts'
+import { resume } from './requests.ts'
 import {
   controllerOf,
   note,

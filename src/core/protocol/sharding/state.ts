@@ -5,7 +5,7 @@ import type { Effect } from '../../model/effect.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
 import type { Config } from '../contract.ts'
-import { ownerIn, placementOf, type Method, type Placement } from './membership.ts'
+import { ownerIn, placementOf, type Method, type Placement } from './placement.ts'
 import type { Bundle, Configuration, KeyRecord, Report, ShardingMessage, ShardingNote } from './messages.ts'
 import type { Rules } from './mutants.ts'
 

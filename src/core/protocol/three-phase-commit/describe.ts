@@ -1,7 +1,7 @@
 import type { NodeView } from '../../model/node-view.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import { coordinatorView, doubtsOf, participantView } from '../atomic-commitment/view.ts'
-import { isRecovering } from './change.ts'
+import { isRecovering } from './termination.ts'
 import { othersOf, recordOf } from './membership.ts'
 import type { Coordinator, Participant, ThreePhaseState } from './state.ts'
 

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../model/identity.ts'
 import { takeValues } from '../atomic-commitment/readings.ts'
 import type { MessageOf } from './messages.ts'
-import { askToCommit } from './normal.ts'
+import { askToCommit } from './commit.ts'
 import type { Coordinator } from './state.ts'
 
 /** All participants have told their balances: now they vote on having held their locks since. */

@@ -7,11 +7,11 @@ import { beginLife, newCoordinator, newParticipant, rowsInOrder } from '../atomi
 import { sendNow, setTimer, type CommitRecord } from '../atomic-commitment/state.ts'
 import { restored, tellDecision } from '../atomic-commitment/transactions.ts'
 import type { NodeContext } from '../contract.ts'
-import { byTermination, isRecovering, noteBlocked, terminate } from './change.ts'
+import { byTermination, isRecovering, noteBlocked, terminate } from './termination.ts'
 import { othersOf, recordOf } from './membership.ts'
 import type { Grounds, Stage, ThreePhaseMessage } from './messages.ts'
 import { rulesOf } from './mutants.ts'
-import { decideHere, sendCommit, sendPreCommit } from './normal.ts'
+import { decideHere, sendCommit, sendPreCommit } from './commit.ts'
 import {
   dialect,
   doubtOf,

@@ -27,7 +27,7 @@ import {
   onStateReport,
   onStateRequest,
   onVotesLate,
-} from './change.ts'
+} from './termination.ts'
 import type { ThreePhaseMessage } from './messages.ts'
 import {
   begin,
@@ -41,7 +41,7 @@ import {
   onPreparedSafe,
   onVote,
   preCommit,
-} from './normal.ts'
+} from './commit.ts'
 import { onValues } from './read.ts'
 import { onAskLater, onCoordinatorBack, onStarted } from './recovery.ts'
 import type { Coordinator, DoneTag, Participant, ThreePhaseState, Transaction } from './state.ts'

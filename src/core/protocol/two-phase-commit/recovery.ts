@@ -5,9 +5,9 @@ import { beginLife, newCoordinator, newParticipant, rowsInOrder } from '../atomi
 import type { CommitRecord } from '../atomic-commitment/state.ts'
 import { restored, tellDecision } from '../atomic-commitment/transactions.ts'
 import type { NodeContext } from '../contract.ts'
-import { onDoubt } from './change.ts'
+import { onDoubt } from './termination.ts'
 import { rulesOf } from './mutants.ts'
-import { abortHere, sendCommit } from './normal.ts'
+import { abortHere, sendCommit } from './commit.ts'
 import { dialect, settingsOf, type Coordinator, type Participant, type TwoPhaseState } from './state.ts'
 
 /** What the coordinator's log does not hold was aborted; what it holds is committed and not yet ended. */

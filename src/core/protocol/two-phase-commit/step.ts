@@ -22,9 +22,9 @@ import {
   onOutcome,
   onPeerInquiry,
   onVotesLate,
-} from './change.ts'
+} from './termination.ts'
 import type { TwoPhaseMessage } from './messages.ts'
-import { begin, commit, onAck, onCommitSafe, onDecision, onPreparedSafe, onVote } from './normal.ts'
+import { begin, commit, onAck, onCommitSafe, onDecision, onPreparedSafe, onVote } from './commit.ts'
 import { onValues } from './read.ts'
 import { onStarted } from './recovery.ts'
 import type { Coordinator, DoneTag, Participant, TwoPhaseState } from './state.ts'

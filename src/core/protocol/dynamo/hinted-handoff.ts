@@ -2,9 +2,9 @@
 import type { NodeId } from '../../model/identity.ts'
 import { dotText } from '../../model/dotted-versions.ts'
 import { dropHint, hintKey } from './durability.ts'
-import { doubt, substitute } from './membership.ts'
+import { doubt, substitute } from './preference-list.ts'
 import type { MessageOf } from './messages.ts'
-import { answer, askSubstitute, endWork } from './normal.ts'
+import { answer, askSubstitute, endWork } from './coordinator.ts'
 import { repair } from './read.ts'
 import { note, send, setTimer, type DynamoNode, type Work } from './state.ts'
 

@@ -9,7 +9,7 @@ import { note, sendNow, setTimer } from '../atomic-commitment/state.ts'
 import { forget, sendAbort, tryAgain, type Verdict } from '../atomic-commitment/transactions.ts'
 import { refuseWaiting } from '../atomic-commitment/votes.ts'
 import type { MessageOf } from './messages.ts'
-import { abortHere, answerUnknown, commitHere, onDecision, sendCommit } from './normal.ts'
+import { abortHere, answerUnknown, commitHere, onDecision, sendCommit } from './commit.ts'
 import type { Coordinator, Participant } from './state.ts'
 
 /** TPC-6: a vote is missing. */

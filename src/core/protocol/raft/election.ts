@@ -11,7 +11,7 @@ import {
   track,
 } from './membership.ts'
 import type { MessageOf, RaftMessage, TermReason } from './messages.ts'
-import { appendAsLeader, replicateTo } from './normal.ts'
+import { appendAsLeader, replicateTo } from './replication.ts'
 import { sendReadersAway } from './read.ts'
 import {
   cancelTimer,

@@ -26,7 +26,7 @@ import {
   type Verdict,
 } from '../atomic-commitment/transactions.ts'
 import { close, drop, isActive, settle, voteYes } from '../atomic-commitment/votes.ts'
-import { awaitWord, followToStage, isRecovering, reportTo, tell } from './change.ts'
+import { awaitWord, followToStage, isRecovering, reportTo, tell } from './termination.ts'
 import { recordOf } from './membership.ts'
 import type { Grounds, MessageOf, SiteState } from './messages.ts'
 import { majorityOf } from './mutants.ts'

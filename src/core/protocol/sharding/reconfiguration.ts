@@ -1,8 +1,8 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { AdminCommand } from '../../model/input.ts'
-import { lookupHash, mayMove, sampleOf } from './membership.ts'
+import { lookupHash, mayMove, sampleOf } from './placement.ts'
 import type { Bundle, Configuration, KeyRecord, MessageOf, NoteOf, Report } from './messages.ts'
-import { resume } from './normal.ts'
+import { resume } from './requests.ts'
 import { ask, isComplete, offer, storeEarlyBundles } from './recovery.ts'
 import {
   controllerOf,

@@ -7,7 +7,7 @@ import {
   type MessageOf,
   type ReportedVote,
 } from './messages.ts'
-import { flush, learnFromProposer, propose, resendLost } from './normal.ts'
+import { flush, learnFromProposer, propose, resendLost } from './replication.ts'
 import { beginRound, sendReadersAway, silentPeer } from './read.ts'
 import { askForChosen, askForRepair, clearLog } from './recovery.ts'
 import {

@@ -4,9 +4,9 @@ import { mergeSiblings, siblingsText, writeOver } from '../../model/dotted-versi
 import type { NodeId } from '../../model/identity.ts'
 import { isReadOnly, type Operation, type Reply } from '../../model/operation.ts'
 import { emptyVector, type VersionVector } from '../../model/version-vector.ts'
-import { onHandedOff } from './change.ts'
+import { onHandedOff } from './hinted-handoff.ts'
 import { hintKey, keep, keepHint } from './durability.ts'
-import { coordinatorFor, keeps, slotsOf } from './membership.ts'
+import { coordinatorFor, keeps, slotsOf } from './preference-list.ts'
 import type { MessageOf } from './messages.ts'
 import { beginRead } from './read.ts'
 import {

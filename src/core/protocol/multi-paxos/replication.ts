@@ -4,7 +4,7 @@ import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
 import { isReadOnly, type Reply } from '../../model/operation.ts'
 import { applyOnce } from '../../model/session.ts'
-import { followBallot } from './change.ts'
+import { followBallot } from './election.ts'
 import {
   compareBallots,
   sameCommand,

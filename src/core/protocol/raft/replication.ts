@@ -1,7 +1,7 @@
 import type { DurableWrite } from '../../model/durable.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
-import { continueTransfer } from './change.ts'
+import { continueTransfer } from './election.ts'
 import {
   adoptConfiguration,
   configurationAt,

@@ -8,7 +8,7 @@ import {
   type PrePrepare,
   type ViewChange,
 } from './messages.ts'
-import { accept, armRequestTimer, orderWaiting, sendPrepare, tryPrepared } from './normal.ts'
+import { accept, armRequestTimer, orderWaiting, sendPrepare, tryPrepared } from './normal-case.ts'
 import {
   isPrimary,
   logWrite,

@@ -1,7 +1,7 @@
 import type { Json } from '../../base/json.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'
-import { becomeProposer, beginPhaseTwo, hear, onNack, preempt, tellRole } from './change.ts'
+import { becomeProposer, beginPhaseTwo, hear, onNack, preempt, tellRole } from './proposer.ts'
 import { compareBallots, sameVote, type Ballot, type MessageOf } from './messages.ts'
 import { onRead } from './read.ts'
 import {

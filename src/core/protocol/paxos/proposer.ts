@@ -1,7 +1,7 @@
 import type { Json } from '../../base/json.ts'
 import type { ClientId } from '../../model/identity.ts'
 import { compareBallots, type Ballot, type MessageOf } from './messages.ts'
-import { onAccept, onPrepare } from './normal.ts'
+import { onAccept, onPrepare } from './acceptor.ts'
 import {
   ballotNumber,
   doublingsMax,

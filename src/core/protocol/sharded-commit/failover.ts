@@ -4,7 +4,7 @@ import type { NodeId } from '../../model/identity.ts'
 import type { Txid } from '../../model/transaction-name.ts'
 import { termLed } from '../raft/machine.ts'
 import { isCoordinatorPart, sendToGroup, tryNextMember, coordinatorName } from './membership.ts'
-import { askToPrepare, commit, giveUp, isProposed, propose, sendDecision } from './normal.ts'
+import { askToPrepare, commit, giveUp, isProposed, propose, sendDecision } from './commit.ts'
 import {
   coordinatorDataOf,
   dataOf,

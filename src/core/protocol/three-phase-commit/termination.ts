@@ -14,7 +14,7 @@ import { refuseWaiting } from '../atomic-commitment/votes.ts'
 import { othersOf, recordOf } from './membership.ts'
 import type { Grounds, MessageOf, SiteState, Stage } from './messages.ts'
 import { majorityOf, type Course } from './mutants.ts'
-import { abortHere, commit, decideHere, onAck, onDecision, proceed, sendCommit } from './normal.ts'
+import { abortHere, commit, decideHere, onAck, onDecision, proceed, sendCommit } from './commit.ts'
 import {
   note,
   told,

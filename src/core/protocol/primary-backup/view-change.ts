@@ -2,7 +2,7 @@ import type { ClientId, NodeId } from '../../model/identity.ts'
 import { collectIfNeeded, completeCollecting } from './recovery.ts'
 import { viewServiceOf } from './membership.ts'
 import type { View } from './messages.ts'
-import { answerClients, becomeInitialised, onBeat, onRequested } from './normal.ts'
+import { answerClients, becomeInitialised, onBeat, onRequested } from './replication.ts'
 import {
   lengthOf,
   note,

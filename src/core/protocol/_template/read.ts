@@ -1,2 +1,0 @@
-/** Nothing here: reads go the way of all operations, see `normal.ts`. */
-export {}
