@@ -1,3 +1,4 @@
+/** Normal-case operation: the first node serves client requests and the others redirect them. */
 import type { DurableWrite } from '../../model/durable.ts'
 import type { ClientId } from '../../model/identity.ts'
 import { isReadOnly, type Operation, type Reply } from '../../model/operation.ts'

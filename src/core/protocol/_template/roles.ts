@@ -1,3 +1,4 @@
+/** Role changes. The template has one for each node, at startup. */
 import { note, type TemplateNode } from './state.ts'
 
 /** The owner is so from its first moment to its last: there is no election. */

@@ -1,4 +1,4 @@
-/** What the log makes of its commands, the same on every replica; then what the leader of the service tells workers. */
+/** The lock service: its replicated state machine, then the leader's handling of requests from workers. */
 import { commandOperation } from '../nested.ts'
 import { lockGroupName } from './membership.ts'
 import type { Grant, LockRequest, SessionId } from './messages.ts'

@@ -1,4 +1,4 @@
-/** The resource: what holders and clients read and write there, and the fence around it (CL-5). */
+/** The protected resource: reads and writes by lock holders and clients, and the fencing check (CL-5). */
 import { readFenced, registerRow, valueOf, writeFenced } from '../../model/fenced-register.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { MessageOf } from './messages.ts'

@@ -1,4 +1,4 @@
-/** The worker: a session with the lock service, and one errand at a time for each lock. */
+/** The worker: its session with the lock service, and one critical section at a time for each lock. */
 import { dequeue, shedExpired } from '../../model/admission-queue.ts'
 import {
   createCriticalSection,

@@ -1,4 +1,6 @@
-/** A client's request finds its coordinator; a write reaches its copies (Dynamo, sections 4.4 and 4.5). */
+/**
+ * Request coordination: routing a request to its coordinator, and writing to replicas (Dynamo, sections 4.4 and 4.5).
+ */
 import { assert } from '../../base/assert.ts'
 import { mergeSiblings, siblingsText, writeOver } from '../../model/dotted-versions.ts'
 import type { NodeId } from '../../model/identity.ts'

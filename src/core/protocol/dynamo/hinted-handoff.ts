@@ -1,4 +1,4 @@
-/** Nodes that do not answer: substitutes stand in for them, and hints go home when they are back (section 4.6). */
+/** Sloppy quorums and hinted handoff: substitutes for nodes that do not respond (Dynamo, section 4.6). */
 import type { NodeId } from '../../model/identity.ts'
 import { dotText } from '../../model/dotted-versions.ts'
 import { dropHint, hintKey } from './durability.ts'

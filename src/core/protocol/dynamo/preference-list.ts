@@ -1,4 +1,4 @@
-/** Who keeps a key. The members are fixed for a run: moving ranges between nodes is what the sharded store is about. */
+/** Preference lists: which nodes store a key. Membership is fixed; the sharding protocol covers moving ranges. */
 import { required } from '../../base/assert.ts'
 import { placeOf, type HashRing } from '../../model/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'

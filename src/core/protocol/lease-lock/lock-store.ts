@@ -1,4 +1,4 @@
-/** The lock store: who gets a lock, who gives it back, and what happens when time runs out. */
+/** The lock store: granting, releasing and expiring leases. */
 import type { NodeId } from '../../model/identity.ts'
 import { keepLease, keepTakeover } from './durability.ts'
 import type { Lease, MessageOf, Owner } from './messages.ts'

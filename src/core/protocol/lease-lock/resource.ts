@@ -1,4 +1,4 @@
-/** The protected resource: counters that workers read and write, and a fence that old tokens do not pass. */
+/** The protected resource: counters that workers read and write, with a fencing check that rejects stale tokens. */
 import type { NodeId } from '../../model/identity.ts'
 import { keepCell } from './durability.ts'
 import type { MessageOf } from './messages.ts'

@@ -1,4 +1,4 @@
-/** A worker: takes the lock, reads, works, writes, gives the lock back. */
+/** The worker: acquires the lock, reads, works, writes and releases the lock. */
 import { assert } from '../../base/assert.ts'
 import { dequeue, enqueue, shedExpired } from '../../model/admission-queue.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'

@@ -1,3 +1,4 @@
+/** Passes inputs to the failure detector and emits its effects. */
 import { stepDetector, type DetectorInput } from '../../detect/detector.ts'
 import type { MembershipNode } from './state.ts'
 

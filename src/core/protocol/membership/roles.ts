@@ -1,3 +1,4 @@
+/** The single role of the group's nodes. */
 import { note, type MembershipNode } from './state.ts'
 
 /** All nodes are equal from their first moment to their last: there is no other role to change to. */

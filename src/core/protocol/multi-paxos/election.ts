@@ -1,3 +1,4 @@
+/** Leader election: suspicion, pre-vote, phase 1 for all slots, and heartbeats. */
 import type { NodeId } from '../../model/identity.ts'
 import {
   compareBallots,

@@ -1,3 +1,4 @@
+/** Phase 2 for each slot: proposing, accepting, learning and executing commands. */
 import { required } from '../../base/assert.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { NodeId } from '../../model/identity.ts'

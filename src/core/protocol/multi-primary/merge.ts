@@ -1,3 +1,4 @@
+/** Conflict resolution: applying an update to a replica's state, and merging two states. */
 import { assert } from '../../base/assert.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import { dotOf, emptyStore, type Dot } from '../../model/crdt/dot-store.ts'

@@ -1,3 +1,4 @@
+/** Local writes and their asynchronous replication to the other primaries. */
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
 import { dotOf } from '../../model/crdt/dot-store.ts'

@@ -1,19 +1,70 @@
+/** The proposer: client requests, ballots, phases 1a and 2a, retries and preemption. */
 import type { Json } from '../../base/json.ts'
-import type { ClientId } from '../../model/identity.ts'
-import { compareBallots, type Ballot, type MessageOf } from './messages.ts'
+import type { ClientId, NodeId } from '../../model/identity.ts'
+import type { Operation, Reply } from '../../model/operation.ts'
 import { onAccept, onPrepare } from './acceptor.ts'
+import { learn } from './learner.ts'
+import { compareBallots, type Ballot, type MessageOf } from './messages.ts'
+import { onRead } from './read.ts'
 import {
   ballotNumber,
+  decreeOf,
   doublingsMax,
   keyOfTimer,
   note,
   persist,
+  reply,
   retryTimer,
   send,
   type Campaign,
   type Decree,
   type PaxosNode,
 } from './state.ts'
+
+/** A client proposes a value; the answer is the value that is chosen, whoever proposed it (PAXOS-9). */
+export function onRequested(node: PaxosNode, client: ClientId, seq: number, operation: Operation): void {
+  if (operation.f === 'read') return onRead(node, client, seq, operation.key)
+  if (operation.f !== 'propose') return answer(node, client, seq, { kind: 'rejected', reason: 'no decree' })
+  const { key, value } = operation
+  if (!node.isProposer) {
+    const { proposers } = node.roles
+    const to = proposers[node.nodes.indexOf(node.self) % proposers.length]!
+    return answer(node, client, seq, { kind: 'redirected', reason: 'no proposer', to })
+  }
+  const known = node.learned.get(key)
+  if (known !== undefined) return reply(node, client, seq, known)
+  const decree = decreeOf(node, key)
+  if (decree.campaign === null) becomeProposer(node, decree, value, client, seq)
+  else decree.campaign.clients.set(client, seq)
+}
+
+export function answer(node: PaxosNode, client: ClientId, seq: number, given: Reply): void {
+  node.effects.push({ kind: 'reply', client, seq, reply: given, early: true })
+}
+
+/** A quorum has promised: phase 2 proposes the value of the highest vote reported, or the own wish (PAXOS-5, PAXOS-6). */
+export function onPromise(node: PaxosNode, from: NodeId, { key, ballot, vote }: MessageOf<'Promise'>): void {
+  const decree = decreeOf(node, key)
+  const { campaign } = decree
+  if (campaign?.phase !== 'prepare' || compareBallots(campaign.ballot, ballot) !== 0) return
+  const { rules, roles } = node
+  if (
+    !rules.isNewAnswer(
+      campaign.promises.map((one) => one.from),
+      from,
+    )
+  )
+    return
+  campaign.promises.push({ from, vote })
+  const quorum = rules.quorum(roles.acceptors.length)
+  if (campaign.promises.length < rules.promisesNeeded(quorum, roles.acceptors.length)) return
+  const votes = campaign.promises.flatMap((one) => (one.vote === null ? [] : [one.vote]))
+  const adopted = rules.adopt(votes)
+  if (adopted !== null) note(node, { kind: 'adopted', key, ballot, vote: adopted })
+  const value = adopted === null ? campaign.wish : adopted.value
+  if (rules.learnsFromPromises) learn(node, key, value)
+  else beginPhaseTwo(node, decree, campaign, value)
+}
 
 export function becomeProposer(
   node: PaxosNode,

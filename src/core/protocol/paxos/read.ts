@@ -1,6 +1,7 @@
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { MessageOf } from './messages.ts'
-import { answer, learn } from './acceptor.ts'
+import { learn } from './learner.ts'
+import { answer } from './proposer.ts'
 import { reply, send, type PaxosNode } from './state.ts'
 
 /** Decrees in one answer to a Pull at most. */

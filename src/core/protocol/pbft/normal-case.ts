@@ -1,3 +1,4 @@
+/** Normal-case operation: request, pre-prepare, prepare, commit and execution. */
 import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
 import { applyOnce } from '../../model/session.ts'

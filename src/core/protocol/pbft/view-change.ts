@@ -1,3 +1,4 @@
+/** View changes: their timers, the view-change and new-view messages, and validation of certificates. */
 import type { NodeId } from '../../model/identity.ts'
 import {
   fits,

@@ -1,3 +1,4 @@
+/** Normal-case operation: the primary executes requests and replicates them to the backups. */
 import type { Json } from '../../base/json.ts'
 import type { DurableWrite } from '../../model/durable.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'

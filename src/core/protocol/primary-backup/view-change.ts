@@ -1,3 +1,4 @@
+/** How a server enters a new view as primary or backup. */
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { collectIfNeeded, completeCollecting } from './recovery.ts'
 import { viewServiceOf } from './membership.ts'

@@ -1,4 +1,4 @@
-/** The way of an entry while nothing fails: publisher's disk, subscribers' disks, acknowledgements. */
+/** Failure-free delivery: the publisher logs an entry, and subscribers apply and acknowledge it. */
 import type { Json } from '../../base/json.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { Operation, Reply } from '../../model/operation.ts'

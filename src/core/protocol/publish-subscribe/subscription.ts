@@ -1,4 +1,4 @@
-/** Roles do not change: publishers publish, and everybody subscribes to everybody else, again and again. */
+/** Subscriptions and their periodic renewal. Roles never change. */
 import type { NodeId } from '../../model/identity.ts'
 import { note, sendNow, type PubSubNode } from './state.ts'
 

@@ -1,3 +1,4 @@
+/** Leader election: pre-vote, RequestVote, role changes, check-quorum and leadership transfer. */
 import { assert } from '../../base/assert.ts'
 import type { NodeId } from '../../model/identity.ts'
 import {

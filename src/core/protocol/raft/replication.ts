@@ -1,3 +1,4 @@
+/** Log replication: AppendEntries, heartbeats, commitment and applying committed entries. */
 import type { DurableWrite } from '../../model/durable.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'

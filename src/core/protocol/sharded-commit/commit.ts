@@ -1,7 +1,4 @@
-/**
- * The course of a transfer when nobody is suspected. First what the groups' logs make of their commands, the same on
- * every replica; then what the coordinator's leader does, then what a shard's leader does.
- */
+/** Failure-free commit: the groups' replicated state machines, then the coordinator's leader, then a shard's leader. */
 import { assert } from '../../base/assert.ts'
 import { isCongested, shedExpired } from '../../model/admission-queue.ts'
 import { changesOf, type Change } from '../../model/bank.ts'

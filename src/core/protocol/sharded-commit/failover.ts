@@ -1,4 +1,4 @@
-/** What happens when somebody is suspected or a group changes its leader. */
+/** Timeouts, retries and the handling of a leader change in a group. */
 import { unreachable } from '../../base/unreachable.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Txid } from '../../model/transaction-name.ts'

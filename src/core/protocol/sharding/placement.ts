@@ -1,4 +1,4 @@
-/** Placements: which owner a key belongs to, and what a change moves. Pure functions. */
+/** Placement: which node owns a key, and which keys a reconfiguration moves. Pure functions. */
 import { hashOf } from '../../base/hash.ts'
 import { placeOf, pointAt, ringOf, ringPlaces, shares, type HashRing } from '../../model/hash-ring.ts'
 import type { NodeId } from '../../model/identity.ts'

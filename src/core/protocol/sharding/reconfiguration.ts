@@ -1,3 +1,4 @@
+/** Reconfiguration: the controller issues numbered configurations, and servers adopt them in order. */
 import type { NodeId } from '../../model/identity.ts'
 import type { AdminCommand } from '../../model/input.ts'
 import { lookupHash, mayMove, sampleOf } from './placement.ts'

@@ -1,3 +1,4 @@
+/** Client requests: serving a key, or redirecting to its owner. */
 import type { ClientId } from '../../model/identity.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
 import { applyOnce, type Sessions } from '../../model/session.ts'

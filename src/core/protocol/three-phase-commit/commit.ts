@@ -1,8 +1,7 @@
 /**
- * The course of a transfer when nobody is suspected: can-commit and votes, pre-commit and acknowledgements, do-commit
- * and acknowledgements. The coordinator's half first. A participant does the work when it is asked whether it can
- * commit, so that a transfer costs six messages a participant. How locks are taken and votes given is the same in two
- * phases: see `../atomic-commitment/`.
+ * Failure-free commit: can-commit, pre-commit and do-commit with their responses, the coordinator's side first. A
+ * participant does the work on can-commit, so a transfer costs six messages per participant. Locking and voting are
+ * shared with two-phase commit, in `../atomic-commitment/`.
  */
 import { required } from '../../base/assert.ts'
 import { bankProblem, type Change } from '../../model/bank.ts'

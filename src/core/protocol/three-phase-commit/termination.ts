@@ -1,6 +1,6 @@
 /**
- * What happens when somebody is suspected: the coordinator gives up waiting, and a participant that voted yes and hears
- * nothing becomes the terminator: it collects the states of all sites and brings the transaction to an end.
+ * Timeouts and the termination protocol: a participant that voted yes and hears nothing collects the states of all
+ * sites and decides the transaction.
  */
 import { unreachable } from '../../base/unreachable.ts'
 import type { DurableWrite } from '../../model/durable.ts'

@@ -1,7 +1,7 @@
 /**
- * The course of a transfer when nobody is suspected: prepare, votes, decision, acknowledgements. The coordinator's
- * half first. A participant does the work when it is asked to prepare, so that a transfer costs four messages a
- * participant. How locks are taken and votes given is the same in three phases: see `../atomic-commitment/`.
+ * Failure-free commit: prepare, votes, decision and acknowledgements, the coordinator's side first. A participant
+ * does the work on prepare, so a transfer costs four messages per participant. Locking and voting are shared with
+ * three-phase commit, in `../atomic-commitment/`.
  */
 import { assert } from '../../base/assert.ts'
 import { bankProblem, type Change } from '../../model/bank.ts'

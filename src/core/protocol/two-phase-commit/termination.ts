@@ -1,6 +1,6 @@
 /**
- * What happens when somebody is suspected: the coordinator gives up waiting for votes, and a participant in doubt asks the
- * coordinator and the other participants (cooperative termination).
+ * Timeouts and cooperative termination: the coordinator stops waiting for votes, and a participant in doubt asks the
+ * coordinator and the other participants.
  */
 import { unreachable } from '../../base/unreachable.ts'
 import type { NodeId } from '../../model/identity.ts'

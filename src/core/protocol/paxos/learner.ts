@@ -1,0 +1,53 @@
+/** The learner: counts votes, records the chosen value and announces it. */
+import type { Json } from '../../base/json.ts'
+import type { NodeId } from '../../model/identity.ts'
+import type { MessageOf } from './messages.ts'
+import { tellRole } from './proposer.ts'
+import { decreeOf, note, persist, reply, retryTimer, send, type PaxosNode } from './state.ts'
+
+/** A value is chosen when a majority has accepted it in one ballot (PAXOS-7). */
+export function onAccepted(
+  node: PaxosNode,
+  from: NodeId,
+  { key, ballot, value }: MessageOf<'Accepted'>,
+): void {
+  if (!node.isLearner || node.learned.has(key)) return
+  const decree = decreeOf(node, key)
+  const { rules } = node
+  const tally = rules.tallyOf(ballot, value)
+  const voters = decree.tallies.get(tally) ?? []
+  if (!rules.isNewAnswer(voters, from)) return
+  decree.heardUs = node.nowUs
+  decree.tallies.set(tally, [...voters, from])
+  if (voters.length + 1 >= rules.quorum(node.roles.acceptors.length)) learn(node, key, value)
+}
+
+/** What was chosen never changes: the work for this decree is over, and its clients are answered. */
+export function learn(node: PaxosNode, key: string, value: Json): void {
+  if (node.learned.has(key)) return
+  const decree = decreeOf(node, key)
+  node.learned.set(key, value)
+  node.learnedOrder.push(key)
+  node.open.delete(key)
+  decree.tallies.clear()
+  persist(node, { kind: 'put', table: 'learned', key: node.learnedOrder.length, value: { key, value } })
+  note(node, { kind: 'learned', key, value })
+  const { campaign } = decree
+  if (campaign !== null) {
+    for (const [client, seq] of campaign.clients) reply(node, client, seq, value)
+    node.effects.push({ kind: 'cancelTimer', timer: retryTimer(key) })
+    decree.campaign = null
+  }
+  tellRole(node)
+  tellOthers(node, key, value)
+}
+
+/** The distinguished learner tells those to whom the acceptors tell nothing (PAXOS-8). */
+function tellOthers(node: PaxosNode, key: string, value: Json): void {
+  const { learners, proposers } = node.roles
+  if (learners[0] !== node.self) return
+  const hearers = new Set(proposers.filter((proposer) => !learners.includes(proposer)))
+  if (node.settings.isDistinguished) for (const learner of learners) hearers.add(learner)
+  const message = { type: 'Chosen', decrees: [{ key, value }], upTo: null } as const
+  for (const to of hearers) if (to !== node.self) send(node, to, message, true)
+}
