@@ -57,7 +57,7 @@ async function causesCommand(
     const found = await runCauses(file, seq, { states, onProgress, signal })
     if (command.json === true) printJson(terminal, found)
     else {
-      const lines = causeLines(found, file.record.experiment.protocol, language)
+      const lines = causeLines(found, file.record.experiment, language)
       terminal.out(`${lines.map(visibleLine).join('\n')}\n`)
     }
     return exitCodes.ok

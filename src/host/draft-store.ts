@@ -4,7 +4,7 @@ import { guarded } from '../contract/guard/guarded.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { completedExperiment } from '../core/experiment/experiment-of.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { cards } from '../core/protocol/cards.ts'
+import { findCard } from '../core/protocol/card-of.ts'
 import { VersionedFile } from './versioned-file.ts'
 
 /** The editor's draft, in a file that is replaced at every edit. The file is opened on first use, so it cannot prevent a start. */
@@ -36,8 +36,7 @@ export class DraftStore {
 
 function validDraft(value: unknown): Draft {
   const { experiment, rejected } = guarded(draftGuard, value)
-  const card = cards.find(({ id }) => id === experiment.protocol)
-  if (card === undefined)
-    throw new Refusal(phrase`the draft names an unknown protocol, "${experiment.protocol}"`)
+  const card = findCard(experiment)
+  if (card === null) throw new Refusal(phrase`the draft names an unknown protocol, "${experiment.protocol}"`)
   return { experiment: completedExperiment(experiment, card), rejected }
 }

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import type { ExperimentFile } from '../../src/core/experiment/experiment-file.ts'
 import { completedExperiment } from '../../src/core/experiment/experiment-of.ts'
-import { protocolOf, runSetup } from '../../src/core/experiment/run-setup.ts'
+import { runSetup } from '../../src/core/experiment/run-setup.ts'
+import { protocolOf } from '../../src/core/protocol/protocol-of.ts'
 import type { Fault } from '../../src/core/model/fault.ts'
 import { distinctOwners, placeOf, ringOf } from '../../src/core/model/hash-ring.ts'
 import { nodeIds } from '../../src/core/model/identity.ts'
@@ -10,7 +11,7 @@ import type { TraceEvent } from '../../src/core/trace/event.ts'
 
 function traceOf(file: Omit<ExperimentFile, 'name'>): TraceEvent[] {
   const trace: TraceEvent[] = []
-  const experiment = completedExperiment({ name: 'progress', ...file }, protocolOf(file.protocol))
+  const experiment = completedExperiment({ name: 'progress', ...file }, protocolOf(file))
   new Simulation(runSetup(experiment), (event) => void trace.push(event)).run()
   return trace
 }
@@ -57,7 +58,7 @@ it('publish-subscribe: a subscriber with a long backlog catches up before the fi
 it.each([20, 1_000, 10_000])(
   'sharding: a backlog of configurations clears within the recovery bound (retryMs %i)',
   (retryMs) => {
-    const boundMs = protocolOf('sharding').faultModel.recoveryMs({ retryMs })!
+    const boundMs = protocolOf({ protocol: 'sharding' }).faultModel.recoveryMs({ retryMs })!
     const changes = Array.from({ length: 30 }, (_, i): Fault => ({
       kind: i % 2 === 0 ? 'remove-member' : 'add-member',
       target: 'n3',

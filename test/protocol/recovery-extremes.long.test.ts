@@ -1,7 +1,8 @@
 /** Holds `recoveryMs` against crashes and message loss with each timer at its maximum, which random schedules never draw. */
 import { describe, expect, it } from 'vitest'
 import { completedExperiment } from '../../src/core/experiment/experiment-of.ts'
-import { protocolOf, runSetup } from '../../src/core/experiment/run-setup.ts'
+import { runSetup } from '../../src/core/experiment/run-setup.ts'
+import { protocolOf } from '../../src/core/protocol/protocol-of.ts'
 import type { Fault } from '../../src/core/model/fault.ts'
 import { nodeIds, type NodeId } from '../../src/core/model/identity.ts'
 import { isReadOnly } from '../../src/core/model/operation.ts'
@@ -122,7 +123,7 @@ function schedulesOf({ faultModel }: Protocol, dead: readonly NodeId[], atMs: nu
 }
 
 describe.each(cases)('%s with %i nodes recovers within its bound', (id, nodes, dead, configs) => {
-  const protocol = protocolOf(id)
+  const protocol = protocolOf({ protocol: id })
 
   it.each(configs)('%j', (config) => {
     const complete = completeConfig(protocol.configFields, config)

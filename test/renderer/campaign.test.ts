@@ -6,7 +6,7 @@ import {
   type CampaignState,
   type ViolationGroup,
 } from '../../src/contract/campaign.ts'
-import { cardOf } from '../../src/core/protocol/cards.ts'
+import { cardOf } from '../../src/core/protocol/card-of.ts'
 import CampaignView from '../../src/renderer/campaigns/CampaignView.vue'
 import { offeredSettings } from '../../src/renderer/campaigns/offered-settings.ts'
 import { axisPositions, plotLines, spacedLabels } from '../../src/renderer/campaigns/plot-scale.ts'
@@ -159,7 +159,7 @@ test('A campaign can be exported once it has stopped, and until then the buttons
 })
 
 test('Only values are offered that the system takes.', () => {
-  const offered = offeredSettings(experiment(), cardOf('raft'))
+  const offered = offeredSettings(experiment(), cardOf({ protocol: 'raft' }))
   expect(offered).toContainEqual({ path: 'config.electionTimeoutMs', values: [150, 300, 600] })
 })
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import MessageLegend from '../../src/renderer/workbench/topology/MessageLegend.vue'
 import { mounted, onLab } from './mounted.ts'
 
-const props = { protocol: 'raft', oneOf: 1, perSecond: 9, isStill: false }
+const props = { experiment: { protocol: 'raft' }, oneOf: 1, perSecond: 9, isStill: false }
 
 test('The legend names the protocol’s messages, and hides heartbeats by default', () => {
   onLab()
@@ -32,12 +32,12 @@ test.each([
   ],
 ])('The legend of %s uses the names of its paper', (protocol, labels) => {
   onLab()
-  const buttons = mounted(MessageLegend, { ...props, protocol }).findAll('button')
+  const buttons = mounted(MessageLegend, { ...props, experiment: { protocol } }).findAll('button')
   expect(buttons.map((button) => button.text())).toEqual(labels)
 })
 
 test('A legend entry’s tooltip explains every message that it covers', () => {
   onLab()
-  const accept = mounted(MessageLegend, { ...props, protocol: 'paxos' }).findAll('button')[2]!
+  const accept = mounted(MessageLegend, { ...props, experiment: { protocol: 'paxos' } }).findAll('button')[2]!
   expect(accept.attributes('title')).toMatch(/\nAccept – Phase 2a.*\nAccepted – Phase 2b.*\nNack – Rejection/)
 })

@@ -5,13 +5,14 @@ import type { ExperimentFile } from '../../src/core/experiment/experiment-file.t
 import { completedExperiment } from '../../src/core/experiment/experiment-of.ts'
 import { experimentProblem } from '../../src/core/experiment/validation/experiment-problem.ts'
 import { runLabels } from '../../src/core/experiment/run-label.ts'
-import { cardOf, cards } from '../../src/core/protocol/cards.ts'
+import { cards } from '../../src/core/protocol/cards.ts'
+import { cardOf } from '../../src/core/protocol/card-of.ts'
 import { withProtocol } from '../../src/renderer/experiment/draft-edits.ts'
 import { draftProblems } from '../../src/renderer/experiment/draft-problems.ts'
 
 const presets = globSync('resources/presets/*.json').map((path) => {
   const { experiment } = JSON.parse(readFileSync(path, 'utf8')) as { experiment: ExperimentFile }
-  return completedExperiment({ ...experiment, name: path }, cardOf(experiment.protocol))
+  return completedExperiment({ ...experiment, name: path }, cardOf(experiment))
 })
 
 test.each(cards)(

@@ -5,7 +5,7 @@ import { branchProblem } from '../../src/core/debug/branch/branch.ts'
 import type { WindowQuestion } from '../../src/contract/run.ts'
 import { experimentDefaults, type Experiment } from '../../src/core/experiment/experiment.ts'
 import { measure } from '../../src/core/measure/measures.ts'
-import { cardOf } from '../../src/core/protocol/cards.ts'
+import { cardOf } from '../../src/core/protocol/card-of.ts'
 import { storyOf } from '../../src/core/narrative/story.ts'
 import { workloadDefaults } from '../../src/core/workload/workload.ts'
 import { useNavigation } from '../../src/renderer/shell/navigation.ts'
@@ -163,7 +163,7 @@ describe('Other courses of a run', () => {
   })
 
   test.each(shipped)('fit %s, whatever happened in it', (_, given) => {
-    const card = cardOf(given.protocol)
+    const card = cardOf(given)
     const fault = given.faults.find(({ atMs }) => atMs > 0)
     const trouble = fault && { kind: fault.kind, atUs: fault.atMs * 1000 + 40_000, nodes: ['n2'] }
     for (const happened of [trouble ?? null, null]) {
@@ -178,7 +178,7 @@ describe('Other courses of a run', () => {
 
   test('put the trouble of the run in another form, or make it worse', () => {
     const faults = [{ kind: 'crash', target: 'leader', atMs: 4000, untilMs: 8000 }] as const
-    const ideas = whatIfs(experiment({ nodes: 5, faults }), cardOf('raft'), {
+    const ideas = whatIfs(experiment({ nodes: 5, faults }), cardOf({ protocol: 'raft' }), {
       kind: 'crash',
       atUs: 4_030_000,
       nodes: ['n5'],

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { protocolOf } from '../../src/core/experiment/run-setup.ts'
+import { protocolOf } from '../../src/core/protocol/protocol-of.ts'
 import type { FaultAction } from '../../src/core/model/fault.ts'
 import type { EventKind, EventOf } from '../../src/core/trace/event.ts'
 import { LiveTrial } from './live-trial.ts'
@@ -9,7 +9,7 @@ afterEach(() => trial.dispose())
 
 async function begin(protocol: string, action: FaultAction, config = {}): Promise<string> {
   trial = await LiveTrial.start({
-    protocol: protocolOf(protocol),
+    protocol: protocolOf({ protocol }),
     config,
     workload: { kind: 'register', mix: { read: 1, write: 3, cas: 0 } },
   })

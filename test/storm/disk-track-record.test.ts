@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { protocolOf } from '../../src/core/experiment/run-setup.ts'
+import { protocolOf } from '../../src/core/protocol/protocol-of.ts'
 import { report, runStorm, stormSetup } from './storm.ts'
 
 /** What storms with disks brought up in systems that do not repair. `faultline storm sharding 16 --disks --generator 1` replays one. */
@@ -9,6 +9,6 @@ it.each([
   ['three-phase-commit', 3062, 'service was asked for after a total failure that left one dead'],
   ['multi-primary', 4, 'the storm damaged the only copy of an acknowledged element'],
 ])('%s, seed %i: %s', (id, seed) => {
-  const setup = stormSetup(protocolOf(id), seed, null, { disks: true })
+  const setup = stormSetup(protocolOf({ protocol: id }), seed, null, { disks: true })
   expect(runStorm(setup).findings.map((finding) => report(setup, finding))).toEqual([])
 })

@@ -5,15 +5,15 @@ import { targetText } from '../fault/target-text.ts'
 import { isWithin } from '../model/budget.ts'
 import type { Fault } from '../model/fault.ts'
 import { nodeIds } from '../model/identity.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import type { Experiment } from './experiment.ts'
 import { faultBudget, leavesGoodCopies, lingerMs, type FaultBudget } from './budget/fault-budget.ts'
 import { leavesMark } from './budget/fault-impact.ts'
 
 /** The schedule together with the storm's draws, in order of time. */
 export function allFaults(experiment: Experiment): Fault[] {
-  const { protocol, storm, seed, durationSeconds, faults, nodes } = experiment
-  const tolerated = cardOf(protocol).faultModel.toleratedFailures(nodes)
+  const { storm, seed, durationSeconds, faults, nodes } = experiment
+  const tolerated = cardOf(experiment).faultModel.toleratedFailures(nodes)
   const traitors = traitorsOf(nodeIds(nodes), tolerated, seed)
   const drawn =
     storm === null ? [] : stormFaults({ ...storm, traitors }, durationSeconds * 1000, prng(seed, 'storm'))
@@ -22,7 +22,7 @@ export function allFaults(experiment: Experiment): Fault[] {
 
 /** What schedule and storm may cost together. */
 export function budgetOf(experiment: Experiment): FaultBudget {
-  return faultBudget({ ...experiment, faults: allFaults(experiment) }, cardOf(experiment.protocol))
+  return faultBudget({ ...experiment, faults: allFaults(experiment) }, cardOf(experiment))
 }
 
 /** The same run with the storm's draws in its schedule, and free to be changed: a budget binds no hands. */
@@ -40,7 +40,7 @@ export function unbound(experiment: Experiment): Experiment {
 function affordable(drawn: readonly Fault[], experiment: Experiment): readonly Fault[] {
   const { budget, faults, nodes } = experiment
   if (budget === undefined) return drawn
-  const card = cardOf(experiment.protocol)
+  const card = cardOf(experiment)
   const linger = lingerMs(experiment, card)
   let felt: Fault[] = []
   return drawn.filter((fault) => {

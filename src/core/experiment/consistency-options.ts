@@ -2,17 +2,12 @@ import type { ConsistencyOptions } from '../measure/consistency/consistency-mete
 import { nodeIds } from '../model/identity.ts'
 import { completeConfig } from '../protocol/contract.ts'
 import type { Experiment } from './experiment.ts'
-import { protocolOf } from './run-setup.ts'
+import { protocolOf } from '../protocol/protocol-of.ts'
 
 /** The options with which the consistency of a run of the experiment is measured. */
-export function consistencyOptions({
-  protocol,
-  nodes,
-  config,
-  workload,
-  recording,
-}: Experiment): ConsistencyOptions {
-  const { replicas, configFields, notes } = protocolOf(protocol)
+export function consistencyOptions(experiment: Experiment): ConsistencyOptions {
+  const { nodes, config, workload, recording } = experiment
+  const { replicas, configFields, notes } = protocolOf(experiment)
   const setup = {
     nodes: nodeIds(nodes),
     config: completeConfig(configFields, config),

@@ -6,7 +6,8 @@ import { linkConditions } from '../model/link-condition.ts'
 import { Simulation } from '../simulator/simulation.ts'
 import { experimentProblem } from './validation/experiment-problem.ts'
 import { experimentDefaults, type Experiment } from './experiment.ts'
-import { protocolOf, runSetup } from './run-setup.ts'
+import { runSetup } from './run-setup.ts'
+import { cardOf } from '../protocol/card-of.ts'
 
 /** The fault-free run is one sample; other seeds may take this many times as long. */
 const margin = 2
@@ -54,7 +55,7 @@ function withoutFaults(experiment: Experiment): Experiment {
 function probe(healthy: Experiment): Baseline {
   const sample = new LatencySample(healthy.workload.clients, (shortestDefaultDeadlineMs * 1000) / 10)
   // A run file from elsewhere may hold settings that this version cannot run.
-  if (experimentProblem(healthy, protocolOf(healthy.protocol)) === null) {
+  if (experimentProblem(healthy, cardOf(healthy)) === null) {
     const setup = { ...runSetup(healthy), settleUs: 0, fingerprinted: false }
     try {
       const simulation = new Simulation(setup, (event) => sample.see(event))

@@ -1,6 +1,6 @@
 import { detectorDefaults } from '../detect/settings.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
-import { cards } from '../protocol/cards.ts'
+import { findCard, knownProtocolIds } from '../protocol/card-of.ts'
 import type { Card } from '../protocol/contract.ts'
 import { supervisorDefaults } from '../recovery/supervisor.ts'
 import { clientPolicyDefaults, type ClientPolicy } from '../workload/policy/client-policy.ts'
@@ -18,10 +18,10 @@ export type ExperimentReading =
  * A file of the right shape made complete, and judged by what its protocol allows: node count, settings, planted
  * mistake, workload, and targets that exist.
  */
-export function experimentOf(file: ExperimentFile, known: readonly Card[] = cards): ExperimentReading {
-  const protocol = known.find((one) => one.id === file.protocol)
-  if (protocol === undefined) {
-    const names = known.map((one) => one.id).join(', ')
+export function experimentOf(file: ExperimentFile): ExperimentReading {
+  const protocol = findCard(file)
+  if (protocol === null) {
+    const names = knownProtocolIds().join(', ')
     return {
       kind: 'refused',
       sentence: phrase`protocol: "${file.protocol}" does not exist, expected one of ${names}`,

@@ -1,24 +1,17 @@
-import { assert } from '../base/assert.ts'
 import { nodeIds } from '../model/identity.ts'
 import type { CheckSetup } from '../check/check-setup.ts'
 import { clientChecks } from '../check/check-names.ts'
 import { completeConfig, type Protocol } from '../protocol/contract.ts'
-import { protocols } from '../protocol/registry.ts'
+import { protocolOf } from '../protocol/protocol-of.ts'
 import { withDetector } from '../protocol/with-detector.ts'
 import type { SimulationSetup } from '../simulator/simulation.ts'
 import { allFaults } from './all-faults.ts'
 import { settleSeconds, type Experiment } from './experiment.ts'
 
-/** The protocol of that id. The experiment was validated, so it exists. */
-export function protocolOf(id: string): Protocol {
-  const found = protocols.find((protocol) => protocol.id === id)
-  assert(found !== undefined, `There is no protocol ${id}.`)
-  return found
-}
-
 /** The protocol as the experiment wants it: with a detector beside its nodes, or as it is. */
-function equipped({ protocol, detector }: Experiment): Protocol {
-  const bare = protocolOf(protocol)
+function equipped(experiment: Experiment): Protocol {
+  const { detector } = experiment
+  const bare = protocolOf(experiment)
   return detector === null || detector === undefined ? bare : withDetector(bare, detector)
 }
 

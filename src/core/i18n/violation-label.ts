@@ -1,13 +1,15 @@
 import { sentence, type Sentence } from '../model/sentence.ts'
-import { cards } from '../protocol/cards.ts'
+import { findCard } from '../protocol/card-of.ts'
+import type { ProtocolChoice } from '../protocol/contract.ts'
 import { checkName } from './verdict-text.ts'
 
 /** "Election Safety (R1) violated", as the title of a campaign's group. The cell's settings may choose another protocol. */
 export function violationLabel(
   check: string,
-  protocol: string,
+  experiment: ProtocolChoice,
   settings: readonly { readonly path: string; readonly value: unknown }[],
 ): Sentence {
-  const id = settings.find(({ path }) => path === 'protocol')?.value ?? protocol
-  return sentence('result.illegal', { name: checkName(check, cards.find((card) => card.id === id) ?? null) })
+  const varied = settings.find(({ path }) => path === 'protocol')?.value
+  const card = findCard(typeof varied === 'string' ? { protocol: varied } : experiment)
+  return sentence('result.illegal', { name: checkName(check, card) })
 }

@@ -1,7 +1,7 @@
 import { propertyKeys } from '../model/property-words.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import { unreachable } from '../base/unreachable.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import { namedOn } from '../protocol/contract.ts'
 import { acknowledgedDuring, gather, type Evidence, type FaultSpan, type LabRun } from './evidence.ts'
 import type { ExperimentStep, LabCheck, LabCheckItem, LabCheckResult } from './lab.ts'
@@ -145,7 +145,7 @@ function verdict(name: string, answer: 'ok' | 'illegal', { run }: Evidence): Lab
   const isKept = chosen.length > 0 && chosen.every((one) => one.answer === 'ok')
   const passed = answer === 'illegal' ? isBroken : isKept
   if (name === 'any') return item(passed, `all-${answer}`)
-  const card = cardOf(run.experiment.protocol)
+  const card = cardOf(run.experiment)
   const [check, promise] = propertyKeys(namedOn(card, 'invariant').includes(name) ? card.id : null, name)
   const values = { check, promise }
   return item(passed, isBroken || isKept ? `verdict-${answer}` : 'verdict-open', values)

@@ -2,7 +2,7 @@ import { checkNames } from '../check/check-names.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import type { NoteTable } from '../model/note.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import { namedOn } from '../protocol/contract.ts'
 import { factNames, holesIn, stepAndFact } from './facts.ts'
 import type { EstimateStep, ExperimentStep, Lab, LabCheck, LabStep, Text } from './lab.ts'
@@ -140,10 +140,10 @@ function numberProblem(
   return isNumber(check, notes) ? null : phrase`take: this value is not numeric, but the check needs a number`
 }
 
-function verdictProblem(name: string, { protocol, workload }: ExperimentStep['experiment']): Sentence | null {
-  const card = cardOf(protocol)
+function verdictProblem(name: string, experiment: ExperimentStep['experiment']): Sentence | null {
+  const card = cardOf(experiment)
   const made = checkNames({
-    workload: workload.kind,
+    workload: experiment.workload.kind,
     copies: card.restMs !== undefined,
     invariants: namedOn(card, 'invariant').map((id) => ({ id })),
   })
@@ -155,7 +155,7 @@ function verdictProblem(name: string, { protocol, workload }: ExperimentStep['ex
 function pathProblem(path: string, experiment: Experiment): Sentence | null {
   const [first, ...rest] = path.split('.')
   if (first === 'config' && rest.length > 0) {
-    const names = cardOf(experiment.protocol).configFields.map(({ name }) => name)
+    const names = cardOf(experiment).configFields.map(({ name }) => name)
     if (rest.length === 1 && names.includes(rest[0]!)) return null
     return phrase`"${path}" does not exist, expected config.NAME with one of ${names.join(', ')}`
   }

@@ -3,7 +3,7 @@ import { jsonDifference } from '../base/json-difference.ts'
 import { protectionOf } from '../disk/protection.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import { completeConfig } from '../protocol/contract.ts'
 import type { ExperimentStep } from './lab.ts'
 
@@ -27,7 +27,7 @@ export function foreignRunProblem(
 type Members = { readonly [name: string]: unknown }
 
 function onlyFixed(experiment: Experiment, free: readonly string[]): Members {
-  const { configFields } = cardOf(experiment.protocol)
+  const { configFields } = cardOf(experiment)
   const { protocol, mutant, ...rest } = experiment
   const complete: Members = {
     // What it is comes before how it is set.

@@ -1,7 +1,7 @@
 import { mistakeIn } from '../model/intervention.ts'
 import { nodeIds } from '../model/identity.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import { completeConfig, namedOn, type Card } from '../protocol/contract.ts'
 import { headlineOf } from './headline.ts'
 import type { KeyFigure } from './key-figures/key-figure.ts'
@@ -48,7 +48,7 @@ export interface Story {
 
 export function storyOf(given: NarratedRun): Story {
   const { experiment, measures, verdicts } = given
-  const card = cardOf(experiment.protocol)
+  const card = cardOf(experiment)
   const nodes = nodeIds(experiment.nodes)
   const story = withoutLinkConditions(given.story, experiment)
   const troubles = withoutMisses(troublesOf(story, nodes))

@@ -1,4 +1,3 @@
-import { required } from '../base/assert.ts'
 import type { Card } from './contract.ts'
 import { consensusLockCard } from './consensus-lock/card.ts'
 import { dynamoCard } from './dynamo/card.ts'
@@ -16,7 +15,7 @@ import { shardingCard } from './sharding/card.ts'
 import { threePhaseCommitCard } from './three-phase-commit/card.ts'
 import { twoPhaseCommitCard } from './two-phase-commit/card.ts'
 
-/** Every system that the lab knows, one line each, in the order in which people see them. */
+/** The built-in protocols, in the order in which they are offered. For an experiment's card, use `cardOf`. */
 export const cards: readonly Card[] = [
   raftCard,
   multiPaxosCard,
@@ -34,11 +33,3 @@ export const cards: readonly Card[] = [
   shardingCard,
   threePhaseCommitCard,
 ]
-
-/** The card of a system by its id. */
-export function cardOf(id: string): Card {
-  return required(
-    cards.find((card) => card.id === id),
-    `There is a system ${id}.`,
-  )
-}

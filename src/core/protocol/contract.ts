@@ -243,6 +243,11 @@ export interface Protocol<S = unknown, M extends Message = Message> extends Card
   describe(state: S): NodeView
 }
 
+/** The part of an experiment that selects its protocol. */
+export interface ProtocolChoice {
+  readonly protocol: string
+}
+
 /** Ids of the invariants, or names of the known mistakes, that a card has words for. */
 export function namedOn({ id, words }: Card, kind: 'invariant' | 'mutant'): string[] {
   const start = `${id}.${kind}.`

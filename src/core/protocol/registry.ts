@@ -15,7 +15,7 @@ import { sharding } from './sharding/machine.ts'
 import { threePhaseCommit } from './three-phase-commit/machine.ts'
 import { twoPhaseCommit } from './two-phase-commit/machine.ts'
 
-/** Every protocol that the lab can run by itself, one line each. */
+/** The state machines of the built-in protocols. For an experiment's machine, use `protocolOf`. */
 export const protocols: readonly Protocol[] = [
   raft,
   multiPaxos,

@@ -1,6 +1,6 @@
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import { speak } from '../i18n/speak.ts'
 import { checkMeaning, verdictStatement } from '../i18n/verdict-text.ts'
 import type { ReportDocument } from './document.ts'
@@ -29,8 +29,7 @@ export function checkedOf(document: ReportDocument, language: Language): Checked
   const rest = verdicts.filter((verdict) => verdict.answer !== 'illegal' && !held.includes(verdict))
   const say = (key: string, values: Sentence['values'] = {}): string =>
     speak(sentence(`report.${key}`, values), language)
-  const stated = (verdict: Verdict): string =>
-    speak(verdictStatement(verdict, cardOf(experiment.protocol)), language)
+  const stated = (verdict: Verdict): string => speak(verdictStatement(verdict, cardOf(experiment)), language)
   const more = held.length - toldMax
   return {
     title: say('checked', { held: held.length, count: promised.length }),
@@ -47,13 +46,13 @@ export function promiseText(
   { check }: Pick<Verdict, 'check'>,
   language: Language,
 ): string {
-  const text = checkMeaning(check, cardOf(experiment.protocol))
+  const text = checkMeaning(check, cardOf(experiment))
   if (text === null) return check
   return speak(sentence('result.sentence', { text }), language).replace(/^./, (first) => first.toUpperCase())
 }
 
 function toleranceText({ experiment }: ReportDocument, language: Language): string {
-  const { faultModel, title } = cardOf(experiment.protocol)
+  const { faultModel, title } = cardOf(experiment)
   const { nodes } = experiment
   const count = Math.max(0, faultModel.toleratedFailures(nodes))
   const key = count === 0 ? 'report.toleratesNone' : 'report.tolerates'

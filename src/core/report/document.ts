@@ -6,7 +6,7 @@ import type { Measures } from '../measure/measures.ts'
 import { nodeIds, type NodeId } from '../model/identity.ts'
 import type { Language, Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
-import { cards } from '../protocol/cards.ts'
+import { findCard } from '../protocol/card-of.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import type { RunAbout } from './run-about.ts'
@@ -87,9 +87,9 @@ export function documentLabels({
   experiment,
   measures,
 }: Pick<ReportDocument, 'experiment' | 'measures'>): readonly RunLabel[] {
-  const protocol = cards.find(({ id }) => id === experiment.protocol)
+  const protocol = findCard(experiment)
   // A run of a system that this version does not know is still listed.
-  if (protocol === undefined) return []
+  if (protocol === null) return []
   const kinds = measures.faults.map(({ kind }) => kind)
   return runLabels(experiment, protocol, kinds, measures.processorWaitMs)
 }

@@ -1,6 +1,6 @@
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import type { Answer } from '../model/verdict.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import { eventSentences } from '../narrative/event-sentences.ts'
 import { narrate, type Explain } from '../narrative/narration.ts'
@@ -33,7 +33,7 @@ export interface Evidence {
 /** The earliest violation first: the others mostly follow from it. */
 export function evidenceOf(document: ReportDocument, language: Language): readonly Evidence[] {
   const { experiment, verdicts, proof } = document
-  const card = cardOf(experiment.protocol)
+  const card = cardOf(experiment)
   const types = Object.fromEntries(
     proof.flatMap((event) => (event.kind === 'sent' ? [[event.id, event.message.type]] : [])),
   )

@@ -1,7 +1,7 @@
 import { livenessOf } from '../experiment/budget/liveness.ts'
 import type { Language } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import { speak } from '../i18n/speak.ts'
 import { verdictStatement } from '../i18n/verdict-text.ts'
 import { accountOf } from './account.ts'
@@ -19,7 +19,7 @@ export function* renderJson(document: ReportDocument, language: Language): Gener
   const withText = (verdict: Verdict): object => ({
     ...verdict,
     promise: promiseText(document, verdict, language),
-    statement: speak(verdictStatement(verdict, cardOf(document.experiment.protocol)), language),
+    statement: speak(verdictStatement(verdict, cardOf(document.experiment)), language),
     text: speak(verdict.sentence, language),
     reasons: verdict.witness.reasons.map((reason) => speak(reason, language)),
   })

@@ -8,7 +8,7 @@ import { targetWords } from '../i18n/target-words.ts'
 import { operationText } from '../model/operation-text.ts'
 import { effectSentences, struckAlike } from '../narrative/narration.ts'
 import { sentence, type Language } from '../model/sentence.ts'
-import { protocolOf } from '../experiment/run-setup.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import { protectionOf } from '../disk/protection.ts'
 import { protectionSentences } from '../i18n/disk-words.ts'
@@ -26,7 +26,7 @@ export function setupTable(document: ReportDocument, language: Language): Table 
   const rate = workload.ratePerSecond === null ? '' : `, ${perSecond(workload.ratePerSecond, language)}`
   const guards = protectionSentences(protectionOf(experiment)).map((one) => speak(one, language))
   return [
-    [label('protocol', language), wordOf(protocolOf(experiment.protocol).title, language)],
+    [label('protocol', language), wordOf(cardOf(experiment).title, language)],
     [label('mutant', language), wordOf(mistakeIn(experiment) ?? 'report.none', language)],
     [label('nodes', language), String(experiment.nodes)],
     [
@@ -55,7 +55,7 @@ export function setupLine(
   const { nodes, workload, driver, seed } = experiment
   const lasting = troubles.filter(({ letter }) => letter === null)
   return [
-    wordOf(protocolOf(experiment.protocol).title, language),
+    wordOf(cardOf(experiment).title, language),
     speak(sentence('report.size', { nodes, clients: workload.clients }), language),
     ...lasting.map(({ kind }) => speak(sentence('report.lasting', { kind: `fault.kind.${kind}` }), language)),
     label(`driver.${driver}`, language),

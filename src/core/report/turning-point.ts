@@ -1,7 +1,7 @@
 import type { TurningPoints } from '../debug/turning-point/turning-point.ts'
 import { shareRange } from '../measure/interval.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import { eventSentences } from '../narrative/event-sentences.ts'
 import type { Explain } from '../narrative/narration.ts'
 import { speak } from '../i18n/speak.ts'
@@ -50,7 +50,7 @@ export function toldDecision(
   if (decided === undefined) return null
   const say = (one: Sentence): string => speak(one, language)
   if ('why' in decided) return { lines: [{ atUs: null, text: say(decided.why) }], curve: [] }
-  const card = cardOf(experiment.protocol)
+  const card = cardOf(experiment)
   const { turns, why } = decisionOf(decided, (note, node) => card.explain(note, node))
   return {
     lines: [

@@ -1,9 +1,10 @@
 import { livenessOf, reportedVerdicts } from '../experiment/budget/liveness.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import { shortTimes, speak, wordOf } from '../i18n/speak.ts'
 import { isNotRequired, verdictLabel, verdictStatement } from '../i18n/verdict-text.ts'
+import type { ProtocolChoice } from '../protocol/contract.ts'
 import { together } from './account.ts'
 import { tone, type ReportDocument } from './document.ts'
 
@@ -20,7 +21,7 @@ export function verdictsBySeverity(run: CheckedRun): Verdict[] {
 
 /** The verdict that opens a report: the violated checks by name, counts of the others, and liveness. */
 export function verdictSummary(run: CheckedRun, language: Language): string {
-  const card = cardOf(run.experiment.protocol)
+  const card = cardOf(run.experiment)
   const liveness = livenessOf(run)
   const all = verdictsBySeverity(run)
   const counted = (answer: 'ok' | 'unknown'): Sentence[] => {
@@ -43,14 +44,14 @@ export function verdictsTable(
   language: Language,
 ): [check: string, answer: string, finding: string][] {
   return verdictsBySeverity(run).map((verdict) => {
-    const texts = verdictSentences(verdict, run.experiment.protocol).map((one) => speak(one, language))
+    const texts = verdictSentences(verdict, run.experiment).map((one) => speak(one, language))
     const answer = wordOf(`report.short.${isNotRequired(verdict) ? 'notRequired' : verdict.answer}`, language)
     return [verdict.check, answer, shortTimes(together(texts, language))]
   })
 }
 
 /** A verdict's statement, followed by the checker's own finding unless that only repeats it. */
-export function verdictSentences(verdict: Verdict, protocol: string): Sentence[] {
-  const statement = verdictStatement(verdict, cardOf(protocol))
+export function verdictSentences(verdict: Verdict, experiment: ProtocolChoice): Sentence[] {
+  const statement = verdictStatement(verdict, cardOf(experiment))
   return verdict.sentence.key === 'invariant.ok' ? [statement] : [statement, verdict.sentence]
 }

@@ -2,9 +2,9 @@ import { Refusal } from '../../contract/refusal.ts'
 import type { InFlight } from '../../contract/session.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { interventionProblem } from '../../core/experiment/validation/intervention-problem.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import { faultProblem, nodeNames } from '../../core/experiment/validation/fault-problem.ts'
-import { protocolOf, runSetup } from '../../core/experiment/run-setup.ts'
+import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { nodeIds, type NodeId } from '../../core/model/identity.ts'
 import type { InterventionAction } from '../../core/model/intervention.ts'
@@ -93,7 +93,7 @@ export class LiveRun {
 
   async inject(fault: Fault): Promise<string> {
     const now = { ...fault, atMs: this.#nowUs / 1000 }
-    const problem = faultProblem(now, this.#experiment, cardOf(this.#experiment.protocol))
+    const problem = faultProblem(now, this.#experiment, cardOf(this.#experiment))
     if (problem !== null) throw new Refusal(phrase`fault.${problem}`)
     const id = await asked(this.#cluster.inject(now))
     this.#injecting.set(id, now)
@@ -110,7 +110,7 @@ export class LiveRun {
 
   async act(intervention: InterventionAction): Promise<void> {
     const { experiment } = this.#schedule
-    const problem = interventionProblem(intervention, experiment, protocolOf(experiment.protocol))
+    const problem = interventionProblem(intervention, experiment, cardOf(experiment))
     if (problem !== null) throw new Refusal(phrase`deed.${problem}`)
     this.#schedule.onIntervention(await asked(this.#cluster.act(intervention)))
   }
@@ -171,7 +171,7 @@ export class LiveRun {
 
   /** Null also where a node leads only while it proposes: next time it may not be at it just then. */
   #leader(): NodeId | null {
-    const { leadsBriefly } = protocolOf(this.#schedule.experiment.protocol)
+    const { leadsBriefly } = cardOf(this.#schedule.experiment)
     return leadsBriefly === true ? null : (leaderOf(this.#played)?.node ?? null)
   }
 

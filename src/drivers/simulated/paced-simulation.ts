@@ -2,9 +2,9 @@ import type { TablePage, InFlight } from '../../contract/session.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { interventionProblem } from '../../core/experiment/validation/intervention-problem.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import { faultProblem, nodeNames } from '../../core/experiment/validation/fault-problem.ts'
-import { protocolOf, runSetup } from '../../core/experiment/run-setup.ts'
+import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { nodeIds, type NodeId } from '../../core/model/identity.ts'
 import type { InterventionAction } from '../../core/model/intervention.ts'
@@ -86,7 +86,7 @@ export class PacedSimulation {
   inject(fault: Fault): string {
     this.#toGap(phrase`inject a fault`)
     const now = { ...fault, atMs: this.#simulation.nowUs / 1000 }
-    const problem = faultProblem(now, this.#experiment, cardOf(this.#experiment.protocol))
+    const problem = faultProblem(now, this.#experiment, cardOf(this.#experiment))
     if (problem !== null) throw new Refusal(phrase`fault.${problem}`)
     const id = this.#simulation.inject(now)
     this.#schedule.onInjected(id, now)
@@ -104,7 +104,7 @@ export class PacedSimulation {
   /** Does something by hand to nodes, clients, timers or messages. */
   act(intervention: InterventionAction): void {
     const { experiment } = this.#schedule
-    const problem = interventionProblem(intervention, experiment, protocolOf(experiment.protocol))
+    const problem = interventionProblem(intervention, experiment, cardOf(experiment))
     if (problem !== null) throw new Refusal(phrase`deed.${problem}`)
     this.#toGap(phrase`do that`)
     if (this.isFinishing)

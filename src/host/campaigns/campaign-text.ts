@@ -21,7 +21,7 @@ export function campaignReport(
     check,
     rule,
     promised,
-    label: speak(violationLabel(check, plan.experiment.protocol, first.settings), language),
+    label: speak(violationLabel(check, plan.experiment, first.settings), language),
     sentence: speak(sentence, language),
     runs,
     seeds,

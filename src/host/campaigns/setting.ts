@@ -6,7 +6,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { SettingValue } from '../../core/experiment/setting-value.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import { validExperiment } from '../experiments/experiment-text.ts'
 
 const always = { links: 'all', atMs: 0, untilMs: null } as const
@@ -44,8 +44,8 @@ export function withSettings(experiment: Experiment, settings: readonly Setting[
 
 /** The experiment with a storm in which its seed has also drawn which faults there are and how dense they come. */
 export function withSwarm(experiment: Experiment): Experiment {
-  const { protocol, nodes, seed } = experiment
-  return { ...experiment, storm: drawSwarm(cardOf(protocol), nodes, prng(seed, 'swarm')) }
+  const { nodes, seed } = experiment
+  return { ...experiment, storm: drawSwarm(cardOf(experiment), nodes, prng(seed, 'swarm')) }
 }
 
 /** Another system knows nothing of the settings, mistakes and checks of the one before it. */

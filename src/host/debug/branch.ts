@@ -1,7 +1,7 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { branchOf, branchProblem, type BranchChange } from '../../core/debug/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { protocolOf } from '../../core/experiment/run-setup.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import type { Intervention } from '../../core/model/intervention.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { TraceComparison } from '../../core/debug/replay/trace-comparison.ts'
@@ -29,7 +29,7 @@ export async function branchRun(
   checkMoment(experiment, atUs)
   // Whatever it was, it goes on in virtual time.
   const simulated = { ...experiment, driver: 'simulated' } as const
-  const problem = branchProblem(simulated, atUs / 1000, change, protocolOf(experiment.protocol))
+  const problem = branchProblem(simulated, atUs / 1000, change, cardOf(experiment))
   if (problem !== null) throw new Refusal(phrase`${problem}.`)
   const branch = branchOf(simulated, atUs / 1000, change)
   const liveUs = Math.min(atUs, experiment.driver === 'live' ? Infinity : (parent?.liveUs ?? 0))

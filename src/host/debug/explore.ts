@@ -5,7 +5,7 @@ import { explore } from '../../core/debug/explore/explore.ts'
 import { allFaults } from '../../core/experiment/all-faults.ts'
 import type { BranchChange } from '../../core/debug/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { protocolOf } from '../../core/experiment/run-setup.ts'
+import { protocolOf } from '../../core/protocol/protocol-of.ts'
 import type { SearchResult } from '../../core/debug/explore/explorer.ts'
 import { phrase, sentence, type Language, type Sentence } from '../../core/model/sentence.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
@@ -57,7 +57,7 @@ export async function exploreRun(
   })
   if (violation === null) return { ...sight, violation }
   const { id: check, rule } = violation.invariant
-  const protocol = protocolOf(experiment.protocol)
+  const protocol = protocolOf(experiment)
   const explain: Explain = (note, node) => protocol.explain(note, node)
   return {
     ...sight,

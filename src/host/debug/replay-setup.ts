@@ -1,7 +1,8 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { experimentProblem } from '../../core/experiment/validation/experiment-problem.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { protocolOf, runSetup } from '../../core/experiment/run-setup.ts'
+import { runSetup } from '../../core/experiment/run-setup.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { ReplaySetup } from '../../core/debug/replay/replayer.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
@@ -12,7 +13,7 @@ import { signaturesOf } from '../run/driver-of.ts'
  * an earlier lab took, or somebody invented, could fail anywhere or never end.
  */
 export function repeatable({ experiment }: Pick<RunRecord, 'experiment'>): Experiment {
-  const problem = experimentProblem(experiment, protocolOf(experiment.protocol))
+  const problem = experimentProblem(experiment, cardOf(experiment))
   if (problem === null) return experiment
   throw new Refusal(phrase`This version of Faultline cannot replay this run: experiment.${problem}.`)
 }

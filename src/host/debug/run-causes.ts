@@ -1,10 +1,11 @@
 import { Refusal } from '../../contract/refusal.ts'
 import type { RunCauses } from '../../contract/run.ts'
-import { protocolOf } from '../../core/experiment/run-setup.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import { nodeIds, type NodeId } from '../../core/model/identity.ts'
 import { type Language, phrase } from '../../core/model/sentence.ts'
 import { Causality, type Followed } from '../../core/debug/replay/causality.ts'
 import { divergenceNotice, divergenceOf } from '../../core/debug/replay/divergence.ts'
+import type { ProtocolChoice } from '../../core/protocol/contract.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { eventSentences } from '../../core/narrative/event-sentences.ts'
 import { speak, wordOf } from '../../core/i18n/speak.ts'
@@ -61,12 +62,12 @@ export function lastDecision(file: RunFile, atUs: number, node: NodeId | null): 
 /** The same for people: a line an event, with its number. */
 export function causeLines(
   { event, causes, consequences, types, divergence }: RunCauses,
-  protocol: string,
+  experiment: ProtocolChoice,
   language: Language,
 ): string[] {
-  const machine = protocolOf(protocol)
+  const card = cardOf(experiment)
   const lineOf = (one: TraceEvent): string => {
-    const said = eventSentences(one, (note, node) => machine.explain(note, node), types)
+    const said = eventSentences(one, (note, node) => card.explain(note, node), types)
     return `${one.seq}  ${(one.timeUs / 1_000_000).toFixed(6)} s  ${said.map((sentence) => speak(sentence, language)).join(' · ')}`
   }
   const part = ({ events, isCut }: Followed, some: string, none: string): string[] => [

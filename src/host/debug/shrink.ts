@@ -3,7 +3,7 @@ import { allFaults } from '../../core/experiment/all-faults.ts'
 import { shrink, sizeOf, type RunSize } from '../../core/debug/shrink/shrink.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import { brokenPromises, noticedOf } from '../../core/narrative/story-proof.ts'
 import { breath } from '../../platform/event-loop.ts'
 import { runExperiment } from '../run/run-experiment.ts'
@@ -30,7 +30,7 @@ export function breakOf({ experiment, verdicts }: Pick<RecordedRun, 'experiment'
   // A violated safety guarantee is the more specific lead; liveness comes before anomalies that the configuration allows.
   if (safety.length < violated.length && safety.every(({ promised }) => promised === false))
     return { check: 'liveness', rule: null }
-  const broken = brokenPromises(cardOf(experiment.protocol), safety)
+  const broken = brokenPromises(cardOf(experiment), safety)
   const check = noticedOf(broken)?.check ?? broken.at(-1)?.verdict.check
   if (check === undefined)
     throw new Refusal(phrase`This run violates no guarantee, so there is nothing to analyse.`)

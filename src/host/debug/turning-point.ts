@@ -3,7 +3,7 @@ import type { ReportFormat } from '../../contract/run.ts'
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
 import { turningPoints, type TurningPoints } from '../../core/debug/turning-point/turning-point.ts'
 import { phrase, sentence } from '../../core/model/sentence.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
 import { brokenPromises } from '../../core/narrative/story-proof.ts'
 import { breath } from '../../platform/event-loop.ts'
@@ -41,7 +41,7 @@ const telling: readonly ReportFormat[] = ['html', 'md', 'json']
 
 /** Whether a report in that form says when it was decided: of a simulated run that broke a promise. */
 export function tellsDecision({ experiment, verdicts }: RunRecord, format: ReportFormat): boolean {
-  const isBroken = brokenPromises(cardOf(experiment.protocol), verdicts).length > 0
+  const isBroken = brokenPromises(cardOf(experiment), verdicts).length > 0
   return isBroken && experiment.driver === 'simulated' && telling.includes(format)
 }
 

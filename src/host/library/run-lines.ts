@@ -4,7 +4,8 @@ import type { Measures } from '../../core/measure/measures.ts'
 import { mistakeIn } from '../../core/model/intervention.ts'
 import { sentence, type Language } from '../../core/model/sentence.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
+import type { ProtocolChoice } from '../../core/protocol/contract.ts'
 import { metricFigures, type Figure } from '../../core/report/metric-figures.ts'
 import { labelLines } from '../../core/report/table.ts'
 import { toldBudget } from '../../core/report/budget-text.ts'
@@ -38,7 +39,7 @@ export function runLines(
     ...summary.lines,
     '',
     ...(verbose
-      ? verdictsBySeverity(run).flatMap((one) => verdictLines(one, protocol, language))
+      ? verdictsBySeverity(run).flatMap((one) => verdictLines(one, run.experiment, language))
       : foldedLines(run, language)),
     '',
     ...figureLines(run.measures, language),
@@ -50,7 +51,7 @@ export function runLines(
 
 /** Violations in full; one line for the checks that held, and one for each reason why checks are undecided. */
 function foldedLines(run: RecordedRun, language: Language): string[] {
-  const card = cardOf(run.experiment.protocol)
+  const card = cardOf(run.experiment)
   const groups = new Map<string, Verdict[]>()
   for (const verdict of verdictsBySeverity(run)) {
     const { check, answer } = verdict
@@ -67,7 +68,7 @@ function foldedLines(run: RecordedRun, language: Language): string[] {
     const finding = speak(first.sentence, language)
     if (first.check === 'liveness' && first.answer !== 'illegal')
       return `${statusOf(first)}${speak(sentence('result.sentence', { text: verdictLabel(first, card) }), language)} ${finding}`
-    if (group.length === 1 && first.answer !== 'ok') return verdictLines(first, card.id, language)
+    if (group.length === 1 && first.answer !== 'ok') return verdictLines(first, run.experiment, language)
     const names = group.slice(0, namedMax).map(({ check }) => speak(checkName(check, card), language))
     const folded = sentence('result.folded', {
       count: sentence(`result.count.${first.answer}`, { count: group.length }),
@@ -77,9 +78,9 @@ function foldedLines(run: RecordedRun, language: Language): string[] {
   })
 }
 
-function verdictLines(verdict: Verdict, protocol: string, language: Language): string[] {
+function verdictLines(verdict: Verdict, experiment: ProtocolChoice, language: Language): string[] {
   const reasons = verdict.answer === 'ok' ? [] : verdict.witness.reasons
-  return [...verdictSentences(verdict, protocol), ...reasons].map(
+  return [...verdictSentences(verdict, experiment), ...reasons].map(
     (one, i) => (i === 0 ? statusOf(verdict) : indent) + speak(one, language),
   )
 }

@@ -11,7 +11,7 @@ import type { ReportDocument, Situation } from '../../core/report/document.ts'
 import { reportPieces } from '../../core/report/report.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { historyOf } from '../../core/trace/history.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import { summaryEvents } from '../../core/narrative/summary-events.ts'
 import { tellsDecision, toldTurningPoints, type TurningOptions } from '../debug/turning-point.ts'
 import { withDeadline } from '../recording/remeasure.ts'
@@ -74,7 +74,7 @@ export function documentOf(file: RunFile, decided?: ReportDocument['decided']): 
     ...(situation === undefined ? {} : { situation }),
     ...(decided === undefined ? {} : { decided }),
     story: joinedWindows(turningPointQuestions(record.measures.downtimes).map((one) => file.window(one))),
-    summaryEvents: summaryEvents(cardOf(record.experiment.protocol), file.storyEvents),
+    summaryEvents: summaryEvents(cardOf(record.experiment), file.storyEvents),
     proof: proofOf(file),
   }
 }

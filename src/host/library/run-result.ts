@@ -6,7 +6,7 @@ import { targetText } from '../../core/fault/target-text.ts'
 import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import type { Language, Sentence } from '../../core/model/sentence.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import type { Card } from '../../core/protocol/contract.ts'
 import { documentLabels, overallAnswer } from '../../core/report/document.ts'
 import { recoveryMsMax } from '../../core/report/metric-figures.ts'
@@ -28,7 +28,7 @@ export function budgetLine(experiment: RecordedRun['experiment'], language: Lang
 /** What the command line prints of a run as JSON. */
 export function runResult(run: RecordedRun, language: Language) {
   const { experiment, measures, fingerprint } = run
-  const card = cardOf(experiment.protocol)
+  const card = cardOf(experiment)
   return {
     name: experiment.name,
     protocol: experiment.protocol,

@@ -10,7 +10,7 @@ import { Refusal } from '../../contract/refusal.ts'
 import { completedExperiment } from '../../core/experiment/experiment-of.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import { cards } from '../../core/protocol/cards.ts'
+import { findCard, knownProtocolIds } from '../../core/protocol/card-of.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { RunRecord } from './recorded-run.ts'
 
@@ -20,9 +20,9 @@ import type { RunRecord } from './recorded-run.ts'
  */
 export function recordedExperiment(value: unknown): Experiment {
   const file = guarded(experimentGuard, value, 'experiment')
-  const protocol = cards.find(({ id }) => id === file.protocol)
-  if (protocol === undefined) {
-    const known = cards.map(({ id }) => id).join(', ')
+  const protocol = findCard(file)
+  if (protocol === null) {
+    const known = knownProtocolIds().join(', ')
     throw new Refusal(
       phrase`experiment.protocol: "${file.protocol}" does not exist, expected one of ${known}`,
     )

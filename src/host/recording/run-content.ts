@@ -2,7 +2,7 @@ import { newHash } from '#platform/bytes.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
 import type { Json } from '../../core/base/json.ts'
-import { protocolOf } from '../../core/experiment/run-setup.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { nodeIds, type NodeId } from '../../core/model/identity.ts'
 import { phrase } from '../../core/model/sentence.ts'
@@ -55,8 +55,8 @@ export class RunDraft {
   constructor(database: Database, { experiment }: RunHead) {
     this.#database = database
     this.#nodes = nodeIds(experiment.nodes)
-    const protocol = protocolOf(experiment.protocol)
-    const explain: Explain = (note, node) => protocol.explain(note, node)
+    const card = cardOf(experiment)
+    const explain: Explain = (note, node) => card.explain(note, node)
     this.trace = new TraceWriter(database, this.#nodes, (event) => isTold(event, explain))
   }
 

@@ -1,4 +1,4 @@
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { historyOf } from '../../core/trace/history.ts'
 import { storyOf, type Story } from '../../core/narrative/story.ts'
@@ -18,7 +18,7 @@ export function storyOfRecord(
 ): Story {
   return storyOf({
     experiment,
-    story: summaryEvents(cardOf(experiment.protocol), story),
+    story: summaryEvents(cardOf(experiment), story),
     endUs,
     measures,
     verdicts,

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { CampaignPlan } from '../../contract/campaign.ts'
 import { settingValues } from '../../core/experiment/setting-value.ts'
-import { cards } from '../../core/protocol/cards.ts'
+import { findCard } from '../../core/protocol/card-of.ts'
 import { useEditor } from '../experiment/editor.ts'
 import { usePresets } from '../experiment/presets.ts'
 import ChoiceField from '../kit/ChoiceField.vue'
@@ -41,8 +41,8 @@ const sources = computed(() => [
   ...presets.presets.map(({ id, title }) => ({ value: id, label: title[language.value] })),
 ])
 const settings = computed(() => {
-  const card = cards.find(({ id }) => id === experiment.value.protocol)
-  return card === undefined ? [] : offeredSettings(experiment.value, card)
+  const card = findCard(experiment.value)
+  return card === null ? [] : offeredSettings(experiment.value, card)
 })
 /** The settings that are varied, and room for one more while a picture can show it. */
 const rows = computed(() => [...axes.value, null].slice(0, axesMax))

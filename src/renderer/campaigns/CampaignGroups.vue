@@ -28,7 +28,7 @@ const isBroken = computed(() =>
 const opening = ref<ViolationGroup | null>(null)
 
 function titleOf({ check, first }: ViolationGroup): string {
-  return say(violationLabel(check, state.plan.experiment.protocol, first.settings))
+  return say(violationLabel(check, state.plan.experiment, first.settings))
 }
 
 function aboutOf({ check, runs, promised, first }: ViolationGroup): string {

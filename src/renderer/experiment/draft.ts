@@ -4,7 +4,7 @@ import { computed, ref, shallowRef } from 'vue'
 import type { Draft } from '../../contract/draft.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Fault } from '../../core/model/fault.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import type { ConfigValue } from '../../core/protocol/contract.ts'
 import type { ClientPolicy } from '../../core/workload/policy/client-policy.ts'
 import type { WorkloadSettings } from '../../core/workload/workload.ts'
@@ -89,7 +89,7 @@ export const useDraft = defineStore('draft', () => {
   }
 
   function setProtocol(id: string): void {
-    replace(withExperiment(current.value, withProtocol(current.value.experiment, cardOf(id))))
+    replace(withExperiment(current.value, withProtocol(current.value.experiment, cardOf({ protocol: id }))))
   }
 
   const addFault = (fault: Fault): void => set({ faults: [...experiment.value.faults, fault] })

@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { Draft } from '../../contract/draft.ts'
 import type { DriverKind, Experiment } from '../../core/experiment/experiment.ts'
-import { cards } from '../../core/protocol/cards.ts'
+import { findCard } from '../../core/protocol/card-of.ts'
 import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { useReplay } from '../workbench/stores/replay.ts'
 import { useSelection } from '../workbench/stores/selection.ts'
@@ -39,7 +39,7 @@ export const useEditor = defineStore('editor', () => {
     return isViewing.value ? 'viewing' : null
   })
   const experiment = computed(() => (isViewing.value ? bench.experiment : draft.experiment))
-  const protocol = computed(() => cards.find(({ id }) => id === experiment.value.protocol) ?? null)
+  const protocol = computed(() => findCard(experiment.value))
   const rejected = computed(() => (isViewing.value ? {} : draft.current.rejected))
   const problems = computed(() =>
     isViewing.value || protocol.value === null ? [] : draftProblems(experiment.value, protocol.value),

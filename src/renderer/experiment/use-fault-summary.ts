@@ -5,7 +5,7 @@ import { isAfterEnd } from '../../core/fault/unreached-faults.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { nodeIds } from '../../core/model/identity.ts'
 import { sentence } from '../../core/model/sentence.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useFaultText } from '../workbench/faults/use-fault-text.ts'
 import { hasTarget, linkEnds, settingsOf, shownNumber, targetOf, unlistedNodes } from './fault-edits.ts'
@@ -47,8 +47,9 @@ export function useFaultSummary(): (fault: Fault, experiment: Experiment) => Fau
     })
   }
 
-  function warnings(fault: Fault, { nodes, protocol, durationSeconds }: Experiment): string[] {
-    const card = cardOf(protocol)
+  function warnings(fault: Fault, experiment: Experiment): string[] {
+    const { nodes, durationSeconds } = experiment
+    const card = cardOf(experiment)
     const unlisted = unlistedNodes(fault, nodeIds(nodes))
     const aimsAtLeader = isLeaderSelector(targetOf(fault))
     return [

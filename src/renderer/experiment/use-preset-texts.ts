@@ -1,6 +1,6 @@
 import { useI18n } from 'vue-i18n'
 import type { Preset } from '../../contract/preset.ts'
-import { cards } from '../../core/protocol/cards.ts'
+import { findCard } from '../../core/protocol/card-of.ts'
 import type { SearchTexts } from '../kit/search.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { presetsFor, questionIds } from './preset-questions.ts'
@@ -16,8 +16,8 @@ export function usePresetTexts(): (preset: Preset) => PresetTexts {
   const { language, word } = useSpeech()
   return (preset) => {
     const { id, title, story, keywords, formerName, expected, experiment } = preset
-    const card = cards.find((one) => one.id === experiment.protocol)
-    const protocol = card === undefined ? experiment.protocol : word(card.title)
+    const card = findCard(experiment)
+    const protocol = card === null ? experiment.protocol : word(card.title)
     const topics = questionIds.filter((topic) => presetsFor(topic, [preset]).length > 0)
     // Interleaved, so that a keyword's position counts the same in either language.
     const ranked = Object.values(keywords ?? {})
@@ -30,7 +30,7 @@ export function usePresetTexts(): (preset: Preset) => PresetTexts {
       details: [
         story[language.value],
         formerName ?? '',
-        card === undefined ? '' : t(`family.${card.family}`),
+        card === null ? '' : t(`family.${card.family}`),
         ...topics.map((topic) => t(`question.${topic}`)),
         t(`expected.${expected}`),
       ],

@@ -6,7 +6,7 @@ import { studentSetting } from '../../contract/api.ts'
 import { isPersonal } from '../../core/lab/for-student.ts'
 import type { ExperimentStep } from '../../core/lab/lab.ts'
 import { currentLabId } from '../../core/lab/revision.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import { useDraft } from '../experiment/draft.ts'
 import { useRunTitle } from '../runs/use-run-title.ts'
 import { useNavigation } from '../shell/navigation.ts'
@@ -53,7 +53,7 @@ const experiment = computed<ExperimentStep | null>(() => {
 })
 const about = computed(() => {
   if (lab.value === null || experiment.value === null) return ''
-  const system = word(cardOf(experiment.value.experiment.protocol).title)
+  const system = word(cardOf(experiment.value.experiment).title)
   return `${system} · ${t('labs.minutes', { count: lab.value.minutes })}`
 })
 /** The name of the run on the bench when it is of something else. */

@@ -1,7 +1,7 @@
 import { runLabels, type RunLabel } from '../../core/experiment/run-label.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Measures } from '../../core/measure/measures.ts'
-import { cards } from '../../core/protocol/cards.ts'
+import { findCard } from '../../core/protocol/card-of.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 
 export interface SpokenLabel {
@@ -17,8 +17,8 @@ export function useRunLabels(): (
 ) => SpokenLabel[] {
   const { sayAll } = useSpeech()
   return (experiment, kinds, measures) => {
-    const protocol = cards.find(({ id }) => id === experiment.protocol)
-    if (protocol === undefined) return []
+    const protocol = findCard(experiment)
+    if (protocol === null) return []
     return runLabels(experiment, protocol, kinds, measures?.processorWaitMs).map(({ kind, details }) => ({
       kind,
       text: sayAll(details),

@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { protocolOf } from '../../../src/core/experiment/run-setup.ts'
+import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
 import { runStorm, stormSetup } from '../../storm/storm.ts'
 import { PbftScript } from './script.ts'
 
 /** Bugs that were found once, each as the shortest story that shows it. */
 describe('PBFT track record', () => {
   it('a request that was broadcast is not reported as failed and then executed (storm 104)', () => {
-    expect(runStorm(stormSetup(protocolOf('pbft'), 104, null, { generator: 2 })).findings).toEqual([])
+    expect(
+      runStorm(stormSetup(protocolOf({ protocol: 'pbft' }), 104, null, { generator: 2 })).findings,
+    ).toEqual([])
   })
 
   it('a proof counts although a traitor in it told this replica another digest first (storm 1994 --disks)', () => {

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { runStorms } from '../../../src/core/campaign/batch.ts'
 import { report, runStorm, stormSetup, type StormSetup } from '../../../src/core/campaign/storm.ts'
 import { configProblem } from '../../../src/core/experiment/validation/config-problem.ts'
-import { protocolOf } from '../../../src/core/experiment/run-setup.ts'
+import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
 import type { Config, Protocol } from '../../../src/core/protocol/contract.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
 import { replayStorm } from '../../../src/host/campaigns/storms.ts'
 
-const raft = protocolOf('raft')
+const raft = protocolOf({ protocol: 'raft' })
 
 function schedules(protocol: Protocol): StormSetup[] {
   return Array.from({ length: 200 }, (_, i) => stormSetup(protocol, i + 1, null, { generator: 2 }))
@@ -84,7 +84,7 @@ describe('service while the leader can send but not receive', () => {
 
 it('reports convergence as unknown when a single client reads a single replica, in the replay too', () => {
   const protocol = 'multi-primary'
-  const { seed } = schedules(protocolOf(protocol)).find(({ workload }) => workload.clients === 1)!
+  const { seed } = schedules(protocolOf({ protocol })).find(({ workload }) => workload.clients === 1)!
   const done = runStorms({ kind: 'storms', protocol, from: seed, upTo: seed, hint: { generator: 2 } })
   expect(done).toMatchObject({ findings: [], unknown: [{ seed, check: 'converged' }] })
   expect(replayStorm(protocol, seed, null)).toMatchObject({

@@ -5,11 +5,11 @@ import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkSetup } from '../../../src/core/experiment/run-setup.ts'
 import { measure, type Measures } from '../../../src/core/measure/measures.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
-import { cardOf } from '../../../src/core/protocol/cards.ts'
+import { cardOf } from '../../../src/core/protocol/card-of.ts'
 import { traceOf } from '../replay/stepped-run.ts'
 
 export function planned({ protocol = 'raft', ...rest }: Partial<ExperimentFile>): Experiment {
-  return completedExperiment({ name: 'budget', protocol, driver: 'simulated', ...rest }, cardOf(protocol))
+  return completedExperiment({ name: 'budget', protocol, driver: 'simulated', ...rest }, cardOf({ protocol }))
 }
 
 export function judged(experiment: Experiment): [Measures, readonly Verdict[]] {

@@ -4,13 +4,10 @@ import type { ExperimentFile } from '../../../src/core/experiment/experiment-fil
 import { runLabels } from '../../../src/core/experiment/run-label.ts'
 import { raft } from '../../../src/core/protocol/raft/machine.ts'
 import { speak } from '../../../src/core/i18n/speak.ts'
-import { twoPhaseCommit } from '../../../src/core/protocol/two-phase-commit/machine.ts'
 import { refusalText } from '../../refusal-text.ts'
 
-const known = [raft, twoPhaseCommit]
-
 function refusal(file: ExperimentFile): string | null {
-  return refusalText(experimentOf(file, known))
+  return refusalText(experimentOf(file))
 }
 
 const tooShort = {

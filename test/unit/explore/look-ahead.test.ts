@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { explore } from '../../../src/core/debug/explore/explore.ts'
-import { protocolOf, runSetup } from '../../../src/core/experiment/run-setup.ts'
+import { runSetup } from '../../../src/core/experiment/run-setup.ts'
+import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
 import { Explorer } from '../../../src/core/debug/explore/explorer.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import { completeConfig } from '../../../src/core/protocol/contract.ts'
@@ -60,7 +61,7 @@ test('a node that trips over its own assertion stays as it is, and the others go
   const simulation = new Simulation(runSetup(figure8), () => undefined)
   simulation.advance(countedUs)
   const { config, mutant } = figure8
-  const raft = protocolOf('raft')
+  const raft = protocolOf({ protocol: 'raft' })
   const seenBy = async (step: typeof raft.step): Promise<number> => {
     const nodes = nodeIds(figure8.nodes)
     const contexts = nodes.map((self) => {

@@ -5,7 +5,8 @@ import type { ExperimentFile } from '../../../src/core/experiment/experiment-fil
 import { completedExperiment } from '../../../src/core/experiment/experiment-of.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { faultBudget } from '../../../src/core/experiment/budget/fault-budget.ts'
-import { checkSetup, protocolOf, runSetup } from '../../../src/core/experiment/run-setup.ts'
+import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
+import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 
@@ -19,7 +20,7 @@ interface Run {
 function run(name: string, changes: Partial<ExperimentFile> = {}): Run {
   const text = readFileSync(new URL(`experiments/${name}.json`, import.meta.url), 'utf8')
   const file = { ...(JSON.parse(text) as ExperimentFile), ...changes }
-  const experiment = completedExperiment(file, protocolOf(file.protocol))
+  const experiment = completedExperiment(file, protocolOf(file))
   const trace: TraceEvent[] = []
   new Simulation(runSetup(experiment), (event) => void trace.push(event)).run()
   const successesMs = trace.flatMap((event) =>
@@ -48,7 +49,9 @@ describe('PBFT after its primary crashes at 1 s', () => {
   it('states a recovery bound that includes requestMs', () => {
     const result = run('p3-pbft-pause-bound')
     expect(outageMs(result)).toBeGreaterThan(5000)
-    expect(outageMs(result)).toBeLessThan(faultBudget(result.experiment, protocolOf('pbft')).pauseMsMax!)
+    expect(outageMs(result)).toBeLessThan(
+      faultBudget(result.experiment, protocolOf({ protocol: 'pbft' })).pauseMsMax!,
+    )
   })
 })
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
-import { cardOf } from '../../../src/core/protocol/cards.ts'
+import { cardOf } from '../../../src/core/protocol/card-of.ts'
 import { renderProofBars } from '../../../src/core/report/proof-bars.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import { speak } from '../../../src/core/i18n/speak.ts'
@@ -109,7 +109,7 @@ describe('the consistency measures of presets', () => {
 describe('counterexamples', () => {
   function counterexample(id: string) {
     const { experiment, verdicts, history, lostWrites } = run(id)
-    const card = cardOf(experiment.protocol)
+    const card = cardOf(experiment)
     const broken = brokenPromises(card, verdicts)
     const verdict = noticedOf(broken)!
     const operations = verdict.witness.operations.map((index) => history[index]!)

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { experimentDefaults } from '../../../src/core/experiment/experiment.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
-import { cardOf, cards } from '../../../src/core/protocol/cards.ts'
+import { cards } from '../../../src/core/protocol/cards.ts'
+import { cardOf } from '../../../src/core/protocol/card-of.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import { sayHeadline, sayWhole, storyOf, type Story } from '../../../src/core/narrative/story.ts'
 import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
@@ -17,7 +18,7 @@ const presets = readPresets(() => undefined)
 /** All that a screen knows of a run that was simulated and judged. */
 async function ran(experiment: Experiment): Promise<NarratedRun> {
   const { events, measures, verdicts } = await runExperiment({ ...experiment, driver: 'simulated' })
-  const story = summaryEvents(cardOf(experiment.protocol), events)
+  const story = summaryEvents(cardOf(experiment), events)
   return {
     experiment,
     story,
@@ -96,7 +97,7 @@ describe('A run is told', () => {
 })
 
 const short = (protocol: string, change: Partial<Experiment> = {}): Experiment => {
-  const card = cardOf(protocol)
+  const card = cardOf({ protocol })
   return {
     ...experimentDefaults,
     name: 'told',

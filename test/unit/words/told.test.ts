@@ -3,7 +3,7 @@ import { nodeIds } from '../../../src/core/model/identity.ts'
 import type { RoleNote } from '../../../src/core/model/note.ts'
 import { sentence } from '../../../src/core/model/sentence.ts'
 import { noWitness, type Verdict } from '../../../src/core/model/verdict.ts'
-import { cardOf } from '../../../src/core/protocol/cards.ts'
+import { cardOf } from '../../../src/core/protocol/card-of.ts'
 import { stormSetup } from '../../../src/core/campaign/storm.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
@@ -13,7 +13,7 @@ import type { Card } from '../../../src/core/protocol/contract.ts'
 import { noEffect } from '../../../src/core/trace/fault-effect.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 
-const raft = cardOf('raft')
+const raft = cardOf({ protocol: 'raft' })
 const at = (ms: number) => ({ seq: ms, timeUs: ms * 1000 })
 const seen = (node: string, shape: 'leader' | 'follower' | 'candidate' | null): SeenNode => ({
   node,
@@ -61,7 +61,7 @@ test('too few nodes are said before anything else, and a system without leaders 
   const [, watch] = said([crash], [seen('n1', 'follower'), seen('n2', null), seen('n3', null)])
   expect(watch).toBe('No quorum: 1 of 3 nodes is running, so nothing new can commit.')
   const quiet = [seen('n1', 'follower'), seen('n2', 'follower'), seen('n3', 'follower')]
-  expect(said([], quiet, cardOf('dynamo'))).toEqual([
+  expect(said([], quiet, cardOf({ protocol: 'dynamo' }))).toEqual([
     '3 of 3 nodes are up',
     'All nodes are up. Click a node or a link to inject a fault.',
   ])
@@ -86,7 +86,7 @@ const cluster = (count: number, leader: string, ...down: string[]): SeenNode[] =
 
 test('a transaction is in doubt only until the participant learns the decision or crashes', () => {
   const caption = (...story: TraceEvent[]): string[] =>
-    said([{ ...crash, node: 'n1' }, ...story], cluster(3, '', 'n1'), cardOf('two-phase-commit'))
+    said([{ ...crash, node: 'n1' }, ...story], cluster(3, '', 'n1'), cardOf({ protocol: 'two-phase-commit' }))
   const blocked = (ms: number, about: string): TraceEvent =>
     noteAt(ms, 'n3', { kind: 'blocked', about, accounts: ['a1'], writes: [], restored: false })
   const learned = noteAt(4459, 'n3', { kind: 'unblocked', about: '1.51' })
@@ -122,7 +122,7 @@ test.each([
   ['multi-primary', 3, ['n2', 'n3'], /^n2, n3 are not running: watch/],
   ['pbft', 4, ['n2', 'n3'], /^No quorum: 2 of 4/],
 ])('%s with %i nodes and without %j is described by its own rules', (id, count, down, expected) => {
-  expect(said([], cluster(count, 'n1', ...down), cardOf(id))[1]).toMatch(expected)
+  expect(said([], cluster(count, 'n1', ...down), cardOf({ protocol: id }))[1]).toMatch(expected)
 })
 
 test('a broken promise is told until something else happens', () => {

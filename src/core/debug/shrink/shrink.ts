@@ -1,7 +1,7 @@
 import type { Intervention } from '../../model/intervention.ts'
 import type { Fault } from '../../model/fault.ts'
 import { clientIds } from '../../model/identity.ts'
-import { cardOf } from '../../protocol/cards.ts'
+import { cardOf } from '../../protocol/card-of.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { brokenUs, inVirtualTime, traceOf } from '../reproduce.ts'
 import { experimentProblem } from '../../experiment/validation/experiment-problem.ts'
@@ -182,7 +182,7 @@ class Shrinker {
   }
 
   async #breaks(candidate: Experiment): Promise<boolean> {
-    if (experimentProblem(candidate, cardOf(candidate.protocol)) !== null) return false
+    if (experimentProblem(candidate, cardOf(candidate)) !== null) return false
     this.#runs++
     const trace = traceOf(candidate)
     const isBroken = brokenUs(candidate, this.#checks, trace) !== null

@@ -1,4 +1,4 @@
-import { cardOf } from '../../protocol/cards.ts'
+import { cardOf } from '../../protocol/card-of.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { laneOf } from '../../trace/lane.ts'
 import { breaks, brokenUs, inVirtualTime, traceOf } from '../reproduce.ts'
@@ -97,8 +97,8 @@ function typesOf(
   )
 }
 
-function isSeen({ protocol }: Experiment, event: TraceEvent): boolean {
-  const card = cardOf(protocol)
+function isSeen(experiment: Experiment, event: TraceEvent): boolean {
+  const card = cardOf(experiment)
   return (
     laneOf(event, (told) => told.kind === 'noted' && card.explain(told.note, told.node) !== null) === 'story'
   )

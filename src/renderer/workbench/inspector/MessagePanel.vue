@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import type { Followed } from '../../../core/debug/replay/causality.ts'
 import { divergenceNotice } from '../../../core/debug/replay/divergence.ts'
 import { purposeOf } from '../../../core/model/purpose.ts'
-import { cardOf } from '../../../core/protocol/cards.ts'
+import { cardOf } from '../../../core/protocol/card-of.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { eventSentences } from '../../../core/narrative/event-sentences.ts'
 import { narrate } from '../../../core/narrative/narration.ts'
@@ -34,7 +34,7 @@ useSameMessage()
 
 const shownMax = 3
 
-const look = computed(() => purposeOf(cardOf(bench.experiment.protocol).messages, mark.value?.type ?? ''))
+const look = computed(() => purposeOf(cardOf(bench.experiment).messages, mark.value?.type ?? ''))
 /** Its kind in a sentence, where the protocol has one. */
 const meaning = computed(() => {
   const key = `${bench.experiment.protocol}.message.${mark.value?.type}`

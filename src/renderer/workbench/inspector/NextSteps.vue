@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { driverAbilities } from '../../../core/experiment/experiment.ts'
 import type { InterventionAction } from '../../../core/model/intervention.ts'
 import { purposeOf, type Purpose } from '../../../core/model/purpose.ts'
-import { cardOf } from '../../../core/protocol/cards.ts'
+import { cardOf } from '../../../core/protocol/card-of.ts'
 import Icon from '../../kit/Icon.vue'
 import { durationText } from '../../kit/time-text.ts'
 import { useNotices } from '../../shell/notices.ts'
@@ -37,7 +37,7 @@ interface Next {
 const hasOwnTime = computed(() => driverAbilities[bench.experiment.driver].hasOwnTime)
 const all = computed<readonly Next[]>(() => {
   const { messages, timers } = underWay.known ?? { messages: [], timers: [] }
-  const purposes = cardOf(bench.experiment.protocol).messages
+  const purposes = cardOf(bench.experiment).messages
   const mails = messages.map(({ id, from, to, message, dueUs }, i): Next => ({
     key: `${id} ${i}`,
     look: purposeOf(purposes, message.type),

@@ -1,7 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { fieldName, messageName } from '../../../core/model/message-names.ts'
-import { cardOf } from '../../../core/protocol/cards.ts'
+import { cardOf } from '../../../core/protocol/card-of.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 
@@ -14,7 +14,7 @@ export function useFieldWords(): {
   const { t } = useI18n()
   const bench = useWorkbench()
   const selection = useSelection()
-  const card = computed(() => cardOf(bench.experiment.protocol))
+  const card = computed(() => cardOf(bench.experiment))
   const type = computed(() => selection.message?.type ?? '')
   return {
     typeName: computed(() => messageName(card.value, type.value)),

@@ -98,7 +98,7 @@ const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>
         </li>
       </ol>
     </section>
-    <MessageLegend :protocol="bench.experiment.protocol" :one-of="oneOf" :per-second="0" :is-still="false">
+    <MessageLegend :experiment="bench.experiment" :one-of="oneOf" :per-second="0" :is-still="false">
       {{ t(isLight ? 'stage.noMessages' : 'stage.spaceTimeHint') }}
     </MessageLegend>
   </div>

@@ -2,7 +2,7 @@ import { useElementSize } from '@vueuse/core'
 import { computed, onBeforeUnmount, watch, type ComputedRef, type Ref } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import { purposeOf } from '../../../core/model/purpose.ts'
-import { cardOf } from '../../../core/protocol/cards.ts'
+import { cardOf } from '../../../core/protocol/card-of.ts'
 import { nodeSpans } from '../../../core/trace/node-spans.ts'
 import { clusterAtStart } from '../../../core/trace/playback.ts'
 import { drawOn } from '../../kit/drawing.ts'
@@ -55,7 +55,7 @@ export function useSpaceTime(
     ids: bench.ids,
     span: view.span,
   }))
-  const purposes = computed(() => cardOf(bench.experiment.protocol).messages)
+  const purposes = computed(() => cardOf(bench.experiment).messages)
   const isShown = ({ type }: MessageMark): boolean =>
     !hidden.value.has(purposeOf(purposes.value, type).purpose)
   const marks = computed(() => sample.value.sample.filter(isShown))

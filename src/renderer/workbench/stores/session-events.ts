@@ -1,7 +1,7 @@
 import { shallowRef, type ShallowRef } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
-import { cards } from '../../../core/protocol/cards.ts'
+import { findCard } from '../../../core/protocol/card-of.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { narrate, type Explain } from '../../../core/narrative/narration.ts'
 import { joined } from './joined-events.ts'
@@ -31,7 +31,7 @@ export function sessionEvents(): SessionEvents {
 
   function add(events: readonly TraceEvent[], experiment: Experiment): void {
     const isSandbox = isOpenEnded(experiment)
-    const protocol = cards.find(({ id }) => id === experiment.protocol)
+    const protocol = findCard(experiment)
     const explain: Explain = (note, node) => protocol?.explain(note, node) ?? null
     const told = events.filter((event) => narrate(event, explain).length > 0)
     if (told.length > 0) {

@@ -4,7 +4,7 @@ import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { distancesTold } from '../../../core/fault/distance.ts'
 import { linkTroubles, type ToldFault } from '../../../core/fault/trouble.ts'
 import { nodeIds } from '../../../core/model/identity.ts'
-import { cards } from '../../../core/protocol/cards.ts'
+import { findCard } from '../../../core/protocol/card-of.ts'
 import type { Card } from '../../../core/protocol/contract.ts'
 import { narrate, type Explain } from '../../../core/narrative/narration.ts'
 import { clusterAfter, clusterAt } from '../../../core/trace/playback.ts'
@@ -41,9 +41,7 @@ export const useWorkbench = defineStore('bench', () => {
     // Every frame brings a copy, and its storm and budget are not to be worked out for each.
     return before !== undefined && JSON.stringify(before) === JSON.stringify(told) ? before : told
   })
-  const protocol = computed<Card | null>(
-    () => cards.find(({ id }) => id === experiment.value.protocol) ?? null,
-  )
+  const protocol = computed<Card | null>(() => findCard(experiment.value))
   const explain = computed<Explain>(() => (note, node) => protocol.value?.explain(note, node) ?? null)
   /** The nodes of what is shown; before a run, of the draft. */
   const ids = computed(() => nodeIds(experiment.value.nodes))

@@ -3,7 +3,7 @@ import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { distancesTold, isDistance } from '../../../core/fault/distance.ts'
 import type { Measures } from '../../../core/measure/measures.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
-import { cards } from '../../../core/protocol/cards.ts'
+import { findCard } from '../../../core/protocol/card-of.ts'
 import type { Card } from '../../../core/protocol/contract.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import type { SessionState } from '../../../contract/session.ts'
@@ -38,7 +38,7 @@ export function recordedRun(
     phase: 'done',
     runId: summary.id,
     experiment,
-    protocol: cards.find(({ id }) => id === experiment.protocol) ?? null,
+    protocol: findCard(experiment),
     ranUs,
     endUs: ranUs,
     story: happenings(story.events, distances),

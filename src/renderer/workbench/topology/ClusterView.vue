@@ -158,7 +158,7 @@ async function endStroke(): Promise<void> {
       </p>
       <LinkMenu v-model="press" />
     </section>
-    <MessageLegend :protocol="experiment.protocol" :one-of="oneOf" :per-second="perSecond" :is-still="still">
+    <MessageLegend :experiment="experiment" :one-of="oneOf" :per-second="perSecond" :is-still="still">
       <template v-if="canCut">{{ t('stage.clusterHint') }}</template>
     </MessageLegend>
   </div>

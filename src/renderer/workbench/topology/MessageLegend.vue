@@ -3,13 +3,14 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { messageName, messageTypesFor } from '../../../core/model/message-names.ts'
 import { purposes } from '../../../core/model/purpose.ts'
-import { cardOf } from '../../../core/protocol/cards.ts'
+import { cardOf } from '../../../core/protocol/card-of.ts'
+import type { ProtocolChoice } from '../../../core/protocol/contract.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 import MessageMark from './MessageMark.vue'
 import { useShownPurposes } from './shown-purposes.ts'
 
-const { protocol, oneOf, perSecond, isStill } = defineProps<{
-  protocol: string
+const { experiment, oneOf, perSecond, isStill } = defineProps<{
+  experiment: ProtocolChoice
   /** One of so many messages has a mark. */
   oneOf: number
   perSecond: number
@@ -24,7 +25,7 @@ const labelLengthMax = 20
 
 /** One entry per purpose that the protocol's messages or its clients' requests have. */
 const entries = computed(() => {
-  const card = cardOf(protocol)
+  const card = cardOf(experiment)
   return purposes.flatMap((purpose) => {
     const types = messageTypesFor(card, purpose)
     if (types.length === 0 && purpose !== 'request') return []
@@ -49,7 +50,7 @@ function labelOf(names: readonly string[]): string {
 }
 
 function explanationOf(type: string, name: string): string {
-  const meaning = word(`${protocol}.message.${type}`)
+  const meaning = word(`${experiment.protocol}.message.${type}`)
   return meaning.startsWith(name) ? meaning : `${name} – ${meaning}`
 }
 </script>

@@ -2,7 +2,7 @@ import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { MessageMark } from '../../../contract/session.ts'
 import { purposeOf } from '../../../core/model/purpose.ts'
-import { cardOf } from '../../../core/protocol/cards.ts'
+import { cardOf } from '../../../core/protocol/card-of.ts'
 import { drawOn } from '../../kit/drawing.ts'
 import { colourOf } from '../../shell/theme-colours.ts'
 import { useWorkbench } from '../stores/workbench.ts'
@@ -41,7 +41,7 @@ export function useMessageCanvas(
 ): MessageCanvas {
   const selection = useSelection()
   const flights = new MessageFlights()
-  const messages = computed(() => cardOf(experiment.value.protocol).messages)
+  const messages = computed(() => cardOf(experiment.value).messages)
   const { hidden } = useShownPurposes()
   const travelling = useTravelling()
   useBusyLinks(travelling, topology)

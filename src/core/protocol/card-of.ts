@@ -1,0 +1,18 @@
+import { required } from '../base/assert.ts'
+import { cards } from './cards.ts'
+import type { Card, ProtocolChoice } from './contract.ts'
+
+/** The card of a validated experiment's protocol. */
+export function cardOf(experiment: ProtocolChoice): Card {
+  return required(findCard(experiment), `There is no protocol ${experiment.protocol}.`)
+}
+
+/** Like `cardOf`, but null if this version does not know the protocol. */
+export function findCard({ protocol }: ProtocolChoice): Card | null {
+  return cards.find(({ id }) => id === protocol) ?? null
+}
+
+/** The ids that an experiment may name, for error messages. */
+export function knownProtocolIds(): string[] {
+  return cards.map(({ id }) => id)
+}
