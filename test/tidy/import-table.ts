@@ -60,7 +60,7 @@ export const loadableByRenderer: Readonly<Record<string, readonly RegExp[]>> = {
   'src/core/debug/explore/': [/^words\.ts$/],
   'src/core/check/': [/(words|check-names|anomaly|isolation-level|linearization-points)\.ts$/],
   'src/core/protocol/': [
-    /^(cards|contract|nested)\.ts$/,
+    /^(cards|card-of|contract|nested)\.ts$/,
     /^[^/]+\/(card|words|invariant-words|membership)\.ts$/,
     /^(?!atomic-commitment\/)[^/]+\/(messages|state)\.ts$/,
     /^sharding\/placement\.ts$/,
