@@ -8,7 +8,7 @@ import type { Verdict } from '../core/model/verdict.ts'
 import type { Measures } from '../core/measure/measures.ts'
 import type { DropReason, TraceEvent } from '../core/trace/event.ts'
 
-export type { InFlight } from '../core/simulator/moment.ts'
+export type { InFlight } from '../core/driver/moment.ts'
 
 /** The run that is on the bench: there is at most one. */
 export interface SessionState {

@@ -27,6 +27,7 @@ const core = [
   'core/check',
   'core/measure',
   'core/theory',
+  'core/driver',
   'core/simulator',
   'core/debug',
   'core/campaign',
@@ -101,6 +102,11 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     ],
     types: ['core/protocol', 'core/experiment'],
   },
+  // The types that every driver shares.
+  'core/driver': {
+    zones: [],
+    types: ['core/base', 'core/model', 'core/trace', 'core/fault', 'core/workload', 'core/disk', 'core/recovery', 'core/protocol', 'core/node'],
+  },
   'core/simulator': {
     zones: [
       'core/base',
@@ -112,6 +118,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/recovery',
       'core/protocol',
       'core/node',
+      'core/driver',
     ],
   },
   'core/campaign': {
@@ -125,6 +132,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/workload',
       'core/protocol',
       'core/check',
+      'core/driver',
       'core/simulator',
     ],
   },

@@ -12,7 +12,7 @@ import {
 import { thinkingTime } from '../workload/client-timing.ts'
 import type { ClientPool } from '../workload/policy/client-pool.ts'
 import { operationSource, type OperationSource, type WorkloadSettings } from '../workload/workload.ts'
-import type { ClientMoment } from './moment.ts'
+import type { ClientMoment } from '../driver/moment.ts'
 import type { World } from './simulated-node.ts'
 
 export interface SimulatedClientSetup {

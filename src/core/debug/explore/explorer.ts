@@ -1,6 +1,6 @@
 import { isClient, type Address, type NodeId } from '../../model/identity.ts'
 import type { NodeContext, Protocol } from '../../protocol/contract.ts'
-import type { Moment } from '../../simulator/moment.ts'
+import type { Moment } from '../../driver/moment.ts'
 import { Transitions, type Transition } from './transitions.ts'
 import { NodeSteps, type Memory, type Outcome } from './node-steps.ts'
 import { ClaimSets } from './claim-sets.ts'

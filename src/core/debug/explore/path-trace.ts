@@ -1,5 +1,5 @@
 import { isClient, type NodeId } from '../../model/identity.ts'
-import type { Moment } from '../../simulator/moment.ts'
+import type { Moment } from '../../driver/moment.ts'
 import type { Happening, TraceEvent } from '../../trace/event.ts'
 import { noEffect } from '../../trace/fault-effect.ts'
 import type { Transition } from './transitions.ts'

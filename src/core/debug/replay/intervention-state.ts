@@ -1,7 +1,7 @@
 import { handled, meantOf, MessageRules, type MessageRule } from '../../fault/message-rules.ts'
 import type { Handling } from '../../model/intervention.ts'
 import type { Message } from '../../model/message.ts'
-import type { MessageMoment } from '../../simulator/moment.ts'
+import type { MessageMoment } from '../../driver/moment.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { SentMessage } from '../../trace/messages-in-flight.ts'
 

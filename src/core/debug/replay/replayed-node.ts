@@ -16,7 +16,7 @@ import { Gate, type GateMoment, type NodeDriver } from '../../node/gate.ts'
 import { durableView } from '../../node/durable-view.ts'
 import type { Config, NodeContext, Protocol } from '../../protocol/contract.ts'
 import { memoryOf, revived } from '../../protocol/memory.ts'
-import type { NodeMoment } from '../../simulator/moment.ts'
+import type { NodeMoment } from '../../driver/moment.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { Mismatch } from './difference.ts'
 

@@ -1,7 +1,7 @@
 import type { LastingFault } from '../../fault/kinds/kind-of-fault.ts'
 import type { Fault } from '../../model/fault.ts'
 import { clientIds, type ClientId } from '../../model/identity.ts'
-import type { ClientMoment } from '../../simulator/moment.ts'
+import type { ClientMoment } from '../../driver/moment.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { sidesOf } from '../../trace/injection.ts'
 

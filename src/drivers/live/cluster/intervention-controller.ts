@@ -1,7 +1,7 @@
 import { unreachable } from '../../../core/base/unreachable.ts'
 import { timerProblem, type Intervention, type InterventionAction } from '../../../core/model/intervention.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { MessageMoment } from '../../../core/simulator/moment.ts'
+import type { MessageMoment } from '../../../core/driver/moment.ts'
 import type { Happening } from '../../../core/trace/event.ts'
 import type { NodeHandle } from './node-handle.ts'
 import type { RunAlarms } from './run-alarm.ts'

@@ -7,7 +7,7 @@ import { resetClock, trueClock, type ClockChange } from '../../../core/fault/nod
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { AdminCommand } from '../../../core/model/input.ts'
 import type { NodeView } from '../../../core/model/node-view.ts'
-import type { InFlight } from '../../../core/simulator/moment.ts'
+import type { InFlight } from '../../../core/driver/moment.ts'
 import type { Happening } from '../../../core/trace/event.ts'
 import { databaseFile, wipeDatabase } from './data-folder.ts'
 import { readSafeVersion } from './database-reader.ts'

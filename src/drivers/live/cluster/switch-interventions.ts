@@ -3,7 +3,7 @@ import { handled, meantOf, MessageRules, namedByKind } from '../../../core/fault
 import { link, type Link } from '../../../core/fault/partition.ts'
 import type { Handling } from '../../../core/model/intervention.ts'
 import type { Message } from '../../../core/model/message.ts'
-import type { MessageMoment } from '../../../core/simulator/moment.ts'
+import type { MessageMoment } from '../../../core/driver/moment.ts'
 import type { DropReason, Happening } from '../../../core/trace/event.ts'
 import type { AddressBook } from './address-book.ts'
 import type { Letter } from './message-batch.ts'
