@@ -138,6 +138,21 @@ export const families = [
 ] as const
 export type Family = (typeof families)[number]
 
+/** The roles that the user interface has a name for. `other`: the remaining nodes have several roles. */
+export type RoleName =
+  | 'acceptor'
+  | 'backup'
+  | 'controller'
+  | 'coordinator'
+  | 'distinguishedProposer'
+  | 'lockLeader'
+  | 'lockStore'
+  | 'other'
+  | 'participant'
+  | 'primary'
+  | 'proposer'
+  | 'publisher'
+
 /** What a traitor does to a message before it goes out, where the protocol itself says how to lie well. */
 export type Lie = 'equivocate' | 'lie' | 'corrupt'
 
@@ -174,6 +189,8 @@ export interface Card {
    * its fault model; absent: all. The others are made too, and their verdicts say that nothing was promised.
    */
   promises?(config: Config, workload: WorkloadId): readonly string[]
+  /** What it calls the nodes that the fault targets `leader` and `follower` select; absent: leader and follower. */
+  readonly roleNames?: { readonly leader: RoleName; readonly follower: RoleName }
   /** True where no node ever leads: whoever breaks the leader would break nobody. */
   readonly leaderless?: boolean
   /** True if its node views report `locks`. */

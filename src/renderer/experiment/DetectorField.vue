@@ -28,7 +28,7 @@ const amounts: { readonly [kind in DetectorKind]: readonly Amount[] } = {
   swim: ['intervalMs', 'probeTimeoutMs', 'helpers', 'suspicionFactor'],
 }
 /** A detector beside a protocol that is one would only watch itself. */
-const fits = computed(() => editor.experiment.protocol !== 'membership')
+const fits = computed(() => editor.protocol?.family !== 'detection')
 const detector = computed<DetectorSettings | null>(() => editor.experiment.detector ?? null)
 const choices = computed(() => [
   { value: '', label: t('detector.none') },

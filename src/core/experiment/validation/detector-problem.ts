@@ -7,7 +7,7 @@ import type { Experiment } from '../experiment.ts'
 /** What is wrong with the detector beside the nodes, as one sentence with the path, or null. */
 export function detectorProblem({ detector, unsafe }: Experiment, protocol: Card): Sentence | null {
   if (detector === null || detector === undefined) return null
-  if (protocol.id === 'membership')
+  if (protocol.family === 'detection')
     return phrase`detector: the membership protocol is itself a failure detector, expected null`
   for (const [name, [min, max]] of Object.entries(detectorBounds)) {
     const value = detector[name as keyof typeof detectorBounds]

@@ -60,6 +60,7 @@ export const consensusLockCard: Card = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 5, max: 9, default: 6 },
+  roleNames: { leader: 'lockLeader', follower: 'other' },
   configFields,
   workloads: ['counter'],
   sessions: false,

@@ -73,6 +73,7 @@ export const leaseLockCard: Card = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: nodesMax, default: 5 },
+  roleNames: { leader: 'lockStore', follower: 'other' },
   configFields,
   workloads: ['counter'],
   sessions: false,

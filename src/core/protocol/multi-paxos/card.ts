@@ -53,6 +53,7 @@ export const multiPaxosCard: Card = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 9, default: 3 },
+  roleNames: { leader: 'distinguishedProposer', follower: 'acceptor' },
   configFields,
   workloads: ['kv', 'register', 'set', 'bank', 'list-append', 'rw-register'],
   sessions: true,

@@ -56,6 +56,7 @@ export const paxosCard: Card = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 9, default: 5 },
+  roleNames: { leader: 'proposer', follower: 'other' },
   configFields,
   workloads: ['decree'],
   sessions: true,

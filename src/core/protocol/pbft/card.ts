@@ -49,6 +49,7 @@ export const pbftCard: Card = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 1, max: 13, default: 4 },
+  roleNames: { leader: 'primary', follower: 'backup' },
   configFields,
   workloads: ['register', 'kv', 'set', 'list-append', 'rw-register'],
   sessions: true,

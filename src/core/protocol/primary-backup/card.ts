@@ -70,6 +70,7 @@ export const primaryBackupCard: Card = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: 9, default: 4 },
+  roleNames: { leader: 'primary', follower: 'other' },
   configFields,
   workloads: ['kv', 'register', 'set', 'list-append', 'rw-register'],
   sessions: true,

@@ -40,6 +40,7 @@ export const publishSubscribeCard: Card = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 2, max: 9, default: 3 },
+  roleNames: { leader: 'publisher', follower: 'other' },
   configFields,
   workloads: ['log'],
   sessions: false,

@@ -60,6 +60,7 @@ export const shardedCommitCard: Card = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: nodesMax, default: nodesMax },
+  roleNames: { leader: 'coordinator', follower: 'other' },
   configFields,
   workloads: ['bank'],
   sessions: true,

@@ -39,6 +39,7 @@ export const shardingCard: Card = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: 9, default: 5 },
+  roleNames: { leader: 'controller', follower: 'other' },
   configFields,
   workloads: ['kv', 'register', 'set'],
   sessions: true,

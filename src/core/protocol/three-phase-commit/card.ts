@@ -82,6 +82,7 @@ export const threePhaseCommitCard: Card = {
     beyond: ['partition', 'pause', 'loss', 'delay', 'reorder', 'wipe', 'clock', 'byzantine'],
   },
   nodeCount: { min: 3, max: 9, default: 4 },
+  roleNames: { leader: 'coordinator', follower: 'participant' },
   configFields,
   workloads: ['bank'],
   sessions: false,

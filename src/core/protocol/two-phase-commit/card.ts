@@ -69,6 +69,7 @@ export const twoPhaseCommitCard: Card = {
     beyond: ['wipe'],
   },
   nodeCount: { min: 3, max: 9, default: 4 },
+  roleNames: { leader: 'coordinator', follower: 'participant' },
   configFields,
   workloads: ['bank'],
   sessions: false,
