@@ -1,12 +1,26 @@
 import { expect, test } from 'vitest'
-import { cycleOffences, importOffences, loadOffences } from './import-rule.ts'
-import { importTable, loadableByRenderer } from './import-table.ts'
+import { cycleOffences, importOffences, loadOffences, restrictionOffences } from './import-rule.ts'
+import { importTable, loadableByRenderer, restrictedImports } from './import-table.ts'
 import { filesBelow } from './repository.ts'
 
 const files = filesBelow('src', '.ts', '.vue')
 
 test('every import is one that the import table allows', () => {
   expect(importOffences(files, importTable)).toEqual([])
+})
+
+test('the lists of protocols and the simulator have only their listed importers', () => {
+  expect(restrictionOffences(files, restrictedImports)).toEqual([])
+})
+
+test.each([
+  ['src/core/report/table.ts', "import { cards } from '../protocol/cards.ts'", 1],
+  ['src/host/lab.ts', "import { protocols } from '../core/protocol/registry.ts'", 1],
+  ['src/drivers/live/live-run.ts', "import type { Simulation } from '../../core/simulator/simulation.ts'", 1],
+  ['src/core/report/table.ts', "import { cardOf } from '../protocol/card-of.ts'", 0],
+  ['src/drivers/simulated/a.ts', "import { Simulation } from '../../core/simulator/simulation.ts'", 0],
+])('restricted imports: %s with %s has %i offences', (path, text, count) => {
+  expect(restrictionOffences([{ path, text }], restrictedImports)).toHaveLength(count)
 })
 
 test('imports between zones point one way', () => {

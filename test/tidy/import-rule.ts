@@ -21,6 +21,22 @@ export function importOffences(
   return files.flatMap((file) => importsOf(file).flatMap((found) => offencesOfImport(found, table)))
 }
 
+/** Imports of a restricted file or folder, types included, by a file that is not listed for it. */
+export function restrictionOffences(
+  files: readonly SourceText[],
+  restrictions: Readonly<Record<string, readonly string[]>>,
+): string[] {
+  return files
+    .flatMap(importsOf)
+    .filter(({ specifier }) => isOurs(specifier))
+    .flatMap(({ place, from, specifier }) =>
+      Object.entries(restrictions)
+        .filter(([restricted]) => resolved(from, specifier).startsWith(restricted))
+        .filter(([, importers]) => !importers.some((importer) => from.startsWith(importer)))
+        .map(([restricted]) => `${place} imports ${restricted}, and is not listed among its importers`),
+    )
+}
+
 /** The first ring of zones that import each other, as a sentence; none when all imports point one way. */
 export function cycleOffences(files: readonly SourceText[]): string[] {
   const graph = new Map<string, Set<string>>()
@@ -155,7 +171,7 @@ function offencesOfOurs(
 }
 
 /** What every protocol may know beside its own folder: what one is, and what several of them share. */
-const sharedByProtocols = /^src\/core\/protocol\/(?!registry|cards)[^/]+\.ts$/
+const sharedByProtocols = /^src\/core\/protocol\/(?!registry|cards|card-of|protocol-of)[^/]+\.ts$/
 
 /**
  * A protocol knows the contract, its own folder, the common ground that it shares with others like it, and the door of

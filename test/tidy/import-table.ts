@@ -68,6 +68,26 @@ export const loadableByRenderer: Readonly<Record<string, readonly RegExp[]>> = {
   ],
 }
 
+/** Files and folders that only the listed files and folders of src/ may import, whatever their zones allow. */
+export const restrictedImports: Readonly<Record<string, readonly string[]>> = {
+  // The built-in protocols are listed only to offer a choice. Other code uses `cardOf` or `protocolOf`.
+  'src/core/protocol/cards.ts': [
+    'src/core/protocol/card-of.ts',
+    'src/core/i18n/catalogue.ts',
+    'src/host/experiments/json-schema.ts',
+    'src/renderer/campaigns/offered-settings.ts',
+    'src/renderer/experiment/draft-edits.ts',
+    'src/renderer/experiment/ExperimentEditor.vue',
+  ],
+  'src/core/protocol/registry.ts': [
+    'src/core/protocol/protocol-of.ts',
+    'src/host/campaigns/storms.ts',
+    'src/host/experiments/protocol-card.ts',
+  ],
+  // What other drivers share with the simulator is in core/driver.
+  'src/core/simulator/': ['src/core/', 'src/host/', 'src/drivers/simulated/', 'src/drivers/page-drivers.ts'],
+}
+
 /**
  * Who may import whom. A zone is a folder of src/, and in src/core/ a folder below it. What is not written here
  * is refused. The zones stand in the order of the flow, so nearly every line points upwards only.
@@ -105,7 +125,17 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   // The types that every driver shares.
   'core/driver': {
     zones: [],
-    types: ['core/base', 'core/model', 'core/trace', 'core/fault', 'core/workload', 'core/disk', 'core/recovery', 'core/protocol', 'core/node'],
+    types: [
+      'core/base',
+      'core/model',
+      'core/trace',
+      'core/fault',
+      'core/workload',
+      'core/disk',
+      'core/recovery',
+      'core/protocol',
+      'core/node',
+    ],
   },
   'core/simulator': {
     zones: [

@@ -1,6 +1,6 @@
 import { required } from '../base/assert.ts'
-import type { Protocol, StormHint } from '../protocol/contract.ts'
-import { protocols } from '../protocol/registry.ts'
+import type { StormHint } from '../protocol/contract.ts'
+import { protocolOf } from '../protocol/protocol-of.ts'
 import { detect, type Detection } from './detection.ts'
 import { report, runStorm, stormSetup, type Finding } from './storm.ts'
 
@@ -35,7 +35,7 @@ export interface StormsDone {
 }
 
 export function runStorms({ protocol: id, from, upTo, hint }: Batch & { kind: 'storms' }): StormsDone {
-  const protocol = protocolNamed(id)
+  const protocol = protocolOf({ protocol: id })
   let succeeded = 0
   let serviceRequired = 0
   const unknown: StormsDone['unknown'][number][] = []
@@ -65,17 +65,10 @@ export function runDetection({
   mutant: name,
   seedsMax,
 }: Batch & { kind: 'detection' }): Detection {
-  const protocol = protocolNamed(id)
+  const protocol = protocolOf({ protocol: id })
   const mutant = required(
     protocol.mutants.find((one) => one.name === name),
     `${id} has no mutant ${name}.`,
   )
   return detect(protocol, mutant, seedsMax)
-}
-
-function protocolNamed(id: string): Protocol {
-  return required(
-    protocols.find((one) => one.id === id),
-    `There is no protocol ${id}.`,
-  )
 }

@@ -1,11 +1,10 @@
-import { nodeIds } from '../model/identity.ts'
+import type { RunSetup } from '../driver/setup.ts'
 import type { CheckSetup } from '../check/check-setup.ts'
-import { clientChecks } from '../check/check-names.ts'
-import { completeConfig, type Protocol } from '../protocol/contract.ts'
+import type { Protocol } from '../protocol/contract.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
 import { withDetector } from '../protocol/with-detector.ts'
-import type { SimulationSetup } from '../simulator/simulation.ts'
 import { allFaults } from './all-faults.ts'
+import { clientCheckSetup } from './client-check-setup.ts'
 import { settleSeconds, type Experiment } from './experiment.ts'
 
 /** The protocol as the experiment wants it: with a detector beside its nodes, or as it is. */
@@ -16,7 +15,7 @@ function equipped(experiment: Experiment): Protocol {
 }
 
 /** What either driver needs to carry out an experiment: schedule and storm become one list of faults. */
-export function runSetup(experiment: Experiment): SimulationSetup {
+export function runSetup(experiment: Experiment): RunSetup {
   return {
     protocol: equipped(experiment),
     config: experiment.config,
@@ -34,24 +33,8 @@ export function runSetup(experiment: Experiment): SimulationSetup {
   }
 }
 
-/** What the judges must know of an experiment besides its trace. */
+/** What the checkers must know of an experiment, including the invariants of its protocol. */
 export function checkSetup(experiment: Experiment): CheckSetup {
-  const protocol = equipped(experiment)
-  const workload = experiment.workload.kind
-  const config = completeConfig(protocol.configFields, experiment.config)
-  const copies = protocol.restMs !== undefined
-  return {
-    nodes: nodeIds(experiment.nodes),
-    config,
-    workload,
-    accounts: experiment.workload.accounts,
-    copies,
-    promises: protocol.promises?.(config, workload) ?? null,
-    tables: protocol.tables,
-    invariants: protocol.invariants,
-    durability: protocol.durability,
-    // A light recording cannot answer what rests on messages and disks; who asks for it by name hears `unknown`.
-    checks:
-      experiment.checks ?? (experiment.recording === 'light' ? clientChecks({ workload, copies }) : null),
-  }
+  const { tables, invariants, durability } = equipped(experiment)
+  return { ...clientCheckSetup(experiment), tables, invariants, durability }
 }

@@ -5,25 +5,23 @@
  */
 import { prng, type Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
-import { protectionOf, type DiskProtection } from '../disk/protection.ts'
+import { protectionOf } from '../disk/protection.ts'
+import type { NodeStatusView } from '../driver/node-status.ts'
+import type { RunSetup } from '../driver/setup.ts'
 import { clientIds, isClient, nodeIds, type Address, type ClientId, type NodeId } from '../model/identity.ts'
-import type { Authenticator } from '../model/authenticator.ts'
 import type { Request, Response } from '../model/envelope.ts'
 import type { Message } from '../model/message.ts'
-import type { NodeView } from '../model/node-view.ts'
 import type { DiskImage } from '../model/durable.ts'
-import type { Intervention, InterventionAction } from '../model/intervention.ts'
+import type { InterventionAction } from '../model/intervention.ts'
 import type { Fault } from '../model/fault.ts'
 import { FaultDirector, type SupervisorOrder } from '../fault/director.ts'
 import { Network } from '../fault/network.ts'
-import type { SupervisorSettings } from '../recovery/supervisor.ts'
-import { clientTerms, completeConfig, type Config, type Protocol } from '../protocol/contract.ts'
+import { clientTerms, completeConfig, type Config } from '../protocol/contract.ts'
 import type { DropReason, Happening, TraceEvent } from '../trace/event.ts'
 import { createFingerprint } from '../trace/fingerprint.ts'
-import { isRecorded, type Recording } from '../trace/recording.ts'
+import { isRecorded } from '../trace/recording.ts'
 import { isResting, type ClientInput } from '../workload/client.ts'
 import { createPool } from '../workload/policy/client-pool.ts'
-import type { WorkloadSettings } from '../workload/workload.ts'
 import { Agenda } from './agenda.ts'
 import { Interventions } from './interventions.ts'
 import { defaultEnvironment, type Environment } from './environment.ts'
@@ -34,40 +32,8 @@ import { standInAuthenticator } from './stand-in-authenticator.ts'
 import { simulatedActuator } from './simulated-actuator.ts'
 import { chanceOf, SimulatedNode, type World } from './simulated-node.ts'
 
-export interface SimulationSetup {
-  readonly protocol: Protocol
-  readonly config: Config
-  readonly mutant: string | null
-  readonly nodes: number
-  readonly workload: WorkloadSettings
-  readonly faults: readonly Fault[]
-  /** Faults end and clients finish at this time, in whole microseconds. */
-  readonly durationUs: number
-  /** How long the clients may then take to read everything once more. */
-  readonly settleUs: number
-  /** How long the cluster is left alone after that; absent: not at all. */
-  readonly quietUs?: number
-  /** What else is done to the run, and when. */
-  readonly deeds?: readonly Intervention[]
-  /** It goes on from there with that very memory, and with what is planned for later times; absent: from the beginning. */
-  readonly from?: Moment
-  /** The signatures of a node, where those of another run must be known; absent: stand-ins from the seed. */
-  readonly authenticator?: (node: NodeId) => Authenticator
-  readonly seed: number
-  readonly recording: Recording
+export interface SimulationSetup extends RunSetup {
   readonly environment?: Environment
-  /** Restarts nodes that die; null or absent: nobody does, they wait for the fault's end. */
-  readonly supervisor?: SupervisorSettings | null
-  readonly disk?: Partial<DiskProtection> | undefined
-  /** False spares the hash over the trace, a third of a run's time, where nobody asks for it. */
-  readonly fingerprinted?: boolean
-}
-
-export interface NodeStatusView {
-  readonly node: NodeId
-  readonly up: boolean
-  readonly paused: boolean
-  readonly view: NodeView | null
 }
 
 /** A happening that is being given its place in the trace. */

@@ -1,6 +1,6 @@
 import type { HistoryBand } from '../../contract/history.ts'
 import { clientChecks } from '../../core/check/check-names.ts'
-import { checkSetup } from '../../core/experiment/run-setup.ts'
+import { clientCheckSetup } from '../../core/experiment/client-check-setup.ts'
 import type { FaultReport } from '../../core/measure/measures.ts'
 import { struckText } from '../../core/trace/injection.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
@@ -15,7 +15,7 @@ export interface RunHistory {
 
 export function runHistory(record: RunRecord): RunHistory {
   // Rules of the protocol speak of nodes and messages, which a history does not have.
-  const own = clientChecks(checkSetup(record.experiment))
+  const own = clientChecks(clientCheckSetup(record.experiment))
   return {
     name: record.experiment.name,
     bands: record.measures.faults.map(historyBand),

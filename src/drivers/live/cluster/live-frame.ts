@@ -1,6 +1,6 @@
 import type { Fault } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
-import type { NodeStatusView } from '../../../core/simulator/simulation.ts'
+import type { NodeStatusView } from '../../../core/driver/node-status.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 
 export interface LiveFault {

@@ -1,7 +1,7 @@
-import type { SimulationSetup } from '../../../core/simulator/simulation.ts'
+import type { RunSetup } from '../../../core/driver/setup.ts'
 
-/** What a live cluster needs: the same as a simulated one, and a place for its databases. */
-export interface LiveSetup extends Omit<SimulationSetup, 'environment'> {
+/** The set-up of a live run, which also needs a place for its databases. */
+export interface LiveSetup extends RunSetup {
   /** A folder without databases of another run; made if it is not there. The caller owns it and deletes it. */
   readonly dataFolder: string
   /** How large each node's database may become, in pages of 4 KiB; absent: as large as the disk allows. */

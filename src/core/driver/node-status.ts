@@ -1,0 +1,10 @@
+import type { NodeId } from '../model/identity.ts'
+import type { NodeView } from '../model/node-view.ts'
+
+/** A node as a driver reports it during a run. */
+export interface NodeStatusView {
+  readonly node: NodeId
+  readonly up: boolean
+  readonly paused: boolean
+  readonly view: NodeView | null
+}

@@ -1,0 +1,28 @@
+import { clientChecks } from '../check/check-names.ts'
+import type { CheckSetup } from '../check/check-setup.ts'
+import { nodeIds } from '../model/identity.ts'
+import { cardOf } from '../protocol/card-of.ts'
+import { completeConfig } from '../protocol/contract.ts'
+import type { Experiment } from './experiment.ts'
+
+/** The set-up for checking what clients observed. It needs only the protocol's card; `checkSetup` adds the invariants. */
+export function clientCheckSetup(experiment: Experiment): CheckSetup {
+  const card = cardOf(experiment)
+  const workload = experiment.workload.kind
+  const config = completeConfig(card.configFields, experiment.config)
+  const copies = card.restMs !== undefined
+  return {
+    nodes: nodeIds(experiment.nodes),
+    config,
+    workload,
+    accounts: experiment.workload.accounts,
+    copies,
+    promises: card.promises?.(config, workload) ?? null,
+    tables: card.tables,
+    invariants: [],
+    durability: [],
+    // A light recording lacks messages and disk writes. Checks that need them answer `unknown` if requested by name.
+    checks:
+      experiment.checks ?? (experiment.recording === 'light' ? clientChecks({ workload, copies }) : null),
+  }
+}
