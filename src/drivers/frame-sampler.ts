@@ -1,7 +1,7 @@
 import type { MessageMark, SessionFrame } from '../contract/session.ts'
 import { unreachable } from '../core/base/unreachable.ts'
 import { isRoleNote } from '../core/model/note.ts'
-import type { DriverKind } from '../core/experiment/experiment.ts'
+import { driverAbilities, type DriverKind } from '../core/experiment/experiment.ts'
 import type { MessageMoment } from '../core/driver/moment.ts'
 import type { NodeId } from '../core/model/identity.ts'
 import type { EventOf, TraceEvent } from '../core/trace/event.ts'
@@ -28,7 +28,7 @@ type Mark = { -readonly [K in keyof MessageMark]: MessageMark[K] }
  * A mark that was told while it was on its way is told once more when it has arrived or was lost.
  */
 export class FrameSampler {
-  readonly #isLive: boolean
+  readonly #recordsEveryDrop: boolean
   #events: TraceEvent[] = []
   #marks: Mark[] = []
   #retold: Mark[] = []
@@ -42,7 +42,7 @@ export class FrameSampler {
   readonly #droppedOperations = new Set<string>()
 
   constructor(driver: DriverKind) {
-    this.#isLive = driver === 'live'
+    this.#recordsEveryDrop = driverAbilities[driver].recordsEveryDrop
   }
 
   add(event: TraceEvent): void {
@@ -71,7 +71,7 @@ export class FrameSampler {
         if (isRoleNote(event.note) || ++this.#details <= detailsMax) this.#events.push(event)
         return
       case 'crashed':
-        if (this.#isLive) this.#onCrash(event.node, event.timeUs)
+        if (!this.#recordsEveryDrop) this.#onCrash(event.node, event.timeUs)
         this.#events.push(event)
         return
       case 'started':

@@ -8,16 +8,43 @@ import type { SupervisorSettings } from '../recovery/supervisor.ts'
 import type { Config } from '../protocol/contract.ts'
 import type { Recording } from '../trace/recording.ts'
 
-/**
- * The ways to carry out an experiment, and what each can do: who needs an ability asks for it here and not for a name.
- * `hasOwnTime`: it can be stepped and slowed down. `canConfigure`: settings and planted mistakes can change on the way;
- * whatever else hands do, both take. `nodesMax`: each live node is a thread with a database, and more
- * of them would measure the machine instead of the protocol.
- */
+export interface DriverAbilities {
+  /** Runs in virtual time, which can be stepped and slowed down. Otherwise timings depend on the machine. */
+  readonly hasOwnTime: boolean
+  /** The same experiment always gives the same trace. */
+  readonly isDeterministic: boolean
+  /** Settings and the injected bug can change during a run. */
+  readonly canConfigure: boolean
+  /** Every lost message has a `dropped` event. Otherwise a message may vanish when its sender or receiver crashes. */
+  readonly recordsEveryDrop: boolean
+  /**
+   * Each incarnation of a node is a new thread with a database: it takes its first step some time after `started`,
+   * has its own random stream for timers, and reads its rows in key order.
+   */
+  readonly hasNodeThreads: boolean
+  /** More threads than this would measure the machine instead of the protocol. */
+  readonly nodesMax: number
+}
+
+/** What each driver can do. Code asks for an ability here and never compares a driver's name. */
 export const driverAbilities = {
-  live: { hasOwnTime: false, canConfigure: false, nodesMax: 20 },
-  simulated: { hasOwnTime: true, canConfigure: true, nodesMax: Infinity },
-} as const
+  live: {
+    hasOwnTime: false,
+    isDeterministic: false,
+    canConfigure: false,
+    recordsEveryDrop: false,
+    hasNodeThreads: true,
+    nodesMax: 20,
+  },
+  simulated: {
+    hasOwnTime: true,
+    isDeterministic: true,
+    canConfigure: true,
+    recordsEveryDrop: true,
+    hasNodeThreads: false,
+    nodesMax: Infinity,
+  },
+} as const satisfies Record<string, DriverAbilities>
 export type DriverKind = keyof typeof driverAbilities
 
 export type { Recording } from '../trace/recording.ts'

@@ -23,11 +23,14 @@ export interface SentMessage {
 /** A fold over a full trace: what was sent and has neither arrived nor been lost. */
 export class MessagesInFlight {
   readonly #inFlight: Map<number, SentMessage>
-  readonly #isLive: boolean
+  readonly #recordsEveryDrop: boolean
 
-  constructor(driver: 'live' | 'simulated', kept: ReadonlyMap<number, SentMessage> = new Map()) {
+  constructor(
+    driver: { readonly recordsEveryDrop: boolean },
+    kept: ReadonlyMap<number, SentMessage> = new Map(),
+  ) {
     this.#inFlight = new Map(kept)
-    this.#isLive = driver === 'live'
+    this.#recordsEveryDrop = driver.recordsEveryDrop
   }
 
   /** All of it, in the order of sending; shared with the fold. */
@@ -46,7 +49,7 @@ export class MessagesInFlight {
       const named = as === undefined ? {} : { as }
       this.#inFlight.set(id, { id, seq, from, to, sentUs: timeUs, message, ...named })
     } else if (event.kind === 'delivered' || event.kind === 'dropped') this.#inFlight.delete(event.id)
-    else if (event.kind === 'crashed' && this.#isLive) this.#doubt(event.node)
+    else if (event.kind === 'crashed' && !this.#recordsEveryDrop) this.#doubt(event.node)
   }
 
   #doubt(end: NodeId): void {

@@ -1,6 +1,6 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { branchOf, branchProblem, type BranchChange } from '../../core/debug/branch/branch.ts'
-import type { Experiment } from '../../core/experiment/experiment.ts'
+import { driverAbilities, type Experiment } from '../../core/experiment/experiment.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import type { Intervention } from '../../core/model/intervention.ts'
 import { phrase } from '../../core/model/sentence.ts'
@@ -32,7 +32,8 @@ export async function branchRun(
   const problem = branchProblem(simulated, atUs / 1000, change, cardOf(experiment))
   if (problem !== null) throw new Refusal(phrase`${problem}.`)
   const branch = branchOf(simulated, atUs / 1000, change)
-  const liveUs = Math.min(atUs, experiment.driver === 'live' ? Infinity : (parent?.liveUs ?? 0))
+  const { isDeterministic } = driverAbilities[experiment.driver]
+  const liveUs = isDeterministic ? Math.min(atUs, parent?.liveUs ?? 0) : atUs
   const run =
     liveUs > 0
       ? await runExperiment(branch, { ...options, beginning: await beginningOf(file, atUs, options) })

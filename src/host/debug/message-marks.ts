@@ -1,6 +1,7 @@
 import type { MessageQuestion } from '../../contract/run.ts'
 import type { MessageMark, MessageSample } from '../../contract/session.ts'
 import { thinned } from '../../core/base/thinned.ts'
+import { driverAbilities } from '../../core/experiment/experiment.ts'
 import type { EventOf, TraceEvent } from '../../core/trace/event.ts'
 import { messageMark } from '../../drivers/message-mark.ts'
 import type { WrittenRun } from './replayed-run.ts'
@@ -79,7 +80,7 @@ function sentIn(events: readonly TraceEvent[], { record }: WrittenRun): readonly
       underWay.set(event.id, one)
     } else if (event.kind === 'delivered') end(event.id, timeUs, 'delivered')
     else if (event.kind === 'dropped') end(event.id, timeUs, event.reason)
-    else if (event.kind === 'crashed' && record.experiment.driver === 'live') {
+    else if (event.kind === 'crashed' && !driverAbilities[record.experiment.driver].recordsEveryDrop) {
       // On a real wire a message dies with either of its ends, and nobody tells.
       for (const { id, from, to } of [...underWay.values()].map(({ sent }) => sent))
         if (from === event.node || to === event.node) end(id, timeUs, 'down')

@@ -2,6 +2,7 @@ import { Refusal } from '../../contract/refusal.ts'
 import type { ReportFormat } from '../../contract/run.ts'
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
 import { turningPoints, type TurningPoints } from '../../core/debug/turning-point/turning-point.ts'
+import { driverAbilities } from '../../core/experiment/experiment.ts'
 import { phrase, sentence } from '../../core/model/sentence.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
@@ -42,7 +43,7 @@ const telling: readonly ReportFormat[] = ['html', 'md', 'json']
 /** Whether a report in that form says when it was decided: of a simulated run that broke a promise. */
 export function tellsDecision({ experiment, verdicts }: RunRecord, format: ReportFormat): boolean {
   const isBroken = brokenPromises(cardOf(experiment), verdicts).length > 0
-  return isBroken && experiment.driver === 'simulated' && telling.includes(format)
+  return isBroken && driverAbilities[experiment.driver].isDeterministic && telling.includes(format)
 }
 
 /** What it says of that. Who stops it wants no report. */

@@ -3,7 +3,7 @@ import { buildId } from '#platform/shipped.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { NodeFrame, SessionFrame, SessionState, TablePage, InFlight } from '../../contract/session.ts'
-import type { Experiment } from '../../core/experiment/experiment.ts'
+import { driverAbilities, type Experiment } from '../../core/experiment/experiment.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import type { InterventionAction } from '../../core/model/intervention.ts'
@@ -60,7 +60,7 @@ export class Session {
       speed: 1,
       activeFaults: [],
     }
-    const machine = experiment.driver === 'live' ? { machine: machineText() } : {}
+    const machine = driverAbilities[experiment.driver].hasOwnTime ? {} : { machine: machineText() }
     const head = {
       id: this.#runId,
       experiment,

@@ -1,5 +1,6 @@
 import { useEventListener, watchDebounced } from '@vueuse/core'
 import { computed, shallowRef, watch } from 'vue'
+import { driverAbilities } from '../../core/experiment/experiment.ts'
 import { lab } from '../api/lab.ts'
 import { useWorkbench } from '../workbench/stores/workbench.ts'
 import { hashOf } from './link.ts'
@@ -14,7 +15,8 @@ export function useAddress(): { readonly follow: () => Promise<void> } {
   const follow = (): Promise<void> => links.follow(location.hash)
   /** The experiment of a simulated run; frames bring the same one again and again. */
   const experiment = computed(() => {
-    const isRepeatable = links.here.value.run !== undefined && bench.experiment.driver === 'simulated'
+    const isRepeatable =
+      links.here.value.run !== undefined && driverAbilities[bench.experiment.driver].isDeterministic
     return isRepeatable ? JSON.stringify(bench.experiment) : null
   })
   const packed = shallowRef<string | null>(null)

@@ -6,7 +6,7 @@ import type { Operation } from '../../model/operation.ts'
 import { phrase, type Sentence } from '../../model/sentence.ts'
 import type { Card, Config } from '../../protocol/contract.ts'
 import { interventionProblem } from '../../experiment/validation/intervention-problem.ts'
-import type { Experiment } from '../../experiment/experiment.ts'
+import { driverAbilities, type Experiment } from '../../experiment/experiment.ts'
 import { faultProblem } from '../../experiment/validation/fault-problem.ts'
 import { allFaults, unbound } from '../../experiment/all-faults.ts'
 
@@ -55,7 +55,7 @@ export function isRepeatable({
   readonly experiment: Experiment
   readonly parent?: RunParent | null | undefined
 }): boolean {
-  return experiment.driver === 'simulated' && (parent?.liveUs ?? 0) === 0
+  return driverAbilities[experiment.driver].isDeterministic && (parent?.liveUs ?? 0) === 0
 }
 
 /**

@@ -2,6 +2,7 @@ import { required } from '../../base/assert.ts'
 import { jsonDifference } from '../../base/json-difference.ts'
 import type { Json } from '../../base/json.ts'
 import { prng, prngFrom, type Prng, type PrngPlace } from '../../base/prng.ts'
+import { type DriverKind, driverAbilities } from '../../experiment/experiment.ts'
 import { ownTime, timed, trueClock } from '../../fault/node-clock.ts'
 import type { ClockSetting } from '../../model/clock-setting.ts'
 import type { InterventionAction } from '../../model/intervention.ts'
@@ -95,7 +96,7 @@ export interface ReplayedNodeSetup {
   readonly protocol: Protocol
   readonly context: NodeContext
   readonly seed: number
-  readonly driver: 'live' | 'simulated'
+  readonly driver: DriverKind
 }
 
 /**
@@ -185,12 +186,13 @@ export class ReplayedNode {
   start(incarnation: number, at: Place): void {
     Object.assign(this.#now, { isUp: true, incarnation, nowUs: 0 })
     // A live node takes its first step later than the cluster says that it starts, and tells when.
-    if (this.#setup.driver === 'simulated') this.#begin(at)
+    if (!driverAbilities[this.#setup.driver].hasNodeThreads) this.#begin(at)
   }
 
   wake(clock: ClockSetting, at: Place): void {
     this.#now.clock = clock
-    if (this.#setup.driver === 'live' && this.#now.isUp && this.#state === null) this.#begin(at)
+    if (driverAbilities[this.#setup.driver].hasNodeThreads && this.#now.isUp && this.#state === null)
+      this.#begin(at)
   }
 
   pause(isPaused: boolean): void {
@@ -336,7 +338,8 @@ export class ReplayedNode {
   #begin(at: Place): void {
     const { driver, seed, context } = this.#setup
     const { incarnation, disk } = this.#now
-    if (driver === 'live') this.#chance = prng(seed, `timers ${context.self} ${incarnation}`)
+    if (driverAbilities[driver].hasNodeThreads)
+      this.#chance = prng(seed, `timers ${context.self} ${incarnation}`)
     else this.#chance ??= prng(seed, `timers ${context.self}`)
     this.#look(at)
     if (this.#now.hasDiverged) return
@@ -449,8 +452,8 @@ function idle(): Pick<Standing, 'unsynced' | 'notedRole' | 'timers' | 'facts' | 
 }
 
 /** The disk as that driver gives it to a new life: SQLite reads in order of key, virtual time in order of writing. */
-function readBack(disk: DiskImage, driver: ReplayedNodeSetup['driver']): DiskImage {
+function readBack(disk: DiskImage, driver: DriverKind): DiskImage {
   const inOrder = (rows: ReadonlyMap<Key, Json>): [Key, Json][] =>
-    driver === 'live' ? [...rows].sort(([a], [b]) => (a < b ? -1 : 1)) : [...rows]
+    driverAbilities[driver].hasNodeThreads ? [...rows].sort(([a], [b]) => (a < b ? -1 : 1)) : [...rows]
   return new Map([...disk].map(([table, rows]) => [table, new Map(inOrder(rows))]))
 }

@@ -1,5 +1,6 @@
 import { required } from '../../base/assert.ts'
 import { unreachable } from '../../base/unreachable.ts'
+import { type DriverKind, driverAbilities } from '../../experiment/experiment.ts'
 import type { Fault } from '../../model/fault.ts'
 import type { Authenticator } from '../../model/authenticator.ts'
 import type { Request } from '../../model/envelope.ts'
@@ -16,7 +17,7 @@ import { ReplayedNode, type Causes, type KeptNode } from './replayed-node.ts'
 
 /** What must be known of a recorded run besides its trace. */
 export interface ReplaySetup {
-  readonly driver: 'live' | 'simulated'
+  readonly driver: DriverKind
   readonly protocol: Protocol
   readonly config: Config
   readonly mutant: string | null
@@ -74,7 +75,7 @@ export class Replayer {
         return [self, new ReplayedNode({ protocol, context, seed, driver }, kept?.nodes.get(self))]
       }),
     )
-    this.#inFlight = new MessagesInFlight(driver, kept?.underWay)
+    this.#inFlight = new MessagesInFlight(driverAbilities[driver], kept?.underWay)
     this.#standing = new RunState(workload.clients, setup.faults, kept?.standing)
     this.#interventions = new InterventionState(kept?.hands)
     this.#seq = kept?.seq ?? 0

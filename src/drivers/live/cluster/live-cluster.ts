@@ -1,4 +1,5 @@
 import type { Worker } from 'node:worker_threads'
+import { driverAbilities } from '../../../core/experiment/experiment.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Intervention, InterventionAction } from '../../../core/model/intervention.ts'
@@ -32,7 +33,7 @@ export class LiveCluster {
   #isUnpacking = false
   /** Frames that came before anybody listened. */
   #early: LiveFrame[] = []
-  readonly #mail = new MessagesInFlight('live')
+  readonly #mail = new MessagesInFlight(driverAbilities.live)
   /** Since when the run stands still; null: it goes on. */
   #stillUs: number | null = null
   #callCount = 0
