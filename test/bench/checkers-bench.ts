@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import type { CheckerCost } from './checkers-measure.ts'
 import { checkerRows, type CheckerRow } from './checkers-rows.ts'
-import { numberText, type Figure, type Limit } from './figure.ts'
+import { numberText, type Figure } from './figure.ts'
 
 /**
  * Processor time and peak memory of the judges of histories, each row in a process of its own. On an idle machine the
@@ -23,31 +23,9 @@ function figuresOf(row: CheckerRow, cost: CheckerCost): Figure[] {
   const answers = `${ok} ok, ${illegal} illegal, ${unknown} unknown`
   const wrong = cost.wrong.length === 0 ? '' : `, WRONG: ${cost.wrong.join(' ')}`
   const detail = `${cost.operations} operations, ${numberText(cost.ms)} ms on the clock, ${answers}${wrong}`
-  const slowest =
-    row.msEachMax === undefined
-      ? []
-      : [
-          {
-            name: `${row.name}, slowest`,
-            value: cost.cpuMsSlowest,
-            unit: 'ms',
-            limit: below(row.msEachMax),
-            detail: '',
-          },
-        ]
+  const slowest = cost.histories > 1 ? `, slowest ${numberText(cost.cpuMsSlowest)} ms` : ''
   return [
-    { name: row.name, value: cost.cpuMs, unit: 'ms', limit: below(row.msMax), detail },
-    ...slowest,
-    {
-      name: `${row.name}, peak`,
-      value: cost.peakMb,
-      unit: 'MB',
-      limit: below(row.mbMax ?? null),
-      detail: '',
-    },
+    { name: row.name, value: cost.cpuMs, unit: 'ms', limit: null, detail: detail + slowest },
+    { name: `${row.name}, peak`, value: cost.peakMb, unit: 'MB', limit: null, detail: '' },
   ]
-}
-
-function below(value: number | null): Limit | null {
-  return value === null ? null : { is: 'below', value }
 }

@@ -4,14 +4,11 @@ import { withPostgres, type PostgresPeer } from './postgres-peer.ts'
 
 const accounts = 10_000
 
-/**
- * `noted`: the transfers a second of PostgreSQL 15 on a quiet machine with two cores, for where none is installed.
- * `seconds`: enough for ten thousand transfers; the first few thousand run on code that is not yet optimised.
- */
+/** `seconds`: enough for ten thousand transfers; the first few thousand run on code that is not yet optimised. */
 const loads = [
-  { clients: 1, seconds: 15, noted: 804 },
-  { clients: 16, seconds: 4, noted: 2_112 },
-  { clients: 64, seconds: 4, noted: 1_940 },
+  { clients: 1, seconds: 15 },
+  { clients: 16, seconds: 4 },
+  { clients: 64, seconds: 4 },
 ] as const
 
 /** Disks and shared machines change their pace by a third within a minute: both take turns, and the medians count. */
@@ -38,7 +35,7 @@ export function commitBench(tell: (figure: Figure) => void): Promise<void> {
 }
 
 async function besidePostgres(
-  { clients, seconds, noted }: (typeof loads)[number],
+  { clients, seconds }: (typeof loads)[number],
   postgres: PostgresPeer | null,
 ): Promise<Figure> {
   // Both participants vote on every transfer, as both databases do.
@@ -47,16 +44,20 @@ async function besidePostgres(
   const theirs: number[] = []
   for (let round = 0; round < rounds; round++) {
     ours.push(await measureLive(setup))
-    theirs.push((await postgres?.transfersPerSecond(clients, seconds)) ?? noted)
+    if (postgres !== null) theirs.push(await postgres.transfersPerSecond(clients, seconds))
   }
   const median = ours.toSorted((a, b) => a.perSecond - b.perSecond)[rounds >> 1]!
+  const name = `two-phase-commit, 2 participants, ${clients} clients`
+  if (postgres === null) {
+    const detail = `${liveDetail(median)}; no PostgreSQL to compare with`
+    return { name, value: median.perSecond, unit: 'transfers/s', limit: null, detail }
+  }
   const pairs = ours.map(({ perSecond }, round) => `${numberText(perSecond)}:${numberText(theirs[round]!)}`)
-  const peer = postgres?.name ?? 'a noted figure (no PostgreSQL here)'
   return {
-    name: `two-phase-commit, 2 participants, ${clients} clients`,
-    value: median.perSecond,
-    unit: 'transfers/s',
-    limit: { is: 'above', value: quantile(rising(theirs), 0.5) },
-    detail: `${liveDetail(median)}; against ${peer}: ${pairs.join(' ')}`,
+    name,
+    value: median.perSecond / quantile(rising(theirs), 0.5),
+    unit: `of ${postgres.name}`,
+    limit: { is: 'above', value: 1 },
+    detail: `${liveDetail(median)}; transfers/s: ${pairs.join(' ')}`,
   }
 }

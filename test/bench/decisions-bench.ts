@@ -37,7 +37,7 @@ export async function decisionsBench(tell: (figure: Figure) => void): Promise<vo
     name: 'curve and event, median',
     value: seconds[length >> 1]!,
     unit: 's',
-    limit: { is: 'below', value: 10 },
+    limit: null,
     detail: `of a processor; at most ${numberText(seconds.at(-1)!)} s`,
   })
 }

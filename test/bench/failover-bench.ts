@@ -25,7 +25,7 @@ export async function failoverBench(tell: (figure: Figure) => void): Promise<voi
       name: `${protocol}, 3 nodes: leader killed to next acknowledged write, median of ${kills}`,
       value: quantile(gapsMs, 0.5),
       unit: 'ms',
-      limit: protocol === 'raft' ? { is: 'below', value: 400 } : null,
+      limit: null,
       detail: `${gapsMs[0]?.toFixed(0)} to ${gapsMs.at(-1)?.toFixed(0)} ms`,
     })
   }

@@ -1,4 +1,4 @@
-/** What a figure is held against: the limit that the project has set itself. */
+/** Only for figures that do not depend on the machine, such as a ratio to a baseline measured in the same run. */
 export interface Limit {
   readonly is: 'above' | 'below'
   readonly value: number

@@ -40,6 +40,7 @@ const benches: { readonly [name: string]: Bench } = {
     await pageEditionBench(tell)
     await pageBench(tell)
   },
+  // Takes ten minutes, so it runs only when named.
   sandbox: sandboxBench,
   detectors: detectorsBench,
   transactions: transactionsBench,
@@ -57,7 +58,7 @@ const unknown = [
   ...positionals.filter((name) => !(name in benches)),
   ...Object.keys(others).map((name) => `--${name}`),
 ]
-const names = positionals.length > 0 ? positionals : Object.keys(benches)
+const names = positionals.length > 0 ? positionals : Object.keys(benches).filter((name) => name !== 'sandbox')
 if (help === true || unknown.length > 0) {
   if (unknown.length > 0) console.error(`There is no bench ${unknown.join(', ')}.`)
   console.error(`npm run bench -- [${Object.keys(benches).join('] [')}] [--json]`)

@@ -18,11 +18,11 @@ import { simulateTransactions } from './transaction-simulator.ts'
 
 type Imply = (reads: ReadsFrom, edges: Edges, budget: Budget) => boolean
 
-/** AWDIT's times for its file of 9,564 transactions are 10, 16 and 32 ms, reading left out; the aim is five times that. */
-const weakLevels: readonly (readonly [level: string, imply: Imply, msMax: number])[] = [
-  ['read-committed', addReadCommitted, 50],
-  ['read-atomic', addReadAtomic, 80],
-  ['causal', addCausal, 160],
+/** AWDIT's times for its file of 9,564 transactions are 10, 16 and 32 ms, reading left out. */
+const weakLevels: readonly (readonly [level: string, imply: Imply])[] = [
+  ['read-committed', addReadCommitted],
+  ['read-atomic', addReadAtomic],
+  ['causal', addCausal],
 ]
 const orderLevels = ['prefix', 'snapshot-isolation', 'serializable']
 const rounds = 5
@@ -51,15 +51,14 @@ export function isolationBench(tell: (figure: Figure) => void): void {
 function weakFigures(name: string, history: RecordedHistory, tell: (figure: Figure) => void): void {
   const columns = transactionsOf(history, 'register')
   const reads = readRegisters(columns, versionWriters(columns))
-  for (const [level, imply, msMax] of weakLevels) {
+  for (const [level, imply] of weakLevels) {
     const { value, detail } = measured(() => {
       const edges = knownEdges(reads, 1)
       imply(reads, edges, new Budget(2_000_000))
       const order = topologicalOrder(reads.count, edges, adjacencyOf(reads.count, edges))
       return order.length === reads.count ? 'ok' : 'illegal'
     })
-    const limit = { is: 'below', value: msMax } as const
-    tell({ name: `isolation, ${name} ${level}`, value, unit: 'ms', limit, detail })
+    tell({ name: `isolation, ${name} ${level}`, value, unit: 'ms', limit: null, detail })
   }
 }
 

@@ -1,58 +1,50 @@
 import type { BenchClusterSetup } from './bench-cluster.ts'
 import { ceilingFigure, measureCeiling, type Ceiling } from './ceiling.ts'
-import { quantile, type Figure, type Limit } from './figure.ts'
-import { liveDetail, measureLive, type LiveResult } from './live-measure.ts'
+import { numberText, type Figure } from './figure.ts'
+import { liveDetail, measureLive } from './live-measure.ts'
 
 const seconds = 4
 
-/** Writes a second and latency of live clusters, each beside what the bare quorum gave in the same minute. */
+type Load = Pick<BenchClusterSetup, 'protocol' | 'nodes' | 'clients' | 'recording'>
+
+const raft = { protocol: 'raft', nodes: 3 } as const
+
+/** `shareMin`: the target throughput, as a share of the bare quorum's with as many writes in flight. */
+const loads: readonly (readonly [load: Load, shareMin?: number])[] = [
+  [{ ...raft, clients: 1, recording: 'light' }],
+  [{ ...raft, clients: 1, recording: 'full' }],
+  [{ ...raft, clients: 64, recording: 'light' }, 0.4],
+  [{ ...raft, clients: 64, recording: 'full' }, 0.3],
+  [{ ...raft, clients: 256, recording: 'light' }],
+  [{ ...raft, nodes: 5, clients: 64, recording: 'light' }],
+  [{ protocol: 'multi-paxos', nodes: 3, clients: 64, recording: 'light' }],
+]
+
+/** Throughput of live clusters, as a share of what a bare quorum reaches in the same run. */
 export async function liveBench(tell: (figure: Figure) => void): Promise<void> {
   const ceilings = new Map<number, Ceiling>()
-  for (const inFlight of [1, 64, 256]) {
+  for (const inFlight of new Set(loads.map(([{ clients }]) => clients))) {
     const ceiling = await measureCeiling(inFlight, 3)
     ceilings.set(inFlight, ceiling)
     tell(ceilingFigure(ceiling))
   }
-  const above = (value: number): Limit => ({ is: 'above', value })
-  const raft = (
-    clients: number,
-    recording: 'light' | 'full',
-    limit: Limit | null,
-    nodes = 3,
-  ): Promise<void> => show({ protocol: 'raft', nodes, clients, recording }, limit)
-  const show = async (
-    wish: Pick<BenchClusterSetup, 'protocol' | 'nodes' | 'clients' | 'recording'>,
-    limit: Limit | null,
-  ): Promise<void> => {
-    const result = await measureLive({ ...wish, ratePerSecond: null, seconds })
-    const name = `${wish.protocol}, ${wish.nodes} nodes, ${wish.clients} clients, ${wish.recording}`
-    tell(throughput(name, result, limit, ceilings.get(wish.clients)))
-    if (wish.clients === 1)
-      tell(latency(`${name}: p50`, quantile(result.latenciesMs, 0.5), { is: 'below', value: 0.6 }))
-    if (wish.nodes === 5)
-      tell(latency(`${name}: host event loop p99`, result.loopDelayMsP99, { is: 'below', value: 50 }))
+  for (const [load, shareMin] of loads) {
+    const result = await measureLive({ ...load, ratePerSecond: null, seconds })
+    const name = `${load.protocol}, ${load.nodes} nodes, ${load.clients} clients, ${load.recording}`
+    tell({
+      name,
+      value: result.perSecond / ceilings.get(load.clients)!.perSecond,
+      unit: 'of the bare quorum',
+      limit: shareMin === undefined ? null : { is: 'above', value: shareMin },
+      detail: `${numberText(result.perSecond)} writes/s, ${liveDetail(result)}`,
+    })
+    if (load.nodes === 5)
+      tell({
+        name: `${name}: host event loop p99`,
+        value: result.loopDelayMsP99,
+        unit: 'ms',
+        limit: null,
+        detail: '',
+      })
   }
-  await raft(1, 'light', null)
-  await raft(1, 'full', null)
-  await raft(64, 'light', above(30_000))
-  await raft(64, 'full', above(10_000))
-  await raft(256, 'light', above(60_000))
-  await raft(64, 'light', null, 5)
-  await show({ protocol: 'multi-paxos', nodes: 3, clients: 64, recording: 'light' }, null)
-}
-
-function throughput(
-  name: string,
-  result: LiveResult,
-  limit: Limit | null,
-  ceiling: Ceiling | undefined,
-): Figure {
-  const { perSecond } = result
-  const ratio =
-    ceiling === undefined ? '' : `, ${Math.round((100 * perSecond) / ceiling.perSecond)} % of the bare quorum`
-  return { name, value: perSecond, unit: 'writes/s', limit, detail: liveDetail(result) + ratio }
-}
-
-function latency(name: string, value: number, limit: Limit): Figure {
-  return { name, value, unit: 'ms', limit, detail: '' }
 }

@@ -4,14 +4,15 @@ import { join } from 'node:path'
 import { chromium, type Page } from '@playwright/test'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import config from '../playwright.config.ts'
-import type { Figure } from './figure.ts'
+import { numberText, type Figure } from './figure.ts'
 import { ask, startLab } from './lab-process.ts'
 import { writeLongRun } from './long-run.ts'
 
 type Tell = (figure: Figure) => void
 
+type Activity = 'scrub' | 'zoom' | 'watch'
+
 const eventCount = 1_000_000
-const smooth = { is: 'above', value: 30 } as const
 const screens = ['Workbench', 'Runs', 'Analysis', 'Course', 'Settings']
 
 /** What the page costs: pictures a second in a long run and a busy one, a bench that is done, and the code of each screen. */
@@ -79,15 +80,28 @@ async function longRun(page: Page, tell: Tell): Promise<void> {
   const detail = `${eventCount} events`
   for (const face of ['Cluster', 'Space-time']) {
     await page.getByRole('radio', { name: face, exact: true }).click()
-    const scrubbed = await picturesPerSecond(page, 'scrub')
-    tell({ name: `scrubbing, ${face}`, value: scrubbed, unit: 'pictures/s', limit: smooth, detail })
-    const zoomed = await picturesPerSecond(page, 'zoom')
-    tell({ name: `zooming, ${face}`, value: zoomed, unit: 'pictures/s', limit: smooth, detail })
+    tell(await frameRate(`scrubbing, ${face}`, page, 'scrub', detail))
+    tell(await frameRate(`zooming, ${face}`, page, 'zoom', detail))
+  }
+}
+
+/** The frame rate during an activity, as a share of an empty page's in the same browser. */
+async function frameRate(name: string, page: Page, what: Activity, detail: string): Promise<Figure> {
+  const rate = await picturesPerSecond(page, what)
+  const empty = await page.context().browser()!.newPage()
+  const baseline = await picturesPerSecond(empty, 'watch')
+  await empty.close()
+  return {
+    name,
+    value: rate / baseline,
+    unit: 'of an empty page',
+    limit: { is: 'above', value: 0.5 },
+    detail: `${numberText(rate)} frames/s, ${detail}`,
   }
 }
 
 /** Does something before each picture for some seconds. */
-function picturesPerSecond(page: Page, what: 'scrub' | 'zoom' | 'watch'): Promise<number> {
+function picturesPerSecond(page: Page, what: Activity): Promise<number> {
   return page.evaluate((doing) => {
     const act = (step: number): void => {
       if (doing === 'scrub') {
@@ -133,9 +147,8 @@ async function busyRun(page: Page, address: URL, tell: Tell): Promise<void> {
   await page.getByTestId('phase').filter({ hasText: 'running' }).waitFor()
   // Here all messages are signs of life, which are hidden at first.
   await page.getByRole('button', { name: 'sign of life' }).click()
-  const pictures = await picturesPerSecond(page, 'watch')
   const detail = '25 nodes, about 1,000 messages a second'
-  tell({ name: 'a busy cluster', value: pictures, unit: 'pictures/s', limit: smooth, detail })
+  tell(await frameRate('a busy cluster', page, 'watch', detail))
   await page.locator('[data-testid=verdict][data-final=true]').waitFor({ timeout: 60_000 })
   const devtools = await page.context().newCDPSession(page)
   await devtools.send('Performance.enable')
@@ -151,7 +164,7 @@ async function busyRun(page: Page, address: URL, tell: Tell): Promise<void> {
     name: 'a bench that is done',
     value: (((await worked()) - from) / idleSeconds) * 100,
     unit: '% of a processor',
-    limit: { is: 'below', value: 2 },
+    limit: null,
     detail: '',
   })
 }

@@ -25,8 +25,7 @@ export async function pageEditionBench(tell: (figure: Figure) => void): Promise<
     const seconds = (): number => (performance.now() - fromMs) / 1_000
     tell({ name: 'from a link to a leader', value: seconds(), unit: 's', limit: null, detail })
     await page.getByRole('button', { name: /, crashed/ }).waitFor()
-    const limit = { is: 'below', value: 10 } as const
-    tell({ name: 'from a link to its death', value: seconds(), unit: 's', limit, detail })
+    tell({ name: 'from a link to its death', value: seconds(), unit: 's', limit: null, detail })
     tellSize(tell, 'the page, first run', [...taken])
   } finally {
     await browser.close()

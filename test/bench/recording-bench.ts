@@ -25,7 +25,7 @@ export function recordingBench(tell: Tell): void {
       name: 'opening a run of ten million events',
       value: opened.ms + first.ms,
       unit: 'ms',
-      limit: { is: 'below', value: 1_000 },
+      limit: null,
       detail: `${opened.value.trace.length} events`,
     })
     look(opened.value, tell)
@@ -44,7 +44,7 @@ function writeLong(begun: string, path: string, tell: Tell): void {
       name,
       value: count / spent,
       unit: 'events/CPU s',
-      limit: { is: 'above', value: 100_000 },
+      limit: null,
       detail,
     }
   }
@@ -54,7 +54,7 @@ function writeLong(begun: string, path: string, tell: Tell): void {
     name: 'memory after that',
     value: memoryMb,
     unit: 'MB',
-    limit: { is: 'below', value: 700 },
+    limit: null,
     detail: `with what the judges remember of ${operations} operations`,
   })
 }
@@ -80,7 +80,7 @@ function look(file: RunFile, tell: Tell): void {
   for (const [name, ask] of Object.entries(questions)) {
     const times = rising(moments.map((atUs) => timed(() => ask(atUs)).ms))
     const detail = `median of ${looks}; the slowest ${quantile(times, 1).toFixed(0)} ms`
-    tell({ name, value: quantile(times, 0.5), unit: 'ms', limit: { is: 'below', value: 300 }, detail })
+    tell({ name, value: quantile(times, 0.5), unit: 'ms', limit: null, detail })
   }
 }
 

@@ -32,14 +32,14 @@ export function simulatorBench(tell: (figure: Figure) => void): void {
       name: `${name}: steps`,
       value: steps / seconds,
       unit: 'steps/CPU s',
-      limit: { is: 'above', value: 400_000 },
+      limit: null,
       detail: `${steps} steps, ${events} events`,
     })
     tell({
       name: `${name}: speed`,
       value: virtualSeconds / seconds,
       unit: 'virtual s/CPU s',
-      limit: { is: 'above', value: 1000 },
+      limit: null,
       detail: `${virtualSeconds.toFixed(0)} s of virtual time`,
     })
   }

@@ -34,7 +34,6 @@ export async function startBench(tell: (figure: Figure) => void): Promise<void> 
     name: 'lab process (built) to first leader of 5 nodes',
     value: median((r) => r.leaderMs),
     ...ms,
-    limit: { is: 'below', value: 3000 },
   })
   const memory = median((r) => r.megabytes)
   const detail = 'resident, all threads, without the browser'

@@ -34,8 +34,8 @@ export async function timeBench(tell: Tell): Promise<void> {
     durationSeconds: 600,
     faults: [{ ...crash, atMs: 500_000 }],
   })
-  await lookBack(live, 1_000, tell)
-  await lookBack(simulated, 300, tell)
+  await lookBack(live, tell)
+  await lookBack(simulated, tell)
   await lookForward(tell)
 }
 
@@ -54,12 +54,12 @@ async function lookForward(tell: Tell): Promise<void> {
     name: 'looking ahead, three Raft nodes',
     value: (value.states / ms) * 1000,
     unit: 'states/s',
-    limit: { is: 'above', value: 50_000 },
+    limit: null,
     detail: `${value.states} states, ${value.depth} events ahead`,
   })
 }
 
-async function lookBack(experiment: Experiment, momentMsMax: number, tell: Tell): Promise<void> {
+async function lookBack(experiment: Experiment, tell: Tell): Promise<void> {
   const { path: labFolder, remove } = temporaryFolder()
   const path = join(labFolder, 'run.faultline')
   try {
@@ -67,12 +67,12 @@ async function lookBack(experiment: Experiment, momentMsMax: number, tell: Tell)
     const file = openRunFile(path, 'trusting')
     const { length } = file.trace
     const { durationUs } = file.record
-    const say = (what: string, value: number, detail: string, limitMs?: number): void =>
+    const say = (what: string, value: number, detail: string): void =>
       tell({
         name: `${experiment.name}: ${what}`,
         value,
         unit: 'ms',
-        limit: limitMs === undefined ? null : { is: 'below', value: limitMs },
+        limit: null,
         detail,
       })
     const again = await timed(() => replay(file, 1, 'en', {}))
@@ -85,7 +85,7 @@ async function lookBack(experiment: Experiment, momentMsMax: number, tell: Tell)
     for (let i = 0; i < looks; i++) times.push((await timed(() => look((durationUs * i) / looks))).ms)
     const sorted = rising(times)
     const detail = `median of ${looks}; the slowest ${quantile(sorted, 1).toFixed(0)} ms; kept states: ${grown.toFixed(1)} MB`
-    say('any moment afterwards', quantile(sorted, 0.5), detail, momentMsMax)
+    say('any moment afterwards', quantile(sorted, 0.5), detail)
     if (experiment.driver === 'simulated')
       say(
         'a branch from its middle',

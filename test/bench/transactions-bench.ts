@@ -7,36 +7,31 @@ import { readTransactions } from '../unit/check/transactions/transaction-file.ts
 import type { Figure } from './figure.ts'
 import { simulateTransactions, type SimulatedTransactions } from './transaction-simulator.ts'
 
-type Case = readonly [name: string, options: Omit<SimulatedTransactions, 'seed'>, msMax: number | null]
+type Case = readonly [name: string, options: Omit<SimulatedTransactions, 'seed'>]
 
 const usual = { keys: 10, writesPerKey: 32, unknownShare: 0.02, abortedShare: 0.05 }
 const cases: readonly Case[] = [
-  ['10k list-append', { ...usual, model: 'list-append', transactions: 10_000, clients: 10 }, null],
-  ['100k list-append', { ...usual, model: 'list-append', transactions: 100_000, clients: 10 }, 1500],
-  [
-    '100k list-append, 100 clients',
-    { ...usual, model: 'list-append', transactions: 100_000, clients: 100 },
-    1500,
-  ],
-  ['10k rw-register', { ...usual, model: 'rw-register', transactions: 10_000, clients: 10 }, null],
-  ['100k rw-register', { ...usual, model: 'rw-register', transactions: 100_000, clients: 10 }, null],
+  ['10k list-append', { ...usual, model: 'list-append', transactions: 10_000, clients: 10 }],
+  ['100k list-append', { ...usual, model: 'list-append', transactions: 100_000, clients: 10 }],
+  ['100k list-append, 100 clients', { ...usual, model: 'list-append', transactions: 100_000, clients: 100 }],
+  ['10k rw-register', { ...usual, model: 'rw-register', transactions: 10_000, clients: 10 }],
+  ['100k rw-register', { ...usual, model: 'rw-register', transactions: 100_000, clients: 10 }],
 ]
 const rounds = 3
 
 /** The judge of transactions: simulated histories, one with stale reads sown into it, and the large tangle of the collection. */
 export function transactionsBench(tell: (figure: Figure) => void): void {
-  for (const [name, options, msMax] of cases) {
+  for (const [name, options] of cases) {
     const history = simulateTransactions({ ...options, seed: 1 })
-    tell(measured(name, history, msMax))
-    if (options.model === 'list-append')
-      tell(measured(`${name}, stale reads`, withStaleReads(history), msMax))
+    tell(measured(name, history))
+    if (options.model === 'list-append') tell(measured(`${name}, stale reads`, withStaleReads(history)))
   }
   for (const file of conformanceFiles('txn').filter((one) => one.includes('huge-scc')))
-    tell(measured('tangle of 10k transactions', readTransactions(file).history, null))
+    tell(measured('tangle of 10k transactions', readTransactions(file).history))
 }
 
 /** The middle of three rounds, in milliseconds, and what was found. */
-function measured(name: string, history: RecordedHistory, msMax: number | null): Figure {
+function measured(name: string, history: RecordedHistory): Figure {
   const times: number[] = []
   // On a machine with other work the clock tells of that too.
   const cpu = process.cpuUsage()
@@ -58,7 +53,7 @@ function measured(name: string, history: RecordedHistory, msMax: number | null):
     name: `transactions, ${name}`,
     value: times.toSorted((a, b) => a - b)[1]!,
     unit: 'ms',
-    limit: msMax === null ? null : { is: 'below', value: msMax },
+    limit: null,
     detail: [verdict!.answer, ...Object.keys(anomalies), first, used, memory].join(', '),
   }
 }
