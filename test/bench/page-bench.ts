@@ -145,8 +145,8 @@ async function busyRun(page: Page, address: URL, tell: Tell): Promise<void> {
   await page.getByRole('radio', { name: 'Cluster', exact: true }).click()
   await ask(address, 'session.start', [experiment])
   await page.getByTestId('phase').filter({ hasText: 'running' }).waitFor()
-  // Here all messages are signs of life, which are hidden at first.
-  await page.getByRole('button', { name: 'sign of life' }).click()
+  // All its messages are heartbeats, which are hidden by default.
+  await page.getByRole('button', { name: /^Heartbeat/ }).click()
   const detail = '25 nodes, about 1,000 messages a second'
   tell(await frameRate('a busy cluster', page, 'watch', detail))
   await page.locator('[data-testid=verdict][data-final=true]').waitFor({ timeout: 60_000 })
