@@ -7,17 +7,17 @@ import { writtenBytesMax } from '../contract/written-text.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { noteBranch } from '../host/debug/branch-notes.ts'
 import { branchRun } from '../host/debug/branch.ts'
-import { openRunFile, writeRunFile } from '../host/recording/run-file.ts'
+import { openRunFile } from '../host/recording/run-file.ts'
 import { runLines } from '../host/library/run-lines.ts'
 import { runResult } from '../host/library/run-result.ts'
 import { parseJson, readWrittenText } from '../host/written-json.ts'
 import { languageOption, runArgument, verboseOption, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
-import { tellSaved } from './notice.ts'
 import { seconds } from './option-values.ts'
 import { checkOther, checkRunOut } from './out-file.ts'
 import { progressLine } from './run-command.ts'
 import { libraryPath, runPath } from './run-source.ts'
+import { runAndSave } from './saved-run.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 
@@ -62,16 +62,14 @@ async function branchCommand(
   checkOther(out, path)
   const file = openRunFile(path, 'trusting')
   try {
-    const branch = await branchRun(file, Math.round(at * 1_000_000), change, {
-      onProgress: progressLine(terminal, file.record.experiment.durationSeconds, language),
-      ...(signal === undefined ? {} : { signal }),
-    })
-    if (terminal.isInteractive) terminal.tell('\n')
-    writeRunFile(out, branch)
-    noteBranch(branch, path, libraryPath)
-    tellSaved(terminal, out, language)
+    const onProgress = progressLine(terminal, file.record.experiment.durationSeconds, language)
+    const branch = await runAndSave(command, terminal, signal, (output) =>
+      branchRun(file, Math.round(at * 1_000_000), change, { output, onProgress, signal }),
+    )
+    if (branch === null) return exitCodes.stopped
+    noteBranch(branch.record, path, libraryPath)
     const result = runResult(branch, language)
-    if (command.json === true) printJson(terminal, { ...result, parent: branch.parent })
+    if (command.json === true) printJson(terminal, { ...result, parent: branch.record.parent })
     else terminal.out(`${runLines(branch, language, command).map(visibleLine).join('\n')}\n`)
     return exitCodes[result.answer]
   } finally {

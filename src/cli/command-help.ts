@@ -68,7 +68,7 @@ export const helpGroups: { readonly [heading: string]: { readonly [command: stri
       examples: ['explore run.faultline --at 4.2s --steps 3'],
     },
     recover: {
-      summary: 'Recover the trace of a killed live run',
+      summary: 'Recover the trace of a killed run',
       examples: ['recover run.ID.PID.partial  # needs a killed run'],
     },
   },

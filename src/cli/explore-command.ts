@@ -4,7 +4,8 @@ import { phrase } from '../core/model/sentence.ts'
 import { speak } from '../core/i18n/speak.ts'
 import { branchRun } from '../host/debug/branch.ts'
 import { explorationLines, exploreRun, shownExploration } from '../host/debug/explore.ts'
-import { openRunFile, writeRunFile, type RunFile } from '../host/recording/run-file.ts'
+import { openRunFile, type RunFile } from '../host/recording/run-file.ts'
+import { saveAs } from '../host/run/run-experiment.ts'
 import { languageOption, runArgument, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
 import { tellSaved, warn } from './notice.ts'
@@ -90,6 +91,6 @@ async function saveCounterexample(
       phrase`no run file was saved: the counterexample ends a fault or depends on timing, so no schedule is known to reproduce it.`,
       language,
     )
-  writeRunFile(out, await branchRun(file, atUs, change))
+  await branchRun(file, atUs, change, { output: saveAs(() => out) })
   tellSaved(terminal, out, language)
 }

@@ -1,74 +1,115 @@
+import { basename, dirname, join } from 'node:path'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { isThere, remove } from '../platform/node/files.ts'
-import { machineText } from '../platform/node/machine.ts'
+import { isThere, namesIn, prepareReplacement, remove } from '../platform/node/files.ts'
 import { isRunning } from '../platform/node/process-state.ts'
-import { appVersion, buildId } from '../platform/node/shipped.ts'
-import { newRunId } from '../host/run/run-id.ts'
-import type { RecordedRun } from '../host/recording/recorded-run.ts'
+import { newRunHead } from '../host/run/run-experiment.ts'
+import type { RecordedRun, RunHead, RunRecord } from '../host/recording/recorded-run.ts'
 import { recoverRun } from '../host/recording/recovered-run.ts'
 import { RunFileWriter } from '../host/recording/run-file.ts'
+import type { RunOutput } from '../host/recording/run-output.ts'
 import type { Experiment } from './experiment-source.ts'
 
 const flushMs = 1_000
 
 /**
- * The trace of a live run so far, written beside the output file: unlike a simulated run, a live one cannot be repeated
- * after an interruption. It never replaces the output file, which may hold a complete earlier run.
+ * The output of `run` and `branch`. The trace is written to `<out>.<id>.<pid>.partial`, committed every second, and renamed
+ * when the run is complete. An interrupted run never replaces the output file, which may hold a complete earlier one.
  */
-export class PartialRun {
-  readonly #path: string
+export class PartialRun implements RunOutput {
+  readonly head: RunHead
+  readonly path: string
+  readonly #out: string
   readonly #writer: RunFileWriter
   #flushedMs = -Infinity
+  #hasEvents = false
   #hasFailed = false
-  #isKept = false
 
   constructor(out: string, experiment: Experiment) {
-    const recordedAt = new Date().toISOString()
-    const id = newRunId(recordedAt)
-    const origin = { appVersion: appVersion(), protocolVersion: buildId(), machine: machineText() }
-    this.#path = `${out.replace(/\.faultline$/, '')}.${id}.${process.pid}.partial`
-    this.#writer = RunFileWriter.begin(this.#path, { id, experiment, recordedAt, ...origin })
+    this.head = newRunHead(experiment)
+    this.path = `${stemOf(out)}.${this.head.id}.${process.pid}.partial`
+    this.#out = out
+    try {
+      this.#writer = this.#write(() => RunFileWriter.begin(this.path, this.head))
+    } catch (error) {
+      removePartialRun(this.path)
+      throw error
+    }
+  }
+
+  /** A write failed after some events had been committed. */
+  get isRecoverable(): boolean {
+    return this.#hasFailed && this.#hasEvents
   }
 
   append(events: RecordedRun['events']): void {
     this.#write(() => this.#writer.append(events))
-    if (performance.now() - this.#flushedMs < flushMs) return
+    if (events.length === 0 || performance.now() - this.#flushedMs < flushMs) return
     this.#write(() => this.#writer.flush())
     this.#flushedMs = performance.now()
+    this.#hasEvents = true
   }
 
-  /** Turns the trace so far into a run file and returns its path; null if there are no events yet. */
-  keep(): string | null {
-    this.#isKept = true
-    this.#write(() => this.#writer.flush())
-    this.#writer.close()
-    return recoverPartialRun(this.#path)
+  amend(experiment: Experiment): void {
+    this.#write(() => this.#writer.amend(experiment))
   }
 
-  /** Does nothing after `keep`: if that failed, `recover` can try again. */
-  discard(): void {
-    if (this.#isKept) return
-    this.#writer.close()
-    remove(this.#path)
+  end(run: RunRecord): void {
+    this.#write(() => {
+      prepareReplacement(this.#out)
+      this.#writer.end(run, this.#out)
+    })
   }
 
-  /** A full disk ends this copy, not the run. Writing the output file reports it. */
-  #write(work: () => void): void {
+  /** Commits what it can and leaves the file for `recoverPartialRun` or `discard`. */
+  abandon(): void {
     try {
-      if (!this.#hasFailed) work()
+      if (!this.#hasFailed) this.#write(() => this.#writer.flush())
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
-      this.#hasFailed = true
+    } finally {
+      this.#writer.close()
     }
   }
+
+  discard(): void {
+    this.#writer.close()
+    removePartialRun(this.path)
+  }
+
+  #write<T>(work: () => T): T {
+    try {
+      return work()
+    } catch (error) {
+      this.#hasFailed = true
+      throw error instanceof Refusal ? error.renamed(this.path, this.#out) : error
+    }
+  }
+}
+
+function stemOf(out: string): string {
+  return out.replace(/\.faultline$/, '')
+}
+
+export function removePartialRun(path: string): void {
+  remove(path)
+  remove(`${path}-journal`)
+}
+
+/** The `.partial` files that processes which no longer run have left for this output file. */
+export function abandonedRuns(out: string): string[] {
+  const folder = dirname(out)
+  return namesIn(folder).flatMap((name) => {
+    const [, stem, owner] = /^(.*)\.\d{8}-\d{6}-[\da-f]{6}\.(\d+)\.partial$/s.exec(name) ?? []
+    return stem === stemOf(basename(out)) && !isRunning(Number(owner)) ? [join(folder, name)] : []
+  })
 }
 
 /** Checks a `.partial` file and renames it to a run file, whose path is returned. One without events is removed. */
 export function recoverPartialRun(path: string): string | null {
   const [, stem, owner] = /^(.*?)(?:\.(\d+))?\.partial$/s.exec(path) ?? []
   if (stem === undefined)
-    throw new Refusal(phrase`${path}: expected the .partial file of an interrupted live run.`)
+    throw new Refusal(phrase`${path}: expected the .partial file of an interrupted run.`)
   if (owner !== undefined && Number(owner) !== process.pid && isRunning(Number(owner)))
     throw new Refusal(
       phrase`${path}: process ${owner} may still be writing this file. If that is another program, remove the number from the file's name.`,

@@ -6,8 +6,8 @@ import { recoverPartialRun } from './partial-run.ts'
 export function addRecover({ program, terminal }: Bar): void {
   program
     .command('recover')
-    .description('Turn the trace of a killed live run into a run file, and print its path.')
-    .argument('<file>', 'the .partial file left by `run --driver live --out`')
+    .description('Turn the trace of a killed run into a run file, and print its path.')
+    .argument('<file>', 'the .partial file left by `run --out` or `branch`')
     .addOption(languageOption())
     .action((path: string) => {
       const out = recoverPartialRun(path)

@@ -2,21 +2,20 @@ import type { Settings } from '../contract/api.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { speak } from '../core/i18n/speak.ts'
 import { phrase, type Language } from '../core/model/sentence.ts'
-import { writeRunFile } from '../host/recording/run-file.ts'
-import type { NodesStopped, RunOptions, RunProgress } from '../drivers/driver.ts'
+import type { NodesStopped } from '../drivers/driver.ts'
 import { heapGuard } from '../platform/node/heap-guard.ts'
-import { runExperiment } from '../host/run/run-experiment.ts'
+import { runExperiment, type RunProgress } from '../host/run/run-experiment.ts'
 import { axisOf } from '../host/campaigns/setting-text.ts'
 import { runLines } from '../host/library/run-lines.ts'
-import { budgetLine, runResult } from '../host/library/run-result.ts'
+import { budgetLine, runAnswer, runResult } from '../host/library/run-result.ts'
 import { readPresets } from '../host/presets/presets.ts'
 import { exitCodes } from './exit-code.ts'
-import { chosenExperiment, type Experiment, type ExperimentChoices } from './experiment-source.ts'
+import { chosenExperiment, type ExperimentChoices } from './experiment-source.ts'
 import { warnOfChangedMeaning, warnOfIneffectiveSettings } from './experiment-warning.ts'
 import { warnOfDifferentRun } from './link-warning.ts'
-import { tellSaved, warn, warnOfSkipped } from './notice.ts'
+import { warn, warnOfSkipped } from './notice.ts'
 import { checkRunOut } from './out-file.ts'
-import { PartialRun } from './partial-run.ts'
+import { runAndSave } from './saved-run.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 
@@ -40,53 +39,31 @@ export async function runCommand(
   warnOfIneffectiveSettings(experiment, (command.set ?? []).map(axisOf), command.language, terminal)
   if (command.out !== undefined) checkRunOut(command.out)
   terminal.tell(`${budgetLine(experiment, command.language)}\n`)
-  const { out, language } = command
-  const partial = out !== undefined && experiment.driver === 'live' ? new PartialRun(out, experiment) : null
-  try {
-    return await runAndPrint(command, experiment, terminal, {
-      onLiveEvents: (events) => partial?.append(events),
-      ...(signal === undefined ? {} : { signal }),
-    })
-  } catch (error) {
-    const kept = signal?.aborted === true ? (partial?.keep() ?? null) : null
-    if (kept === null) throw error
-    if (terminal.isInteractive) terminal.tell('\n')
-    warn(terminal, phrase`interrupted; the run so far is saved in ${kept}`, language)
-    return exitCodes.stopped
-  } finally {
-    partial?.discard()
-  }
-}
-
-async function runAndPrint(
-  command: RunCommand,
-  experiment: Experiment,
-  terminal: Terminal,
-  options: RunOptions,
-): Promise<number> {
   let stopped: NodesStopped | null = null
-  const run = await runExperiment(experiment, {
-    onProgress: progressLine(terminal, experiment.durationSeconds, command.language),
-    onNodesStopped: (nodes) => (stopped = nodes),
-    shouldFinish: heapGuard(),
-    ...options,
-  })
-  if (terminal.isInteractive) terminal.tell('\n')
-  const { durationSeconds } = run.experiment
+  const run = await runAndSave(command, terminal, signal, (output) =>
+    runExperiment(experiment, {
+      output,
+      signal,
+      onProgress: progressLine(terminal, experiment.durationSeconds, command.language),
+      onNodesStopped: (nodes) => (stopped = nodes),
+      shouldFinish: heapGuard(),
+      beforeSave(record) {
+        if (stopped !== null) tellStopped(stopped, runAnswer(record), terminal)
+        return record
+      },
+    }),
+  )
+  if (run === null) return exitCodes.stopped
+  const { durationSeconds } = run.record.experiment
   const isShortened = durationSeconds < experiment.durationSeconds
   if (isShortened)
     warn(
       terminal,
-      phrase`the run was ended after ${durationSeconds.toFixed(1)} of ${experiment.durationSeconds} s because its trace fills the memory; the result covers that part. Use "recording": "light", a lower request rate or a larger --max-old-space-size in NODE_OPTIONS.`,
+      phrase`the run was ended after ${durationSeconds.toFixed(1)} of ${experiment.durationSeconds} s because its history fills the memory; the result covers that part. Use a lower request rate or a larger --max-old-space-size in NODE_OPTIONS.`,
       command.language,
     )
-  warnOfDifferentRun(command, run, terminal)
+  warnOfDifferentRun(command, run.record, terminal)
   const result = runResult(run, command.language)
-  if (stopped !== null) tellStopped(stopped, result.answer, terminal)
-  if (command.out !== undefined) {
-    writeRunFile(command.out, run)
-    tellSaved(terminal, command.out, command.language)
-  }
   if (command.json === true)
     printJson(terminal, { ...result, ...(isShortened && { endedEarlyAtSeconds: durationSeconds }) })
   else terminal.out(`${runLines(run, command.language, command).map(visibleLine).join('\n')}\n`)
@@ -97,6 +74,7 @@ async function runAndPrint(
 function tellStopped({ sentences, servedOn }: NodesStopped, answer: string, terminal: Terminal): void {
   if (!servedOn && answer !== 'illegal')
     throw new Refusal(phrase`${sentences.join(' ')} The run cannot be checked; nothing was saved.`)
+  if (terminal.isInteractive) terminal.tell('\n')
   for (const sentence of sentences) terminal.tell(`faultline: ${sentence}\n`)
 }
 

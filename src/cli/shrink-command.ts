@@ -3,7 +3,8 @@ import { phrase, type Sentence } from '../core/model/sentence.ts'
 import { speak } from '../core/i18n/speak.ts'
 import { toldMoments } from '../host/library/run-report.ts'
 import { shrinkRun, type ShrunkRun } from '../host/debug/shrink.ts'
-import { openRunFile, writeRunFile } from '../host/recording/run-file.ts'
+import { openRunFile } from '../host/recording/run-file.ts'
+import { saveAs } from '../host/run/run-experiment.ts'
 import { languageOption, runArgument, type Bar } from './command-bar.ts'
 import { exitCodes } from './exit-code.ts'
 import { tellSaved } from './notice.ts'
@@ -51,9 +52,8 @@ async function shrinkCommand(
         `\r${speak(phrase`${runs} runs tried, smallest so far (${sizeText(size)})`, language)}   `,
       )
   }
-  const { run, ...found } = await shrinkRun(record, { signal, onProgress })
+  const { run: _, ...found } = await shrinkRun(record, { output: saveAs(() => out), signal, onProgress })
   if (terminal.isInteractive) terminal.tell('\n')
-  writeRunFile(out, run)
   tellSaved(terminal, out, language)
   const story = toldMoments(out, language)
   if (json === true) printJson(terminal, { ...found, story })

@@ -10,20 +10,20 @@ import type { Port } from '../platform/worker-call.ts'
 import type { NodeProblem } from './live/cluster/live-frame.ts'
 import type { FrameEvents } from './frame-sampler.ts'
 
-/** What a driver tells about 20 times a second while it works. */
+/** A snapshot for the screen, sent about 20 times a second. */
 export interface DriverFrame extends FrameEvents {
   readonly phase: 'starting' | 'running' | 'paused' | 'finishing'
   readonly nowUs: number
   readonly speed: number
   readonly nodes: readonly NodeFrame[]
   readonly activeFaults: readonly ActiveFault[]
-  /** The experiment with everything that was done to it by hand, so that the run can be repeated. */
+  /** The experiment including all manual faults and interventions, so that the run can be repeated. */
   readonly experiment: Experiment
   /** Nodes that stopped by themselves; the run goes on. */
   readonly problems: readonly NodeProblem[]
 }
 
-/** The end of a run: everything healed, everything read once more, nothing judged yet. */
+/** The end of a run: faults are healed and the final reads are done, but nothing is checked yet. */
 export interface DriverEnd {
   readonly experiment: Experiment
   readonly durationUs: number
@@ -32,7 +32,7 @@ export interface DriverEnd {
 export interface DriverListener {
   onFrame(frame: DriverFrame): void
   onEnd(end: DriverEnd): void
-  /** The run cannot go on; one sentence why. */
+  /** The run has failed; `problem` is one sentence. */
   onFailure(problem: string): void
 }
 
@@ -41,15 +41,15 @@ export interface TableCount {
   readonly rowCount: number
 }
 
-/** Hands on a run's own time. */
+/** Controls virtual time. */
 export interface Pace {
   step(): Promise<void>
   setSpeed(speed: number): Promise<void>
 }
 
-/** A run under way on the bench. Its whole trace goes to the recorder by a port of its own. */
+/** A run on the workbench. Its trace goes to the recorder through a separate port. */
 export interface Driver {
-  /** Null: it keeps real time. */
+  /** Null: the run follows the wall clock. */
   readonly pace: Pace | null
   /** Time stands still for every node. */
   pause(): Promise<void>
@@ -57,9 +57,9 @@ export interface Driver {
   inject(fault: Fault): Promise<string>
   heal(fault: string): Promise<void>
   act(intervention: InterventionAction): Promise<void>
-  /** What `act` can reach. */
+  /** The messages and timers that `act` can target. */
   underWay(): Promise<InFlight>
-  /** The working time is over: `onEnd` follows. */
+  /** Ends the workload; `onEnd` follows. */
   finish(): Promise<void>
   /** Ends at once; nothing follows. */
   stop(): Promise<void>
@@ -67,64 +67,55 @@ export interface Driver {
   table(node: NodeId, table: string, offset: number, limit: number): Promise<TablePage>
 }
 
-/** What people may see of a run without a screen. */
-export interface RunProgress {
-  readonly phase: 'running' | 'judging'
-  readonly nowUs: number
-  readonly eventCount: number
-  /** The check at work while judging, else null. */
-  readonly check: string | null
-}
-
-/** Nodes of a live run that stopped by themselves, because of their disks. */
+/** Nodes of a live run that stopped because of their disks. */
 export interface NodesStopped {
   readonly sentences: readonly string[]
   /** Whether the others still answered a client after the last of them had stopped. */
   readonly servedOn: boolean
 }
 
-/** What a run goes on from in virtual time. */
+/** The recorded prefix and the state from which a simulation continues. */
 export interface Beginning {
-  readonly events: readonly TraceEvent[]
+  readonly events: Iterable<TraceEvent>
   readonly moment: Moment
   readonly authenticator: (node: NodeId) => Authenticator
 }
 
-export interface RunOptions {
-  /** Absent: it begins at its beginning. */
+/** Options of a headless run. */
+export interface DriverOptions {
+  /** Absent: the run starts at time 0. */
   readonly beginning?: Beginning
-  readonly onProgress?: (progress: RunProgress) => void
+  /** Called now and then with the time of the run. */
+  readonly onTime?: (nowUs: number) => void
   /** Polled while the run goes on. True ends it early but in order: faults heal and the clients do their final reads. */
   readonly shouldFinish?: () => boolean
-  /** Receives the events of a live run as they happen. */
-  readonly onLiveEvents?: (events: readonly TraceEvent[]) => void
-  /** Stops the run: the promise rejects with a refusal and nothing is left behind. */
-  readonly signal?: AbortSignal
-  /** Told before judging, if there are any. */
+  /** Stops the run: the promise rejects with a refusal. */
+  readonly signal?: AbortSignal | undefined
+  /** Called at the end, if there are any. */
   readonly onNodesStopped?: (stopped: NodesStopped) => void
-  /** How large the database of a live node may become, in pages of 4 KiB; without: as the disk allows. */
+  /** Size limit of a live node's database, in pages of 4 KiB; absent: none. */
   readonly diskPagesMax?: number
 }
 
-/** What a run without a screen left. */
-export interface RunTrace extends Omit<DriverEnd, 'experiment'> {
-  /** Present if `shouldFinish` ended the run: the experiment with the duration that it had. */
-  readonly experiment?: Experiment
-  readonly events: readonly TraceEvent[]
+/** Receives the events of a headless run, in order. An exception ends the run. */
+export interface RunSink {
+  take(events: readonly TraceEvent[]): void
+  /** `shouldFinish` ends the run: the experiment with its new duration. Called before any event at or after that time. */
+  shorten(experiment: Experiment): void
 }
 
-/** A way to carry out an experiment. */
+/** A driver. */
 export interface DriverEntry {
-  /** On the bench, by the real clock. */
+  /** Starts a run on the workbench, paced by the wall clock. */
   readonly start: (experiment: Experiment, tracePort: Port, listener: DriverListener) => Driver
-  /** Without a screen, as fast as it goes. */
-  readonly run: (experiment: Experiment, options: RunOptions) => Promise<RunTrace>
-  /** What the nodes of a run sign with: whoever steps it again needs the same. */
+  /** Runs headless, as fast as possible. */
+  readonly run: (experiment: Experiment, sink: RunSink, options: DriverOptions) => Promise<DriverEnd>
+  /** The keys with which the nodes of a run sign; a replay needs the same. */
   readonly signatures: (nodes: readonly NodeId[], seed: number) => (node: NodeId) => Authenticator
 }
 
-/** The ways that an edition of the lab has, one line each; nobody else chooses between them. */
+/** The drivers of an edition. */
 export type Drivers = { readonly [kind in DriverKind]?: DriverEntry }
 
-/** What goes to the recorder, in order; `end` is the last. `events` is a list in JSON. */
+/** Messages to the recorder; `end` is the last. `events` is a JSON array. */
 export type TracePortMessage = { readonly kind: 'events'; readonly events: string } | { readonly kind: 'end' }

@@ -6,7 +6,7 @@ import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { branchRun } from '../../src/host/debug/branch.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import { replay } from '../../src/host/debug/replay.ts'
-import { runExperiment } from '../../src/host/run/run-experiment.ts'
+import { runExperiment, traced } from '../unit/host/traced-run.ts'
 import { openRunFile, writeRunFile, type RunFile } from '../../src/host/recording/run-file.ts'
 
 let folder: string
@@ -33,7 +33,7 @@ afterAll(() => {
 })
 
 test('a live run goes on in virtual time without its crash, and all checks hold over the whole', async () => {
-  const branch = await branchRun(live, 1_500_000, { faults: [] })
+  const branch = await traced((options) => branchRun(live, 1_500_000, { faults: [] }, options))
   expect(branch.verdicts.filter(({ answer }) => answer !== 'ok')).toEqual([])
   expect(branch.events.some((event) => event.kind === 'crashed')).toBe(false)
   const began = branch.events.filter(({ timeUs }) => timeUs < 1_500_000)
@@ -50,7 +50,7 @@ test('a live run goes on in virtual time without its crash, and all checks hold 
   // The branch can be branched again, on either side of where it left the live run.
   const crash = { kind: 'crash', target: 'n1', atMs: 2200, untilMs: 2600 } as const
   for (const atUs of [1_000_000, 2_000_000]) {
-    const second = await branchRun(file, atUs, { faults: [crash] })
+    const second = await traced((options) => branchRun(file, atUs, { faults: [crash] }, options))
     expect(second.verdicts.filter(({ answer }) => answer !== 'ok')).toEqual([])
     expect(second.events.some((event) => event.kind === 'crashed' && event.node === 'n1')).toBe(true)
     expect(second.parent).toMatchObject({ atUs, liveUs: Math.min(atUs, 1_500_000) })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runExperiment } from '../../src/host/run/run-experiment.ts'
+import { runExperiment } from '../unit/host/traced-run.ts'
 import { planned } from '../unit/experiment/budget-trial.ts'
 
 test.each(['full', 'light'] as const)(

@@ -4,7 +4,7 @@ import type { Preset } from '../../src/contract/preset.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { readPresets } from '../../src/host/presets/presets.ts'
-import { runExperiment } from '../../src/host/run/run-experiment.ts'
+import { runExperiment } from '../unit/host/traced-run.ts'
 
 /**
  * The same experiment on threads with disks and in virtual time must be judged alike, check by check. Seconds say how

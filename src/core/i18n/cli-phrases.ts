@@ -66,6 +66,10 @@ export const cliPhrases = {
   'the command line cannot write PDF. Write an .html report and print it from a browser, or export the PDF in the app.':
     '命令行不能生成 PDF。请生成 .html 报告后在浏览器中打印，或在应用中导出 PDF。',
   'written as {0}, although its extension is {1}': '扩展名为 {1}，但按 {0} 格式写入',
+  'the run so far can be saved with: faultline recover {0}':
+    '已运行的部分可用此命令保存：faultline recover {0}',
+  'removed {0}, left by an unfinished simulated run': '已删除未完成的模拟运行留下的 {0}',
+  'an earlier, unfinished run is saved in {0}': '此前未完成的运行已保存在 {0}',
   'interrupted; the run so far is saved in {0}': '已中断；已运行的部分保存在 {0}',
   '{0} The run cannot be checked; nothing was saved.': '{0} 无法检查这次运行；未保存任何内容。',
   'running {0} of {1} s, {2} events': '正在运行 {0}/{1} 秒，{2} 个事件',
@@ -87,7 +91,7 @@ export const cliPhrases = {
     '没有找到提交的作业。运行文件的文件夹每次只能批改一个。',
   'has no effect on submissions, which name their lab': '对提交的作业不起作用，作业中已注明所属的引导实验',
   'grading {0} of {1}: {2}': '正在批改 {0}/{1}：{2}',
-  'the run was ended after {0} of {1} s because its trace fills the memory; the result covers that part. Use "recording": "light", a lower request rate or a larger --max-old-space-size in NODE_OPTIONS.':
-    '轨迹占满了内存，运行在 {1} 秒中的第 {0} 秒提前结束；结果只涵盖这一部分。请使用 "recording": "light"、降低请求速率，或在 NODE_OPTIONS 中加大 --max-old-space-size。',
+  'the run was ended after {0} of {1} s because its history fills the memory; the result covers that part. Use a lower request rate or a larger --max-old-space-size in NODE_OPTIONS.':
+    '历史占满了内存，运行在 {1} 秒中的第 {0} 秒提前结束；结果只涵盖这一部分。请降低请求速率，或在 NODE_OPTIONS 中加大 --max-old-space-size。',
   'there is no such file or folder.': '没有这个文件或文件夹。',
 }

@@ -21,7 +21,7 @@ export const versionPhrases: { readonly [english: string]: string } = {
     '这个文件由更新版本的 Faultline 写入（格式 {0}），因此保持不变。请升级 Faultline，或用 --data 指定另一个数据文件夹。',
   'moves only the wall clock. In the first release it also moved timeouts and leases; write leapMs instead for that. Add "leapMs": 0 to silence this warning.':
     '只改变墙上时钟。在第一个版本中它还会影响超时和租约；需要该效果请改用 leapMs。加上 "leapMs": 0 可关闭此警告。',
-  'expected the .partial file of an interrupted live run.': '应为被中断的实时运行留下的 .partial 文件。',
+  'expected the .partial file of an interrupted run.': '应为被中断的运行留下的 .partial 文件。',
   "process {0} may still be writing this file. If that is another program, remove the number from the file's name.":
     '进程 {0} 可能仍在写入这个文件。如果那是别的程序，请从文件名中去掉这个数字。',
   'this file exists; move it away and try again.': '这个文件已存在；请将它移走后重试。',

@@ -9,19 +9,25 @@ import { narrate } from './narration.ts'
  * of every other kind. A whole trace and the story lane of its run file give the same result.
  */
 export function summaryEvents(card: Card, trace: Iterable<TraceEvent>): readonly TraceEvent[] {
+  const isInSummary = summaryFilter(card)
+  const events: TraceEvent[] = []
+  for (const event of trace) if (isInSummary(event)) events.push(event)
+  return events
+}
+
+/** The same as a stateful predicate, to be called once for each event, in order. */
+export function summaryFilter(card: Card): (event: TraceEvent) => boolean {
   const counted = new Set(sourcesFor(card).flatMap(({ notes }) => notes ?? []))
   const seen = new Set<string>()
   const isNeeded = (event: TraceEvent): boolean =>
     event.kind === 'noted' &&
     (counted.has(event.note.kind) || !seen.has(event.note.kind)) &&
     isNarrated(card, event)
-  const events: TraceEvent[] = []
-  for (const event of trace) {
-    if (laneOf(event, isNeeded) !== 'story') continue
-    events.push(event)
+  return (event) => {
+    if (laneOf(event, isNeeded) !== 'story') return false
     if (event.kind === 'noted') seen.add(event.note.kind)
+    return true
   }
-  return events
 }
 
 function isNarrated(card: Card, event: EventOf<'noted'>): boolean {

@@ -1,43 +1,58 @@
+import { temporaryFolder } from '#platform/folders.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { refuseWhenStopped } from '../../platform/event-loop.ts'
-import type { DriverEnd, RunOptions, RunTrace } from '../driver.ts'
+import type { DriverEnd, DriverOptions, RunSink } from '../driver.ts'
 import type { TraceSink } from '../trace-sink.ts'
 import { LiveRun } from './live-run.ts'
-import { temporaryFolder } from '#platform/folders.ts'
 
-/** Carries a live run out on the caller's thread, as the bench does without anybody's hands. */
-export async function runLive(experiment: Experiment, options: RunOptions): Promise<RunTrace> {
-  const { onProgress, onNodesStopped, signal, diskPagesMax } = options
+/** Runs a live cluster headless, controlled from the caller's thread. */
+export async function runLive(
+  experiment: Experiment,
+  sink: RunSink,
+  { onTime, onNodesStopped, shouldFinish, signal, diskPagesMax }: DriverOptions,
+): Promise<DriverEnd> {
   const { path, remove } = temporaryFolder()
-  const events: TraceEvent[] = []
   const sentences = new Set<string>()
   const stoppedNodes = new Set<NodeId>()
-  const trace: TraceSink = {
-    take(some) {
-      for (const event of some) events.push(event)
-      options.onLiveEvents?.(some)
-    },
-    end: () => undefined,
-  }
+  const service = new ServiceAfterCrashes()
+  /** Events since an early end was requested. They wait until its time is known, which the sink must learn first. */
+  const held: (readonly TraceEvent[])[] = []
+  let takenUs = 0
   let isFinishing = false
+  let isOver = false
   let starting: Promise<LiveRun> | null = null
   try {
     refuseWhenStopped(signal)
     const end = await new Promise<DriverEnd>((resolve, reject) => {
       signal?.addEventListener('abort', () => reject(new Refusal(phrase`The run was stopped.`)))
+      const trace: TraceSink = {
+        take(events) {
+          if (isOver) return
+          for (const event of events) service.see(event)
+          if (isFinishing) return void held.push(events)
+          takenUs = events.at(-1)?.timeUs ?? takenUs
+          try {
+            sink.take(events)
+          } catch (error) {
+            isOver = true
+            reject(error)
+          }
+        },
+        end: () => undefined,
+      }
       starting = LiveRun.start(experiment, { path, pagesMax: diskPagesMax }, trace, {
         onFrame({ nowUs, problems }) {
           for (const { node, sentence } of problems) {
             stoppedNodes.add(node)
-            // Some come without their point.
+            // Some lack the full stop.
             sentences.add(sentence.replace(/[^.]$/, '$&.'))
           }
-          onProgress?.({ phase: 'running', nowUs, eventCount: events.length, check: null })
-          if (isFinishing || options.shouldFinish?.() !== true) return
+          onTime?.(nowUs)
+          if (isFinishing || shouldFinish?.() !== true) return
           isFinishing = true
           starting?.then((run) => run.finish()).catch(reject)
         },
@@ -46,34 +61,49 @@ export async function runLive(experiment: Experiment, options: RunOptions): Prom
       })
       starting.catch(reject)
     })
+    const isShortened = end.experiment.durationSeconds < experiment.durationSeconds
+    // Threads read the clock separately, so an event that was passed on may be stamped just after the reported end.
+    const durationSeconds = Math.max(end.experiment.durationSeconds, (takenUs + 1) / 1_000_000)
+    const actual = isShortened ? { ...experiment, durationSeconds } : experiment
+    if (isShortened) sink.shorten(actual)
+    for (const events of held) sink.take(events)
     if (sentences.size > 0)
-      onNodesStopped?.({ sentences: [...sentences], servedOn: isServedWithout(stoppedNodes, events) })
-    const {
-      durationUs,
-      experiment: { durationSeconds },
-    } = end
-    if (durationSeconds === experiment.durationSeconds) return { events, durationUs }
-    return { events, durationUs, experiment: { ...experiment, durationSeconds } }
+      onNodesStopped?.({ sentences: [...sentences], servedOn: service.isServedWithout(stoppedNodes) })
+    return { experiment: actual, durationUs: end.durationUs }
   } catch (error) {
     throw error instanceof Refusal ? error : new Refusal([...sentences, (error as Error).message].join(' '))
   } finally {
+    isOver = true
     await stopped(starting)
     remove()
   }
 }
 
-/** What was stopped while it began is stopped when it has begun. */
+/** A run that is still starting is stopped once it has started. */
 async function stopped(starting: Promise<LiveRun> | null): Promise<void> {
   const run = await starting?.catch(() => null)
   await run?.stop()
 }
 
-/** Whether anybody who asked after the last of these nodes had stopped was answered. */
-function isServedWithout(nodes: ReadonlySet<NodeId>, events: readonly TraceEvent[]): boolean {
-  const stop = events.findLastIndex((event) => event.kind === 'crashed' && nodes.has(event.node))
-  const asked = new Set<string>()
-  return events.slice(stop + 1).some((event) => {
-    if (event.kind === 'invoked') asked.add(`${event.client} ${event.op}`)
-    return event.kind === 'completed' && event.outcome === 'ok' && asked.has(`${event.client} ${event.op}`)
-  })
+/** Tracks whether operations invoked after a node's last crash have succeeded. */
+class ServiceAfterCrashes {
+  readonly #lastCrash = new Map<NodeId, number>()
+  /** `seq` of the invocations in flight. */
+  readonly #invoked = new Map<string, number>()
+  /** `seq` of the latest invocation that succeeded. */
+  #lastServed = 0
+
+  see(event: TraceEvent): void {
+    if (event.kind === 'crashed') this.#lastCrash.set(event.node, event.seq)
+    else if (event.kind === 'invoked') this.#invoked.set(`${event.client} ${event.op}`, event.seq)
+    else if (event.kind === 'completed') {
+      const key = `${event.client} ${event.op}`
+      if (event.outcome === 'ok') this.#lastServed = Math.max(this.#lastServed, this.#invoked.get(key) ?? 0)
+      this.#invoked.delete(key)
+    }
+  }
+
+  isServedWithout(nodes: ReadonlySet<NodeId>): boolean {
+    return this.#lastServed > Math.max(0, ...[...nodes].map((node) => this.#lastCrash.get(node) ?? 0))
+  }
 }

@@ -3,35 +3,47 @@ import { runSetup } from '../../core/experiment/run-setup.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { breath } from '../../platform/event-loop.ts'
-import type { RunOptions, RunTrace } from '../driver.ts'
+import type { DriverEnd, DriverOptions, RunSink } from '../driver.ts'
 import { shortestUs } from './paced-simulation.ts'
 
-/** Virtual time between two looks at whether to go on. */
+/** Virtual time between two yields to the event loop. */
 const sliceUs = 250_000
+/** Small, so that events are garbage before the young generation is collected. */
+const batchLength = 512
 
-/** Carries a simulated run out in one go. */
+/** Runs a simulation as fast as possible on the caller's thread. */
 export async function runSimulated(
   experiment: Experiment,
-  { onProgress, signal, beginning, shouldFinish }: RunOptions,
-): Promise<RunTrace> {
-  const events: TraceEvent[] = [...(beginning?.events ?? [])]
+  sink: RunSink,
+  { onTime, signal, beginning, shouldFinish }: DriverOptions,
+): Promise<DriverEnd> {
+  let batch: TraceEvent[] = []
+  const flush = (): void => {
+    if (batch.length > 0) sink.take(batch)
+    batch = []
+  }
+  for (const event of beginning?.events ?? []) if (batch.push(event) === batchLength) flush()
   const from =
     beginning === undefined ? {} : { from: beginning.moment, authenticator: beginning.authenticator }
   const setup = { ...runSetup(experiment), ...from, fingerprinted: false }
-  const simulation = new Simulation(setup, (event) => events.push(event))
+  const simulation = new Simulation(setup, (event) => batch.push(event))
   let shortened: Experiment | null = null
   while (!simulation.isFinished) {
-    // From the next event on: where nothing happens for longer than a slice, time stands still until it is done.
+    // A slice starts at the next event, so that a quiet period longer than a slice does not stall the loop.
     const untilUs = simulation.nextAtUs + sliceUs
-    while (simulation.nextAtUs <= untilUs && simulation.step());
-    onProgress?.({ phase: 'running', nowUs: simulation.nowUs, eventCount: events.length, check: null })
+    while (simulation.nextAtUs <= untilUs && simulation.step()) if (batch.length >= batchLength) flush()
+    flush()
+    onTime?.(simulation.nowUs)
     await breath(signal)
     if (shortened === null && simulation.nowUs + 1 < setup.durationUs && shouldFinish?.() === true) {
       // Between two events, so that the shortened experiment replays to the same trace.
-      simulation.advance(Math.max(shortestUs, simulation.nowUs + 1))
+      const endUs = Math.max(shortestUs, simulation.nowUs + 1)
+      shortened = { ...experiment, durationSeconds: endUs / 1_000_000 }
+      sink.shorten(shortened)
+      simulation.advance(endUs)
       simulation.finish()
-      shortened = { ...experiment, durationSeconds: simulation.nowUs / 1_000_000 }
     }
   }
-  return { events, durationUs: simulation.nowUs, ...(shortened !== null && { experiment: shortened }) }
+  flush()
+  return { experiment: shortened ?? experiment, durationUs: simulation.nowUs }
 }

@@ -6,44 +6,49 @@ import type { Intervention } from '../../core/model/intervention.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { TraceComparison } from '../../core/debug/replay/trace-comparison.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import type { Beginning, RunOptions } from '../../drivers/driver.ts'
-import type { RecordedRun } from '../recording/recorded-run.ts'
+import type { Beginning } from '../../drivers/driver.ts'
+import type { CheckedRun } from '../recording/recorded-run.ts'
 import { repeatable, replaySetups } from './replay-setup.ts'
-import { runExperiment } from '../run/run-experiment.ts'
+import { runExperiment, type RunOptions } from '../run/run-experiment.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { provenTo } from './run-moment.ts'
 import { divergenceRefusal } from './run-version.ts'
 
 /**
- * Goes on from a moment of a recorded run with something changed: a whole run of its own. The parent stays as it is. Refuses
- * a moment after the working time, a change that does not fit, and a parent that comes out otherwise on this lab.
+ * Runs a branch: a new run that equals the recorded one up to `atUs` and then continues with a change. Refuses a time after the
+ * workload, an invalid change, and a parent that this build does not reproduce.
  */
 export async function branchRun(
   file: RunFile,
   atUs: number,
   change: BranchChange,
   options: RunOptions = {},
-): Promise<RecordedRun> {
+): Promise<CheckedRun> {
   const { id, fingerprint, parent } = file.record
   const experiment = repeatable(file.record)
   checkMoment(experiment, atUs)
-  // Whatever it was, it goes on in virtual time.
+  // A branch is always simulated, also that of a live run.
   const simulated = { ...experiment, driver: 'simulated' } as const
   const problem = branchProblem(simulated, atUs / 1000, change, cardOf(experiment))
   if (problem !== null) throw new Refusal(phrase`${problem}.`)
   const branch = branchOf(simulated, atUs / 1000, change)
   const { isDeterministic } = driverAbilities[experiment.driver]
   const liveUs = isDeterministic ? Math.min(atUs, parent?.liveUs ?? 0) : atUs
-  const run =
-    liveUs > 0
-      ? await runExperiment(branch, { ...options, beginning: await beginningOf(file, atUs, options) })
-      : await runExperiment(branch, options)
-  if (liveUs === 0) checkBeginning(file, run.events, atUs)
-  checkEffect(run.events, branch.deeds?.slice(experiment.deeds?.length ?? 0) ?? [])
-  return { ...run, parent: { id, fingerprint, liveUs, atUs, change } }
+  const checkBeginning = liveUs === 0 ? beginningCheck(file, atUs) : null
+  const checkEffect = effectCheck(branch.deeds?.slice(experiment.deeds?.length ?? 0) ?? [])
+  return runExperiment(branch, {
+    ...options,
+    ...(liveUs > 0 && { beginning: await beginningOf(file, atUs, options) }),
+    onEvent(event) {
+      checkBeginning?.(event)
+      checkEffect(event)
+      options.onEvent?.(event)
+    },
+    beforeSave: (record) => ({ ...record, parent: { id, fingerprint, liveUs, atUs, change } }),
+  })
 }
 
-/** A live run cannot happen again: its nodes are stepped to the moment from what was recorded of their inputs. */
+/** A live run cannot be repeated, so its nodes are replayed up to the branch point from their recorded inputs. */
 async function beginningOf(
   file: RunFile,
   atUs: number,
@@ -57,9 +62,16 @@ async function beginningOf(
   })
   const { before } = replaySetups(file.record)
   return {
-    events: file.events(0, stepper.seq),
+    events: eventsUpTo(file, stepper.seq),
     moment: { ...stepper.moment, atUs },
     authenticator: before.authenticator,
+  }
+}
+
+function* eventsUpTo(file: RunFile, seq: number): Generator<TraceEvent, undefined> {
+  for (const event of file.trace) {
+    if (event.seq > seq) return
+    yield event
   }
 }
 
@@ -70,21 +82,21 @@ function checkMoment({ durationSeconds }: Experiment, atUs: number): void {
   )
 }
 
-/** A branch of something else would prove nothing: up to the moment every event must be the parent's. */
-function checkBeginning(file: RunFile, events: readonly TraceEvent[], atUs: number): void {
+/** Up to the branch point every event must equal the parent's. */
+function beginningCheck(file: RunFile, atUs: number): (event: TraceEvent) => void {
   const comparison = new TraceComparison(file.trace, 'again')
-  for (const event of events) {
-    if (event.timeUs >= atUs || comparison.difference !== null) break
+  return (event) => {
+    if (event.timeUs >= atUs) return
     comparison.see(event)
+    if (comparison.difference !== null) throw divergenceRefusal(file.record, comparison.difference)
   }
-  if (comparison.difference !== null) throw divergenceRefusal(file.record, comparison.difference)
 }
 
-/** Whether there is such a message, and whether nodes can change that setting while they run, shows only then. */
-function checkEffect(events: readonly TraceEvent[], changes: readonly Intervention[]): void {
+/** Only the run shows whether an intervention finds its message, or whether nodes can change a setting while they run. */
+function effectCheck(changes: readonly Intervention[]): (event: TraceEvent) => void {
   const wanted = changes.map(({ atMs: _, ...intervention }) => JSON.stringify(intervention))
-  for (const event of events) {
-    if (event.kind !== 'intervened' || event.isVain !== true) continue
+  return (event) => {
+    if (event.kind !== 'intervened' || event.isVain !== true) return
     const intervention = JSON.stringify(event.deed)
     if (wanted.includes(intervention))
       throw new Refusal(

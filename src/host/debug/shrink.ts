@@ -7,21 +7,23 @@ import { cardOf } from '../../core/protocol/card-of.ts'
 import { brokenPromises, noticedOf } from '../../core/narrative/story-proof.ts'
 import { breath } from '../../platform/event-loop.ts'
 import { runExperiment } from '../run/run-experiment.ts'
-import type { RecordedRun } from '../recording/recorded-run.ts'
+import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
+import type { OpenOutput } from '../recording/run-output.ts'
 
 export interface ShrunkRun extends ReturnType<typeof breakOf> {
   readonly before: RunSize
   readonly after: RunSize
-  readonly run: RecordedRun
+  readonly run: CheckedRun
 }
 
 interface ShrinkOptions {
+  readonly output?: OpenOutput
   readonly signal?: AbortSignal | undefined
   readonly onProgress?: (runs: number, smallest: RunSize) => void
 }
 
 /** Which promise a run broke: what clients could notice, else the last rule of the system; and the first rule before it, if there is one. */
-export function breakOf({ experiment, verdicts }: Pick<RecordedRun, 'experiment' | 'verdicts'>): {
+export function breakOf({ experiment, verdicts }: Pick<RunRecord, 'experiment' | 'verdicts'>): {
   readonly check: string
   readonly rule: string | null
 } {
@@ -40,8 +42,8 @@ export function breakOf({ experiment, verdicts }: Pick<RecordedRun, 'experiment'
 
 /** The smallest run in which the same promise breaks. Refuses a run that kept all, and one whose break is of real threads alone. */
 export async function shrinkRun(
-  { id, experiment, verdicts, measures }: Pick<RecordedRun, 'id' | 'experiment' | 'verdicts' | 'measures'>,
-  { signal, onProgress }: ShrinkOptions = {},
+  { id, experiment, verdicts, measures }: Pick<RunRecord, 'id' | 'experiment' | 'verdicts' | 'measures'>,
+  { output, signal, onProgress }: ShrinkOptions = {},
 ): Promise<ShrunkRun> {
   const { check, rule } = breakOf({ experiment, verdicts })
   const smallest = await shrink(experiment, rule === null ? [check] : [check, rule], async (runs, size) => {
@@ -54,14 +56,13 @@ export async function shrinkRun(
     )
   // Shrinking drops the budget, without which liveness is not enforced.
   const budget = check === 'liveness' ? ({ budget: 'must-survive' } as const) : {}
-  const run = await runExperiment({ ...smallest, ...budget }, signal === undefined ? {} : { signal })
   const before = sizeOf({ ...experiment, faults: allFaults(experiment) }, operationsOf(measures))
   const shrunk = { check, rule, before }
-  return {
-    ...shrunk,
-    after: sizeOf(smallest, operationsOf(run.measures)),
-    run: { ...run, shrunk: { ...shrunk, parentId: id } },
-  }
+  const run = await runExperiment(
+    { ...smallest, ...budget },
+    { output, signal, beforeSave: (record) => ({ ...record, shrunk: { ...shrunk, parentId: id } }) },
+  )
+  return { ...shrunk, after: sizeOf(smallest, operationsOf(run.record.measures)), run }
 }
 
 function operationsOf({ operations: { ok, fail, info } }: Measures): number {

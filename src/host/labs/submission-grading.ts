@@ -25,7 +25,7 @@ import { stepName } from '../../core/lab/lab-names.ts'
 import { foreignRunProblem } from '../../core/lab/own-run.ts'
 import { findRevision, firstRelease, gradesAlike } from '../../core/lab/revision.ts'
 import { phrase, type Sentence, sentence } from '../../core/model/sentence.ts'
-import { runExperiment } from '../run/run-experiment.ts'
+import { runExperiment, saveAs } from '../run/run-experiment.ts'
 import { labRun } from '../library/lab-run.ts'
 import { recordedExperiment } from '../recording/recording-guard.ts'
 import { openRunFile, type RunFile } from '../recording/run-file.ts'
@@ -182,7 +182,7 @@ interface RunAgain {
   readonly proof: RunProof
 }
 
-/** No lab comes near it; one hand-in must not fill the memory. */
+/** No lab comes near it; one submission must not occupy the grader for long. */
 const eventsMax = 1_500_000
 
 /** The runs of one hand-in, each carried out once more when it is first asked for. */
@@ -214,13 +214,26 @@ class GradedRuns {
   }
 
   close(): void {
-    for (const close of this.#closing) close()
+    for (const close of this.#closing.toReversed()) close()
+  }
+
+  #temporaryPath(): string {
+    const folder = temporaryFolder()
+    this.#closing.push(folder.remove)
+    return inside(folder.path, 'run')
+  }
+
+  #closedLater(file: RunFile): RunFile {
+    this.#closing.push(() => file.close())
+    return file
   }
 
   async #repeated(step: string, { experiment, fingerprint, protocolVersion: version }: HandedRun) {
     const stop = new AbortController()
     const signal = this.#signal === undefined ? stop.signal : AbortSignal.any([this.#signal, stop.signal])
-    const run = await runExperiment(experiment, {
+    const path = this.#temporaryPath()
+    await runExperiment(experiment, {
+      output: saveAs(() => path),
       signal,
       onProgress: ({ eventCount }) => {
         if (eventCount > eventsMax) stop.abort()
@@ -230,22 +243,17 @@ class GradedRuns {
         throw new Refusal(phrase`runs.${step}: this run has more than ${eventsMax} events`)
       throw error
     })
-    const isSame = run.fingerprint === fingerprint
+    const file = this.#closedLater(openRunFile(path, 'trusting'))
+    const isSame = file.record.fingerprint === fingerprint
     const proof = isSame ? 'repeated' : version === buildId() ? 'changed' : 'other-version'
-    return { run, proof } as const
+    return { run: labRun(file), proof } as const
   }
 
   /** Of a run that says it cannot happen again: if it could, it must. */
   async #opened(step: string, handed: HandedRun, content: string): Promise<RunAgain> {
-    const folder = temporaryFolder()
-    let file: RunFile | null = null
-    this.#closing.push(() => {
-      file?.close()
-      folder.remove()
-    })
-    const path = inside(folder.path, 'run')
+    const path = this.#temporaryPath()
     writeWhole(path, bytesOf(content, 'base64'))
-    file = openRunFile(path)
+    const file = this.#closedLater(openRunFile(path))
     const { experiment, fingerprint } = file.record
     if (isRepeatable(file.record)) return this.#repeated(step, { ...handed, experiment, fingerprint })
     return { run: labRun(file), proof: 'live' }

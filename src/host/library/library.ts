@@ -36,7 +36,7 @@ import { decodeText, writtenBytesMax } from '../../contract/written-text.ts'
 import type { BranchChange } from '../../core/debug/branch/branch.ts'
 import type { TurningPoints } from '../../core/debug/turning-point/turning-point.ts'
 import { type Language, phrase } from '../../core/model/sentence.ts'
-import type { RunProgress } from '../../drivers/driver.ts'
+import { saveAs, type RunProgress } from '../run/run-experiment.ts'
 import type { ExperimentStep, Lab, LabCheckResult } from '../../core/lab/lab.ts'
 import type { HandedRun, SubmissionGrade } from '../../core/lab/submission.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
@@ -69,7 +69,7 @@ import { RunStudies } from './run-studies.ts'
 import { runFileName } from './run-file-name.ts'
 import { runHistory, type RunHistory } from './run-history.ts'
 import { documentOf } from './run-report.ts'
-import { dropExtras, openRunFile, writeNotes, writeRunFile, type RunFile } from '../recording/run-file.ts'
+import { dropExtras, openRunFile, writeNotes, type RunFile } from '../recording/run-file.ts'
 import type { NamedFile } from '../../platform/file.ts'
 import { diskProblem, onDisk } from '../../platform/disk-problem.ts'
 
@@ -180,9 +180,12 @@ export class Library {
 
   /** Keeps the smallest run in which the same promise breaks. */
   async shrink(id: string): Promise<RunSummary> {
-    const run = await this.#studies.smallest(this.#opened(id).record)
-    writeRunFile(this.#place(run.id), run)
-    return summaryOf(run, run.events.length, run.events)
+    const output = saveAs((run) => this.#place(run))
+    const { record, eventCount, summaryEvents } = await this.#studies.smallest(
+      this.#opened(id).record,
+      output,
+    )
+    return summaryOf(record, eventCount, summaryEvents)
   }
 
   turningPoints(id: string): Promise<TurningPoints> {
@@ -203,10 +206,10 @@ export class Library {
     const onProgress = ({ nowUs }: RunProgress): void =>
       this.#tell({ kind: 'branching', name: experiment.name, part: Math.min(1, nowUs / durationUs) })
     try {
-      const branch = await branchRun(file, atUs, change, { signal, onProgress })
-      writeRunFile(this.#place(branch.id), branch)
-      noteBranch(branch, path, (run) => (isThere(this.#place(run)) ? this.#place(run) : null))
-      return summaryOf(branch, branch.events.length, branch.events)
+      const output = saveAs((run) => this.#place(run))
+      const branch = await branchRun(file, atUs, change, { output, signal, onProgress })
+      noteBranch(branch.record, path, (run) => (isThere(this.#place(run)) ? this.#place(run) : null))
+      return summaryOf(branch.record, branch.eventCount, branch.summaryEvents)
     } finally {
       file.close()
       this.#tell({ kind: 'idle' })

@@ -16,7 +16,7 @@ import { speak, wordOf } from '../../core/i18n/speak.ts'
 import { summaryText } from '../../core/narrative/summary-text.ts'
 import { targetWords } from '../../core/i18n/target-words.ts'
 import { checkName, verdictLabel } from '../../core/i18n/verdict-text.ts'
-import type { RecordedRun } from '../recording/recorded-run.ts'
+import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
 import { storyOfRun } from '../recording/run-story.ts'
 
 /** Checks that a folded line names; the others are only counted. */
@@ -25,13 +25,14 @@ const indent = ' '.repeat(10)
 
 /** A run's result for the terminal: summary, violations, the other checks, figures and faults. */
 export function runLines(
-  run: RecordedRun,
+  checked: CheckedRun,
   language: Language,
   { verbose = false }: { readonly verbose?: boolean | undefined } = {},
 ): string[] {
+  const run = checked.record
   const { name, protocol, driver, seed } = run.experiment
   const mutant = mistakeIn(run.experiment)
-  const summary = summaryText(storyOfRun(run), language)
+  const summary = summaryText(storyOfRun(checked), language)
   return [
     `${name}: ${protocol}${mutant === null ? '' : ` (${mutant})`}, ${driver}, seed ${seed}`,
     ...labelLines(run, language).map((label) => `warning: ${label}`),
@@ -50,7 +51,7 @@ export function runLines(
 }
 
 /** Violations in full; one line for the checks that held, and one for each reason why checks are undecided. */
-function foldedLines(run: RecordedRun, language: Language): string[] {
+function foldedLines(run: RunRecord, language: Language): string[] {
   const card = cardOf(run.experiment)
   const groups = new Map<string, Verdict[]>()
   for (const verdict of verdictsBySeverity(run)) {
@@ -119,7 +120,7 @@ function figureList(figures: readonly Figure[], language: Language): string {
   return [...items.values()].map(({ names, text }) => `${names.join(', ')} ${text}`).join('; ')
 }
 
-function faultLines({ experiment, measures }: RecordedRun, language: Language): string[] {
+function faultLines({ experiment, measures }: RunRecord, language: Language): string[] {
   const named = (kind: string, target: string): string =>
     `fault: ${wordOf(`fault.kind.${kind}`, language)} ${targetWords(target, language)}`
   return [

@@ -5,7 +5,7 @@ import { mistakeIn } from '../../core/model/intervention.ts'
 import { targetText } from '../../core/fault/target-text.ts'
 import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import type { Language, Sentence } from '../../core/model/sentence.ts'
-import type { Verdict } from '../../core/model/verdict.ts'
+import type { Answer, Verdict } from '../../core/model/verdict.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import type { Card } from '../../core/protocol/contract.ts'
 import { documentLabels, overallAnswer } from '../../core/report/document.ts'
@@ -17,16 +17,22 @@ import { refusalSentences } from '../../core/i18n/refusal-text.ts'
 import { speak } from '../../core/i18n/speak.ts'
 import { summaryText } from '../../core/narrative/summary-text.ts'
 import { checkName, verdictStatement } from '../../core/i18n/verdict-text.ts'
-import type { RecordedRun } from '../recording/recorded-run.ts'
+import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
 import { storyOfRun } from '../recording/run-story.ts'
 
 /** What the command line says before a run. */
-export function budgetLine(experiment: RecordedRun['experiment'], language: Language): string {
+export function budgetLine(experiment: RunRecord['experiment'], language: Language): string {
   return `budget: ${budgetText(budgetOf(experiment), language)}`
 }
 
+/** The verdict that determines the exit code. */
+export function runAnswer({ verdicts }: RunRecord): Answer {
+  return overallAnswer(verdicts)
+}
+
 /** What the command line prints of a run as JSON. */
-export function runResult(run: RecordedRun, language: Language) {
+export function runResult(checked: CheckedRun, language: Language) {
+  const run = checked.record
   const { experiment, measures, fingerprint } = run
   const card = cardOf(experiment)
   return {
@@ -36,11 +42,11 @@ export function runResult(run: RecordedRun, language: Language) {
     driver: experiment.driver,
     seed: experiment.seed,
     fingerprint,
-    answer: overallAnswer(run.verdicts),
+    answer: runAnswer(run),
     unsafe: documentLabels(run).some(({ kind }) => kind === 'unsafe'),
     labels: labelLines(run, language),
     budget: toldBudget(run, language),
-    summary: summaryText(storyOfRun(run), language),
+    summary: summaryText(storyOfRun(checked), language),
     ...figuresOf(measures),
     faults: measures.faults.map((fault) => ({
       kind: fault.kind,

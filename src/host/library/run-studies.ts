@@ -4,7 +4,8 @@ import type { ReportDocument } from '../../core/report/document.ts'
 import { exploreRun, usualBounds } from '../debug/explore.ts'
 import { shrinkRun } from '../debug/shrink.ts'
 import { tellsDecision, toldTurningPoints, turningPointsOf } from '../debug/turning-point.ts'
-import type { RecordedRun, RunRecord } from '../recording/recorded-run.ts'
+import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
+import type { OpenOutput } from '../recording/run-output.ts'
 
 /** What is found out about runs of the library by carrying them out in other ways, one at a time and until `cancel`. */
 export class RunStudies {
@@ -23,10 +24,10 @@ export class RunStudies {
   }
 
   /** The smallest run in which the same promise breaks. */
-  smallest(record: RunRecord): Promise<RecordedRun> {
+  smallest(record: RunRecord, output: OpenOutput): Promise<CheckedRun> {
     return this.#study(async (signal) => {
       this.#tell({ kind: 'shrinking', name: record.experiment.name, part: null })
-      return (await shrinkRun(record, { signal })).run
+      return (await shrinkRun(record, { output, signal })).run
     })
   }
 

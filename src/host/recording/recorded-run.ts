@@ -8,13 +8,14 @@ import type { Verdict } from '../../core/model/verdict.ts'
 import { documentLabels, overallAnswer, overallTone } from '../../core/report/document.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
+import type { HistoryOperation } from '../../core/trace/history.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import { speak } from '../../core/i18n/speak.ts'
 import { sayHeadline } from '../../core/narrative/story.ts'
 import { originOf } from './run-origin.ts'
 import { storyOfRecord } from './run-story.ts'
 
-/** Stands for the fingerprint of a run in whose middle the lab ended. */
+/** The fingerprint of a run that was interrupted. */
 export const interrupted = 'interrupted'
 
 /** What is known of a run when it begins. */
@@ -26,7 +27,7 @@ export interface RunHead {
   readonly recordedAt: string
   /** The `buildId` of the program that recorded it. Older files have eight digits or nothing, which matches no build. */
   readonly protocolVersion?: string
-  /** Of a live run: on what it ran; absent: an earlier lab did not write it down. */
+  /** The hardware of a live run; older files lack it. */
   readonly machine?: string
 }
 
@@ -37,15 +38,24 @@ export interface RunRecord extends RunHead {
   readonly verdicts: readonly Verdict[]
   readonly measures: Measures
   readonly notes: string
-  /** Absent: nobody wrote anything of it. */
+  /** Absent: the user has filled in nothing. */
   readonly about?: RunAbout
-  /** Where it was branched off another run; absent: it has a beginning of its own. */
+  /** Present in a branch. */
   readonly parent?: RunParent
-  /** Absent: it is as it was run. */
+  /** Present in the result of shrinking. */
   readonly shrunk?: ShrunkFrom
 }
 
-/** A run with its trace, wherever that lies. */
+/** What stays in memory of a headless run. */
+export interface CheckedRun {
+  readonly record: RunRecord
+  readonly eventCount: number
+  /** At least the events that the run's summary needs. */
+  readonly summaryEvents: readonly TraceEvent[]
+  readonly history: readonly HistoryOperation[]
+}
+
+/** A run with its trace, in memory or in a file. */
 export interface TracedRun extends RunRecord {
   readonly events: Trace
 }

@@ -1,19 +1,24 @@
 import { move, remove } from '#platform/files.ts'
 import type { LibraryProgress } from '../../contract/run.ts'
+import { driverAbilities } from '../../core/experiment/experiment.ts'
 import { RunChecker } from './run-checker.ts'
 import { interrupted } from './recorded-run.ts'
 import { RunFileWriter } from './run-file.ts'
 
 const eventsPerReport = 50_000
 
-/**
- * Gives an end to the run that a crash of the lab interrupted, judged as far as it came, and puts it in its place. False:
- * nothing had happened yet, and the file goes.
- */
+/** Whether the file holds an unfinished run that its experiment would reproduce. */
+export function isUnfinishedSimulation(left: string): boolean {
+  const file = RunFileWriter.reopen(left)
+  file?.close()
+  return file !== null && driverAbilities[file.head.experiment.driver].isDeterministic
+}
+
+/** Checks an interrupted run as far as it got, finishes its file and moves it to `path`. False: it had no events and is removed. */
 export function recoverRun(left: string, path: string, tell: (progress: LibraryProgress) => void): boolean {
   const file = RunFileWriter.reopen(left)
   if (file === null) {
-    // The lab ended between the run's end and its place in the library.
+    // The process ended between finishing the file and renaming it.
     move(left, path)
     return true
   }
@@ -26,16 +31,16 @@ export function recoverRun(left: string, path: string, tell: (progress: LibraryP
       remove(left)
       return false
     }
-    const judge = new RunChecker(experiment)
+    const checker = new RunChecker(experiment)
     for (const event of trace) {
-      judge.see(event)
+      checker.see(event)
       if (event.seq % eventsPerReport === 0)
         tell({ kind: 'recovering', name, part: event.seq / trace.length })
     }
     const recovered = { ...experiment, name: `${name} (recovered)` }
     const notes = 'Faultline exited during this run; everything recorded until then was recovered.'
-    const end = { experiment: recovered, fingerprint: interrupted, durationUs: judge.seenUs, notes }
-    file.end({ ...file.head, ...end, ...judge.judgement() }, path)
+    const end = { experiment: recovered, fingerprint: interrupted, durationUs: checker.seenUs, notes }
+    file.end({ ...file.head, ...end, ...checker.judgement() }, path)
     return true
   } finally {
     file.close()

@@ -1,3 +1,4 @@
+import { assert } from '../../core/base/assert.ts'
 import { judge, type CheckOptions } from '../../core/check/check-trace.ts'
 import { withLostWrite } from '../../core/check/lost-write-verdict.ts'
 import { TraceWatch } from '../../core/check/trace-watch.ts'
@@ -8,6 +9,7 @@ import type { Measures } from '../../core/measure/measures.ts'
 import { createMeter, type Baseline, type Meter } from '../../core/measure/meter.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
+import type { HistoryOperation } from '../../core/trace/history.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import { runMeterOptions } from './remeasure.ts'
 
@@ -16,7 +18,7 @@ export interface RunAssessment {
   readonly measures: Measures
 }
 
-/** Everything that is concluded from a trace. */
+/** Checks and measures a complete trace. */
 export function checkRun(experiment: Experiment, events: Trace, options: CheckOptions = {}): RunAssessment {
   const meter = createMeter(runMeterOptions(experiment))
   for (const event of events) meter.see(event)
@@ -29,7 +31,7 @@ function assessmentOf(experiment: Experiment, safety: readonly Verdict[], meter:
   return { verdicts: [...verdicts, ...enforcedLiveness(experiment, measures)], measures }
 }
 
-/** The same for a trace that grows, or is too long to be held: each event is seen once. */
+/** The same as a fold: each event is seen once, and only the history is kept. */
 export class RunChecker {
   readonly #watch: TraceWatch
   #experiment: Experiment
@@ -59,10 +61,18 @@ export class RunChecker {
     return this.#seenUs
   }
 
-  /**
-   * The experiment as it became. Where it ended earlier than planned, what came since is no load any more: if some of that
-   * was measured as such, everything seen so far is read again and measured anew.
-   */
+  get history(): readonly HistoryOperation[] {
+    return this.#watch.history
+  }
+
+  /** The workload ends earlier than planned, at a time after every event seen so far. */
+  shorten(experiment: Experiment): void {
+    this.amend(experiment, () => {
+      assert(false, 'An event after the end of the workload has been measured as part of it.')
+    })
+  }
+
+  /** Takes the changed experiment. If its workload ended before events that were already measured, `trace` is measured again. */
   amend(experiment: Experiment, trace: () => Iterable<TraceEvent>): void {
     const options = runMeterOptions(experiment)
     const isAsPlanned = experiment.durationSeconds === this.#experiment.durationSeconds

@@ -70,10 +70,12 @@ export class RunDraft {
     return new TraceStore(this.#database, this.#nodes)
   }
 
-  end({ notes, about, experiment, verdicts, measures, parent, shrunk, ...rest }: RunRecord): void {
+  end(run: RunRecord): void {
+    const { fingerprint, durationUs, notes, about, experiment, verdicts, measures, parent, shrunk } = run
     this.#database.run('BEGIN')
     putMeta(this.#database, {
-      ...rest,
+      fingerprint,
+      durationUs,
       eventCount: this.store().trace.length,
       experiment: textOf(experiment),
       verdicts: JSON.stringify(verdicts),

@@ -4,54 +4,53 @@ import type { RunSummary } from '../../contract/run.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import { createFingerprint } from '../../core/trace/fingerprint.ts'
 import type { DriverEnd, TracePortMessage } from '../../drivers/driver.ts'
 import type { Port } from '../../platform/worker-call.ts'
 import type { WrittenRun } from '../debug/replayed-run.ts'
-import { RunChecker, type RunAssessment } from './run-checker.ts'
+import type { RunAssessment, RunChecker } from './run-checker.ts'
 import { summaryOf, type RunHead } from './recorded-run.ts'
 import { runEnding } from './unfinished-runs.ts'
 import { RunFileWriter } from './run-file.ts'
+import { RunPipeline } from './run-pipeline.ts'
 
 export interface RunRecorderSetup {
   readonly head: RunHead
-  /** Where runs under way lie, and where whole ones do. */
+  /** The folders of unfinished and of finished runs. */
   readonly journals: string
   readonly runs: string
   readonly tracePort: Port
 }
 
-/** What the recorder tells by itself. */
+/** What the recorder reports unasked. */
 export type CheckerNotice =
   | { readonly kind: 'measured'; readonly measures: Measures }
   | { readonly kind: 'judged'; readonly judgement: RunAssessment; readonly judgedUs: number }
   | { readonly kind: 'failed'; readonly problem: string }
 
 const flushMs = 1_000
-/** Charts follow the run more closely than a judge can. An event is looked at the second time. */
+/** Metrics are updated more often than verdicts. An event is measured at the second update after its arrival. */
 const lookMs = 250
-/** Looking and judging so far may cost a quarter of the thread each, so that a long run does not fall behind. */
+/** Metrics and interim verdicts may take a quarter of the thread each, so that a long run does not fall behind. */
 const restsPerWork = 3
-/** More events than this do not wait in memory until the judge has time for them: they are read from the file again. */
+/** A longer backlog of the checker is not kept in memory but read from the file again. */
 const unseenMax = 100_000
 
 /**
- * Writes the trace of a run into its file while it grows, judges it about once a second, and at the end judges for good
- * and gives the file its end. It holds no more of the trace than judges remember. Lives on a thread of its own.
+ * Feeds the pipeline of a workbench run, on a thread of its own: appends events to the run file at once, updates metrics and
+ * interim verdicts as time allows, and finishes the file with the final verdicts.
  */
 export class RunRecorder {
-  /** Where the file lies until it has its end. */
+  /** The path of the file until it is finished. */
   readonly path: string
   readonly #setup: RunRecorderSetup
   readonly #tell: (told: CheckerNotice) => void
   readonly #file: RunFileWriter
-  readonly #judge: RunChecker
-  /** Here and not where the run goes on: it would take two fifths of a simulation's speed. */
-  readonly #fingerprint = createFingerprint()
-  /** Events that the judge has not seen yet; null: there were too many. */
+  readonly #checker: RunChecker
+  readonly #pipeline: RunPipeline
+  /** Events that the checker has not seen yet; null: there were too many. */
   #unseen: TraceEvent[] | null = []
   #written = 0
-  /** Events that were there at the last look. Newer ones are not shown yet: that the working time is over may come late. */
+  /** Events present at the last update. Newer ones wait, because the news that the workload has ended may arrive late. */
   #settled = 0
   readonly #ended: Promise<void>
   #end: () => void = () => undefined
@@ -71,7 +70,8 @@ export class RunRecorder {
     this.#tell = tell
     this.path = inside(journals, head.id + runEnding)
     this.#file = RunFileWriter.begin(this.path, head)
-    this.#judge = new RunChecker(head.experiment)
+    this.#pipeline = new RunPipeline(head, this.#file)
+    this.#checker = this.#pipeline.checker
     this.#flushing = setInterval(() => this.#flush(), flushMs)
     this.#looking = setTimeout(() => this.#look(), lookMs)
     this.#judging = setTimeout(() => this.#checkSoFar(), flushMs - lookMs / 2)
@@ -83,7 +83,7 @@ export class RunRecorder {
     return this.#isKept
   }
 
-  /** The run up to the last event that has come. What was done by hand stands in its trace. */
+  /** The run up to the latest event. Manual interventions are in its trace. */
   written(): WrittenRun {
     this.#takeWaiting()
     const { head } = this.#setup
@@ -99,23 +99,22 @@ export class RunRecorder {
 
   amend(experiment: Experiment): void {
     this.#write(() => this.#file.amend(experiment))
-    this.#judge.amend(experiment, () => this.#file.trace())
+    this.#checker.amend(experiment, () => this.#file.trace())
   }
 
-  /** Waits for the last event, judges for good and ends the file. */
+  /** Waits for the last event, computes the final verdicts and finishes the file. */
   async keep({ experiment, durationUs }: DriverEnd): Promise<RunSummary> {
     await this.#ended
     clearTimeout(this.#judging)
     clearTimeout(this.#looking)
     clearInterval(this.#flushing)
     this.#file.flush()
-    this.#judge.amend(experiment, () => this.#file.trace())
-    while (this.#judge.length < this.#written) this.#see(this.#written)
-    const assessment = this.#judge.judgement()
-    this.#tell({ kind: 'judged', judgement: assessment, judgedUs: durationUs })
+    this.#checker.amend(experiment, () => this.#file.trace())
+    while (this.#checker.length < this.#written) this.#see(this.#written)
+    const run = this.#pipeline.end({ experiment, durationUs })
+    const { verdicts, measures } = run
+    this.#tell({ kind: 'judged', judgement: { verdicts, measures }, judgedUs: durationUs })
     const { head, runs } = this.#setup
-    const fingerprint = this.#fingerprint.digest()
-    const run = { ...head, experiment, fingerprint, durationUs, ...assessment, notes: experiment.notes }
     this.#isKept = true
     const store = this.#file.store()
     const summary = summaryOf(run, store.trace.length, store.after(0, ['story']))
@@ -129,9 +128,8 @@ export class RunRecorder {
       return this.#end()
     }
     const events = JSON.parse(message.events) as TraceEvent[]
-    if (!this.#write(() => this.#file.append(events))) return
+    if (!this.#write(() => this.#pipeline.record(events))) return
     this.#written += events.length
-    for (const event of events) this.#fingerprint.see(event)
     // No timer gets its turn while events come faster than they are written.
     if (performance.now() - this.#flushedMs >= flushMs) this.#flush()
     if (this.#unseen === null) return
@@ -144,7 +142,7 @@ export class RunRecorder {
     this.#flushedMs = performance.now()
   }
 
-  /** A disk that is full ends the recording in one sentence; what is written stays as it is. */
+  /** A full disk ends the recording with an error; what has been written stays. */
   #write(work: () => void): boolean {
     if (this.#hasFailed) return false
     try {
@@ -157,7 +155,7 @@ export class RunRecorder {
     return !this.#hasFailed
   }
 
-  /** Judging a long run keeps the thread for many seconds, in which a crash must not lose more than one of them. */
+  /** Checking a long run blocks the thread for many seconds; a crash meanwhile must not lose more than one second. */
   #keepUp(): void {
     if (performance.now() - this.#keptUpMs < flushMs / 2) return
     this.#takeWaiting()
@@ -167,7 +165,7 @@ export class RunRecorder {
 
   #takeWaiting(): void {
     const { tracePort } = this.#setup
-    // Not until nothing waits: that may be when the run is over.
+    // Bounded, because the port may not drain before the run is over.
     const untilMs = performance.now() + flushMs / 2
     while (performance.now() < untilMs) {
       const next = nextMessage(tracePort)
@@ -176,34 +174,34 @@ export class RunRecorder {
     }
   }
 
-  /** Shows the judge the events up to that one, or as many as are read at once. */
+  /** Feeds the checker up to that event, or with one batch from the file. */
   #see(until: number): void {
-    const { length } = this.#judge
+    const { length } = this.#checker
     if (this.#unseen === null && this.#written - length <= unseenMax / 2)
       this.#unseen = [...this.#file.events(length, unseenMax)]
     const count = until - length
     const next = this.#unseen?.splice(0, count) ?? this.#file.events(length, Math.min(count, unseenMax / 2))
-    for (const event of next) this.#judge.see(event)
+    for (const event of next) this.#checker.see(event)
   }
 
   #look(): void {
     const startedMs = performance.now()
-    const { length } = this.#judge
+    const { length } = this.#checker
     this.#see(this.#settled)
     this.#settled = this.#written
-    if (this.#judge.length > length) this.#tell({ kind: 'measured', measures: this.#judge.measures })
+    if (this.#checker.length > length) this.#tell({ kind: 'measured', measures: this.#checker.measures })
     const restMs = restsPerWork * (performance.now() - startedMs)
     this.#looking = setTimeout(() => this.#look(), Math.max(lookMs, restMs))
   }
 
   #checkSoFar(): void {
     const startedMs = performance.now()
-    const judgedUs = this.#judge.seenUs
+    const judgedUs = this.#checker.seenUs
     if (judgedUs > this.#judgedUs) {
-      const assessment = this.#judge.judgement({
+      const assessment = this.#checker.judgement({
         cancelled: () => {
           this.#keepUp()
-          // What would be said "so far" is said for good in a moment.
+          // The final verdicts follow in a moment.
           return this.#isEnded
         },
       })

@@ -1,35 +1,95 @@
-import type { Experiment } from '../../core/experiment/experiment.ts'
-import { fingerprintOf } from '../../core/trace/fingerprint.ts'
-import { breath } from '../../platform/event-loop.ts'
-import type { RunOptions } from '../../drivers/driver.ts'
-import { checkRun } from '../recording/run-checker.ts'
-import type { RecordedRun } from '../recording/recorded-run.ts'
 import { machineText } from '#platform/machine.ts'
 import { appVersion, buildId } from '#platform/shipped.ts'
+import { driverAbilities, type Experiment } from '../../core/experiment/experiment.ts'
+import { summaryFilter } from '../../core/narrative/summary-events.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
+import type { DriverOptions, RunSink } from '../../drivers/driver.ts'
+import { breath, refuseWhenStopped } from '../../platform/event-loop.ts'
+import type { CheckedRun, RunHead, RunRecord } from '../recording/recorded-run.ts'
+import { fileOutput, type OpenOutput } from '../recording/run-output.ts'
+import { RunPipeline } from '../recording/run-pipeline.ts'
 import { driverOf } from './driver-of.ts'
 import { newRunId } from './run-id.ts'
 
-/** Carries out an experiment without a screen, and judges it. */
-export async function runExperiment(experiment: Experiment, options: RunOptions = {}): Promise<RecordedRun> {
+export interface RunProgress {
+  readonly phase: 'running' | 'judging'
+  readonly nowUs: number
+  readonly eventCount: number
+  /** The check that is running; null while the driver runs. */
+  readonly check: string | null
+}
+
+export interface RunOptions extends Omit<DriverOptions, 'onTime'> {
+  /** Absent: the run is not saved. */
+  readonly output?: OpenOutput | undefined
+  readonly onProgress?: (progress: RunProgress) => void
+  /** Sees every event, in order. An exception ends the run. */
+  readonly onEvent?: (event: TraceEvent) => void
+  /** Completes the record before it is saved, or rejects the run by throwing. */
+  readonly beforeSave?: (record: RunRecord) => RunRecord
+}
+
+/** Runs an experiment headless, and checks and saves its events as they come. Memory grows only with the history. */
+export async function runExperiment(experiment: Experiment, options: RunOptions = {}): Promise<CheckedRun> {
+  const { onProgress, onEvent, beforeSave = (record) => record, signal } = options
+  refuseWhenStopped(signal)
+  const driver = driverOf(experiment.driver)
+  const output = options.output?.(experiment) ?? null
+  try {
+    const pipeline = new RunPipeline(output?.head ?? newRunHead(experiment), output)
+    const { checker } = pipeline
+    const isInSummary = summaryFilter(cardOf(experiment))
+    const summaryEvents: TraceEvent[] = []
+    const sink: RunSink = {
+      take(events) {
+        for (const event of events) {
+          onEvent?.(event)
+          if (isInSummary(event)) summaryEvents.push(event)
+        }
+        pipeline.take(events)
+      },
+      shorten(shortened) {
+        output?.amend(shortened)
+        checker.shorten(shortened)
+      },
+    }
+    const report = (phase: RunProgress['phase'], nowUs: number, check: string | null = null): void =>
+      onProgress?.({ phase, nowUs, eventCount: checker.length, check })
+    const end = await driver.run(experiment, sink, {
+      ...options,
+      onTime: (nowUs) => report('running', nowUs),
+    })
+    report('judging', end.durationUs)
+    const checked = pipeline.end(end, { progress: ({ check }) => report('judging', end.durationUs, check) })
+    // Checking is synchronous: a signal that arrived meanwhile is seen only now.
+    await breath(signal)
+    const record = beforeSave(checked)
+    output?.end(record)
+    return { record, eventCount: checker.length, summaryEvents, history: checker.history }
+  } catch (error) {
+    output?.abandon()
+    throw error
+  }
+}
+
+/** The identity and origin of a run that starts now. */
+export function newRunHead(experiment: Experiment): RunHead {
   const recordedAt = new Date().toISOString()
-  const trace = await driverOf(experiment.driver).run(experiment, options)
-  const told = { phase: 'judging', nowUs: trace.durationUs, eventCount: trace.events.length } as const
-  options.onProgress?.({ ...told, check: null })
-  const assessment = checkRun(trace.experiment ?? experiment, trace.events, {
-    progress: ({ check }) => options.onProgress?.({ ...told, check }),
-  })
-  // A signal that came while judging is heard now.
-  await breath(options.signal)
   return {
     id: newRunId(recordedAt),
     experiment,
     appVersion: appVersion(),
-    ...(experiment.driver === 'live' && { machine: machineText() }),
+    ...(!driverAbilities[experiment.driver].isDeterministic && { machine: machineText() }),
     protocolVersion: buildId(),
     recordedAt,
-    notes: experiment.notes,
-    ...trace,
-    fingerprint: fingerprintOf(trace.events),
-    ...assessment,
+  }
+}
+
+/** Saves a run under a path, which may depend on its id. */
+export function saveAs(pathOf: (id: string) => string): OpenOutput {
+  return (experiment) => {
+    const head = newRunHead(experiment)
+    return fileOutput(pathOf(head.id), head)
   }
 }

@@ -5,7 +5,7 @@ import { engineFlags } from '../../../build/bootstrap/engine-flags.mjs'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { faultlineJson } from './printed-command.ts'
 
-test('a run whose trace fills the heap ends early, is saved, and replays to the same trace', async () => {
+test('a run whose history fills the heap ends early, is saved, and replays to the same trace', async () => {
   const out = join(scratchFolder(), 'run.faultline')
   const settings = ['--duration', '1h', '--set', 'workload.ratePerSecond=null', '--set', 'workload.clients=8']
   const command = ['run', 'test/inputs/report-name.json', ...settings, '--out', out, '--json']

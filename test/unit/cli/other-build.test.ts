@@ -6,7 +6,7 @@ import type { ShownMoment } from '../../../src/core/debug/replay/shown-moment.ts
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { fingerprintOf } from '../../../src/core/trace/fingerprint.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { runExperiment } from '../host/traced-run.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { linkOf } from '../../../src/host/experiments/experiment-link.ts'

@@ -9,7 +9,7 @@ import type { ShownMoment } from '../../../src/core/debug/replay/shown-moment.ts
 import { inFirstNotation } from '../../../src/core/trace/injection.ts'
 import type { Replay } from '../../../src/host/debug/replay.ts'
 import type { RunComparison } from '../../../src/host/debug/run-comparison.ts'
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { runExperiment } from '../host/traced-run.ts'
 import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { writeForgedRun } from '../host/forged-run.ts'
 import { preset } from '../replay/stepped-run.ts'

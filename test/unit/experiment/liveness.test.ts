@@ -5,7 +5,7 @@ import { livenessOf } from '../../../src/core/experiment/budget/liveness.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { overallAnswer } from '../../../src/core/report/document.ts'
 import { toldBudget } from '../../../src/core/report/budget-text.ts'
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { runExperiment } from '../host/traced-run.ts'
 import { runSeed } from '../../../src/host/campaigns/seed-run.ts'
 import { shrinkRun } from '../../../src/host/debug/shrink.ts'
 import { planned, stalling } from './budget-trial.ts'
@@ -38,7 +38,8 @@ describe('a stall within the fault model', () => {
 
   test('shrinks to the crash that causes it', async () => {
     const faults = [...stalling.faults, delay(1)]
-    const { run: smallest } = await shrinkRun(await run({ ...stalling, faults, budget: 'must-survive' }))
+    const shrunk = await shrinkRun(await run({ ...stalling, faults, budget: 'must-survive' }))
+    const smallest = shrunk.run.record
     expect(smallest.experiment.faults.map(({ kind }) => kind)).toEqual(['crash'])
     expect(smallest.verdicts.at(-1)).toMatchObject({ check: 'liveness', answer: 'illegal' })
   })

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Fault } from '../../../src/core/model/fault.ts'
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { asChecked, runExperiment } from '../host/traced-run.ts'
 import { runLines } from '../../../src/host/library/run-lines.ts'
 import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { planned } from '../experiment/budget-trial.ts'
@@ -14,7 +14,7 @@ describe.each(['full', 'light'] as const)('in a %s recording', (recording) => {
   test('the second of two simultaneous removals is refused and inert', async () => {
     const run = await runExperiment({ ...twoRemovals, recording })
     expect(run.measures.faults.map(({ inert }) => inert)).toEqual([false, true])
-    expect(runLines(run, 'en').filter((line) => line.startsWith('fault:'))).toEqual([
+    expect(runLines(asChecked(run), 'en').filter((line) => line.startsWith('fault:'))).toEqual([
       'fault: Remove member n4',
       'fault: Remove member n5 (refused: another membership change was in progress)',
     ])

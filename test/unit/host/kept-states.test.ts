@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import { StateCache } from '../../../src/host/debug/state-cache.ts'
 import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { runExperiment } from './traced-run.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { preset } from '../replay/stepped-run.ts'
 

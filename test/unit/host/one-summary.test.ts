@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { accountOf } from '../../../src/core/report/account.ts'
 import { summaryText } from '../../../src/core/narrative/summary-text.ts'
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { asChecked, runExperiment } from './traced-run.ts'
 import type { Library } from '../../../src/host/library/library.ts'
 import { documentOf } from '../../../src/host/library/run-report.ts'
 import { runResult } from '../../../src/host/library/run-result.ts'
@@ -34,7 +34,7 @@ test.each([
   const document = documentOf(file)
   file.close()
   for (const language of ['en', 'zh-CN'] as const) {
-    const { summary } = runResult(run, language)
+    const { summary } = runResult(asChecked(run), language)
     expect(summaryText(library.story(run.id), language)).toEqual(summary)
     expect(library.list()[0]!.headline[language]).toBe(summary.headline)
     const account = accountOf(document, language)

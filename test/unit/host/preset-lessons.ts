@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 import { sayWhole } from '../../../src/core/narrative/story.ts'
 import { summaryText } from '../../../src/core/narrative/summary-text.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
-import { storyOfRun } from '../../../src/host/recording/run-story.ts'
+import { storyOfRecord } from '../../../src/host/recording/run-story.ts'
 import * as count from './trace-counts.ts'
 
 /** The key figure, its expected value, and the statement of the lesson, in which `#` stands for the figure. */
@@ -252,7 +252,11 @@ export const lessons: { readonly [preset: string]: Lesson } = {
 /** Asserts that the summary of a preset's run states its lesson and key figure, in both languages. */
 export function expectLesson(preset: string, run: RecordedRun): void {
   const [name, expectedOf, statement] = lessons[preset]!
-  const story = storyOfRun({ ...run, experiment: { ...run.experiment, name: 'renamed' } })
+  const story = storyOfRecord(
+    { ...run, experiment: { ...run.experiment, name: 'renamed' } },
+    run.events,
+    run.events,
+  )
   const { headline, lines, keyFigures } = summaryText(story, 'en')
   expect(Object.keys(keyFigures)).toContain(name)
   const value = keyFigures[name]!

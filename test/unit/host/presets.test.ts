@@ -3,7 +3,7 @@ import { presetNamed } from '../../../src/contract/preset.ts'
 import { isRoleNote } from '../../../src/core/model/note.ts'
 import { overallTone } from '../../../src/core/report/document.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { runExperiment } from './traced-run.ts'
 import { expectLesson, lessons } from './preset-lessons.ts'
 
 const refused: string[] = []

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import type { NodesStopped } from '../../../src/drivers/driver.ts'
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { runExperiment } from './traced-run.ts'
 
 const experiment = validExperiment({
   name: 'A full disk',

@@ -1,4 +1,4 @@
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { runExperiment } from './traced-run.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 

@@ -10,7 +10,7 @@ import type { Submission, SubmissionGrade } from '../../../src/core/lab/submissi
 import type { Lab } from '../../../src/core/lab/lab.ts'
 import { findRevision, firstRelease, releases, secondRelease } from '../../../src/core/lab/revision.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { runExperiment } from '../host/traced-run.ts'
 import { labOf } from '../../../src/host/labs/lab-file.ts'
 import { gradeFolder } from '../../../src/host/labs/lab-grading.ts'
 import { earlierRevisions, presetsOfRelease } from '../../../src/host/labs/lab-revisions.ts'

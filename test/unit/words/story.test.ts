@@ -10,7 +10,7 @@ import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
 import { summaryText } from '../../../src/core/narrative/summary-text.ts'
 import type { NarratedRun } from '../../../src/core/narrative/narrated-run.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { runExperiment } from '../host/traced-run.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
 
 const presets = readPresets(() => undefined)

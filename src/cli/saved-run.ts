@@ -1,0 +1,59 @@
+import { Refusal } from '../contract/refusal.ts'
+import { phrase, type Language } from '../core/model/sentence.ts'
+import type { CheckedRun } from '../host/recording/recorded-run.ts'
+import { isUnfinishedSimulation } from '../host/recording/recovered-run.ts'
+import type { OpenOutput } from '../host/recording/run-output.ts'
+import { tellSaved, warn } from './notice.ts'
+import { abandonedRuns, PartialRun, recoverPartialRun, removePartialRun } from './partial-run.ts'
+import type { Terminal } from './terminal.ts'
+
+interface Saving {
+  /** Absent: the run is not saved. */
+  readonly out?: string | undefined
+  readonly language: Language
+}
+
+/** Runs `work` with the output of `--out`. Null: it was interrupted, and the run so far is saved beside that file. */
+export async function runAndSave(
+  { out, language }: Saving,
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+  work: (output: OpenOutput | undefined) => Promise<CheckedRun>,
+): Promise<CheckedRun | null> {
+  const run = (output?: OpenOutput): Promise<CheckedRun> =>
+    work(output).finally(() => terminal.isInteractive && terminal.tell('\n'))
+  if (out === undefined) return run()
+  for (const path of abandonedRuns(out)) cleanUp(path, terminal, language)
+  const opened: PartialRun[] = []
+  try {
+    const saved = await run((experiment) => (opened[0] = new PartialRun(out, experiment)))
+    tellSaved(terminal, out, language)
+    return saved
+  } catch (error) {
+    const [partial] = opened
+    if (partial?.isRecoverable === true)
+      warn(terminal, phrase`the run so far can be saved with: faultline recover ${partial.path}`, language)
+    else if (partial !== undefined && signal?.aborted === true) {
+      const kept = recoverPartialRun(partial.path)
+      if (kept === null) throw error
+      warn(terminal, phrase`interrupted; the run so far is saved in ${kept}`, language)
+      return null
+    } else partial?.discard()
+    throw error
+  }
+}
+
+/** A simulated run can be repeated, so its remains are removed; a live one cannot, so it is recovered. */
+function cleanUp(path: string, terminal: Terminal, language: Language): void {
+  try {
+    if (isUnfinishedSimulation(path)) {
+      removePartialRun(path)
+      return warn(terminal, phrase`removed ${path}, left by an unfinished simulated run`, language)
+    }
+    const kept = recoverPartialRun(path)
+    if (kept !== null) warn(terminal, phrase`an earlier, unfinished run is saved in ${kept}`, language)
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    warn(terminal, error.sentence, language)
+  }
+}

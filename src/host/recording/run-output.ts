@@ -1,0 +1,47 @@
+import { prepareReplacement, remove } from '#platform/files.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import type { RunHead, RunRecord } from './recorded-run.ts'
+import { RunFileWriter } from './run-file.ts'
+import type { GrowingFile } from './run-pipeline.ts'
+
+/** Where a headless run is saved. The destination is replaced only by a complete run. */
+export interface RunOutput extends GrowingFile {
+  readonly head: RunHead
+  end(run: RunRecord): void
+  /** The run failed or was stopped. */
+  abandon(): void
+}
+
+/** Opens the output, once the experiment is known. */
+export type OpenOutput = (experiment: Experiment) => RunOutput
+
+/** An output that leaves nothing behind if the run does not complete. */
+export function fileOutput(path: string, head: RunHead): RunOutput {
+  const temporary = prepareReplacement(path)
+  const writing = <T>(work: () => T): T => {
+    try {
+      return work()
+    } catch (error) {
+      throw error instanceof Refusal ? error.renamed(temporary, path) : error
+    }
+  }
+  remove(temporary)
+  let file: RunFileWriter
+  try {
+    file = writing(() => RunFileWriter.begin(temporary, head))
+  } catch (error) {
+    remove(temporary)
+    throw error
+  }
+  return {
+    head,
+    append: (events) => writing(() => file.append(events)),
+    amend: (experiment) => writing(() => file.amend(experiment)),
+    end: (run) => void writing(() => file.end(run, path)),
+    abandon() {
+      file.close()
+      remove(temporary)
+    },
+  }
+}

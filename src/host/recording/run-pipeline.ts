@@ -1,0 +1,53 @@
+import type { CheckOptions } from '../../core/check/check-trace.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
+import { createFingerprint } from '../../core/trace/fingerprint.ts'
+import type { DriverEnd } from '../../drivers/driver.ts'
+import type { RunHead, RunRecord } from './recorded-run.ts'
+import { RunChecker } from './run-checker.ts'
+
+/** The part of a run file that is written while the run goes on. */
+export interface GrowingFile {
+  append(events: readonly TraceEvent[]): void
+  amend(experiment: Experiment): void
+}
+
+/**
+ * Turns a driver's events into the record of a run: they go to the run file, if there is one, to the fingerprint, and to the
+ * checkers and metrics. It keeps the history and no other events.
+ */
+export class RunPipeline {
+  readonly checker: RunChecker
+  readonly #head: RunHead
+  readonly #file: GrowingFile | null
+  readonly #fingerprint = createFingerprint()
+
+  constructor(head: RunHead, file: GrowingFile | null) {
+    this.#head = head
+    this.#file = file
+    this.checker = new RunChecker(head.experiment)
+  }
+
+  take(events: readonly TraceEvent[]): void {
+    this.record(events)
+    for (const event of events) this.checker.see(event)
+  }
+
+  /** Like `take`, for a caller that feeds the checker later, so that slow checks do not delay the file. */
+  record(events: readonly TraceEvent[]): void {
+    this.#file?.append(events)
+    for (const event of events) this.#fingerprint.see(event)
+  }
+
+  /** Runs the checks on the history. The checker must have seen every event. */
+  end({ experiment, durationUs }: DriverEnd, options: CheckOptions = {}): RunRecord {
+    return {
+      ...this.#head,
+      experiment,
+      notes: experiment.notes,
+      durationUs,
+      fingerprint: this.#fingerprint.digest(),
+      ...this.checker.judgement(options),
+    }
+  }
+}
