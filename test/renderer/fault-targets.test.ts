@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+import { cardOf } from '../../src/core/protocol/card-of.ts'
+import { roleName } from '../../src/renderer/experiment/fault-targets.ts'
+
+test.each([
+  ['pbft', 'leader', 'primary'],
+  ['pbft', 'follower', 'backup'],
+  ['pbft', 'random', null],
+  ['two-phase-commit', 'coordinator', 'coordinator'],
+  ['two-phase-commit', 'follower', 'participant'],
+  ['raft', 'leader', null],
+])('in %s the target %s has the role name %s', (protocol, target, name) => {
+  expect(roleName(target, cardOf({ protocol }))).toBe(name)
+})
