@@ -1,17 +1,14 @@
-import { canonicalJson } from '../../base/canonical-json.ts'
+import type { Response } from '../../model/envelope.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isReadOnly, type Reply } from '../../model/operation.ts'
-import { isRoleNote } from '../../model/note.ts'
-import type { Response } from '../../model/envelope.ts'
 import type { Sentence } from '../../model/sentence.ts'
 import { applyOnce, type Sessions } from '../../model/session.ts'
 import { storeFor } from '../../model/store.ts'
 import type { Violation } from '../../model/verdict.ts'
-import type { EventOf, TraceEvent } from '../../trace/event.ts'
-import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
+import type { EventOf } from '../../trace/event.ts'
+import type { Invariant } from '../../trace/invariant.ts'
 import { OpenMarks } from '../../trace/open-marks.ts'
 import { safeWrites } from '../../trace/safe-writes.ts'
-import { traceRules, type See } from '../trace-rules.ts'
 import { promisedIn, restoredIn, voteIn } from './durability.ts'
 import {
   ballotText,
@@ -19,71 +16,20 @@ import {
   equalCommands,
   type Ballot,
   type Command,
-  type MessageOf,
-  type PaxosMessage,
   type PaxosNote,
-  type ReportedVote,
-  type Vote,
 } from './messages.ts'
-
-const { invariant, violation } = traceRules('multi-paxos', 'violation')
-
-function commandText(command: Command | undefined): string {
-  if (command === undefined) return 'multi-paxos.reason.nothing'
-  return command === null ? 'no-op' : `${command.client}#${command.seq} ${canonicalJson(command.operation)}`
-}
-
-function messageOf<T extends PaxosMessage['type']>(event: TraceEvent, type: T): MessageOf<T> | null {
-  return event.kind === 'sent' && event.message.type === type ? (event.message as MessageOf<T>) : null
-}
-
-function majority(context: ClusterContext): number {
-  return Math.floor(context.nodes.length / 2) + 1
-}
-
-type ChosenValue = { readonly command: Command; readonly seq: number }
-
-/** What is chosen, by the definition: a majority of disks holds votes of one ballot for the slot. */
-function choices(
-  context: ClusterContext,
-  again: (slot: number, first: ChosenValue, second: ChosenValue) => void,
-) {
-  const chosen = new Map<number, ChosenValue>()
-  const votes = new Map<string, Set<NodeId>>()
-  const see = safeWrites((node, write, seq) => {
-    const held = voteIn(write)
-    if (held === null || held.vote.ballot === null) return
-    const vote = `${held.slot}/${ballotText(held.vote.ballot)}/${commandText(held.vote.command)}`
-    let voters = votes.get(vote)
-    if (voters === undefined) votes.set(vote, (voters = new Set()))
-    voters.add(node)
-    if (voters.size < majority(context)) return
-    const first = chosen.get(held.slot)
-    const value = { command: held.vote.command, seq }
-    if (first === undefined) chosen.set(held.slot, value)
-    else if (!equalCommands(first.command, value.command)) again(held.slot, first, value)
-  })
-  return { chosen, see }
-}
-
-/** How far each node has executed, and MP2: the next slot is always the one after. */
-function execution() {
-  const executed = new Map<NodeId, number>()
-  const see: See = (event) => {
-    if (event.kind !== 'noted') return null
-    const note = event.note as PaxosNote
-    if (note.kind === 'restored') executed.set(event.node, note.executed)
-    if (note.kind === 'snapshotInstalled') executed.set(event.node, note.slot)
-    if (note.kind !== 'executed') return null
-    for (const slot of note.slots) {
-      const expected = (executed.get(event.node) ?? 0) + 1
-      if (slot !== expected) return violation('MP2', { node: event.node, slot, expected }, [event.seq])
-      executed.set(event.node, slot)
-    }
-    return null
-  }
-  return { executed, see }
-}
+import {
+  choices,
+  commandText,
+  execution,
+  invariant,
+  majority,
+  messageOf,
+  proposals,
+  violation,
+  type ChosenValue,
+  type Proposal,
+} from './trace-folds.ts'
 
 const oneValuePerBallot = invariant('P3', 'MPAXOS-7', () => {
   const proposed = new Map<string, ChosenValue>()
@@ -171,122 +117,6 @@ const honestPromise = invariant('P5', 'MPAXOS-2', () => {
     return null
   }
 })
-
-/** What the proposer of a ballot knew when its phase 1 ended. */
-interface PhaseOne {
-  /** Who promised, and from which slot on. */
-  readonly promised: Map<NodeId, number>
-  /** The highest vote reported for each slot; ballot null: known to be chosen. */
-  readonly reported: Map<number, Vote>
-  readonly seqs: number[]
-  chosenUpTo: number
-  /** How much the proposer had executed when it took over; null while phase 1 goes on. */
-  executed: number | null
-  readonly proposed: Set<number>
-}
-
-function newPhase(): PhaseOne {
-  const begun = { seqs: [], chosenUpTo: 0, executed: null }
-  return { ...begun, promised: new Map(), reported: new Map(), proposed: new Set() }
-}
-
-interface Proposal {
-  readonly ballot: Ballot
-  readonly slot: number
-  readonly command: Command
-  readonly phaseOne: PhaseOne
-}
-
-/** Follows phase 1 of every ballot, and gives for each event the proposals that were never made before it. */
-function proposals(): (event: TraceEvent) => readonly Proposal[] {
-  const phases = new Map<string, PhaseOne>()
-  const underWay = new Map<number, { readonly from: NodeId; readonly promise: MessageOf<'Promise'> }>()
-  const campaign = new Map<NodeId, PhaseOne>()
-  const { executed, see: watchExecution } = execution()
-  const phaseOf = (ballot: Ballot): PhaseOne => {
-    const key = ballotText(ballot)
-    const phase = phases.get(key) ?? newPhase()
-    phases.set(key, phase)
-    return phase
-  }
-  const watchDisk = ownPromises(executed, (node, ballot, votes, seq) => {
-    const phase = phaseOf(ballot)
-    campaign.set(node, phase)
-    addPromise(phase, node, { fromSlot: 0, chosenUpTo: 0, votes }, seq)
-  })
-  return (event) => {
-    watchDisk(event)
-    watchExecution(event)
-    if (event.kind === 'noted' && isRoleNote(event.note) && event.note.leads) {
-      const phase = campaign.get(event.node)
-      if (phase !== undefined) phase.executed ??= executed.get(event.node) ?? 0
-    }
-    const arrived = event.kind === 'delivered' ? underWay.get(event.id) : undefined
-    if (arrived !== undefined)
-      addPromise(phaseOf(arrived.promise.ballot), arrived.from, arrived.promise, event.seq)
-    const promise = messageOf(event, 'Promise')
-    if (promise !== null && event.kind === 'sent') underWay.set(event.id, { from: event.from, promise })
-    const accept = messageOf(event, 'Accept')
-    return accept === null ? [] : firstProposals(accept, phaseOf(accept.ballot))
-  }
-}
-
-/** Calls `visit` when a candidate's promise to itself is safe, with what its disk holds for slots not yet executed. */
-function ownPromises(
-  executed: ReadonlyMap<NodeId, number>,
-  visit: (node: NodeId, ballot: Ballot, votes: readonly ReportedVote[], seq: number) => void,
-): (event: TraceEvent) => void {
-  const held = new Map<NodeId, Map<number, Vote>>()
-  const last = new Map<NodeId, number>()
-  return safeWrites((node, write, seq) => {
-    let rows = held.get(node)
-    if (rows === undefined) held.set(node, (rows = new Map<number, Vote>()))
-    const row = voteIn(write)
-    if (row !== null) {
-      rows.set(row.slot, row.vote)
-      last.set(node, Math.max(row.slot, last.get(node) ?? 0))
-    }
-    const ballot = promisedIn(write)
-    if (ballot === null || ballot?.node !== node) return
-    const votes: ReportedVote[] = []
-    for (let slot = (executed.get(node) ?? 0) + 1; slot <= (last.get(node) ?? 0); slot++) {
-      const vote = rows.get(slot)
-      if (vote !== undefined) votes.push({ slot, ...vote })
-    }
-    visit(node, ballot, votes, seq)
-  })
-}
-
-function addPromise(
-  phase: PhaseOne,
-  from: NodeId,
-  promise: Pick<MessageOf<'Promise'>, 'fromSlot' | 'chosenUpTo' | 'votes'>,
-  seq: number,
-): void {
-  // What comes later was not known to the proposer when it took over.
-  if (phase.executed !== null || phase.promised.has(from)) return
-  phase.promised.set(from, promise.fromSlot)
-  phase.seqs.push(seq)
-  phase.chosenUpTo = Math.max(phase.chosenUpTo, promise.chosenUpTo)
-  for (const { slot, ballot, command } of promise.votes) {
-    const best = phase.reported.get(slot)
-    if (best?.ballot === null) continue
-    if (best === undefined || ballot === null || compareBallots(ballot, best.ballot) > 0) {
-      phase.reported.set(slot, { ballot, command })
-    }
-  }
-}
-
-function firstProposals({ ballot, fromSlot, commands }: MessageOf<'Accept'>, phaseOne: PhaseOne): Proposal[] {
-  const fresh: Proposal[] = []
-  for (const [i, command] of commands.entries()) {
-    const slot = fromSlot + i
-    if (phaseOne.proposed.has(slot)) continue
-    phaseOne.proposed.add(slot)
-    fresh.push({ ballot, slot, command, phaseOne })
-  }
-  return fresh
-}
 
 /** A rule over proposals: `wrong` gives what is wrong with one, as the values of the sentence that it lacks. */
 function overProposals(

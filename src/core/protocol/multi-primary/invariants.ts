@@ -3,152 +3,23 @@ import { hashOf } from '../../base/hash.ts'
 import type { Json } from '../../base/json.ts'
 import { dotOf, isCovered, type Dot } from '../../model/crdt/dot-store.ts'
 import { compareStamps } from '../../model/crdt/lww-map.ts'
-import { counterValue } from '../../model/crdt/pn-counter.ts'
-import type { DurableWrite } from '../../model/durable.ts'
 import type { Response } from '../../model/envelope.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { sentence } from '../../model/sentence.ts'
-import { countOf, descends, mergeVectors, type VersionVector } from '../../model/version-vector.ts'
 import type { Violation } from '../../model/verdict.ts'
-import type { EventOf, TraceEvent } from '../../trace/event.ts'
+import { countOf, descends, type VersionVector } from '../../model/version-vector.ts'
+import type { EventOf } from '../../trace/event.ts'
 import type { Invariant } from '../../trace/invariant.ts'
-import { dotOfWritten, type Copy, type Data } from './merge.ts'
+import {
+  difference,
+  entriesOf,
+  expect,
+  freshUpdates,
+  wasReplacedByReader,
+  type Expected,
+} from './expected-state.ts'
 import type { Intent, MultiPrimaryNote, NoteOf } from './messages.ts'
-
-/** One update as its maker announced it. */
-interface Made {
-  readonly node: NodeId
-  readonly dot: Dot
-  readonly key: string
-  readonly intent: Intent
-  readonly deps: VersionVector
-  readonly event: number
-  /** How often the maker's disk had been lost by then. */
-  readonly wipes: number
-}
-
-interface Pending {
-  readonly version: number
-  readonly writes: readonly DurableWrite[]
-}
-
-/** A node as its writes show it: what it has in memory, and what is safe on its disk. */
-interface Seat {
-  delivered: VersionVector
-  copies: Map<string, Copy>
-  safeDelivered: VersionVector
-  safeCopies: Map<string, Copy>
-  pending: Pending[]
-  wipes: number
-}
-
-/** A copy that a node has just written, with the one that it replaces. */
-interface Rewrite {
-  readonly node: NodeId
-  readonly key: string
-  readonly before: Copy | null
-  readonly after: Copy
-  readonly event: number
-  readonly version: number
-}
-
-/** Follows updates and disks through the trace; tells what each write changes. */
-class Follower {
-  readonly made = new Map<Dot, Made>()
-  readonly seats = new Map<NodeId, Seat>()
-
-  /** Gives the copies that the event rewrites, or null when it is no write. */
-  see(event: TraceEvent): readonly Rewrite[] | null {
-    switch (event.kind) {
-      case 'noted':
-        this.#onNote(event)
-        return null
-      case 'wrote':
-        return this.#onWrite(event)
-      case 'synced': {
-        const seat = this.seat(event.node)
-        for (const one of seat.pending) if (one.version <= event.upTo) keep(seat, one)
-        seat.pending = seat.pending.filter(({ version }) => version > event.upTo)
-        return null
-      }
-      case 'crashed':
-        this.#onCrash(event)
-        return null
-      case 'wiped':
-        Object.assign(this.seat(event.node), emptySeat(this.seat(event.node).wipes + 1))
-        return null
-      default:
-        return null
-    }
-  }
-
-  seat(node: NodeId): Seat {
-    const known = this.seats.get(node)
-    if (known !== undefined) return known
-    const seat = emptySeat(0)
-    this.seats.set(node, seat)
-    return seat
-  }
-
-  #onNote({ node, note, seq }: EventOf<'noted'>): void {
-    const fact = note as MultiPrimaryNote
-    if (fact.kind !== 'updated' || this.made.has(fact.dot)) return
-    const { dot, key, intent, deps } = fact
-    this.made.set(dot, { node, dot, key, intent, deps, event: seq, wipes: this.seat(node).wipes })
-  }
-
-  #onWrite({ node, version, writes, seq }: EventOf<'wrote'>): Rewrite[] {
-    const seat = this.seat(node)
-    seat.pending.push({ version, writes })
-    return writes.flatMap((write) => {
-      if (write.kind !== 'put') return []
-      if (write.table === 'vector') seat.delivered = write.value as VersionVector
-      if (write.table !== 'copies') return []
-      const [key, after] = [String(write.key), copyIn(write.value)]
-      const before = seat.copies.get(key) ?? null
-      seat.copies.set(key, after)
-      return [{ node, key, before, after, event: seq, version }]
-    })
-  }
-
-  /** What was not safe never left the node: its names may be given again. */
-  #onCrash({ node, lost }: EventOf<'crashed'>): void {
-    const seat = this.seat(node)
-    for (const one of seat.pending) if (!lost.includes(one.version)) keep(seat, one)
-    seat.pending = []
-    seat.delivered = seat.safeDelivered
-    seat.copies = new Map(seat.safeCopies)
-    for (const { dot, node: maker } of this.made.values())
-      if (maker === node && !isKnownSomewhere(this.seats, dot)) this.made.delete(dot)
-  }
-}
-
-function emptySeat(wipes: number): Seat {
-  return {
-    delivered: {},
-    copies: new Map(),
-    safeDelivered: {},
-    safeCopies: new Map(),
-    pending: [],
-    wipes,
-  }
-}
-
-function keep(seat: Seat, { writes }: Pending): void {
-  for (const write of writes) {
-    if (write.kind !== 'put') continue
-    if (write.table === 'vector') seat.safeDelivered = write.value as VersionVector
-    if (write.table === 'copies') seat.safeCopies.set(String(write.key), copyIn(write.value))
-  }
-}
-
-function copyIn(value: unknown): Copy {
-  return value as Copy
-}
-
-function isKnownSomewhere(seats: ReadonlyMap<NodeId, Seat>, dot: Dot): boolean {
-  return [...seats.values()].some((seat) => isCovered(seat.delivered, dot))
-}
+import { Follower, type Rewrite } from './replica-tracker.ts'
 
 interface Inspector {
   inspect(rewrite: Rewrite, follower: Follower): Violation | null
@@ -238,79 +109,6 @@ function falseDominance(rewrite: Rewrite, follower: Follower): Violation | null 
 function mayReplace(intent: Intent, dot: Dot): boolean {
   if (intent.kind === 'version') return isCovered(intent.covers, dot)
   return intent.kind === 'remove' && intent.dots.includes(dot)
-}
-
-function entriesOf(data: Data): { readonly [dot: Dot]: Json } | null {
-  if (data.kind === 'versions') return data.versions.entries
-  return data.kind === 'set' ? data.set.entries : null
-}
-
-/** Updates of a key that the later vector has and the earlier one has not. */
-function freshUpdates({ made }: Follower, key: string, before: VersionVector, after: VersionVector): Made[] {
-  return Object.entries(after).flatMap(([actor, last]) => {
-    const fresh: Made[] = []
-    for (let counter = countOf(before, actor) + 1; counter <= last; counter++) {
-      const one = made.get(dotOf(actor, counter))
-      if (one?.key === key) fresh.push(one)
-    }
-    return fresh
-  })
-}
-
-/** Copies as the updates themselves say that they should be, whatever way they came. */
-interface Expected {
-  seen: VersionVector
-  winner: Made | null
-  sum: number
-  readonly alive: Map<Dot, Json>
-  covered: VersionVector
-  readonly removed: Set<Dot>
-}
-
-function expect(expected: Expected, one: Made): void {
-  const { intent, dot } = one
-  switch (intent.kind) {
-    case 'write':
-      if (expected.winner === null || compareStamps(stampOf(one), stampOf(expected.winner)) > 0)
-        expected.winner = one
-      return
-    case 'count':
-      expected.sum += intent.by
-      return
-    case 'version':
-      expected.covered = mergeVectors(expected.covered, intent.covers)
-      expected.alive.set(dot, intent.value)
-      for (const other of expected.alive.keys())
-        if (isCovered(expected.covered, other)) expected.alive.delete(other)
-      return
-    case 'add':
-      if (!expected.removed.has(dot)) expected.alive.set(dot, intent.element)
-      return
-    case 'remove':
-      for (const other of intent.dots) {
-        expected.removed.add(other)
-        expected.alive.delete(other)
-      }
-  }
-}
-
-function stampOf({ intent }: Made): Extract<Intent, { kind: 'write' }>['stamp'] {
-  return (intent as Extract<Intent, { kind: 'write' }>).stamp
-}
-
-/** Null when the copy is what the updates make of it, else what differs. */
-function difference(data: Data, { winner, sum, alive }: Expected): string | null {
-  if (data.kind === 'register') {
-    const has = data.written === null ? '' : dotOfWritten(data.written)
-    return has === (winner?.dot ?? '') ? null : `${has}, ${winner?.dot ?? ''}`
-  }
-  if (data.kind === 'counter') {
-    const has = counterValue(data.counter)
-    return has === sum ? null : `${has}, ${sum}`
-  }
-  const has = Object.keys(entriesOf(data)!).sort().join(' ')
-  const wanted = [...alive.keys()].sort().join(' ')
-  return has === wanted ? null : `[${has}], [${wanted}]`
 }
 
 /**
@@ -406,31 +204,6 @@ function misheld(
   if (silent === undefined) return null
   const by = model.winner!.dot
   return broken('C3.silent', rewrite, { update: silent.dot, by }, [silent.event])
-}
-
-/** Several updates may come in one write: what one of them was written over is not lost to the last of them. */
-function wasReplacedByReader(
-  one: Made,
-  { winner }: Expected,
-  fresh: readonly Made[],
-  follower: Follower,
-): boolean {
-  const later = [...(winner === null ? [] : [winner]), ...fresh]
-  return later.some(
-    (other) => other !== one && other.intent.kind === 'write' && leadsTo(one, other, follower),
-  )
-}
-
-/** True when the later write came about by writing over the earlier one, at once or by others in between. */
-function leadsTo(earlier: Made, later: Made, { made }: Follower): boolean {
-  let at: Made | undefined = later
-  while (at !== undefined && at.dot !== earlier.dot) {
-    const over: Dot | null = (at.intent as Extract<Intent, { kind: 'write' }>).over
-    at = over === null ? undefined : made.get(over)
-    // Along such a chain stamps only rise.
-    if (at !== undefined && compareStamps(stampOf(at), stampOf(earlier)) < 0) return false
-  }
-  return at !== undefined
 }
 
 /** The vector says that the node has it, and the copy says that it has not. */

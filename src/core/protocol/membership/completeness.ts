@@ -1,0 +1,138 @@
+/** Invariant F1, completeness: a crash is detected within the detector's bound. */
+import { opinionIn } from '../../detect/note.ts'
+import type { OpinionState } from '../../detect/opinion.ts'
+import { deviationsFor } from '../../detect/phi.ts'
+import { intervalsMax } from '../../detect/rhythm.ts'
+import type { DetectorSettings } from '../../detect/settings.ts'
+import type { NodeId } from '../../model/identity.ts'
+import type { Violation } from '../../model/verdict.ts'
+import type { EventOf } from '../../trace/event.ts'
+import type { InvariantFold } from '../../trace/invariant.ts'
+import { broken, InFlightMessage, ms, noteOf, slackUs, type Frame } from './invariant-frame.ts'
+
+/**
+ * F1: a node that stays crashed is suspected by everybody who runs. The clock starts at the crash, at the last sign
+ * of life that still came in, or when the watcher itself began to run. SWIM that probes at random promises no bound.
+ */
+export function completeness({ nodes, settings }: Frame): InvariantFold {
+  const heartbeats = new InFlightMessage<NodeId>()
+  const lookout = new Lookout(nodes, settings)
+  return {
+    see(event) {
+      switch (event.kind) {
+        case 'started':
+          lookout.onStarted(event.node, event.timeUs)
+          return null
+        case 'crashed':
+          lookout.onCrashed(event)
+          return null
+        case 'resumed':
+          lookout.onResumed(event.node, event.timeUs)
+          return null
+        case 'sent':
+          if (event.message.type === 'Heartbeat') heartbeats.sent(event.id, event.from)
+          return null
+        case 'delivered': {
+          const from = heartbeats.arrived(event.id)
+          if (from !== null) lookout.onTrusted(event.to, from, event.timeUs)
+          return null
+        }
+        case 'fired':
+          return lookout.check(event.node, event.timeUs)
+        case 'noted': {
+          const note = noteOf(event)
+          const opinion = note === null ? null : opinionIn(note)
+          if (opinion !== null) lookout.onOpinion(event.node, opinion.peer, opinion.state, event.timeUs)
+          return null
+        }
+        default:
+          return null
+      }
+    },
+    end: () => null,
+  }
+}
+
+/** Who has crashed, and which of the others should have noticed by now. */
+class Lookout {
+  readonly #nodes: readonly NodeId[]
+  readonly #boundUs: number | null
+  readonly #growUs: number
+  readonly #crashed = new Map<NodeId, { readonly timeUs: number; readonly seq: number }>()
+  /** Per watcher: when it began to run, and when it last had a reason to trust. */
+  readonly #running = new Map<NodeId, { sinceUs: number; readonly trusted: Map<NodeId, number> }>()
+  readonly #doubts = new Set<string>()
+  readonly #late = new Map<string, number>()
+  readonly #mistakes = new Map<string, number>()
+
+  constructor(nodes: readonly NodeId[], settings: DetectorSettings) {
+    this.#nodes = nodes
+    this.#boundUs = detectionBoundUs(settings, nodes.length)
+    this.#growUs = settings.growMs * 1000
+  }
+
+  onStarted(node: NodeId, timeUs: number): void {
+    this.#crashed.delete(node)
+    this.#running.set(node, { sinceUs: timeUs, trusted: new Map() })
+    for (const peer of this.#nodes) {
+      for (const pair of [`${node} ${peer}`, `${peer} ${node}`]) this.#late.delete(pair)
+      this.#doubts.delete(`${node} ${peer}`)
+      this.#mistakes.delete(`${node} ${peer}`)
+    }
+  }
+
+  onCrashed({ node, timeUs, seq }: EventOf<'crashed'>): void {
+    this.#crashed.set(node, { timeUs, seq })
+    this.#running.delete(node)
+  }
+
+  onResumed(node: NodeId, timeUs: number): void {
+    const watcher = this.#running.get(node)
+    if (watcher !== undefined) watcher.sinceUs = timeUs
+    for (const peer of this.#nodes) this.#late.delete(`${node} ${peer}`)
+  }
+
+  onTrusted(node: NodeId, peer: NodeId, timeUs: number): void {
+    this.#running.get(node)?.trusted.set(peer, timeUs)
+    this.#late.delete(`${node} ${peer}`)
+  }
+
+  onOpinion(node: NodeId, peer: NodeId, state: OpinionState, timeUs: number): void {
+    const pair = `${node} ${peer}`
+    if (state !== 'alive') {
+      this.#doubts.add(pair)
+      return
+    }
+    if (this.#doubts.delete(pair)) this.#mistakes.set(pair, (this.#mistakes.get(pair) ?? 0) + 1)
+    this.onTrusted(node, peer, timeUs)
+  }
+
+  check(node: NodeId, timeUs: number): Violation | null {
+    const watcher = this.#running.get(node)
+    if (watcher === undefined || this.#boundUs === null) return null
+    for (const [peer, crash] of this.#crashed) {
+      const pair = `${node} ${peer}`
+      if (peer === node || this.#doubts.has(pair)) continue
+      const sinceUs = Math.max(crash.timeUs, watcher.sinceUs, watcher.trusted.get(peer) ?? 0)
+      const allowedUs = this.#boundUs + (this.#mistakes.get(pair) ?? 0) * this.#growUs
+      if (timeUs - sinceUs <= allowedUs) continue
+      // Timers that come after the bound prove that the watcher itself was not merely slow.
+      const late = (this.#late.get(pair) ?? 0) + 1
+      this.#late.set(pair, late)
+      if (late >= 3) return broken('F1', { node, peer, ms: ms(allowedUs) }, [crash.seq])
+    }
+    return null
+  }
+}
+
+/** How long a crash may stay unnoticed; null: as long as chance will have it. */
+function detectionBoundUs(settings: DetectorSettings, nodes: number): number | null {
+  const { kind, intervalMs, timeoutMs, threshold, tail, pauseMs, deviationMinMs, probeOrder } = settings
+  const roomUs = 2 * intervalMs * 1000 + slackUs
+  if (kind === 'heartbeat') return timeoutMs * 1000 + roomUs
+  if (kind === 'swim') return probeOrder === 'random' ? null : 2 * nodes * intervalMs * 1000 + roomUs
+  // All remembered intervals lie between nothing and the longest that counts: the deviation is half of that at most.
+  const longestMs = intervalsMax * intervalMs
+  const deviationMs = Math.max(longestMs / 2, deviationMinMs)
+  return (pauseMs + longestMs + deviationsFor(threshold, tail) * deviationMs) * 1000 + roomUs
+}

@@ -1,0 +1,61 @@
+/** Definitions that the failure detectors' invariants share. */
+import type { DetectorNote } from '../../detect/note.ts'
+import type { DetectorSettings } from '../../detect/settings.ts'
+import { isDetectorNote } from '../../detect/words.ts'
+import type { NodeId } from '../../model/identity.ts'
+import { sentence, type Sentence } from '../../model/sentence.ts'
+import type { Violation } from '../../model/verdict.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+import type { ClusterContext, Invariant, InvariantFold } from '../../trace/invariant.ts'
+import type { Config } from '../contract.ts'
+import { settingsOf } from './state.ts'
+
+/** Timers and clocks of a live machine are late by a little. */
+export const slackUs = 250_000
+/** Two readings of one clock within one step differ by less. */
+export const grainUs = 3_000
+
+export interface Frame {
+  readonly nodes: readonly NodeId[]
+  readonly settings: DetectorSettings
+}
+
+export function invariant(id: string, rule: string, begin: (frame: Frame) => InvariantFold): Invariant {
+  const frameOf = ({ nodes, config }: ClusterContext): Frame => ({
+    nodes,
+    settings: settingsOf(config as Config),
+  })
+  return {
+    id,
+    rule,
+    title: `membership.invariant.${id}`,
+    begin: (context) => begin(frameOf(context)),
+  }
+}
+
+export function broken(key: string, values: Sentence['values'], events: readonly number[]): Violation {
+  return { sentence: sentence(`membership.broken.${key}`, values), events: [...events].sort((a, b) => a - b) }
+}
+
+export function ms(timeUs: number): number {
+  return Math.round(timeUs / 1000)
+}
+
+export function noteOf(event: TraceEvent): DetectorNote | null {
+  return event.kind === 'noted' && isDetectorNote(event.note) ? event.note : null
+}
+
+/** The messages under way that a fold wants to know again when they arrive; the oldest are forgotten. */
+export class InFlightMessage<T> {
+  readonly #known = new Map<number, T>()
+
+  sent(id: number, what: T): void {
+    this.#known.set(id, what)
+    if (this.#known.size < 40_000) return
+    for (const old of [...this.#known.keys()].slice(0, 20_000)) this.#known.delete(old)
+  }
+
+  arrived(id: number): T | null {
+    return this.#known.get(id) ?? null
+  }
+}

@@ -1,0 +1,154 @@
+/** The cluster's state as reconstructed from the trace, for Raft's invariants: logs, commits and durable writes. */
+import type { NodeId } from '../../model/identity.ts'
+import type { EventOf, TraceEvent } from '../../trace/event.ts'
+import type { ClusterContext } from '../../trace/invariant.ts'
+import { SafeDisks } from './durability.ts'
+import { initialConfiguration, type Configuration } from './membership.ts'
+import type { RaftNote } from './messages.ts'
+import { noPosition, textOf, type Entry, type Position } from './state.ts'
+
+const mirrors = new WeakMap<ClusterContext, Mirror>()
+
+/** All rules of one run look into the same mirror: a log of millions of entries is kept once and not by each. */
+export function mirrorOf(context: ClusterContext): Mirror {
+  const mirror = mirrors.get(context) ?? new Mirror(context)
+  mirrors.set(context, mirror)
+  return mirror
+}
+
+/** One node, as far as its notes tell. */
+class MirroredNode {
+  term = 0
+  leads: number | null = null
+  commit = 0
+  applied = 0
+  base: Position = noPosition
+  entries: Entry[] = []
+  /** Configurations by index, rising; the first is that of the base or the beginning. */
+  configurations: { index: number; configuration: Configuration }[]
+
+  constructor(initial: Configuration) {
+    this.configurations = [{ index: 0, configuration: initial }]
+  }
+
+  get last(): Position {
+    const index = this.base.index + this.entries.length
+    return { index, term: this.entries.at(-1)?.term ?? this.base.term }
+  }
+
+  entryAt(index: number): Entry | null {
+    return this.entries[index - this.base.index - 1] ?? null
+  }
+
+  /** The configuration in effect. */
+  configuration(): { index: number; configuration: Configuration } {
+    return this.configurations.at(-1)!
+  }
+
+  configure(from: number, entries: readonly Entry[]): void {
+    for (const [i, entry] of entries.entries())
+      if (entry.kind === 'configuration' && from + i > this.configuration().index)
+        this.configurations.push({ index: from + i, configuration: entry.configuration })
+  }
+
+  cut(from: number): void {
+    this.entries.length = Math.max(0, from - this.base.index - 1)
+    this.configurations = this.configurations.filter((one, i) => i === 0 || one.index < from)
+  }
+
+  take(note: RaftNote): void {
+    if (note.kind === 'role') this.leads = note.leads ? note.epoch : null
+    if (note.kind === 'termRaised') this.term = note.term
+    if (note.kind === 'truncated') this.cut(note.from)
+    if (note.kind === 'committed') this.commit = note.index
+    if (note.kind === 'applied') this.applied = note.to
+    if (note.kind === 'appended') {
+      this.configure(this.last.index + 1, note.entries)
+      this.entries.push(...note.entries)
+    }
+    if (note.kind === 'restored') {
+      Object.assign(this, { term: note.term, leads: null })
+      this.#begin(note.base, note.snapshotIndex, note)
+      this.entries = [...note.entries]
+      this.configure(note.base.index + 1, note.entries)
+    }
+    if (note.kind === 'snapshotInstalled' && !note.kept) this.#begin(note, note.index, note)
+    if (note.kind === 'snapshotTaken') this.#forgetUpTo(note.index)
+  }
+
+  /** What a node has in a snapshot it has no entries of any more. */
+  #forgetUpTo(index: number): void {
+    const term = this.entryAt(index)?.term
+    if (term === undefined) return
+    this.entries.splice(0, index - this.base.index)
+    this.base = { index, term }
+  }
+
+  #begin(base: Position, applied: number, { configuration }: { configuration: Configuration }): void {
+    Object.assign(this, { base, entries: [], commit: applied, applied })
+    this.configurations = [{ index: applied, configuration }]
+  }
+}
+
+/** The cluster as its trace tells: logs, what was committed first at each index, and what is safe on each disk. */
+export class Mirror {
+  readonly committed = new Map<number, { entry: Entry; text: string; commitTerm: number; event: number }>()
+  /** Where each command (`client#seq`) took effect whose client waits for it. */
+  readonly indexOf = new Map<string, number>()
+  readonly disks = new SafeDisks()
+  newestCommit = { term: 0, event: 0 }
+  readonly #nodes: ReadonlyMap<NodeId, MirroredNode>
+  #next: TraceEvent | null = null
+
+  constructor({ nodes, config }: ClusterContext) {
+    const initial = initialConfiguration(nodes, Number(config['initialVoters'] ?? 0))
+    this.#nodes = new Map(nodes.map((node) => [node, new MirroredNode(initial)]))
+  }
+
+  of(node: NodeId): MirroredNode {
+    return this.#nodes.get(node)!
+  }
+
+  /** Takes in everything before that event. Each rule says so, one after the other. */
+  goTo(event: TraceEvent): void {
+    if (event === this.#next) return
+    if (this.#next !== null) this.#see(this.#next)
+    this.#next = event
+  }
+
+  #see(event: TraceEvent): void {
+    this.disks.see(event)
+    if (event.kind === 'noted') this.#onNote(event)
+    else if (event.kind === 'crashed') this.of(event.node).leads = null
+    else if (event.kind === 'completed') this.indexOf.delete(`${event.client}#${event.op}`)
+  }
+
+  #onNote({ node, seq, note }: EventOf<'noted'>): void {
+    const fact = note as RaftNote
+    const own = this.of(node)
+    if (fact.kind === 'committed') {
+      for (let index = own.commit + 1; index <= fact.index; index++) {
+        const entry = own.entryAt(index)
+        if (entry === null || this.committed.has(index)) continue
+        this.committed.set(index, { entry, text: textOf(entry), commitTerm: fact.term, event: seq })
+        const name = entry.kind === 'command' ? `${entry.client}#${entry.seq}` : null
+        if (name !== null && !this.indexOf.has(name)) this.indexOf.set(name, index)
+      }
+      if (fact.counted && fact.term > this.newestCommit.term)
+        this.newestCommit = { term: fact.term, event: seq }
+    }
+    own.take(fact.kind === 'appended' ? { ...fact, entries: this.#held(own, fact.entries) } : fact)
+  }
+
+  /** Entries that another log has at the same place are kept once. */
+  #held(own: MirroredNode, entries: readonly Entry[]): readonly Entry[] {
+    const from = own.last.index + 1
+    return entries.map((entry, i) => {
+      for (const other of this.#nodes.values()) {
+        const known = other.entryAt(from + i)
+        if (known !== null && textOf(known) === textOf(entry)) return known
+      }
+      return entry
+    })
+  }
+}
