@@ -1,16 +1,5 @@
 import { bytesOf } from '#platform/bytes.ts'
-import {
-  folderOf,
-  inside,
-  isThere,
-  move,
-  nameOf,
-  namesIn,
-  remove,
-  unfinished,
-  writeWhole,
-} from '#platform/files.ts'
-import { turn } from '#platform/threads.ts'
+import { folderOf, inside, isThere, move, namesIn, remove, writeWhole } from '#platform/files.ts'
 import type { FileContent } from '../../contract/api.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type {
@@ -50,7 +39,6 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Story } from '../../core/narrative/story.ts'
 import { summaryOf } from '../recording/recorded-run.ts'
 import { withDeadline } from '../recording/remeasure.ts'
-import { convertJournal } from '../recording/first-journal.ts'
 import { messageMarks } from '../debug/message-marks.ts'
 import { noteBranch } from '../debug/branch-notes.ts'
 import { runFamily } from '../debug/run-family.ts'
@@ -58,20 +46,20 @@ import { partingOf } from '../debug/run-comparison.ts'
 import { branchRun } from '../debug/branch.ts'
 import { fileDebugService, type DebugService } from '../debug/debug-service.ts'
 import { runEnding as ending } from '../recording/unfinished-runs.ts'
-import { recoverRun } from '../recording/recovered-run.ts'
 import { gradeSubmission } from '../labs/submission-grading.ts'
 import { handedRun } from '../labs/submitted-run.ts'
 import { storyOfRecord } from '../recording/run-story.ts'
 import { summarizeAndClose, withResolvedOrigins } from './file-summary.ts'
 import { labRun } from './lab-run.ts'
+import { RunImporter } from './run-importer.ts'
 import { RunIndex, type IndexEntry } from './run-index.ts'
 import { RunStudies } from './run-studies.ts'
 import { runFileName } from './run-file-name.ts'
 import { runHistory, type RunHistory } from './run-history.ts'
 import { documentOf } from './run-report.ts'
-import { dropExtras, openRunFile, writeNotes, type RunFile } from '../recording/run-file.ts'
+import { openRunFile, writeNotes, type RunFile } from '../recording/run-file.ts'
 import type { NamedFile } from '../../platform/file.ts'
-import { diskProblem, onDisk } from '../../platform/disk-problem.ts'
+import { onDisk } from '../../platform/disk-problem.ts'
 
 export interface LibraryFolders {
   readonly runs: string
@@ -79,7 +67,6 @@ export interface LibraryFolders {
 }
 
 const openMax = 2
-const dayMs = 86_400_000
 /** Events and operations that are shown of what a verdict rests on. */
 const witnessMax = 200
 
@@ -92,6 +79,7 @@ export class Library {
   readonly #open = new Map<string, RunFile>()
   readonly #moments: DebugService
   readonly #studies: RunStudies
+  readonly #importer: RunImporter
   /** Labs whose secret was found out. */
   #found: readonly string[] = []
   /** What takes its time and can be stopped. */
@@ -105,6 +93,16 @@ export class Library {
       summarizeAndClose(this.#read(path)),
     )
     this.#studies = new RunStudies(tell)
+    this.#importer = new RunImporter(
+      {
+        folder: folders.runs,
+        place: (id) => this.#place(id),
+        look: (id) => this.#look(id),
+        read: (path) => this.#read(path),
+        delete: (id) => this.delete(id),
+      },
+      tell,
+    )
   }
 
   /** These labs keep no secret any more, and no others: their mistakes are named from now on. */
@@ -313,42 +311,13 @@ export class Library {
 
   /** Takes a small file as it is. */
   import(file: FileContent): RunSummary {
-    const arriving = unfinished(inside(this.#folders.runs, 'arriving'))
-    try {
-      writeWhole(arriving, bytesOf(file.content, file.encoding))
-      const run = openRunFile(arriving)
-      run.close()
-      return this.#keep(arriving, run)
-    } catch (error) {
-      throw arrivalProblem(error, { path: arriving, name: file.name })
-    } finally {
-      remove(arriving)
-    }
+    return this.#importer.import(file)
   }
 
   /** Moves a run file that arrived into the library, once all of it was looked at. Nothing is left of one that is refused. */
-  async take(arrived: NamedFile): Promise<RunSummary> {
-    const { path, name } = arrived
+  take(arrived: NamedFile): Promise<RunSummary> {
     const { signal } = (this.#work = new AbortController())
-    try {
-      const file = openRunFile(path, 'trusting')
-      try {
-        for (const seen of file.verify()) {
-          this.#tell({ kind: 'importing', name, part: seen / file.trace.length })
-          // Others are served meanwhile, and the person may think better of it.
-          await turn()
-          if (signal.aborted) throw new Refusal(phrase`${name}: the import was stopped.`)
-        }
-      } finally {
-        file.close()
-      }
-      return this.#keep(path, file)
-    } catch (error) {
-      throw arrivalProblem(error, arrived)
-    } finally {
-      remove(path)
-      this.#tell({ kind: 'idle' })
-    }
+    return this.#importer.take(arrived, signal)
   }
 
   /** Stops taking a file, branching a run, grading, or finding something out about a run. */
@@ -390,49 +359,7 @@ export class Library {
 
   /** Runs that a crash of the lab interrupted, each a file without an end, become runs of the library. Gives their ids. */
   recover(left: readonly string[]): string[] {
-    return left.flatMap((path) => {
-      try {
-        return this.#recover(path) ?? []
-      } catch (error) {
-        // The others are worth as much; this one is tried again at the next start.
-        console.warn(`faultline: ${path} could not be recovered: ${(error as Error).message}`)
-        return []
-      } finally {
-        this.#tell({ kind: 'idle' })
-      }
-    })
-  }
-
-  /** The id of the run; null where nothing had happened yet. */
-  #recover(left: string): string | null {
-    const id = nameOf(left).replace(/\.\w+$/, '')
-    const path = this.#place(id)
-    const file = inside(folderOf(left), id + ending)
-    if (left !== file) {
-      if (!isThere(path)) convertJournal(left, file)
-      remove(left)
-    }
-    return isThere(file) && recoverRun(file, path, this.#tell) ? id : null
-  }
-
-  #keep(arrived: string, { record }: RunFile): RunSummary {
-    const { id, recordedAt, fingerprint } = record
-    if (Date.parse(recordedAt) > Date.now() + dayMs)
-      throw new Refusal(phrase`${arrived}: recordedAt: ${recordedAt} is in the future.`)
-    const path = this.#place(id)
-    const present = isThere(path) ? this.#look(id) : null
-    // A broken file does not stand in the way of a whole one.
-    if (present?.summary === null) this.delete(id)
-    else if (present !== null) {
-      const other = openRunFile(path, 'trusting')
-      other.close()
-      if (other.record.fingerprint !== fingerprint || other.record.recordedAt !== recordedAt)
-        throw new Refusal(phrase`${arrived}: the library already has a different run with the id ${id}.`)
-      return summarizeAndClose(this.#read(path))
-    }
-    dropExtras(arrived)
-    move(arrived, path)
-    return summarizeAndClose(this.#read(path))
+    return this.#importer.recover(left)
   }
 
   #ids(): string[] {
@@ -482,10 +409,4 @@ export class Library {
   #move(from: string, to: string): void {
     onDisk(from, () => move(from, to))
   }
-}
-
-/** The sentence names the file as the person knows it. */
-function arrivalProblem(error: unknown, { path, name }: NamedFile): unknown {
-  const problem = diskProblem(error, path)
-  return problem instanceof Refusal ? problem.renamed(path, name) : problem
 }
