@@ -3,12 +3,11 @@ import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { RunSummary } from '../../contract/run.ts'
 import { anomalyPhrases, percentText, quantity } from '../../core/report/metric-figures.ts'
-import { useDeadlines } from './deadlines.ts'
 import { useMistakeName } from '../experiment/use-mutants.ts'
 import { nestedRuns } from './run-tree.ts'
 import type { SpokenLabel } from './use-run-labels.ts'
+import { useRunRows } from './use-run-rows.ts'
 import { useRunTitle } from './use-run-title.ts'
-import { useSorting } from '../kit/use-sorting.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import AnalyseButton from './AnalyseButton.vue'
 import Answer from '../kit/Answer.vue'
@@ -21,27 +20,13 @@ import RunLink from './RunLink.vue'
 const props = defineProps<{ runs: readonly RunSummary[]; ticked: readonly string[] }>()
 const emit = defineEmits<{ tick: [id: string]; open: [run: RunSummary]; remove: [run: RunSummary] }>()
 const { t, locale } = useI18n()
-const { language, word, say, sayAll } = useSpeech()
-const deadlines = useDeadlines()
+const { language, say, sayAll } = useSpeech()
 const titleOf = useRunTitle()
 const mistakeOf = useMistakeName()
 const date = computed(
   () => new Intl.DateTimeFormat(locale.value, { dateStyle: 'medium', timeStyle: 'short' }),
 )
-const systemOf = ({ protocol }: RunSummary): string => word(`${protocol}.title`)
-const { rows, direction, sortBy } = useSorting(
-  () => props.runs.map(withAdjustedDeadline),
-  {
-    name: (run) => titleOf(run.name),
-    protocol: systemOf,
-    answer: (run) => run.answer,
-    outage: (run) => run.outageUs,
-    availability: (run) => run.availability,
-    length: (run) => run.durationUs,
-    recorded: (run) => Date.parse(run.recordedAt),
-  },
-  'recorded',
-)
+const { rows, direction, sortBy, systemOf } = useRunRows(() => props.runs)
 const arrows = { ascending: '▴', descending: '▾', none: '' }
 const columns = [
   { id: 'name' },
@@ -52,13 +37,6 @@ const columns = [
   { id: 'length', isNumber: true },
   { id: 'recorded' },
 ] as const
-
-function withAdjustedDeadline(run: RunSummary): RunSummary {
-  const measures = deadlines.measuresOf(run.id)
-  if (measures === undefined) return run
-  const { availability, deadlineMs, longestOutageMs } = measures
-  return { ...run, availability, deadlineMs, outageUs: longestOutageMs * 1000 }
-}
 
 function anomaliesOf({ consistency }: RunSummary): string {
   return consistency === undefined ? '' : sayAll(anomalyPhrases(consistency))

@@ -1,16 +1,17 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { LogKind } from '../../../core/model/node-view.ts'
 import { askedIn } from '../../../core/model/operation-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
-import { epochOf, logMatrix, lookWord, type Column, type MatrixCell } from './log-matrix.ts'
+import { epochOf, lookWord, type Column, type MatrixCell } from './log-matrix.ts'
 import { moveInTable } from './move-in-table.ts'
 import { lookToken, nodeLook } from '../topology/node-look.ts'
 import { useSelection } from '../stores/selection.ts'
+import { useMatrixPaging } from './use-matrix-paging.ts'
 import { useMatrixSize } from './use-matrix-size.ts'
-import TurningPointButtons from '../debug/TurningPointButtons.vue'
+import PageButtons from './PageButtons.vue'
 
 const { kind, frames } = defineProps<{ kind: LogKind; frames: readonly NodeFrame[] }>()
 const { t } = useI18n()
@@ -18,11 +19,14 @@ const { word } = useSpeech()
 const selection = useSelection()
 
 const box = ref<HTMLElement | null>(null)
-/** The last column that is shown; null: the newest of all. */
-const last = ref<Column | null>(null)
 
 const { columnPx, room, sizes } = useMatrixSize(box, () => ({ kind, frames }))
-const matrix = computed(() => logMatrix(kind, frames, room.value, last.value))
+const { matrix, last, turn, roll } = useMatrixPaging(
+  () => kind,
+  () => frames,
+  room,
+  columnPx,
+)
 const rows = computed(() =>
   matrix.value.rows.map(({ node, cells }, i) => {
     const look = nodeLook(frames[i])
@@ -47,25 +51,6 @@ function noteOn(cell: MatrixCell | null | undefined, free: number): { entry: str
   return { entry: askedIn(row.text).what, why: t('logs.replaced', { index: row.index }) }
 }
 
-/** By so many columns. */
-function turn(by: number): void {
-  const { known, end } = matrix.value
-  const next = Math.max(Math.min(room.value, known.length), end + by)
-  last.value = next >= known.length ? null : known[next - 1]!
-}
-
-/** What the wheel has gone sideways and is less than a column. */
-let rolledPx = 0
-function roll(event: WheelEvent): void {
-  const byPx = event.shiftKey ? event.deltaX || event.deltaY : event.deltaX
-  if (byPx === 0) return
-  event.preventDefault()
-  rolledPx += byPx
-  const columns = Math.trunc(rolledPx / columnPx.value)
-  rolledPx -= columns * columnPx.value
-  if (columns !== 0) turn(columns)
-}
-
 const lookOf = (cell: MatrixCell): string => (cell.isDoomed ? 'doomed' : cell.look)
 
 function label(node: string, column: Column, cell: MatrixCell): string {
@@ -82,11 +67,6 @@ function press(node: string, index: Column): void {
   selection.inspectorIsOpen = false
   selection.entry = { node, index }
 }
-
-watch(
-  () => kind,
-  () => (last.value = null),
-)
 </script>
 
 <template>
@@ -95,7 +75,7 @@ watch(
       <thead>
         <tr class="mono">
           <td class="turns">
-            <TurningPointButtons
+            <PageButtons
               :earlier="matrix.end > room ? t('logs.earlier') : null"
               :later="last === null ? null : t('logs.later')"
               @turn="(by) => turn(by * Math.ceil(room / 2))"

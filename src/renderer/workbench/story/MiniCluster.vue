@@ -6,15 +6,15 @@ import type { Purpose } from '../../../core/model/purpose.ts'
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { HeldValues } from './held-values.ts'
 import { messageLooks } from '../topology/message-look.ts'
-import { between, miniLayout, valueHeight } from './mini-places.ts'
+import { between, miniLayout } from './mini-places.ts'
 import type { BadgeContext } from '../topology/node-badges.ts'
 import { isFar } from '../topology/node-layout.ts'
 import { lookToken, nodeLook } from '../topology/node-look.ts'
 import { useNodeStatus } from '../topology/use-node-status.ts'
-import MiniBadges from './MiniBadges.vue'
 import MiniLabels from './MiniLabels.vue'
+import MiniNode from './MiniNode.vue'
 
-/** A cluster at one moment, small: who leads, who is down, who cannot hear whom, and what is on its way. */
+/** A thumbnail of the cluster at one moment: roles, crashed nodes, cut links and messages in flight. */
 const {
   nodes,
   sent = [],
@@ -83,14 +83,6 @@ const arrows = computed(() =>
     return [{ start, stop, outline, colour: `var(--${colour})`, isAnswer }]
   }),
 )
-function boxesOf(node: NodeId): readonly { text: string; x: number; kind?: 'memory' }[] {
-  const held = values?.get(node)
-  if (held?.disk === undefined) return held === undefined ? [] : [{ text: held.memory, x: 0 }]
-  return [
-    { text: held.memory, x: -15, kind: 'memory' },
-    { text: held.disk, x: 15 },
-  ]
-}
 /** Above the node, except in the centre of a star, where the first leaf is. */
 const outerNameY = (id: NodeId): number =>
   id === formation.middle && values === null && !hasWords
@@ -124,32 +116,15 @@ const label = computed(() =>
         :transform="`translate(${stop.x} ${stop.y}) scale(0.9)`"
       />
     </g>
-    <g
+    <MiniNode
       v-for="{ id, look, colour, place, badges } in drawn"
       :key="id"
       :transform="`translate(${place.x} ${place.y}) scale(${layout.scale})`"
-    >
-      <circle class="node" :class="look" :r="layout.radius" :stroke="colour" />
-      <path v-if="look === 'down'" class="sign" d="M-6-6L6 6M6-6L-6 6" :stroke="colour" />
-      <path v-else-if="look === 'paused'" class="sign" d="M-4-6V6M4-6V6" :stroke="colour" />
-      <path v-if="look === 'blocked'" class="sign" d="M6-14H16" :stroke="colour" />
-      <text
-        class="name"
-        :class="[look, { small: layout.radius < 16 }]"
-        :y="look === 'down' || look === 'paused' ? outerNameY(id) : 4"
-      >
-        {{ id }}
-      </text>
-      <MiniBadges :badges="badges" :radius="layout.radius" />
-      <g
-        v-for="{ text, x, kind } in boxesOf(id)"
-        :key="x"
-        :transform="`translate(${x} ${layout.radius + 3})`"
-      >
-        <rect class="held" :class="kind" x="-14" width="28" :height="valueHeight - 2" rx="2" />
-        <text class="value" y="12">{{ text }}</text>
-      </g>
-    </g>
+      v-bind="{ id, look, colour, badges }"
+      :radius="layout.radius"
+      :outer-name-y="outerNameY(id)"
+      :held="values?.get(id)"
+    />
     <MiniLabels
       v-if="hasWords"
       v-bind="{ nodes, layout, width, height }"
@@ -175,74 +150,5 @@ const label = computed(() =>
 .link.cut {
   stroke: var(--fault);
   stroke-dasharray: 2 5;
-}
-
-.node {
-  fill: var(--node-ground);
-  stroke-width: 1.5;
-}
-
-.node.leader {
-  fill: var(--state-leader);
-}
-
-.node.candidate {
-  stroke-width: 3;
-  stroke-dasharray: 5 3;
-}
-
-.node.learner {
-  stroke-dasharray: 1 4;
-  stroke-linecap: round;
-}
-
-.node.down,
-.node.paused {
-  fill: var(--ground);
-}
-
-.sign {
-  fill: none;
-  stroke-width: 2.5;
-  stroke-linecap: round;
-}
-
-.name {
-  fill: var(--text);
-  font-family: var(--mono-family);
-  font-size: 12px;
-  font-weight: 700;
-  text-anchor: middle;
-}
-
-.held {
-  fill: var(--panel);
-  stroke: var(--text-soft);
-}
-
-.held.memory {
-  stroke-dasharray: 3 2;
-}
-
-.value {
-  fill: var(--text);
-  font-family: var(--mono-family);
-  font-size: 11px;
-  font-weight: 600;
-  text-anchor: middle;
-}
-
-.name.small {
-  font-size: 10px;
-}
-
-.name.leader {
-  fill: var(--on-leader);
-}
-
-.name.down,
-.name.paused {
-  fill: var(--text-soft);
-  font-weight: 400;
 }
 </style>
