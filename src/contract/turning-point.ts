@@ -1,8 +1,9 @@
+/** The event windows from which the summary of a long run is built. */
 import type { Downtime } from '../core/measure/measures.ts'
 import type { EventKind, TraceEvent } from '../core/trace/event.ts'
 import type { EventWindow, WindowQuestion } from './run.ts'
 
-/** Few in any run, and what a story hangs on. */
+/** Node lifecycle and fault events, which are few in any run. */
 const lives: readonly EventKind[] = [
   'started',
   'crashed',
@@ -17,7 +18,10 @@ const lives: readonly EventKind[] = [
   'intervened',
 ]
 
-/** What a story is told from, however long the run: every life and every fault, and all that was said around the longest time without service. */
+/**
+ * The windows of events that a summary needs, however long the run: all lifecycle and fault events, and all notes
+ * around the longest outage.
+ */
 export function turningPointQuestions(downtimes: readonly Downtime[]): readonly WindowQuestion[] {
   const [longest] = [...downtimes].sort((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))
   const question: WindowQuestion = {
@@ -32,7 +36,7 @@ export function turningPointQuestions(downtimes: readonly Downtime[]): readonly 
   return [{ ...question, kinds: lives }, question]
 }
 
-/** The events of several windows in order, each once. */
+/** Merges the events of several windows, in order and without duplicates. */
 export function joinedWindows(windows: readonly EventWindow[]): readonly TraceEvent[] {
   const bySeq = new Map(windows.flatMap(({ events }) => events.map((event) => [event.seq, event])))
   return [...bySeq.values()].sort((a, b) => a.seq - b.seq)

@@ -1,10 +1,11 @@
+/** Connects the host to the renderer over Electron's IPC. */
 import type { Channel, StreamName } from '../contract/api.ts'
 import { ipcChannelOf, ipcStreamOf, type BridgeAnswer } from '../contract/bridge.ts'
 import { channels, streams } from '../contract/channels.ts'
 import { Refusal } from '../contract/refusal.ts'
 import type { Host } from '../host/host.ts'
 
-/** The little that is needed of the receiving end of IPC. */
+/** The part of `ipcMain` that is used. */
 export interface Receiver<E> {
   handle(channel: string, answer: (event: E, parameters: string) => Promise<string>): void
 }
@@ -12,15 +13,15 @@ export interface Receiver<E> {
 export interface LabDoor<E> {
   readonly receiver: Receiver<E>
   readonly host: Pick<Host, 'request' | 'listen'>
-  /** Whether the sender is the main frame of our own window, on our own page. */
+  /** Whether the sender is the main frame of our window, showing our page. */
   isOwnSender(event: E): boolean
-  /** Sends a frame to the page, if it is there. */
+  /** Sends a frame to the renderer, if there is one. */
   send(stream: string, frame: string): void
-  /** Told of every request that was carried out. */
+  /** Called after each successful request. */
   onDone(channel: Channel, value: unknown): void
 }
 
-/** Answers every channel of the contract and passes on every stream; gives how to stop the streams. */
+/** Serves every channel of the contract and forwards every stream. Returns a function that stops the streams. */
 export function openLabDoor<E>(door: LabDoor<E>): () => void {
   for (const channel of channels)
     door.receiver.handle(ipcChannelOf(channel), async (event, parameters) =>

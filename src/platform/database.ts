@@ -1,19 +1,21 @@
-/** What a store may keep in a cell. */
+/** The database interface that `node/database.ts` and `web/database.ts` implement. */
+
+/** A value of an SQLite column. */
 export type Cell = string | number | Uint8Array | null
 
-/** What the stores of the lab need of SQLite, wherever its bytes lie. */
+/** The subset of SQLite that Faultline uses. */
 export interface Database {
   run(sql: string, ...values: readonly Cell[]): void
   /** Rows as lists of their cells. */
   rows(sql: string, ...values: readonly Cell[]): readonly (readonly Cell[])[]
-  /** Puts into its file what would else lie in memory until it is closed; absent: nothing does. */
+  /** Writes pending changes to the file. Absent if the implementation buffers none. */
   save?(): void
   close(): void
 }
 
 export interface DatabaseOptions {
-  /** `make`: it may be a new one; `change` and `read`: it is there. */
+  /** `make` creates the file if necessary; `change` and `read` require it to exist. */
   readonly mode?: 'make' | 'change' | 'read'
-  /** How large it may become, in pages of 4 KiB; absent: as the disk allows. */
+  /** The size limit, in pages of 4 KiB. Unlimited by default. */
   readonly pagesMax?: number | undefined
 }

@@ -1,7 +1,8 @@
+/** User-facing messages for disk errors. */
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
 
-/** The sentence for a disk that does not do what it should, or the error itself when it is something else. */
+/** Turns a file system or SQLite error into a user-facing `Refusal`. Other errors are returned unchanged. */
 export function diskProblem(error: unknown, path: string): unknown {
   const code = (error as { code?: unknown } | null)?.code
   if (typeof code !== 'string') return error
@@ -29,7 +30,7 @@ export function diskProblem(error: unknown, path: string): unknown {
   return error
 }
 
-/** Does it, and says in one sentence what the disk under that path has against it. */
+/** Runs `work`, and rethrows its disk errors as refusals that name `path`. */
 export function onDisk<T>(path: string, work: () => T): T {
   try {
     return work()

@@ -1,8 +1,9 @@
+/** Cooperative yielding and cancellation for long computations. */
 import { turn } from '#platform/threads.ts'
 import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
 
-/** In the midst of long work: others have their turn, and a signal to stop is heard; it ends the work with a refusal. */
+/** Yields to the event loop during long work, and throws a `Refusal` if the signal is aborted. */
 export async function breath(signal: AbortSignal | undefined): Promise<void> {
   await turn()
   refuseWhenStopped(signal)

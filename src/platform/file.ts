@@ -1,10 +1,12 @@
-/** A file on its way into the lab or out of it: where it lies, and the name that people know it by. */
+/** File types that both platforms share. */
+
+/** A file being imported or exported: its path, and the name that the user sees. */
 export interface NamedFile {
   readonly path: string
   readonly name: string
 }
 
-/** Takes a file piece by piece. */
+/** Writes a file in chunks. */
 export interface FileWriter {
   write(bytes: Uint8Array): Promise<void>
   close(): Promise<void>
@@ -15,7 +17,7 @@ export interface TemporaryFolder {
   readonly remove: () => void
 }
 
-/** An archive that does not hold what it should. `isCut`: it is whole up to where it ends. */
+/** A corrupt archive. `isCut`: it is truncated, but valid up to that point. */
 export class BrokenArchive extends Error {
   readonly isCut: boolean
 

@@ -1,5 +1,7 @@
+/** The size limit of compressed text, shared by both platforms. */
+
 /**
- * The most bytes that a packed text may have: four times the characters that a lab packs into one, unless one event alone has
- * more. A forged text, parsed into millions of empty objects, would take all memory, and that ends the whole program.
+ * The maximum decompressed size: four times the characters that Faultline compresses into one block, unless a single
+ * event is larger. A forged block could otherwise parse into millions of objects and exhaust the process's memory.
  */
 export const textBytesMax = 1 << 25

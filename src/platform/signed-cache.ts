@@ -1,7 +1,9 @@
-/** Keeps values where others can write too, and believes only what it wrote itself. */
+/** The interface of a cache whose entries are authenticated. */
+
+/** Serializes values for untrusted storage, and accepts back only what it signed itself. */
 export interface SignedCache {
-  /** A value with everything in it that threads can send each other, as bytes. `of`: what it belongs to. */
+  /** Serializes and signs any structured-cloneable value. `of` is the cache key, which the signature covers. */
   seal(of: string, value: unknown): Uint8Array
-  /** Null: somebody else wrote it, or it belongs to something else. */
+  /** Null if the signature does not match this installation and key. */
   unseal(of: string, bytes: Uint8Array): unknown
 }

@@ -1,20 +1,21 @@
+/** The thread interface that `node/threads.ts` and `web/threads.ts` implement. */
 import type { Port } from './worker-call.ts'
 
-/** A thread, as whoever started it sees it. */
+/** A worker thread, as its parent sees it. */
 export interface Thread extends Port {
-  /** It ended by an error of its own. */
+  /** Called when the thread dies of an uncaught error. */
   onFailure(heard: (error: Error) => void): void
   end(): Promise<void>
 }
 
 export interface ThreadOptions {
-  /** What it finds as its `data`. */
+  /** The thread's initial data. */
   readonly data?: unknown
-  /** Ports in the data: they are its own from then on. */
+  /** Ports inside `data`, which are transferred to the thread. */
   readonly ports?: readonly Port[]
-  /** Bound on its memory in MiB; beyond, it ends with `OutOfMemory`. */
+  /** The memory limit in MiB. Exceeding it fails the thread with `OutOfMemory`. */
   readonly memoryMb?: number
-  /** Nobody needs it before it is asked something: where threads have to be loaded first, it begins then. */
+  /** The thread is not needed before its first message, so a platform that must download it may start it lazily. */
   readonly waits?: true
 }
 

@@ -1,13 +1,13 @@
-/** Questions to a worker thread and their answers, over any message port. */
+/** Remote procedure calls to a worker thread, over any message port. */
 import { Refusal } from '../contract/refusal.ts'
 
-/** What both ends need of a port; `Worker`, `MessagePort` and `parentPort` have it. */
+/** The part of a port that both ends use. `Worker`, `MessagePort` and `parentPort` implement it. */
 export interface Port {
   postMessage(message: unknown): void
   on(event: 'message', heard: (message: unknown) => void): unknown
 }
 
-/** What one side answers. */
+/** The procedures that one side offers. */
 export type Calls = { readonly [name: string]: (...parameters: never[]) => unknown }
 
 export type Caller<C extends Calls> = <N extends keyof C & string>(
@@ -25,12 +25,12 @@ interface Answer {
   readonly kind: 'answer'
   readonly id: number
   readonly value?: unknown
-  /** Present when it failed: a refusal, or the words of a bug. */
+  /** Set on failure: a refusal, or the message of an unexpected error. */
   readonly refused?: Refusal['sentence']
   readonly error?: string
 }
 
-/** Answers every question that comes in over the port. */
+/** Serves the calls that arrive on the port. */
 export function answerCalls(port: Port, calls: Calls): void {
   port.on('message', (message) => {
     const question = message as Question
@@ -53,7 +53,7 @@ function messageAndStack({ message, stack = message }: Error): string {
   return stack.includes(message) ? stack : `${message}\n${stack}`
 }
 
-/** How to ask the other end, and how to give up on it: every open question then fails with that error. */
+/** The client side. `abandon` rejects all pending calls with the given error. */
 export function caller<C extends Calls>(port: Port): { call: Caller<C>; abandon: (error: Error) => void } {
   const open = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>()
   let count = 0

@@ -1,6 +1,7 @@
+/** Checks that the browser can run the web edition. */
 import type { Language } from '../core/model/sentence.ts'
 
-/** What the lab needs of a browser, by the names that its makers give it. */
+/** The required features, by their standard names. */
 const needs: { readonly [name: string]: () => boolean } = {
   Workers: () => typeof Worker === 'function',
   WebAssembly: () => typeof WebAssembly === 'object',
@@ -8,7 +9,7 @@ const needs: { readonly [name: string]: () => boolean } = {
   BroadcastChannel: () => typeof BroadcastChannel === 'function',
 }
 
-/** The sentence for a browser that cannot carry the lab; null: this one can. */
+/** An error message if this browser is unsupported, otherwise null. */
 export function lacking(language: Language): string | null {
   const missing = Object.keys(needs).filter((name) => !needs[name]!())
   if (missing.length === 0) return null

@@ -1,3 +1,4 @@
+/** Starts the host in a web worker, behind the same bridge interface as in the desktop app. */
 import { startThread } from '#platform/threads.ts'
 import type { Download, Settings } from '../contract/api.ts'
 import type { BridgeAnswer, LabBridge } from '../contract/bridge.ts'
@@ -8,16 +9,16 @@ import type { LabTold, PageLabCalls } from './lab.worker.ts'
 
 type Heard = (frame: string) => void
 
-/** As long as a browser may take to begin to save a file. */
+/** The time that a browser may need to start a download. */
 const addressMs = 60_000
 
-/** The lab on a thread of this page, behind the bridge that the window of the app has. `language`: for the first start. */
+/** `language` is the default for the first start. */
 export function startLab(language: Settings['language']): LabBridge {
   const thread = startThread('lab', import.meta.url, { data: language })
   const { call, abandon } = caller<PageLabCalls>(thread)
   thread.onFailure(abandon)
   const listeners = new Map<string, Set<Heard>>()
-  /** What nobody listened to yet: the screens may come later than the lab. */
+  /** Messages that arrived before the renderer subscribed. */
   let early: LabTold[] = []
   thread.on('message', (message) => {
     const told = message as LabTold
@@ -27,7 +28,7 @@ export function startLab(language: Settings['language']): LabBridge {
     else for (const heard of all) heard(told.frame)
   })
 
-  /** No server can be asked for a file: it gets an address within this page. */
+  /** There is no server to download from, so the file gets an object URL. */
   async function addressed(answer: string): Promise<string> {
     const { value } = JSON.parse(answer) as { readonly value?: Download }
     if (value === undefined) return answer

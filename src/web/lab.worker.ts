@@ -1,4 +1,4 @@
-/** The lab itself, on a thread of the page. */
+/** The web worker that runs the host. */
 import { thisThread } from '#platform/threads.ts'
 import type { Settings, StreamName } from '../contract/api.ts'
 import type { BridgeAnswer } from '../contract/bridge.ts'
@@ -10,7 +10,7 @@ import { createHost } from '../host/host.ts'
 import { unpackShipped } from './shipped-files.ts'
 import { openStorage } from './storage.ts'
 
-/** What the lab tells by itself; the frame as JSON. */
+/** A notification from the host, with its frame as JSON. */
 export interface LabTold {
   readonly kind: 'frame'
   readonly stream: StreamName

@@ -1,11 +1,11 @@
-/** The lab in a page: its screens here, everything else of it on threads of this page. */
+/** The entry of the web edition: the renderer runs here, and the host in web workers. */
 import { startLab } from './lab-bridge.ts'
 import { lacking } from './browser-support.ts'
 
-/** By its name alone: it is checked together with the components, which are not known here. */
+/** A glob import, because the renderer is type-checked with its components, in another project. */
 const screens = import.meta.glob('../renderer/main.ts')
 
-/** Whoever came by a link wants the line for the first run. */
+/** Delay offline caching, so that a visitor's first run gets the bandwidth. */
 const offlineAfterMs = 15_000
 
 const language = navigator.language.startsWith('zh') ? 'zh-CN' : 'en'

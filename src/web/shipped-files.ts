@@ -1,3 +1,4 @@
+/** Unpacks the presets, labs and histories into the in-memory file system. */
 import { put } from '../platform/web/file-store.ts'
 
 const texts: { readonly [path: string]: string } = import.meta.glob(
@@ -5,7 +6,6 @@ const texts: { readonly [path: string]: string } = import.meta.glob(
   { query: '?raw', import: 'default', eager: true },
 )
 
-/** Puts presets, labs and histories where the lab looks for them. */
 export function unpackShipped(): void {
   for (const [path, text] of Object.entries(texts))
     put([

@@ -1,16 +1,16 @@
-/** What the browser keeps of the lab: a file a row. Every tab of the page has the same ones. */
+/** Persists the data folder in IndexedDB, one record per file, shared by all tabs. */
 import type { StorageTrouble } from '../contract/api.ts'
 import { onChange, put, type Change, type StoredFile } from '../platform/web/file-store.ts'
 
 const name = 'faultline'
 
-/** The smallest program there is: threads may take one unless their server sends a policy against it. */
+/** An empty WebAssembly module. Workers can compile it unless the server's content security policy forbids that. */
 const emptyProgram = new Uint8Array([0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00])
 
-/** A page that is loaded again takes so long at most to leave. */
+/** The longest time that a reloading page takes to unload. */
 const leavingMs = 2_000
 
-/** Brings back the files of a folder, and keeps from then on what changes there. */
+/** Restores the files of a folder, and persists all later changes to it. */
 export async function openStorage(folder: string, tell: (trouble: StorageTrouble) => void): Promise<void> {
   const tabs = new BroadcastChannel(name)
   tabs.addEventListener('message', ({ data }: MessageEvent<Change>) => put(data, tabs))
@@ -23,7 +23,7 @@ export async function openStorage(folder: string, tell: (trouble: StorageTrouble
   } catch {
     return tell('none')
   }
-  /** What was said last, and is not said again until something was kept. */
+  /** The last reported problem, which is not repeated until a write has succeeded. */
   let said: StorageTrouble | null = null
   const complain = (trouble: StorageTrouble): void => {
     if (said !== trouble) tell(trouble)
@@ -40,7 +40,7 @@ export async function openStorage(folder: string, tell: (trouble: StorageTrouble
   })
 }
 
-/** The first tab holds a lock for as long as it lives; others wait for it. Without https there are none. */
+/** The first tab holds a lock for its lifetime, and the others wait for it. Web Locks need HTTPS. */
 function tellOfOthers(tell: () => void): void {
   const waiting = setTimeout(tell, leavingMs)
   const alone = (): Promise<never> => {
@@ -80,7 +80,7 @@ async function detached(file: StoredFile): Promise<StoredFile> {
   }
 }
 
-/** Done when it is on the disk. */
+/** Resolves when the change is on disk. */
 function keep(database: IDBDatabase, [path, file]: Change): Promise<void> {
   return new Promise((resolve, reject) => {
     const change = database.transaction('files', 'readwrite')

@@ -1,15 +1,16 @@
+/** Schemas for the campaign batches and results that pass through the queue. */
 import * as v from 'valibot'
 import { campaignMeasures, type BatchResult, type SeedPlace, type SeedResult } from '../campaign.ts'
 import { choice, flag, list, numberWithin, problem, record, shown, text, wholeNumber } from './field.ts'
 import { sentenceGuard } from './run-guard.ts'
 
-/** More runs than any portion has. */
+/** More runs than any batch has. */
 const runsMax = 10_000
 const count = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 const amount = numberWithin(0, Number.MAX_VALUE)
 const measure = v.nullable(amount)
 
-/** The plan is read by whoever has found that its versions are the same. */
+/** The plan is validated later, once the versions are known to match. */
 export const batchGuard = record({
   plan: v.unknown(),
   versions: text(10_000),
@@ -20,7 +21,7 @@ export const batchGuard = record({
     ),
     runsMax,
   ) satisfies v.GenericSchema<unknown, readonly SeedPlace[]>,
-  // Optional, so that a portion of an earlier release is refused for its version and not for its shape.
+  // Optional, so that a batch of an earlier release is refused for its version and not for its shape.
   baselines: v.optional(list(record({ deadlineMs: amount, startupMsMax: measure }), runsMax), []),
 })
 

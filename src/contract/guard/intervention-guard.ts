@@ -1,3 +1,4 @@
+/** Schemas for interventions. */
 import * as v from 'valibot'
 import type { Json } from '../../core/base/json.ts'
 import type {
@@ -68,7 +69,7 @@ const actions = {
   intercept: { next: patternGuard, how: handlingGuard },
 } satisfies { readonly [K in InterventionAction['kind']]: v.ObjectEntries }
 
-/** As run files have it: a deed stands in the trace, and the same run must have the same fingerprint when it is carried out again. */
+/** Sorts the keys as run files do: an intervention is part of the trace, and a rerun must have the same fingerprint. */
 function inOrder<V>(map: v.GenericSchema<unknown, { readonly [name: string]: V }>) {
   return v.pipe(
     map,
@@ -85,10 +86,10 @@ function interventionsWith(when: v.ObjectEntries) {
   ) as unknown
 }
 
-/** Something done by hand, now. Whether there is such a node, client or message depends on the run. */
+/** A manual intervention. Whether its node, client or message exists depends on the run. */
 export const interventionActionGuard = interventionsWith({}) as v.GenericSchema<unknown, InterventionAction>
 
-/** The same in a schedule, with its time. */
+/** A scheduled intervention. */
 export const interventionGuard = interventionsWith({ atMs: milliseconds }) as v.GenericSchema<
   unknown,
   Intervention

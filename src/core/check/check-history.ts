@@ -1,3 +1,4 @@
+/** Checks an imported history against a model. */
 import { canonicalJson } from '../base/canonical-json.ts'
 import { assert } from '../base/assert.ts'
 import { isNestedTooDeep, nestingMax } from '../history/nesting.ts'
@@ -12,22 +13,21 @@ import { anything } from './objects/operation-shape.ts'
 import { otherBeginnings } from './other-beginning.ts'
 
 export interface CheckHistoryOptions extends Partial<HistoryWishes> {
-  /** Names of the checks to make, of those that the model has; absent: all but those made on request only. */
+  /** The names of the checks to run. By default, all of the model's checks except the opt-in ones. */
   readonly checks?: readonly string[]
-  /** Bound on the work of each check, see `Budget`; absent: grows with the history. */
+  /** The work limit of each check, see `Budget`. By default it grows with the history. */
   readonly stepsMax?: number
-  /** Asked now and then; once it names a bound, every check that is not finished answers `unknown`. */
+  /** Polled periodically. Once it returns a bound, every unfinished check answers `unknown`. */
   readonly ask?: (heldBytes: number) => BoundReached | null
   readonly progress?: (progress: CheckProgress) => void
 }
 
-/** Steps an operation, where the caller sets no bound. */
+/** The default work limit, in steps per operation. */
 const stepsPerOperation = 200
 
 /**
- * Judges a history that fits the model (`firstMisfit` of it is null), one verdict a check. A history that breaks what all
- * judges rely on (`brokenRecording`) is answered `unknown` by each of them. A pure function of its arguments; bounded by
- * what the caller allows.
+ * Returns one verdict per check for a history that fits the model (its `firstMisfit` is null). If the history is
+ * malformed (`brokenRecording`), every check answers `unknown`. Pure, and bounded by the caller's limits.
  */
 export function checkRecordedHistory(
   history: RecordedHistory,
@@ -52,10 +52,10 @@ export function checkRecordedHistory(
   })
 }
 
-/** Names that checks had. */
+/** Former names of checks. */
 const formerNames: { readonly [name: string]: string } = { 'repeatable-read(dbcop)': 'item-cut-isolation' }
 
-/** The check that the model has by that name, or by one that it had. */
+/** The model's check with that current or former name. */
 export function checkNamed({ checks }: HistoryModel, name: string): HistoryCheck | undefined {
   const current = Object.hasOwn(formerNames, name) ? formerNames[name]! : name
   return Object.hasOwn(checks, current) ? checks[current] : undefined
@@ -77,7 +77,7 @@ function withNullReadHint(
   return { ...verdict, witness: { ...witness, reasons: [...witness.reasons, sentence('check.null-reads')] } }
 }
 
-/** Nobody has proved anything where another first value, which nobody wrote down, explains every answer. */
+/** A violation is not proven if a different, unrecorded initial value explains every response. */
 function unlessBegunOtherwise(
   verdict: Verdict,
   history: RecordedHistory,
@@ -95,7 +95,7 @@ function unlessBegunOtherwise(
   }
 }
 
-/** The first operation that the model does not know, and what was expected instead; null when all fit. */
+/** The first operation that the model does not support, and what was expected; null if all fit. */
 export function firstMisfit(
   { operations }: RecordedHistory,
   model: HistoryModel,

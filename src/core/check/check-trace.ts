@@ -1,3 +1,4 @@
+/** Runs the checkers on the trace of a run. */
 import { assert } from '../base/assert.ts'
 import { sentence } from '../model/sentence.ts'
 import { noWitness, type Verdict } from '../model/verdict.ts'
@@ -23,15 +24,15 @@ import { checkStrictSerializable } from './strict-serializable.ts'
 import { TraceWatch } from './trace-watch.ts'
 
 export interface CheckOptions {
-  /** Bound on the work of each check, see `Budget`. */
+  /** The work limit of each check, see `Budget`. */
   readonly stepsMax?: number
-  /** Asked now and then; once true, every check that is not finished answers `unknown`. */
+  /** Polled periodically. Once it returns true, every unfinished check answers `unknown`. */
   readonly cancelled?: () => boolean
-  /** Told before each check and while a long one is at work. */
+  /** Called before each check and during long ones. */
   readonly progress?: (progress: CheckProgress) => void
 }
 
-/** `done` of `of` checks are finished; `check` is at work, `part` of it (0 to 1) is done. */
+/** `done` of `of` checks are finished. `check` is running, and `part` (0 to 1) is its progress. */
 export interface CheckProgress {
   readonly check: string
   readonly done: number
@@ -40,8 +41,8 @@ export interface CheckProgress {
 }
 
 /**
- * Every check that fits the run, or those that the set-up asks for, one verdict each; a wish that does not fit is
- * answered `unknown`. A pure function of its arguments. Of a trace that was watched only its history is judged anew.
+ * Returns one verdict for each applicable check, or for each requested one; a requested check that does not apply
+ * answers `unknown`. Pure. Given a `TraceWatch`, it reuses the invariants' verdicts and checks only the history.
  */
 export function judge(setup: CheckSetup, trace: Trace | TraceWatch, options: CheckOptions = {}): Verdict[] {
   const names = setup.checks ?? checkNames(setup)
@@ -52,7 +53,7 @@ export function judge(setup: CheckSetup, trace: Trace | TraceWatch, options: Che
   const isCancelled = (): boolean => options.cancelled?.() === true
   const verdicts: Verdict[] = []
   const invariants = setup.invariants.filter(({ id }) => names.includes(id))
-  /** Verdicts of all invariants, once the first of them was asked for. */
+  /** The verdicts of all invariants, computed when the first is needed. */
   const folded = new Map((isWatched ? trace.verdicts() : []).map((verdict) => [verdict.check, verdict]))
   for (const name of names) {
     const progress = (part: number): void => {
@@ -78,7 +79,7 @@ export function judge(setup: CheckSetup, trace: Trace | TraceWatch, options: Che
   return verdicts
 }
 
-/** A contradiction between clients is there with the last answer that takes part in it. */
+/** A violation in the history is dated to the last response of its counterexample. */
 function timed(verdict: Verdict, history: readonly HistoryOperation[]): Verdict {
   const contradicting = verdict.witness.operations.flatMap((index) => history[index] ?? [])
   if (verdict.answer !== 'illegal' || contradicting.length === 0) return verdict

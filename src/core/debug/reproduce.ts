@@ -1,3 +1,7 @@
+/**
+ * Reruns an experiment in the simulator to test whether a violation recurs. Used by shrinking and the turning-point
+ * search.
+ */
 import { InvariantFolds } from '../check/invariant.ts'
 import { judge } from '../check/check-trace.ts'
 import { measure } from '../measure/measures.ts'
@@ -10,14 +14,14 @@ import type { Experiment } from '../experiment/experiment.ts'
 import { checkLiveness } from '../experiment/budget/liveness.ts'
 import { checkSetup, runSetup } from '../experiment/run-setup.ts'
 
-/** The same with all that happens to it written down, whatever carried it out. */
+/** The experiment on the simulated driver, with full recording. */
 export function inVirtualTime(experiment: Experiment): Experiment {
   return { ...writtenOut(experiment), driver: 'simulated', recording: 'full', checks: null }
 }
 
 /**
- * The trace of a simulated run; `steer` may meddle with it before it goes on to its end. None where a node trips over its own assertion:
- * that is another mistake than the one that is looked for.
+ * The trace of a simulated run. `steer` can manipulate the simulation before it runs to the end. There is no trace if
+ * a node fails an assertion, since that is a different bug from the one being reproduced.
  */
 export function traceOf(
   experiment: Experiment,
@@ -35,7 +39,7 @@ export function traceOf(
   return trace
 }
 
-/** When the last of these checks failed, in microseconds; null: not all of them did. */
+/** The time at which the last of these checks failed, in microseconds; null unless all failed. */
 export function brokenUs(
   experiment: Experiment,
   checks: readonly string[],
@@ -51,10 +55,13 @@ export function brokenUs(
   return Math.max(...verdicts.map(({ atUs }) => atUs ?? experiment.durationSeconds * 1_000_000))
 }
 
-/** Between two looks at whether a run can end. */
+/** Events between two tests for early termination. */
 const eventsPerLook = 64
 
-/** Whether all these checks fail in a run that `steer` meddled with. Where they are rules of the protocol it ends as soon as they are broken. */
+/**
+ * Whether all these checks fail in a run that `steer` manipulated. If they are invariants, the run stops once they
+ * are violated.
+ */
 export function breaks(
   experiment: Experiment,
   checks: readonly string[],

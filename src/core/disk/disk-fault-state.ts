@@ -1,16 +1,18 @@
-/** What is wrong with a node's disk for as long as some faults last: plain data for either driver. */
+/** The faults currently active on a node's disk. */
+
+/** Plain data, used by both drivers. */
 export interface DiskFaultState {
-  /** Every sync takes that much longer, in whole microseconds. */
+  /** The extra time per sync, in whole microseconds. */
   readonly syncDelayUs: number
-  /** It takes no more writes: a node that needs one stops. */
+  /** The disk accepts no writes, and a node that needs one stops. */
   readonly isFull: boolean
-  /** Every sync ends with an error, after which nobody knows what is on the disk: the node stops. */
+  /** Every sync fails and leaves the disk's content unknown, so the node stops. */
   readonly failsWrites: boolean
-  /** Nothing can be read: the node cannot start. */
+  /** Reads fail, so the node cannot start. */
   readonly failsReads: boolean
-  /** It only says that writes are safe; at a power cut they are gone. */
+  /** Syncs are acknowledged but not performed; a power loss discards the writes. */
   readonly isLying: boolean
-  /** A backup is made when this begins, and takes the disk's place at the first power cut after it. */
+  /** A backup is taken when this starts, and replaces the disk at the next power loss. */
   readonly isBackedUp: boolean
 }
 
@@ -23,5 +25,5 @@ export const soundDisk: DiskFaultState = {
   isBackedUp: false,
 }
 
-/** Why a node stops for the sake of its disk (`crashed.reason`), as keys of words. */
+/** The message keys for `crashed.reason` when a node stops because of its disk. */
 export const diskStops = { full: 'disk.full', failed: 'disk.failed', scrubbed: 'disk.scrubbed' } as const

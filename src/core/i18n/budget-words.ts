@@ -1,6 +1,6 @@
+/** User-facing text for fault budgets: their labels, reasons and outcomes. */
 import type { Words } from '../model/sentence.ts'
 
-/** What a schedule may cost, why, and whether a run kept to it. */
 export const budgetWords: Words = {
   en: {
     'budget.title': 'Fault budget',

@@ -1,4 +1,5 @@
-/** Errors and output of campaigns, random fault schedules and the inspection of recorded runs. */
+/** Chinese translations for campaigns, random fault schedules and the inspection of recorded runs. */
+
 export const campaignPhrases = {
   'missing, expected a file, a preset or --systems': '缺少，应为文件、预设或 --systems',
   '{0}..{1} is not a range, expected two whole numbers from 0, such as 1..100':

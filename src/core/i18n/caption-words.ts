@@ -1,6 +1,6 @@
+/** User-facing text of the captions above the cluster view. */
 import type { Words } from '../model/sentence.ts'
 
-/** What is said over the picture of a run. */
 export const captionWords: Words = {
   en: {
     'told.began': '{count} {count:node|nodes} {count:starts|start}',

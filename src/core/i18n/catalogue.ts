@@ -1,3 +1,4 @@
+/** The message catalogue: all of the core's text, by language. */
 import { checkWords } from '../check/words.ts'
 import { exploreWords } from '../debug/explore/words.ts'
 import { faultWords } from '../fault/words.ts'
@@ -18,7 +19,7 @@ import { traceWords } from './trace-words.ts'
 import { verdictWords } from './verdict-words.ts'
 import { workloadNames } from './workload-names.ts'
 
-/** Every source of words, one line each. Keys of two sources never meet. */
+/** All message tables. No key occurs in two of them. */
 function sources(): readonly Words[] {
   return [
     faultWords,
@@ -43,11 +44,11 @@ function sources(): readonly Words[] {
 
 const catalogues = new Map<Language, { readonly [key: string]: string }>()
 
-/** Every word of the core in one language: key → text with `{name}` holes. */
+/** All of the core's messages in one language: key → text with `{name}` placeholders. */
 export function wordsOf(language: Language): { readonly [key: string]: string } {
   const known = catalogues.get(language)
   if (known !== undefined) return known
-  // Without a prototype: a recording from elsewhere may say "toString" where a key belongs.
+  // No prototype, because an imported recording may use "toString" as a key.
   const merged = Object.create(null) as { [key: string]: string }
   for (const words of sources()) Object.assign(merged, words[language])
   catalogues.set(language, merged)
@@ -57,8 +58,8 @@ export function wordsOf(language: Language): { readonly [key: string]: string } 
 let phrases: ReadonlyMap<string, string> | null = null
 
 /**
- * What is known by its English text only, a `phrase` or a rule that a refusal quotes, in another language; itself where nobody has
- * translated it.
+ * Translates a message whose key is its English text: a `phrase`, or a rule that a refusal quotes. Falls back to the
+ * English.
  */
 export function translated(english: string, language: Language): string {
   if (language === 'en') return english
@@ -66,7 +67,7 @@ export function translated(english: string, language: Language): string {
   return phrases.get(english) ?? english
 }
 
-/** A quoted sentence goes on: its point stands at the end of the whole. */
+/** A quoted sentence is embedded in another, so its full stop is dropped. */
 function quotable(): [english: string, chinese: string][] {
   return sources().flatMap((words) =>
     Object.entries(words.en).map(([key, text]): [string, string] => {

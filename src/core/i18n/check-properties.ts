@@ -1,6 +1,6 @@
+/** The name, definition and violation text of every check that is not a protocol's invariant. */
 import type { PropertyTable } from '../model/property-words.ts'
 
-/** Name, definition and failure of every check that is not a protocol's invariant. */
 export const checkProperties: PropertyTable = {
   linearizable: {
     en: [

@@ -1,4 +1,5 @@
-/** Errors and output of the command line. */
+/** Chinese translations of the command line's errors and output. */
+
 export const cliPhrases = {
   'Expected either an event number or --at.': '应指定事件编号或 --at，二者取其一。',
   replaying: '正在重放',

@@ -1,7 +1,8 @@
+/** User-facing text for disk faults and disk protection. */
 import type { DiskProtection } from '../disk/protection.ts'
 import { sentence, type Sentence, type Words } from '../model/sentence.ts'
 
-/** What guards the disks, a few words for each thing. */
+/** A short description of each disk protection. */
 export function protectionSentences({ checks, mirrored, scrubMs }: DiskProtection): Sentence[] {
   return [
     sentence(`disk.checks.${checks}`),

@@ -1,4 +1,5 @@
-/** Why values, experiments and labs are refused. */
+/** Chinese translations of the validation errors for values, experiments and labs. */
+
 export const experimentPhrases = {
   nothing: '空值',
   none: '无',
@@ -91,7 +92,7 @@ export const experimentPhrases = {
   '"{0}" does not exist, expected all, n1-n2, n1>n2 with {1}, or one of {2}':
     '“{0}”不存在，应为 all、n1-n2、n1>n2（节点为 {1}），或 {2} 之一',
 
-  // What is done by hand, and branches.
+  // Interventions and branches.
   '{0} is not an intervention, expected one of {1}': '{0} 不是干预，应为 {1} 之一',
   '{0} is not a command, expected one of transferLeadership, addMember, addLearner, removeMember, snapshot, promote':
     '{0} 不是命令，应为 transferLeadership、addMember、addLearner、removeMember、snapshot、promote 之一',
@@ -112,7 +113,7 @@ export const experimentPhrases = {
   '"{0}" is not an operation of {1}, expected r or {2}': '“{0}”不是 {1} 的操作，应为 r 或 {2}',
   '{0} is before the branch point, {1}': '{0} 早于分支点 {1}',
 
-  // Labs as teachers write them.
+  // Lab files.
   '{0} (and {1} more)': '{0}（另有 {1} 处）',
   '{0} is missing': '缺少 {0} 的译文',
   "{0} is present, but the lab's title is only in {1}": '有 {0} 的译文，但实验的标题只有 {1}',

@@ -1,4 +1,5 @@
-/** Why files, runs and requests are refused, and what the terminal says of labs. */
+/** Chinese translations of the errors about files, runs and requests, and of the command line's output for labs. */
+
 export const filePhrases = {
   'Faultline is shutting down.': 'Faultline 正在关闭。',
   '{0}.': '{0}。',
@@ -30,7 +31,7 @@ export const filePhrases = {
   'a custom model is executable code and can be loaded only from the command line.':
     '自定义模型是可执行代码，只能从命令行加载。',
 
-  // Requests of the page.
+  // Requests from the renderer.
   'There is no channel {0}.': '没有通道 {0}。',
   'The parameters are not JSON, expected a list.': '参数不是 JSON，应为列表。',
   'expected a list of {0} parameters': '应为 {0} 个参数的列表',
@@ -51,7 +52,7 @@ export const filePhrases = {
   'This run is too long to compute in advance: start it on the workbench.':
     '这次运行太长，无法预先计算：请在工作台上启动。',
 
-  // The run on the bench.
+  // The run in the workbench.
   'Live runs need threads and disk access, which the web edition does not have.':
     '实时运行需要线程和磁盘，网页版不支持。',
   'This live run has signed messages, which the web edition cannot replay.':
@@ -104,7 +105,7 @@ export const filePhrases = {
   'the import was stopped.': '导入已停止。',
   'Loading this run exceeds the memory limit.': '加载这次运行超出了内存上限。',
 
-  // Runs that are carried out again.
+  // Replays and branches.
   'Cannot branch at {0} s, expected a time from 0 s to before {1} s, when the workload ends.':
     '无法在 {0} 秒处创建分支，应从 0 秒起且早于负载结束的 {1} 秒。',
   'At {0} s the intervention has no target: {1}.': '在 {0} 秒处干预没有目标：{1}。',
@@ -146,7 +147,7 @@ export const filePhrases = {
   'found no default export, expected a model.': '没有默认导出，应为一个模型。',
   'the default export is not a model: {0}.': '默认导出不是模型：{0}。',
 
-  // Labs, and what learners hand in.
+  // Labs and submissions.
   'There is no lab {0}, expected one of {1}.': '没有实验 {0}，应为 {1} 之一。',
   'The lab {0} has no step {1}.': '实验 {0} 没有步骤 {1}。',
   'The step {0} of the lab {1} is of kind {2}, expected {3}.': '实验 {1} 的步骤 {0} 类型为 {2}，应为 {3}。',
@@ -165,7 +166,7 @@ export const filePhrases = {
   'cannot tell which lab this is; use --lab with one of {0}.':
     '无法确定是哪个实验，请用 --lab 指定 {0} 之一。',
 
-  // What a teacher reads of a class.
+  // The class report.
   file: '文件',
   student: '学生',
   lab: '实验',
@@ -186,7 +187,7 @@ export const filePhrases = {
   'the answer "{0}" is wrong': '答案“{0}”不正确',
   'there is no run file {0}': '没有运行文件 {0}',
 
-  // Looking ahead.
+  // Exploration.
   'A live run cannot be explored, expected a simulated run.': '实时运行无法进行状态空间探索，应为模拟运行。',
   '{0} s is outside this run, expected 0 to {1}.': '{0} 秒超出了这次运行的范围，应为 0 到 {1}。',
   'At {0} s a node is Byzantine, and exploration cannot enumerate its messages.':

@@ -1,4 +1,5 @@
-/** Chinese for the messages about histories. Most are halves of `found …, expected …`. */
+/** Chinese translations of the messages about histories. Most are halves of `found …, expected …`. */
+
 export const historyPhrases = {
   // Syntax.
   'line {0}, column {1}: found {2}, expected {3}.': '第 {0} 行第 {1} 列：发现 {2}，应为 {3}。',
@@ -126,7 +127,7 @@ export const historyPhrases = {
   'an unknown operation': '未知的操作',
   'one that Faultline exports': 'Faultline 导出的操作',
 
-  // Notes on a reading.
+  // Notes on an import.
   note: '注意',
   'columns recognised by synonym: {0}': '按同义词识别的列：{0}',
   'columns that were ignored: {0}': '已忽略的列：{0}',

@@ -1,4 +1,5 @@
-/** Errors and warnings for hand-written files. */
+/** Chinese translations of the errors and warnings for hand-written files. */
+
 export const inputPhrases = {
   'the file is larger than the limit of {0} MB': '文件超过了 {0} MB 的上限',
   'the text is not valid {0}. Save the file as UTF-8.': '文本不是有效的 {0}。请将文件另存为 UTF-8。',

@@ -1,9 +1,10 @@
+/** User-facing text for interventions. */
 import { unreachable } from '../base/unreachable.ts'
 import type { InterventionAction, MessagePattern } from '../model/intervention.ts'
 import { operationText } from '../model/operation-text.ts'
 import { sentence, type Sentence, type Words } from '../model/sentence.ts'
 
-/** What somebody did to a run, and whether it was in vain. */
+/** Describes an intervention, and says so if it had no effect. */
 export function interventionSentences(
   intervention: InterventionAction,
   isVain: boolean,

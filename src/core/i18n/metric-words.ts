@@ -1,6 +1,6 @@
+/** Names, definitions and units of the charts and their totals, on screen and in reports. */
 import { wordsUnder, type Words } from '../model/sentence.ts'
 
-/** Names, definitions and units of the charts and their totals, on screen and in reports. */
 export const metricWords: Words = wordsUnder(
   'metric',
   {

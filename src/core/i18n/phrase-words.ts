@@ -1,3 +1,6 @@
+/**
+ * All Chinese translations of `phrase` messages, keyed by their English text and with the same numbered placeholders.
+ */
 import { filePhrases } from './file-phrases.ts'
 import { campaignPhrases } from './campaign-phrases.ts'
 import { draftPhrases } from './draft-phrases.ts'
@@ -7,7 +10,6 @@ import { historyPhrases } from './history-phrases.ts'
 import { inputPhrases } from './input-phrases.ts'
 import { versionPhrases } from './version-phrases.ts'
 
-/** The Chinese of what is written in English where it is meant (`phrase`): English text → Chinese text, with the same numbered holes. */
 export const phraseWords: { readonly [english: string]: string } = {
   ...campaignPhrases,
   ...draftPhrases,

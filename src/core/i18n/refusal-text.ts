@@ -1,3 +1,4 @@
+/** Describes the admin commands that a node refused. */
 import type { FaultReport } from '../measure/measures.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 

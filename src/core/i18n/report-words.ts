@@ -1,6 +1,6 @@
+/** Headings and labels of reports. */
 import type { Words } from '../model/sentence.ts'
 
-/** Headings and labels of reports. */
 export const reportWords: Words = {
   en: {
     'report.title': 'Faultline report',

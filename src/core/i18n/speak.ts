@@ -1,10 +1,11 @@
+/** Formats `Sentence` values in a language. */
 import { fill, type Language, type Sentence, type Words } from '../model/sentence.ts'
 import { translated, wordsOf } from './catalogue.ts'
 
 /**
- * A sentence in a language. A value that is itself a key of the word lists (a role, a fault's kind) is said in words; so is one
- * that is a key and a number, `entry 12`. A phrase has its English text for a key; whatever is unknown is shown as it is, so that a missing
- * word is seen and not hidden.
+ * Formats a sentence. A value that is a catalogue key (a role, a fault kind) is translated, as is a key followed by a
+ * number, such as `entry 12`. A phrase's key is its English text. Unknown keys are shown as they are, so that a
+ * missing translation is visible.
  */
 export function speak(sentence: Sentence, language: Language): string {
   const words = wordsOf(language)
@@ -44,12 +45,12 @@ function numbered(words: Words['en'], value: string | number): string | null {
   return text === undefined ? null : fill(text, { number: number! })
 }
 
-/** One word or text by its key. */
+/** The message for a key. */
 export function wordOf(key: string, language: Language): string {
   return wordsOf(language)[key] ?? key
 }
 
-/** A sentence with its times to the millisecond, as everything beside it has them, and long durations in seconds. */
+/** Rounds a sentence's times to the millisecond, like the times around it, and gives long durations in seconds. */
 export function shortTimes(sentence: string): string {
   return sentence
     .replace(/(\d\.\d{3})\d{3}(?= )/g, '$1')

@@ -1,6 +1,7 @@
+/** User-facing text of run summaries. */
 import type { Words } from '../model/sentence.ts'
 
-/** A run as a story. What is `had` was broken on purpose: a clause that begins the headline. */
+/** A `had` message names an injected fault, as the first clause of the headline. */
 export const storyWords: Words = {
   en: {
     'story.had.nothing': 'No fault was injected',

@@ -1,7 +1,8 @@
+/** Describes the target of a fault. */
 import type { Language } from '../model/sentence.ts'
 import { wordsOf } from './catalogue.ts'
 
-/** Whom a fault hits, in words: nodes and links as they are named, selectors, shapes and betrayals as people say them. */
+/** Node and link names stay as they are; selectors, partition shapes and Byzantine behaviours are translated. */
 export function targetWords(text: string, language: Language): string {
   const words = wordsOf(language)
   const said = (part: string): string =>

@@ -1,6 +1,6 @@
+/** The event feed's text for the events that all protocols share. */
 import type { Words } from '../model/sentence.ts'
 
-/** What the event feed says of events that every protocol has. */
 export const traceWords: Words = {
   en: {
     'trace.started': '{node} starts',

@@ -1,3 +1,4 @@
+/** Names, labels and statements for checks and their verdicts. */
 import { propertyKeys } from '../model/property-words.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'

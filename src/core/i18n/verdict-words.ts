@@ -1,8 +1,8 @@
+/** The sentence patterns of `verdict-text.ts`, and the text of the general checks. */
 import { withProperties } from '../model/property-words.ts'
 import type { Words } from '../model/sentence.ts'
 import { checkProperties } from './check-properties.ts'
 
-/** The sentence patterns of `verdict-text.ts`, and the wording of the general checks. */
 export const verdictWords: Words = withProperties(null, checkProperties, {
   en: {
     'result.invariant': '{name} ({id})',

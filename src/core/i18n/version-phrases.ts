@@ -1,4 +1,5 @@
 /** Chinese translations of the messages about data that another build wrote. */
+
 export const versionPhrases: { readonly [english: string]: string } = {
   'This run was recorded by Faultline {0} (build {1}); this is Faultline {2} (build {3}).':
     '这次运行由 Faultline {0}（构建 {1}）记录；当前是 Faultline {2}（构建 {3}）。',

@@ -1,3 +1,4 @@
+/** Labels the violations that a campaign found. */
 import { sentence, type Sentence } from '../model/sentence.ts'
 import { findCard } from '../protocol/card-of.ts'
 import type { ProtocolChoice } from '../protocol/contract.ts'

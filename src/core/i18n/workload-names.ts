@@ -1,6 +1,6 @@
+/** The display names of the workloads. */
 import type { Words } from '../model/sentence.ts'
 
-/** The names of the workloads. */
 export const workloadNames: Words = {
   en: {
     'workload.register': 'register',

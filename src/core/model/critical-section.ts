@@ -1,9 +1,9 @@
+/** A worker's critical section as a pure state machine, independent of the lock service. */
 import type { ClientId } from './identity.ts'
 
 /**
- * What a worker does with a lock for one increment: take the lock, read the resource with its token, write the sum with
- * the same token, answer, give the lock back. One errand a tenure, so that a write that comes twice says the same. Which
- * lock service gives the tokens is no business of the errand. Pure: the worker says what it should do next.
+ * One increment: acquire the lock, read the resource with the fencing token, write the sum with the same token,
+ * respond, release. There is one per lock tenure, so a duplicated write has the same value.
  */
 export interface CriticalSection {
   readonly client: ClientId
@@ -12,9 +12,9 @@ export interface CriticalSection {
   readonly by: number
   stage: 'waiting' | 'acquiring' | 'reading' | 'writing' | 'releasing'
   token: number
-  /** What it writes: the value that it read and `by`. */
+  /** The value to write: the value read plus `by`. */
   value: number
-  /** When it last asked for what it waits for. */
+  /** When the pending request was last sent. */
   askedUs: number
 }
 
@@ -27,7 +27,7 @@ export function createCriticalSection(
   return { client, seq, key, by, stage: 'waiting', token: 0, value: 0, askedUs: 0 }
 }
 
-/** The lock is ours. False: the errand was not waiting for it. */
+/** Handles the grant of the lock. False if it was not expected. */
 export function onGranted(section: CriticalSection, token: number): boolean {
   if (section.stage !== 'acquiring') return false
   section.stage = 'reading'
@@ -35,7 +35,7 @@ export function onGranted(section: CriticalSection, token: number): boolean {
   return true
 }
 
-/** The resource told what it holds: the errand knows what to write. */
+/** Handles the resource's value, which determines what to write. */
 export function onValue(section: CriticalSection, token: number, value: number): boolean {
   if (section.stage !== 'reading' || token !== section.token) return false
   section.stage = 'writing'
@@ -43,14 +43,14 @@ export function onValue(section: CriticalSection, token: number, value: number):
   return true
 }
 
-/** The write is done. */
+/** Handles the acknowledgement of the write. */
 export function onWritten(section: CriticalSection, token: number): boolean {
   if (section.stage !== 'writing' || token !== section.token) return false
   section.stage = 'releasing'
   return true
 }
 
-/** Whether the errand may have changed the resource: then its client's outcome is unknown when it ends early. */
+/** Whether the resource may have changed, which makes the client's outcome unknown if the section ends early. */
 export function mayHaveWritten(section: CriticalSection): boolean {
   return section.stage === 'writing'
 }

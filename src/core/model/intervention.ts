@@ -1,53 +1,54 @@
+/** Interventions: manual or scheduled actions on a run's messages, timers, clients and settings. */
 import type { Json } from '../base/json.ts'
 import type { Address, ClientId, NodeId } from './identity.ts'
 import type { AdminCommand } from './input.ts'
 import type { Operation } from './operation.ts'
 
-/** What becomes of a message. Milliseconds count from its arrival, or from now if it is held. */
+/** What to do with a message. Delays count from its delivery time, or from now if it is held. */
 export type Handling =
-  /** It waits until somebody lets it go, or the working time is over. */
+  /** Hold it until it is released or the workload phase ends. */
   | { readonly kind: 'hold' }
-  /** It arrives now. */
+  /** Deliver it now. */
   | { readonly kind: 'deliver' }
   | { readonly kind: 'drop' }
   | { readonly kind: 'delay'; readonly byMs: number }
-  /** It arrives once more, so much later. */
+  /** Deliver a duplicate after this delay. */
   | { readonly kind: 'double'; readonly afterMs: number }
-  /** These members of it are others; the rest stays. */
+  /** Replace these fields. */
   | { readonly kind: 'edit'; readonly members: { readonly [name: string]: Json } }
 
-/** Messages, to come or on their way: all that is given must fit. */
+/** Selects messages in flight or future ones. All given members must match. */
 export interface MessagePattern {
   readonly type?: string
   readonly from?: Address
   readonly to?: Address
-  /** Members that it must have, with these values. */
+  /** Required field values. */
   readonly members?: { readonly [name: string]: Json }
-  /** How many of them pass untouched first; absent: none. */
+  /** The number of matches to skip. The default is 0. */
   readonly skip?: number
-  /** How many are meant after that; absent: one; null: all. */
+  /** The number of matches to select after those. The default is 1; null selects all. */
   readonly count?: number | null
 }
 
-/** What somebody does to a run, other than breaking it with a fault. */
+/** A change to a run that is not a fault. */
 export type InterventionAction =
   | { readonly kind: 'administer'; readonly node: NodeId; readonly command: AdminCommand }
-  /** All nodes go on with these settings, and with this planted mistake (null: none). What is absent stays. */
+  /** Changes the settings and the injected bug (null: none) of all nodes. Omitted members are unchanged. */
   | {
       readonly kind: 'configure'
       readonly config?: { readonly [name: string]: number | boolean | string }
       readonly mutant?: string | null
     }
-  /** The client asks this as soon as it waits for no answer, before anything of its own. */
+  /** The client issues this operation once it is idle, before its workload's next one. */
   | { readonly kind: 'ask'; readonly client: ClientId; readonly operation: Operation }
-  /** A timer that the node has set goes off now. */
+  /** Fires a pending timer now. */
   | { readonly kind: 'fire'; readonly node: NodeId; readonly timer: string }
-  /** Messages on their way: one by its number in the trace, or those that fit, in the order in which they were sent. */
+  /** Handles messages in flight: one by its id, or those that match, in sending order. */
   | { readonly kind: 'handle'; readonly message: number | MessagePattern; readonly how: Handling }
-  /** Messages that will be sent from now on. */
+  /** Handles future messages. */
   | { readonly kind: 'intercept'; readonly next: MessagePattern; readonly how: Handling }
 
-/** Why a timer cannot go off, as a sentence without its point, or null. `set`: those that the node has set. */
+/** Why a timer cannot fire, without a full stop, or null. `set` holds the node's pending timers. */
 export function timerProblem(
   { node, timer }: { readonly node: NodeId; readonly timer: string },
   set: readonly string[],
@@ -57,10 +58,12 @@ export function timerProblem(
     : `${node} has no pending timer "${timer}"; pending timers: ${set.join(', ') || 'none'}`
 }
 
-/** A deed with its time, in milliseconds since the run's start: a schedule of them makes the run repeatable. */
+/** An action with its time in milliseconds since the start of the run. A schedule of them is repeatable. */
 export type Intervention = InterventionAction & { readonly atMs: number }
 
-/** The planted mistake of a run: the one that it began with, or the first that somebody switched on later; `secret` if it is one. */
+/**
+ * The run's injected bug: the initial one, or else the first that an intervention enabled; `secret` if it is hidden.
+ */
 export function mistakeIn(run: {
   readonly mutant: string | null
   readonly deeds?: readonly Intervention[]

@@ -1,3 +1,4 @@
+/** The caption above the cluster view. */
 import type { NodeId } from '../model/identity.ts'
 import type { NodeView } from '../model/node-view.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
@@ -12,7 +13,7 @@ import { servesWithout } from './story-outage.ts'
 import { cutOff, hasStableLeader } from './story-troubles.ts'
 import { checkName } from '../i18n/verdict-text.ts'
 
-/** The caption over the picture of a run: the latest news, and what to watch. Both are true at the playhead. */
+/** The latest news, and what to watch. Both are true at the playhead. */
 export interface Told {
   readonly happened: Sentence
   /** The event that `happened` narrates, if any. */
@@ -20,11 +21,11 @@ export interface Told {
   /** All news that still holds, oldest first. */
   readonly current: readonly TraceEvent[]
   readonly watch: Sentence
-  /** Who says what to watch of itself. */
+  /** The node that `watch` comes from, if a node reports it. */
   readonly node?: NodeId
 }
 
-/** A node as people see it at that moment. */
+/** A node's displayed state at that moment. */
 export interface SeenNode {
   readonly node: NodeId
   readonly up: boolean

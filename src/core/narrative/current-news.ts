@@ -1,3 +1,4 @@
+/** Selects the events that a caption may show. */
 import { isBlockedNote, isRepairNote, isRoleNote } from '../model/note.ts'
 import type { Card } from '../protocol/contract.ts'
 import type { TraceEvent } from '../trace/event.ts'

@@ -1,10 +1,11 @@
+/** Describes any trace event, including those that the feed omits. */
 import { unreachable } from '../base/unreachable.ts'
 import { operationText } from '../model/operation-text.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { narrate, type Explain } from './narration.ts'
 
-/** Events of which the feed may say nothing. */
+/** Events that the feed may leave undescribed. */
 type Detail = EventOf<
   | 'sent'
   | 'delivered'
@@ -19,7 +20,7 @@ type Detail = EventOf<
   | 'completed'
 >
 
-/** What is said of any event. `types`: the kinds of messages by their numbers, as far as they are known. */
+/** `types` holds the known message types, by message id. */
 export function eventSentences(
   event: TraceEvent,
   explain: Explain,

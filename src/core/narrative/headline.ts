@@ -1,3 +1,4 @@
+/** The one-sentence headline of a run's summary. */
 import { linkConditions } from '../model/link-condition.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Card } from '../protocol/contract.ts'

@@ -1,3 +1,4 @@
+/** The input from which a run's summary is computed. */
 import type { DetectorSettings } from '../detect/settings.ts'
 import type { DiskProtection } from '../disk/protection.ts'
 import type { Measures } from '../measure/measures.ts'
@@ -10,7 +11,7 @@ import type { HistoryOperation } from '../trace/history.ts'
 import type { Recording } from '../trace/recording.ts'
 import type { WorkloadSettings } from '../workload/workload.ts'
 
-/** The input of a summary. While a run is in progress, it covers the run so far. */
+/** While a run is in progress, it covers the run so far. */
 export interface NarratedRun {
   readonly experiment: ToldExperiment
   /** At least the run's `summaryEvents`, oldest first. */
@@ -23,7 +24,7 @@ export interface NarratedRun {
   readonly history: () => readonly HistoryOperation[]
   /** The operations of the counterexample, for a caller that does not have the whole history. */
   readonly proof?: readonly HistoryOperation[]
-  /** Absent: five, for a screen. With room for more, the lesser faults get moments too. */
+  /** Five by default, for the screen. With more, minor faults get moments too. */
   readonly momentsMax?: number
 }
 

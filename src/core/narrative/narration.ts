@@ -1,3 +1,4 @@
+/** Describes events for the event feed. */
 import { unreachable } from '../base/unreachable.ts'
 import { explainDetector, isDetectorNote } from '../detect/words.ts'
 import { kindNamed } from '../fault/kinds/index.ts'
@@ -11,10 +12,10 @@ import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { isInert, type FaultEffect } from '../trace/fault-effect.ts'
 import { shapeOf, struckText } from '../trace/injection.ts'
 
-/** What a protocol says of a note: `protocol.explain`. */
+/** A protocol's description of a note: `protocol.explain`. */
 export type Explain = (note: Note, node: NodeId) => Sentence | null
 
-/** What the event feed says of an event, a main sentence and its details; empty for events that people need not see. */
+/** The feed's text for an event: a main sentence and its details. Empty for events that the feed omits. */
 export function narrate(event: TraceEvent, explain: Explain): readonly Sentence[] {
   switch (event.kind) {
     case 'started':
@@ -76,8 +77,8 @@ export function narrate(event: TraceEvent, explain: Explain): readonly Sentence[
 }
 
 /**
- * What a fault did, count by count; one sentence that it was inert when it did nothing. The nodes' down times are summed:
- * who knows how many nodes were hit says so, and hears how long each was down.
+ * One sentence per counter of a fault's effect, or one saying that it had none. Downtime is a sum over nodes; given
+ * `nodes`, it is reported per node.
  */
 export function effectSentences(effect: FaultEffect, nodes: number | null = null): readonly Sentence[] {
   if (isInert(effect)) return [sentence('fault.effect.inert')]
@@ -86,7 +87,10 @@ export function effectSentences(effect: FaultEffect, nodes: number | null = null
     .map(([name, count]) => effectSentence(name, count as number, nodes))
 }
 
-/** How many nodes a fault struck for the same time; null: they had their turns, perhaps not all. */
+/**
+ * The number of nodes that a fault hit for the same period. Null if it hit them one after another, and perhaps not
+ * all.
+ */
 export function struckAlike(faultKind: string, targets: readonly string[]): number | null {
   return kindNamed(faultKind)?.turns === undefined ? targets.length : null
 }
@@ -108,7 +112,7 @@ function diskSentences(event: EventOf<'damaged' | 'refused'>): readonly Sentence
     .map((fate) => sentence(`trace.${fate}`, { node, count: event[fate] }))
 }
 
-/** A protocol that says nothing of a change of role leaves it to the plain sentence. */
+/** Uses the generic sentence for a role change that the protocol does not describe. */
 function noteSentences({ note, node }: EventOf<'noted'>, explain: Explain): readonly Sentence[] {
   if (isRepairNote(note)) return [sentence(`trace.${note.kind}`, { node })]
   const explained = isDetectorNote(note) ? explainDetector(note, node) : explain(note, node)
@@ -130,7 +134,7 @@ function injectedSentence(event: EventOf<'injected'>): Sentence {
   const shape = shapeOf(event)
   if (shape === 'ring') return sentence('fault.injected.ring', { text: text.replace('ring ', '') })
   if (shape === 'one-way' && targets.length > 0) return sentence('fault.injected.oneWay', { targets: named })
-  // Links of a selector are said in words.
+  // A selector is translated.
   const said = selectors.includes(text as Selector) ? `fault.target.${text}` : text
   return sentence(`fault.injected.${faultKind}`, { targets: named, text: said })
 }

@@ -1,3 +1,4 @@
+/** Chooses the key moments of a run's summary. */
 import type { NodeId } from '../model/identity.ts'
 import { isBlockedNote, isRoleNote } from '../model/note.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
@@ -10,23 +11,26 @@ import type { Outage } from './story-outage.ts'
 import { answeredSentence, endUs, type BrokenPromise, type Contradiction } from './story-proof.ts'
 import { beginningUs, hasStableLeader, nextLeader, troubleSentence, type Trouble } from './story-troubles.ts'
 
-/** A moment of a run that is worth a picture. */
+/** A moment that gets a thumbnail. */
 export interface StoryMoment {
   readonly atUs: number
   readonly sentence: Sentence
-  /** Where the protocol first broke a rule, by what a client noticed later (`cause`) or long before it (`first`); where a client could notice (`seen`). */
+  /**
+   * The first invariant violation, if it led to an anomaly that a client saw (`cause`) or came long before one
+   * (`first`); or the anomaly itself (`seen`).
+   */
   readonly tag: 'cause' | 'first' | 'seen' | null
-  /** Whom it is about. */
+  /** The nodes involved. */
   readonly nodes: readonly NodeId[]
 }
 
-/** Of what happened, unless there is room for more; how the run began and ended only fills up to one less. */
+/** The default number of moments. The run's start and end only fill up to one fewer. */
 const usualMax = 5
 
-/** So many troubles are told beside the one that mattered most; the others are counted. */
+/** Faults described besides the main one. The rest are counted. */
 const furtherMax = 2
 
-/** What follows from something at once. */
+/** The window for an immediate consequence. */
 const soonUs = 100_000
 
 interface Known {
@@ -43,7 +47,7 @@ interface Known {
   readonly momentsMax?: number
 }
 
-/** What tells most of the run, in order of time. */
+/** The most informative moments, in time order. */
 export function momentsOf(known: Known): readonly StoryMoment[] {
   const chosen: StoryMoment[] = []
   const choose = (moments: readonly StoryMoment[], max: number): void => {
@@ -55,7 +59,7 @@ export function momentsOf(known: Known): readonly StoryMoment[] {
   const key = keyMoments(known)
   const first = began === undefined ? [] : [key.find(({ atUs }) => atUs === began.atUs) ?? began]
   choose([...proofMoments(known), ...first], momentsMax)
-  // A disk may be harmed and read in the same instant, and both are worth telling.
+  // A disk can be damaged and read in the same instant, and both get a moment.
   chosen.push(...damageMoments(known).slice(0, momentsMax - chosen.length))
   choose(key, momentsMax)
   choose(course, momentsMax)
@@ -71,7 +75,7 @@ const plain = (atUs: number, said: Sentence, nodes: readonly NodeId[] = []): Sto
   nodes,
 })
 
-/** Cause and symptom, and what the symptom contradicts. */
+/** The cause, the anomaly, and the operation that it contradicts. */
 function proofMoments({ nodes, broken, contradiction }: Known): StoryMoment[] {
   const moments: StoryMoment[] = []
   const seen = contradiction?.seen ?? null
@@ -90,12 +94,12 @@ function causeSentence({ check, sentence: said }: Verdict): Sentence {
   return check === 'durable-before-send' ? sentence('story.early', said.values) : said
 }
 
-/** The nodes that a verdict speaks of, in its order. */
+/** The nodes that a verdict names, in its order. */
 function namedIn({ sentence: said }: Verdict, nodes: readonly NodeId[]): readonly NodeId[] {
   return Object.values(said.values).flatMap((value) => nodes.filter((node) => node === value))
 }
 
-/** What was broken, who noticed, who took over, who was served again, who came back. */
+/** The fault, its detection, the failover, the resumption of service and the recovery. */
 function courseMoments(known: Known): StoryMoment[] {
   const { card, nodes, outage } = known
   const trouble = toldTrouble(known)
@@ -103,7 +107,7 @@ function courseMoments(known: Known): StoryMoment[] {
   const isLed = hasStableLeader(card)
   const { next, noticed, released, back } = turnsOf(known, trouble)
   const moments = [plain(trouble.atUs, troubleSentence(trouble, nodes.length, isLed), trouble.nodes)]
-  // Whoever comes back to lead is back first of all.
+  // If a node returns as leader, its return comes first.
   if (back?.timeUs === next?.timeUs && back !== undefined) moments.push(told(back, card))
   if (next !== null) moments.push(told(next, card))
   if (outage !== null && !outage.longest.isOpen && outage.longest.untilUs > trouble.atUs)
@@ -119,7 +123,7 @@ function keyMoments({ figures, card }: Known): StoryMoment[] {
   return figures.flatMap(({ events = [] }) => events.map((event) => told(event, card)))
 }
 
-/** The first damage that a node read, and how that ended for it. */
+/** The first damaged row that a node read, and the outcome. */
 function damageMoments({ story, card }: Known): StoryMoment[] {
   const found = story.find((event) => event.kind === 'damaged')
   if (found === undefined) return []
@@ -132,7 +136,7 @@ function damageMoments({ story, card }: Known): StoryMoment[] {
   return (end === undefined ? [found] : [found, end]).map((event) => told(event, card))
 }
 
-/** Who else was stuck; then of each other trouble how it began, and what ended it. */
+/** Other blocked nodes, then the start and end of each other fault. */
 function furtherMoments(known: Known): StoryMoment[] {
   const { card, nodes, troubles, story } = known
   const main = toldTrouble(known)
@@ -141,7 +145,7 @@ function furtherMoments(known: Known): StoryMoment[] {
   const alike = story.filter((event) => event.kind === 'noted' && doubt !== null && doubtOf(event) === doubt)
   const isLed = hasStableLeader(card)
   const others = troubles.filter((one) => one !== main && one.atUs > beginningUs && one.atUs < seenUs(known))
-  // One more is as soon told as counted.
+  // A single remaining fault is described rather than counted.
   const rest = others.length > furtherMax + 1 ? others.slice(furtherMax) : []
   const moments = others.slice(0, others.length - rest.length).flatMap((trouble) => {
     const { next, released, back } = turnsOf(known, trouble)
@@ -154,7 +158,7 @@ function furtherMoments(known: Known): StoryMoment[] {
   return [...alike.map((event) => told(event, card)), ...moments].filter(({ atUs }) => atUs < seenUs(known))
 }
 
-/** What counts until somebody sees what cannot be. */
+/** The time at which a client first observed the anomaly. */
 function seenUs({ contradiction }: Known): number {
   const seen = contradiction?.seen ?? null
   return seen === null ? Infinity : endUs(seen)
@@ -169,16 +173,16 @@ function toldTrouble(known: Known): Trouble | null {
 }
 
 interface Turns {
-  /** Who took over. */
+  /** The new leader. */
   readonly next: EventOf<'noted'> | null
   readonly noticed: EventOf<'noted'> | undefined
-  /** The end of the doubt that was noticed. */
+  /** The end of the noticed in-doubt state. */
   readonly released: TraceEvent | undefined
-  /** Absent also where who comes back says itself with what. */
+  /** Also absent if the returning node describes its own recovery. */
   readonly back: TraceEvent | undefined
 }
 
-/** The events on which a trouble turned. */
+/** The key events of a fault. */
 function turnsOf(known: Known, trouble: Trouble): Turns {
   const { card, story } = known
   const isLed = hasStableLeader(card)
@@ -195,7 +199,7 @@ function turnsOf(known: Known, trouble: Trouble): Turns {
   return { next, noticed, released, back: isSaid ? undefined : back }
 }
 
-/** What a node is stuck with from then on; null: it says something else. */
+/** What the node is in doubt about from then on; null for any other note. */
 function doubtOf({ note }: EventOf<'noted'>): string | null {
   return isBlockedNote(note) && note.kind === 'blocked' ? note.about : null
 }
@@ -213,11 +217,11 @@ function releaseOf(story: readonly TraceEvent[], noticed: EventOf<'noted'>): Tra
   )
 }
 
-/** How it began and ended, for runs in which nothing else happened. */
+/** The start and end of the run, for runs with few other moments. */
 function frameMoments({ nodes, story, card, endUs: lastUs, contradiction }: Known): StoryMoment[] {
   const first = nextLeader(story, -1)
   const isLed = hasStableLeader(card)
-  // Threads take a moment to start: before it all nodes would be drawn as dead.
+  // Threads take a moment to start, and until then all nodes would be drawn as down.
   const up = story.findLast((event) => event.kind === 'started' && event.incarnation === 1)
   return [
     ...(first !== null && isLed ? [told(first, card)] : []),
@@ -231,12 +235,12 @@ function told(event: TraceEvent, card: Card): StoryMoment {
   return plain(event.timeUs, said!, 'node' in event ? [event.node] : [])
 }
 
-/** A change of the lead long after a trouble has other reasons. */
+/** A leader change long after a fault has another cause. */
 function isSoon(atUs: number, { untilUs }: Trouble): boolean {
   return atUs < (untilUs ?? Infinity) + 1_000_000
 }
 
-/** The first reaction in the protocol's own words: who is stuck, else who asks to lead, else what was never said before. */
+/** The first reaction among the protocol's notes: a blocked node, else a candidate, else a note of a new kind. */
 function noticeOf({ story }: Known, trouble: Trouble, untilUs: number): EventOf<'noted'> | undefined {
   const notes = story.filter((event) => event.kind === 'noted')
   const usual = new Set(notes.filter(({ timeUs }) => timeUs < trouble.atUs).map(({ note }) => note.kind))
@@ -252,7 +256,7 @@ function isEnd(event: TraceEvent, { events, nodes }: Trouble): boolean {
   return (
     event.kind === 'healed' &&
     event.faultKind !== 'crash' &&
-    // What was done to a disk in one instant has no end to tell of.
+    // An instantaneous disk fault has no end to report.
     event.effect.disksHarmed === undefined &&
     events.some(({ fault }) => fault === event.fault)
   )

@@ -1,3 +1,4 @@
+/** Describes and explains a run's outages for its summary. */
 import type { Downtime, Measures } from '../measure/measures.ts'
 import type { NodeId } from '../model/identity.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'

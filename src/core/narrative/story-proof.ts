@@ -1,3 +1,4 @@
+/** The violations of a run, and the operations that demonstrate them. */
 import type { HistoryOperation } from '../trace/history.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { briefAnswerText, itemsShownMax, resultOf } from '../model/brief-answer.ts'
@@ -6,19 +7,19 @@ import { operationText } from '../model/operation-text.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import { namedOn, type Card } from '../protocol/contract.ts'
 
-/** A promise that a run broke. */
+/** A violated guarantee. */
 export interface BrokenPromise {
   readonly verdict: Verdict
-  /** A rule of the protocol, which clients do not see; else it is their side that contradicts itself. */
+  /** True for a protocol invariant, which clients cannot observe; false for a check of the clients' history. */
   readonly isRule: boolean
 }
 
-/** Whether it guards a rule of the protocol; else it judges what clients were told. */
+/** Whether the check is a protocol invariant rather than a check of the clients' history. */
 export function isRuleOf(card: Card, check: string): boolean {
   return check === 'durable-before-send' || namedOn(card, 'invariant').includes(check)
 }
 
-/** Earliest first; of runs of earlier labs it is not known when. */
+/** Earliest first. Runs of older releases do not record the time. */
 export function brokenPromises(card: Card, verdicts: readonly Verdict[]): readonly BrokenPromise[] {
   const lastUs = Number.MAX_SAFE_INTEGER
   return verdicts
@@ -27,7 +28,7 @@ export function brokenPromises(card: Card, verdicts: readonly Verdict[]): readon
     .sort((a, b) => (a.verdict.atUs ?? lastUs) - (b.verdict.atUs ?? lastUs))
 }
 
-/** What clients could notice of it: the worst broken promise of their side, or null. */
+/** The worst violation that clients could observe, or null. */
 export function noticedOf(broken: readonly BrokenPromise[]): Verdict | null {
   const theirs = broken.filter(({ isRule }) => !isRule).map(({ verdict }) => verdict)
   const guaranteed = theirs.filter(({ promised }) => promised !== false)
@@ -36,16 +37,16 @@ export function noticedOf(broken: readonly BrokenPromise[]): Verdict | null {
   return worst.find((verdict) => anomalyOf(verdict, []) === 'lost') ?? worst[0] ?? null
 }
 
-/** What clients saw, in which a promise is broken. */
+/** The client operations that show a violation. */
 export interface Contradiction {
   readonly headline: Sentence
   readonly lines: readonly Sentence[]
-  /** The answer that cannot be, and the one before it that it contradicts. */
+  /** The impossible response, and the earlier one that it contradicts. */
   readonly seen: HistoryOperation | null
   readonly before: HistoryOperation | null
 }
 
-/** `operations`: what this verdict rests on; none: they are not known yet. */
+/** `operations` is the verdict's counterexample; empty if it is not known yet. */
 export function contradictionOf(
   verdict: Verdict,
   broken: readonly BrokenPromise[],

@@ -1,3 +1,4 @@
+/** Groups and describes a run's injected faults for its summary. */
 import { kindNamed } from '../fault/kinds/index.ts'
 import type { NodeId } from '../model/identity.ts'
 import { linkConditions } from '../model/link-condition.ts'
@@ -10,14 +11,14 @@ import { clusterAfter, clusterAtStart, type PlayedCluster } from '../trace/playb
 import { narrate } from './narration.ts'
 import type { ToldExperiment } from './narrated-run.ts'
 
-/** Faults of one kind that begin together: what people remember of a run. */
+/** Faults of one kind that start together, described as one. */
 export interface Trouble {
   readonly kind: string
-  /** When it had struck: on real threads a node dies some time after the order. */
+  /** When it took effect. A live node dies some time after the command. */
   readonly atUs: number
-  /** Null: it lasted to the end. */
+  /** Null if it lasted to the end. */
   readonly untilUs: number | null
-  /** Who was struck; of a partition who was cut off from most others. */
+  /** The affected nodes; for a partition, those cut off from most others. */
   readonly nodes: readonly NodeId[]
   /** The nodes that led just before, highest epoch first. */
   readonly leaders: readonly Leader[]
@@ -29,11 +30,11 @@ export interface Leader {
   readonly role: string
 }
 
-/** What began within this time was there from the beginning: it is how this cluster is, and no event of its run. */
+/** A fault that starts within this time is a condition of the cluster, not an event of the run. */
 export const beginningUs = 100_000
-/** Faults that begin within this time are one trouble. */
+/** Faults that start within this time of each other are grouped. */
 const togetherUs = 50_000
-/** Whoever a fault struck feels it within this time. */
+/** A fault takes effect on its targets within this time. */
 const soonUs = 200_000
 
 /** Whether one node leads for long, so that its absence matters. */
@@ -115,7 +116,7 @@ function isFelt(event: TraceEvent, struck: readonly NodeId[]): boolean {
   return (event.kind === 'crashed' || event.kind === 'paused') && struck.includes(event.node)
 }
 
-/** The smaller side of a network in two parts. */
+/** The smaller side of a two-way partition. */
 export function cutOff(event: EventOf<'injected'>): readonly NodeId[] {
   if (shapeOf(event) === 'one-way') return event.targets
   const sides = [...sidesOf(event)].sort((a, b) => a.length - b.length)
@@ -133,7 +134,7 @@ function leads({ note }: EventOf<'noted'>): boolean {
   return isRoleNote(note) && note.leads
 }
 
-/** As a clause of the headline: `n5 crashed`. `count`: of all nodes. */
+/** A headline clause such as `n5 crashed`. `count` is the cluster size. */
 export function troubleClause({ kind, nodes }: Trouble, count: number): Sentence {
   if (kind === 'crash' && nodes.length === count) return sentence('story.had.crash.all')
   if (!kindNamed(kind)?.words.en.had.includes('{nodes}')) return sentence(`story.had.${kind}`)
@@ -141,7 +142,7 @@ export function troubleClause({ kind, nodes }: Trouble, count: number): Sentence
   return sentence(`story.had.${kind}`, { nodes: nodes.join(', '), count: nodes.length })
 }
 
-/** As the sentence of its moment. `count`: of all nodes. */
+/** The sentence for its moment. `count` is the cluster size. */
 export function troubleSentence(trouble: Trouble, count: number, leads: boolean): Sentence {
   const { kind, nodes, leaders, events } = trouble
   const leader = leaders.find(({ node }) => node === nodes[0])

@@ -1,3 +1,4 @@
+/** Assembles the summary of a run. */
 import { mistakeIn } from '../model/intervention.ts'
 import { nodeIds } from '../model/identity.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
@@ -27,7 +28,7 @@ import {
 } from './story-troubles.ts'
 import type { ToldExperiment, NarratedRun } from './narrated-run.ts'
 
-/** The summary of a run. The workbench, the list of runs, reports and the command line all show this value. */
+/** The workbench, the list of runs, reports and the command line all show this value. */
 export interface Story {
   /** Clauses of one sentence: see `sayHeadline`. */
   readonly headline: readonly Sentence[]
@@ -112,7 +113,7 @@ export function sayHeadline(clauses: readonly Sentence[], language: Language): s
   return `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}.`
 }
 
-/** A sentence of the story as it stands by itself, with its full stop. */
+/** Formats a sentence on its own, with a full stop. */
 export function sayWhole(said: Sentence, language: Language): string {
   const text = speak(said, language)
   return /[.。?？!！]$/.test(text) ? text : `${text}${language === 'zh-CN' ? '。' : '.'}`

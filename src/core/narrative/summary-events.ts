@@ -1,3 +1,4 @@
+/** Filters a trace down to the events that a summary reads. */
 import type { Card } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { laneOf } from '../trace/lane.ts'

@@ -1,3 +1,4 @@
+/** Formats a run's summary in one language. */
 import { sentence, type Language } from '../model/sentence.ts'
 import { shortTimes, speak } from '../i18n/speak.ts'
 import type { Phase } from './story-phases.ts'

@@ -1,17 +1,15 @@
+/** Marks the log rows of a node's view that a crash would lose. */
 import type { Key } from '../model/durable.ts'
 import type { LogKind, LogRow, NodeView } from '../model/node-view.ts'
 import type { GatedWrite } from './gate.ts'
 
-/** What of a node is safe, and what waits for it. */
+/** A node's durable data and pending writes. */
 export interface DurableState {
   readonly waiting: readonly Pick<GatedWrite, 'writes'>[]
   has(table: string, key: Key): boolean
 }
 
-/**
- * What a person may see of a node: what its protocol tells of it, and which rows of its log a crash would take. The disk is
- * asked, not the protocol: one with a planted mistake may take for safe what never went there.
- */
+/** Durability is read from the disk, not from the protocol, which with an injected bug may be wrong about it. */
 export function durableView(view: NodeView, log: LogKind | null, disk: DurableState): NodeView {
   const { tables, isKeptWhileOpen = false } = log ?? {}
   if (tables === undefined) return view

@@ -1,3 +1,4 @@
+/** Describes a run's fault budget and its outcome in reports. */
 import { budgetOf } from '../experiment/all-faults.ts'
 import { budgetOutcome } from '../experiment/budget/budget-outcome.ts'
 import type { FaultBudget } from '../experiment/budget/fault-budget.ts'
@@ -7,11 +8,11 @@ import { speak } from '../i18n/speak.ts'
 import { together } from './account.ts'
 import type { ReportDocument } from './document.ts'
 
-/** The label of a run's schedule and what came of it, as JSON gives it. */
+/** The JSON form. */
 export interface ToldBudget {
   readonly label: Budget
   readonly pauseMsMax: number | null
-  /** Null: nothing was promised, or nobody can tell. */
+  /** Null if nothing was guaranteed, or the run does not show it. */
   readonly kept: boolean | null
   /** Label, reason and outcome. */
   readonly text: string

@@ -1,3 +1,4 @@
+/** Describes the point of no return of a run. */
 import type { TurningPoints } from '../debug/turning-point/turning-point.ts'
 import { shareRange } from '../measure/interval.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
@@ -8,7 +9,7 @@ import { speak } from '../i18n/speak.ts'
 import type { ChartPoint } from './chart.ts'
 import type { ReportDocument } from './document.ts'
 
-/** An event after which a promise would break in most futures, or in all. */
+/** An event after which most continuations, or all, violate the guarantee. */
 export interface Turn {
   readonly atUs: number
   readonly event: readonly Sentence[]
@@ -17,11 +18,11 @@ export interface Turn {
 
 export interface Decision {
   readonly turns: readonly Turn[]
-  /** Why there are none, else null. */
+  /** Why there are none; otherwise null. */
   readonly why: Sentence | null
 }
 
-/** When it was decided that a run would break its promise, as people are told. */
+/** Describes the turning points. */
 export function decisionOf({ curve, likely, certain, types }: TurningPoints, explain: Explain): Decision {
   const found = [
     ...(likely === null || likely.seq === certain?.seq ? [] : [{ event: likely, key: 'story.likely' }]),
@@ -39,7 +40,7 @@ export function decisionOf({ curve, likely, certain, types }: TurningPoints, exp
   }
 }
 
-/** The same as a report tells it; null: there is nothing to tell. */
+/** The description for a report; null if there is none. */
 export function toldDecision(
   { decided, experiment }: ReportDocument,
   language: Language,

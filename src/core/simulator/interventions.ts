@@ -1,3 +1,4 @@
+/** Applies manual and scheduled interventions in the simulator. */
 import { unreachable } from '../base/unreachable.ts'
 import { handled, meantOf, MessageRules, type MessageRule } from '../fault/message-rules.ts'
 import { timerProblem, type InterventionAction, type Handling } from '../model/intervention.ts'
@@ -8,20 +9,22 @@ import type { InFlightMessage } from './planned.ts'
 import type { SimulatedClient } from './simulated-client.ts'
 import type { SimulatedNode } from './simulated-node.ts'
 
-/** What hands reach in virtual time. */
+/** The parts of the simulation that interventions use. */
 export interface Reach {
   readonly agenda: Agenda
   readonly nodes: ReadonlyMap<NodeId, SimulatedNode>
   readonly clients: ReadonlyMap<ClientId, SimulatedClient>
   readonly emit: (happening: Happening) => void
   readonly configure: (change: InterventionAction & { readonly kind: 'configure' }) => void
-  /** Nodes may meet what no protocol would say: from now on one that trips over it stops, alone. */
+  /**
+   * Nodes may now receive messages that no correct node sends. From here on, a failed assertion stops only that node.
+   */
   readonly deceive: () => void
 }
 
 /**
- * What people do to a run, by hand or by its schedule. Each deed is done between two events of virtual time and leaves
- * the streams of chance alone, so that the same deeds at the same times give the same trace.
+ * Each intervention is applied between two events and draws no random numbers, so the same interventions at the same
+ * times give the same trace.
  */
 export class Interventions {
   readonly #reach: Reach
@@ -31,7 +34,7 @@ export class Interventions {
     this.#reach = reach
   }
 
-  /** Why it would do nothing now, as a sentence without its point, or null. */
+  /** Why it would have no effect now, without a full stop, or null. */
   problemOf(intervention: InterventionAction): string | null {
     const { nodes } = this.#reach
     switch (intervention.kind) {
@@ -60,7 +63,7 @@ export class Interventions {
   act(intervention: InterventionAction): void {
     const { nodes, clients, emit, configure } = this.#reach
     const isVain = this.problemOf(intervention) !== null
-    // The node itself tells of a command, when it takes it.
+    // The node records a command itself when it receives it.
     if (intervention.kind !== 'administer')
       emit({ kind: 'intervened', deed: intervention, ...(isVain ? { isVain } : {}) })
     if (isVain) return
@@ -87,7 +90,7 @@ export class Interventions {
     }
   }
 
-  /** The working time is over: no rule holds any more, and what was held arrives. */
+  /** Ends the workload phase: removes all rules and delivers the held messages. */
   letGo(): void {
     const { agenda } = this.#reach
     this.#rules.clear()
@@ -98,7 +101,7 @@ export class Interventions {
     }
   }
 
-  /** Those that still wait for messages. */
+  /** The rules that still wait for messages. */
   get rules(): readonly MessageRule[] {
     return this.#rules.left
   }
@@ -107,12 +110,12 @@ export class Interventions {
     for (const rule of rules) this.#rules.add(rule)
   }
 
-  /** What is to be done to a message that was just sent; null: nothing. */
+  /** The handling that the rules prescribe for a new message, or null. */
   rulingOn(inFlight: InFlightMessage): Handling | null {
     return this.#rules.rulingOn(inFlight)
   }
 
-  /** `dueUs`: when the message would have arrived; infinite: it is held. */
+  /** `dueUs` is the message's original delivery time, infinite if it is held. */
   handle(inFlight: InFlightMessage, dueUs: number, how: Handling): void {
     const { agenda, emit, deceive } = this.#reach
     const { id, from, to, message } = inFlight

@@ -1,7 +1,8 @@
+/** A fold over the trace that collects the Byzantine nodes. */
 import type { NodeId } from '../model/identity.ts'
 import type { TraceEvent } from './event.ts'
 
-/** A fold over the trace: the nodes that have betrayed. Whoever did once is a traitor to the end, healed or not. */
+/** A node counts as Byzantine for the rest of the run, even after its fault is healed. */
 export class Traitors {
   readonly #nodes = new Set<NodeId>()
 

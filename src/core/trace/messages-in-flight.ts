@@ -1,26 +1,26 @@
+/** A fold over a full trace: the messages that were sent and neither delivered nor lost. */
 import type { Address, NodeId } from '../model/identity.ts'
 import type { Message } from '../model/message.ts'
 import type { TraceEvent } from './event.ts'
 
-/** A message on its way. */
+/** A message in flight. */
 export interface SentMessage {
   readonly id: number
-  /** Of its sending, in the trace. */
+  /** The `seq` of its send event. */
   readonly seq: number
   readonly from: Address
   readonly to: Address
   readonly sentUs: number
   readonly message: Message
-  /** A traitor sent it in that node's name. */
+  /** The node that a Byzantine sender impersonated. */
   readonly as?: NodeId
   /**
-   * One of its ends has died since: on a real wire it died with it and nobody tells, unless a fault had it on a way of its
-   * own. It is not shown, but may still arrive.
+   * Its sender or receiver has crashed since. The live driver then loses it without an event, unless a fault had
+   * routed it through the switch. It is not shown, but may still be delivered.
    */
   readonly isDoubtful?: true
 }
 
-/** A fold over a full trace: what was sent and has neither arrived nor been lost. */
 export class MessagesInFlight {
   readonly #inFlight: Map<number, SentMessage>
   readonly #recordsEveryDrop: boolean
@@ -33,12 +33,12 @@ export class MessagesInFlight {
     this.#recordsEveryDrop = driver.recordsEveryDrop
   }
 
-  /** All of it, in the order of sending; shared with the fold. */
+  /** All messages, in sending order. Not a copy. */
   get all(): ReadonlyMap<number, SentMessage> {
     return this.#inFlight
   }
 
-  /** What is there for sure. */
+  /** The messages that are certainly still in flight. */
   get certain(): SentMessage[] {
     return [...this.#inFlight.values()].filter(({ isDoubtful }) => isDoubtful !== true)
   }

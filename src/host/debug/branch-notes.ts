@@ -1,3 +1,4 @@
+/** Records in a run file which branches descend from it. */
 import * as v from 'valibot'
 import { branchGuard } from '../../contract/guard/branch-guard.ts'
 import { choice, id, numberWithin, record, text } from '../../contract/guard/field.ts'
@@ -10,10 +11,10 @@ import { keepBeside, openRunFile, type RunFile } from '../recording/run-file.ts'
 
 const kind = 'branch'
 
-/** What a run's file remembers of a branch: enough to carry it out again, wherever its own file went. */
+/** A branch as its ancestors' files record it: enough to run it again if its own file is gone. */
 export interface BranchNote extends Pick<RunParent, 'atUs' | 'change' | 'fingerprint'> {
   readonly id: string
-  /** The run that it was branched off: this one, or another branch of it. */
+  /** The branch's parent: this run, or one of its descendants. */
   readonly of: string
   readonly name: string
   readonly recordedAt: string
@@ -32,8 +33,8 @@ const noteGuard = record({
 }) satisfies v.GenericSchema<unknown, BranchNote>
 
 /**
- * Hangs a branch into the tree that the file of its parent holds, and those of all before it that `pathOf` knows. The hash of
- * a run is not touched; a file that cannot be written remembers nothing.
+ * Records a branch in the file of its parent and of every ancestor that `pathOf` finds. This does not change a run's
+ * hash. Files that cannot be written are skipped.
  */
 export function noteBranch(
   branch: RunRecord,
@@ -53,7 +54,7 @@ export function noteBranch(
     answer: overallAnswer(branch.verdicts),
   }
   const told = new Set<string>()
-  // Whoever wrote a file may have made it its own ancestor.
+  // An untrusted file may be its own ancestor.
   for (let path: string | null = parentPath; path !== null && !told.has(path);) {
     told.add(path)
     const above = runAbove(path, note)
@@ -61,7 +62,7 @@ export function noteBranch(
   }
 }
 
-/** Notes the branch in that file, if it can be written, and gives the run that it was branched off itself. */
+/** Records the branch in that file if it is writable, and returns the id of that run's own parent. */
 function runAbove(path: string, note: BranchNote): string | null {
   let above: string | null = null
   try {
@@ -77,7 +78,7 @@ function runAbove(path: string, note: BranchNote): string | null {
   return above
 }
 
-/** The branches of a run and theirs, oldest first. What is none is left out: the file may come from anywhere. */
+/** A run's descendants, oldest first. Malformed entries are ignored, because the file is untrusted. */
 export function branchesOf(file: RunFile): BranchNote[] {
   return file.allKept(kind).flatMap(({ bytes }) => {
     try {

@@ -1,3 +1,4 @@
+/** Runs a branch of a recorded run. */
 import { Refusal } from '../../contract/refusal.ts'
 import { branchOf, branchProblem, type BranchChange } from '../../core/debug/branch/branch.ts'
 import { driverAbilities, type Experiment } from '../../core/experiment/experiment.ts'
@@ -15,8 +16,8 @@ import { provenTo } from './run-moment.ts'
 import { divergenceRefusal } from './run-version.ts'
 
 /**
- * Runs a branch: a new run that equals the recorded one up to `atUs` and then continues with a change. Refuses a time after the
- * workload, an invalid change, and a parent that this build does not reproduce.
+ * Creates a complete new run that follows the parent up to a moment and then applies a change. Refuses a moment after
+ * the workload phase, an invalid change, and a parent that this build does not reproduce.
  */
 export async function branchRun(
   file: RunFile,
@@ -27,7 +28,7 @@ export async function branchRun(
   const { id, fingerprint, parent } = file.record
   const experiment = repeatable(file.record)
   checkMoment(experiment, atUs)
-  // A branch is always simulated, also that of a live run.
+  // A branch always continues in the simulator.
   const simulated = { ...experiment, driver: 'simulated' } as const
   const problem = branchProblem(simulated, atUs / 1000, change, cardOf(experiment))
   if (problem !== null) throw new Refusal(phrase`${problem}.`)
@@ -48,13 +49,13 @@ export async function branchRun(
   })
 }
 
-/** A live run cannot be repeated, so its nodes are replayed up to the branch point from their recorded inputs. */
+/** A live run cannot be rerun, so its nodes are replayed to the branch point from their recorded inputs. */
 async function beginningOf(
   file: RunFile,
   atUs: number,
   { onProgress, signal }: RunOptions,
 ): Promise<Beginning> {
-  // What happens at the moment itself belongs to the branch.
+  // Events at the branch point itself belong to the branch.
   const stepper = await provenTo(file, atUs - 1, {
     onProgress: (eventCount, of) =>
       onProgress?.({ phase: 'running', nowUs: (atUs * eventCount) / of, eventCount, check: null }),
@@ -82,7 +83,7 @@ function checkMoment({ durationSeconds }: Experiment, atUs: number): void {
   )
 }
 
-/** Up to the branch point every event must equal the parent's. */
+/** Verifies that the branch's events equal the parent's up to the branch point. */
 function beginningCheck(file: RunFile, atUs: number): (event: TraceEvent) => void {
   const comparison = new TraceComparison(file.trace, 'again')
   return (event) => {
@@ -92,7 +93,7 @@ function beginningCheck(file: RunFile, atUs: number): (event: TraceEvent) => voi
   }
 }
 
-/** Only the run shows whether an intervention finds its message, or whether nodes can change a setting while they run. */
+/** Only the run shows whether the message exists, and whether the setting can be changed at run time. */
 function effectCheck(changes: readonly Intervention[]): (event: TraceEvent) => void {
   const wanted = changes.map(({ atMs: _, ...intervention }) => JSON.stringify(intervention))
   return (event) => {

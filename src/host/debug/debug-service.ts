@@ -1,3 +1,4 @@
+/** Serves node states and event causes of recorded runs to the workbench. */
 import { Refusal } from '../../contract/refusal.ts'
 import type { MomentNode, RunCauses, RunMoment } from '../../contract/run.ts'
 import type { TablePage } from '../../contract/session.ts'
@@ -13,12 +14,12 @@ import { steppedRun } from './run-moment.ts'
 import { divergenceRefusal } from './run-version.ts'
 import type { States, WrittenRun } from './replayed-run.ts'
 
-/** Rows of a table that are shown; of a log the last ones are looked for. */
+/** The maximum number of rows shown per table. For a log, they are the last ones. */
 const rowsMax = 200
 
-/** A run as the desk gets it. */
+/** A run that the service can inspect. */
 interface DebuggedRun {
-  /** As far as it is written just now. */
+  /** The part that has been written so far. */
   readonly written: () => WrittenRun
   readonly states: States
   readonly close?: () => void
@@ -27,11 +28,11 @@ interface DebuggedRun {
 interface Opened extends DebuggedRun {
   readonly path: string
   readonly giveUp: AbortController
-  /** Where the last moment left it: a later one begins there. */
+  /** The replayer of the previous request, which a later moment resumes. */
   stepper: Replayer | null
 }
 
-/** Shows what the nodes of recorded runs held and why, one moment after the other, as somebody goes through a run. */
+/** Answers requests one at a time, and reuses the replayer while the user moves through a run. */
 export class DebugService {
   readonly #runAt: (path: string) => DebuggedRun
   #opened: Opened | null = null
@@ -52,7 +53,7 @@ export class DebugService {
     })
   }
 
-  /** For how many keys the copies differ at each of these moments. */
+  /** The number of keys whose replicas differ, at each of these times. */
   copies(path: string, timesUs: readonly number[]): Promise<readonly number[]> {
     return this.#inTurn(path, async (opened) => {
       const counts: number[] = []
@@ -71,14 +72,14 @@ export class DebugService {
     )
   }
 
-  /** Lets go of the file; a moment under way is given up. */
+  /** Closes the file and aborts the current request. */
   close(): void {
     this.#opened?.giveUp.abort()
     this.#opened?.close?.()
     this.#opened = null
   }
 
-  /** One at a time: they share the stepper. */
+  /** Requests are serialized, because they share the replayer. */
   #inTurn<T>(path: string, work: (opened: Opened) => Promise<T>): Promise<T> {
     const answer = this.#last.then(async () => {
       const opened = this.#open(path)
@@ -97,7 +98,7 @@ export class DebugService {
   }
 }
 
-/** The desk for whole runs. `labFolder`: where this lab keeps its key. */
+/** The service for finished runs. `labFolder` holds the secret of the state cache. */
 export function fileDebugService(labFolder: string): DebugService {
   return new DebugService((path) => {
     const file = openRunFile(path, 'trusting')

@@ -1,3 +1,4 @@
+/** Runs a state-space exploration on a recorded run and formats its result. */
 import { eventsAheadMax, type ExploreResult, type ForeseenStep } from '../../contract/run.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
@@ -17,16 +18,16 @@ import type { RunRecord } from '../recording/recorded-run.ts'
 import { repeatable } from './replay-setup.ts'
 import { requireReproducible } from './run-version.ts'
 
-/** Some hundred megabytes. */
+/** Takes a few hundred megabytes. */
 const statesMax = 500_000
 
 export interface ExploreRequest {
   readonly atUs: number
-  /** How many events ahead. */
+  /** The depth bound, in events. */
   readonly steps: number
-  /** How many nodes may crash on the way. */
+  /** The maximum number of crashes on a path. */
   readonly crashes: number
-  /** How long it may take. */
+  /** The time limit. */
   readonly seconds: number
 }
 
@@ -37,7 +38,10 @@ interface ExploreOptions {
   readonly onProgress?: (sight: SearchResult) => void
 }
 
-/** Whether anything can go wrong within the next events after a moment of a simulated run. Refuses a run or a moment of which nobody could tell. */
+/**
+ * Searches for an invariant violation within the next events after a moment of a simulated run. Refuses runs and
+ * moments that cannot be explored.
+ */
 export async function exploreRun(
   record: RunRecord,
   { atUs, steps, crashes, seconds }: ExploreRequest,
@@ -88,7 +92,7 @@ function refuseNumber(name: string, value: number, min: number, max: number): vo
     )
 }
 
-/** What leads to a violation: what happened to nodes, and what they made of it as far as people are told. */
+/** The steps to a violation: the nodes' inputs, and those of their notes that have a description. */
 function stepsOf(path: readonly TraceEvent[], explain: Explain): ForeseenStep[] {
   const steps: { readonly event: ForeseenStep['event']; readonly then: ForeseenStep['then'][number][] }[] = []
   for (const event of path) {
@@ -102,7 +106,7 @@ function stepsOf(path: readonly TraceEvent[], explain: Explain): ForeseenStep[] 
   return steps
 }
 
-/** What a program is told: sentences in words. */
+/** The JSON result, with sentences translated. */
 export interface ShownExploration extends Pick<ExploreResult, 'states' | 'depth'> {
   readonly violation: {
     readonly check: string
@@ -124,7 +128,7 @@ export function shownExploration(
   return { states, depth, violation: { check, rule, sentence: say(violation.sentence), steps, change } }
 }
 
-/** The same for people. */
+/** The result as text. */
 export function explorationLines(found: ExploreResult, steps: number, language: Language): string[] {
   const { states, depth, violation } = shownExploration(found, language)
   if (violation === null)

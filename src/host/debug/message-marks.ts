@@ -1,3 +1,4 @@
+/** Reads the messages of a recorded run for display. */
 import type { MessageQuestion } from '../../contract/run.ts'
 import type { MessageMark, MessageSample } from '../../contract/session.ts'
 import { thinned } from '../../core/base/thinned.ts'
@@ -6,12 +7,12 @@ import type { EventOf, TraceEvent } from '../../core/trace/event.ts'
 import { messageMark } from '../../drivers/message-mark.ts'
 import type { WrittenRun } from './replayed-run.ts'
 
-/** In so many events before and after a span the other ends of its messages are looked for. */
+/** How many events before and after a time span are searched for the other ends of its messages. */
 const reach = 8_000
-/** A message has a beginning and mostly one end; some have two. */
+/** A message has one send event and usually one end event, but some have two. */
 const eventsPerMessage = 3
 
-/** Messages of a recorded run for the eye. */
+/** The messages that answer the query, sampled if there are too many. */
 export function messageMarks(file: WrittenRun, question: MessageQuestion): MessageSample {
   return question.node === null ? marksWithin(file, question) : marksOf(file, question.node, question)
 }
@@ -24,7 +25,7 @@ function marksWithin(file: WrittenRun, { fromUs, untilUs, countMax }: MessageQue
     ...within.events,
     ...look(file, { ...beside, fromUs: untilUs + 1, untilUs: Number.MAX_SAFE_INTEGER }, untilUs + 1).events,
   ]
-  // Where not every event could be looked at, a message without an end may well have one.
+  // If the events were sampled, a message's end may have been skipped.
   const isWhole = within.events.length === within.of
   const marks = sentIn(events, file).filter(
     ({ sent, endUs }) => sent.timeUs <= untilUs && (endUs === null ? isWhole : endUs >= fromUs),
@@ -35,7 +36,7 @@ function marksWithin(file: WrittenRun, { fromUs, untilUs, countMax }: MessageQue
   }
 }
 
-/** The last ones from and to a node, newest first, with what is known of them at the end of the span. */
+/** A node's latest messages in both directions, newest first, with their status at the end of the span. */
 function marksOf(
   file: WrittenRun,
   node: string,
@@ -81,7 +82,7 @@ function sentIn(events: readonly TraceEvent[], { record }: WrittenRun): readonly
     } else if (event.kind === 'delivered') end(event.id, timeUs, 'delivered')
     else if (event.kind === 'dropped') end(event.id, timeUs, event.reason)
     else if (event.kind === 'crashed' && !driverAbilities[record.experiment.driver].recordsEveryDrop) {
-      // On a real wire a message dies with either of its ends, and nobody tells.
+      // On the live driver a crash of either end loses the message, and no event records that.
       for (const { id, from, to } of [...underWay.values()].map(({ sent }) => sent))
         if (from === event.node || to === event.node) end(id, timeUs, 'down')
     }

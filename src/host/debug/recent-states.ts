@@ -1,11 +1,12 @@
+/** An in-memory cache of replay snapshots for a run in progress. */
 import type { KeptState } from '../../core/debug/replay/replayer.ts'
 import type { States } from './replayed-run.ts'
 
 const countMax = 12
 
 /**
- * States of a run that goes on, in memory and never more than a few: close together near the newest, where people mostly
- * look, and ever further apart towards the beginning. Copies go in and out, for nodes change their states in place.
+ * Keeps a bounded number of snapshots, densest near the present, where users mostly look. Snapshots are copied in and
+ * out, because nodes mutate their state.
  */
 export class RecentStates implements States {
   #states: readonly KeptState[] = []
@@ -17,7 +18,7 @@ export class RecentStates implements States {
   put(state: KeptState): void {
     if (state.seq <= (this.#states.at(-1)?.seq ?? 0)) return
     const all = [...this.#states, structuredClone(state)]
-    // The gap that each would leave, for its age.
+    // The gap that evicting each snapshot would leave, relative to its age.
     const losses = this.#states.map(
       ({ seq }, i) => (all[i + 1]!.seq - (all[i - 1]?.seq ?? 0)) / (state.seq - seq),
     )

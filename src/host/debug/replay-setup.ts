@@ -1,3 +1,4 @@
+/** Builds the replayer's setup from a recorded run. */
 import { Refusal } from '../../contract/refusal.ts'
 import { experimentProblem } from '../../core/experiment/validation/experiment-problem.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -9,8 +10,8 @@ import type { RunRecord } from '../recording/recorded-run.ts'
 import { signaturesOf } from '../run/driver-of.ts'
 
 /**
- * The experiment of a recorded run that is to be carried out again. To look at a run it need not be possible; here one that
- * an earlier lab took, or somebody invented, could fail anywhere or never end.
+ * Validates a recorded run's experiment before it is run again. Viewing a run needs no valid experiment, but running
+ * one that an older release accepted, or that was forged, could crash or never end.
  */
 export function repeatable({ experiment }: Pick<RunRecord, 'experiment'>): Experiment {
   const problem = experimentProblem(experiment, cardOf(experiment))
@@ -19,8 +20,8 @@ export function repeatable({ experiment }: Pick<RunRecord, 'experiment'>): Exper
 }
 
 /**
- * What is needed to step a recorded run again, up to that time and after it. One that was branched off a live run goes on
- * in virtual time, with the signatures of its live nodes.
+ * The replay setups for the live and the simulated part of a run. A branch of a live run continues in virtual time,
+ * but with the signatures of its live nodes.
  */
 export function replaySetups(record: Pick<RunRecord, 'experiment' | 'parent'>): {
   readonly before: ReplaySetup
@@ -37,7 +38,7 @@ export function replaySetups(record: Pick<RunRecord, 'experiment' | 'parent'>): 
   return { before, untilUs: liveUs, after: { ...before, driver: 'simulated' } }
 }
 
-/** What is needed to step a recorded run of the experiment again. */
+/** The replay setup for a run of the experiment. */
 export function replaySetup(experiment: Experiment): ReplaySetup {
   const { driver } = experiment
   return { ...runSetup(experiment), driver, authenticator: signaturesOf(experiment) }

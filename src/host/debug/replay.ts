@@ -1,3 +1,4 @@
+/** Verifies that a recorded run is reproducible (`faultline replay`). */
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { Language } from '../../core/model/sentence.ts'
@@ -11,7 +12,7 @@ import type { RunFile } from '../recording/run-file.ts'
 import { repeatable } from './replay-setup.ts'
 import { steppedTo, type SteppingOptions } from './replayed-run.ts'
 
-/** What a program is told of the first difference between two traces, or between a trace and its nodes' steps. */
+/** The JSON form of the first difference between two traces, or between a trace and its replay. */
 export interface ShownDifference extends Omit<Difference, 'seq' | 'timeUs' | 'sentence'> {
   /** Its `seq`. */
   readonly event: number
@@ -23,12 +24,12 @@ export interface Replay {
   readonly equal: boolean
   /** Of the recorded run. */
   readonly fingerprint: string
-  /** How often it was carried out. */
+  /** The number of repetitions. */
   readonly times: number
   readonly firstDifference: ShownDifference | null
 }
 
-/** Carries a recorded run out again, so often, up to the first difference. */
+/** Repeats a recorded run the given number of times, stopping at the first difference. */
 export async function replay(
   file: RunFile,
   times: number,
@@ -57,15 +58,14 @@ export function shownDifference(difference: Difference, language: Language): Sho
 type Again = Omit<SteppingOptions, 'states'>
 
 /**
- * Gives the first event that comes out otherwise when a run is carried out once more. A simulated run is simulated from
- * its experiment; one that is or began live cannot happen again, but its nodes are stepped again from what was recorded of
- * their inputs.
+ * Returns the first event that differs in one repetition. A simulated run is rerun from its experiment. A run that
+ * was live, even in part, is replayed from its nodes' recorded inputs.
  */
 async function carriedOutAgain(file: RunFile, options: Again): Promise<Difference | null> {
   if (!isRepeatable(file.record)) return (await steppedTo(file, Infinity, options)).difference
   const { length } = file.trace
   const comparison = new TraceComparison(file.trace, 'again')
-  // What the lab was in the middle of when it ended is compared as far as it came.
+  // An interrupted run is compared as far as it was recorded.
   const untilSeq = file.record.fingerprint === interrupted ? length : Infinity
   let seen = 0
   const simulation = new Simulation(
@@ -83,5 +83,5 @@ async function carriedOutAgain(file: RunFile, options: Again): Promise<Differenc
   return comparison.end()
 }
 
-/** Between two looks at whether to go on. */
+/** Simulation steps between two checks for cancellation. */
 const stepsInARow = 5_000

@@ -1,3 +1,4 @@
+/** Replays a recorded run to a given time, starting from the nearest snapshot. */
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { Replayer, type KeptState } from '../../core/debug/replay/replayer.ts'
@@ -7,25 +8,25 @@ import { replaySetups } from './replay-setup.ts'
 import type { RunHead, RunRecord } from '../recording/recorded-run.ts'
 import type { RunFile } from '../recording/run-file.ts'
 
-/** What is written of a run, whether it has its end or not. */
+/** The recorded part of a run, finished or not. */
 export interface WrittenRun extends Pick<RunFile, 'trace' | 'after' | 'events' | 'window'> {
   readonly record: RunHead & Partial<Pick<RunRecord, 'parent' | 'durationUs'>>
 }
 
-/** States from which stepping can go on. */
+/** A store of snapshots from which the replay can resume. */
 export interface States {
   before(timeUs: number): KeptState | null
   put(state: KeptState): void
-  /** Of those that are written somewhere. */
+  /** Persists new snapshots, if the store is persistent. */
   flush?(): void
 }
 
 export interface SteppingOptions {
-  /** From where a kept state spares the way, and where new ones go; absent: it is stepped from its beginning. */
+  /** Snapshots to resume from and add to. Without them the replay starts at the first event. */
   readonly states?: States
-  /** Where an earlier moment of the same run ended: a later one that is near begins there. */
+  /** The replayer of an earlier moment of the same run, which is resumed if it is close. */
   readonly from?: Replayer | null
-  /** Is shown each event from that time on, as soon as the stepper has seen it. */
+  /** Receives each event from that time on, right after the replayer. */
   readonly beside?: {
     readonly fromUs: number
     readonly see: (event: TraceEvent, stepper: Replayer) => void
@@ -37,14 +38,14 @@ export interface SteppingOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** A kept state costs about 30 ms to make and 50 to read, so many events about a tenth of a second to step. */
+/** A snapshot takes about 30 ms to write and 50 ms to read; replaying this many events takes about 100 ms. */
 const keptEvery = 25_000
-/** Between two looks at whether to go on. */
+/** Events between two checks for cancellation. */
 const breathEvery = 4_096
-/** Further ahead a kept state is nearer. */
+/** Beyond this distance a snapshot is closer. */
 const nearUs = 2_000_000
 
-/** Steps a recorded run again up to and with that moment, or to its first difference. Others are served meanwhile. */
+/** Replays a run up to and including that time, or to its first difference. Yields to the event loop regularly. */
 export async function steppedTo(
   file: WrittenRun,
   untilUs: number,
@@ -64,7 +65,7 @@ export async function steppedTo(
   try {
     for (const event of file.after(stepper.seq)) {
       if (event.timeUs > untilUs || (stepper.difference !== null && !toleratesDivergence)) break
-      // From here on it went on in virtual time.
+      // The run continued in the simulator from here.
       if (event.timeUs >= liveUs && stepper.timeUs < liveUs) stepper = new Replayer(after, stepper.kept)
       stepper.see(event)
       if (beside !== undefined && event.timeUs >= beside.fromUs) beside.see(event, stepper)

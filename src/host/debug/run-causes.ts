@@ -1,3 +1,4 @@
+/** The causes and consequences of an event of a recorded run. */
 import { Refusal } from '../../contract/refusal.ts'
 import type { RunCauses } from '../../contract/run.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
@@ -13,11 +14,11 @@ import type { RunFile } from '../recording/run-file.ts'
 import { checkMoment, inspectedTo } from './run-moment.ts'
 import type { SteppingOptions, WrittenRun } from './replayed-run.ts'
 
-/** So many events before the one that is asked for are looked at, and as many after it: some tenths of a second of work. */
+/** The number of events analysed on each side of the given one, a few tenths of a second of work. */
 const reach = 25_000
 const shownMax = 200
 
-/** What an event of a recorded run followed from, and what followed from it, stepped again around it. */
+/** Replays the events around `seq` and returns its causes and consequences. */
 export async function runCauses(
   file: WrittenRun,
   seq: number,
@@ -42,7 +43,10 @@ export async function runCauses(
   return { event, causes, consequences, types, ...divergenceOf(stepper) }
 }
 
-/** The last decision of a node, or of any (null), up to a moment: a change of role, a commit, whatever people are told. */
+/**
+ * The last decision (a role change, a commit or another described note) up to a time, of one node or, for null, of
+ * any.
+ */
 export function lastDecision(file: RunFile, atUs: number, node: NodeId | null): number {
   checkMoment(file, atUs)
   const { events } = file.window({
@@ -59,7 +63,7 @@ export function lastDecision(file: RunFile, atUs: number, node: NodeId | null): 
   throw new Refusal(phrase`${node ?? phrase`No node`} has decided nothing up to ${atUs / 1_000_000} s.`)
 }
 
-/** The same for people: a line an event, with its number. */
+/** The result as text, one numbered event per line. */
 export function causeLines(
   { event, causes, consequences, types, divergence }: RunCauses,
   experiment: ProtocolChoice,

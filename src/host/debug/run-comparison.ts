@@ -1,3 +1,4 @@
+/** Compares the traces and metrics of two runs. */
 import type { RunParting } from '../../contract/run.ts'
 import type { Language } from '../../core/model/sentence.ts'
 import type { Measures } from '../../core/measure/measures.ts'
@@ -10,7 +11,7 @@ import { withDeadline } from '../recording/remeasure.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import type { SteppingOptions } from './replayed-run.ts'
 
-/** What of a run's measures can stand beside another run's. */
+/** The metrics that are comparable between runs. */
 export type ComparedMeasures = Pick<
   Measures,
   | 'operations'
@@ -36,7 +37,7 @@ export interface RunComparison {
   readonly runs: readonly [ComparedRun, ComparedRun]
 }
 
-/** Between two looks at whether to go on. */
+/** Events between two checks for cancellation. */
 const breathEvery = 20_000
 
 type Options = Pick<SteppingOptions, 'onProgress' | 'signal'>
@@ -58,7 +59,7 @@ export async function compareRuns(
   }
 }
 
-/** Where two runs part, as each has it; null: they are the same. */
+/** The first differing event of each run; null if the traces are equal. */
 export async function partingOf(first: RunFile, second: RunFile): Promise<RunParting | null> {
   const difference = await firstDifference(first, second)
   if (difference === null) return null

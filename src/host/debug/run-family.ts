@@ -1,3 +1,4 @@
+/** The tree of branches that a run belongs to. */
 import type { RunBranch, RunFamily } from '../../contract/run.ts'
 import { branchDifference, branchOf } from '../../core/debug/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -6,7 +7,10 @@ import { openRunFile } from '../recording/run-file.ts'
 import { branchesOf, type BranchNote } from './branch-notes.ts'
 import { repeatable } from './replay-setup.ts'
 
-/** The tree that a run belongs to: the highest run above it remembers all below. `pathOf`: null where a run is not kept. */
+/**
+ * Reads the tree from the run's oldest available ancestor, which records all its descendants. `pathOf` returns null
+ * for a missing run.
+ */
 export function runFamily(id: string, pathOf: (run: string) => string | null): RunFamily {
   const top = topOf(id, pathOf)
   const file = openRunFile(pathOf(top)!, 'trusting')
@@ -24,7 +28,7 @@ export function runFamily(id: string, pathOf: (run: string) => string | null): R
 function topOf(id: string, pathOf: (run: string) => string | null): string {
   const seen = new Set<string>()
   let top = id
-  // Whoever wrote a file may have made it its own ancestor.
+  // An untrusted file may be its own ancestor.
   while (!seen.has(top)) {
     seen.add(top)
     const file = openRunFile(pathOf(top)!, 'trusting')
@@ -36,7 +40,7 @@ function topOf(id: string, pathOf: (run: string) => string | null): string {
   return id
 }
 
-/** What each branch changed follows from the experiment above it; a note without a run above it hangs nowhere. */
+/** Derives each branch's differences from its parent's experiment. Entries without a parent are dropped. */
 function grown(
   top: string,
   experiment: Experiment,

@@ -1,3 +1,4 @@
+/** The state of a recorded run at a given time. */
 import { Refusal } from '../../contract/refusal.ts'
 import { type Language, phrase } from '../../core/model/sentence.ts'
 import { divergenceNotice } from '../../core/debug/replay/divergence.ts'
@@ -9,13 +10,13 @@ import { divergenceRefusal, otherVersion } from './run-version.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { steppedTo, type SteppingOptions, type WrittenRun } from './replayed-run.ts'
 
-/** Where a run lies, and where this lab keeps its key. */
+/** The path of a run file, and the folder with the secret of the state cache. */
 export interface RunPlace {
   readonly path: string
   readonly labFolder: string
 }
 
-/** Every node's memory, log and tables at one moment of a recorded run, with what was under way. */
+/** Every node's state, log and tables at one moment, and the messages in flight. */
 export async function runMoment(
   file: RunFile,
   atUs: number,
@@ -26,7 +27,7 @@ export async function runMoment(
   return shownMoment(await steppedRun(file, atUs, { ...options, states }), atUs)
 }
 
-/** The run stepped up to a moment. Refuses a moment outside the run. */
+/** Replays the run up to a moment. Refuses a moment outside the run. */
 export async function steppedRun(
   file: WrittenRun,
   atUs: number,
@@ -51,14 +52,14 @@ export function inspectedTo(file: WrittenRun, atUs: number, options: SteppingOpt
   return steppedTo(file, atUs, { ...options, toleratesDivergence: true })
 }
 
-/** Steps a recorded run again up to and with that moment; refuses one that comes out otherwise. */
+/** Replays a run up to and including that moment. Refuses a run that is not reproduced exactly. */
 export async function provenTo(file: WrittenRun, atUs: number, options: SteppingOptions): Promise<Replayer> {
   const stepper = await steppedTo(file, atUs, options)
   if (stepper.difference === null) return stepper
   throw divergenceRefusal(file.record, stepper.difference)
 }
 
-/** The same for people: a few lines a node, with the end of its log. */
+/** The result as text: a few lines per node, with the tail of its log. */
 export function momentLines(
   { atUs, nodes, timers, underWay, divergence }: ShownMoment,
   language: Language,

@@ -1,3 +1,4 @@
+/** Queries on the recorded part of a run in progress. */
 import type {
   EventWindow,
   MessageQuestion,
@@ -11,7 +12,7 @@ import { DebugService } from './debug-service.ts'
 import { RecentStates } from './recent-states.ts'
 import type { WrittenRun } from './replayed-run.ts'
 
-/** What can be asked of the past of a run that goes on. Null: it has ended meanwhile, and the library knows. */
+/** The queries. They return null once the run has ended, when the library answers them instead. */
 export type RunSoFar = {
   readonly moment: (timeUs: number) => Promise<RunMoment | null>
   readonly copies: (timesUs: readonly number[]) => Promise<readonly number[] | null>
@@ -26,14 +27,14 @@ interface Writer {
   written(): WrittenRun
 }
 
-/** Answers on the thread that writes the file: a reader on another one would lock the writer out. */
+/** Runs on the writer's thread, because a reader on another thread would lock the writer out. */
 export function runSoFar(writer: Writer): RunSoFar {
   const service = new DebugService(() => ({ written: () => writer.written(), states: new RecentStates() }))
   async function unlessKept<T>(ask: () => T | Promise<T>): Promise<T | null> {
     try {
       return await ask()
     } catch (error) {
-      // The file was closed, before the answer or in the middle of it.
+      // The file was closed before or during the query.
       if (writer.isKept) return null
       throw error
     }

@@ -1,3 +1,4 @@
+/** Handles runs that were recorded by another build. */
 import { appVersion, buildId } from '#platform/shipped.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'

@@ -1,3 +1,4 @@
+/** Shrinks a recorded run and records the result as a new run. */
 import { Refusal } from '../../contract/refusal.ts'
 import { allFaults } from '../../core/experiment/all-faults.ts'
 import { shrink, sizeOf, type RunSize } from '../../core/debug/shrink/shrink.ts'
@@ -22,7 +23,10 @@ interface ShrinkOptions {
   readonly onProgress?: (runs: number, smallest: RunSize) => void
 }
 
-/** Which promise a run broke: what clients could notice, else the last rule of the system; and the first rule before it, if there is one. */
+/**
+ * The check to preserve: a violation visible to clients, or else the last violated invariant. Also returns the first
+ * invariant violated before it, if any.
+ */
 export function breakOf({ experiment, verdicts }: Pick<RunRecord, 'experiment' | 'verdicts'>): {
   readonly check: string
   readonly rule: string | null
@@ -40,7 +44,10 @@ export function breakOf({ experiment, verdicts }: Pick<RunRecord, 'experiment' |
   return { check, rule: behind?.verdict.check ?? null }
 }
 
-/** The smallest run in which the same promise breaks. Refuses a run that kept all, and one whose break is of real threads alone. */
+/**
+ * The smallest run found that violates the same check. Refuses a run without a violation, and one whose violation
+ * does not recur in the simulator.
+ */
 export async function shrinkRun(
   { id, experiment, verdicts, measures }: Pick<RunRecord, 'id' | 'experiment' | 'verdicts' | 'measures'>,
   { output, signal, onProgress }: ShrinkOptions = {},

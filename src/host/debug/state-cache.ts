@@ -1,3 +1,4 @@
+/** A cache of replay snapshots inside the run file. */
 import { inside } from '#platform/files.ts'
 import { signedCacheAt } from '#platform/signed-cache.ts'
 import { Refusal } from '../../contract/refusal.ts'
@@ -6,13 +7,13 @@ import { appVersion, buildId } from '#platform/shipped.ts'
 import type { SignedCache } from '../../platform/signed-cache.ts'
 import { keepBeside, type RunFile } from '../recording/run-file.ts'
 
-/** Another word when a state holds other things: labs of one version may differ. */
+/** Increment when the snapshot format changes, because builds with the same version can differ. */
 const kind = 'state 4'
 
 /**
- * States of a run's nodes, kept in its own file while it is stepped for the first time, so that any moment opens from the
- * nearest one. They are sealed with a key of this lab: what another one wrote, or another version, is not looked at, and
- * they are worked out again. So they are where the file cannot be written.
+ * Snapshots are written during the first replay, so that any moment opens from the nearest one. They are signed with
+ * this installation's secret. Those of another installation or version are ignored and computed again, as are all
+ * snapshots of a read-only file.
  */
 export class StateCache {
   readonly #file: RunFile
@@ -21,7 +22,7 @@ export class StateCache {
   readonly #cache: SignedCache | null
   #waiting: { readonly seq: number; readonly atUs: number; readonly bytes: Uint8Array }[] = []
 
-  /** `labFolder`: where this lab keeps its key. */
+  /** `labFolder` holds the secret. */
   constructor(file: RunFile, path: string, labFolder: string) {
     const { id, fingerprint } = file.record
     this.#file = file
@@ -30,14 +31,14 @@ export class StateCache {
     this.#cache = signedCacheAt(inside(labFolder, 'kept-states.key'))
   }
 
-  /** The last state that is no later than that moment. */
+  /** The latest snapshot at or before that time. */
   before(timeUs: number): KeptState | null {
     const kept = this.#file.kept(kind, timeUs)
     if (this.#cache === null || kept === null) return null
     return this.#cache.unseal(this.#nameOf(kept.seq), kept.bytes) as KeptState | null
   }
 
-  /** Packs a state; `flush` writes it. */
+  /** Serializes a snapshot; `flush` writes it. */
   put(state: KeptState): void {
     if (this.#cache === null) return
     const { seq, timeUs } = state
@@ -50,12 +51,12 @@ export class StateCache {
     try {
       if (waiting.length > 0) keepBeside(this.#path, kind, waiting)
     } catch (error) {
-      // It lies in a folder of somebody else's, or the disk is full.
+      // The file is not writable, or the disk is full.
       if (!(error instanceof Refusal)) throw error
     }
   }
 
-  /** What a state belongs to: a place in this run, as this version of the lab steps it. */
+  /** The cache key: the run, the position in it, and the version that replayed it. */
   #nameOf(seq: number): string {
     return `${this.#run} ${seq}\n`
   }

@@ -1,3 +1,4 @@
+/** Runs the search for the point of no return on a recorded run. */
 import { Refusal } from '../../contract/refusal.ts'
 import type { ReportFormat } from '../../contract/run.ts'
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
@@ -17,7 +18,7 @@ export interface TurningOptions {
   readonly onProgress?: ((part: number) => void) | undefined
 }
 
-/** When it was decided that a run would break its promise. Refuses a run that kept all, and one of real threads. */
+/** Finds when the run's violation became inevitable. Refuses live runs and runs without a violation. */
 export async function turningPointsOf(
   run: RunRecord,
   { signal, onProgress }: TurningOptions = {},
@@ -36,17 +37,17 @@ export async function turningPointsOf(
   return found
 }
 
-/** Nobody waits longer for a report. */
+/** The time limit of the search for a report. */
 const secondsMax = 15
 const telling: readonly ReportFormat[] = ['html', 'md', 'json']
 
-/** Whether a report in that form says when it was decided: of a simulated run that broke a promise. */
+/** Whether a report in that format includes the point of no return, which requires a simulated run with a violation. */
 export function tellsDecision({ experiment, verdicts }: RunRecord, format: ReportFormat): boolean {
   const isBroken = brokenPromises(cardOf(experiment), verdicts).length > 0
   return isBroken && driverAbilities[experiment.driver].isDeterministic && telling.includes(format)
 }
 
-/** What it says of that. Who stops it wants no report. */
+/** The point of no return for a report. Cancelling the search cancels the report. */
 export async function toldTurningPoints(
   record: RunRecord,
   { signal, onProgress }: TurningOptions = {},

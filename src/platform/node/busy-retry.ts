@@ -1,3 +1,5 @@
+/** Retries for file operations that fail transiently on Windows. */
+
 const delaysMs = [10, 20, 40, 80, 160, 320]
 
 /**

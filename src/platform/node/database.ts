@@ -1,20 +1,21 @@
+/** The `Database` interface on better-sqlite3. */
 import Sqlite from 'better-sqlite3'
 import type { Database, DatabaseOptions } from '../database.ts'
 import { openSqlite } from './sqlite.ts'
 
-/** Opens a SQLite file, or makes it. */
+/** Opens or creates an SQLite file. */
 export function openDatabase(path: string, { mode = 'make', pagesMax }: DatabaseOptions = {}): Database {
   const sqlite = openSqlite(path, { readonly: mode === 'read', fileMustExist: mode !== 'make' })
   if (pagesMax !== undefined) sqlite.pragma(`max_page_count = ${pagesMax}`)
   return databaseOf(sqlite)
 }
 
-/** A database that is gone when it is closed. */
+/** An in-memory database. */
 export function memoryDatabase(): Database {
   return databaseOf(new Sqlite(':memory:'))
 }
 
-/** What SQLite itself found wrong; null: it was something else. */
+/** The message of an SQLite error; null for any other error. */
 export function foundBySqlite(error: unknown): string | null {
   return error instanceof Sqlite.SqliteError ? error.message : null
 }

@@ -1,4 +1,4 @@
-/** Files and folders of this machine. What the disk has against something is thrown as the system says it. */
+/** File system access on Node. System errors are thrown unchanged. */
 import {
   accessSync,
   closeSync,
@@ -26,17 +26,17 @@ import type { FileWriter } from '../file.ts'
 import { retryWhileBusy } from './busy-retry.ts'
 import { isRunning } from './process-state.ts'
 
-/** The path of something in a folder. */
+/** Joins path segments. */
 export const inside: (folder: string, ...names: string[]) => string = join
 
 export const folderOf: (path: string) => string = dirname
 
-/** The last part of a path; of a folder given as `.` its true name. */
+/** The base name of a path; for `.`, the folder's actual name. */
 export function nameOf(path: string): string {
   return basename(resolve(path))
 }
 
-/** What a file is called until all of it is there. Whoever opens the folder next removes what is left of such files. */
+/** The temporary name of a file while it is written. Leftovers are removed when the folder is next opened. */
 export function unfinished(path: string): string {
   return `${path}.${process.pid}.writing`
 }
@@ -71,7 +71,7 @@ export function sizeOf(path: string): number {
   return statSync(path).size
 }
 
-/** When it was last written, in milliseconds since 1970; 0: it is not there. */
+/** The modification time in milliseconds since 1970, or 0 if the file does not exist. */
 export function writtenAtMs(path: string): number {
   return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
 }
@@ -80,12 +80,12 @@ export function namesIn(folder: string): string[] {
   return readdirSync(folder)
 }
 
-/** Takes the place of what is there. */
+/** Renames a file, replacing the target. */
 export function move(from: string, to: string): void {
   retryWhileBusy(() => renameSync(from, to))
 }
 
-/** Afterwards there is no such file or folder. */
+/** Removes a file or folder if it exists. */
 export function remove(path: string): void {
   // Not rmSync: on Windows, Node 23.0 to 24.13.0 aborts or deletes nothing if the path is not ASCII (nodejs/node#56049).
   try {
@@ -98,9 +98,9 @@ export function remove(path: string): void {
   }
 }
 
-/** Makes the folder and those above it, as far as they are not there. */
+/** Creates a folder and its missing parents. */
 export function makeFolder(path: string): void {
-  // Node's own way to make those above never comes back where a folder exists in which none can be made (/proc).
+  // Node's recursive mkdir never returns below an existing folder that allows no subfolders (/proc).
   if (isFolder(path)) return
   const above = dirname(path)
   if (above !== path && !existsSync(above)) makeFolder(above)
@@ -115,7 +115,7 @@ export function readBytes(path: string): Uint8Array {
   return readFileSync(path)
 }
 
-/** The bytes of a file, piece by piece, on the caller's thread. */
+/** Reads a file synchronously, in chunks. */
 export function* piecesOf(path: string, bytesPerPiece: number): Generator<Uint8Array, undefined> {
   const file = openSync(path, 'r')
   try {
@@ -130,12 +130,12 @@ export function* piecesOf(path: string, bytesPerPiece: number): Generator<Uint8A
   }
 }
 
-/** The same for long ones, while others have their turn. */
+/** Reads a file asynchronously, in chunks. */
 export function streamOf(path: string): AsyncIterable<Uint8Array> {
   return createReadStream(path, { highWaterMark: 1 << 18 }) as AsyncIterable<Uint8Array>
 }
 
-/** Replaces the file as a whole: whoever reads it finds the old content or the new one, never a part. */
+/** Replaces a file atomically: a reader sees the old content or the new, never a part. */
 export function writeWhole(path: string, content: string | Uint8Array | Iterable<string>): void {
   const temporary = prepareReplacement(path)
   try {
@@ -154,7 +154,7 @@ export function writeWhole(path: string, content: string | Uint8Array | Iterable
   }
 }
 
-/** A new file, for what comes in pieces. */
+/** Creates a file to be written in chunks. */
 export async function writerOf(path: string): Promise<FileWriter> {
   const file = await open(path, 'w')
   return {
@@ -170,7 +170,7 @@ export async function copy(from: string, to: string): Promise<void> {
   if ((mode & 0o200) === 0) await chmod(to, mode | 0o200)
 }
 
-/** Runs the module in that file and gives its default export. */
+/** Imports the module at `path` and returns its default export. */
 export async function exportOf(path: string): Promise<unknown> {
   const module = (await import(pathToFileURL(resolve(path)).href)) as { default?: unknown }
   return module.default

@@ -1,3 +1,4 @@
+/** The data folder and temporary folders, with their locks. */
 import { mkdtempSync, readdirSync, statSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,7 +9,7 @@ import type { TemporaryFolder } from '../file.ts'
 import { makeFolder, remove } from './files.ts'
 import { heldFile } from './held-file.ts'
 
-/** The place that the system has for what a user makes; FAULTLINE_DATA names another one. */
+/** The system's per-user data folder for Faultline, unless FAULTLINE_DATA names another. */
 export function usualDataFolder(): string {
   const { FAULTLINE_DATA, APPDATA, XDG_DATA_HOME } = process.env
   if (FAULTLINE_DATA !== undefined && FAULTLINE_DATA !== '') return FAULTLINE_DATA
@@ -20,13 +21,13 @@ export function usualDataFolder(): string {
 }
 
 /**
- * Makes the folder and those in it, and holds it for one lab alone; gives how to let go of it. The system keeps the lock
- * for as long as this process lives, so that a dead one leaves none behind.
+ * Creates the folder and its subfolders, locks it for this process, and returns the unlock function. The operating
+ * system releases the lock when the process dies.
  */
 export function holdFolder(path: string, inner: readonly string[]): () => void {
   return onDisk(path, () => {
     for (const made of [path, ...inner]) makeFolder(made)
-    // Whether a file can be made is seen by making one.
+    // Test for write access by creating an entry.
     remove(mkdtempSync(join(path, 'probe-')))
     const release = heldFile(join(path, 'lock'))
     if (release !== null) return release
@@ -37,10 +38,10 @@ export function holdFolder(path: string, inner: readonly string[]): () => void {
 }
 
 const prefix = 'faultline-held-'
-/** So long after its last change a folder without a lock cannot be one that is just being made. */
+/** An unlocked folder that is older than this cannot be one that another process is still creating. */
 const makingMsMax = 60_000
 
-/** A folder for this process, gone with it at the latest. What a killed process left is removed by the next one. */
+/** A temporary folder that is removed when the process exits. The next process removes those of killed ones. */
 export function temporaryFolder(above = tmpdir()): TemporaryFolder {
   removeLeft(above)
   const path = mkdtempSync(join(above, prefix))
@@ -69,7 +70,7 @@ function removeLeft(above: string): void {
       release()
       remove(folder)
     } catch {
-      // It belongs to another user, or somebody else has just removed it.
+      // It belongs to another user, or another process has just removed it.
     }
   }
 }

@@ -1,3 +1,4 @@
+/** Detects that a run is about to exhaust the V8 heap. */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 

@@ -1,12 +1,13 @@
+/** Exclusive file locks, implemented with SQLite's locking. */
 import type { Database } from 'better-sqlite3'
 import { openSqlite } from './sqlite.ts'
 
-/** Kept here, because whoever has forgotten how to let go of a file still holds it: a lock must not go with the garbage. */
+/** Strong references, so that garbage collection cannot release a lock whose owner dropped the unlock function. */
 const held = new Set<Database>()
 
 /**
- * Holds a file for this process alone and gives how to let go of it; null: another one holds it. The system keeps the
- * lock for as long as the process lives, so that a dead one holds nothing.
+ * Locks a file for this process and returns the unlock function, or null if the file is already locked. The operating
+ * system releases the lock when the process dies.
  */
 export function heldFile(path: string): (() => void) | null {
   const database = openSqlite(path, { timeout: 0 })

@@ -1,6 +1,7 @@
+/** A description of the machine, recorded with live runs. */
 import { cpus, release, type } from 'node:os'
 
-/** What runs on real threads depend on: the system, its processors, Node and the timer resolution. */
+/** Describes what affects a live run: the operating system, processors, Node version and timer resolution. */
 export function machineText(): string {
   const all = cpus()
   const model = all[0]?.model.trim() ?? ''

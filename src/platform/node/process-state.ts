@@ -1,3 +1,5 @@
+/** Tests whether another process is alive. */
+
 /** Whether a process with that id exists on this machine, whoever owns it. */
 export function isRunning(processId: number): boolean {
   try {

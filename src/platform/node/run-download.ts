@@ -1,8 +1,9 @@
+/** HTTP downloads of run files and reports. */
 import { open } from 'node:fs/promises'
 import type { Readable } from 'node:stream'
 import type { NamedFile } from '../file.ts'
 
-/** What a shell answers a browser that wants to keep a run file or a report: it is read while it is sent, however large it is. */
+/** The headers and body for a download. The file is streamed, so its size does not matter. */
 export async function runDownload({ path, name }: NamedFile): Promise<{
   readonly headers: { readonly [name: string]: string }
   readonly body: Readable

@@ -1,3 +1,4 @@
+/** The installation's folders, version and build id. */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -11,14 +12,14 @@ declare const __BUILD_ID__: string | undefined
 declare const __VERSION__: string | undefined
 declare const __WEB_URL__: string | null | undefined
 
-/** The folder of package.json: above the sources as they stand, and above the bundles in out/main too. */
+/** The folder of package.json, above both the sources and the bundles in out/main. */
 export const rootFolder = rootAbove(dirname(fileURLToPath(import.meta.url)))
 const besideSources = join(rootFolder, 'resources')
-/** Where a packaged Electron app keeps what is not code; a plain Node has no such place. */
+/** The resources folder of a packaged Electron app. Plain Node has none. */
 const packaged = join((process as { resourcesPath?: string }).resourcesPath ?? besideSources, 'resources')
-/** What the lab opens at run time: presets and labs. */
+/** The presets and labs. */
 export const resourcesFolder = existsSync(packaged) ? packaged : besideSources
-/** The built screens. */
+/** The built renderer. */
 export const rendererFolder = join(rootFolder, 'out', 'renderer')
 
 const manifest = JSON.parse(readFileSync(join(rootFolder, 'package.json'), 'utf8')) as {
@@ -44,7 +45,7 @@ export function buildId(): string {
   return (coreHash ??= sourceHash(join(rootFolder, 'src', 'core')))
 }
 
-/** Of the lab in a page, and of the app where this is not it. */
+/** The URL of the web edition, and that of the desktop app, which only the web edition needs. */
 export const addresses = {
   get page(): string {
     return (typeof __WEB_URL__ === 'undefined' ? configuredWebUrl() : __WEB_URL__) ?? appLinkPrefix

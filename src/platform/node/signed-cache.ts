@@ -1,3 +1,4 @@
+/** `SignedCache` with V8 serialization and a per-user secret. */
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -9,12 +10,12 @@ import { makeFolder } from './files.ts'
 
 const sealBytes = 32
 
-/** With the secret in that file. Null: it can neither be read nor be made. */
+/** Uses the secret in that file. Null if the file can be neither read nor created. */
 export function signedCacheAt(path: string): SignedCache | null {
   const secret = secretIn(path)
   if (secret === null) return null
   // The window and the command line share the secret, but their V8 versions use different serialization formats.
-  /** What only those can write who know the secret (HMAC with SHA-256, RFC 2104). */
+  /** An HMAC-SHA-256 tag (RFC 2104), which cannot be forged without the secret. */
   const sealOf = (of: string, packed: Uint8Array): Uint8Array =>
     createHmac('sha256', secret).update(`${process.versions.v8}\n${of}`).update(packed).digest()
   return {
@@ -24,7 +25,7 @@ export function signedCacheAt(path: string): SignedCache | null {
     },
     unseal(of, bytes) {
       const [seal, packed] = [bytes.subarray(0, sealBytes), bytes.subarray(sealBytes)]
-      // Forged bytes could fill the memory or do anything: they are not even unpacked.
+      // Verify before decompressing: forged bytes could exhaust memory or attack the deserializer.
       const isOurs = seal.length === sealBytes && timingSafeEqual(seal, sealOf(of, packed))
       if (!isOurs) return null
       try {
@@ -37,13 +38,13 @@ export function signedCacheAt(path: string): SignedCache | null {
   }
 }
 
-/** 32 random bytes in a file that only this user can read, made when first asked for. */
+/** 32 random bytes in a file that only this user can read, created on first use. */
 function secretIn(path: string): Uint8Array | null {
   try {
     makeFolder(dirname(path))
     writeFileSync(path, randomBytes(32), { flag: 'wx', mode: 0o600 })
   } catch {
-    // It is there already, or cannot be.
+    // The file already exists, or cannot be created.
   }
   try {
     return readFileSync(path)

@@ -1,3 +1,4 @@
+/** A hash of a source tree, used as the build id. */
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

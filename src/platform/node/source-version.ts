@@ -1,3 +1,4 @@
+/** Reads the version and git commit of a source checkout. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 

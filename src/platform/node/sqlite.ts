@@ -1,3 +1,4 @@
+/** Opens better-sqlite3 connections. */
 import { statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import Database from 'better-sqlite3'
@@ -5,13 +6,13 @@ import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
 
 /**
- * Opens a database. Node below 22 would end without a word in the native module, so that it is asked first.
- * Source: the module needs Node-API 10.
+ * Opens a database. Checks the Node version first: the native module needs Node-API 10 and crashes silently on Node
+ * below 22.
  */
 export function openSqlite(path: string, options: Database.Options = {}): Database.Database {
   if (Number(process.versions.napi) < 10)
     throw new Refusal(phrase`Faultline needs Node 22.14 or newer, found ${process.version}.`)
-  // The module's own complaint about a missing folder has no code to tell it by.
+  // better-sqlite3 reports a missing folder without an error code.
   statSync(dirname(path))
   return new Database(path, options)
 }

@@ -1,3 +1,4 @@
+/** Serves static files from a folder. */
 import { readFile } from 'node:fs/promises'
 import { extname, join, normalize, sep } from 'node:path'
 
@@ -19,7 +20,7 @@ const mediaTypes: { readonly [ending: string]: string } = {
   '.wasm': 'application/wasm',
 }
 
-/** The file of that address inside the folder, or null: nothing outside of the folder can be named. */
+/** The file for a URL path, or null. Paths outside the folder are never served. */
 export async function staticFile(folder: string, address: string): Promise<StaticFile | null> {
   const path = pathInside(folder, address)
   if (path === null) return null

@@ -1,3 +1,4 @@
+/** Threads and message ports on `node:worker_threads`. */
 import { availableParallelism } from 'node:os'
 import {
   MessageChannel,
@@ -12,13 +13,13 @@ import { OutOfMemory, type Thread, type ThreadOptions } from '../thread.ts'
 import type { Port } from '../worker-call.ts'
 import { workerEntry } from './worker-entry.ts'
 
-/** How many threads can work at the same time. */
+/** The number of threads that can run in parallel. */
 export const coreCount = availableParallelism()
 
-/** Room for what soon dies, in MiB: V8 would take up to 192 in each thread. */
+/** The size of the young generation, in MiB. V8's default is up to 192 per thread. */
 const youngMbMax = 48
 
-/** Starts the thread whose entry `<name>.worker.ts` lies beside the caller, `from`. */
+/** Starts the worker `<name>.worker.ts` in the folder of the calling module, whose URL is `from`. */
 export function startThread(name: string, from: string, options: ThreadOptions = {}): Thread {
   const { data, ports = [], memoryMb } = options
   const worker = new Worker(workerEntry(name, from), {
@@ -27,7 +28,7 @@ export function startThread(name: string, from: string, options: ThreadOptions =
     execArgv: [],
     resourceLimits: {
       maxYoungGenerationSizeMb: youngMbMax,
-      // Recursion ends in a refusal long before, but the engine's own (JSON, sorting) gets room as in the main thread.
+      // Our own recursion is bounded, but the engine's (JSON, sorting) needs as much stack as on the main thread.
       ...(memoryMb === undefined ? {} : { maxOldGenerationSizeMb: memoryMb, stackSizeMb: 4 }),
     },
   })
@@ -44,28 +45,28 @@ export function startThread(name: string, from: string, options: ThreadOptions =
   }
 }
 
-/** What a thread has: the way to whoever started it, and what it was given. */
+/** Inside a worker: the port to its parent, and its initial data. */
 export function thisThread(): { readonly port: Port; readonly data: unknown } {
   return { port: required(parentPort, 'This module must run in a worker thread.'), data: workerData }
 }
 
-/** Two ports; what goes in at one comes out at the other. */
+/** A pair of connected ports. */
 export function newChannel(): readonly [Port, Port] {
   const { port1, port2 } = new MessageChannel()
   return [port1, port2]
 }
 
-/** The next message that waits at a port, without giving others their turn; undefined: there is none. */
+/** Receives a queued message synchronously; undefined if there is none. */
 export function nextMessage(port: Port): unknown {
   return receiveMessageOnPort(port as MessagePort)?.message
 }
 
-/** Gives others their turn. */
+/** Yields to the event loop. */
 export function turn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve))
 }
 
-/** One number that two threads see. */
+/** One integer in shared memory. */
 export function sharedNumber(): Int32Array {
   return new Int32Array(new SharedArrayBuffer(4))
 }

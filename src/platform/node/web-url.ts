@@ -1,3 +1,5 @@
+/** The configured address of the web edition. */
+
 /** The build setting FAULTLINE_WEB_URL: where the web edition is published. Null if it is unset or empty. */
 export function configuredWebUrl(): string | null {
   const value = process.env.FAULTLINE_WEB_URL?.trim() ?? ''

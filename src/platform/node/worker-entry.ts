@@ -1,6 +1,8 @@
+/** Locates the entry file of a worker thread. */
+
 /**
- * The entry of a worker thread that lies beside whoever starts it: a source file while TypeScript runs as it stands, a bundle once it is built. A packaged
- * app keeps the bundles outside of its archive, because a thread opens its file past Electron's view of that.
+ * The URL of a worker next to the calling module: the TypeScript source when running from sources, otherwise its
+ * bundle. A packaged app keeps the bundles outside the asar archive, which worker threads cannot read.
  */
 export function workerEntry(name: string, from: string): URL {
   const extension = from.endsWith('.ts') ? 'ts' : 'js'

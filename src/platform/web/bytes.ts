@@ -1,16 +1,18 @@
-/** Bytes packed, hashed and written as text. What browsers have for it answers later; the lab's files want it at once. */
+/**
+ * Compression, hashing and text encodings in the browser. Uses libraries, because the built-in APIs are asynchronous.
+ */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { deflateSync, FlateErrorCode, Gunzip, Inflate, type FlateError } from 'fflate'
 import { BrokenArchive } from '../file.ts'
 import { textBytesMax } from '../packed-text.ts'
 
-/** Deflate without a frame, as fast as it goes. */
+/** Raw deflate at the fastest level. */
 export function pack(content: string | Uint8Array): Uint8Array {
   return deflateSync(typeof content === 'string' ? utf8ToBytes(content) : content, { level: 1 })
 }
 
-/** So much of an archive is unpacked at once: a thousand times its size at most comes out. */
+/** Compressed bytes per step. Deflate expands them by a factor of about 1,000 at most. */
 const pieceBytes = 1 << 14
 
 export function unpackText(bytes: Uint8Array): string {
@@ -32,13 +34,13 @@ export function hashOf(bytes: Uint8Array): string {
   return bytesToHex(sha256(bytes))
 }
 
-/** The same of what comes bit by bit. */
+/** Incremental SHA-256. */
 export function newHash(): { add(text: string): void; digest(): string } {
   const hash = sha256.create()
   return { add: (text) => void hash.update(utf8ToBytes(text)), digest: () => bytesToHex(hash.digest()) }
 }
 
-/** Both kinds in which a page sends the content of a file. */
+/** Decodes file content in either encoding that the renderer sends. */
 export function bytesOf(content: string, encoding: 'utf8' | 'base64'): Uint8Array {
   if (encoding === 'utf8') return utf8ToBytes(content)
   const letters = atob(content)
@@ -54,7 +56,10 @@ export function base64Of(bytes: Uint8Array): string {
   return btoa(parts.join(''))
 }
 
-/** What a gzip archive holds, each piece with how many bytes of the archive were read so far. Throws `BrokenArchive`. */
+/**
+ * Decompresses a gzip stream. Each chunk comes with the number of compressed bytes read so far. Throws
+ * `BrokenArchive`.
+ */
 export async function* gunzipped(
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<{ readonly chunk: Uint8Array; readonly read: number }> {

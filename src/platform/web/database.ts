@@ -1,12 +1,13 @@
+/** The `Database` interface on SQLite's WebAssembly build and the in-memory file system. */
 import program from '@sqlite.org/sqlite-wasm/sqlite3.wasm?url'
 import type { Database, DatabaseOptions } from '../database.ts'
 import { isThere, readBytes, writeWhole } from './files.ts'
 import { SqliteProblem, startSqlite } from './sqlite.ts'
 
-/** Whoever imports this waits until SQLite is there; others begin without it. */
+/** Top-level await: only importers of this module wait for SQLite to load. */
 const sqlite = await startSqlite(await WebAssembly.compile(await (await fetch(program)).arrayBuffer()))
 
-/** Opens a SQLite file, or makes it. What is written lies in memory until it is saved or closed. */
+/** Opens or creates an SQLite file. Writes stay in memory until it is saved or closed. */
 export function openDatabase(path: string, { mode = 'make', pagesMax }: DatabaseOptions = {}): Database {
   const bytes = mode === 'make' && !isThere(path) ? null : readBytes(path)
   const database = sqlite.open(bytes)
@@ -26,12 +27,12 @@ export function openDatabase(path: string, { mode = 'make', pagesMax }: Database
   }
 }
 
-/** A database that is gone when it is closed. */
+/** An in-memory database. */
 export function memoryDatabase(): Database {
   return sqlite.open(null)
 }
 
-/** What SQLite itself found wrong; null: it was something else. */
+/** The message of an SQLite error; null for any other error. */
 export function foundBySqlite(error: unknown): string | null {
   return error instanceof SqliteProblem ? error.message : null
 }

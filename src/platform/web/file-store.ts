@@ -1,19 +1,21 @@
+/** The web edition's in-memory file system, replicated among its threads. */
+
 /**
- * The files of the lab in a page: by their paths, in the memory of every thread. Large ones are blobs, which the browser holds
- * once for all of them and on its disk.
+ * A file, held in the memory of every thread. Large files are blobs, which the browser stores once for all threads
+ * and can page to disk.
  */
 export interface StoredFile {
   readonly content: Uint8Array<ArrayBuffer> | Blob
   readonly writtenMs: number
 }
 
-/** What threads tell each other of a path; null: there is no such file any more. */
+/** A change that threads send each other. Null means that the file was deleted. */
 export type Change = readonly [path: string, file: StoredFile | null]
 
-/** `from`: who told of it; undefined: it was done here. */
+/** `from` is the source of the change, or undefined if it was made on this thread. */
 type Heard = (change: Change, from: unknown) => void
 
-/** What is written below it belongs to the one thread that wrote it. */
+/** Files below this folder are private to the thread that wrote them. */
 export const ownFolder = '/tmp'
 
 const files = new Map<string, StoredFile>()
@@ -27,7 +29,7 @@ export function allPaths(): string[] {
   return [...files.keys()]
 }
 
-/** For a thread that begins. */
+/** The initial files of a new thread. */
 export function sharedFiles(): Change[] {
   return [...files].filter(([path]) => !path.startsWith(ownFolder))
 }
@@ -39,7 +41,7 @@ export function put(change: Change, from?: unknown): void {
   if (!path.startsWith(ownFolder)) for (const heard of listeners) heard(change, from)
 }
 
-/** Gives how to stop listening. */
+/** Returns the unsubscribe function. */
 export function onChange(heard: Heard): () => void {
   listeners.add(heard)
   return () => listeners.delete(heard)

@@ -1,4 +1,4 @@
-/** Files and folders of the lab in a page; a folder is there as soon as something is in it. */
+/** File operations on the in-memory file system. A folder exists as soon as it contains a file. */
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { FileWriter } from '../file.ts'
@@ -7,7 +7,7 @@ import { allPaths, fileAt, put, type StoredFile } from './file-store.ts'
 /** Larger files are not copied from thread to thread. */
 const copiedBytesMax = 1 << 16
 
-/** The path of something in a folder. */
+/** Joins path segments. */
 export function inside(folder: string, ...names: string[]): string {
   const parts: string[] = []
   for (const part of [folder, ...names].join('/').split('/')) {
@@ -25,7 +25,7 @@ export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)
 }
 
-/** What a file is called until all of it is there. */
+/** The temporary name of a file while it is written. */
 export function unfinished(path: string): string {
   return `${path}.writing`
 }
@@ -47,7 +47,7 @@ export function sizeOf(path: string): number {
   return content instanceof Blob ? content.size : content.length
 }
 
-/** When it was last written, in milliseconds since 1970; 0: it is not there. */
+/** The modification time in milliseconds since 1970, or 0 if the file does not exist. */
 export function writtenAtMs(path: string): number {
   return fileAt(path)?.writtenMs ?? 0
 }
@@ -58,20 +58,20 @@ export function namesIn(folder: string): string[] {
   return [...new Set(below.map((path) => path.split('/')[0]!))]
 }
 
-/** Takes the place of what is there. */
+/** Renames a file, replacing the target. */
 export function move(from: string, to: string): void {
   put([to, found(from)])
   put([from, null])
 }
 
-/** Afterwards there is no such file or folder. */
+/** Removes a file or folder if it exists. */
 export function remove(path: string): void {
   put([path, null])
   for (const below of allPaths()) if (below.startsWith(`${path}/`)) put([below, null])
 }
 
 export function makeFolder(_path: string): void {
-  // It needs none.
+  // Folders are implicit.
 }
 
 export function readText(path: string): string {
@@ -83,14 +83,14 @@ export function readBytes(path: string): Uint8Array {
   return part(found(path), 0, sizeOf(path))
 }
 
-/** The bytes of a file, piece by piece, on the caller's thread. */
+/** Reads a file synchronously, in chunks. */
 export function* piecesOf(path: string, bytesPerPiece: number): Generator<Uint8Array, undefined> {
   const file = found(path)
   const size = sizeOf(path)
   for (let from = 0; from < size; from += bytesPerPiece) yield part(file, from, from + bytesPerPiece)
 }
 
-/** The same for long ones, while others have their turn. */
+/** Reads a file asynchronously, in chunks. */
 export async function* streamOf(path: string): AsyncGenerator<Uint8Array, undefined> {
   const blob = new Blob([found(path).content])
   const bytesPerPiece = 1 << 18
@@ -98,14 +98,14 @@ export async function* streamOf(path: string): AsyncGenerator<Uint8Array, undefi
     yield new Uint8Array(await blob.slice(from, from + bytesPerPiece).arrayBuffer())
 }
 
-/** Replaces the file as a whole. */
+/** Replaces a file atomically. */
 export function writeWhole(path: string, content: string | Uint8Array | Iterable<string>): void {
   if (typeof content === 'string') keep(path, new TextEncoder().encode(content))
   else if (content instanceof Uint8Array) keep(path, new Uint8Array(content))
   else put([path, { content: new Blob([...content]), writtenMs: Date.now() }])
 }
 
-/** A new file, for what comes in pieces. */
+/** Creates a file to be written in chunks. */
 export async function writerOf(path: string): Promise<FileWriter> {
   const pieces: Uint8Array<ArrayBuffer>[] = []
   return {
@@ -118,7 +118,7 @@ export async function copy(from: string, to: string): Promise<void> {
   put([to, found(from)])
 }
 
-/** A program of the person's own has no place in a page. */
+/** The web edition does not load users' modules. */
 export async function exportOf(path: string): Promise<unknown> {
   throw new Refusal(
     phrase`${path}: a custom model is executable code and can be loaded only from the command line.`,

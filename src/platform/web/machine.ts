@@ -1,4 +1,6 @@
-/** What a run would depend on, if it were not in virtual time. */
+/** A description of the browser. */
+
+/** Informational only: the web edition runs in virtual time. */
 export function machineText(): string {
   return navigator.userAgent
 }

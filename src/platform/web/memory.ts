@@ -1,4 +1,6 @@
-/** What a thread of the lab may take, in MiB: half of what the browser says of the machine (in GiB, 8 at most), within bounds. */
+/** Memory limits for web workers. */
+
+/** The memory limit of a worker, in MiB: half of `navigator.deviceMemory` (at most 8 GiB), within bounds. */
 export function memoryMbOf(): number {
   const { deviceMemory = 4 } = navigator as { readonly deviceMemory?: number }
   return Math.min(2048, Math.max(512, deviceMemory * 512))

@@ -1,12 +1,12 @@
 /**
- * Keeps the page's files for times without a network. It stands alone, because a browser loads it as one plain script; the
- * build puts in what belongs to it.
+ * The service worker, which caches the web edition for offline use. It is loaded as a classic script and so has no
+ * imports; the build defines the constants.
  */
 declare const __FILES__: readonly string[]
 declare const __BUILD__: string
 
 const worker = self as unknown as ServiceWorkerGlobalScope
-/** All pages of a server share their caches, whoever made them. */
+/** Caches are shared by the whole origin, so the names include the scope. */
 const own = `faultline ${worker.registration.scope} `
 const current = own + __BUILD__
 
@@ -14,7 +14,7 @@ worker.addEventListener('install', (event) => {
   event.waitUntil(caches.open(current).then((cache) => cache.addAll(__FILES__)))
 })
 
-// Not before the last tab of the build before is closed.
+// Fires only after the last tab of the previous build has closed.
 worker.addEventListener('activate', (event) => {
   const others = caches
     .keys()
@@ -24,7 +24,7 @@ worker.addEventListener('activate', (event) => {
   event.waitUntil(worker.clients.claim())
 })
 
-// The page itself is asked for anew where there is a network: it names the files of its own build.
+// Navigation is network-first, because the HTML names the files of its own build.
 worker.addEventListener('fetch', (event) => {
   const { request } = event
   const kept = (): Promise<Response | undefined> =>

@@ -1,4 +1,6 @@
-/** Without https browsers keep `randomUUID` back, and the server of a classroom has none. */
+/** A polyfill for `crypto.randomUUID`. */
+
+/** Browsers provide `randomUUID` only in secure contexts, and a classroom server often has no HTTPS. */
 function randomId(): ReturnType<Crypto['randomUUID']> {
   const bytes = crypto.getRandomValues(new Uint8Array(16))
   // Version 4 of RFC 9562.

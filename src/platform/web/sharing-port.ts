@@ -1,3 +1,4 @@
+/** Replicates the in-memory file system over message ports. */
 import type { Port } from '../worker-call.ts'
 import { onChange, put, type Change, type StoredFile } from './file-store.ts'
 
@@ -7,8 +8,8 @@ interface MessageBatch {
 }
 
 /**
- * A port whose two ends have the same files: what changed on one side travels with the next message to the other. So
- * whoever hears of a file, however many threads the word went through, finds it.
+ * Wraps a port so that file changes travel with the next message. A thread that learns of a file can therefore read
+ * it, however many threads relayed the message.
  */
 export function sharingPort(port: MessagePort): Port & { close(): void } {
   const untold = new Map<string, StoredFile | null>()

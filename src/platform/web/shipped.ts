@@ -1,9 +1,11 @@
-/** Put in by the build. */
+/** The web edition's resources folder, version and build id. */
+
+/** Defined by the bundler. */
 declare const __VERSION__: string
 declare const __APP__: string | null
 declare const __BUILD_ID__: string
 
-/** Where the lab finds presets and labs, as soon as they were put there. */
+/** The folder that holds the presets and labs once they are loaded. */
 export const resourcesFolder = '/resources'
 
 export function appVersion(): string {
@@ -15,5 +17,5 @@ export function buildId(): string {
   return __BUILD_ID__
 }
 
-/** The page lies above what was built for it. */
+/** The page's URL is one level above its built assets. */
 export const addresses = { page: new URL('..', location.href).href, app: __APP__ }

@@ -1,6 +1,7 @@
+/** The web edition has no `SignedCache`. */
 import type { SignedCache } from '../signed-cache.ts'
 
-/** A browser turns no value into bytes at once: nothing is kept here, and what was wanted is worked out again. */
+/** Browsers cannot serialize a structured clone to bytes synchronously, so callers compute the values again. */
 export function signedCacheAt(_path: string): SignedCache | null {
   return null
 }

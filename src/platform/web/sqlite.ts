@@ -1,6 +1,6 @@
 /**
- * SQLite's own WebAssembly build over memory alone: of the system it gets room and the time, and every question about files
- * is answered with "there is none".
+ * Bindings to SQLite's WebAssembly build, for in-memory databases only. The module gets memory and the clock from the
+ * host; its file system calls all fail.
  */
 import type { Cell, Database } from '../database.ts'
 
@@ -72,12 +72,12 @@ export class SqliteProblem extends Error {
 
 /** A database in memory, whose bytes are a database file. */
 export interface MemoryDatabase extends Database {
-  /** The file as it is now; what has no end yet never happened. */
+  /** The database file's current content, without uncommitted transactions. */
   bytes(): Uint8Array
 }
 
 export interface Sqlite {
-  /** `bytes`: the file to begin with. */
+  /** `bytes` is the initial content. */
   open(bytes: Uint8Array | null): MemoryDatabase
 }
 
@@ -235,7 +235,7 @@ class Connection implements MemoryDatabase {
     return new SqliteProblem(new TextDecoder().decode(this.#slice(at, end - at)), code)
   }
 
-  /** What a function writes where it was told. */
+  /** Reads the out-parameter of a C function. */
   #pointerFrom(write: (into: Pointer) => number): Pointer {
     const into = this.#sqlite.malloc(4)
     try {
@@ -251,7 +251,7 @@ class Connection implements MemoryDatabase {
   }
 
   #withBytes<T>(bytes: Uint8Array, use: (at: Pointer) => T): T {
-    // Of nothing there is a place too: without one it would be NULL.
+    // Allocate at least one byte: SQLite treats a null pointer as NULL, not as an empty value.
     const at = this.#sqlite.malloc(Math.max(1, bytes.length))
     if (at === 0) throw new SqliteProblem('out of memory', 7)
     try {

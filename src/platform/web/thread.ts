@@ -1,4 +1,4 @@
-/** Every thread of the page begins here: it is told who it is before anything else of it is loaded. */
+/** The entry of every web worker. It receives its initial data before it imports the worker's own module. */
 import './random-id.ts'
 import { begin, type Birth } from './threads.ts'
 
@@ -7,12 +7,13 @@ addEventListener(
   ({ data }: MessageEvent<Birth>) => {
     begin(data)
     import(/* @vite-ignore */ data.entry).catch((error: unknown) => {
-      // A request may break off, and a worker never asks for a module twice: it gives back what it got, for another one.
+      // A download can fail, and a worker never refetches a module, so it returns its initial data for a new worker to
+      // retry.
       if (error instanceof TypeError && data.retries > 0)
         return postMessage({ ...data, retries: data.retries - 1 } satisfies Birth, {
           transfer: [data.port, ...data.ports],
         })
-      // Only what nobody catches is heard by whoever started the thread.
+      // Only an uncaught error reaches the parent.
       setTimeout(() => {
         throw error
       })

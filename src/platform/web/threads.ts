@@ -1,4 +1,4 @@
-/** The browser's workers as the lab's threads. */
+/** Threads and message ports on web workers. */
 import { required } from '../../core/base/assert.ts'
 import type { Thread, ThreadOptions } from '../thread.ts'
 import type { Port } from '../worker-call.ts'
@@ -7,7 +7,7 @@ import { sharingPort } from './sharing-port.ts'
 
 type Heard = (message: unknown) => void
 
-// Ports go from thread to thread, and nothing but the browser's own members goes with them: so `on` belongs to all.
+// A transferred port loses its own properties, so `on` is added to the prototype.
 Object.assign(MessagePort.prototype, {
   on(this: MessagePort, _: 'message', heard: Heard) {
     this.addEventListener('message', ({ data }) => heard(data))
@@ -15,23 +15,23 @@ Object.assign(MessagePort.prototype, {
   },
 })
 
-/** How many threads can work at the same time. */
+/** The number of threads that can run in parallel. */
 export const coreCount = navigator.hardwareConcurrency
 
-/** What a thread is told first. Everything else comes by the port, which keeps it until somebody listens. */
+/** A worker's first message. All later ones use `port`, which queues them until there is a listener. */
 export interface Birth {
-  /** The address of its entry. */
+  /** The URL of the worker's module. */
   readonly entry: string
   readonly data: unknown
   readonly files: readonly Change[]
   readonly port: MessagePort
-  /** Those within `data`. */
+  /** The ports inside `data`. */
   readonly ports: readonly MessagePort[]
-  /** How often another worker may take its place where its program does not arrive. */
+  /** How many more workers may be started if the module fails to download. */
   readonly retries: number
 }
 
-/** Starts the thread whose entry `<name>.worker.ts` was built beside the caller, `from`. */
+/** Starts the worker built from `<name>.worker.ts` in the folder of the calling module, whose URL is `from`. */
 export function startThread(name: string, from: string, options: ThreadOptions = {}): Thread {
   const { data, ports = [], waits } = options
   const { port1: near, port2: port } = new MessageChannel()
@@ -73,24 +73,24 @@ export function startThread(name: string, from: string, options: ThreadOptions =
 
 let self: { readonly port: Port; readonly data: unknown } | null = null
 
-/** A thread begins with what it was given. */
+/** Initializes this worker from its first message. */
 export function begin({ data, files, port }: Birth): void {
   for (const change of files) put(change)
   self = { port: sharingPort(port), data }
 }
 
-/** What a thread has: the way to whoever started it, and what it was given. */
+/** Inside a worker: the port to its parent, and its initial data. */
 export function thisThread(): { readonly port: Port; readonly data: unknown } {
   return required(self, 'This module must run in a worker thread.')
 }
 
-/** Two ports; what goes in at one comes out at the other. */
+/** A pair of connected ports. */
 export function newChannel(): readonly [Port, Port] {
   const { port1, port2 } = new MessageChannel()
   return [port1, port2] as unknown as readonly [Port, Port]
 }
 
-/** Browsers hand a message over only when the thread has time for it: as if none waited. */
+/** Browsers cannot receive synchronously, so there is never a message. */
 export function nextMessage(_port: Port): unknown {
   return undefined
 }
@@ -99,7 +99,7 @@ const { port1: knock, port2: door } = new MessageChannel()
 const waiting: (() => void)[] = []
 door.onmessage = () => waiting.shift()?.()
 
-/** Gives others their turn. A timer would take its time. */
+/** Yields to the event loop, without the minimum delay of a timer. */
 export function turn(): Promise<void> {
   return new Promise((resolve) => {
     waiting.push(resolve)
@@ -107,7 +107,7 @@ export function turn(): Promise<void> {
   })
 }
 
-/** One number that two threads see, where the browser lets them: most servers do not ask it to. */
+/** One integer, in shared memory only if the page is cross-origin isolated, which most servers do not enable. */
 export function sharedNumber(): Int32Array {
   return new Int32Array(
     typeof SharedArrayBuffer === 'undefined' ? new ArrayBuffer(4) : new SharedArrayBuffer(4),

@@ -1,3 +1,4 @@
+/** Branching: deriving an experiment that follows a run up to some time and then differs. */
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Fault } from '../../model/fault.ts'
 import type { Intervention, Handling, MessagePattern } from '../../model/intervention.ts'
@@ -11,43 +12,43 @@ import { faultProblem } from '../../experiment/validation/fault-problem.ts'
 import { allFaults, unbound } from '../../experiment/all-faults.ts'
 
 /**
- * What is to be otherwise from one moment of a run on; what is absent stays. Times count in milliseconds from the run's
- * start, like everywhere; where one is absent, that moment is meant.
+ * How a branch differs from its parent from the branch point on. Omitted members are unchanged. Times are in
+ * milliseconds from the start of the run and default to the branch point.
  */
 export interface BranchChange {
-  /** In place of all faults that have not begun by then. */
+  /** Replaces all faults that have not started by the branch point. */
   readonly faults?: readonly Fault[]
   readonly config?: Config
-  /** Null switches the planted mistake off. */
+  /** Null removes the injected bug. */
   readonly mutant?: string | null
-  /** What clients ask besides their own operations. */
+  /** Client operations in addition to the workload's. */
   readonly operations?: readonly {
     readonly atMs?: number
     readonly client: ClientId
     readonly operation: Operation
   }[]
-  /** Some on their way (`message`: one by its number in the trace, or those that fit), or those to come (`next`). */
+  /** Interventions on messages in flight (`message`: by id in the trace, or by pattern) or on future ones (`next`). */
   readonly messages?: readonly {
     readonly atMs?: number
     readonly message?: number | MessagePattern
     readonly next?: MessagePattern
     readonly how: Handling
   }[]
-  /** Timers that nodes have set and that go off. */
+  /** Pending timers to fire early. */
   readonly timers?: readonly { readonly atMs?: number; readonly node: NodeId; readonly timer: string }[]
 }
 
-/** The run that another one was branched off. Nothing of it is needed to read, run and judge the branch. */
+/** The run that a branch was created from. The branch can be read, run and checked without it. */
 export interface RunParent {
   readonly id: string
   readonly fingerprint: string
-  /** So long it ran live, with real threads, before it went on in virtual time; 0: never. */
+  /** How long it ran on the live driver before it continued in virtual time; 0 if it never did. */
   readonly liveUs: number
   readonly atUs: number
   readonly change: BranchChange
 }
 
-/** Whether a run can happen again: no real thread had a part in it. */
+/** Whether a run is deterministic, which holds if no part of it ran live. */
 export function isRepeatable({
   experiment,
   parent,
@@ -59,8 +60,8 @@ export function isRepeatable({
 }
 
 /**
- * The experiment whose run is the same up to that moment and goes its own way from there. A simulated run is its
- * experiment and its seed, so nothing has to be copied: what is otherwise stands in the schedule.
+ * The experiment whose run equals the parent's up to `atMs` and then applies the change. A simulated run is
+ * determined by its experiment and seed, so no state is copied: the change goes into the schedule.
  */
 export function branchOf(experiment: Experiment, atMs: number, change: BranchChange): Experiment {
   const interventions = [
@@ -73,9 +74,9 @@ export function branchOf(experiment: Experiment, atMs: number, change: BranchCha
   return { ...branch, faults: [...begun, ...change.faults], storm: null }
 }
 
-/** What a branch has otherwise than the run that it was branched off, one by one. */
+/** The differences between a branch and its parent. */
 export interface BranchDifference {
-  /** Faults that only the branch has, and that only the run before it has. */
+  /** Faults that only the branch has, and those that only the parent has. */
   readonly added: readonly Fault[]
   readonly leftOut: readonly Fault[]
   readonly deeds: readonly Intervention[]
@@ -99,7 +100,7 @@ export function branchDifference(
   }
 }
 
-/** What is wrong with a change, as one sentence with the path, or null. Its shape is right already. */
+/** Validates a change whose shape is already checked. Returns the first problem with its path, or null. */
 export function branchProblem(
   experiment: Experiment,
   atMs: number,
@@ -119,7 +120,7 @@ export function branchProblem(
   return null
 }
 
-/** The changes as deeds, each with the place where people wrote it. */
+/** The change as interventions, each with its path in the user's input. */
 function interventionsOf(
   { config, mutant, operations = [], messages = [], timers = [] }: BranchChange,
   nowMs: number,

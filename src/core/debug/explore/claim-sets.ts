@@ -1,19 +1,20 @@
+/** The claims that nodes have made along a path of the exploration. */
 import type { Memory } from './node-steps.ts'
 
-/** What was ever claimed on a way, in any order: equal ones have one number. 0: nothing. */
+/** Interns sets of claims (decided entries, leadership): equal sets get the same id, and 0 is the empty set. */
 export class ClaimSets {
   readonly #all: ReadonlySet<number>[] = [new Set()]
   readonly #ids = new Map<string, number>([['', 0]])
   readonly #grown = [new Map<number, number>()]
   readonly #met = new Set<number>()
 
-  /** Whether nobody has asked about it before. */
+  /** True on the first call for a set. */
   isNew(past: number): boolean {
     const { size } = this.#met
     return this.#met.add(past).size > size
   }
 
-  /** The past once that memory has come to be. */
+  /** The set extended by the claims of a node state. */
   grown(past: number, memory: Memory): number {
     const known = this.#grown[past]!.get(memory.id)
     if (known !== undefined) return known

@@ -1,3 +1,4 @@
+/** Bounded state-space exploration from a moment of a run: the entry point. */
 import { brokenRule, type BrokenRule } from './invariant-violation.ts'
 import { Explorer, type Bounds, type SearchResult } from './explorer.ts'
 import { pathTrace } from './path-trace.ts'
@@ -11,21 +12,21 @@ import type { Experiment } from '../../experiment/experiment.ts'
 import { checkSetup, runSetup } from '../../experiment/run-setup.ts'
 import { changeAlong } from './path-branch.ts'
 
-/** What may come of a moment. */
+/** The result of exploring from one moment. */
 export interface Exploration extends SearchResult {
-  /** Every order of the next events was tried. */
+  /** Every interleaving within the bounds was explored. */
   readonly isWhole: boolean
-  /** A rule that can break, and how: as the trace of a run would tell it from that moment on. */
+  /** A reachable invariant violation, with the trace that leads to it from the starting moment. */
   readonly violation: (BrokenRule & { readonly way: readonly TraceEvent[] }) | null
-  /** With it the run takes that way; null: none is known. */
+  /** A branch change that reproduces the violation; null if none was found. */
   readonly change: BranchChange | null
 }
 
 const sliceUs = 1_000_000
 
 /**
- * Whether a rule of the protocol can break within the next events after a moment of a simulated run. `tried` is told how far that is, and
- * answers whether to go on.
+ * Searches for an invariant violation within the next events after a moment of a simulated run. `tried` receives the
+ * progress and returns whether to continue.
  */
 export async function explore(
   experiment: Experiment,
@@ -73,7 +74,7 @@ export async function explore(
 
 type Given = Pick<NodeContext, 'config' | 'mutant'>
 
-/** Settings and planted mistake, as hands may have changed them on the way. */
+/** The settings and injected bug in effect, after any interventions. */
 function givenAt(past: readonly TraceEvent[], first: Given): Given {
   let given = first
   for (const event of past) {

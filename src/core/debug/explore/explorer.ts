@@ -1,3 +1,4 @@
+/** The search over global states. */
 import { isClient, type Address, type NodeId } from '../../model/identity.ts'
 import type { NodeContext, Protocol } from '../../protocol/contract.ts'
 import type { Moment } from '../../driver/moment.ts'
@@ -5,71 +6,70 @@ import { Transitions, type Transition } from './transitions.ts'
 import { NodeSteps, type Memory, type Outcome } from './node-steps.ts'
 import { ClaimSets } from './claim-sets.ts'
 
-/** From where is looked ahead. */
+/** The state from which the search starts. */
 export interface InitialState {
   readonly protocol: Protocol
-  /** One a node, in their order. */
+  /** One per node, in node order. */
   readonly contexts: readonly NodeContext[]
   readonly moment: Moment
-  /** What partitions keep apart. */
+  /** Whether a partition cuts the link. */
   readonly isCut: (from: Address, to: NodeId) => boolean
 }
 
 export interface Bounds {
-  /** How many events ahead. */
+  /** The depth bound, in events. */
   readonly events: number
-  /** How many nodes may crash on the way. */
+  /** The maximum number of crashes on a path. */
   readonly crashes: number
   readonly states: number
 }
 
-/** The cluster as it may come to be: what its nodes are, and what is under way. */
+/** The states of all nodes and the messages in flight. */
 export interface GlobalState {
   readonly memories: readonly Memory[]
-  /** Messages that may arrive: their numbers, rising. How often an equal one is under way makes no difference. */
+  /** The ids of deliverable messages, ascending. Identical messages count once. */
   readonly mail: readonly number[]
-  /** Since the outset, in microseconds. */
+  /** Microseconds since the initial state. */
   readonly afterUs: number
-  /** Partitions and pauses are over. */
+  /** Partitions and pauses have ended. */
   readonly isCalm: boolean
   readonly crashes: number
-  /** What was claimed on the way, by number. */
+  /** The id of the set of claims made along the path. */
   readonly past: number
   readonly way: Path | null
 }
 
-/** How a world came about. */
+/** How a global state was reached. */
 export interface Path {
   readonly from: GlobalState
-  /** Null: partitions and pauses ended. */
+  /** Null for the end of partitions and pauses. */
   readonly by: Transition | null
   readonly outcome: Outcome | null
 }
 
 export interface SearchResult {
   readonly states: number
-  /** So many events ahead. */
+  /** The number of events since the initial state. */
   readonly depth: number
 }
 
-/** Between two reports so many worlds are left behind. */
+/** States expanded between two progress reports. */
 const worldsPerReport = 1024
-/** To look at a way costs as much as a hundred states and more: so many are looked at as soon as they are found. */
+/** Checking a path costs as much as expanding a hundred states or more, so only this many are checked immediately. */
 const promptLooks = 20
 
 /**
- * Every order of the next events: messages arrive or are lost, which is to arrive too late; timers go off; nodes that are down start;
- * partitions and pauses end; nodes crash, as many as may. Ways with the fewest time-outs and crashes come first: hardly anything that
- * goes wrong needs many. Clients ask nothing new.
- *
- * Rules are asked about whole ways, and not about each: when something is claimed for the first time (an entry is decided, a node leads),
- * and for each step of a node of which it has something to tell.
+ * Enumerates the interleavings of the next events: message delivery (a lost message is one that is delivered too
+ * late), timeouts, restarts, the end of partitions and pauses, and a bounded number of crashes. Paths with the fewest
+ * timeouts and crashes come first, because few bugs need many. Clients issue no new operations. Invariants are
+ * checked on whole paths, but only on those that make a new claim (an entry is decided, a node leads) or contain a
+ * new node step that emits a note.
  */
 export class Explorer {
   readonly outset: GlobalState
-  /** What each node did at the outset, when its disk had done what waited for it. */
+  /** Each node's initial outcome, after its pending writes have completed. */
   readonly settled: readonly Outcome[]
-  /** The messages that were under way at the outset, by the numbers of their arrivals. */
+  /** The messages initially in flight, by the id of their delivery transition. */
   readonly underWay = new Map<number, number>()
   readonly #nodes: readonly NodeId[]
   readonly #isCut: InitialState['isCut']
@@ -78,21 +78,21 @@ export class Explorer {
   readonly #chances = new Transitions()
   readonly #steps: NodeSteps
   readonly #pasts = new ClaimSets()
-  /** Each world that was seen, and how far ahead. */
+  /** The depth at which each state was visited. */
   readonly #seen = new Map<number, number>()
-  /** By time-outs and crashes, then by events. */
+  /** The frontier, ordered by timeouts and crashes, then by depth. */
   readonly #waiting: GlobalState[][][] = []
   readonly #isWrong: (globalState: GlobalState) => boolean
-  /** Worlds the way to which is still to be looked at, for the sake of what is new there. */
+  /** States whose paths still have to be checked, each with what is new on it. */
   #doubts: { readonly world: GlobalState; readonly news: GlobalState | number }[] = []
   readonly #told = new Set<number>()
-  /** What was on a way that was looked at. */
+  /** What the checked paths already cover. */
   readonly #looked = new Set<GlobalState | number>()
   #prompt = promptLooks
   #isFound = false
   #depth = 0
 
-  /** `isWrong`: whether a rule breaks on the way to a world. */
+  /** `isWrong` tests whether the path to a state violates an invariant. */
   constructor(
     { protocol, contexts, moment, isCut }: InitialState,
     bounds: Bounds,
@@ -115,7 +115,10 @@ export class Explorer {
     return { states: this.#seen.size, depth: this.#depth }
   }
 
-  /** Goes on until something is wrong, or as far as the bounds and `tried` let it; true: nothing was left out. */
+  /**
+   * Searches until it finds a violation, exhausts the bounds or is stopped by `tried`. True if the search was
+   * exhaustive.
+   */
   async search(tried: (sight: SearchResult) => Promise<boolean>): Promise<boolean> {
     this.#add(this.outset, 0, 0)
     for (let harm = 0; harm < this.#waiting.length; harm++) {
@@ -136,7 +139,7 @@ export class Explorer {
     return true
   }
 
-  /** The last ones first: on the ways to them lie most of the others. */
+  /** Newest first, because their paths cover most of the others. */
   async #lookAtDoubts(tried: (sight: SearchResult) => Promise<boolean>): Promise<boolean> {
     const doubts = this.#doubts.reverse()
     this.#doubts = []
@@ -222,7 +225,7 @@ export class Explorer {
     const afterUs = kind === 'fire' ? globalState.afterUs + chance.waitUs : globalState.afterUs
     const outcome = this.#steps.outcome(before, chance, afterUs)
     const { next, sent, news } = outcome
-    // What changes nothing may as well never happen.
+    // Skip transitions that have no effect.
     if (next === before && sent.length === 0 && news === null) return
     const left = kind === 'arrive' ? globalState.mail.filter((id) => id !== chance.id) : globalState.mail
     const leaving = globalState.isCalm ? sent : sent.filter((id) => !this.#isApart(id))
@@ -260,7 +263,7 @@ function merged(some: readonly number[], others: readonly number[]): number[] {
   return [...new Set([...some, ...others])].sort((a, b) => a - b)
 }
 
-/** A number of 52 bits. */
+/** A 52-bit hash. */
 function keyOf({ memories, mail: inFlight, afterUs, isCalm, crashes, past }: GlobalState): number {
   let low = 0x811c9dc5
   let high = 0x41c6ce57

@@ -1,21 +1,25 @@
+/** Checks the protocol's invariants on an explored path. */
 import type { Violation } from '../../model/verdict.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ClusterContext, Invariant } from '../../trace/invariant.ts'
 
 export interface BrokenRule extends Violation {
   readonly invariant: Invariant
-  /** The event with which it broke. */
+  /** The event that violated the invariant. */
   readonly seq: number
 }
 
-/** The first rule that breaks in what may come after a trace. One that broke before is none that can break. */
+/**
+ * The first invariant that a continuation of a trace violates. Invariants that the trace already violates are
+ * ignored.
+ */
 export function brokenRule(
   invariants: readonly Invariant[],
   context: ClusterContext,
   past: readonly TraceEvent[],
   ahead: readonly TraceEvent[],
 ): BrokenRule | null {
-  // Folds that begin with one context share what they remember.
+  // Folds that start from the same context object share state, so use a copy.
   const own = { ...context }
   const folds = invariants.map((invariant) => ({ invariant, fold: invariant.begin(own), isOver: false }))
   for (const event of past)

@@ -1,3 +1,4 @@
+/** Memoized node steps for the exploration. */
 import { DataDigest } from '../../base/data-digest.ts'
 import { plainCopy } from '../../base/plain-copy.ts'
 import { unreachable } from '../../base/unreachable.ts'
@@ -16,52 +17,52 @@ import type { Happening } from '../../trace/event.ts'
 import type { Transition, Transitions, TimeOut } from './transitions.ts'
 import { pastRepair } from '../../model/damage.ts'
 
-/** All that a node is while nothing happens to it. Equal ones are one object. */
+/** The complete state of a node between steps. Equal states are the same object. */
 export interface Memory {
   readonly id: number
   /** Null while it is down. */
   readonly state: unknown
   readonly disk: DiskImage
   readonly timers: readonly TimeOut[]
-  /** Its log, by number. */
+  /** The id of its log. */
   readonly log: number
-  /** By number: what it holds to be decided, and with which log it leads. */
+  /** The ids of its claims: the entries that it considers decided, and the log with which it leads. */
   readonly claims: readonly number[]
-  /** What came of things that happened to it. */
+  /** Memoized outcomes of transitions from this state. */
   readonly outcomes: Map<number, Outcome>
 }
 
 export interface Outcome {
   readonly next: Memory
-  /** The arrivals of what it sent to other nodes. */
+  /** The delivery transitions of the messages that it sent to other nodes. */
   readonly sent: readonly number[]
-  /** As the trace has it; messages and writes are numbered by whoever tells it. */
+  /** The step's trace events, without message and write ids, which `pathTrace` assigns. */
   readonly told: readonly Happening[]
-  /** What the node told besides, and with which log, by number; null: nothing. */
+  /** An id for the node's other notes together with its log; null if there are none. */
   readonly news: number | null
 }
 
-/** What a node was given, and the clock of its machine. */
+/** A node's context and clock. */
 export interface Seat {
   readonly context: NodeContext
   readonly clock: ClockSetting
 }
 
-/** Longer than anybody looks ahead, in microseconds: so numbers of chances and times make one number. */
+/** An upper bound on the explored time, in microseconds, so that a transition id and a time fit into one number. */
 const timeMax = 2 ** 30
 
 /**
- * The nodes of a cluster as pure functions: one that is in the same state and to which the same happens does the same, so each such
- * pair is stepped once and looked up afterwards. A write is safe as soon as it is asked for.
+ * A node's step is a pure function, so each pair of state and transition is computed once and then looked up. Writes
+ * become durable immediately.
  */
 export class NodeSteps {
   readonly #protocol: Protocol
   readonly #seats: readonly Seat[]
   readonly #chances: Transitions
   readonly #fromUs: number
-  /** Without crashes nobody reads a disk again. */
+  /** Without crashes no disk is ever read again. */
   readonly #keepsDisks: boolean
-  /** When a node was last stepped makes no difference to it. */
+  /** The time of a node's last step is not part of its state. */
   readonly #digest = new DataDigest(['nowUs'])
   readonly #memories = new Map<number, Memory>()
   readonly #claims = new Map<string, number>()
@@ -79,7 +80,7 @@ export class NodeSteps {
     this.#keepsDisks = keepsDisks
   }
 
-  /** A node as it stands in a run, once its disk has done what waits for it. */
+  /** The state of a node of a run, after its pending writes have completed. */
   settled(node: number, { isUp, memory, disk, gate, timers, clock }: NodeMoment): Outcome {
     if (!isUp || memory === null)
       return { next: this.#memory(node, null, disk, []), sent: [], told: [], news: null }
@@ -89,8 +90,8 @@ export class NodeSteps {
   }
 
   /**
-   * `afterUs`: since the moment from which is looked ahead. A node that trips over its own assertion stays as it is: that is another mistake than
-   * the broken rules that are looked for.
+   * `afterUs` is the time since the initial state. A node that fails an assertion keeps its state, because the search
+   * looks for invariant violations only.
    */
   outcome(memory: Memory, chance: Transition, afterUs: number): Outcome {
     const key = chance.id * timeMax + afterUs
@@ -222,7 +223,7 @@ export class NodeSteps {
   }
 }
 
-/** Shares its tables with another image until they are written to. */
+/** A copy-on-write disk image. */
 class Disk {
   image: DiskImage
   readonly #own = new Set<string>()

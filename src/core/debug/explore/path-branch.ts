@@ -1,3 +1,4 @@
+/** Turns an explored path into a branch that reproduces it. */
 import type { Json } from '../../base/json.ts'
 import type { Fault } from '../../model/fault.ts'
 import type { MessagePattern } from '../../model/intervention.ts'
@@ -7,25 +8,26 @@ import { branchOf, type BranchChange } from '../branch/branch.ts'
 import { brokenUs, inVirtualTime, traceOf } from '../reproduce.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 
-/** From one event of a way to the next: what a node does about one is on its disk by then. */
+/** The time between two events of a path, enough for a node's writes to become durable. */
 const gapMs = 2
 
 type Timer = NonNullable<BranchChange['timers']>[number]
 type Handled = NonNullable<BranchChange['messages']>[number]
 
-/** A way that was foreseen from a moment. */
+/** A path that the exploration found. */
 export interface ExploredPath {
   readonly atUs: number
-  /** Something was under way by then. */
+  /** Messages were in flight at its start. */
   readonly hasMail: boolean
   readonly events: readonly TraceEvent[]
-  /** The rule that breaks at its end. */
+  /** The invariant that it violates. */
   readonly check: string
 }
 
 /**
- * It as a change of the run: its events happen one after the other, and all other messages come after them. Null: the run that comes out
- * keeps the rule on the way, because faults that last cannot be ended from outside, or time matters to a node.
+ * A change that schedules the path's events in order and delays all other messages until after them. Null if the
+ * resulting run does not violate the invariant, because active faults cannot be ended by an intervention or a node
+ * depends on timing.
  */
 export function changeAlong(path: ExploredPath, experiment: Experiment): BranchChange | null {
   const base = inVirtualTime(experiment)
@@ -53,11 +55,11 @@ export function changeAlong(path: ExploredPath, experiment: Experiment): BranchC
   return breaksUs <= (fromMs + spanMs) * 1000 ? change : null
 }
 
-/** Plain members are enough to know a message by. */
+/** The scalar fields are enough to identify a message. */
 function patternOf({ from, to, message }: EventOf<'delivered'>): MessagePattern {
   const { type, ...members } = message as unknown as { readonly type: string; readonly [name: string]: Json }
   const plain = Object.entries(members).filter(([, value]) => typeof value !== 'object')
-  // In the order of run files, for the fingerprint's sake.
+  // Sorted as in run files, so that the fingerprint is stable.
   plain.sort(([a], [b]) => (a < b ? -1 : 1))
   return { type, from, to, members: Object.fromEntries(plain) }
 }

@@ -1,3 +1,4 @@
+/** Turns an explored path into trace events. */
 import { isClient, type NodeId } from '../../model/identity.ts'
 import type { Moment } from '../../driver/moment.ts'
 import type { Happening, TraceEvent } from '../../trace/event.ts'
@@ -6,7 +7,7 @@ import type { Transition } from './transitions.ts'
 import type { Explorer, Path, GlobalState } from './explorer.ts'
 import type { Outcome } from './node-steps.ts'
 
-/** A way as the trace of a run would tell it from the outset on. */
+/** The trace of the path from the initial state to `globalState`. */
 export function pathTrace(moment: Moment, ahead: Explorer, globalState: GlobalState): TraceEvent[] {
   const ways: Path[] = []
   for (let { way: path } = globalState; path !== null; path = path.from.way) ways.unshift(path)
@@ -24,7 +25,7 @@ export function pathTrace(moment: Moment, ahead: Explorer, globalState: GlobalSt
   return teller.events
 }
 
-/** Numbers what happens as a run that goes on from that moment would. */
+/** Numbers events, messages and writes as a continuation of the run would. */
 class Teller {
   readonly events: TraceEvent[] = []
   nowUs: number

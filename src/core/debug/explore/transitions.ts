@@ -1,19 +1,20 @@
+/** The transitions of the explored state space. */
 import { DataDigest } from '../../base/data-digest.ts'
 import type { Address } from '../../model/identity.ts'
 import type { Message } from '../../model/message.ts'
 
-/** Something that may happen next. `node`: its place among the nodes. */
+/** A possible next event. `node` is an index into the list of nodes. */
 export type TransitionKind =
   | { readonly kind: 'arrive'; readonly node: number; readonly from: Address; readonly message: Message }
-  /** `waitUs`: how long that takes at the longest. */
+  /** `waitUs` is the longest time until the timer fires. */
   | { readonly kind: 'fire'; readonly node: number; readonly timer: string; readonly waitUs: number }
   | { readonly kind: 'crash' | 'start'; readonly node: number }
 
-/** With its number: equal ones have the same. */
+/** Equal transitions have the same id. */
 export type Transition = TransitionKind & { readonly id: number }
 export type TimeOut = Transition & { readonly kind: 'fire' }
 
-/** Gives each thing that may happen one object, so that lists of them are lists of numbers. */
+/** Interns transitions, so that a list of them is a list of ids. */
 export class Transitions {
   readonly #digest = new DataDigest()
   readonly #ids = new Map<number, number>()

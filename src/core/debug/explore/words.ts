@@ -1,6 +1,6 @@
+/** User-facing text of the exploration. */
 import type { Words } from '../../model/sentence.ts'
 
-/** What is said of what may come. */
 export const exploreWords: Words = {
   en: {
     'explore.nothing': 'No violation is reachable within {steps} events: all {states} states were explored.',

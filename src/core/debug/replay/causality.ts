@@ -1,48 +1,49 @@
+/** Causal relations between the events of a run. */
 import type { Request, Response } from '../../model/envelope.ts'
 import { isClient, type ClientId, type NodeId } from '../../model/identity.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { Interference } from './interference.ts'
 import type { Causes } from './replayed-node.ts'
 
-/** The events before or after one of them that have to do with it, in their order. */
+/** The causes or consequences of an event, in trace order. */
 export interface Followed {
   readonly events: readonly TraceEvent[]
-  /** `seq` of those with nothing between. */
+  /** The `seq` of the direct ones. */
   readonly direct: readonly number[]
-  /** There may be more: further away than was looked, or than are given. */
+  /** The list may be incomplete, because of the window or the count limit. */
   readonly isCut: boolean
 }
 
 interface Link {
   readonly event: TraceEvent
-  /** From what it followed directly, by `seq`; 0: from something before the window. */
+  /** The `seq` of its direct causes; 0 stands for an event before the window. */
   readonly causes: readonly number[]
-  /** What followed from it directly. */
+  /** Its direct consequences. */
   readonly effects: number[]
-  /** The request, timer or fault with which it began. Null: news of the disk, which are about many. */
+  /** The request, timer or fault at the root of its chain. Null for disk completions, which serve many. */
   readonly origin: number | null
-  /** The messages of its kind and origin that reached the same address just before and just after it. */
+  /** The previous and next message of the same type and origin that reached the same address. */
   readonly earlier: number | null
   later: number | null
 }
 
 /**
- * What followed from what within a window of a run that is stepped again: back to a client's request, a timer or a fault.
- * A node often acts on the last of several messages: the third vote, the second copy. The others of that kind count as
- * causes too, where they came of the same request or timer.
+ * The causal graph of a window of a replayed run, back to a client request, timer or fault. A node often acts on the
+ * last of several messages, such as the vote that completes a quorum. The earlier ones of that type also count as
+ * causes if they stem from the same request or timer.
  */
 export class Causality {
   readonly #links = new Map<number, Link>()
   readonly #sent = new Map<number, EventOf<'sent'>>()
-  /** Messages that have not arrived, by their numbers. */
+  /** Messages in flight, by id. */
   readonly #underWay = new Map<number, EventOf<'sent'>>()
-  /** The last write of each node that is safe. */
+  /** Each node's last durable write. */
   readonly #synced = new Map<NodeId, number>()
-  /** What came last, by address, origin and kind. */
+  /** The latest delivery, by address, origin and message type. */
   readonly #newest = new Map<string, number>()
-  /** Where a node heard of a request, by node, client and number. */
+  /** The delivery of each request, by node, client and sequence number. */
   readonly #requests = new Map<string, number>()
-  /** What a client acts upon: its own wish, or the last answer to it. */
+  /** The event that a client acts on: its invocation, or the latest response to it. */
   readonly #turns = new Map<ClientId, { readonly op: number; readonly seq: number }>()
   readonly #interference: Interference
   #isOver = false
@@ -51,7 +52,7 @@ export class Causality {
     this.#interference = new Interference(nodes)
   }
 
-  /** The next event. `made`: from what it followed, if a step of a node brought it out. */
+  /** Adds the next event. `made` holds its causes if a node's step produced it. */
   see(event: TraceEvent, made: Causes): void {
     const { seq } = event
     const causes = made.length > 0 ? [...made, ...this.#answered(event)] : this.#causesOf(event)
@@ -63,12 +64,12 @@ export class Causality {
     this.#remember(event)
   }
 
-  /** The run ends here: what is on its way will never arrive. */
+  /** Ends the run: messages in flight are never delivered. */
   end(): void {
     this.#isOver = true
   }
 
-  /** All that the event followed from; of more than `countMax` the nearest. */
+  /** The event's transitive causes, limited to the nearest `countMax`. */
   causesOf(seq: number, countMax: number): Followed {
     const direct = this.#links.get(seq)?.causes ?? []
     const found = new Set(direct)
@@ -87,10 +88,10 @@ export class Causality {
     return this.#followed(found, direct, countMax, isCut)
   }
 
-  /** All that followed from it; of more than `countMax` the nearest. */
+  /** The event's transitive consequences, limited to the nearest `countMax`. */
   consequencesOf(seq: number, countMax: number): Followed {
     const found = new Set<number>()
-    /** They, and what a node acted upon together with one of them. */
+    /** The consequences, plus the messages that a node acted on together with one of them. */
     const gathered = new Set([seq])
     for (const at of gathered) {
       if (found.size > countMax) break
@@ -105,7 +106,7 @@ export class Causality {
     return this.#followed(found, this.#links.get(seq)!.effects, countMax, isCut)
   }
 
-  /** The kinds of the messages that events are about, by their numbers, as far as their sending was seen. */
+  /** The types of the messages that the events refer to, by id, if their sending was seen. */
   typesIn(events: readonly TraceEvent[]): { readonly [id: number]: string } {
     const sent = events.flatMap((event) => ('id' in event ? (this.#sent.get(event.id) ?? []) : []))
     return Object.fromEntries(sent.map(({ id, message }) => [id, message.type]))
@@ -140,14 +141,14 @@ export class Causality {
   #originOf(causes: readonly number[], seq: number): number {
     for (const cause of causes) {
       const link = this.#links.get(cause)
-      // One that lies before the window stands for its own origin.
+      // A cause before the window counts as its own origin.
       const origin = link === undefined ? cause : link.origin
       if (origin !== null && origin !== 0) return origin
     }
     return seq
   }
 
-  /** Of what no node stepped. */
+  /** The causes of an event that no node's step produced. */
   #causesOf(event: TraceEvent): readonly number[] {
     const outer = this.#interference.behind(event)
     switch (event.kind) {
@@ -168,7 +169,7 @@ export class Causality {
     return turn?.op === op ? turn.seq : 0
   }
 
-  /** The request that a node answers: what made it answer just now may have been another one. */
+  /** The request that a response belongs to, which may differ from the input that triggered it. */
   #answered(event: TraceEvent): readonly number[] {
     if (event.kind !== 'sent' || !isClient(event.to)) return []
     const request = this.#requests.get(`${event.from} ${event.to} ${(event.message as Response).seq}`)

@@ -1,32 +1,37 @@
+/** Describes a mismatch between a recorded trace and its replay. */
 import type { JsonDifference } from '../../base/json-difference.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 
 /**
- * How an event and the steps before it do not fit. `other`: the steps bring out something else (`left`) than was recorded
- * (`right`); `again`: a whole run does so when it is run again; `apart`: another run has `left` there. `surplus`: the steps
- * bring out nothing; `missing`: something that was not recorded. `timer`: it was not set, or not yet due. `tripped`: the
- * step fails, and the recorded node went on. `down`: the node is not there. `unsent`: nobody sent it.
+ * How a recorded event differs from the replay. `other`: the steps produce `left` where `right` was recorded;
+ * `again`: the same for a rerun of the whole experiment; `apart`: another run has `left` there. `surplus`: the steps
+ * produce nothing; `missing`: they produce an event that was not recorded. `timer`: the timer was not set or not due.
+ * `tripped`: the step throws, but the recorded node continued. `down`: the node is down. `unsent`: the message was
+ * never sent.
  */
 export type Mismatch =
   | ({ readonly reason: 'other' | 'again' | 'apart' } & JsonDifference)
   | { readonly reason: 'surplus' | 'down' | 'unsent' }
   | { readonly reason: 'missing' | 'timer' | 'tripped'; readonly what: string }
 
-/** The first event that does not follow from what was recorded before it. */
+/** The first event that the replay does not reproduce. */
 export interface Difference {
   readonly seq: number
   readonly timeUs: number
   readonly kind: TraceEvent['kind']
   readonly node: NodeId
-  /** What the steps bring out, and what was recorded: as JSON, cut where it is long; null: nothing. */
+  /** The replayed and the recorded event as JSON, truncated if long; null if there is none. */
   readonly expected: string | null
   readonly recorded: string | null
   readonly sentence: Sentence
 }
 
-/** The node that an event is about: of a message its receiver, or its sender while it leaves; '' where there is none. */
+/**
+ * The node that an event concerns: a message's sender when it is sent, otherwise its receiver. Empty if there is
+ * none.
+ */
 export function nodeOf(event: TraceEvent): NodeId {
   if ('node' in event) return event.node
   if ('client' in event) return event.client

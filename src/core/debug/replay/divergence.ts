@@ -1,3 +1,4 @@
+/** Reports nodes that diverge from their recorded trace during replay. */
 import type { NodeId } from '../../model/identity.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { Replayer } from './replayer.ts'

@@ -1,3 +1,4 @@
+/** The causes of events that no node's step produces. */
 import { diskFaults, faultKinds, kindNamed, kindOfFault } from '../../fault/kinds/index.ts'
 import { meantOf } from '../../fault/message-rules.ts'
 import type { Link } from '../../fault/partition.ts'
@@ -10,22 +11,22 @@ interface Lasting {
   readonly links: ReadonlySet<Link>
 }
 
-/** What is behind events that no step of a node brings out: faults, hands, and the lives of nodes. */
+/** Tracks faults, interventions, crashes and restarts as causes. */
 export class Interference {
   readonly #nodes: readonly NodeId[]
   readonly #faults = new Map<string, Lasting>()
-  /** Faults that are commands, until a node takes them. */
+  /** Faults that are admin commands, until a node receives them. */
   readonly #commands = new Map<string, number>()
-  /** Where the last life of a node began, ended, or was given back to it. */
+  /** The event at which each node last started, stopped or resumed. */
   readonly #lives = new Map<NodeId, number>()
-  /** Where somebody laid hands on a message, by its number, or on a timer: `n1 election`. */
+  /** The latest intervention on a message, by id, or on a timer, by a key such as `n1 election`. */
   readonly #interventions = new Map<number | string, number>()
 
   constructor(nodes: readonly NodeId[]) {
     this.#nodes = nodes
   }
 
-  /** By `seq`; 0: something before the first event that was seen. */
+  /** The `seq` of the event's causes; 0 stands for an event before the first one seen. */
   behind(event: TraceEvent): readonly number[] {
     switch (event.kind) {
       case 'delivered':
@@ -66,7 +67,7 @@ export class Interference {
     }
   }
 
-  /** `underWay`: messages that have not arrived, in the order of their sending. */
+  /** `underWay` holds the messages in flight, in sending order. */
   see(event: TraceEvent, underWay: ReadonlyMap<number, EventOf<'sent'>>): void {
     const { kind, seq } = event
     if (kind === 'injected') {
@@ -93,7 +94,7 @@ export class Interference {
     if (typeof meant !== 'string') for (const { id } of meant) this.#interventions.set(id, seq)
   }
 
-  /** The faults that last and do this to the node. */
+  /** The active faults of these kinds that affect the node. */
   #strikes(node: NodeId, kinds: readonly string[]): readonly number[] {
     return [...this.#faults.values()].flatMap(({ event }) =>
       kinds.includes(event.faultKind) && event.targets.includes(node) ? [event.seq] : [],
@@ -110,7 +111,7 @@ export class Interference {
       ({ event, links }) =>
         links.has(`${from}>${to}`) || (event.faultKind === 'byzantine' && event.targets.includes(from)),
     )
-    // Links of clients are cut with those of their node.
+    // A client's links are cut together with those of its node.
     const meant = touching.length > 0 ? touching : able
     return meant.length > 0 ? meant.map(({ event }) => event.seq) : [0]
   }

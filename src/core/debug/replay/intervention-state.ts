@@ -1,3 +1,4 @@
+/** Reconstructs the state of message interventions from a trace. */
 import { handled, meantOf, MessageRules, type MessageRule } from '../../fault/message-rules.ts'
 import type { Handling } from '../../model/intervention.ts'
 import type { Message } from '../../model/message.ts'
@@ -5,7 +6,7 @@ import type { MessageMoment } from '../../driver/moment.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { SentMessage } from '../../trace/messages-in-flight.ts'
 
-/** What hands made of a message that is still on its way. */
+/** The effect of interventions on a message in flight. */
 interface Fate {
   readonly message: Message
   readonly isHeld: boolean
@@ -17,8 +18,8 @@ export interface SavedInterventionState {
 }
 
 /**
- * A fold over a full trace: which rules over messages are in force, which messages are held and which say something else than
- * they did. A message that a fault took away before a rule saw it counts for the rule all the same.
+ * A fold over a full trace: the active message rules, and the held and modified messages. A message that a fault
+ * dropped before it reached a rule still counts towards that rule.
  */
 export class InterventionState {
   readonly #rules = new MessageRules()
@@ -29,12 +30,12 @@ export class InterventionState {
     this.#fates = new Map(kept?.fates)
   }
 
-  /** Shared with the fold. */
+  /** Not a copy: later events modify it. */
   get now(): SavedInterventionState {
     return { rules: this.#rules.left, fates: this.#fates }
   }
 
-  /** Messages on their way as they will arrive. */
+  /** The messages in flight, with interventions applied. */
   underWay(messages: readonly SentMessage[]): MessageMoment[] {
     return messages.map((inFlight) => {
       const fate = this.#fates.get(inFlight.id)
@@ -43,7 +44,7 @@ export class InterventionState {
     })
   }
 
-  /** `mails`: what is on its way by then. */
+  /** `messages` returns the messages in flight at this event. */
   see(event: TraceEvent, messages: () => readonly SentMessage[]): void {
     if (event.kind === 'delivered' || event.kind === 'dropped') this.#fates.delete(event.id)
     else if (event.kind === 'intervened' && event.isVain !== true) this.#onIntervention(event, messages)

@@ -1,3 +1,4 @@
+/** Deterministic replay of one node of a recorded run. */
 import { required } from '../../base/assert.ts'
 import { jsonDifference } from '../../base/json-difference.ts'
 import type { Json } from '../../base/json.ts'
@@ -21,23 +22,23 @@ import type { NodeMoment } from '../../driver/moment.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { Mismatch } from './difference.ts'
 
-/** An event as a place in the run. */
+/** The position of an event in a run. */
 type Place = Pick<TraceEvent, 'seq' | 'timeUs'>
 
 /**
- * From what something followed directly, by `seq`: the input in whose step it was made, with the write that this input told
- * of; the sync that a message had to wait for; and what the same step had noted or written just before.
+ * The `seq` of an output's direct causes: the input of the step, the write that this input reported, the sync that a
+ * message waited for, and the preceding note or write of the same step.
  */
 export type Causes = readonly number[]
 
-/** The place in the trace of a note or a write; 0: the trace has not told of it. */
+/** The trace position of a note or write; 0 until it appears in the trace. */
 interface Told {
   seq: number
 }
 
-/** How a step brought something out. */
+/** The origin of a step's output. */
 interface Origin {
-  /** All but the last of them. */
+  /** All causes except the preceding note or write. */
   readonly causes: Causes
   readonly after: Told | null
 }
@@ -46,48 +47,48 @@ interface Made<T> extends Origin {
   readonly what: T
 }
 
-/** What the trace must tell of a node next, in this order. */
+/** An event that the trace must contain next for this node. */
 type Fact =
   | { readonly kind: 'wrote'; readonly version: number; readonly writes: readonly DurableWrite[] }
   | { readonly kind: 'noted'; readonly note: Note }
 
-/** Everything that is known of a node at one moment but its state and its gate: plain data. */
+/** The replay's bookkeeping for a node, as plain data. Excludes the protocol state and the durability gate. */
 interface Standing {
   isUp: boolean
   isPaused: boolean
-  /** It has betrayed: what it sends is no longer what it stepped. */
+  /** The node is Byzantine: it sends other messages than its steps produce. */
   isTraitor: boolean
-  /** Its steps did not reproduce the trace. From then on it has no memory and no timers, and follows the trace alone. */
+  /** Its steps did not reproduce the trace. From then on it has no state and no timers, and follows the trace alone. */
   hasDiverged: boolean
   /** The last role that the trace records for this incarnation. */
   notedRole: string | null
   incarnation: number
-  /** The settings and the planted mistake in force: somebody may have changed them on the way. */
+  /** The settings and injected bug in effect, which interventions can change. */
   config: Config
   mutant: string | null
-  /** By its own clock, at its last input. */
+  /** Its local time at its last input. */
   nowUs: number
   clock: ClockSetting
-  /** What is safe. */
+  /** Its durable data. */
   disk: DiskImage
   /** The last recorded write, and the recorded writes that are not durable yet, by version. */
   told: number
   unsynced: Map<number, Pick<EventOf<'wrote'>, 'seq' | 'writes'>>
-  /** When each timer is due, by its own clock. */
+  /** Each timer's deadline, in local time. */
   timers: Map<string, number>
   facts: (Made<Fact> & { readonly place: Told })[]
-  /** Messages that are free to leave and that the trace has not told of, by receiver. */
+  /** Released messages that have not yet appeared in the trace, by receiver. */
   leaving: Map<Address, Made<Message>[]>
-  /** From what its last input, or whatever the trace told of it since, followed. */
+  /** The causes of its last input, or of a later recorded event of the node. */
   causes: Causes
-  /** The mistake that it tripped over in its last step; it must have stopped. */
+  /** The error that its last step threw. The trace must then show it stopping. */
   tripped: string | null
 }
 
-/** A node as plain data, from which it can be stepped on. */
+/** A snapshot of a node, from which the replay can resume. */
 export interface KeptNode extends Readonly<Standing> {
   readonly gate: GateMoment<Origin>
-  /** Null: it has none. */
+  /** The protocol state, or null if there is none. */
   readonly memory: unknown
   readonly chance: PrngPlace | null
 }
@@ -100,8 +101,8 @@ export interface ReplayedNodeSetup {
 }
 
 /**
- * One node of a recorded run, stepped again: its inputs come from the trace, and whatever its steps bring out must be
- * what the trace tells next. What gives a mismatch gives the first one that it finds, or null.
+ * Feeds a node its inputs from the trace, and verifies that its outputs are the next recorded events. Methods that
+ * return a `Mismatch` return the first one, or null.
  */
 export class ReplayedNode {
   readonly #setup: ReplayedNodeSetup
@@ -133,7 +134,7 @@ export class ReplayedNode {
     return this.#state === null ? null : memoryOf(this.#state)
   }
 
-  /** Shares everything with the node: to be packed before its next step. */
+  /** Not a copy: serialize it before the node's next step. */
   get kept(): KeptNode {
     return {
       ...this.#now,
@@ -143,7 +144,7 @@ export class ReplayedNode {
     }
   }
 
-  /** The same as a moment of either driver has it. */
+  /** The node's state in the form that the drivers use. */
   get moment(): NodeMoment {
     const { leaving, gate, ...kept } = this.kept
     const free = [...leaving].flatMap(([to, messages]) =>
@@ -185,7 +186,7 @@ export class ReplayedNode {
 
   start(incarnation: number, at: Place): void {
     Object.assign(this.#now, { isUp: true, incarnation, nowUs: 0 })
-    // A live node takes its first step later than the cluster says that it starts, and tells when.
+    // A live node takes its first step later than its start event, and records that time separately.
     if (!driverAbilities[this.#setup.driver].hasNodeThreads) this.#begin(at)
   }
 
@@ -199,7 +200,7 @@ export class ReplayedNode {
     this.#now.isPaused = isPaused
   }
 
-  /** It goes on with other settings, or with another planted mistake. */
+  /** Changes the settings or the injected bug. */
   configure({
     config,
     mutant = this.#now.mutant,
@@ -209,7 +210,7 @@ export class ReplayedNode {
       this.#state = revived(memoryOf(this.#state), this.#fresh(emptyDisk(this.#setup.protocol.tables)))
   }
 
-  /** Somebody lets a timer go off ahead of its time. */
+  /** Makes a timer due early, for an intervention. */
   hasten(timer: string): void {
     if (this.#now.timers.has(timer)) this.#now.timers.set(timer, 0)
   }
@@ -224,7 +225,7 @@ export class ReplayedNode {
     for (const [version, { writes }] of unsynced)
       if (!gone.has(version)) for (const write of writes) applyWrite(disk, write)
     this.#state = null
-    // What it did last and nobody heard of has never happened: its next life counts on from what was told.
+    // Unrecorded writes never happened: the next incarnation continues from the last recorded version.
     this.#gate.close(told)
     Object.assign(this.#now, { isUp: false, isPaused: false, ...idle() })
   }
@@ -233,12 +234,12 @@ export class ReplayedNode {
     this.#now.disk = emptyDisk(this.#setup.protocol.tables)
   }
 
-  /** Its disk is not as it was written. */
+  /** Applies a disk fault. */
   damage(changes: readonly DurableWrite[]): void {
     for (const change of changes) applyWrite(this.#now.disk, change)
   }
 
-  /** Something happens to the node. */
+  /** Steps the node with an input. */
   take(input: UntimedInput, at: Place): Mismatch | null {
     const untold = this.#untold()
     if (untold !== null) return untold
@@ -250,7 +251,7 @@ export class ReplayedNode {
     return null
   }
 
-  /** Its writes up to that version are safe: what waited for them may leave, and the node is told. */
+  /** Marks writes up to `upTo` as durable, releases the messages that waited for them, and notifies the node. */
   sync(upTo: number, at: Place): Mismatch | null {
     const untold = this.#untold()
     if (untold !== null) return untold
@@ -283,8 +284,8 @@ export class ReplayedNode {
   }
 
   /**
-   * Of a traitor only the causes are looked at: it says something else in the place of what it stepped, and more besides
-   * (`as`: in another's name), which follows from what it did just before.
+   * For a Byzantine node only the causes are tracked: it replaces its messages and sends extra ones (`as`: under
+   * another node's name), which are attributed to its preceding step.
    */
   sent({ to, message, as }: EventOf<'sent'>): Mismatch | null {
     const made = as === undefined ? this.#now.leaving.get(to)?.shift() : undefined
@@ -318,7 +319,7 @@ export class ReplayedNode {
     return null
   }
 
-  /** What its last steps brought out and the trace passes over in silence. */
+  /** Outputs of its last steps that are missing from the trace. */
   #untold(): Mismatch | null {
     const { tripped, facts } = this.#now
     if (tripped !== null) return { reason: 'tripped', what: tripped }
@@ -356,12 +357,12 @@ export class ReplayedNode {
     this.#now.causes = [seq]
   }
 
-  /** False: that timer was not set, or is not due. */
+  /** False if the timer is not set or not due. */
   #takeDue(timer: string): boolean {
     const { timers, nowUs } = this.#now
     const dueUs = timers.get(timer) ?? Infinity
     timers.delete(timer)
-    // Where the clock does not go like the run's, both ways of reckoning round by themselves.
+    // With clock drift, the driver and the replay may round differently.
     return dueUs <= nowUs + 1
   }
 
@@ -382,7 +383,7 @@ export class ReplayedNode {
       persist: ({ version, writes }) => this.#expect({ kind: 'wrote', version, writes }),
       origin: () => this.#origin,
       send: (to, what, _as, { causes, after }) => {
-        // One that had to wait leaves because of the sync as well.
+        // A message that waited for a sync also has the sync as a cause.
         const all = causes === now.causes ? causes : [...causes, ...now.causes]
         this.#leave(to, { what, causes: all, after })
       },
@@ -405,7 +406,7 @@ export class ReplayedNode {
   get #origin(): Origin {
     const { causes, facts } = this.#now
     const last = facts.at(-1)
-    // Several steps may follow from one sync, each with causes of its own.
+    // One sync can trigger several steps, each with its own causes.
     return { causes, after: last?.causes === causes ? last.place : null }
   }
 
@@ -439,7 +440,7 @@ function unborn({ protocol, context: { config, mutant } }: ReplayedNodeSetup): S
   }
 }
 
-/** What the end of a life leaves of its work. */
+/** The bookkeeping of a node that is down. */
 function idle(): Pick<Standing, 'unsynced' | 'notedRole' | 'timers' | 'facts' | 'leaving' | 'tripped'> {
   return {
     unsynced: new Map(),
@@ -451,7 +452,7 @@ function idle(): Pick<Standing, 'unsynced' | 'notedRole' | 'timers' | 'facts' | 
   }
 }
 
-/** The disk as that driver gives it to a new life: SQLite reads in order of key, virtual time in order of writing. */
+/** The disk in the order in which that driver reads it at restart: SQLite by key, the simulator by write order. */
 function readBack(disk: DiskImage, driver: DriverKind): DiskImage {
   const inOrder = (rows: ReadonlyMap<Key, Json>): [Key, Json][] =>
     driverAbilities[driver].hasNodeThreads ? [...rows].sort(([a], [b]) => (a < b ? -1 : 1)) : [...rows]

@@ -1,3 +1,4 @@
+/** Deterministic replay of all nodes of a recorded run. */
 import { required } from '../../base/assert.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import { type DriverKind, driverAbilities } from '../../experiment/experiment.ts'
@@ -15,7 +16,7 @@ import { InterventionState, type SavedInterventionState } from './intervention-s
 import { RunState, type SavedRunState } from './run-state.ts'
 import { ReplayedNode, type Causes, type KeptNode } from './replayed-node.ts'
 
-/** What must be known of a recorded run besides its trace. */
+/** What the replay needs besides the trace. */
 export interface ReplaySetup {
   readonly driver: DriverKind
   readonly protocol: Protocol
@@ -27,14 +28,14 @@ export interface ReplaySetup {
     readonly clients: number
     readonly accounts?: number | undefined
   }
-  /** All that the run had, in order of their beginning. */
+  /** All of the run's faults, by start time. */
   readonly faults: readonly Fault[]
   readonly seed: number
-  /** The signatures of a node, as that driver made them. */
+  /** A node's authenticator, as the recording driver created it. */
   readonly authenticator: (node: NodeId) => Authenticator
 }
 
-/** Everything from which stepping can go on after that event. */
+/** A snapshot from which the replay can resume. */
 export interface KeptState {
   readonly seq: number
   readonly timeUs: number
@@ -46,9 +47,9 @@ export interface KeptState {
 }
 
 /**
- * Steps all nodes of a fully recorded run again, live or simulated, fed with its events in order. A node is a pure `step`
- * and its inputs are in the trace, so this gives every node's exact state at any moment; and each time a proof, because
- * what the steps bring out must be what was recorded.
+ * Consumes the events of a fully recorded run, live or simulated, in order. A node is a pure `step` function whose
+ * inputs are in the trace, so this yields every node's exact state at any time. It also verifies the trace, because
+ * the steps must reproduce the recorded outputs.
  */
 export class Replayer {
   readonly #nodes: ReadonlyMap<NodeId, ReplayedNode>
@@ -104,7 +105,7 @@ export class Replayer {
     return this.#inFlight.certain
   }
 
-  /** Plain data, but shared with the nodes: to be packed before the next event. */
+  /** Plain data, but not a copy: serialize it before the next event. */
   get kept(): KeptState {
     const nodes = new Map([...this.#nodes].map(([id, node]) => [id, node.kept]))
     const { now: standing } = this.#standing
@@ -120,7 +121,7 @@ export class Replayer {
     }
   }
 
-  /** Everything from which virtual time can go on. Shares its data with the nodes. */
+  /** The state from which the simulator can continue. Not a copy. */
   get moment(): Moment {
     const { clients, faults, begun, messageCount } = this.#standing.now
     return {
@@ -137,7 +138,7 @@ export class Replayer {
   }
 
   see(event: TraceEvent): void {
-    // Whoever wrote the trace may have named a node that never was.
+    // An untrusted trace may name a node that does not exist.
     const isForeign = 'node' in event && !this.#nodes.has(event.node)
     const mismatch = isForeign ? ({ reason: 'down' } as const) : this.#onEvent(event)
     if (mismatch !== null) this.#diverge(event, mismatch)
@@ -148,9 +149,9 @@ export class Replayer {
     this.#timeUs = event.timeUs
   }
 
-  /** From which inputs the last event followed; none where no step of a node brought it out. */
+  /** The inputs that caused the last event; empty if no node's step produced it. */
   causesOf(event: TraceEvent): Causes {
-    // One that stopped by itself did so over what it was told last.
+    // A node that stopped by itself did so because of its last input.
     const isMade =
       ['sent', 'wrote', 'noted'].includes(event.kind) ||
       (event.kind === 'crashed' && event.reason !== undefined)
@@ -234,7 +235,7 @@ export class Replayer {
     }
   }
 
-  /** What hands do to messages shows when they arrive, and what clients ask when they do. */
+  /** Interventions on messages and client operations take effect at delivery. */
   #onIntervention({ deed: intervention, isVain }: EventOf<'intervened'>): void {
     if (isVain === true) return
     if (intervention.kind === 'fire') this.#nodes.get(intervention.node)?.hasten(intervention.timer)

@@ -1,3 +1,4 @@
+/** Reconstructs the state of clients and faults from a trace. */
 import type { LastingFault } from '../../fault/kinds/kind-of-fault.ts'
 import type { Fault } from '../../model/fault.ts'
 import { clientIds, type ClientId } from '../../model/identity.ts'
@@ -5,17 +6,17 @@ import type { ClientMoment } from '../../driver/moment.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { sidesOf } from '../../trace/injection.ts'
 
-/** What stands around the nodes at one moment; plain data. */
+/** The state of a run outside its nodes, as plain data. */
 export interface SavedRunState {
   readonly clients: ReadonlyMap<ClientId, ClientMoment>
   readonly faults: ReadonlyMap<string, LastingFault>
   /** How many faults of each kind have begun. */
   readonly begun: ReadonlyMap<string, number>
-  /** The highest number of a message. */
+  /** The highest message id. */
   readonly messageCount: number
 }
 
-/** A fold over the trace: what clients wait for, and which faults last. */
+/** A fold over the trace: pending client operations and active faults. */
 export class RunState {
   readonly #clients: Map<ClientId, ClientMoment>
   readonly #faults: Map<string, LastingFault>
@@ -23,7 +24,7 @@ export class RunState {
   readonly #planned: readonly Fault[]
   #messageCount: number
 
-  /** `planned`: all faults of the run, in order of their beginning. */
+  /** `planned` holds all of the run's faults, by start time. */
   constructor(clientCount: number, planned: readonly Fault[], kept: SavedRunState | null = null) {
     const idle = clientIds(clientCount).map(
       (id, process) => [id, { process, asked: 0, pending: null }] as const,
@@ -35,7 +36,7 @@ export class RunState {
     this.#messageCount = kept?.messageCount ?? 0
   }
 
-  /** Shared with the fold. */
+  /** Not a copy: later events modify it. */
   get now(): SavedRunState {
     return {
       clients: this.#clients,
@@ -51,14 +52,16 @@ export class RunState {
       const { client, process, op, operation, timeUs } = event
       this.#clients.set(client, { process, asked: op, pending: { operation, sinceUs: timeUs } })
     } else if (event.kind === 'completed') {
-      // After an unknown outcome a client goes on under another number.
+      // After an unknown outcome, a client continues under a new process number.
       const process = event.process + (event.outcome === 'info' ? this.#clients.size : 0)
       this.#clients.set(event.client, { process, asked: event.op, pending: null })
     } else if (event.kind === 'injected') this.#onInjected(event)
     else if (event.kind === 'healed') this.#faults.delete(event.fault)
   }
 
-  /** The trace says what a fault did, the schedule what it is; those of a kind begin in the order in which they are planned. */
+  /**
+   * The event records a fault's effect, and the schedule its definition. Faults of one kind start in schedule order.
+   */
   #onInjected(event: EventOf<'injected'>): void {
     const { fault, faultKind, targets, timeUs } = event
     const place = this.#begun.get(faultKind) ?? 0

@@ -1,3 +1,4 @@
+/** The state of a replayed run at one moment, as JSON for display. */
 import type { Json } from '../../base/json.ts'
 import { ownTime, realSpan } from '../../fault/node-clock.ts'
 import type { DiskImage } from '../../model/durable.ts'
@@ -13,13 +14,13 @@ export interface ShownNode {
   readonly node: NodeId
   readonly up: boolean
   readonly paused: boolean
-  /** Key of the role's word; null while it is down, like `state`. */
+  /** The translation key of the role. Null while the node is down, like `state`. */
   readonly role: string | null
-  /** Its whole memory. Maps are objects, sets lists. */
+  /** Its protocol state, with maps as objects and sets as arrays. */
   readonly state: Json
-  /** The end of its log, oldest first, as people see it; empty where the protocol has none. */
+  /** The tail of its log, oldest first; empty if the protocol has none. */
   readonly log: readonly LogRow[]
-  /** What is safe on its disk: table → key → value. */
+  /** Its durable data: table → key → value. */
   readonly tables: { readonly [table: string]: { readonly [key: string]: Json } }
 }
 
@@ -29,13 +30,13 @@ export interface ShownMoment {
   readonly nodes: readonly ShownNode[]
   /** Oldest first. */
   readonly underWay: readonly SentMessage[]
-  /** When they fire if nothing happens before, by the run's time; the next one first. */
+  /** Pending timers with their deadlines in run time, earliest first. */
   readonly timers: readonly { readonly node: NodeId; readonly timer: string; readonly dueUs: number }[]
   /** These nodes have no `state`, `log` or timers. */
   readonly divergence?: Divergence
 }
 
-/** The run as it stands after the events that the stepper has seen, none of which is later than `atUs`. */
+/** The state after the events that the replayer has consumed, none of which is later than `atUs`. */
 export function shownMoment(stepper: Replayer, atUs: number): ShownMoment {
   const { nodes, underWay } = stepper
   return {
@@ -76,7 +77,7 @@ function timersOf(node: NodeId, { now }: ReplayedNode, atUs: number): ShownMomen
   }))
 }
 
-/** A value of a node's memory as JSON: maps become objects, sets lists, and functions are left out. */
+/** Converts protocol state to JSON: maps become objects, sets become arrays, and functions are omitted. */
 export function readable(value: unknown): Json {
   if (typeof value !== 'object' || value === null) return (value ?? null) as Json
   if (value instanceof Map)

@@ -1,21 +1,22 @@
+/** Finds the first difference between two traces. */
 import { jsonDifference } from '../../base/json-difference.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { inFirstNotation } from '../../trace/injection.ts'
 import { differenceAt, type Difference } from './difference.ts'
 
-/** Holds another trace against a recorded one, event by event. */
+/** Compares a stream of events with a recorded trace. */
 export class TraceComparison {
   readonly #recorded: Iterator<TraceEvent>
   readonly #reason: 'again' | 'apart'
   #difference: Difference | null = null
 
-  /** `again`: the other trace is of the same run, carried out once more; `apart`: of another one. */
+  /** `again`: the events come from a rerun of the same experiment; `apart`: from a different run. */
   constructor(recorded: Iterable<TraceEvent>, reason: 'again' | 'apart') {
     this.#recorded = recorded[Symbol.iterator]()
     this.#reason = reason
   }
 
-  /** The first so far. */
+  /** The first difference so far. */
   get difference(): Difference | null {
     return this.#difference
   }
@@ -26,7 +27,7 @@ export class TraceComparison {
     this.#compare(next.done === true ? undefined : next.value, other)
   }
 
-  /** The other trace is over; the recorded one must be too. */
+  /** Ends the stream. It is a difference if the recorded trace continues. */
   end(): Difference | null {
     if (this.#difference !== null) return this.#difference
     const next = this.#recorded.next()
@@ -35,7 +36,7 @@ export class TraceComparison {
   }
 
   #compare(recorded: TraceEvent | undefined, other: TraceEvent | undefined): void {
-    // Between an earlier lab and a later one only the notation of faults may differ.
+    // Older releases recorded faults in another notation, which is not a difference.
     const isOlder = [recorded, other].some((one) => one?.kind === 'injected' && 'text' in one)
     const [left, right] = [other, recorded].map((one) =>
       isOlder && one !== undefined ? inFirstNotation(one) : one,

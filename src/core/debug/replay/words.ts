@@ -1,6 +1,6 @@
+/** User-facing text for differences between a recorded run and its replay. */
 import type { Words } from '../../model/sentence.ts'
 
-/** What is said where a recorded run and its nodes, stepped again, part. */
 export const replayWords: Words = {
   en: {
     'restep.other':

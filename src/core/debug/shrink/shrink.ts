@@ -1,3 +1,4 @@
+/** Shrinking: reduces a failing run to a small counterexample. */
 import type { Intervention } from '../../model/intervention.ts'
 import type { Fault } from '../../model/fault.ts'
 import { clientIds } from '../../model/identity.ts'
@@ -7,41 +8,41 @@ import { brokenUs, inVirtualTime, traceOf } from '../reproduce.ts'
 import { experimentProblem } from '../../experiment/validation/experiment-problem.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 
-/** How much happens in a run that people would have to look at. */
+/** The size of a run, as the number of things a reader has to follow. */
 export interface RunSize {
   readonly faults: number
   readonly operations: number
-  /** That were held, dropped or changed by hand or on purpose. */
+  /** Messages that interventions held, dropped or modified. */
   readonly messages: number
   readonly nodes: number
   readonly clients: number
   readonly seconds: number
 }
 
-/** Of the smallest run in which something breaks: what that is, and how large the run was in which it was seen. */
+/** The origin of a shrunk run: the violated check and the size of the original. */
 export interface ShrunkFrom {
   readonly check: string
-  /** The rule behind it; null: there is none. */
+  /** The underlying invariant, if any. */
   readonly rule: string | null
   readonly before: RunSize
   /** The run that was shrunk. Absent in older run files. */
   readonly parentId?: string
 }
 
-/** Told after every run that was tried. */
+/** Called after each attempt. */
 export type Tried = (runs: number, smallest: RunSize) => Promise<void>
 
-/** So rarely that none of the clients' own operations falls into a run: they ask what the schedule says. */
+/** A rate so low that the workload issues no operations, which leaves only the scheduled ones. */
 const almostNever = 0.0001
-/** Seeds that are tried where a run does not break its promise in virtual time. */
+/** Seeds to try if the violation does not recur in the simulator. */
 const seedsMax = 40
-/** More runs seldom make it smaller. */
+/** Further attempts rarely make the run smaller. */
 const runsMax = 700
 
 /**
- * The smallest run in which all these checks still fail, as far as taking things away one after the other leads (delta debugging: Zeller and
- * Hildebrandt 2002): faults, operations, messages, nodes, clients and time. Always in virtual time; a live run is first looked for there
- * with its schedule and other seeds. Null: it does not happen there.
+ * Greedily removes faults, operations, messages, nodes, clients and time while all these checks still fail (delta
+ * debugging: Zeller and Hildebrandt 2002). Always uses the simulator: for a live run it first searches for a seed
+ * that reproduces the violation with the same schedule. Null if there is none.
  */
 export async function shrink(
   experiment: Experiment,
@@ -53,7 +54,7 @@ export async function shrink(
   return found === null ? null : shrinker.shrink(found)
 }
 
-/** `operations`: what clients asked in its run. */
+/** `operations` is the number of client operations in its run. */
 export function sizeOf(
   { faults, deeds: interventions = [], nodes, workload, durationSeconds }: Experiment,
   operations: number,
@@ -99,7 +100,10 @@ class Shrinker {
     return smallest
   }
 
-  /** What clients asked becomes part of the schedule: single operations can be taken away, draws of chance cannot. */
+  /**
+   * Moves the workload's operations into the schedule, because single operations can be removed but random draws
+   * cannot.
+   */
   async #withOperationsByName(found: Experiment): Promise<Experiment> {
     const { workload, deeds: interventions = [] } = found
     const asked = askedIn(found, traceOf(found)).map(({ client, operation, timeUs }): Intervention => {
@@ -162,7 +166,7 @@ class Shrinker {
     return smallest
   }
 
-  /** A list without which nothing else can be left out: halves, quarters, … down to single items are taken away. */
+  /** Minimizes a list by removing halves, then quarters, and so on down to single items. */
   async #fewest<T>(all: readonly T[], having: (items: readonly T[]) => Experiment): Promise<readonly T[]> {
     let items = all
     for (let size = Math.ceil(items.length / 2); size >= 1 && items.length > 0;) {
@@ -193,7 +197,7 @@ class Shrinker {
   }
 }
 
-/** What clients asked in the working time; afterwards they read everything once more. */
+/** The operations of the workload phase, without the final reads. */
 function askedIn({ durationSeconds }: Experiment, trace: readonly TraceEvent[]): EventOf<'invoked'>[] {
   return trace.filter(
     (event): event is EventOf<'invoked'> =>

@@ -1,10 +1,11 @@
+/** The point of no return: estimates the probability of a violation at each moment by rerunning from there. */
 import { cardOf } from '../../protocol/card-of.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { laneOf } from '../../trace/lane.ts'
 import { breaks, brokenUs, inVirtualTime, traceOf } from '../reproduce.ts'
 import type { Experiment } from '../../experiment/experiment.ts'
 
-/** How a run would have ended had luck been different from a moment on: in so many futures the same checks fail. */
+/** How many continuations from a moment, each with new random choices, fail the same checks. */
 export interface FailureProbability {
   readonly atUs: number
   readonly broken: number
@@ -12,25 +13,29 @@ export interface FailureProbability {
 }
 
 export interface TurningPoints {
-  /** In order of time, up to where the promise broke. */
+  /** In time order, up to the violation. */
   readonly curve: readonly FailureProbability[]
-  /** The event after which half of all futures break it; null: that was so from the beginning, or never before it broke. */
+  /**
+   * The event after which half of the continuations fail. Null if that holds from the start, or not before the
+   * violation.
+   */
   readonly likely: TraceEvent | null
-  /** The one after which all of them do. */
+  /** The event after which all continuations fail: the point of no return. */
   readonly certain: TraceEvent | null
-  /** The kinds of the messages that these two speak of, by their numbers. */
+  /** The types of the messages that these two events refer to, by id. */
   readonly types: { readonly [id: number]: string }
 }
 
-/** So many futures are tried at each moment: the share is known to about a fifth (95 %). */
+/** Continuations per moment. The 95 % confidence interval is about ±0.2. */
 const futures = 24
-/** So many must all break before that is called certain: one good future in ten is overlooked once in 160 times. */
+/** All of this many must fail to count as certain. A 10 % chance of success is then missed once in 160 times. */
 const futuresOfCertainty = 48
 const curvePoints = 12
 
 /**
- * When it was decided that a run would break a promise. Only chance is drawn anew (delays, time-outs, disks); faults and what clients ask
- * stay. Null: these checks do not fail when the run is carried out in virtual time. `tried` is told how much is done, 0 to 1.
+ * Finds when a violation became likely, and when inevitable. Only random choices (delays, timeouts, disks) are
+ * redrawn; faults and client operations stay. Null if these checks do not fail in the simulator. `tried` receives the
+ * progress, from 0 to 1.
  */
 export async function turningPoints(
   experiment: Experiment,
@@ -41,7 +46,7 @@ export async function turningPoints(
   const trace = traceOf(base)
   const brokeUs = brokenUs(base, checks, trace)
   if (brokeUs === null) return null
-  // Luck is drawn wherever a message leaves or a timer is set, mostly between the events that people are told.
+  // Random choices are made whenever a message is sent or a timer is set, mostly between the events shown to the user.
   const instants = [...new Set(trace.map(({ timeUs }) => timeUs))].filter(
     (atUs) => atUs > 0 && atUs <= brokeUs,
   )
@@ -69,7 +74,7 @@ export async function turningPoints(
   return { curve, likely, certain, types: typesOf([likely, certain], trace) }
 }
 
-/** Of all that happened in one instant, what tells people most. */
+/** The most informative event of an instant. */
 function eventAt(
   experiment: Experiment,
   trace: readonly TraceEvent[],
@@ -109,7 +114,7 @@ class Looks {
   readonly #checks: readonly string[]
   readonly #tried: (part: number) => Promise<void>
   readonly #of: number
-  /** Of each moment that was looked at, whether its first, second, … future breaks. */
+  /** For each sampled moment, whether each of its continuations fails. */
   readonly #known = new Map<number, boolean[]>()
 
   constructor(
@@ -124,7 +129,7 @@ class Looks {
     this.#of = of
   }
 
-  /** The first instant after which `needed` of so many futures break the promise. Their share only rises, as a rule. */
+  /** The first instant after which `needed` of `of` continuations fail. Assumes that the share rises with time. */
   async first(instants: readonly number[], needed: number, of: number): Promise<number | null> {
     if (await this.#isReached(0, needed, of)) return null
     let [low, high] = [0, instants.length]
@@ -136,14 +141,14 @@ class Looks {
     return instants[low] ?? null
   }
 
-  /** With all futures that the search has tried there, so that the curve does not contradict it. */
+  /** Includes all continuations that the search has tried there, so that the curve agrees with it. */
   async at(atUs: number): Promise<FailureProbability> {
     for (let future = 0; future < futures; future++) await this.#breaks(atUs, future)
     const known = this.#known.get(atUs)!
     return { atUs, broken: known.filter((isBroken) => isBroken).length, futures: known.length }
   }
 
-  /** Tries no more of them than the answer takes. */
+  /** Stops as soon as the answer is known. */
   async #isReached(atUs: number, needed: number, of: number): Promise<boolean> {
     let broken = 0
     for (let future = 0; broken < needed && broken + of - future >= needed; future++)
@@ -160,7 +165,7 @@ class Looks {
   }
 }
 
-/** Whether these checks fail in the future that goes on from that moment with the luck of that seed. */
+/** Whether these checks fail when the run continues from that moment with that seed. */
 export function breaksWithLuck(
   experiment: Experiment,
   checks: readonly string[],

@@ -1,3 +1,4 @@
+/** The reasons why a schedule lies outside a protocol's fault model. */
 import { diskChecks, protectionOf } from '../../disk/protection.ts'
 import { beyondOf } from '../../fault/beyond.ts'
 import { kindOfFault } from '../../fault/kinds/index.ts'
@@ -7,7 +8,7 @@ import { completeConfig, type Card } from '../../protocol/contract.ts'
 import type { Experiment } from '../experiment.ts'
 import { driftIn, goneIn, moments, impactsOf, type FaultImpact } from './fault-impact.ts'
 
-/** Why a protocol promises nothing under these faults; none: it does. `faults` has the storm's draws too. */
+/** Empty if the faults are within the fault model. `faults` must include the randomly drawn ones. */
 export function beyondReasons(planned: Experiment, card: Card): Sentence[] {
   return [
     ...foreignKinds(planned, card),
@@ -17,7 +18,7 @@ export function beyondReasons(planned: Experiment, card: Card): Sentence[] {
   ]
 }
 
-/** Of a clock it is asked how wrong it is. */
+/** For a clock fault, the size of the error decides. */
 function foreignKinds({ faults }: Experiment, card: Card): Sentence[] {
   const beyond = beyondOf(card).filter((kind) => kind !== 'clock')
   const foreign = faults.filter((fault) =>
@@ -56,7 +57,7 @@ function tooMuchDrift(planned: Experiment, { faultModel, configFields, title }: 
   return []
 }
 
-/** Every protocol believes its disk, unless it is told of the damage. */
+/** Every protocol trusts its disk unless the damage is detected. */
 function unguardedDamage(planned: Experiment, { faultModel, title }: Card): Sentence[] {
   const { checks, mirrored } = protectionOf(planned)
   const reasons = new Map<string, Sentence>()

@@ -1,12 +1,12 @@
+/** Compares a run with the fault budget of its schedule. */
 import type { Measures } from '../../measure/measures.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { FaultBudget } from './fault-budget.ts'
 import { checkLiveness, isNeverServed } from './liveness.ts'
 
-/** A run held against what its schedule was said to cost at most. */
 export interface BudgetOutcome {
-  /** Null: nothing was promised, or nobody can tell. */
+  /** Null if nothing was guaranteed, or the run does not show it. */
   readonly isKept: boolean | null
   readonly sentence: Sentence
 }

@@ -1,3 +1,4 @@
+/** Classifies a fault schedule by what the protocol must guarantee under it. */
 import { isDamaging } from '../../fault/kinds/index.ts'
 import { isSelector } from '../../fault/selector.ts'
 import { isAfterEnd } from '../../fault/unreached-faults.ts'
@@ -12,29 +13,29 @@ import type { Experiment } from '../experiment.ts'
 import { changesMembers, driftIn, goneIn, moments, impactsOf, type FaultImpact } from './fault-impact.ts'
 import { recoveryBoundMs } from './recovery-bound.ts'
 
-/** What a schedule may cost, known before it runs. */
+/** The worst acceptable effect of a schedule, known before it runs. */
 export interface FaultBudget {
   readonly kind: Budget
   readonly reason: Sentence
-  /** For how long nobody may be served after a fault began or ended; absent: for any time. */
+  /** The longest acceptable outage after a fault starts or ends. Absent if there is no bound. */
   readonly pauseMsMax?: number
 }
 
 /**
- * No paper gives these: they are where time-outs begin to go off for nodes that live, with a wide margin. A delay counts
- * against the shortest time-out, within which several messages and syncs must follow each other.
+ * These limits come from no paper: they stay well below the point where timeouts fire for healthy nodes. A delay is
+ * measured against the shortest timeout, within which several messages and syncs must fit.
  */
 const borne = { lostShare: 0.05, lateShare: 0.15, driftPercent: 25 }
 
-/** The cluster, and what decides how much it bears. */
+/** The cluster, with what determines its fault tolerance. */
 interface Bearer extends Cluster {
   readonly card: Card
   readonly planned: Experiment
 }
 
 /**
- * Holds a schedule against the protocol's fault model and quorum rule. Where chance chooses whom a fault strikes, the
- * worst choice counts. `faults` has the storm's draws too.
+ * Evaluates a schedule against the protocol's fault model and quorum rule. A random target counts as its worst case.
+ * `faults` must include the randomly drawn ones.
  */
 export function faultBudget(experiment: Experiment, card: Card): FaultBudget {
   const faults = experiment.faults.filter((fault) => !isAfterEnd(fault, experiment.durationSeconds))
@@ -44,7 +45,7 @@ export function faultBudget(experiment: Experiment, card: Card): FaultBudget {
   return serviceBudget(bearerOf(planned, card))
 }
 
-/** Whether the others could do without every node whose disk is damaged at some time. Else the wait may be for ever. */
+/** Whether the cluster can do without all nodes whose disks are ever damaged. Otherwise an outage may be permanent. */
 export function leavesGoodCopies(planned: Experiment, card: Card): boolean {
   const bearer = bearerOf(planned, card)
   const damaged = goneIn(planned.faults.filter(isDamaging).flatMap((fault) => impactsOf(fault, bearer.nodes)))
@@ -60,7 +61,7 @@ function bearerOf(planned: Experiment, card: Card): Bearer {
   }
 }
 
-/** How long a node counts as gone after its fault: until a supervisor starts it, and until it could stand in for another. */
+/** How long a node counts as down after its fault: until a supervisor restarts it and it has caught up. */
 export function lingerMs({ supervisor, config }: Experiment, { faultModel, configFields }: Card): number {
   const catchUpMs =
     faultModel.waits === undefined ? 0 : faultModel.recoveryMs(completeConfig(configFields, config))
@@ -94,7 +95,7 @@ function serviceBudget(bearer: Bearer): FaultBudget {
     const gone = goneIn(lasting)
     const dated = (why: Sentence | null): Sentence | null =>
       why && sentence(why.key, { ...why.values, ...values, seconds: (atMs / 1000).toFixed(1) })
-    // A lost quorum says more than a slow network before it.
+    // A lost quorum takes precedence over an earlier slow network.
     const absence = dated(absenceProblem(gone, atMs, bearer))
     if (absence !== null) return waits(absence)
     strain ??= dated(strainProblem(lasting, bearer))
@@ -133,13 +134,13 @@ function isServedWithout(gone: readonly Target[], bearer: Bearer): boolean {
     card: { faultModel },
     nodes,
   } = bearer
-  // Where the dead take objects along, some clients are not served.
+  // If down nodes take their data with them, some clients are not served.
   if (gone.length >= nodes.length || faultModel.canServe !== undefined) return false
   const named = gone.filter((one) => !isSelector(one))
   const unknown = gone.filter(isSelector)
   const possible = unknown.every((one) => one === 'leader') ? (faultModel.mayLead?.(bearer) ?? nodes) : nodes
   const others = possible.filter((node) => !named.includes(node))
-  // Nodes of one role stand side by side, so some row of neighbours is the worst choice.
+  // Nodes of one role are adjacent, so the worst case is some contiguous range.
   return nodes.every((_, first) => {
     const dead = [...named, ...[...others, ...others].slice(first, first + unknown.length)]
     return (
@@ -148,7 +149,7 @@ function isServedWithout(gone: readonly Target[], bearer: Bearer): boolean {
   })
 }
 
-/** Whomever it strikes: a leader that limps is worse than a dead one, for nobody replaces it. */
+/** Applies to any target: a slow leader is worse than a crashed one, because it is not replaced. */
 function strainProblem(lasting: readonly FaultImpact[], { card, planned, config }: Bearer): Sentence | null {
   for (const { fault, gone, lateMs } of lasting) {
     if (changesMembers(fault) || fault.kind === 'promote') return sentence('budget.order')
@@ -168,7 +169,7 @@ function strainProblem(lasting: readonly FaultImpact[], { card, planned, config 
   return driftIn(lasting) > borne.driftPercent ? sentence('budget.clocks') : null
 }
 
-/** The most that one link may have to bear: faults that name different pairs of nodes do not add up. */
+/** The worst total on a single link. Faults on different pairs of nodes do not add up. */
 function onOneLink(lasting: readonly FaultImpact[], what: 'lostShare' | 'lateMs'): number {
   let everywhere = 0
   const byLink = new Map<string, number>()

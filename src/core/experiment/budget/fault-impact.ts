@@ -1,19 +1,20 @@
+/** Computes which nodes each fault makes unavailable, for the fault budget. */
 import { kindOfFault } from '../../fault/kinds/index.ts'
 import type { Strain } from '../../fault/kinds/kind-of-fault.ts'
 import { isSelector } from '../../fault/selector.ts'
 import type { Fault, Target } from '../../model/fault.ts'
 import type { NodeId } from '../../model/identity.ts'
 
-/** What a fault takes from a cluster for a time, as far as a schedule can say it. */
+/** The effect of a fault during a period, as far as the schedule determines it. */
 export interface FaultImpact extends Strain {
   readonly fault: Fault
   readonly atMs: number
   readonly untilMs: number
-  /** One for each node that serves nobody: its name, or the selector that will choose it. */
+  /** One entry per unavailable node: its name, or the selector that will choose it. */
   readonly gone: readonly Target[]
 }
 
-/** `lingerMs`: how long a node that was gone counts as gone afterwards. */
+/** `lingerMs` is how long a node still counts as unavailable afterwards. */
 export function impactsOf(fault: Fault, nodes: readonly NodeId[], lingerMs = 0): FaultImpact[] {
   const kind = kindOfFault(fault.kind)
   const untilMs = leavesMark(fault) ? Infinity : (fault.untilMs ?? Infinity)
@@ -30,7 +31,7 @@ export function impactsOf(fault: Fault, nodes: readonly NodeId[], lingerMs = 0):
   })
 }
 
-/** Its end does not undo it: a traitor stays one, and the members stay as they were changed. */
+/** Whether its effect outlasts it, as with a Byzantine node or a membership change. */
 export function leavesMark(fault: Fault): boolean {
   return kindOfFault(fault.kind).absence === 'for good' || fault.kind === 'byzantine' || changesMembers(fault)
 }
@@ -39,26 +40,26 @@ export function changesMembers({ kind }: Fault): boolean {
   return kind === 'add-member' || kind === 'add-learner' || kind === 'remove-member'
 }
 
-/** What lasts at each moment at which one of them begins, earliest first. */
+/** The active impacts at each time at which one starts, earliest first. */
 export function* moments(
   impacts: readonly FaultImpact[],
 ): Generator<{ atMs: number; lasting: readonly FaultImpact[] }> {
   const sorted = impacts.toSorted((a, b) => a.atMs - b.atMs)
   let lasting: readonly FaultImpact[] = []
   for (const [place, impact] of sorted.entries()) {
-    // What ends at this very moment may still be there: the order of the two is not known.
+    // An impact that ends at this very time may still be active, because the order is unknown.
     lasting = [...lasting.filter(({ untilMs }) => untilMs >= impact.atMs), impact]
     if (sorted[place + 1]?.atMs !== impact.atMs) yield { atMs: impact.atMs, lasting }
   }
 }
 
-/** Who is gone, each name once. Selectors are taken to mean different nodes. */
+/** The unavailable nodes, without duplicate names. Selectors are assumed to choose distinct nodes. */
 export function goneIn(impacts: readonly FaultImpact[]): Target[] {
   const all = impacts.flatMap(({ gone }) => gone)
   return [...new Set(all.filter((one) => !isSelector(one))), ...all.filter(isSelector)]
 }
 
-/** By how many percent the fastest monotonic clock may go faster than the slowest; infinite when one leaps. */
+/** By what percentage the fastest monotonic clock may outrun the slowest. Infinite if one jumps. */
 export function driftIn(impacts: readonly FaultImpact[]): number {
   const clocks = impacts.flatMap(({ fault }) => (fault.kind === 'clock' ? [fault] : []))
   if (clocks.some(({ leapMs = 0 }) => leapMs > 0)) return Infinity
@@ -78,7 +79,7 @@ export function driftIn(impacts: readonly FaultImpact[]): number {
 function goneBy(fault: Fault, nodes: readonly NodeId[]): readonly Target[] {
   const kind = kindOfFault(fault.kind)
   if (fault.kind === 'partition') return cutOffBy(fault, nodes)
-  // A node through whose links nothing comes is as good as cut off.
+  // A node whose links drop everything counts as isolated.
   if ('links' in fault)
     return kind.strain?.(fault).lostShare === 1 && fault.kind !== 'corrupt' && !/[->]/.test(fault.links)
       ? struck(fault.links, nodes)
@@ -92,7 +93,7 @@ function struck(target: Target, nodes: readonly NodeId[]): readonly Target[] {
   return target === 'majority' ? Array<Target>(Math.floor(nodes.length / 2) + 1).fill('random') : [target]
 }
 
-/** Those outside of the largest side; nobody where there are no clean sides. */
+/** The nodes outside the largest side; none if the partition has no clean sides. */
 function cutOffBy(
   { shape, target = 'random', groups = [] }: Fault & { kind: 'partition' },
   nodes: readonly NodeId[],

@@ -1,3 +1,4 @@
+/** The bounded-liveness check. */
 import type { Measures } from '../../measure/measures.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import { noWitness, type Answer, type Verdict } from '../../model/verdict.ts'

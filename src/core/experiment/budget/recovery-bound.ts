@@ -1,3 +1,4 @@
+/** The time within which a correct system must resume service. */
 import { thinkingTime } from '../../workload/client-timing.ts'
 import type { WorkloadSettings } from '../../workload/workload.ts'
 

@@ -1,3 +1,4 @@
+/** Validates a protocol's settings and injected bug. */
 import { unreachable } from '../../base/unreachable.ts'
 import { phrase, sentence, type Sentence } from '../../model/sentence.ts'
 import {
@@ -9,7 +10,7 @@ import {
 } from '../../protocol/contract.ts'
 import type { Experiment } from '../experiment.ts'
 
-/** What is refused by a protocol's own rule only, people may want to see fail. */
+/** Users may want to watch a configuration fail that only the protocol's own rule forbids. */
 export const hint = phrase`; "unsafe": true runs it anyway`
 
 export function mutantProblem(mutant: string | null, protocol: Card): Sentence | null {
@@ -56,7 +57,7 @@ function fieldProblem(field: ConfigField, value: ConfigValue): Sentence | null {
   }
 }
 
-/** The rule of its own that a protocol would refuse these settings for, or null. Fields are within their bounds. */
+/** The protocol's own rule that these settings violate, or null. Assumes that each field is within its bounds. */
 export function brokenRule(
   { config, nodes }: Pick<Experiment, 'config' | 'nodes'>,
   protocol: Card,

@@ -1,10 +1,11 @@
+/** Validates the settings of an experiment's failure detector. */
 import { detectorBounds, detectorProblem as ruleBroken } from '../../detect/settings.ts'
 import { detectorWords } from '../../detect/words.ts'
 import { phrase, sentence, type Sentence } from '../../model/sentence.ts'
 import type { Card } from '../../protocol/contract.ts'
 import type { Experiment } from '../experiment.ts'
 
-/** What is wrong with the detector beside the nodes, as one sentence with the path, or null. */
+/** The first problem, with its path, or null. */
 export function detectorProblem({ detector, unsafe }: Experiment, protocol: Card): Sentence | null {
   if (detector === null || detector === undefined) return null
   if (protocol.family === 'detection')

@@ -1,3 +1,4 @@
+/** Validates disk protection and disk faults. */
 import { protectionOf } from '../../disk/protection.ts'
 import { diskFaults } from '../../fault/kinds/index.ts'
 import type { FaultAction } from '../../model/fault.ts'
@@ -6,7 +7,7 @@ import { phrase, type Sentence } from '../../model/sentence.ts'
 import { completeConfig, type Card } from '../../protocol/contract.ts'
 import type { Experiment } from '../experiment.ts'
 
-/** What is wrong with what guards the disks, as one sentence with the path, or null. */
+/** The first problem with the disk protection, with its path, or null. */
 export function protectionProblem(experiment: Experiment): Sentence | null {
   const { checks, mirrored, scrubMs } = protectionOf(experiment)
   const stranger = mirrored.find((node) => !nodeIds(experiment.nodes).includes(node))
@@ -16,7 +17,7 @@ export function protectionProblem(experiment: Experiment): Sentence | null {
   return phrase`disk.scrubMs: scrubbing needs checksums, expected null or a different disk.checks`
 }
 
-/** Why a fault of disks has nothing to strike there, or null. */
+/** Why a disk fault has no target in this experiment, or null. */
 export function diskFaultProblem(
   fault: FaultAction,
   { config }: Pick<Experiment, 'config'>,

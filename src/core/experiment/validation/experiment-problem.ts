@@ -1,3 +1,4 @@
+/** Validates an experiment against its protocol. */
 import { checkNames } from '../../check/check-names.ts'
 import { faultKinds, isOffered } from '../../fault/kinds/index.ts'
 import { isWithin } from '../../model/budget.ts'
@@ -13,10 +14,7 @@ import { faultBudget } from '../budget/fault-budget.ts'
 import { faultProblem } from './fault-problem.ts'
 import { supervisorProblem } from './supervisor-problem.ts'
 
-/**
- * What is wrong with a complete experiment of the right shape, as one sentence with the path, or null.
- * The first problem in the order in which people write the file is enough.
- */
+/** The first problem in file order, with its path, or null. Assumes a complete experiment of the right shape. */
 export function experimentProblem(experiment: Experiment, protocol: Card): Sentence | null {
   return (
     nodesProblem(experiment, protocol) ??
@@ -107,7 +105,7 @@ function faultsProblem({ faults, nodes, config, storm }: Experiment, protocol: C
   return null
 }
 
-/** An order needs nodes that understand it. */
+/** An admin command needs a protocol that supports it. */
 export function kindProblem(kind: FaultKind, { id, administers }: Card): Sentence | null {
   if (isOffered(kind, administers)) return null
   return phrase`"${kind}" is not a command that ${id} supports, expected one of ${faultKinds.filter((one) => isOffered(one, administers)).join(', ')}`

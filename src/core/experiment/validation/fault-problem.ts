@@ -1,3 +1,4 @@
+/** Validates a fault against its experiment. */
 import { selectors, type Fault, type FaultAction, type PartitionShape } from '../../model/fault.ts'
 import { nodeIds, type Address, type NodeId } from '../../model/identity.ts'
 import { phrase, type Sentence } from '../../model/sentence.ts'
@@ -5,10 +6,7 @@ import type { Card } from '../../protocol/contract.ts'
 import { diskFaultProblem } from './disk-problem.ts'
 import type { Experiment } from '../experiment.ts'
 
-/**
- * What is wrong with a fault in that experiment, as `target: "n9" does not exist, …`, or null.
- * Its shape is right already.
- */
+/** The first problem, such as `target: "n9" does not exist, …`, or null. Assumes the right shape. */
 export function faultProblem(
   fault: Fault,
   experiment: Pick<Experiment, 'nodes' | 'config'>,
@@ -28,7 +26,7 @@ function targetProblem(target: string, nodes: readonly NodeId[]): Sentence | nul
   return phrase`target: "${target}" does not exist, expected ${nodeNames(nodes)} or one of ${selectors.join(', ')}`
 }
 
-/** A cut needs two sides; a bridge a node between them; a ring one that two nodes do not share. */
+/** The smallest cluster for each partition shape. */
 const nodesMin: { readonly [shape in PartitionShape]: number } = {
   halves: 2,
   isolate: 2,

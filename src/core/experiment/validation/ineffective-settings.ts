@@ -1,3 +1,4 @@
+/** Warns about settings that have no effect. */
 import { detectorDefaults, type DetectorKind, type DetectorSettings } from '../../detect/settings.ts'
 import { phrase, type Sentence } from '../../model/sentence.ts'
 import { supervisorDefaults } from '../../recovery/supervisor.ts'

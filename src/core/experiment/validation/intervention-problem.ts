@@ -1,3 +1,4 @@
+/** Validates an intervention against its experiment. */
 import { unreachable } from '../../base/unreachable.ts'
 import type { InterventionAction, MessagePattern } from '../../model/intervention.ts'
 import { clientIds, nodeIds, type Address } from '../../model/identity.ts'
@@ -8,7 +9,7 @@ import { configProblem, mutantProblem } from './config-problem.ts'
 import { driverAbilities, type Experiment } from '../experiment.ts'
 import { nodeNames } from './fault-problem.ts'
 
-/** What clients of a workload ask. */
+/** The operations of each workload. */
 const asked: { readonly [workload in WorkloadId]: readonly Operation['f'][] } = {
   register: ['read', 'write', 'cas'],
   kv: ['read', 'write', 'cas'],
@@ -24,7 +25,7 @@ const asked: { readonly [workload in WorkloadId]: readonly Operation['f'][] } = 
   members: ['read-members'],
 }
 
-/** What is wrong with a deed in that experiment, as `node: "n9" does not exist, …`, or null. Its shape is right already. */
+/** The first problem, such as `node: "n9" does not exist, …`, or null. Assumes the right shape. */
 export function interventionProblem(
   intervention: InterventionAction,
   experiment: Experiment,
@@ -78,7 +79,7 @@ function endsProblem(
   return unknown(`${place}.from`, from ?? any, known) ?? unknown(`${place}.to`, to ?? any, known)
 }
 
-/** A list cannot be written over, nor a register be appended to. */
+/** A list cannot be overwritten, and a register cannot be appended to. */
 function stepsProblem(operation: Operation, workload: WorkloadId): Sentence | null {
   if (operation.f !== 'txn') return null
   const write = workload === 'list-append' ? 'append' : 'w'

@@ -1,7 +1,8 @@
+/** Validates the settings of the supervisor that restarts nodes. */
 import { phrase, type Sentence } from '../../model/sentence.ts'
 import { supervisorBounds, type SupervisorSettings } from '../../recovery/supervisor.ts'
 
-/** What is wrong with the supervisor of the nodes, as one sentence with the path, or null. */
+/** The first problem, with its path, or null. */
 export function supervisorProblem(supervisor: SupervisorSettings | null): Sentence | null {
   if (supervisor === null) return null
   for (const [name, [min, max]] of Object.entries(supervisorBounds)) {

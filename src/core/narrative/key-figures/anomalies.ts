@@ -1,9 +1,9 @@
+/** Key figures for anomalies that clients observed, whether or not the system guarantees their absence. */
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Step } from '../../model/operation.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import { countFigure, duration, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
 
-/** Anomalies that clients observed, whether or not the system guarantees their absence. */
 export const anomalyFigures: FigureSource = {
   figures: (run) => [...disagreements(run), ...duplicates(run), ...measured(run)],
   words: {

@@ -1,3 +1,6 @@
+/**
+ * Key figures for transactions in doubt, and for the termination protocol with which three-phase commit avoids them.
+ */
 import type { ThreePhaseNote } from '../../protocol/three-phase-commit/messages.ts'
 import { blockagesOf } from '../../trace/blockages.ts'
 import {
@@ -10,7 +13,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** Transactions in doubt, and the termination protocol with which three-phase commit avoids them. */
 export const atomicCommitFigures: FigureSource = {
   protocols: ['two-phase-commit', 'three-phase-commit', 'sharded-commit'],
   notes: ['split', 'terminating', 'decided'],

@@ -1,3 +1,4 @@
+/** Key figures for duelling proposers, which preempt each other's ballots. */
 import type { Note } from '../../model/effect.ts'
 import {
   countFigure,
@@ -10,7 +11,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** Duelling proposers, which preempt each other's ballots. */
 export const ballotFigures: FigureSource = {
   protocols: ['paxos', 'multi-paxos'],
   notes: ['preempted'],

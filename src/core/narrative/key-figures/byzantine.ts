@@ -1,6 +1,6 @@
+/** Key figures that compare the number of Byzantine nodes with the number that the protocol tolerates. */
 import { countFigure, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
 
-/** The number of Byzantine nodes against the number that the protocol tolerates. */
 export const byzantineFigures: FigureSource = {
   figures: byzantineNodes,
   words: {

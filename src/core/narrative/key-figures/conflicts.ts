@@ -1,8 +1,8 @@
+/** Key figures for concurrent writes, which are discarded, merged or kept as siblings. */
 import type { Json } from '../../base/json.ts'
 import { lossOf } from './anomalies.ts'
 import { countFigure, notesOf, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
 
-/** How concurrent writes are reconciled: discarded, merged or kept as siblings. */
 export const conflictFigures: FigureSource = {
   protocols: ['multi-primary', 'dynamo'],
   notes: ['overwritten', 'caught-up'],

@@ -1,3 +1,4 @@
+/** Key figures for repeated crashes: what a supervisor did about them, and whether a quorum stayed up. */
 import type { NodeId } from '../../model/identity.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { servesWithout } from '../story-outage.ts'
@@ -10,7 +11,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** Repeated crashes: what a supervisor did about them, and whether a quorum stayed up. */
 export const crashFigures: FigureSource = {
   isAboutService: true,
   figures: (run) => [...supervision(run), ...quorum(run)],

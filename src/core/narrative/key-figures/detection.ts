@@ -1,3 +1,4 @@
+/** Key figures for the accuracy and speed of a failure detector. */
 import { detectorNotes, opinionIn } from '../../detect/note.ts'
 import { isDetectorNote } from '../../detect/words.ts'
 import type { NodeId } from '../../model/identity.ts'
@@ -12,7 +13,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** The accuracy and the speed of a failure detector. */
 export const detectionFigures: FigureSource = {
   notes: Object.keys(detectorNotes),
   figures: detection,

@@ -1,7 +1,7 @@
+/** Key figures for damaged rows: their outcome, and which protection made the difference. */
 import { protectionOf } from '../../disk/protection.ts'
 import { countFigure, headlined, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
 
-/** What became of damaged rows, and which protection made the difference. */
 export const diskFigures: FigureSource = {
   figures: damage,
   words: {

@@ -1,3 +1,4 @@
+/** Key figures for overlapping quorums and hinted handoff. */
 import type { DynamoNote } from '../../protocol/dynamo/messages.ts'
 import {
   countFigure,
@@ -8,7 +9,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** Overlapping quorums and hinted handoff. */
 export const dynamoFigures: FigureSource = {
   protocols: ['dynamo'],
   notes: ['hinted', 'handedOff'],

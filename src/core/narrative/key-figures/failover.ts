@@ -1,3 +1,4 @@
+/** Key figures for failover: the time from a fault that hits a leader until another node of its group leads. */
 import { kindNamed } from '../../fault/kinds/index.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { RoleNote } from '../../model/note.ts'
@@ -11,7 +12,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** The time from a fault that hits a leader until another node of its group leads. */
 export const failoverFigures: FigureSource = {
   isAboutService: true,
   figures: failover,

@@ -1,3 +1,4 @@
+/** The types and constructors of key figures. */
 import type { Measures } from '../../measure/measures.ts'
 import type { Note } from '../../model/effect.ts'
 import { sentence, type Sentence, type Words } from '../../model/sentence.ts'

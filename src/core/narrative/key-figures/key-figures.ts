@@ -1,3 +1,4 @@
+/** Selects the key figures of a run's summary. */
 import type { Card } from '../../protocol/contract.ts'
 import type { FigureSource, KeyFigure, MeasuredRun } from './key-figure.ts'
 import { figureSources } from './sources.ts'

@@ -1,3 +1,4 @@
+/** Key figures for leases and sessions that expire while held, and for the fencing tokens that make that harmless. */
 import type { LockNote } from '../../protocol/consensus-lock/messages.ts'
 import type { LeaseLockNote } from '../../protocol/lease-lock/messages.ts'
 import {
@@ -9,7 +10,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** Leases and sessions that expire under their holder, and the fencing tokens that make that harmless. */
 export const lockFigures: FigureSource = {
   protocols: ['lease-lock', 'consensus-lock'],
   notes: ['fenced', 'writes', 'spared', 'freed', 'expired', 'sessionLost'],

@@ -1,3 +1,4 @@
+/** Key figures for the effect of a partition, a slow node or an unreliable network on clients. */
 import { sentence } from '../../model/sentence.ts'
 import { availabilityDuring, latencyMsDuring } from '../story-phases.ts'
 import {
@@ -12,7 +13,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** What a partition, a slow node or an unreliable network cost the clients. */
 export const networkFigures: FigureSource = {
   isAboutService: true,
   figures: (run) => [...partition(run), ...slowness(run), ...unreliability(run)],

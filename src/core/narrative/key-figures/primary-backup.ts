@@ -1,3 +1,7 @@
+/**
+ * Key figures for the trade-off between latency and durability, and for a primary that does not know that it was
+ * replaced.
+ */
 import type { RoleNote } from '../../model/note.ts'
 import { lossOf } from './anomalies.ts'
 import {
@@ -10,7 +14,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** The trade between latency and durability, and a primary that does not know that it was replaced. */
 export const primaryBackupFigures: FigureSource = {
   protocols: ['primary-backup'],
   notes: ['discarded'],

@@ -1,3 +1,4 @@
+/** Key figures for entries that a subscriber missed, permanently or until it caught up. */
 import type { PubSubNote } from '../../protocol/publish-subscribe/messages.ts'
 import {
   countFigure,
@@ -9,7 +10,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** Entries that a subscriber missed, for good or until it caught up. */
 export const publishSubscribeFigures: FigureSource = {
   protocols: ['publish-subscribe'],
   notes: ['missed', 'caughtUp'],

@@ -1,3 +1,4 @@
+/** Key figures for two optional Raft features: pre-vote against disruptive candidates, and leases for local reads. */
 import type { RoleNote } from '../../model/note.ts'
 import {
   countFigure,
@@ -8,7 +9,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** Raft's two optional defences: pre-vote against disruptive candidates, and leases for local reads. */
 export const raftFigures: FigureSource = {
   protocols: ['raft'],
   isAboutService: true,

@@ -1,6 +1,6 @@
+/** Key figures for the size of a random fault schedule. */
 import { countFigure, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
 
-/** The size of a random fault schedule. */
 export const randomFaultFigures: FigureSource = {
   figures: randomFaults,
   words: {

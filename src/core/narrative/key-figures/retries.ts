@@ -1,8 +1,8 @@
+/** Key figures for the load that retries add, in experiments that change the clients' timeout or backoff. */
 import { sentence } from '../../model/sentence.ts'
 import { clientPolicyDefaults } from '../../workload/policy/client-policy.ts'
 import { headlined, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
 
-/** The load that clients add by retrying, in experiments that change their timeout or backoff. */
 export const retryFigures: FigureSource = {
   isAboutService: true,
   figures: amplification,

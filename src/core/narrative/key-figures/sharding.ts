@@ -1,3 +1,4 @@
+/** Key figures for the keys that a reconfiguration moves, and for the crash of an unreplicated owner. */
 import { sentence } from '../../model/sentence.ts'
 import type { ShardingNote } from '../../protocol/sharding/messages.ts'
 import { availabilityDuring } from '../story-phases.ts'
@@ -11,7 +12,6 @@ import {
   type MeasuredRun,
 } from './key-figure.ts'
 
-/** How many keys a change of owners moves, and what the crash of an unreplicated owner costs. */
 export const shardingFigures: FigureSource = {
   protocols: ['sharding'],
   notes: ['configured', 'measured'],

@@ -1,3 +1,4 @@
+/** Every source of key figures, the most specific first: a summary takes the first figures that apply. */
 import { anomalyFigures } from './anomalies.ts'
 import { atomicCommitFigures } from './atomic-commit.ts'
 import { ballotFigures } from './ballots.ts'
@@ -18,7 +19,6 @@ import { randomFaultFigures } from './random-faults.ts'
 import { retryFigures } from './retries.ts'
 import { shardingFigures } from './sharding.ts'
 
-/** Every source of key figures, the most specific first: a summary takes the first figures that apply. */
 export const figureSources: readonly FigureSource[] = [
   randomFaultFigures,
   byzantineFigures,

@@ -1,3 +1,4 @@
+/** The violation sentence and key figure of a run's summary. */
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { Card } from '../../protocol/contract.ts'
 import { noticedOf, type BrokenPromise } from '../story-proof.ts'

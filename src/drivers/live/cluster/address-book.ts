@@ -1,9 +1,10 @@
+/** Maps addresses, threads and links to small integers. */
 import { required } from '../../../core/base/assert.ts'
 import { clientIds, nodeIds, type Address, type ClientId, type NodeId } from '../../../core/model/identity.ts'
 
 /**
- * Numbers for everything that can be addressed. Addresses: nodes first, then clients. Threads: one a node, in their
- * order, then one for all clients.
+ * Address numbers list the nodes first, then the clients. Thread numbers list one thread per node, then one for all
+ * clients.
  */
 export class AddressBook {
   readonly nodes: readonly NodeId[]
@@ -24,7 +25,7 @@ export class AddressBook {
     return this.nodes.length
   }
 
-  /** Number of an address; undefined for one that does not exist. */
+  /** Undefined for an unknown address. */
   numberOf(address: Address): number | undefined {
     return this.#numbers.get(address)
   }
@@ -41,7 +42,7 @@ export class AddressBook {
     )
   }
 
-  /** Place of a directed link among all links. */
+  /** The index of a directed link. */
   linkOf(from: Address, to: Address): number {
     const count = this.nodes.length + this.clients.length
     return this.#number(from) * count + this.#number(to)

@@ -1,7 +1,8 @@
+/** The control thread's side of the calls from the host. */
 import type { ClusterControl } from './cluster-control.ts'
 import type { Call, ClusterReport } from './host-message.ts'
 
-/** Answers the host's calls, each with its value or with a sentence why not. The first one makes the cluster. */
+/** Answers each call with its result or an error message. The first call creates the cluster. */
 export function answerCalls(
   make: () => ClusterControl,
   report: (report: ClusterReport) => void,

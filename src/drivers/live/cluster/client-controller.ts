@@ -1,3 +1,4 @@
+/** Runs all clients of a live run on one thread. */
 import { prng, type Prng } from '../../../core/base/prng.ts'
 import { unreachable } from '../../../core/base/unreachable.ts'
 import type { Request, Response } from '../../../core/model/envelope.ts'
@@ -26,7 +27,7 @@ export interface ClientControllerSetup {
   readonly recorder: Recorder
   readonly wires: Wires
   readonly halt: Halt
-  /** Every client has asked its last question and had its answer. */
+  /** Called when every client has completed its last operation. */
   readonly rested: () => void
 }
 
@@ -36,11 +37,11 @@ interface Seat {
   readonly timers: Prng
 }
 
-/** All clients of a run in one thread, with one real timer between them. */
+/** Multiplexes the clients' timers onto one real timer. */
 export class ClientController {
   readonly #setup: ClientControllerSetup
   readonly #handles: readonly Seat[]
-  /** When each client's timer is due, by number of the client; Infinity: never. */
+  /** Each client's timer deadline, by client number; Infinity if none is set. */
   readonly #dueUs: Float64Array
   #alarm: NodeJS.Timeout | null = null
   #alarmUs = Infinity
@@ -59,14 +60,14 @@ export class ClientController {
     this.#turn(() => this.#handles.forEach((_, index) => this.#feed(index, { kind: 'started' })))
   }
 
-  /** The connection to a node broke. */
+  /** The connection to a node was reset. */
   reset(node: NodeId): void {
     this.#turn(() =>
       this.#handles.forEach((_, index) => this.#feed(index, { kind: 'reset', nowUs: this.#nowUs, node })),
     )
   }
 
-  /** Somebody wants a client to ask this. */
+  /** Makes a client issue this operation. */
   prompt(client: ClientId, operation: Operation): void {
     this.#turn(() => {
       this.#setup.recorder.record({ kind: 'intervened', deed: { kind: 'ask', client, operation } })
@@ -171,7 +172,7 @@ export class ClientController {
   #arm(): void {
     let next = Infinity
     for (const dueUs of this.#dueUs) if (dueUs < next) next = dueUs
-    // An alarm that comes too early does no harm: it arms the next one.
+    // An early alarm is harmless: it arms the next one.
     if (next >= this.#alarmUs) return
     if (this.#alarm !== null) clearTimeout(this.#alarm)
     this.#alarmUs = next

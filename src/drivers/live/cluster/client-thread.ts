@@ -1,3 +1,4 @@
+/** The main loop of the thread that runs the clients. */
 import { unreachable } from '../../../core/base/unreachable.ts'
 import { AddressBook } from './address-book.ts'
 import { ClientController } from './client-controller.ts'
@@ -7,7 +8,7 @@ import { SharedState } from './shared-state.ts'
 import type { ClientOrder, ClientReport, ClientThreadData, Wire } from './thread-message.ts'
 import { Wires } from './wires.ts'
 
-/** The thread of all clients: waits for the word to begin, and obeys the control thread. */
+/** Waits for the start signal, then follows the control thread's commands. */
 export class ClientThread {
   readonly #data: ClientThreadData
   readonly #report: (message: ClientReport) => void

@@ -1,3 +1,4 @@
+/** The entry file of the clients' thread. */
 import { parentPort, workerData } from 'node:worker_threads'
 import { required } from '../../../core/base/assert.ts'
 import { ClientThread } from './client-thread.ts'

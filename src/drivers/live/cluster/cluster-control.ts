@@ -1,3 +1,4 @@
+/** The control thread of a live cluster. */
 import { DiskLayer } from '../../../core/disk/disk-layer.ts'
 import { protectionOf } from '../../../core/disk/protection.ts'
 import { required } from '../../../core/base/assert.ts'
@@ -32,11 +33,11 @@ const frameEveryMs = 50
 const nodeRingBytes = 2 ** 21
 const clientRingBytes = 2 ** 22
 
-/** Every call of the host, answered at once or later. */
+/** The host's calls, synchronous or not. */
 type Calls = { [N in keyof ClusterCalls]: (...parameters: Parameters<ClusterCalls[N]>) => Answer<N> }
 type Answer<N extends keyof ClusterCalls> = ReturnType<ClusterCalls[N]> | Promise<ReturnType<ClusterCalls[N]>>
 
-/** Runs a live cluster: starts its threads, carries out faults, merges what happens, and tells the host in frames. */
+/** Starts the other threads, injects faults, merges their events into one trace and sends it to the host in frames. */
 export class ClusterControl implements Calls {
   readonly #data: ClusterData
   readonly #report: (report: ClusterReport) => void
@@ -46,7 +47,7 @@ export class ClusterControl implements Calls {
   readonly #merger: TraceMerger
   readonly #clock: RunClock
   readonly #realUs = (): number => Number(process.hrtime.bigint() - this.#startNs) / 1000
-  /** What is planned for the working time. */
+  /** Everything scheduled for the workload phase. */
   readonly #alarms: RunAlarms
   readonly #faults: FaultController
   readonly #interventions: InterventionController
@@ -101,7 +102,7 @@ export class ClusterControl implements Calls {
     })
   }
 
-  /** Resolves when every node is up and the clients have begun. */
+  /** Resolves when every node is up and the clients have started. */
   async open(): Promise<void> {
     for (const handle of this.#handles) handle.start()
     await Promise.all([
@@ -151,7 +152,7 @@ export class ClusterControl implements Calls {
     if (this.#phase !== 'ended') this.#faults.restart(this.#handle(node).id)
   }
 
-  /** Heals everything, lets the clients read everything once more, and ends the run. Gives how long it worked. */
+  /** Heals all faults, runs the clients' final reads and ends the run. Returns the length of the workload phase. */
   async finish(): Promise<number | null> {
     if (this.#phase !== 'running') return null
     this.#phase = 'finishing'
@@ -166,7 +167,7 @@ export class ClusterControl implements Calls {
     return workedUs
   }
 
-  /** Time stands still, in all threads at once. */
+  /** Stops the clock in all threads at once. */
   pause(): void {
     if (this.#phase !== 'ended') this.#shared.halt.begin(this.#realUs)
   }
@@ -184,7 +185,7 @@ export class ClusterControl implements Calls {
     return readTable(databaseFile(this.#data.dataFolder, this.#handle(node).id), table, offset, limit)
   }
 
-  /** Ends the run at once, if it lasts. Afterwards no thread of it is left and no file is open. */
+  /** Ends the run immediately, leaving no thread and no open file. */
   async stop(): Promise<void> {
     await this.#end()
   }
@@ -194,7 +195,7 @@ export class ClusterControl implements Calls {
     this.#callOffEnd = runAlarm(timing, this.#clock.nowUs() + us, () => void end())
   }
 
-  /** The run is over: no thread but this one goes on, and everything that happened is told. */
+  /** Stops all other threads and sends the remaining events. */
   #end(): Promise<void> {
     this.#ending ??= this.#close()
     return this.#ending
@@ -230,7 +231,7 @@ export class ClusterControl implements Calls {
     }
     this.#problems = []
     for (const part of frameParts(frame, events)) this.#report(part)
-    // Who stands still answers nothing, and would have to answer everything afterwards.
+    // A paused node cannot answer, so requests would pile up.
     if (this.#phase !== 'ended' && !frame.isHalted) for (const handle of this.#handles) handle.describe()
   }
 
@@ -316,7 +317,7 @@ export class ClusterControl implements Calls {
   }
 }
 
-/** A mistake in a thread of our own: the whole cluster ends with it, and the host is told. */
+/** An uncaught error in one of our threads: ends the cluster and reports to the host. */
 function fatal(error: Error): void {
   throw error
 }

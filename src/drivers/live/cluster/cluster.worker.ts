@@ -1,3 +1,4 @@
+/** The entry file of the control thread. */
 import { parentPort, workerData } from 'node:worker_threads'
 import { required } from '../../../core/base/assert.ts'
 import { ClusterControl } from './cluster-control.ts'

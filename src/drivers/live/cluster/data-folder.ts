@@ -1,3 +1,4 @@
+/** The folder with the nodes' SQLite files. */
 import { existsSync, mkdirSync, unlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import type { NodeId } from '../../../core/model/identity.ts'
@@ -7,7 +8,7 @@ export function databaseFile(folder: string, node: NodeId): string {
   return join(folder, `${node}.db`)
 }
 
-/** Makes the folder ready for a new run. Throws a sentence when it holds databases: they belong to another run. */
+/** Prepares the folder for a new run. Throws if it contains the databases of another run. */
 export function prepareFolder(folder: string, nodes: readonly NodeId[]): void {
   try {
     mkdirSync(folder, { recursive: true })
@@ -26,7 +27,7 @@ export function prepareFolder(folder: string, nodes: readonly NodeId[]): void {
     )
 }
 
-/** A wiped node forgets everything. */
+/** Deletes a node's database, for a disk wipe. */
 export function wipeDatabase(folder: string, node: NodeId): void {
   for (const ending of ['', '-wal', '-shm']) {
     const file = databaseFile(folder, node) + ending

@@ -1,3 +1,4 @@
+/** Direct access to a node's database for disk faults, bypassing the node. */
 import Database from 'better-sqlite3'
 import { existsSync, statSync, truncateSync } from 'node:fs'
 import type { Medium, StoredRow } from '../../../core/disk/medium.ts'
@@ -6,7 +7,7 @@ import type { NodeId } from '../../../core/model/identity.ts'
 import { databaseFile, wipeDatabase } from './data-folder.ts'
 import { checksumOf, isDamage, NodeDisk, storedRows } from './node-disk.ts'
 
-/** A node's SQLite file as faults and the disk layer reach it, behind the node's back. */
+/** The disk layer's `Medium` on a node's SQLite file. */
 export class DatabaseMedium implements Medium {
   readonly #folder: string
   readonly #node: NodeId
@@ -20,11 +21,11 @@ export class DatabaseMedium implements Medium {
     this.#tables = tables
   }
 
-  /** Of each table what stands before the first page that SQLite cannot read; of one instant, also while the node writes. */
+  /** A consistent snapshot of each table, up to the first page that SQLite cannot read. Works while the node writes. */
   rows(): readonly StoredRow[] {
     const rows: StoredRow[] = []
     this.#using((database) => {
-      // Else SQLite reads nothing of a file that is shorter than its header says.
+      // Otherwise SQLite reads nothing from a file that is shorter than its header says.
       database.unsafeMode().pragma('writable_schema = ON')
       database.exec('BEGIN')
       for (const table of Object.keys(this.#tables))
@@ -53,7 +54,7 @@ export class DatabaseMedium implements Medium {
 
   cut(share: number): void {
     if (!existsSync(this.#file)) return
-    // What the journal holds belongs to the file.
+    // Move the write-ahead log's content into the file.
     this.#using((database) => database.pragma('wal_checkpoint(TRUNCATE)'))
     truncateSync(this.#file, Math.floor(statSync(this.#file).size * (1 - share)))
   }

@@ -1,3 +1,4 @@
+/** Read-only access to a node's database. */
 import Database from 'better-sqlite3'
 import { existsSync } from 'node:fs'
 import type { Json } from '../../../core/base/json.ts'
@@ -15,14 +16,14 @@ export interface TablePage extends TableSummary {
 
 const rowsPerPageMax = 1000
 
-/** The protocol's tables in a node's database, whether its node is up or not. None when it has no database. */
+/** The protocol's tables in a node's database, whether or not the node is up. Empty if there is no database. */
 export function readTables(file: string): TableSummary[] {
   return reading(file, [], (database) =>
     tableNames(database).map((table) => ({ table, rowCount: rowCount(database, table) })),
   )
 }
 
-/** At most `limit` (and never more than 1,000) rows in order of key. A table that does not exist is refused. */
+/** At most `limit` rows, capped at 1,000, in key order. Refuses an unknown table. */
 export function readTable(file: string, table: string, offset: number, limit: number): TablePage {
   return reading(file, { table, rowCount: 0, rows: [] }, (database) => {
     if (!tableNames(database).includes(table)) throw new Error(`There is no table ${table}.`)
@@ -37,7 +38,7 @@ export function readTable(file: string, table: string, offset: number, limit: nu
   })
 }
 
-/** Version of the last write that is safe in a node's database; 0 when there is none. */
+/** The version of the last durable write in a node's database, or 0. */
 export function readSafeVersion(file: string): number {
   return reading(file, 0, (database) => {
     const hasMeta =
@@ -48,7 +49,7 @@ export function readSafeVersion(file: string): number {
   })
 }
 
-/** What has rotted is shown as it stands there. */
+/** A corrupted value is shown as raw text. */
 function legible(value: string): Json {
   try {
     return JSON.parse(value) as Json
@@ -57,7 +58,7 @@ function legible(value: string): Json {
   }
 }
 
-/** Reads with a connection of its own that cannot write; `absent` when there is no database, or none any more. */
+/** Reads through a separate read-only connection. Returns `absent` if the database does not exist. */
 function reading<T>(file: string, absent: T, read: (database: Database.Database) => T): T {
   if (!existsSync(file)) return absent
   const database = new Database(file, { readonly: true })

@@ -1,7 +1,8 @@
+/** Interprets SQLite's error for a failed commit. */
 import { diskStops } from '../../../core/disk/disk-fault-state.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 
-/** What SQLite said when it refused a commit: one sentence for people, and the reason for the trace. */
+/** A message for the user and a reason for the trace. */
 export function diskFailure(node: NodeId, error: Error): { sentence: string; reason: string } {
   const code = (error as Error & { readonly code?: string }).code ?? error.name
   const consequence = 'it has stopped serving, and nothing that it acknowledged is lost'

@@ -1,20 +1,21 @@
 /**
- * The way of a thread's happenings to the control thread: a ring of bytes in shared memory, one writer and one reader.
- * Shared memory and not messages, because it survives the writer: what a node had told before it was killed in the
- * middle of a turn is still there to be read, and nothing half written is.
+ * A single-producer, single-consumer ring buffer that carries a thread's events to the control thread. It is in
+ * shared memory so that it outlives the writer: if a node is killed in mid-turn, its published events remain readable
+ * and partial ones are never seen.
  */
+
 const word = { head: 0, tail: 1, busy: 2 } as const
 const stampOffset = 16
 const dataOffset = 32
 const headerBytes = 24
 const wrapMark = -1
 
-/** Lines that happened at one moment. */
+/** Events with the same timestamp. */
 export interface EventBlock {
   readonly timeUs: number
-  /** Version of the last write that the writer had handed to its disk. */
+  /** The version of the last write that the writer had issued. */
   readonly written: number
-  /** One happening a line: its JSON without the opening brace. */
+  /** One event per line, as JSON without the opening brace. */
   readonly lines: readonly string[]
 }
 
@@ -47,22 +48,22 @@ export class EventRingWriter {
     this.#pieceBytes = (this.#ring.capacity >> 2) - headerBytes
   }
 
-  /** From here on blocks may come that are older than the reader's present. */
+  /** Marks the writer as busy: it may now publish blocks that are older than the reader's current time. */
   begin(): void {
     Atomics.store(this.#ring.words, word.busy, 1)
   }
 
-  /** Promises that no later block is older than this. */
+  /** Guarantees that no later block is older than this. */
   setFloor(timeUs: number): void {
     this.#ring.stamp[0] = timeUs
   }
 
-  /** Everything has been written; the next `begin` will write about its own present only. */
+  /** Marks the writer as idle: blocks after the next `begin` carry later timestamps. */
   end(): void {
     Atomics.store(this.#ring.words, word.busy, 0)
   }
 
-  /** Makes one block visible, whole. Waits for the reader when there is no room. */
+  /** Publishes one block atomically. Waits for the reader if the ring is full. */
   write(text: string, timeUs: number, written: number): void {
     const length = Buffer.byteLength(text)
     if (length <= this.#pieceBytes) {
@@ -80,7 +81,7 @@ export class EventRingWriter {
     }
   }
 
-  /** Finds room for a block in one piece, before or after the end of the ring. */
+  /** Reserves contiguous space for a block, wrapping around if necessary. */
   #reserve(length: number): number {
     const { words, capacity, view } = this.#ring
     const size = blockSize(length)
@@ -89,7 +90,7 @@ export class EventRingWriter {
       const tail = Atomics.load(words, word.tail)
       if (head >= tail) {
         if (head + size < capacity) return head
-        // The block goes to the beginning, and a mark (room for which is always left) sends the reader there.
+        // Wrap around. A marker, for which space is always reserved, sends the reader to the start.
         if (size < tail) {
           view.setInt32(head, wrapMark, true)
           Atomics.store(words, word.head, 0)
@@ -118,7 +119,7 @@ export class EventRingReader {
     this.#ring = new Ring(memory)
   }
 
-  /** Every block still to come is at or after this; `nowUs` was read before the call. */
+  /** A lower bound on the timestamps of future blocks. `nowUs` must be read before the call. */
   floor(nowUs: number): number {
     const isBusy = Atomics.load(this.#ring.words, word.busy) === 1
     return isBusy ? Math.min(nowUs, this.#ring.stamp[0] ?? 0) : nowUs
@@ -159,14 +160,14 @@ export class EventRingReader {
     return blocks
   }
 
-  /** Forgets what a dead writer left half told, and makes the ring ready for the next one. */
+  /** Discards a dead writer's unpublished data and prepares the ring for the next writer. */
   reset(): void {
     this.#pieces = []
     for (const which of [word.head, word.tail, word.busy]) Atomics.store(this.#ring.words, which, 0)
   }
 }
 
-/** Blocks begin at multiples of eight. */
+/** Blocks are aligned to eight bytes. */
 function blockSize(length: number): number {
   return headerBytes + ((length + 7) & ~7)
 }

@@ -1,12 +1,13 @@
+/** Connects the cluster's threads in a full mesh. */
 import { MessageChannel } from 'node:worker_threads'
 import type { Thread } from './thread.ts'
 import type { ThreadOrder, Wire } from './thread-message.ts'
 
-/** Knows which threads are on, and lays a wire between every two of them. */
+/** Tracks the running threads and keeps a message channel between every pair. */
 export class Exchange {
   readonly #threads = new Map<number, Thread<ThreadOrder>>()
 
-  /** Tells a thread to go, with a wire to everybody who is on; the others get their ends too. */
+  /** Starts a thread with a channel to every running thread, and sends those their ends. */
   join(number: number, thread: Thread<ThreadOrder>, startNs: bigint): void {
     const wires: Wire[] = []
     for (const [other, otherThread] of this.#threads) {

@@ -1,3 +1,4 @@
+/** Injects and heals faults in a live cluster. */
 import { prng } from '../../../core/base/prng.ts'
 import type { RowHarm } from '../../../core/disk/medium.ts'
 import { nextScrubUs, type DiskProtection } from '../../../core/disk/protection.ts'
@@ -29,11 +30,11 @@ export interface FaultControllerSetup {
   readonly postToSwitch: (order: SwitchOrder) => void
 }
 
-/** Begins and ends faults on the live cluster, by schedule and by hand. */
+/** Handles both scheduled and manual faults. */
 export class FaultController {
   readonly #setup: FaultControllerSetup
   readonly #director: FaultDirector
-  /** Rules that have ended and whose counts the switch has not told yet. */
+  /** Ended network rules whose counts the switch has not reported yet. */
   readonly #counting = new Map<string, (counts: RuleCounts) => void>()
   #onCounted: (() => void)[] = []
 
@@ -59,32 +60,32 @@ export class FaultController {
     }))
   }
 
-  /** Plans faults by the run's clock. */
+  /** Schedules faults on the run's clock. */
   schedule(faults: readonly Fault[]): void {
     for (const fault of faults) this.#setup.alarms.at(fault.atMs * 1000, () => this.inject(fault))
   }
 
-  /** Begins a fault now; gives its id. */
+  /** Injects a fault now and returns its id. */
   inject(fault: Fault): string {
     const id = this.#director.inject(fault, this.#nowUs)
     if (fault.untilMs !== null) this.#setup.alarms.at(fault.untilMs * 1000, () => void this.heal(id))
     return id
   }
 
-  /** Ends a fault, once its crashes have really happened: only then is it known what they lost. */
+  /** Heals a fault after its crashes have completed, because only then is it known which writes they lost. */
   async heal(id: string): Promise<void> {
     const targets = this.#director.active.get(id)?.targets ?? []
     await this.#settled(targets)
     this.#director.heal(id, this.#nowUs)
   }
 
-  /** The next node's turn does not come before the last one's thread is there again. */
+  /** The next node is not hit until the previous node's thread is running again. */
   async #turn(id: string): Promise<void> {
     await this.#settled(this.#director.active.get(id)?.targets ?? [])
     this.#director.turn(id)
   }
 
-  /** A node stopped by itself, and its thread is gone. */
+  /** Called when a node stopped by itself and its thread has exited. */
   stopped(node: NodeId): void {
     this.#director.stopped(node)
   }
@@ -94,7 +95,7 @@ export class FaultController {
     this.#director.restart(node)
   }
 
-  /** What lasts ends. Resolves when every effect is known and every node settled. */
+  /** Heals all active faults. Resolves when all their effects are known and every node has settled. */
   async healAll(): Promise<void> {
     await this.#settled(this.#setup.book.nodes)
     this.#director.healAll(this.#nowUs)

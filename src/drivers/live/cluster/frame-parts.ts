@@ -1,12 +1,13 @@
+/** Splits a frame into parts of bounded size. */
 import type { ClusterReport } from './host-message.ts'
 import type { LiveFrame } from './live-frame.ts'
 
-/** The host unpacks a frame in one go: a text this long costs it about three milliseconds. */
+/** The host parses a frame synchronously, which takes about 3 ms at this length. */
 const frameCharsMax = 200_000
 
 /**
- * A frame in parts of bounded length; `events` as JSON texts. Its problems stand in the first part only: each is told once.
- * That the run stands still is told by the last one, because all that happened before is known then.
+ * `events` are JSON texts. Only the first part carries the problems, so that each is reported once. Only the last
+ * part carries `isHalted`, because all earlier events have been delivered by then.
  */
 export function frameParts(frame: Omit<LiveFrame, 'events'>, events: readonly string[]): ClusterReport[] {
   const lists: string[][] = [[]]

@@ -1,3 +1,4 @@
+/** The messages between the host and the control thread. */
 import type { TableSpec } from '../../../core/model/durable.ts'
 import type { Fault } from '../../../core/model/fault.ts'
 import type { ClientTerms } from '../../../core/model/client-terms.ts'
@@ -10,7 +11,7 @@ import type { LiveFrame } from './live-frame.ts'
 import type { LiveSetup } from './live-setup.ts'
 import type { ProtocolName, Still } from './thread-message.ts'
 
-/** A live set-up as it can be posted: the protocol by name, its configuration complete. */
+/** A cloneable `LiveSetup`: the protocol by name, and its complete configuration. */
 export interface ClusterData extends Omit<LiveSetup, 'protocol' | 'protocolModule' | 'config'> {
   readonly protocol: ProtocolName
   readonly config: Config
@@ -18,7 +19,7 @@ export interface ClusterData extends Omit<LiveSetup, 'protocol' | 'protocolModul
   readonly terms: ClientTerms
 }
 
-/** What the host may ask of the control thread: name → parameters and answer. */
+/** The host's calls: name → parameters and result. */
 export interface ClusterCalls {
   open(): void
   inject(fault: Fault): string
@@ -42,7 +43,7 @@ export interface Call<N extends CallName = CallName> {
   readonly parameters: Parameters<ClusterCalls[N]>
 }
 
-/** The control thread's answers, and what it tells by itself. Events travel as JSON: one text of a whole frame. */
+/** The control thread's responses and notifications. A whole frame travels as one JSON text. */
 export type ClusterReport =
   | { readonly kind: 'answer'; readonly number: number; readonly value: unknown }
   | { readonly kind: 'refusal'; readonly number: number; readonly sentence: string }

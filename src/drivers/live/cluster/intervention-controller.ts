@@ -1,3 +1,4 @@
+/** Applies interventions to a live cluster. */
 import { unreachable } from '../../../core/base/unreachable.ts'
 import { timerProblem, type Intervention, type InterventionAction } from '../../../core/model/intervention.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
@@ -16,8 +17,8 @@ export interface InterventionControllerSetup {
 }
 
 /**
- * Does to the live cluster what people want, by hand and by schedule. Each deed is written down by the thread that does it:
- * only there its place among the happenings is known.
+ * Handles both manual and scheduled interventions. Each is recorded by the thread that applies it, which alone knows
+ * its position among the events.
  */
 export class InterventionController {
   readonly #setup: InterventionControllerSetup
@@ -28,15 +29,15 @@ export class InterventionController {
     this.#setup = setup
   }
 
-  /** Plans deeds by the run's clock. */
+  /** Schedules interventions on the run's clock. */
   schedule(interventions: readonly Intervention[]): void {
     for (const { atMs, ...intervention } of interventions)
       this.#setup.alarms.at(atMs * 1000, () => void this.#actAsPlanned(intervention))
   }
 
   /**
-   * Gives the deed as another run can do it too; or why nothing was done, as a sentence without its point. While the run
-   * stands still a node or client does it as soon as it goes on.
+   * Returns the intervention in a form that another run can repeat, or the reason why it had no effect, without a
+   * full stop. While the run is paused, a node or client applies it on resuming.
    */
   async act(intervention: InterventionAction, still: Still | null): Promise<InterventionAction | string> {
     const { seat: handle, postToClients } = this.#setup
@@ -76,7 +77,7 @@ export class InterventionController {
     }
   }
 
-  /** The messages that hands can reach. */
+  /** The messages that an intervention can reach. */
   async underWay(still: Still | null): Promise<readonly MessageMoment[]> {
     const { messages } = await this.#ask<'listed'>((number) => ({ kind: 'list', number, still }))
     return messages

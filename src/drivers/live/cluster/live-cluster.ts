@@ -1,3 +1,4 @@
+/** The host's handle on a live cluster. */
 import type { Worker } from 'node:worker_threads'
 import { driverAbilities } from '../../../core/experiment/experiment.ts'
 import type { Fault } from '../../../core/model/fault.ts'
@@ -21,25 +22,25 @@ interface Waiting {
 }
 
 /**
- * A running cluster, as the process that owns the window holds it. Everything that takes time happens in other
- * threads; this handle posts calls and unpacks frames. A refusal is a rejected promise with one sentence.
+ * All slow work happens in other threads; this class only posts calls and parses frames. A refused call rejects with
+ * a one-sentence message.
  */
 export class LiveCluster {
   readonly #worker: Worker
   readonly #waiting = new Map<number, Waiting>()
   readonly #listeners = new Set<(frame: LiveFrame) => void>()
-  /** Frames (and the end) not yet unpacked: one at a time, so that the host's loop gets its chance in between. */
+  /** Unparsed frames and the end report. They are parsed one at a time, to keep the host's event loop responsive. */
   #packed: ClusterReport[] = []
   #isUnpacking = false
-  /** Frames that came before anybody listened. */
+  /** Frames that arrived before the first listener. */
   #early: LiveFrame[] = []
   readonly #mail = new MessagesInFlight(driverAbilities.live)
-  /** Since when the run stands still; null: it goes on. */
+  /** The time at which the run was paused; null while it runs. */
   #stillUs: number | null = null
   #callCount = 0
   #problem: string | null = null
   #setEnded: () => void = () => undefined
-  /** Resolves when the run is over and its last frame has been told; rejects with a sentence when it broke down. */
+  /** Resolves after the last frame of the run. Rejects if the cluster failed. */
   readonly ended: Promise<void>
 
   private constructor(data: ClusterData) {
@@ -57,7 +58,7 @@ export class LiveCluster {
     this.#worker.once('exit', () => this.#refuseAll())
   }
 
-  /** Starts a cluster; resolves when all nodes are up and the clients work. */
+  /** Starts a cluster. Resolves when all nodes are up and the clients have started. */
   static async start(setup: LiveSetup): Promise<LiveCluster> {
     const problem = nodeVersionProblem(process.versions)
     if (problem !== null) throw new Error(problem)
@@ -71,7 +72,7 @@ export class LiveCluster {
     return cluster
   }
 
-  /** Hears every frame from the first one on; gives how to stop listening. */
+  /** Subscribes to all frames from the first one, and returns the unsubscribe function. */
   onFrame(heard: (frame: LiveFrame) => void): () => void {
     this.#listeners.add(heard)
     const early = this.#early
@@ -80,7 +81,7 @@ export class LiveCluster {
     return () => this.#listeners.delete(heard)
   }
 
-  /** Begins a fault now (`atMs` is ignored; `untilMs` counts from the run's start); gives its id. */
+  /** Injects a fault now and returns its id. `atMs` is ignored; `untilMs` counts from the start of the run. */
   inject(fault: Fault): Promise<string> {
     return this.#call('inject', fault)
   }
@@ -89,14 +90,14 @@ export class LiveCluster {
     return this.#call('heal', id)
   }
 
-  /** Does it now; gives it as the schedule of another run has to say it. */
+  /** Applies an intervention now, and returns it as a schedule entry that repeats it. */
   act(intervention: InterventionAction): Promise<Intervention> {
     return this.#call('act', intervention, this.#still)
   }
 
   /**
-   * What hands can reach: messages that are held or delayed and, while a fully recorded run stands still, all that are on
-   * their way.
+   * The messages that an intervention can reach: held or delayed ones and, while a fully recorded run is paused, all
+   * in flight.
    */
   underWay(): Promise<InFlight> {
     return this.#call('underWay', this.#still)
@@ -108,8 +109,8 @@ export class LiveCluster {
   }
 
   /**
-   * Time stands still: every node between two steps, its clock with it, and what is on its way stays there. Faults may begin
-   * and end meanwhile.
+   * Stops the clock. Every node halts between two steps, and messages stay in flight. Faults can still be injected
+   * and healed.
    */
   pause(): Promise<void> {
     return this.#call('pause')
@@ -120,24 +121,24 @@ export class LiveCluster {
   }
 
   /**
-   * The working time is over: faults heal, clients read everything once more, then `ended` resolves. Gives how long it was,
-   * in microseconds; null: it had ended before.
+   * Ends the workload phase: faults heal, the clients do their final reads, then `ended` resolves. Returns the
+   * phase's length in microseconds, or null if it had already ended.
    */
   finish(): Promise<number | null> {
     return this.#call('finish')
   }
 
-  /** The tables of a node's database, while its node runs and after. */
+  /** The tables of a node's database, during or after the run. */
   tables(node: NodeId): Promise<readonly TableSummary[]> {
     return this.#call('tables', node)
   }
 
-  /** Rows of one table in order of key, at most 1,000. */
+  /** At most 1,000 rows of a table, in key order. */
   table(node: NodeId, table: string, offset: number, limit: number): Promise<TablePage> {
     return this.#call('table', node, table, offset, limit)
   }
 
-  /** Ends everything at once; afterwards no thread and no file is left open. May be called more than once. */
+  /** Ends the run immediately, leaving no thread and no open file. Idempotent. */
   async stop(): Promise<void> {
     await this.#call('stop').catch(() => undefined)
     await this.#worker.terminate()
@@ -210,7 +211,7 @@ export class LiveCluster {
   }
 }
 
-/** The set-up without what cannot be posted. */
+/** The setup without the members that cannot be cloned. */
 function clusterData(setup: LiveSetup): ClusterData {
   const { protocol, protocolModule, config, ...rest } = setup
   return {

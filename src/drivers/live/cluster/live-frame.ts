@@ -1,3 +1,4 @@
+/** The updates that a live cluster sends to the host. */
 import type { Fault } from '../../../core/model/fault.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { NodeStatusView } from '../../../core/driver/node-status.ts'
@@ -10,17 +11,17 @@ export interface LiveFault {
   readonly sides: readonly (readonly NodeId[])[]
 }
 
-/** A node that stopped by itself, and why, in one sentence. */
+/** A node that stopped by itself, and the reason. */
 export interface NodeProblem {
   readonly node: NodeId
   readonly sentence: string
 }
 
-/** What happened since the last frame, about 20 a second. Events are in order; none is missing, none comes twice. */
+/** The events since the previous frame, in order and exactly once. There are about 20 frames per second. */
 export interface LiveFrame {
   readonly nowUs: number
   readonly phase: 'running' | 'finishing' | 'ended'
-  /** Time stands still for everybody. */
+  /** The run is paused. */
   readonly isHalted: boolean
   readonly events: readonly TraceEvent[]
   readonly nodes: readonly NodeStatusView[]

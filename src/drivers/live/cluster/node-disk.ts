@@ -1,3 +1,4 @@
+/** A live node's durable storage. */
 import { closeSync, fstatSync, openSync, writeSync } from 'node:fs'
 import { crc32 } from 'node:zlib'
 import Database from 'better-sqlite3'
@@ -9,16 +10,22 @@ import { markOf } from '../../../core/model/damage.ts'
 import type { DiskImage, DurableWrite, Key, Row, TableSpec } from '../../../core/model/durable.ts'
 import type { GatedWrite } from '../../../core/node/gate.ts'
 
-/** The table of the lab's own, beside those of the protocol. */
+/** Faultline's own table, next to the protocol's. */
 export const metaTable = 'faultline_meta'
 
-/** The journal grows by 1 MiB, in pieces: Linux caches a large write as one unit, and goes through all of it at each sync. */
+/**
+ * The write-ahead log grows by 1 MiB, written in pieces: Linux caches a large write as one unit and scans all of it
+ * at each sync.
+ */
 const room = { piece: new Uint8Array(2 ** 14), pieces: 64 }
 
-/** Once a file was asked for its size, Linux (6.13 on) gives the next write an exact time, which its sync must write too. */
+/**
+ * After a stat, Linux 6.13 and later give the next write a fine-grained timestamp, which its sync must then write
+ * too.
+ */
 const commitsBetweenLooks = 16
 
-/** A statement costs as much as the row that it puts: so many puts in a row into one table share one. */
+/** A statement costs as much as the row that it inserts, so this many consecutive puts into one table share one. */
 const putsTogether = 8
 
 type Put = Extract<DurableWrite, { kind: 'put' }>
@@ -33,10 +40,9 @@ interface TableStatements {
 }
 
 /**
- * A node's database file: one SQLite table for each of the protocol's, in WAL mode with every commit synced.
- * The version of the last write is kept in the same transaction as the write itself, so that after a crash at any
- * instant the file tells exactly which writes are safe. Each row has a checksum, which SQLite would not do: a value that has
- * rotted is known before anybody trusts it.
+ * One SQLite table per protocol table, in WAL mode with every commit synced. The version of the last write is stored
+ * in the same transaction, so that after any crash the file shows exactly which writes are durable. SQLite has no
+ * checksums, so each row gets one, and corruption is detected before a value is used.
  */
 export class NodeDisk {
   readonly #database: Database.Database
@@ -49,22 +55,24 @@ export class NodeDisk {
   #journalBytes = 0
   #commits = 0
 
-  /** `pagesMax`: how large the file may become, in pages of 4 KiB, null for no limit. Throws what SQLite throws. */
+  /** `pagesMax` is the size limit in pages of 4 KiB, or null. Throws SQLite's errors. */
   constructor(file: string, spec: TableSpec, pagesMax: number | null) {
     const database = new Database(file)
     this.#database = database
-    // A commit writes whole pages. A log fills them; of rows by name each stands in another one, so those are small.
+    // A commit writes whole pages. Log appends fill them, but rows keyed by name each touch a different page, so small
+    // pages suit those.
     const pageBytes = Object.values(spec).includes('index') ? 4096 : 1024
     database.pragma(`page_size = ${pageBytes}`)
     database.pragma('journal_mode = WAL')
     database.pragma('synchronous = FULL')
-    // Copying the journal back into the file stops the node for some milliseconds: seldom is better, up to 16 MiB.
+    // A checkpoint stalls the node for some milliseconds, so let the log grow to 16 MiB first.
     database.pragma(`wal_autocheckpoint = ${(16 * 2 ** 20) / pageBytes}`)
     database.exec(
       `CREATE TABLE IF NOT EXISTS ${metaTable} (key TEXT PRIMARY KEY, value INTEGER) WITHOUT ROWID`,
     )
     for (const [table, keys] of Object.entries(spec)) {
-      // A table by name without rowids is one tree and not two: a commit writes less than half as many pages.
+      // Without rowids a table keyed by name is one B-tree instead of two, and a commit writes less than half as many
+      // pages.
       const [type, kind] = keys === 'index' ? ['INTEGER', ''] : ['TEXT', 'WITHOUT ROWID']
       database.exec(
         `CREATE TABLE IF NOT EXISTS "${table}" (key ${type} PRIMARY KEY, value TEXT, sum INTEGER, version INTEGER) ${kind}`,
@@ -79,7 +87,7 @@ export class NodeDisk {
     this.#makeRoom()
   }
 
-  /** Everything on the disk, in order of keys. A row with a wrong checksum is a mark: no ledger has heard of that harm. */
+  /** All rows, in key order. A row with a wrong checksum is loaded as a damage mark that no ledger has recorded. */
   load(): DiskImage {
     const valueOf = (row: StoredRow): [Key, Json] => [
       row.key,
@@ -93,7 +101,7 @@ export class NodeDisk {
     )
   }
 
-  /** Puts rows there as they are, right or wrong. */
+  /** Stores rows verbatim, even corrupt ones. */
   store(rows: readonly StoredRow[]): void {
     this.#database.transaction(() => {
       for (const { table, key, text, sum, version } of rows)
@@ -106,8 +114,8 @@ export class NodeDisk {
   }
 
   /**
-   * Makes the writes safe, all or none. False: this thread is dying and nothing was written, whatever SQLite's calls
-   * returned. Throws what SQLite throws (disk full, I/O error); then none of the writes has happened.
+   * Commits the writes atomically. False if the thread is being terminated and nothing was written, whatever SQLite
+   * returned. Throws SQLite's errors (disk full, I/O error), in which case nothing was written either.
    */
   commit(waiting: readonly Pick<GatedWrite, 'writes'>[], version: number): boolean {
     const writes: DurableWrite[] = []
@@ -131,8 +139,8 @@ export class NodeDisk {
   }
 
   /**
-   * A sync of a file that has grown writes its new length too, which takes half as long again: so the journal grows by
-   * much at a time. SQLite reads it up to the first frame that is none.
+   * Preallocates the write-ahead log: syncing a file that has grown also writes its length, which takes 50 % longer.
+   * SQLite reads the log up to the first invalid frame.
    */
   #makeRoom(): void {
     const size = fileBytes(this.#journal)
@@ -141,7 +149,7 @@ export class NodeDisk {
     try {
       for (let i = 0; i < room.pieces; i++) this.#journalBytes += writeSync(this.#journal, room.piece)
     } catch {
-      // The machine's disk is full: the journal grows by each commit, as long as there is room for one.
+      // The real disk is full. The log then grows with each commit, as long as one fits.
     }
   }
 
@@ -178,7 +186,7 @@ export class NodeDisk {
   }
 }
 
-/** Every row of a table in order of key. */
+/** Every row of a table, in key order. */
 export function storedRows(database: Database.Database, table: string): Iterable<StoredRow> {
   return database
     .prepare<[string], StoredRow>(
@@ -187,13 +195,13 @@ export function storedRows(database: Database.Database, table: string): Iterable
     .iterate(table)
 }
 
-/** Whether SQLite has met a page that is none, a file that is no database or a table that is gone. */
+/** Whether the error reports a corrupt page, a file that is not a database, or a missing table. */
 export function isDamage(error: unknown): boolean {
   if (!(error instanceof Database.SqliteError)) return false
   return /^SQLITE_(CORRUPT|NOTADB)/.test(error.code) || error.message.startsWith('no such table')
 }
 
-/** The place counts too: a right row in the wrong place is a wrong one. */
+/** Covers the row's location too, so that a misplaced row is detected. */
 export function checksumOf(place: Row, text: string): number {
   return crc32(`${placeOf(place)} ${text}`)
 }
@@ -225,7 +233,7 @@ function statementsFor(database: Database.Database, table: string): TableStateme
   }
 }
 
-/** In a thread that is being terminated SQLite's calls give undefined and do nothing. */
+/** In a thread that is being terminated, SQLite's calls return undefined and do nothing. */
 function happened(result: unknown): boolean {
   return result !== undefined
 }

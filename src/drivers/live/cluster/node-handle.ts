@@ -1,3 +1,4 @@
+/** The control thread's handle on one node, across its incarnations. */
 import { diskStops, type DiskFaultState } from '../../../core/disk/disk-fault-state.ts'
 import type { DiskLayer } from '../../../core/disk/disk-layer.ts'
 import type { Harm, RowHarm } from '../../../core/disk/medium.ts'
@@ -21,18 +22,18 @@ export interface NodeHandleSetup {
   readonly dataFolder: string
   readonly disk: DiskLayer
   readonly shared: SharedState
-  /** What a life is born with, but for its number and versions. */
+  /** The initial data of every incarnation, without its number and write version. */
   readonly data: Omit<NodeThreadData, 'incarnation' | 'written'>
   readonly emit: (happening: Happening) => void
-  /** Opens when the run begins: the first lives wait for each other here. */
+  /** Resolves when the run starts. The first incarnations wait for each other here. */
   readonly gate: Promise<void>
-  /** The thread is ready: connects it and lets it go. */
+  /** Connects and starts a thread that is ready. */
   readonly join: (thread: Thread<NodeOrder>) => void
-  /** The thread is gone: disconnects it, and gives the version of the last write that it told of. */
+  /** Disconnects a thread that has exited, and returns the version of its last recorded write. */
   readonly leave: () => number
-  /** A life ended with this sentence, not by a fault. */
+  /** Reports that an incarnation ended with an error, not by a fault. */
   readonly problem: (sentence: string) => void
-  /** It is gone for good, its end written down. */
+  /** Called once the node has stopped and that is recorded. */
   readonly stopped: () => void
 }
 
@@ -40,29 +41,29 @@ interface Life {
   readonly incarnation: number
   readonly thread: Thread<NodeOrder>
   hasStarted: boolean
-  /** It will not serve with what it found on its disk. */
+  /** The node refuses to start with the contents of its disk. */
   refusal: { readonly row: Row | null } | null
 }
 
 /**
- * One node through all its lives. Orders to die are carried out at once; everything else about lives happens in
- * turn, so that no life begins before the one before it has really ended.
+ * A kill takes effect immediately. All other lifecycle operations are queued, so that no incarnation starts before
+ * the previous one has exited.
  */
 export class NodeHandle {
   readonly id: NodeId
   readonly #setup: NodeHandleSetup
   #life: Life | null = null
-  /** Between the order to start and the end of that life; what selectors and faults take for being there. */
+  /** True from the start command until that incarnation ends. Selectors and faults treat the node as up. */
   #isWanted = false
   #incarnation = 0
   #written = 0
   #safe = 0
-  /** Number of the last order to start or to die: a start that has been overtaken does not happen. */
+  /** The number of the latest start or kill command. A superseded start is skipped. */
   #order = 0
   #turn: Promise<void> = Promise.resolve()
   view: NodeView | null = null
   #timers: InFlight['timers'] = []
-  /** Resolves when the first life has loaded, or failed to. */
+  /** Resolves when the first incarnation has loaded or failed to load. */
   readonly loaded: Promise<void>
   #setLoaded: () => void = () => undefined
 
@@ -80,12 +81,12 @@ export class NodeHandle {
     return this.isUp && this.#setup.shared.isPaused(this.#setup.node)
   }
 
-  /** Resolves when everything ordered so far is done. */
+  /** Resolves when all commands so far have completed. */
   get settled(): Promise<void> {
     return this.#turn
   }
 
-  /** Begins a new life, if there is none; it goes when `join` is called for it. */
+  /** Starts a new incarnation unless one exists. It begins to run when `join` is called for it. */
   start(): void {
     if (this.#isWanted) return
     this.#isWanted = true
@@ -93,7 +94,7 @@ export class NodeHandle {
     this.#inTurn(() => this.#begin(order))
   }
 
-  /** `lost` is told how many writes were not safe, when that is known. `reason`: it stopped by itself. */
+  /** `lost` receives the number of writes that were not durable. `reason` is set if the node stopped by itself. */
   crash(wipe: boolean, lost: (writes: number) => void, reason: string | null = null): void {
     const { shared, node, dataFolder, disk, emit } = this.#setup
     this.#kill()
@@ -109,7 +110,7 @@ export class NodeHandle {
     })
   }
 
-  /** In turn, as all that is done to the disk: a crash before this one still finds it as it was then. */
+  /** Queued like all disk operations, so that an earlier crash still sees the earlier state. */
   ailDisk(change: Partial<DiskFaultState>): void {
     const { shared, node, disk } = this.#setup
     this.#inTurn(async () => {
@@ -127,7 +128,7 @@ export class NodeHandle {
     this.#inTurn(async () => (this.#life === null ? disk.harm(harm) : disk.hide(harm)))
   }
 
-  /** True: its disk is damaged, and it has stopped to recover from that as from a crash. */
+  /** True if the disk is damaged and the node has stopped in order to run crash recovery. */
   scrub(): boolean {
     if (!this.isUp || !this.#setup.disk.isHarmed) return false
     this.crash(false, () => undefined, diskStops.scrubbed)
@@ -145,7 +146,7 @@ export class NodeHandle {
     this.#setup.shared.setPaused(this.#setup.node, false)
   }
 
-  /** Those that the node had set when it last told. */
+  /** The timers in the node's latest report. */
   get timers(): InFlight['timers'] {
     return this.isUp ? this.#timers : []
   }
@@ -164,7 +165,7 @@ export class NodeHandle {
     this.#life?.thread.post({ kind: 'look' })
   }
 
-  /** The machine's clock: it outlives the lives. */
+  /** Changes the machine's clock, which persists across incarnations. */
   setClock(nowUs: number, change: ClockChange): void {
     const { shared, node } = this.#setup
     shared.setClock(node, resetClock(shared.clock(node) ?? trueClock, nowUs, change))
@@ -175,7 +176,7 @@ export class NodeHandle {
     if (this.isUp && !this.isPaused) this.#life?.thread.post({ kind: 'describe' })
   }
 
-  /** The run is over: ends the thread without telling of it. */
+  /** Ends the thread at the end of the run, without recording an event. */
   async close(): Promise<void> {
     this.#kill()
     await this.#turn.catch(() => undefined)
@@ -186,7 +187,7 @@ export class NodeHandle {
   #kill(): void {
     this.#isWanted = false
     this.#order++
-    // The flag comes first: a thread that is being terminated may still run for a while, and must post nothing.
+    // Set the flag first: a thread that is being terminated may run for a while, and must not post anything.
     this.#setup.shared.kill(this.#setup.node, this.#incarnation)
     void this.#life?.thread.worker.terminate()
   }
@@ -220,7 +221,7 @@ export class NodeHandle {
 
   async #examine(): Promise<void> {
     const { disk, data, emit } = this.#setup
-    // This thread needs the protocols for nothing else, and starts sooner without them.
+    // Imported lazily: this thread needs the protocols for nothing else and starts faster without them.
     const { threadProtocol } = await import('./thread-protocol.ts')
     const findings = disk.open(await threadProtocol(data.protocol))
     if (findings !== null) emit({ kind: 'damaged', node: this.id, ...findings })
@@ -232,7 +233,7 @@ export class NodeHandle {
     await this.#bury(null)
   }
 
-  /** Waits for the thread's end and finds out what was safe by then. Gives the number of writes lost. */
+  /** Waits for the thread to exit and reads which writes were durable. Returns the number of lost writes. */
   async #bury(reason: string | null): Promise<number> {
     const { leave, emit, dataFolder } = this.#setup
     const life = this.#life
@@ -266,7 +267,7 @@ export class NodeHandle {
         return
       case 'failed':
         this.#giveUp(report.sentence, report.reason)
-        // The fault ended while this report was on its way, and found no node to start.
+        // The fault ended while this report was in flight, and found no node to restart.
         if (report.isInjected && this.#setup.shared.diskError(this.#setup.node) === null) this.start()
         return
       case 'ready':

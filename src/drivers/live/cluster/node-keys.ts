@@ -1,17 +1,18 @@
+/** Signing keys for the nodes of a live run. */
 import { createHash, createPrivateKey, createPublicKey, sign, verify, type KeyObject } from 'node:crypto'
 import { required } from '../../../core/base/assert.ts'
 import type { Authenticator } from '../../../core/model/authenticator.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 
-/** What one node is given: its own private key (PKCS 8) and everybody's public keys (SPKI), as PEM. */
+/** A node's private key (PKCS 8) and all public keys (SPKI), as PEM. */
 export interface NodeKeys {
   readonly own: string
   readonly all: { readonly [node: NodeId]: string }
 }
 
 /**
- * A pair of Ed25519 keys for every node of a run. Any 32 bytes are a private key (RFC 8032, section 5.1.5), so the run's
- * seed gives them: whoever steps a recorded run again makes the same signatures.
+ * An Ed25519 key pair for every node. Any 32 bytes are a valid private key (RFC 8032, section 5.1.5), so the keys are
+ * derived from the seed and a replay produces the same signatures.
  */
 export function keysOfRun(nodes: readonly NodeId[], seed: number): ReadonlyMap<NodeId, NodeKeys> {
   const own = new Map(nodes.map((node) => [node, privateKey(`${seed}/${node}`)]))
@@ -29,7 +30,7 @@ export function keysOfRun(nodes: readonly NodeId[], seed: number): ReadonlyMap<N
   )
 }
 
-/** What stands before the 32 bytes of an Ed25519 key in PKCS 8 (RFC 8410, section 7). */
+/** The PKCS 8 prefix of an Ed25519 key (RFC 8410, section 7). */
 const keyHead = Buffer.from('302e020100300506032b657004220420', 'hex')
 
 function privateKey(secret: string): KeyObject {
@@ -37,7 +38,7 @@ function privateKey(secret: string): KeyObject {
   return createPrivateKey({ key: Buffer.concat([keyHead, bytes]), format: 'der', type: 'pkcs8' })
 }
 
-/** Everybody's signatures in the live run of that seed. */
+/** The authenticators of the live run with that seed. */
 export function signaturesOfRun(nodes: readonly NodeId[], seed: number): (node: NodeId) => Authenticator {
   const keys = keysOfRun(nodes, seed)
   return (node) => keyAuthenticator(required(keys.get(node), `${node} has keys.`))

@@ -1,3 +1,4 @@
+/** The event loop of one incarnation of a live node. */
 import { prng, type Prng } from '../../../core/base/prng.ts'
 import { Traitor } from '../../../core/fault/byzantine.ts'
 import type { DiskImage } from '../../../core/model/durable.ts'
@@ -21,7 +22,7 @@ import type { Arrival, Wires } from './wires.ts'
 export interface NodeLoopSetup {
   readonly protocol: Protocol
   readonly context: NodeContext
-  /** Number of the node and of its life. */
+  /** The node's number and its incarnation. */
   readonly node: number
   readonly incarnation: number
   readonly seed: number
@@ -29,22 +30,20 @@ export interface NodeLoopSetup {
   readonly shared: SharedState
   readonly recorder: Recorder
   readonly wires: Wires
-  /** The disk refuses: the node can promise nothing any more and has stopped. */
+  /** Called when a commit failed and the node has stopped. */
   readonly fail: (error: Error) => void
 }
 
-/** Turns that may follow each other before other work of the thread (alarms, orders) gets its chance. */
+/** Consecutive turns before the loop yields to the thread's timers and commands. */
 const turnsInARow = 8
 
-/** How long lazy writes wait for others, in milliseconds: under load the next ones come sooner. */
+/** How long lazy writes wait to be batched, in milliseconds. Under load another commit comes sooner. */
 const lazyMs = 5
 
 /**
- * The life of one node. A turn takes everything that has come in, steps all of it, and makes one transaction of all
- * writes: group commit comes by itself under load.
- *
- * Invariant: what a persist comes before leaves only after the commit has returned, has really happened, and this life
- * had not been told to die by then.
+ * Each turn steps all pending inputs and commits all resulting writes in one transaction, which gives group commit
+ * under load. Invariant: a message that follows a persist is sent only after the commit has really completed, and
+ * only if this incarnation had not been killed by then.
  */
 export class NodeLoop {
   readonly #setup: NodeLoopSetup
@@ -53,15 +52,15 @@ export class NodeLoop {
   readonly #state: unknown
   readonly #gate: Gate
   #orders: AdminCommand[] = []
-  /** Timers that somebody wants to go off now. */
+  /** Timers that an intervention fires early. */
   #hastened: string[] = []
-  /** Somebody waits for one of the writes, or they have waited long enough. */
+  /** A commit is due: an output waits for a write, or the lazy delay has passed. */
   #isDue = false
   #lazyAlarm: NodeJS.Timeout | null = null
-  /** By the node's own clock. */
+  /** The node's local time. */
   #nowUs = 0
   #clock = trueClock
-  /** -1: the node has not looked at it yet. */
+  /** -1 until the node first reads its clock. */
   #clockVersion = -1
   #betrayal = ''
   #isAwake = false
@@ -69,7 +68,7 @@ export class NodeLoop {
   #hasChanged = true
   #inTurnsMs = 0
 
-  /** `image`: what the disk holds. */
+  /** `image` is the disk's content. */
   constructor(setup: NodeLoopSetup, image: DiskImage) {
     this.#setup = setup
     this.#timers = new NodeTimers(() => this.wake())
@@ -86,7 +85,7 @@ export class NodeLoop {
     this.wake()
   }
 
-  /** There is something to do: a turn will come. */
+  /** Schedules a turn. */
   wake(): void {
     if (this.#isAwake || this.#isStopped) return
     this.#isAwake = true
@@ -98,7 +97,7 @@ export class NodeLoop {
     this.wake()
   }
 
-  /** Lets a timer go off now, if it is still set. */
+  /** Fires a timer now, if it is still set. */
   hasten(timer: string): void {
     this.#hastened.push(timer)
     this.wake()
@@ -109,7 +108,7 @@ export class NodeLoop {
     return [...this.#timers.all].map(([timer, dueUs]) => ({ node, timer, dueUs }))
   }
 
-  /** The node for people; null when nothing has happened since the last time. */
+  /** The node's state for display; null if unchanged since the last call. */
   view(): NodeView | null {
     if (!this.#hasChanged || this.#isStopped) return null
     this.#hasChanged = false
@@ -120,12 +119,12 @@ export class NodeLoop {
     })
   }
 
-  /** How long its turns have taken so far, with everything that the thread waited for in them. */
+  /** The total duration of its turns, including all waits within them. */
   get inTurnsUs(): number {
     return this.#inTurnsMs * 1000
   }
 
-  /** The machine gave the node no processor for that long. */
+  /** Reports that the thread waited this long for a processor. */
   starved(waitedUs: number): void {
     this.#tell({ kind: 'starved', node: this.#setup.context.self, waitedUs })
   }
@@ -150,7 +149,7 @@ export class NodeLoop {
     this.#flush()
     if (this.#isDue) {
       if (!this.#commit()) return this.#stop()
-      // What is safe now is told at once, and leaves together with what waited for it.
+      // Report the durable writes immediately, and release the messages that waited for them.
       for (const { done } of this.#gate.open(this.#gate.written))
         if (done !== undefined) this.#step({ kind: 'persisted', done })
       this.#flush()
@@ -159,7 +158,7 @@ export class NodeLoop {
     this.#timers.arm(this.#nowUs, this.#clock.rate)
   }
 
-  /** The thread really blocks; whatever comes in waits in the ports. */
+  /** Blocks the thread. Incoming messages queue in the ports. */
   #sleep(): void {
     const { shared, node, context } = this.#setup
     this.#tell({ kind: 'paused', node: context.self })
@@ -167,7 +166,7 @@ export class NodeLoop {
     this.#tell({ kind: 'resumed', node: context.self })
   }
 
-  /** Records something between turns. */
+  /** Records an event between turns. */
   #tell(happening: Happening): void {
     const { recorder } = this.#setup
     recorder.begin()
@@ -176,7 +175,7 @@ export class NodeLoop {
     recorder.end()
   }
 
-  /** Takes the time, by the node's own clock, and learns whether it is a traitor. */
+  /** Reads the node's local time and its Byzantine behaviour. */
   #lookUp(): void {
     const { recorder, shared, node, context } = this.#setup
     const realUs = Math.floor(recorder.stamp())
@@ -210,7 +209,7 @@ export class NodeLoop {
   #takeInputs(): void {
     const { recorder, wires, context } = this.#setup
     const arrivals = wires.collect()
-    // The time is taken after the mail: nothing in it was sent later.
+    // Read the time after collecting the messages, so that none was sent later.
     this.#lookUp()
     for (const arrival of arrivals) this.#onArrival(arrival)
     const orders = this.#orders
@@ -220,7 +219,7 @@ export class NodeLoop {
       this.#step({ kind: 'administered', command })
     }
     for (const timer of this.#hastened.splice(0)) this.#fireAhead(timer)
-    // Timers come last: news that lay in the mail (a heartbeat) may still cancel one that is overdue.
+    // Timers come last, because a received heartbeat may still cancel an overdue one.
     for (
       let timer = this.#timers.takeDue(this.#nowUs);
       timer !== null;
@@ -241,7 +240,7 @@ export class NodeLoop {
 
   #onArrival(arrival: Arrival): void {
     const { recorder, shared, node } = this.#setup
-    // Each message has a time of its own then.
+    // On a slow processor each message gets its own timestamp.
     if (shared.waitFor(node, 'stepUs')) this.#lookUp()
     const { id, from, to, message, fate, as } = arrival
     if (fate !== 'delivered') {
@@ -294,7 +293,7 @@ export class NodeLoop {
     }, lazyMs)
   }
 
-  /** One transaction for all writes so far. False: this life is over. */
+  /** Commits all pending writes in one transaction. False if this incarnation has ended. */
   #commit(): boolean {
     const { disk, recorder, shared, node, incarnation, context } = this.#setup
     this.#isDue = false
@@ -312,7 +311,7 @@ export class NodeLoop {
       return false
     }
     if (shared.isKilled(node, incarnation)) return false
-    // The node hears of it at this very moment, so that the trace says when it did.
+    // Read the time again, so that the trace shows when the node learned of the commit.
     this.#lookUp()
     recorder.record({ kind: 'synced', node: context.self, upTo: this.#gate.written })
     return true

@@ -1,3 +1,4 @@
+/** The thread of one incarnation of a live node. */
 import { required } from '../../../core/base/assert.ts'
 import { unreachable } from '../../../core/base/unreachable.ts'
 import { pastRepair } from '../../../core/model/damage.ts'
@@ -15,12 +16,12 @@ import { SharedState } from './shared-state.ts'
 import type { NodeOrder, NodeReport, NodeThreadData, Wire } from './thread-message.ts'
 import { Wires } from './wires.ts'
 
-/** One life of a node: opens its disk, waits for the word to begin, and obeys the control thread. */
+/** Opens the disk, waits for the start signal, then follows the control thread's commands. */
 export class NodeThread {
   readonly #data: NodeThreadData
   readonly #protocol: Protocol
   readonly #report: (message: NodeReport) => void
-  /** Null: it refuses to serve with that disk, or has begun. */
+  /** Null if the node refuses to start with this disk, or has already started. */
   #opened: { readonly disk: NodeDisk; readonly image: DiskImage } | null = null
   #loop: NodeLoop | null = null
   #wires: Wires | null = null

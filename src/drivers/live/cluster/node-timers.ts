@@ -1,4 +1,6 @@
-/** The timers of one node over a single real one. Times in whole microseconds of the node's own clock. */
+/** Multiplexes a node's timers onto one real timer. */
+
+/** Times are whole microseconds of the node's local clock. */
 export class NodeTimers {
   readonly #due = new Map<string, number>()
   readonly #ring: () => void
@@ -11,14 +13,14 @@ export class NodeTimers {
     this.#ring = ring
   }
 
-  /** Sets a timer, in place of the one with that name. */
+  /** Sets a timer, replacing any with that name. */
   set(timer: string, dueUs: number): void {
-    // Deleting first keeps the order of setting, which decides between timers of the same moment.
+    // Delete first to keep insertion order, which breaks ties between equal deadlines.
     this.#due.delete(timer)
     this.#due.set(timer, dueUs)
   }
 
-  /** What is set, and when it is due. */
+  /** The pending timers and their deadlines. */
   get all(): ReadonlyMap<string, number> {
     return this.#due
   }
@@ -27,7 +29,7 @@ export class NodeTimers {
     this.#due.delete(timer)
   }
 
-  /** Takes out the timer that has been due the longest, if there is one. */
+  /** Removes and returns the most overdue timer, if any. */
   takeDue(nowUs: number): string | null {
     let earliest: string | null = null
     let earliestUs = nowUs
@@ -40,14 +42,11 @@ export class NodeTimers {
     return earliest
   }
 
-  /**
-   * Sees to it that `ring` is called in time for the next timer. To be called when timers may have changed, or the rate
-   * at which the node's clock goes.
-   */
+  /** Arms the real timer for the next deadline. Call it whenever the timers or the clock rate may have changed. */
   arm(nowUs: number, rate = 1): void {
     let next = Infinity
     for (const dueUs of this.#due.values()) if (dueUs < next) next = dueUs
-    // An alarm that comes too early does no harm: it arms the next one.
+    // An early alarm is harmless: it arms the next one.
     if (next >= this.#alarmUs && rate === this.#rate) return
     this.#rate = rate
     if (next === Infinity) return

@@ -1,7 +1,9 @@
-/** better-sqlite3 13 is built for N-API 10; under an older one it kills the process without a word. */
+/** Checks that this Node.js version can run the live driver. */
+
+/** better-sqlite3 13 is built for N-API 10, and crashes the process silently under an older one. */
 const napiNeeded = 10
 
-/** A sentence when this Node.js cannot carry the live runtime, else null. */
+/** An error message if this Node.js is too old, otherwise null. */
 export function nodeVersionProblem(versions: NodeJS.ProcessVersions): string | null {
   const napi = versions['napi'] ?? '0'
   if (Number(napi) >= napiNeeded) return null

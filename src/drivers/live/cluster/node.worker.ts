@@ -1,3 +1,4 @@
+/** The entry file of a node's thread. */
 import { parentPort, workerData } from 'node:worker_threads'
 import { required } from '../../../core/base/assert.ts'
 import { NodeThread } from './node-thread.ts'

@@ -1,9 +1,9 @@
+/** Detects CPU starvation of a node's thread. */
 import { readFileSync } from 'node:fs'
 
 /**
- * A node that waits this long for a processor may be suspected although nothing is wrong with it: half of 150 ms, the
- * shortest time-out after which the lab's systems, as they come, take a silent node for dead. Turns at a processor of a
- * machine that is merely in use are much shorter.
+ * A healthy node that waits this long for a processor may be suspected. It is half of 150 ms, the shortest default
+ * failure timeout of any protocol. Scheduling delays under ordinary load are much shorter.
  */
 export const starvedFromUs = 75_000
 
@@ -12,15 +12,15 @@ const beatMs = 25
 /** A thread's times so far, in microseconds. */
 export interface ThreadTimes {
   readonly nowUs: number
-  /** Ready to run, without a processor, as the system counts it; null where it does not tell. */
+  /** Time spent runnable but not running, as the kernel counts it; null if unavailable. */
   readonly queuedUs: number | null
-  /** From the beginning of turns to their end, whatever they did: computed, wrote to the disk, stood still by order. */
+  /** Time spent in turns: computing, writing to disk or paused. */
   readonly inTurnsUs: number
 }
 
 /**
- * How long a thread has waited for a processor since the beat before. Where the system does not tell, it is how much the
- * beat came too late, without the turns in between: never more than the truth, for what was waited in a turn is not seen.
+ * How long a thread waited for a processor since the previous sample. Without kernel statistics it is the sample's
+ * lateness minus the time in turns, which is a lower bound.
  */
 export function processorWaitUs(before: ThreadTimes, now: ThreadTimes): number {
   if (before.queuedUs !== null && now.queuedUs !== null) return now.queuedUs - before.queuedUs
@@ -28,7 +28,7 @@ export function processorWaitUs(before: ThreadTimes, now: ThreadTimes): number {
   return Math.max(0, lateUs - (now.inTurnsUs - before.inTurnsUs))
 }
 
-/** Tells, for as long as the thread lives, of every wait for a processor that was long enough to matter. */
+/** Reports every significant wait for a processor, for the life of the thread. */
 export function watchProcessor(inTurnsUs: () => number, starved: (waitedUs: number) => void): void {
   const look = (): ThreadTimes => ({
     nowUs: performance.now() * 1000,
@@ -44,12 +44,12 @@ export function watchProcessor(inTurnsUs: () => number, starved: (waitedUs: numb
   }, beatMs)
 }
 
-/** Linux counts it for every thread: nanoseconds on a processor, nanoseconds waiting for one, and turns. */
+/** Linux's schedstat has three fields per thread: nanoseconds running, nanoseconds waiting, and time slices. */
 function queuedUs(): number | null {
   if (process.platform !== 'linux') return null
   try {
     const [, waitedNs, turns] = readFileSync('/proc/thread-self/schedstat', 'utf8').split(' ').map(Number)
-    // A kernel that does not count says nothing but noughts.
+    // A kernel without these statistics reports zeros.
     return waitedNs === undefined || !turns ? null : waitedNs / 1000
   } catch {
     return null

@@ -1,3 +1,4 @@
+/** Writes one thread's events into its ring buffer. */
 import type { Address } from '../../../core/model/identity.ts'
 import type { GatedWrite } from '../../../core/node/gate.ts'
 import { isRecorded, type Recording } from '../../../core/trace/recording.ts'
@@ -7,9 +8,8 @@ import type { RunClock } from './run-clock.ts'
 import type { Arrival } from './wires.ts'
 
 /**
- * Writes one thread's happenings into its ring, in order. Between `begin` and `end` everything is stamped with the
- * moment of the last `stamp`; a stamp is taken after messages were received and before any is posted, so that no
- * message arrives before it was sent.
+ * Between `begin` and `end`, events carry the time of the last `stamp`. A stamp is taken after receiving and before
+ * posting, so that no message is delivered before it is sent.
  */
 export class Recorder {
   readonly isFull: boolean
@@ -20,7 +20,7 @@ export class Recorder {
   #stampUs = 0
   #written: number
 
-  /** `written` is the version of the last write of earlier lives. */
+  /** `written` is the version of the last write of earlier incarnations. */
   constructor(memory: SharedArrayBuffer, clock: RunClock, recording: Recording, written = 0) {
     this.#ring = new EventRingWriter(memory)
     this.#clock = clock
@@ -46,7 +46,7 @@ export class Recorder {
     this.#ring.end()
   }
 
-  /** Publishes what there is and takes the time for what follows. */
+  /** Publishes the pending events and takes a new timestamp. */
   stamp(): number {
     this.publish()
     this.#stampUs = this.#clock.nowUs()
@@ -54,7 +54,7 @@ export class Recorder {
     return this.#stampUs
   }
 
-  /** After this the control thread sees everything recorded so far, even if this thread dies now. */
+  /** Makes all recorded events visible to the control thread, even if this thread then dies. */
   publish(): void {
     if (this.#lines.length === 0) return
     this.#ring.write(this.#lines.join('\n'), this.#stampUs, this.#written)
@@ -65,7 +65,7 @@ export class Recorder {
     if (isRecorded(happening, this.#recording)) this.#lines.push(JSON.stringify(happening).slice(1))
   }
 
-  /** A write handed to the disk; light recordings know its version too. */
+  /** Records an issued write. Light recordings track its version too. */
   wrote(node: string, { version, writes }: GatedWrite): void {
     this.#written = version
     if (this.isFull)
@@ -74,7 +74,7 @@ export class Recorder {
       )
   }
 
-  /** `text` is the message's JSON, made for its journey anyway. */
+  /** `text` is the message's JSON, already serialized for sending. */
   sent(id: number, from: Address, to: Address, text: string, as?: Address): void {
     if (!this.isFull) return
     this.#lines.push(`"kind":"sent","id":${id},"from":"${from}","to":"${to}"${messageMembers(text, as)}}`)

@@ -1,8 +1,9 @@
+/** Timers on the run's clock, which stops while the run is paused. */
 import type { Halt, RunClock } from './run-clock.ts'
 
-/** A real alarm may be early by so much. */
+/** A real timer may fire this much too early. */
 const earlyUs = 1_000
-/** How often somebody looks whether a halted run goes on. */
+/** The polling interval while the run is paused. */
 const haltedMs = 20
 
 export interface RunTiming {
@@ -10,7 +11,7 @@ export interface RunTiming {
   readonly halt: Halt
 }
 
-/** Everything that is planned by the run's own time, to be forgotten together. */
+/** A set of alarms that can be cancelled together. */
 export class RunAlarms {
   readonly #timing: RunTiming
   readonly #callOffs = new Set<() => void>()
@@ -33,7 +34,7 @@ export class RunAlarms {
   }
 }
 
-/** Calls back at a moment of the run's own time, which stands still while the run is halted; gives how to call it off. */
+/** Calls `ring` at that run time, and returns the cancel function. */
 export function runAlarm({ clock, halt }: RunTiming, atUs: number, ring: () => void): () => void {
   let alarm: NodeJS.Timeout
   const arm = (): void => {

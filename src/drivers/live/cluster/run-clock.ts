@@ -1,25 +1,25 @@
-/** The one monotonic clock of a run: every thread reads the same one, so that their time stamps can be compared. */
+/** The monotonic, pausable clock of a live run. */
+
+/** All threads read the same clock, so that their timestamps are comparable. */
 export interface RunClock {
-  /** Microseconds since the run's start, with a fraction. Never falls, in whichever thread. */
+  /** Fractional microseconds since the start of the run. Monotonic across threads. */
   nowUs(): number
 }
 
-/** `startNs` is the moment of the run's start on `process.hrtime`. */
+/** `startNs` is the run's start on `process.hrtime`. */
 export function runClock(startNs: bigint, halt: Halt = new Halt()): RunClock {
   return { nowUs: () => halt.runTime(() => Number(process.hrtime.bigint() - startNs) / 1000) }
 }
 
 /**
- * Stops a whole run and lets it go on: its clock stands still in every thread at once, and whoever asks waits. What is on its
- * way stays there.
- *
- * Invariant: the phase rises by one at each change; the times may be read only while it is even, 0 modulo 4 while the run
- * goes on and 2 while it is halted, and count only if it is still the same afterwards.
+ * Pauses and resumes a run: the clock stops in all threads at once, and messages stay in flight. Invariant (a
+ * seqlock): each change increments the phase. The times may be read only while it is even, 0 modulo 4 when running
+ * and 2 when paused, and are valid only if it is unchanged afterwards.
  */
 export class Halt {
   readonly buffer: SharedArrayBuffer
   readonly #phase: Int32Array
-  /** How long the run stood still before, and where its clock stands now, in microseconds. */
+  /** The total time paused so far, and the run time of the current pause, in microseconds. */
   readonly #times: Float64Array
 
   constructor(buffer = new SharedArrayBuffer(24)) {
@@ -32,7 +32,7 @@ export class Halt {
     return Atomics.load(this.#phase, 0) % 4 !== 0
   }
 
-  /** The run's time, of a clock that goes on all the while. */
+  /** Converts a clock that never stops to run time. */
   runTime(realUs: () => number): number {
     for (;;) {
       const phase = Atomics.load(this.#phase, 0)
@@ -41,7 +41,7 @@ export class Halt {
     }
   }
 
-  /** By the control thread only, like `end`. */
+  /** Only the control thread calls this and `end`. */
   begin(realUs: () => number): void {
     if (this.isOn) return
     Atomics.add(this.#phase, 0, 1)
@@ -57,7 +57,7 @@ export class Halt {
     Atomics.notify(this.#phase, 0)
   }
 
-  /** Blocks the calling thread, really, until the run goes on. */
+  /** Blocks the calling thread until the run resumes. */
   wait(): void {
     for (let phase = Atomics.load(this.#phase, 0); phase % 4 !== 0; phase = Atomics.load(this.#phase, 0))
       Atomics.wait(this.#phase, 0, phase)

@@ -1,3 +1,7 @@
+/**
+ * State in shared memory that all threads must see immediately: which nodes are up, their incarnations, and the
+ * faults on nodes and links.
+ */
 import { betrayalBits, betrayalsOf, type BetrayalCounts } from '../../../core/fault/byzantine.ts'
 import type { DiskFaultState } from '../../../core/disk/disk-fault-state.ts'
 import { withWall } from '../../../core/fault/node-clock.ts'
@@ -8,13 +12,13 @@ import type { Address } from '../../../core/model/identity.ts'
 import type { AddressBook } from './address-book.ts'
 import { Halt } from './run-clock.ts'
 
-/** The memory behind a SharedState: plain data that can be posted to a thread. */
+/** The buffers behind a `SharedState`, which can be posted to a thread. */
 export interface SharedBuffers {
   readonly words: SharedArrayBuffer
   readonly epochs: SharedArrayBuffer
-  /** What is set of each node's clocks. */
+  /** Each node's clock settings. */
   readonly clocks: SharedArrayBuffer
-  /** One byte a directed link, and before them one that is set while any of them is. */
+  /** One byte per directed link, preceded by one that is set while any of them is. */
   readonly links: SharedArrayBuffer
   readonly halt: SharedArrayBuffer
 }
@@ -39,11 +43,8 @@ const word = {
 } as const
 
 /**
- * What all threads must know at once, without a message: who is up, which life it is in, which links are in trouble.
- *
- * Invariant: `killed` of a node is the number of its last life that was told to die, set before the thread is
- * terminated. A thread whose own life has that number must not post anything any more: a dying thread's commits
- * return without having happened.
+ * Invariant: a node's `killed` is its latest killed incarnation, set before the thread is terminated. A thread with
+ * that incarnation must not post anything, because a dying thread's commits return without effect.
  */
 export class SharedState {
   readonly buffers: SharedBuffers
@@ -105,12 +106,12 @@ export class SharedState {
     return this.#get(node, word.paused) === 1
   }
 
-  /** A new life begins awake. Whoever sleeps in the old one is not woken, for it would go on as if alive. */
+  /** A new incarnation starts unpaused. The old thread is not woken, because it would continue as if it were alive. */
   forgetPause(node: number): void {
     this.#set(node, word.paused, 0)
   }
 
-  /** Blocks the calling thread, really, until the node is resumed. */
+  /** Blocks the calling thread until the node is resumed. */
   waitWhilePaused(node: number): void {
     while (this.isPaused(node)) Atomics.wait(this.#words, node * wordsPerNode + word.paused, 1)
   }
@@ -128,7 +129,7 @@ export class SharedState {
     return this.#epochs[node] ?? 0
   }
 
-  /** How the node betrays; it outlives the node's lives. */
+  /** Sets the node's Byzantine behaviour, which persists across incarnations. */
   setBetrayal(node: number, kinds: readonly Betrayal[]): void {
     this.#set(node, word.betrayal, betrayalBits(kinds))
   }
@@ -137,7 +138,7 @@ export class SharedState {
     return betrayalsOf(this.#get(node, word.betrayal))
   }
 
-  /** The counts that a traitor writes and the control thread reads. */
+  /** Counters that a Byzantine node writes and the control thread reads. */
   betrayed(node: number): BetrayalCounts {
     const words = this.#words
     const at = node * wordsPerNode
@@ -165,33 +166,30 @@ export class SharedState {
     }
   }
 
-  /** What is wrong with the node's disk while the node uses it; it outlives the node's lives. */
+  /** Sets the node's disk faults, which persist across incarnations. */
   setDisk(node: number, { syncDelayUs, isFull, failsWrites }: DiskFaultState): void {
     this.#set(node, word.syncDelayUs, syncDelayUs)
     this.#set(node, word.diskError, isFull ? 1 : failsWrites ? 2 : 0)
   }
 
-  /** What SQLite would say of the node's next commit; null: the disk takes it. */
+  /** The injected SQLite error for the node's next commit, or null. */
   diskError(node: number): string | null {
     return diskErrors[this.#get(node, word.diskError)] ?? null
   }
 
-  /** What a slow processor needs for each message beyond the usual. */
+  /** Sets the extra time per message of a slow processor. */
   setStep(node: number, stepUs: number): void {
     this.#set(node, word.stepUs, stepUs)
   }
 
-  /**
-   * Blocks the calling thread, really, for as long as its slow disk takes for a sync or its slow processor for a message.
-   * False: neither is slow.
-   */
+  /** Blocks the calling thread for the injected delay of a sync or a step. False if there is none. */
   waitFor(node: number, what: 'syncDelayUs' | 'stepUs'): boolean {
     const delayUs = this.#get(node, word[what])
     if (delayUs > 0) Atomics.wait(this.#words, node * wordsPerNode + word[what], delayUs, delayUs / 1000)
     return delayUs > 0
   }
 
-  /** Rises with every setting of the node's clock, and is odd while one is being written. */
+  /** A seqlock counter for the node's clock setting: odd during a write. */
   clockVersion(node: number): number {
     return this.#get(node, word.clockVersion)
   }
@@ -203,7 +201,7 @@ export class SharedState {
     Atomics.add(this.#words, node * wordsPerNode + word.clockVersion, 1)
   }
 
-  /** The clock as it was last set; null when it is being set right now. */
+  /** The latest clock setting; null during a write. */
   clock(node: number): ClockSetting | null {
     const version = this.clockVersion(node)
     const from = node * numbersPerClock
@@ -223,7 +221,7 @@ export class SharedState {
     return this.#links[link + 1] === 0
   }
 
-  /** Marks exactly these links as troubled. */
+  /** Marks exactly these links as affected by rules. */
   setTroubled(links: ReadonlySet<Link>, book: AddressBook): void {
     const wanted = new Set<number>()
     for (const link of links) {

@@ -1,3 +1,4 @@
+/** Interventions on the messages of a live run. */
 import type { PriorityQueue } from '../../../core/base/priority-queue.ts'
 import { handled, meantOf, MessageRules, namedByKind } from '../../../core/fault/message-rules.ts'
 import { link, type Link } from '../../../core/fault/partition.ts'
@@ -9,15 +10,15 @@ import type { AddressBook } from './address-book.ts'
 import type { Letter } from './message-batch.ts'
 import type { MessageIntervention, Still } from './thread-message.ts'
 
-/** A letter that waits in the switch. Infinite: somebody holds it. */
+/** A message queued in the switch. Its due time is infinite while it is held. */
 export interface Waiting {
   readonly dueUs: number
-  /** In which it came. */
+  /** Its arrival order. */
   readonly order: number
   readonly letter: Letter
 }
 
-/** What hands reach in the switch. Times are the run's. */
+/** The switch's operations that interventions use. Times are run times. */
 export interface SwitchReach {
   readonly book: AddressBook
   readonly waiting: PriorityQueue<Waiting>
@@ -25,31 +26,31 @@ export interface SwitchReach {
   readonly isHalted: () => boolean
   readonly record: (happening: Happening) => void
   readonly drop: (letter: Letter, reason: DropReason) => void
-  /** Lets the letter arrive at that time. */
+  /** Schedules the delivery of a message. */
   readonly plan: (letter: Letter, dueUs: number) => void
-  /** Takes a message out of the wire on which it stands still; gives it as a letter. */
+  /** Takes over a message that waits in a direct channel of the paused run. */
   readonly takeOver: (mail: MessageMoment) => Letter
-  /** Other links concern the rules now. */
+  /** Called when the set of links with rules has changed. */
   readonly linksChanged: () => void
 }
 
 interface Reachable extends MessageMoment {
-  /** Null: it stands still on a direct wire. */
+  /** Null if it waits in a direct channel. */
   readonly waiting: Waiting | null
 }
 
-/** What people do to the messages of a live run, by hand or by its schedule: by the same rules as in virtual time. */
+/** Manual and scheduled interventions follow the same rules as in the simulator. */
 export class SwitchInterventions {
   readonly #reach: SwitchReach
   readonly #rules = new MessageRules()
-  /** Handled since the run stands still: the trace that others know may have them on a wire yet. */
+  /** Messages handled during the current pause. The recorded trace may still show them in a direct channel. */
   readonly #handled = new Set<number>()
 
   constructor(reach: SwitchReach) {
     this.#reach = reach
   }
 
-  /** Those whose messages must come by here. */
+  /** The links whose messages must pass through the switch. */
   get links(): Link[] {
     const { nodes, clients } = this.#reach.book
     const ends = [...nodes, ...clients]
@@ -60,7 +61,10 @@ export class SwitchInterventions {
     )
   }
 
-  /** Gives the deed as it can be done in another run too; or why it does nothing, as a sentence without its point. */
+  /**
+   * Returns the intervention in a form that another run can repeat, or the reason why it has no effect, without a
+   * full stop.
+   */
   act(intervention: MessageIntervention, still: Still | null): MessageIntervention | string {
     const { record, linksChanged, waiting } = this.#reach
     if (intervention.kind === 'intercept') {
@@ -84,17 +88,17 @@ export class SwitchInterventions {
       : intervention
   }
 
-  /** What can be reached now, earliest first. */
+  /** The messages that can be reached now, earliest first. */
   underWay(still: Still | null): MessageMoment[] {
     return this.#reachable(this.#reach.waiting.sorted, still).map(({ waiting: _, ...mail }) => mail)
   }
 
-  /** The run goes on. */
+  /** Called when the run resumes. */
   resume(): void {
     this.#handled.clear()
   }
 
-  /** The working time is over: no rule holds any more, and what was held arrives. */
+  /** Ends the workload phase: removes all rules and delivers the held messages. */
   letGo(): void {
     const { waiting, plan, nowUs, linksChanged } = this.#reach
     this.#rules.clear()
@@ -106,7 +110,7 @@ export class SwitchInterventions {
     }
   }
 
-  /** What is to be done to a letter that has just come; null: nothing. */
+  /** The handling that the rules prescribe for a new message, or null. */
   rulingOn({ from, to, text }: Letter): Handling | null {
     const { length } = this.#rules.left
     if (length === 0) return null
@@ -115,7 +119,7 @@ export class SwitchInterventions {
     return how
   }
 
-  /** `dueUs`: when the letter would have arrived; infinite: it is held. */
+  /** `dueUs` is the message's original delivery time, infinite if it is held. */
   handle(letter: Letter, dueUs: number, how: Handling): void {
     const { nowUs, drop, plan } = this.#reach
     const message = JSON.parse(letter.text) as Message
@@ -134,7 +138,7 @@ export class SwitchInterventions {
     return mail.waiting.letter
   }
 
-  /** What waits here, and behind it what stands still elsewhere, if the run has stood still ever since that was seen. */
+  /** The messages queued here, then those in direct channels if the run has stayed paused since they were listed. */
   #reachable(waiting: readonly Waiting[], still: Still | null): Reachable[] {
     const own = waiting.map((one): Reachable => {
       const { id, from, to, text, as } = one.letter

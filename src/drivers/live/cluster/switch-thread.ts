@@ -1,3 +1,4 @@
+/** The switch: the thread that relays messages on links affected by a fault or an intervention. */
 import type { MessagePort } from 'node:worker_threads'
 import { required } from '../../../core/base/assert.ts'
 import { PriorityQueue } from '../../../core/base/priority-queue.ts'
@@ -17,10 +18,9 @@ import { SwitchInterventions, type Waiting } from './switch-interventions.ts'
 import type { SwitchOrder, SwitchReport, ThreadData } from './thread-message.ts'
 
 /**
- * The thread that messages pass while a fault or somebody's hands concern their link. It owns the rules, their chance and
- * the timers of delayed messages; the flags that send messages here are set by it, after the rule is in force.
- *
- * It never blocks: while the run stands still it lets nothing arrive, but hands reach what is on its way.
+ * Owns the network rules, their random choices and the timers of delayed messages. It sets a link's flag, which
+ * routes messages here, only after the rule is in effect. It never blocks: while the run is paused it delivers
+ * nothing, but still serves interventions.
  */
 export class SwitchThread {
   readonly #data: ThreadData
@@ -148,7 +148,7 @@ export class SwitchThread {
   #forward(letter: Letter): void {
     const thread = this.#book.threadOf(letter.to)
     if (thread === undefined) return
-    // A partition also stops what was under way when it began.
+    // A partition also drops messages that were in flight when it began.
     if (this.#network.isCut(letter.from, letter.to)) return this.#drop(letter, 'cut')
     if (this.#network.keeps(letter)) return
     const isDown = thread !== this.#book.clientThread && !this.#shared.isUp(thread)
@@ -165,7 +165,7 @@ export class SwitchThread {
     this.#recorder?.dropped(id, from, to, reason)
   }
 
-  /** A message that stands still on a direct wire goes on from here. */
+  /** Takes over a message that waits in a direct channel of the paused run. */
   #takeOver({ id, from, to, message, as }: MessageMoment): Letter {
     const receiver = required(this.#book.threadOf(to), `${to} is there.`)
     const sender = required(this.#book.threadOf(from), `${from} is there.`)

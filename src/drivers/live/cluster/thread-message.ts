@@ -1,3 +1,4 @@
+/** The messages between the control thread and the other threads. */
 import type { MessagePort } from 'node:worker_threads'
 import type { DetectorSettings } from '../../../core/detect/settings.ts'
 import type { RuleCounts, NetworkRule } from '../../../core/fault/network.ts'
@@ -15,7 +16,7 @@ import type { WorkloadSettings } from '../../../core/workload/workload.ts'
 import type { NodeKeys } from './node-keys.ts'
 import type { SharedBuffers } from './shared-state.ts'
 
-/** What every thread of the cluster is born with. */
+/** The initial data of every thread. */
 export interface ThreadData {
   readonly nodes: number
   readonly clients: number
@@ -28,7 +29,7 @@ export interface ThreadData {
 export interface NodeThreadData extends ThreadData {
   readonly node: number
   readonly incarnation: number
-  /** Version of the last write of earlier lives. */
+  /** The version of the last write of earlier incarnations. */
   readonly written: number
   readonly file: string
   readonly pagesMax: number | null
@@ -45,12 +46,12 @@ export interface ClientThreadData extends ThreadData {
   readonly terms: ClientTerms
 }
 
-/** How a thread finds the protocol, which cannot be posted: in the registry, or in a module of its own. */
+/** A protocol cannot be posted, so a thread loads it by id or from a module. */
 export interface ProtocolName {
   readonly id: string
-  /** URL of a module that exports it as `protocol`; null: the registry. */
+  /** The URL of a module that exports `protocol`; null for a built-in protocol. */
   readonly module: string | null
-  /** The detector to put beside it, or null. */
+  /** The failure detector to run alongside it, or null. */
   readonly detector: DetectorSettings | null
 }
 
@@ -59,7 +60,7 @@ export interface Wire {
   readonly port: MessagePort
 }
 
-/** From the control thread to any other one: the run begins; here is the end of a new wire. */
+/** Commands for any thread: start, or accept a new channel. */
 export type ThreadOrder =
   | { readonly kind: 'go'; readonly startNs: bigint; readonly wires: readonly Wire[] }
   | { readonly kind: 'connect'; readonly wire: Wire }
@@ -67,10 +68,10 @@ export type ThreadOrder =
 export type NodeOrder =
   | ThreadOrder
   | { readonly kind: 'administer'; readonly command: AdminCommand }
-  /** A timer that is set goes off now. */
+  /** Fire a pending timer now. */
   | { readonly kind: 'fire'; readonly timer: string }
   | { readonly kind: 'describe' }
-  /** Look at the shared state: there is a reason to pause. */
+  /** Check the shared state, which may require a pause. */
   | { readonly kind: 'look' }
 
 export type NodeReport =
@@ -82,12 +83,12 @@ export type NodeReport =
       readonly reason: string
       readonly isInjected: boolean
     }
-  /** It cannot read that row on its disk, and does not start. */
+  /** The node cannot read that row and does not start. */
   | { readonly kind: 'refused'; readonly row: Row | null }
 
 export type MessageIntervention = InterventionAction & { readonly kind: 'handle' | 'intercept' }
 
-/** What is on its way while the run stands still, by its trace, and since when it does. */
+/** The messages in flight according to the trace of a paused run, and the time of the pause. */
 export interface Still {
   readonly atUs: number
   readonly mails: readonly MessageMoment[]
@@ -97,7 +98,7 @@ export type SwitchOrder =
   | ThreadOrder
   | { readonly kind: 'addRule'; readonly id: string; readonly rule: NetworkRule }
   | { readonly kind: 'removeRule'; readonly id: string }
-  /** Both are answered under that number. */
+  /** The response to either carries the same number. */
   | {
       readonly kind: 'act'
       readonly number: number
@@ -105,15 +106,18 @@ export type SwitchOrder =
       readonly still: Still | null
     }
   | { readonly kind: 'list'; readonly number: number; readonly still: Still | null }
-  /** The run goes on after it stood still. */
+  /** The run resumes after a pause. */
   | { readonly kind: 'resume' }
-  /** The working time is over: nobody has hands on messages any more. */
+  /** The workload phase has ended, and with it all interventions on messages. */
   | { readonly kind: 'letGo' }
 
 export type SwitchReport =
   | { readonly kind: 'ready' }
   | { readonly kind: 'counted'; readonly id: string; readonly counts: RuleCounts }
-  /** `done`: the deed as another run can do it too; or why nothing was done, as a sentence without its point. */
+  /**
+   * `done` is the intervention in a form that another run can repeat, or the reason why it had no effect, without a
+   * full stop.
+   */
   | { readonly kind: 'acted'; readonly number: number; readonly done: MessageIntervention | string }
   | { readonly kind: 'listed'; readonly number: number; readonly messages: readonly MessageMoment[] }
 
@@ -121,7 +125,7 @@ export type ClientOrder =
   | ThreadOrder
   | { readonly kind: 'begin' }
   | { readonly kind: 'reset'; readonly node: NodeId }
-  /** The client asks this before anything of its own. */
+  /** The client issues this operation before its workload's next one. */
   | { readonly kind: 'prompt'; readonly client: ClientId; readonly operation: Operation }
   | { readonly kind: 'finish' }
 

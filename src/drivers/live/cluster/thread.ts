@@ -1,16 +1,19 @@
+/** Starts the worker threads of a live cluster. */
 import { Worker, type Transferable } from 'node:worker_threads'
 import { workerFile, type WorkerName } from './worker-file.ts'
 
-/** A thread of the cluster as its owner sees it. */
+/** A thread of the cluster, as its owner sees it. */
 export interface Thread<Order> {
   readonly worker: Worker
-  /** Resolves when the thread has loaded and listens; rejects when it ends before that. */
+  /** Resolves when the thread has loaded and is listening. Rejects if it exits before that. */
   readonly ready: Promise<void>
   readonly exited: Promise<void>
   post(order: Order, transfer?: readonly Transferable[]): void
 }
 
-/** Room for what soon dies, in MiB. V8 would take up to 192 in each of the dozen threads of a run, and be no faster. */
+/**
+ * The size of the young generation, in MiB. V8's default of up to 192 in each of a run's dozen threads is no faster.
+ */
 const youngMbMax = 12
 
 export function newWorker(name: WorkerName, data: unknown): Worker {
@@ -18,7 +21,7 @@ export function newWorker(name: WorkerName, data: unknown): Worker {
   return new Worker(workerFile(name), { workerData: data, execArgv: [], name, resourceLimits })
 }
 
-/** Starts a thread. `heard` gets its reports but the first, `ready`; `failed` gets an error that nobody caught there. */
+/** Starts a thread. `heard` receives all its reports except `ready`; `failed` receives an uncaught error. */
 export function startThread<Order, Report extends { readonly kind: string }>(
   name: WorkerName,
   data: unknown,
@@ -34,7 +37,7 @@ export function startThread<Order, Report extends { readonly kind: string }>(
     })
     worker.once('exit', () => reject(new Error(`The ${name} thread ended before it was ready.`)))
   })
-  // A thread may be killed while nobody waits for it to be ready any more.
+  // A thread may be killed when nothing awaits `ready` any more.
   ready.catch(() => undefined)
   worker.on('error', failed)
   return {

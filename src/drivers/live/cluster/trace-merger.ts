@@ -1,3 +1,4 @@
+/** Merges the events of all threads into one trace, ordered by time. */
 import { required } from '../../../core/base/assert.ts'
 import type { Happening } from '../../../core/trace/event.ts'
 import { EventRingReader, type EventBlock } from './event-ring.ts'
@@ -5,26 +6,23 @@ import type { RunClock } from './run-clock.ts'
 
 interface Source {
   readonly reader: EventRingReader
-  /** Read, but not yet in the trace; oldest first from `next` on. */
+  /** Blocks that are read but not yet merged, oldest first from `next`. */
   blocks: EventBlock[]
   next: number
   floorUs: number
-  /** False between two lives of a node: nothing can come from it. */
+  /** False between two incarnations of a node, when no events can come. */
   isOpen: boolean
   written: number
 }
 
-/**
- * Brings the happenings of all threads into the run's one order, by time. A happening enters the trace when no thread
- * can tell of an older one any more.
- */
+/** An event enters the trace once no thread can report an older one. */
 export class TraceMerger {
   readonly #clock: RunClock
   readonly #sources: Source[] = []
   readonly #own: Source
   #seq = 0
   #isStill = false
-  /** Where the clock stood at the last `take` with nobody at work. */
+  /** The time of the last `take` at which all threads were idle. */
   #idleUs = -1
 
   constructor(clock: RunClock) {
@@ -32,12 +30,12 @@ export class TraceMerger {
     this.#own = this.#newSource(new EventRingReader(new SharedArrayBuffer(64)))
   }
 
-  /** `eventCount` so far. */
+  /** The number of events so far. */
   get eventCount(): number {
     return this.#seq
   }
 
-  /** Adds a thread's ring; gives its number. */
+  /** Adds a thread's ring and returns its number. */
   addSource(memory: SharedArrayBuffer): number {
     this.#newSource(new EventRingReader(memory))
     return this.#sources.length - 1
@@ -49,7 +47,7 @@ export class TraceMerger {
     source.isOpen = true
   }
 
-  /** After the thread's end: takes what it told last. Gives the version of the last write that it told of. */
+  /** Drains the ring of a thread that has exited. Returns the version of its last recorded write. */
   closeSource(number: number): number {
     const source = this.#source(number)
     this.#pull(source)
@@ -57,30 +55,30 @@ export class TraceMerger {
     return source.written
   }
 
-  /** A happening of the control thread itself, now. */
+  /** Records an event of the control thread, at the current time. */
   record(happening: Happening): void {
     const block = { timeUs: this.#clock.nowUs(), written: 0, lines: [JSON.stringify(happening).slice(1)] }
     this.#own.blocks.push(block)
   }
 
-  /** The run stands still, and everything that happened before is told. */
+  /** The run is paused and all earlier events have been taken. */
   get isStill(): boolean {
     return this.#isStill
   }
 
   /**
-   * The events that are certain by now, each as JSON, in order. Everything there is at the `end`, and when the clock is
-   * halted and nobody is at work any more.
+   * The events whose order is final, as JSON. Takes all events at the `end`, or when the run is paused and all
+   * threads are idle.
    */
   take(end = false, isHalted = false): string[] {
     const nowUs = this.#clock.nowUs()
-    // Floors first, rings second: what is missing in a ring when it is read cannot be older than its floor.
+    // Read the floors before the rings: an event missing from a ring then cannot be older than its floor.
     for (const source of this.#sources)
       source.floorUs = source === this.#own || !source.isOpen ? nowUs : source.reader.floor(nowUs)
     for (const source of this.#sources) if (source.isOpen) this.#pull(source)
     const floorUs = Math.min(...this.#sources.map((source) => source.floorUs))
     const isIdle = isHalted && floorUs === nowUs
-    // Twice in a row: the first time somebody may just have been about to begin.
+    // Require two idle readings in a row: at the first, a thread may have been about to begin.
     this.#isStill = isIdle && this.#idleUs === nowUs
     this.#idleUs = isIdle ? nowUs : -1
     const untilUs = end || this.#isStill ? Infinity : floorUs

@@ -1,3 +1,4 @@
+/** A thread's message channels to the rest of the cluster. */
 import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads'
 import type { Address, NodeId } from '../../../core/model/identity.ts'
 import type { Message } from '../../../core/model/message.ts'
@@ -6,22 +7,22 @@ import { packed, unpacked, type Letter, type InFlightMessage, type MessageBatch 
 import type { Recorder } from './recorder.ts'
 import type { SharedState } from './shared-state.ts'
 
-/** A message as it came in. `stale`: posted by a life of the sender that has ended; `returned`: nobody was there. */
+/** A received message. `stale`: sent by an incarnation that has ended; `returned`: the receiver was down. */
 export interface Arrival {
   readonly id: number
   readonly from: Address
   readonly to: Address
   readonly message: Message
   readonly fate: 'delivered' | 'stale' | 'returned'
-  /** In whose name a traitor sent it. */
+  /** The node that a Byzantine sender impersonated. */
   readonly as?: NodeId | undefined
-  /** Its arrival says again in the trace what it is. */
+  /** Its delivery event repeats its content. */
   readonly isRestated?: true | undefined
   readonly isInstead?: true | undefined
 }
 
 export interface Outgoing {
-  /** Rises with every message of the thread, in the order in which they were sent. */
+  /** The thread's send order. */
   readonly order: number
   readonly from: Address
   readonly to: Address
@@ -41,18 +42,18 @@ export interface WiresSetup {
   readonly book: AddressBook
   readonly shared: SharedState
   readonly recorder: Recorder
-  /** True when this thread has been told to die and must not post any more. */
+  /** True once this thread has been killed and must not post. */
   readonly isDying: () => boolean
-  /** Something has come in: `collect` will find it. */
+  /** Called when `collect` has something to return. */
   readonly wake: () => void
 }
 
-/** The number under which the switch's port is kept. */
+/** The key of the switch's port. */
 export const switchThread = -1
 
 /**
- * A thread's ends of the wires: a direct port to every other thread, and one to the switch for messages whose link is
- * in trouble. Messages are kept until `flush`, which posts what goes to the same thread together.
+ * A direct port to every other thread, and one to the switch for links affected by rules. Messages are buffered until
+ * `flush`, which posts one batch per destination thread.
  */
 export class Wires {
   readonly #setup: WiresSetup
@@ -61,21 +62,21 @@ export class Wires {
   readonly #messageCounts: number[]
   #in: InFlightMessage[] = []
   #toSelf: Arrival[] = []
-  /** Hands took these out of a wire while they stood still there. */
+  /** Messages to skip, because an intervention took them over during a pause. */
   readonly #void = new Set<number>()
   #order = 0
-  /** What the flush under way has to tell the trace. */
+  /** The events that the current flush must record. */
   #told: Told[] = []
 
   constructor(setup: WiresSetup) {
     this.#setup = setup
     const { threadCount } = setup.book
     this.#out = Array.from({ length: threadCount }, () => [])
-    // Every life counts on from a number that no earlier life has reached.
+    // Each incarnation starts from a count that no earlier one has reached.
     this.#messageCounts = Array.from({ length: threadCount }, () => (setup.incarnation - 1) * 2 ** 26)
   }
 
-  /** Takes a new end: at first, and when the other thread has begun a new life. */
+  /** Accepts a port, initially or when the other thread has restarted. */
   connect(thread: number, port: MessagePort): void {
     this.#ports.get(thread)?.close()
     this.#ports.set(thread, port)
@@ -85,7 +86,7 @@ export class Wires {
     })
   }
 
-  /** Keeps a message for the next flush. One to an address that does not exist goes nowhere. */
+  /** Buffers a message for the next flush. Messages to unknown addresses are discarded. */
   send(from: Address, to: Address, message: Message, as: NodeId | null = null): void {
     const thread = this.#setup.book.threadOf(to)
     if (thread !== undefined) this.#out[thread]!.push(this.#outgoing(from, to, message, as))
@@ -96,11 +97,11 @@ export class Wires {
     return this.#out.some((messages) => messages.length > 0)
   }
 
-  /** Posts everything kept, and gives back the messages to nodes that are down. */
+  /** Posts all buffered messages, and returns those addressed to nodes that are down. */
   flush(): Outgoing[] {
     const refused: Outgoing[] = []
     const posts: (() => void)[] = []
-    // The thread of the clients has the highest number. It comes first: every post costs time, and its answer ends a wait.
+    // Start with the clients' thread, which has the highest number: each post takes time, and a client is waiting.
     for (let thread = this.#out.length - 1; thread >= 0; thread--) {
       const messages = this.#out[thread]!
       if (messages.length === 0) continue
@@ -112,13 +113,13 @@ export class Wires {
     }
     this.#tellAll()
     if (posts.length === 0) return refused
-    // What is said here is in the trace before anybody can answer it, even if this thread dies in between.
+    // Publish before posting, so that the trace has the send before any reply, even if this thread dies in between.
     this.#setup.recorder.publish()
     for (const post of posts) if (!this.#setup.isDying()) post()
     return refused
   }
 
-  /** Everything that has come in, in order for each wire. */
+  /** All received messages, in order per channel. */
   collect(): Arrival[] {
     const arrivals = this.#toSelf
     this.#toSelf = []
@@ -145,7 +146,7 @@ export class Wires {
     if (this.#setup.recorder.isFull) this.#told.push({ message, id, isRefused })
   }
 
-  /** Messages are posted thread by thread, but the trace has them in the order in which the node sent them. */
+  /** Messages are posted by destination thread, but recorded in the order in which the node sent them. */
   #tellAll(): void {
     const { recorder } = this.#setup
     this.#told.sort((a, b) => a.message.order - b.message.order)
@@ -162,7 +163,7 @@ export class Wires {
     return as === null ? plain : { ...plain, as }
   }
 
-  /** Decides for each message whether it goes directly or through the switch, and records it. */
+  /** Routes each message directly or through the switch, and records it. */
   #address(thread: number, messages: readonly Outgoing[], posts: (() => void)[]): void {
     const { book, shared, incarnation } = this.#setup
     const isClientWire = thread === book.clientThread || this.#setup.thread === book.clientThread
@@ -173,11 +174,11 @@ export class Wires {
       this.#sendToSelf(thread, messages, posts)
       return
     }
-    // What is forged travels as a letter, because a parcel has one sender.
+    // Forged messages travel on their own, because a batch has one sender.
     const plain = messages.some(({ as }) => as !== undefined)
       ? messages.filter(({ as }) => as === undefined)
       : messages
-    // Between two nodes all messages use one link, so that one look at its flag does for all.
+    // All messages between two nodes use one link, so one read of its flag is enough.
     const isOpen = plain[0] !== undefined && clear(plain[0])
     const direct = isClientWire && !allClear ? plain.filter(clear) : isOpen ? plain : []
     const others = direct.length === messages.length ? [] : messages.filter((one) => !direct.includes(one))
@@ -193,7 +194,7 @@ export class Wires {
       this.#tell(message, id)
       return { ...message, id, incarnation }
     })
-    // A letter whose link is in no trouble is a forged one, and goes directly.
+    // A single message on a clear link is a forged one, and goes directly.
     this.#mail(thread, letters.filter(clear), posts)
     this.#mail(
       switchThread,
@@ -231,7 +232,7 @@ export class Wires {
     return this.#setup.book.threadCount ** 2
   }
 
-  /** Ids are unique in the run: each pair of threads has its own residue, and counts by itself. */
+  /** Ids are unique in the run: each pair of threads has its own residue class and counter. */
   #nextId(thread: number, count = 1): number {
     const { book } = this.#setup
     const counted = this.#messageCounts[thread]!

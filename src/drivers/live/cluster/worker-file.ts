@@ -1,9 +1,11 @@
-/** The threads of a live cluster, each with an entry file of its own. */
+/** Locates the entry files of the cluster's threads. */
+
+/** The kinds of thread, each with its own entry file. */
 export type WorkerName = 'cluster' | 'node' | 'switch' | 'clients'
 
 /**
- * The entry file of a thread: `node.worker.ts` beside this file when it runs from source (Node.js strips the types),
- * `node.worker.js` beside the bundle's chunk otherwise. In a packaged app the entries lie outside the archive.
+ * `node.worker.ts` next to this file when running from sources (Node.js strips the types), otherwise `node.worker.js`
+ * next to the bundle's chunk. A packaged app keeps the entries outside the archive.
  */
 export function workerFile(name: WorkerName, from: string = import.meta.url): URL {
   const extension = from.endsWith('.ts') ? 'ts' : 'js'
