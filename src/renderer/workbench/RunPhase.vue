@@ -6,7 +6,7 @@ import { useWorkbench } from './stores/workbench.ts'
 import { useOpenRun } from './use-open-run.ts'
 import { useSession } from './stores/session.ts'
 
-/** Where the run is in its life; once it is kept, the way to look back at it. */
+/** The run's phase and, once it is saved, the button that opens it for replay. */
 const { t } = useI18n()
 const bench = useWorkbench()
 const session = useSession()
@@ -16,7 +16,7 @@ const keptId = computed(() => (bench.mode === 'session' && bench.phase === 'done
 const text = computed(() => {
   if (bench.mode === 'replay') return t('bench.recorded')
   if (bench.pastUs !== null) return t('bench.lookingBack')
-  // A notice goes away, and nobody watches a sandbox for an hour.
+  // Shown here permanently, because a notice would vanish before anyone looked at a long sandbox run.
   if (bench.phase === 'done' && isOpenEnded(bench.experiment)) return t('phase.limit')
   return bench.phase === null ? t('bench.notStarted') : t(`phase.${bench.phase}`)
 })

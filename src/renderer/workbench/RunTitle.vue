@@ -16,7 +16,7 @@ import VerdictChip from '../kit/VerdictChip.vue'
 import { useWorkbench } from './stores/workbench.ts'
 import { useReplay } from './stores/replay.ts'
 
-/** Which run this is, and what became of it. */
+/** The run's name, origin and labels. */
 const { t } = useI18n()
 const { word } = useSpeech()
 const bench = useWorkbench()
@@ -50,7 +50,7 @@ const branch = computed(() => {
   return { label: t('bench.branch', { time }), change: known === undefined ? '' : changed(known.difference) }
 })
 const labelsOf = useRunLabels()
-/** What happened; before a run, what is planned. */
+/** What happened or, before a run, what is planned. */
 const labels = computed(() => {
   const happened = bench.faultEvents.flatMap((event) => (event.kind === 'injected' ? [event.faultKind] : []))
   const planned = bench.experiment.faults.map(({ kind }) => kind)

@@ -14,7 +14,7 @@ import StoryHead from './story/StoryHead.vue'
 import SpaceTimeView from './space-time/SpaceTimeView.vue'
 import CaptionLines from './topology/CaptionLines.vue'
 
-/** What has just happened, in words and in the picture that was chosen for it. */
+/** The main area of the workbench: the caption and the selected view. */
 const { t } = useI18n()
 const bench = useWorkbench()
 const stage = useStageView()
@@ -27,7 +27,7 @@ const pictures: { readonly [face in Face]: Component } = {
   'space-time': SpaceTimeView,
 }
 
-/** A large screen has room for the cluster and, below it, for how it came to that. */
+/** A large screen shows the space-time diagram below the cluster. */
 const frame = ref<HTMLElement | null>(null)
 const shown = ref<HTMLElement | null>(null)
 const { width, height } = useElementSize(frame)

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The workbench screen, on which a run is set up, watched and replayed. */
 import WorkbenchSide from './WorkbenchSide.vue'
 import LibraryWork from '../runs/LibraryWork.vue'
 import TimeTracks from './timeline/TimeTracks.vue'

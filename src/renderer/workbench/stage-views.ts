@@ -1,13 +1,14 @@
+/** The store for the view that the workbench shows. */
 import { defineStore } from 'pinia'
 import { computed } from 'vue'
 import { useSettings } from '../shell/settings.ts'
 import { useSelection } from './stores/selection.ts'
 
-/** Ways to look at the same moment, in the order of their tabs. */
+/** The views, in tab order. */
 export const faces = ['cluster', 'space-time', 'logs', 'metrics', 'story'] as const
 export type Face = (typeof faces)[number]
 
-/** The face that the stage shows; the next run begins with it again. */
+/** The current view, which the next run starts with. */
 export const useStageView = defineStore('stage-face', () => {
   const settings = useSettings()
   const selection = useSelection()
@@ -17,13 +18,13 @@ export const useStageView = defineStore('stage-face', () => {
     return faces.find((one) => one === kept) ?? 'cluster'
   })
 
-  /** A story belongs to its run; every other face is remembered for the next one. */
+  /** Every view but the summary is remembered for the next run. */
   async function show(next: Face): Promise<void> {
     selection.storyIsOpen = next === 'story'
     if (next !== 'story') await settings.remember('face', next)
   }
 
-  /** The one before or after in the order of the tabs, round and round. */
+  /** Switches to the previous or next tab, wrapping around. */
   const turn = (by: 1 | -1): Promise<void> =>
     show(faces[(faces.indexOf(face.value) + by + faces.length) % faces.length]!)
 

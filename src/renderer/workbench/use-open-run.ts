@@ -3,7 +3,7 @@ import { useNotices } from '../shell/notices.ts'
 import { useReplay } from './stores/replay.ts'
 import { useSelection } from './stores/selection.ts'
 
-/** Opens a recorded run on the workbench: at its end, or at that moment. */
+/** Opens a recorded run on the workbench, at `atUs` or else at its end. */
 export function useOpenRun(): (id: string, atUs?: number) => Promise<void> {
   const replay = useReplay()
   const selection = useSelection()

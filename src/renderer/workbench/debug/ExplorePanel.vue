@@ -9,14 +9,14 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { eventsAhead, useExplore } from './explore.ts'
 import { useWhatIf } from './use-what-if.ts'
 
-/** What can go wrong after a moment: the events that lead there, one by one, and the run in which they happen. */
+/** The result of a state-space exploration: the steps to a violation, and the branch that reproduces it. */
 const { t } = useI18n()
 const { say } = useSpeech()
 const bench = useWorkbench()
 const foresight = useExplore()
 const takeOtherCourse = useWhatIf()
 
-/** The answer comes below what is shown. */
+/** The result appears below the visible area. */
 const part = ref<HTMLElement | null>(null)
 watch(part, (shown) => shown?.scrollIntoView({ block: 'start' }))
 

@@ -16,7 +16,7 @@ import { whatIfs } from './what-ifs.ts'
 import Icon from '../../kit/Icon.vue'
 import ExplorePanel from './ExplorePanel.vue'
 
-/** What to try next with a run that is over: without its mistake, as small as it can be, or with something else broken. */
+/** Follow-ups for a finished run: without its injected bug, shrunk, or with other faults. */
 const { t } = useI18n()
 const bench = useWorkbench()
 const navigation = useNavigation()
@@ -28,7 +28,7 @@ const runs = useRuns()
 const goTo = usePlayhead()
 const { say, sayAll } = useSpeech()
 
-/** A run can take another course once it is kept; a lab keeps its own on its bench. */
+/** Only a saved run can be branched, and a lab keeps its own run open. */
 const canBranch = computed(
   () =>
     bench.phase === 'done' &&
@@ -49,7 +49,7 @@ const ifs = computed(() =>
     : [],
 )
 
-/** What decided it; null: nobody has asked. */
+/** The point of no return; null until it is requested. */
 const decision = computed(() =>
   odds.known !== null && odds.known.runId === bench.runId ? decisionOf(odds.known, bench.explain) : null,
 )

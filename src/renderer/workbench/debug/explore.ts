@@ -1,12 +1,12 @@
+/** The store for the latest state-space exploration. */
 import { defineStore } from 'pinia'
 import { shallowRef } from 'vue'
 import type { ExploreResult } from '../../../contract/run.ts'
 import { lab } from '../../api/lab.ts'
 
-/** So many events ahead: more than most mistakes need, and some seconds of work. */
+/** The depth bound: more than most bugs need, and a few seconds of work. */
 export const eventsAhead = 8
 
-/** What can go wrong after a moment, of the run and the moment that were last asked about. */
 export const useExplore = defineStore('foresight', () => {
   const known = shallowRef<{
     readonly runId: string

@@ -1,3 +1,4 @@
+/** Starts analyses of the saved run on the workbench. */
 import { computed, type ComputedRef } from 'vue'
 import { isRepeatable } from '../../../core/debug/branch/branch.ts'
 import { lab } from '../../api/lab.ts'
@@ -18,7 +19,7 @@ export interface RunStudies {
   readonly explore: () => Promise<void>
 }
 
-/** Analyses of the saved run on the workbench. Results appear in its summary, errors as notices. */
+/** Results appear in the run's summary, errors as notices. */
 export function useRunStudies(): RunStudies {
   const bench = useWorkbench()
   const replay = useReplay()

@@ -1,3 +1,4 @@
+/** The events from which the run's summary is computed. */
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import { joinedWindows, turningPointQuestions } from '../../../contract/turning-point.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
@@ -7,8 +8,8 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 
 /**
- * What a story is told from. Of a long recorded run the page holds only what happened around the shown moment, and the same
- * run would be told in another way at each: there its turning points are asked for.
+ * The renderer holds only the events near the playhead of a long recorded run. So that its summary does not change
+ * with the playhead, the summary's events are fetched separately.
  */
 export function useTurningPoints(): ComputedRef<readonly TraceEvent[]> {
   const bench = useWorkbench()
@@ -26,7 +27,7 @@ export function useTurningPoints(): ComputedRef<readonly TraceEvent[]> {
     longId,
     (id) => {
       found.value = null
-      // Until the answer comes, and where none does, the part that is held has to do.
+      // Until the response arrives, or if it fails, the events at hand are used.
       if (id !== null) ask(id).catch(() => undefined)
     },
     { immediate: true },

@@ -1,13 +1,11 @@
+/** Runs a what-if variation of a finished run. */
 import type { BranchChange } from '../../../core/debug/branch/branch.ts'
 import { useNotices } from '../../shell/notices.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSelection } from '../stores/selection.ts'
 
-/**
- * Takes the run that is over back to a moment and lets it go on from there with something changed. One that is another run from
- * its beginning on is told at once.
- */
+/** Branches the finished run at a moment. A branch at time 0 is shown at once instead of being played. */
 export function useWhatIf(): (atUs: number, change: BranchChange) => Promise<void> {
   const goTo = usePlayhead()
   const replay = useReplay()

@@ -1,3 +1,4 @@
+/** Suggests what-if variations of a run. */
 import { allFaults } from '../../../core/experiment/all-faults.ts'
 import type { BranchChange } from '../../../core/debug/branch/branch.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
@@ -6,7 +7,7 @@ import { nodeIds } from '../../../core/model/identity.ts'
 import type { Card } from '../../../core/protocol/contract.ts'
 import type { Trouble } from '../../../core/narrative/story-troubles.ts'
 
-/** Another course of a run: the question is `story.if-…`, the change happens at that moment. */
+/** A variation of a run: its question (`story.if-…`), and the change with its time. */
 export interface WhatIf {
   readonly question: 'oneMore' | 'more' | 'forEver' | 'cutOff' | 'apart' | 'dead' | 'wiped' | 'slow' | 'lossy'
   readonly nodes: string
@@ -15,14 +16,14 @@ export interface WhatIf {
 }
 
 const shownMax = 4
-/** So many names can still be read. */
+/** The most node names that fit into a question. */
 const moreMax = 4
-/** On real threads a planned fault is felt somewhat later. */
+/** On the live driver a scheduled fault takes effect a little late. */
 const nearMs = 300
-/** So long after the first one others crash too. */
+/** The delay between the first crash and the added ones. */
 const laterMs = 1_000
 
-/** What is worth trying next, by what happened in the run: the same trouble worse, otherwise, or elsewhere. */
+/** Variations of the run's main fault: more severe, of another kind, or on another node. */
 export function whatIfs(
   experiment: Experiment,
   card: Pick<Card, 'faultModel' | 'leaderless'>,

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The virtualized list of a run's events. */
 import { useVirtualizer } from '@tanstack/vue-virtual'
 import { useResizeObserver } from '@vueuse/core'
 import { computed, nextTick, ref, watch } from 'vue'
@@ -23,12 +24,12 @@ const selection = useSelection()
 const goTo = usePlayhead()
 
 const list = ref<HTMLElement | null>(null)
-/** The newest event is in sight until the person scrolls away from it. */
+/** The list follows the newest event until the user scrolls away. */
 const follows = ref(true)
-/** Lines that were there when the newest one was last in sight. */
+/** The number of lines when the newest one was last visible. */
 const seenCount = ref(0)
 const rowPx = 24
-/** A hidden list does not scroll, and the virtualizer would try again with every picture for five seconds. */
+/** A hidden list cannot scroll, and the virtualizer would retry on every frame for five seconds. */
 let isHidden = false
 
 const type = ref<EventType | null>(null)
@@ -37,9 +38,9 @@ const events = computed(() => {
   const ofNode = node === null ? bench.story : bench.story.filter((event) => isAbout(event, node))
   return type.value === null ? ofNode : ofNode.filter((event) => eventTypeOf(event) === type.value)
 })
-/** Of a very long run only what happened around the shown moment is here. */
+/** For a very long run, only the events near the playhead are loaded. */
 const isWhole = computed(() => bench.mode !== 'replay' || replay.story.events.length === replay.story.of)
-/** Events are told once and folded many times a second. */
+/** Cached, because folding runs many times a second. */
 const sayings = new WeakMap<TraceEvent, string>()
 const folded = computed(() => foldFeed(events.value, sayingOf))
 const opened = ref<ReadonlySet<number>>(new Set())
@@ -54,7 +55,7 @@ const rows = useVirtualizer(
   })),
 )
 const measured = new WeakMap<HTMLElement, string | undefined>()
-/** Once for each line: asking for a height makes the browser lay out the whole page, and lines are drawn with each frame. */
+/** Measure each line once: reading a height forces a layout, and lines are rendered on every frame. */
 function measure(line: HTMLElement | null): void {
   if (line === null || measured.get(line) === line.dataset['index']) return
   measured.set(line, line.dataset['index'])
@@ -135,12 +136,12 @@ watch(
   [current, () => (bench.isPast ? null : `${items.value.length} ${keyOf(items.value.at(-1))}`)],
   keepInSight,
 )
-// What opens above the list takes room from its end.
+// A panel that opens above the list shortens it at the bottom.
 useResizeObserver(list, ([seen]) => {
   isHidden = seen?.contentRect.height === 0
   keepInSight()
 })
-// Numbers of another run mean other events, and a new run is followed wherever the last one was left.
+// Event numbers are per run, and a new run is followed even if the last one was not.
 watch(
   () => bench.runId,
   () => {

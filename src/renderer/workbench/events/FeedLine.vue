@@ -9,7 +9,7 @@ import { secondsText } from '../../kit/time-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 
-/** One line of the feed: when and what; a folded one shows its count and expands. */
+/** One line of the event list. A folded line shows its count and can be expanded. */
 const { item, isCurrent, isOpened } = defineProps<{
   item: FeedItem
   isCurrent: boolean

@@ -1,7 +1,7 @@
+/** The categories by which the event list can be filtered. */
 import { isRoleNote } from '../../../core/model/note.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 
-/** The categories by which the event list can be filtered. */
 export const eventTypes = ['faults', 'lifecycle', 'roles', 'protocol'] as const
 export type EventType = (typeof eventTypes)[number]
 

@@ -1,19 +1,19 @@
+/** Folds repeated events of the feed into one line. */
 import type { TraceEvent } from '../../../core/trace/event.ts'
 
-/** One line of the feed: a sentence, and every event that said it about then. Never empty, in order of time. */
+/** One line of the feed: nearby events with the same text, in time order. Never empty. */
 export interface FeedRow {
   readonly events: readonly [TraceEvent, ...TraceEvent[]]
 }
 
-/** A sentence that comes again after so many other lines is a new line: the story keeps its order. */
+/** A text that recurs after this many other lines starts a new line, so that the order stays readable. */
 const reachRows = 12
 
 /**
- * Folds events that say the same: a traitor's refused messages would bury everything else. Lives and faults stay one
- * by one, because each of them is a moment of its own on the time axis, and nothing is folded across them: who becomes
- * a backup again after a crash is news. That nodes wait for a processor is one piece of news, whichever and how long.
- *
- * @param sayingOf What an event says, equal for events that may be folded. Asked for each event each time: cheap.
+ * Without folding, a Byzantine node's rejected messages would bury everything else. Lifecycle and fault events are
+ * never folded, because each marks a moment on the time axis, and nothing is folded across them: a role taken again
+ * after a crash is news. All processor waits fold into one line. `sayingOf` gives an event's fold key, and must be
+ * cheap.
  */
 export function foldFeed(
   events: readonly TraceEvent[],
@@ -34,14 +34,14 @@ export function foldFeed(
   return rows.map((folded) => ({ events: folded }))
 }
 
-/** What a list shows: the rows, and below an opened one each of its events. */
+/** A list item: a row, or one event of an expanded row. */
 export interface FeedItem {
   readonly row: FeedRow
-  /** The event of its own, of an opened row; null for the row itself. */
+  /** The event of an expanded row; null for the row itself. */
   readonly repeat: TraceEvent | null
 }
 
-/** @param opened The first event's number of each opened row. */
+/** `opened` holds the `seq` of the first event of each expanded row. */
 export function feedItems(rows: readonly FeedRow[], opened: ReadonlySet<number>): readonly FeedItem[] {
   return rows.flatMap((row): FeedItem[] => {
     const whole = { row, repeat: null }

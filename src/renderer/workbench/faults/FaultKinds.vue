@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The picker for the kind of a fault. */
 import { computed, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { faultKinds, isOffered, kindOfFault } from '../../../core/fault/kinds/index.ts'

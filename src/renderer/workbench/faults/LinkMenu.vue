@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The context menu of a link. */
 import {
   DropdownMenuContent,
   DropdownMenuItem,
@@ -32,7 +33,7 @@ const here = computed(() =>
     return touched.includes(`${from}>${to}`) || touched.includes(`${to}>${from}`)
   }),
 )
-/** The menu hangs on a point, not on a button: the browser resolves it against this. */
+/** The menu is anchored to a point, not to a button. */
 const anchor = computed(() => ({
   getBoundingClientRect: () => new DOMRect(press.value?.clientX ?? 0, press.value?.clientY ?? 0, 1, 1),
 }))

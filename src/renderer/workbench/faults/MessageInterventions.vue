@@ -6,7 +6,7 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { useMessageInterventions } from './use-message-interventions.ts'
 import { useFieldWords } from '../inspector/use-field-words.ts'
 
-/** What hands can do to the chosen message. */
+/** The intervention controls for the selected message. */
 const { t } = useI18n()
 const bench = useWorkbench()
 const hand = useMessageInterventions()
@@ -25,7 +25,7 @@ const simple = computed<readonly { readonly word: string; readonly how: Handling
 const isUnedited = computed(() => Object.keys(edited.value).length === 0)
 const isOpen = ref(false)
 const delayMs = ref(100)
-/** Numbers and truths can be changed; the inside of a list or of another message cannot. */
+/** Only numbers and booleans can be edited, not lists or nested messages. */
 const editable = computed(() => {
   const says = hand.mark.value?.says ?? {}
   if ('message' in says) return []

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The context menu of a node. */
 import { ContextMenuContent, ContextMenuPortal } from 'reka-ui'
 import NodeMenuContent from './NodeMenuContent.vue'
 

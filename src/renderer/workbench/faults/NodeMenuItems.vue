@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** A group of entries in a node's menu. */
 import { ContextMenuItem } from 'reka-ui'
 import type { NodeAction } from './use-node-actions.ts'
 

@@ -1,3 +1,4 @@
+/** Determines whether an intervention holds a message. */
 import type { MessageMark } from '../../../contract/session.ts'
 import type { MessagePattern } from '../../../core/model/intervention.ts'
 import type { EventOf, TraceEvent } from '../../../core/trace/event.ts'

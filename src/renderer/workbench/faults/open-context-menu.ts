@@ -1,3 +1,5 @@
+/** Opens a context menu without a right click. */
+
 /** Opens the context menu of the element that received the event, below the element, as a right click would. */
 export function openContextMenu(event: Event): void {
   const element = event.currentTarget as HTMLElement

@@ -1,3 +1,4 @@
+/** Display text for fault targets. */
 import { useI18n } from 'vue-i18n'
 import { targetWords } from '../../../core/i18n/target-words.ts'
 import { roleName } from '../../experiment/fault-targets.ts'

@@ -1,3 +1,4 @@
+/** Manual fault injection from the workbench. */
 import { computed, type ComputedRef } from 'vue'
 import { allFaults } from '../../../core/experiment/all-faults.ts'
 import type { Fault, FaultAction } from '../../../core/model/fault.ts'
@@ -12,27 +13,27 @@ import { useObstacleKey } from './use-obstacle.ts'
 import type { StrokeCut } from '../../analysis/stroke-cut.ts'
 
 export interface Faults {
-  /** In a run that goes on, and in the past of any: there it goes on as another one. */
+  /** True in a run in progress, and at a past moment of any run, where a fault creates a branch. */
   readonly canBreak: ComputedRef<boolean>
-  /** Begins it now, until somebody heals it. */
+  /** Injects a fault that lasts until it is healed. */
   readonly inject: (action: FaultAction) => Promise<unknown>
   readonly heal: (id: string) => Promise<unknown>
   readonly healAll: () => Promise<unknown>
-  /** Ends the faults of those kinds that hit the node; true when there was one. */
+  /** Heals the node's faults of those kinds. True if there were any. */
   readonly healNode: (node: string, kinds: readonly string[]) => Promise<boolean>
-  /** Begins a fault of that kind at the node, or ends the one that lasts there. */
+  /** Injects a fault of that kind on the node, or heals the active one. */
   readonly toggle: (kind: 'crash' | 'pause' | 'wipe', node: string) => Promise<void>
-  /** Cuts the node off from all others, or heals that. */
+  /** Isolates the node, or heals its isolation. */
   readonly toggleCut: (node: string) => Promise<void>
   readonly cut: (stroke: StrokeCut) => Promise<void>
-  /** The client asks this next. False: it was refused, and a notice says why. */
+  /** Makes the client issue this operation next. False if it was refused; a notice gives the reason. */
   readonly ask: (client: ClientId, operation: Operation) => Promise<boolean>
 }
 
-/** Clients stand beside their node in the picture, so a cut that is made there takes them along. */
+/** Clients are drawn next to their node, so a partition made in the view includes them. */
 const clients = 'home'
 
-/** Faults by hand: whatever goes wrong with one is said as a notice. */
+/** Errors are shown as notices. */
 export function useFaults(): Faults {
   const session = useSession()
   const bench = useWorkbench()
@@ -54,7 +55,7 @@ export function useFaults(): Faults {
 
   async function healNode(node: string, kinds: readonly string[]): Promise<boolean> {
     const hit = bench.faults.filter((fault) => kinds.includes(fault.kind) && fault.targets.includes(node))
-    // What is over cannot be healed any more.
+    // A past fault cannot be healed.
     if (!bench.isPast) await said(() => Promise.all(hit.map((fault) => session.heal(fault.id))))
     return hit.length > 0
   }
@@ -89,7 +90,7 @@ export function useFaults(): Faults {
   }
 }
 
-/** Breaks something now; in the past now is the shown moment, and the run goes on from there as another one. */
+/** Injects a fault now. At a past moment, it branches the run there. */
 function useBreaking(): {
   readonly inject: (action: FaultAction) => Promise<unknown>
   readonly ask: (client: ClientId, operation: Operation) => Promise<unknown>
@@ -104,7 +105,7 @@ function useBreaking(): {
       if (!bench.isPast) await session.inject(begun(action, 0))
       else if (await keep()) {
         const atMs = Math.round(replay.timeUs) / 1000
-        // What was planned for later still happens.
+        // Later scheduled faults still happen.
         const later = allFaults(bench.experiment).filter((fault) => fault.atMs >= atMs)
         await replay.branch({ faults: [...later, begun(action, atMs)] })
       }

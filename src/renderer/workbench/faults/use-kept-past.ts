@@ -1,3 +1,4 @@
+/** Saves the run in progress so that it can be branched. */
 import { until } from '@vueuse/core'
 import { computed, type ComputedRef } from 'vue'
 import { useNavigation } from '../../shell/navigation.ts'
@@ -7,9 +8,12 @@ import { useSelection } from '../stores/selection.ts'
 import { useSession } from '../stores/session.ts'
 
 interface KeptPast {
-  /** A past moment is shown, of a run that another one can be branched off. */
+  /** A past moment of a branchable run is shown. */
   readonly canBranch: ComputedRef<boolean>
-  /** A branch needs a whole run: one that goes on is finished, and opened at the shown moment. False: it was not kept. */
+  /**
+   * A branch needs a saved run, so a run in progress is finished and reopened at the shown moment. False if it was
+   * not saved.
+   */
   readonly keep: () => Promise<boolean>
 }
 
@@ -20,7 +24,7 @@ export function useKeptPast(): KeptPast {
   const navigation = useNavigation()
   const replay = useReplay()
 
-  // The end of a lab's run is the learner's answer: nothing gives it on the side.
+  // Finishing a lab's run submits the student's answer, so it must not happen as a side effect.
   const canFinish = (): boolean => session.acceptsFaults && navigation.place.view !== 'lab'
   const canBranch = computed(() => bench.mode === 'replay' || (bench.isPast && canFinish()))
 

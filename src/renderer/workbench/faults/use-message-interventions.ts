@@ -1,3 +1,4 @@
+/** Interventions on the selected message. */
 import { computed, watch, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { MessageMark } from '../../../contract/session.ts'
@@ -14,9 +15,9 @@ import { useKeptPast } from './use-kept-past.ts'
 import { useObstacle } from './use-obstacle.ts'
 
 interface ChosenMessage {
-  /** With what is known of it by now. */
+  /** The message, with its latest known status. */
   readonly mark: ComputedRef<MessageMark | null>
-  /** It has been sent and has not arrived at the shown moment. */
+  /** It is in flight at the shown moment. */
   readonly isUnderWay: ComputedRef<boolean>
 }
 
@@ -26,8 +27,8 @@ export interface MessageInterventionControls extends ChosenMessage {
   readonly obstacle: ComputedRef<string | null>
   readonly isHeld: ComputedRef<boolean>
   /**
-   * Does that to the message. One of a run that goes on may be gone: then to the next one like it. In the past it is
-   * done while the message is on its way, and the run goes on from there as another one.
+   * Applies the handling to the message or, if a run in progress has already delivered it, to the next one like it.
+   * At a past moment, it branches the run while the message is in flight.
    */
   readonly act: (how: Handling) => Promise<void>
 }
@@ -51,7 +52,6 @@ export function useChosenMessage(): ChosenMessage {
   return { mark, isUnderWay }
 }
 
-/** What hands can do to the message that is looked at. */
 export function useMessageInterventions(): MessageInterventionControls {
   const bench = useWorkbench()
   const session = useSession()
@@ -73,7 +73,7 @@ export function useMessageInterventions(): MessageInterventionControls {
   const canAct = computed(() => mark.value !== null && obstacle.value === null)
   const isHeld = useIsHeld({ mark, isUnderWay })
 
-  /** Null where not all of them are known. */
+  /** Null if the list would be incomplete. */
   async function allUnderWay(): Promise<readonly Travelling[] | null> {
     if (bench.mode === 'session')
       return underWay.known?.messages.map(({ message, ...mail }) => ({ ...mail, type: message.type })) ?? null
@@ -134,7 +134,7 @@ const kindOf = ({ type, from, to }: MessageMark): MessagePattern => ({ type, fro
 
 type Travelling = Pick<MessageMark, 'id' | 'type' | 'from' | 'to'>
 
-/** A message by what it is, which people read where it is told; by its number where not all others are known. */
+/** Identifies a message by a readable pattern, or by its id if the other messages in flight are not all known. */
 function named(
   { id, type, from, to }: Travelling,
   all: readonly Travelling[] | null,
@@ -145,7 +145,7 @@ function named(
   return { type, from, to, ...(skip === 0 ? {} : { skip }) }
 }
 
-/** The run beside the one that was changed has the same message, with an end of its own. */
+/** A branch and its parent have the same message, each with its own outcome. */
 export function useSameMessage(): void {
   const bench = useWorkbench()
   const selection = useSelection()

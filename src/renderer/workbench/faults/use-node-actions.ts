@@ -1,3 +1,4 @@
+/** The faults and commands for one node at the shown moment. */
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { diskFaults } from '../../../core/fault/kinds/index.ts'
@@ -32,7 +33,6 @@ export interface NodeActions {
   readonly commands: readonly NodeAction[]
 }
 
-/** The faults and commands for one node at the shown moment. */
 export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   const { t } = useI18n()
   const { word } = useSpeech()

@@ -1,3 +1,4 @@
+/** Explains why fault injection is unavailable. */
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useNavigation } from '../../shell/navigation.ts'

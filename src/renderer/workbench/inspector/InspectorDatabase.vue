@@ -7,7 +7,7 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { useSession } from '../stores/session.ts'
 import Icon from '../../kit/Icon.vue'
 
-/** The tables on the node's own disk, read as they are now; or `recorded`, and `unknown` says why those are not known. */
+/** The tables on a node's disk: the current ones, or else `recorded`. `unknown` says why they are unavailable. */
 const { node, recorded, unknown } = defineProps<{
   node: string
   recorded: readonly TablePage[] | null
@@ -19,7 +19,7 @@ const session = useSession()
 
 const pageLength = 50
 const refreshMs = 1_000
-/** Tables without a row are told in one line when there are more than these. */
+/** With more tables than this, the empty ones are listed in one line. */
 const tablesMax = 6
 const tables = shallowRef<readonly { readonly table: string; readonly rowCount: number }[]>([])
 const page = shallowRef<TablePage | null>(null)

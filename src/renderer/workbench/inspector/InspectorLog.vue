@@ -4,13 +4,12 @@ import { useI18n } from 'vue-i18n'
 import type { NodeFrame } from '../../../contract/session.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 
-/** `unknown`: why a recorded node's log is not known. */
+/** The inspector's log tab. `unknown` says why a recorded node's log is unavailable. */
 const { frame, unknown } = defineProps<{ frame: NodeFrame | undefined; unknown: string }>()
 const { t } = useI18n()
-/** The newest entry is what one looks for. */
 const { word } = useSpeech()
 const rows = computed(() => [...(frame?.view?.log ?? [])].reverse())
-/** Some systems have neither terms nor states. */
+/** Some protocols have neither terms nor entry states. */
 const hasEpochs = computed(() => rows.value.some(({ epoch }) => epoch !== ''))
 </script>
 

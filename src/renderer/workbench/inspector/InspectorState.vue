@@ -5,7 +5,7 @@ import type { NodeFrame } from '../../../contract/session.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 
-/** `unknown`: why a recorded node's memory is not known. */
+/** The inspector's state tab. `unknown` says why a recorded node's state is unavailable. */
 const { frame, unknown } = defineProps<{ frame: NodeFrame | undefined; unknown: string }>()
 const { t } = useI18n()
 const { word, say } = useSpeech()
@@ -18,7 +18,7 @@ const why = computed(() => {
   return frame.up ? '' : t('inspector.downAbout')
 })
 
-/** A value may be a word of its system. */
+/** A value may be one of the protocol's translation keys. */
 function text(value: unknown): string {
   return typeof value === 'string' ? word(value) : JSON.stringify(value)
 }

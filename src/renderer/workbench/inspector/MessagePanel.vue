@@ -21,7 +21,7 @@ import { useFieldWords } from './use-field-words.ts'
 import { useMessageInterventions, useSameMessage } from '../faults/use-message-interventions.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 
-/** The message that was pressed: what it says, how far it is, why it was sent and where it leads. */
+/** The selected message: its content, status, causes and consequences. */
 const { t } = useI18n()
 const { say } = useSpeech()
 const bench = useWorkbench()
@@ -35,7 +35,7 @@ useSameMessage()
 const shownMax = 3
 
 const look = computed(() => purposeOf(cardOf(bench.experiment).messages, mark.value?.type ?? ''))
-/** Its kind in a sentence, where the protocol has one. */
+/** The protocol's description of the message type, if any. */
 const meaning = computed(() => {
   const key = `${bench.experiment.protocol}.message.${mark.value?.type}`
   const said = say({ key, values: {} })
@@ -61,13 +61,13 @@ const sentenceOf = (event: TraceEvent): string =>
     .join()
 
 const isTold = (event: TraceEvent): boolean => narrate(event, bench.explain).length > 0
-/** What came directly before; what the node wrote and remembered on the way says little where there is more to say. */
+/** The direct causes. Writes and internal notes are omitted if there are others. */
 const because = computed(() => {
   const direct = directIn(causes.known?.causes)
   const more = direct.filter((event) => !['synced', 'wrote', 'noted'].includes(event.kind) || isTold(event))
   return (more.length > 0 ? more : direct).slice(0, shownMax)
 })
-/** What people are told of counts more than what came directly after. */
+/** Prefers narrated events to direct consequences. */
 const leadsTo = computed(() => {
   const told = causes.known?.consequences.events.filter(isTold) ?? []
   return (told.length > 0 ? told : directIn(causes.known?.consequences)).slice(0, shownMax)

@@ -14,7 +14,7 @@ import { useSelection } from '../stores/selection.ts'
 import { useSession } from '../stores/session.ts'
 import { useInFlight } from '../stores/in-flight.ts'
 
-/** While time stands still: everything that can happen next, soonest first. A press lets it happen. */
+/** The events that can happen next in a paused run, soonest first. A click triggers one. */
 const { t } = useI18n()
 const bench = useWorkbench()
 const session = useSession()
@@ -29,7 +29,7 @@ interface Next {
   readonly look: { readonly purpose: Purpose; readonly isAnswer: boolean } | null
   readonly name: string
   readonly where: string
-  /** Infinite: it is held; absent: on a real wire, which does not say. */
+  /** Infinite if the message is held; undefined on the live driver, where it is unknown. */
   readonly dueUs: number | undefined
   readonly deed: InterventionAction
 }
@@ -57,7 +57,7 @@ const all = computed<readonly Next[]>(() => {
   return [...mails, ...clocks].sort((a, b) => order(a) - order(b))
 })
 const order = ({ dueUs = 0 }: Next): number => dueUs
-/** What is held waits for a hand: it is always there. */
+/** Held messages are always listed, because only the user releases them. */
 const shown = computed(() => {
   const held = all.value.filter(({ dueUs }) => dueUs === Infinity)
   const coming = all.value.slice(0, all.value.length - held.length)

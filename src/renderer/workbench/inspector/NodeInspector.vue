@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The inspector for the selected node. */
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'

@@ -1,3 +1,4 @@
+/** The store for the causes and consequences of the selected message. */
 import { watchThrottled } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
@@ -11,11 +12,10 @@ import { useChosenMessage } from '../faults/use-message-interventions.ts'
 
 export type Lit = ReadonlyMap<number, 'cause' | 'consequence'>
 
-/** While a run goes on more comes of a message: for so long after its end it is asked again, so often. */
+/** In a run in progress a message has further consequences, so they are polled for this long after its end. */
 const followedUs = 2_000_000
 const againMs = 500
 
-/** Why the chosen message was sent, and what came of it. */
 export const useCauses = defineStore('causes', () => {
   const bench = useWorkbench()
   const selection = useSelection()
@@ -54,7 +54,7 @@ export const useCauses = defineStore('causes', () => {
     { throttle: againMs },
   )
 
-  /** Which messages led to the chosen one, and which came of it; null: nothing is known of them. */
+  /** The messages that caused the selected one and that it caused; null if unknown. */
   const lit = computed<Lit | null>(() => {
     if (known.value === null || selection.message === null) return null
     const { causes, consequences } = known.value

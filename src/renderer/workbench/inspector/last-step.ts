@@ -1,9 +1,10 @@
+/** Describes the last single step of a paused run. */
 import type { MessageMark, InFlight } from '../../../contract/session.ts'
 import { sentence, type Sentence } from '../../../core/model/sentence.ts'
 
 /**
- * What a step did, by what could have happened before and after it: the message that is no longer on its way, or the timer
- * that was due. Null: something else, or somebody's hand.
+ * Compares what was pending before and after the step, to find the delivered message or the fired timer. Null for
+ * anything else, including an intervention.
  */
 export function lastStep(before: InFlight, after: InFlight, heard: readonly MessageMark[]): Sentence | null {
   const left = new Set(after.messages.map(({ id }) => id))

@@ -1,3 +1,4 @@
+/** The selected message's type and fields under the names of the protocol's paper. */
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { fieldName, messageName } from '../../../core/model/message-names.ts'
@@ -5,7 +6,6 @@ import { cardOf } from '../../../core/protocol/card-of.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 
-/** The selected message's type and fields under the names of the protocol's paper. */
 export function useFieldWords(): {
   readonly typeName: ComputedRef<string>
   readonly nameOf: (field: string) => string

@@ -1,3 +1,4 @@
+/** Replayed node states for the inspector and the logs view. */
 import { computed, watch, type ComputedRef, type Ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { MomentNode } from '../../../contract/run.ts'
@@ -7,7 +8,10 @@ import { useSpeech } from '../../shell/use-speech.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useRunMoment } from '../stores/run-moment.ts'
 
-/** What the nodes held at the past moment that is shown; else why it is not known, or '' where the present is shown. */
+/**
+ * The nodes' states at the shown past moment, or the reason why they are unknown. The reason is empty when the
+ * present is shown.
+ */
 export function useNodeMoments(isWanted: () => boolean): {
   readonly held: ComputedRef<readonly MomentNode[] | null>
   readonly unknown: ComputedRef<string>
@@ -36,7 +40,7 @@ export function useNodeMoments(isWanted: () => boolean): {
   return { held, unknown }
 }
 
-/** The same of one node. */
+/** The same for one node. */
 export function useNodeMoment(node: Ref<NodeId | null>): {
   readonly held: ComputedRef<MomentNode | null>
   readonly unknown: ComputedRef<string>

@@ -17,7 +17,7 @@ import { useSelection } from '../stores/selection.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 import Icon from '../../kit/Icon.vue'
 
-/** What is known of the entry that was pressed at that node: whose wish it was, who took it, and who has it as well. */
+/** Details of the selected log entry: its client, the leader that accepted it, and the nodes that have it. */
 const { index, node } = defineProps<{ index: LogRow['index']; node: NodeId }>()
 const { t } = useI18n()
 const { word, say } = useSpeech()
@@ -33,7 +33,7 @@ interface Form {
   readonly nodes: NodeId[]
 }
 
-/** The forms in which nodes have it, that of the pressed one first. */
+/** The variants that the nodes hold, the selected node's first. */
 const forms = computed(() => {
   const found = new Map<string, Form>()
   for (const frame of logs.frames) {
@@ -64,14 +64,14 @@ const answer = computed(() => {
   const given = asked.value?.answer ?? null
   return given === null || given.timeUs > bench.nowUs ? null : given
 })
-/** In the system's words where it has any: `term 2`. */
+/** In the protocol's terms if it has any: `term 2`. */
 const epoch = computed(() => {
   const key = `${bench.experiment.protocol}.epoch`
   const [number = ''] = own.value?.row.epoch.split(' ') ?? []
   const hasWord = logs.kind?.holds === 'entries' && key in wordsOf('en')
   return hasWord ? say(sentence(key, { number })) : (own.value?.epoch ?? '')
 })
-/** Who led when an entry of that term was made. */
+/** The leader of the entry's term. */
 const taker = computed(() => {
   const [epoch] = own.value?.row.epoch.split(' ') ?? []
   if (logs.kind?.holds !== 'entries' || epoch === undefined) return null

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** A table of log entries, with a row per node and a column per index or key. */
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { NodeFrame } from '../../../contract/session.ts'
@@ -44,7 +45,7 @@ const rows = computed(() =>
   }),
 )
 
-/** Why the last entry of a node is struck out, where there is room to say so. */
+/** Explains why a node's last entry is struck out, if there is room. */
 function noteOn(cell: MatrixCell | null | undefined, free: number): { entry: string; why: string } | null {
   const row = cell?.row ?? null
   if (row === null || !cell!.isDoomed || free * columnPx.value < 280) return null
@@ -57,7 +58,7 @@ function label(node: string, column: Column, cell: MatrixCell): string {
   return `${cell.mark} ${t('logs.cell', { node, index: column, look: t(lookWord(kind, cell)) })}`.trim()
 }
 
-/** Numbers that do not follow each other have others between them. */
+/** Whether indexes are skipped after this column. */
 function isBroken(place: number): boolean {
   const [column, next] = [matrix.value.columns[place], matrix.value.columns[place + 1]]
   return typeof column === 'number' && typeof next === 'number' && next > column + 1

@@ -8,7 +8,7 @@ import { useLogs } from './logs.ts'
 import { useNodeMoments } from '../inspector/use-node-moment.ts'
 import LogMatrix from './LogMatrix.vue'
 
-/** Who has what: the logs of all nodes side by side. */
+/** The Logs view: the logs of all nodes side by side. */
 const { t } = useI18n()
 const { word } = useSpeech()
 const bench = useWorkbench()
@@ -16,7 +16,7 @@ const { kind, frames } = storeToRefs(useLogs())
 const { unknown } = useNodeMoments(() => kind.value !== null)
 
 const isEmpty = computed(() => frames.value.every(({ view }) => (view?.log ?? []).length === 0))
-/** What is said in place of the picture. */
+/** The text that replaces the table when it cannot be shown. */
 const instead = computed(() => {
   if (kind.value === null) return word(`${bench.experiment.protocol}.noLog`)
   if (bench.mode === 'empty') return t('logs.waiting')

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import Icon from '../../kit/Icon.vue'
 
-/** Goes to what lies before and after the shown part, where there is anything. */
+/** Previous and next buttons, each shown only if it has a label. */
 const { earlier, later } = defineProps<{ earlier: string | null; later: string | null }>()
 const emit = defineEmits<{ turn: [by: 1 | -1] }>()
 </script>

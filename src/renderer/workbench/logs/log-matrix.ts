@@ -1,16 +1,17 @@
+/** Lays out the nodes' logs as a matrix. */
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { LogKind, LogRow } from '../../../core/model/node-view.ts'
 
-/** `settled`: committed, or a key that all who have it hold alike; `kept`: on disk; `void`: an aborted transaction. */
+/** `settled`: committed, or a key on which all replicas agree; `kept`: durable; `void`: an aborted transaction. */
 export type CellLook = 'settled' | 'kept' | 'volatile' | 'void'
 
 export interface MatrixCell {
   readonly look: CellLook
-  /** Another entry has taken its place: it will be struck out. */
+  /** A different entry is decided at this index, so this one will be overwritten. */
   readonly isDoomed: boolean
-  /** The first entry of a term says its name; a key says its value. */
+  /** The term for the first entry of a term, or the value for a key. */
   readonly mark: string
-  /** Null: it is known to be committed there, and too old to be told. */
+  /** Null for a committed entry that is older than the log tail that the node reports. */
   readonly row: LogRow | null
 }
 
@@ -18,16 +19,16 @@ export type Column = LogRow['index']
 
 export interface Matrix {
   readonly columns: readonly Column[]
-  /** A cell a column, null where the node has nothing. */
+  /** One cell per column; null where the node has nothing. */
   readonly rows: readonly { readonly node: string; readonly cells: readonly (MatrixCell | null)[] }[]
-  /** All that nodes tell of, in order; those up to `end` are shown. */
+  /** All reported columns, in order. Those up to `end` are shown. */
   readonly known: readonly Column[]
   readonly end: number
 }
 
 const inOrder = new Intl.Collator('en', { numeric: true }).compare
 
-/** Who has what: a row a node, the newest columns on the right, `room` of them, or those up to `last`. */
+/** One row per node, and the `room` newest columns or those up to `last`. */
 export function logMatrix(
   kind: LogKind,
   frames: readonly NodeFrame[],
@@ -35,7 +36,7 @@ export function logMatrix(
   last: Column | null = null,
 ): Matrix {
   const logs = frames.map(({ view }) => {
-    // A place in the log for which nothing has come yet.
+    // Skip holes in the log.
     const rows = (view?.log ?? []).filter(({ text }) => text !== '')
     return new Map(rows.map((row) => [row.index, row]))
   })
@@ -69,7 +70,7 @@ export function logMatrix(
   }
 }
 
-/** Key of the words for how a node has something. */
+/** The locale key for a cell's status. */
 export function lookWord({ holds }: LogKind, { isDoomed, look }: MatrixCell): string {
   if (look === 'volatile' && !isDoomed) return 'logs.volatile'
   return `logs.${isDoomed ? 'doomed' : look}-${holds}`
@@ -77,12 +78,12 @@ export function lookWord({ holds }: LogKind, { isDoomed, look }: MatrixCell): st
 
 const old: MatrixCell = { look: 'settled', isDoomed: false, mark: '', row: null }
 
-/** So much of the end of a log is recalled. */
+/** The most entries shown from the end of a lagging log. */
 const recalledMax = 5
 
 /**
- * Whoever has fallen behind all that is shown has the end of its log shown in place of the first columns: what is not for
- * good there, and at least one entry.
+ * For a node that lags behind all visible columns, the first columns show the end of its log instead: its uncommitted
+ * entries, and at least one.
  */
 function recallEnds(
   columns: Column[],
@@ -100,8 +101,8 @@ function recallEnds(
 }
 
 /**
- * What is decided for each column. Entries: what the leader has committed, else anybody, else what the leader has. Keys: the
- * version of everybody; null: they differ.
+ * The decided value of each column. For entries: the one committed by the leader, else by any node, else the
+ * leader's. For keys: the version that all replicas have, or null.
  */
 function settledTexts(
   { holds }: LogKind,
@@ -131,12 +132,12 @@ function lookOf({ holds }: LogKind, row: LogRow, settled: string | null | undefi
   return row.status === 'tentative' ? 'kept' : 'settled'
 }
 
-/** Also what was committed may have to go, where a system promises too much. */
+/** Even a committed entry can be replaced if the protocol is unsafe. */
 function isReplaced({ holds }: LogKind, { text }: LogRow, settled: string | null | undefined): boolean {
   return holds === 'entries' && settled !== undefined && settled !== text
 }
 
-/** Nodes tell the ends of their logs only; what lies before them and is decided they have. */
+/** Nodes report only the tail of their logs, and are assumed to have the decided entries before it. */
 function isOld({ holds }: LogKind, { view }: NodeFrame, column: Column): boolean {
   return holds === 'entries' && typeof column === 'number' && column <= (view?.progress.decided ?? 0)
 }

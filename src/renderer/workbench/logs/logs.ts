@@ -1,3 +1,4 @@
+/** The store for the logs of the shown run's nodes. */
 import { defineStore } from 'pinia'
 import { computed, shallowRef, watch } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
@@ -9,7 +10,7 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { useRunMoment } from '../stores/run-moment.ts'
 import { useSession } from '../stores/session.ts'
 
-/** What the nodes of the run on the bench have in their logs; of those that are down, what their disks keep. */
+/** For a node that is down, only its durable entries. */
 export const useLogs = defineStore('logs', () => {
   const bench = useWorkbench()
   const session = useSession()
@@ -29,18 +30,18 @@ export const useLogs = defineStore('logs', () => {
   return { kind, frames }
 })
 
-/** Its memory is gone, and with it what had not reached the disk. */
+/** A crash discards the entries that were not durable. */
 function onDisk(view: NodeView): NodeView {
   return { ...view, leads: false, log: view.log.filter(({ isVolatile }) => isVolatile !== true) }
 }
 
-/** How nodes that are down at the past moment were just before they crashed. */
+/** The views, just before their crash, of the nodes that are down at the shown past moment. */
 function useFallen() {
   const bench = useWorkbench()
   const known = useRunMoment()
   const views = shallowRef<ReadonlyMap<NodeId, NodeView>>(new Map())
 
-  /** When each of them crashed; a node that was wiped has nothing any more. */
+  /** The time of each crash. A wiped node has no log. */
   const crashes = computed(() =>
     (known.moment?.nodes ?? []).flatMap(({ node, up }) => {
       if (up) return []
@@ -64,7 +65,7 @@ function useFallen() {
       const view = nodes.find((one) => one.node === node)?.view ?? null
       if (view !== null) found.set(node, view)
     }
-    // Others may be down, or another run be shown, since the question was asked.
+    // The run or the set of crashed nodes may have changed since the request.
     if (wanted === key.value) views.value = found
   }
 

@@ -1,4 +1,6 @@
-/** Arrows go from cell to cell of a table whose cells hold a button each; cells without one stop them. */
+/** Arrow-key navigation in a table. */
+
+/** Each cell holds one button. A cell without one stops the movement. */
 export function moveInTable(event: KeyboardEvent): void {
   const cell = (event.target as HTMLElement).closest('td')
   if (cell === null) return

@@ -1,10 +1,10 @@
+/** Computes the log matrix's cell size and the number of columns that fit. */
 import { useElementSize } from '@vueuse/core'
 import { computed, type ComputedRef, type Ref } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { LogKind } from '../../../core/model/node-view.ts'
 import { axisEdgesPx } from '../../kit/time-axis.ts'
 
-/** How large the cells of the logs are in a box, and how many columns fit. */
 export function useMatrixSize(
   box: Ref<HTMLElement | null>,
   shown: () => { readonly kind: LogKind; readonly frames: readonly NodeFrame[] },
@@ -15,7 +15,7 @@ export function useMatrixSize(
 } {
   const { width, height } = useElementSize(box)
   const freePx = computed(() => width.value - axisEdgesPx.left - axisEdgesPx.right)
-  /** Wide enough for the longest name of a column; keys have values to show, and so what room there is. */
+  /** Wide enough for the longest column name. Columns of keys show values, so they take all available room. */
   const columnPx = computed(() => {
     const { kind, frames } = shown()
     if (kind.holds === 'keys') {

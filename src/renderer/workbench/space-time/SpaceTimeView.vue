@@ -16,7 +16,7 @@ import { useSpaceTime } from './use-space-time.ts'
 import { useSpaceTimeGestures } from './use-space-time-gestures.ts'
 import MessageLegend from '../topology/MessageLegend.vue'
 
-/** When things happened and who heard of them: a lane a node, a line a message from its sending to where it ended. */
+/** The space-time diagram: a lane per node, and a line per message from its sending to its end. */
 const { hasOwnAxis } = defineProps<{
   /** Below the cluster the diagram zooms on its own, so that the tracks keep showing the run. */
   hasOwnAxis?: boolean
@@ -46,7 +46,7 @@ const lanes = computed(() =>
     }
   }),
 )
-/** The moment under the pointer, wherever along the axis that is. */
+/** The time under the pointer, anywhere along the axis. */
 const cursor = computed(() => {
   const x = selection.hoverUs === null ? 0 : timeX(plot.value, selection.hoverUs)
   return x < axisEdgesPx.left ? null : { left: `${x}px` }

@@ -1,3 +1,4 @@
+/** Draws the space-time diagram on a canvas. */
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { NodeSpan } from '../../../core/trace/node-spans.ts'
 import { outlineOf } from '../../kit/drawing.ts'
@@ -13,13 +14,13 @@ export interface SpaceTimePicture {
   readonly plot: Plot
   readonly lanes: ReadonlyMap<NodeId, readonly NodeSpan<NodeLook>[]>
   readonly messages: SpaceTime
-  /** The shown moment: what comes after it is fainter. */
+  /** The playhead. Later messages are drawn fainter. */
   readonly nowUs: number
-  /** The run has not come further than this. */
+  /** How far the run has progressed. */
   readonly ranUs: number
-  /** The message that is looked at. */
+  /** The selected message. */
   readonly chosen: number | null
-  /** What led to it and what came of it, while the rest steps back; null: all are as usual. */
+  /** Its causes and consequences, which are highlighted; null for no highlighting. */
   readonly lit: Lit | null
   readonly colour: (token: string) => string
 }
@@ -61,7 +62,7 @@ export function drawSpaceTime(context: CanvasRenderingContext2D, picture: SpaceT
   context.restore()
 }
 
-/** A leader is thick, a candidate hatched, a follower thin, whoever is down dotted. */
+/** A leader's lane is thick, a candidate's hatched, a follower's thin and a crashed node's dotted. */
 function drawSpan(
   context: CanvasRenderingContext2D,
   { fromUs, untilUs, look }: NodeSpan<NodeLook>,
@@ -117,7 +118,7 @@ function isUnderWay({ mark: { sentUs, endUs } }: MessageLine, nowUs: number): bo
   return sentUs <= nowUs && (endUs === null || endUs > nowUs)
 }
 
-/** Where the message is at that moment. */
+/** The message's position at that time. */
 function placeOf({ mark: { sentUs, endUs }, start, end }: MessageLine, nowUs: number): Point {
   const share = endUs === null ? 1 : Math.min(1, (nowUs - sentUs) / (endUs - sentUs))
   return { x: start.x + share * (end.x - start.x), y: start.y + share * (end.y - start.y) }
@@ -163,7 +164,7 @@ function drawFold(context: CanvasRenderingContext2D, fold: MessageFold, { colour
   })
 }
 
-/** Three characters have room. */
+/** At most three characters. */
 function countText(count: number): string {
   return count < 1000 ? String(count) : `${Math.round(count / 1000)}k`
 }

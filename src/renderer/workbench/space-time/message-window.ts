@@ -1,3 +1,4 @@
+/** Chooses the zoom level of a space-time diagram. */
 import type { MessageMark } from '../../../contract/session.ts'
 import { isClient } from '../../../core/model/identity.ts'
 

@@ -1,3 +1,4 @@
+/** The layout of the space-time diagram. */
 import type { MessageMark } from '../../../contract/session.ts'
 import { isClient, type NodeId } from '../../../core/model/identity.ts'
 import { purposeOf, type MessagePurposes, type Purpose } from '../../../core/model/purpose.ts'
@@ -5,7 +6,7 @@ import type { Point } from '../topology/node-layout.ts'
 import { axisEdgesPx } from '../../kit/time-axis.ts'
 import type { Span } from '../timeline/time-view.ts'
 
-/** Where everything stands in the picture of a run: time goes to the right, each node has a lane. */
+/** The diagram's geometry: time runs to the right, and each node has a lane. */
 export interface Plot {
   readonly width: number
   readonly height: number
@@ -16,19 +17,19 @@ export interface Plot {
 interface MarkLook {
   readonly purpose: Purpose
   readonly isAnswer: boolean
-  /** It has a cross instead. */
+  /** A lost message is drawn with a cross. */
   readonly isLost: boolean
 }
 
-/** A message from its sending to where it ended, or will. */
+/** A message from its sending to its actual or expected end. */
 export interface MessageLine extends MarkLook {
   readonly mark: MessageMark
   readonly start: Point
-  /** Beside the lane that it reached. */
+  /** Next to the receiver's lane. */
   readonly end: Point
 }
 
-/** Messages that are too quick and too many to be told apart: what of one kind reached a lane within a moment. */
+/** Messages of one kind that reach a lane too close together to be told apart. */
 export interface MessageFold extends MarkLook {
   readonly count: number
   readonly at: Point
@@ -40,15 +41,18 @@ export interface SpaceTime {
   readonly folds: readonly MessageFold[]
 }
 
-/** A message that takes fewer pixels than this is nearly upright: several of them would be one. */
+/** A message that spans fewer pixels is nearly vertical, and several would overlap. */
 const foldedPx = 6
-/** The room of a fold's mark and its number; the true one is a little more or less, so that folds stay while the view moves. */
+/**
+ * The approximate width of a fold's mark and count. The actual width is rounded so that folds are stable while the
+ * view moves.
+ */
 const foldPx = 56
 const stackPx = 12
 /** Lower lanes have no room for marks on both sides. */
 const tightPx = 40
 
-/** The room of one lane. */
+/** The height of one lane. */
 export function laneHeight({ height, ids }: Plot): number {
   return Math.floor((height - 16) / ids.length / 4) * 4
 }
@@ -64,15 +68,15 @@ export function timeX({ width, span: { fromUs, untilUs } }: Plot, us: number): n
 }
 
 export interface SpaceTimeView {
-  /** So far the run came: messages whose end is not known are under way then. */
+  /** How far the run has progressed. Messages without a known end are in flight then. */
   readonly ranUs: number
-  /** So many messages a mark stands for. */
+  /** The number of messages that one mark stands for. */
   readonly each: number
   /** Nothing is folded while at most this many messages are in view. */
   readonly unfoldedMax?: number
 }
 
-/** Where the messages of a span stand. Thousands of them are placed anew in every picture of a run that goes on. */
+/** Lays out the messages of a span. During a run this handles thousands of them on every frame. */
 export function spaceTime(
   marks: readonly MessageMark[],
   plot: Plot,
@@ -100,7 +104,7 @@ export function spaceTime(
 
 type LookOf = (mark: MessageMark) => MarkLook
 
-/** There are few kinds of messages, and each looks the same every time. */
+/** Caches the look of each message type. */
 function looksOf(purposes: MessagePurposes): LookOf {
   const known = new Map<string, MarkLook>()
   return ({ type, fate }) => {
@@ -119,7 +123,7 @@ function linesOn(plot: Plot, lookOf: LookOf, ranUs: number): (mark: MessageMark)
     const down = toY > fromY ? 1 : -1
     const start = { x: timeX(plot, sentUs), y: fromY + (isClient(from) ? 0 : 5 * down) }
     const end = { x: timeX(plot, endUs ?? Math.max(ranUs, sentUs)), y: toY - (isClient(to) ? 0 : 10 * down) }
-    // What was cut never came far.
+    // A dropped message is drawn only part of the way.
     if (fate === 'cut' || fate === 'loss') {
       end.x = Math.max(end.x, start.x + 5)
       end.y = start.y + Math.min(16, Math.abs(end.y - start.y)) * down
@@ -128,17 +132,17 @@ function linesOn(plot: Plot, lookOf: LookOf, ranUs: number): (mark: MessageMark)
   }
 }
 
-/** Clients have no lanes: their messages come from above the one that they reach. */
+/** Clients have no lanes: their messages start above the receiver's. */
 function placeY(plot: Plot, address: string, other: string): number {
   if (!isClient(address)) return laneY(plot, address)
   return laneY(plot, other) - Math.min(28, laneHeight(plot) / 2)
 }
 
-/** What reached the same side of a lane at about the same time. */
+/** The messages that reach the same side of a lane at about the same time. */
 interface Column {
   readonly marks: MessageMark[]
   readonly lane: number
-  /** Messages from nodes above, and those of clients, stand above the lane. */
+  /** Messages from clients and from nodes above are drawn above the lane. */
   readonly isAbove: boolean
   readonly span: Span
 }
@@ -169,9 +173,9 @@ class Columns {
     }
   }
 
-  /** Messages that can be drawn by themselves, and columns of many. Among folds a lone line would look like more than it is. */
+  /** Separates single lines from folded columns. Among folds, a lone line would look too prominent. */
   parted(ranUs: number): { readonly alone: readonly MessageMark[]; readonly many: readonly Column[] } {
-    // Nothing stands beyond the end of the run.
+    // Nothing is drawn beyond the end of the run.
     const all = [...this.#columns.values()].map(({ span, ...column }) => ({
       ...column,
       span: { ...span, untilUs: Math.min(span.untilUs, ranUs) },
@@ -182,7 +186,7 @@ class Columns {
   }
 }
 
-/** The folds of one place over each other, away from the lane; where there is no room the last one counts for the rest. */
+/** Stacks a column's folds away from the lane. If there is no room, the last one includes the rest. */
 function stacked(
   { marks, lane, isAbove, span }: Column,
   plot: Plot,
@@ -197,7 +201,7 @@ function stacked(
     if (known === undefined) kinds.set(kind, { look, count: 1 })
     else {
       known.count++
-      // Answers are hollow only among themselves.
+      // A fold is hollow only if it has nothing but responses.
       if (!look.isAnswer) known.look = look
     }
   }
@@ -210,7 +214,7 @@ function stacked(
   return shown.map(({ look, count }, i) => {
     const all = count + (i === shown.length - 1 ? rest : 0)
     const y = laneY(plot, plot.ids[lane]!) + (isAbove ? -1 : 1) * (10 + i * stackPx)
-    // A sample does not know more digits.
+    // An estimate from a sample has one significant digit.
     const estimate = each > 1 ? Number((all * each).toPrecision(1)) : all
     return { ...look, count: estimate, at: { x, y }, span }
   })
@@ -218,7 +222,7 @@ function stacked(
 
 const pressedPx = 12
 
-/** The mark under a press, else the line. */
+/** The message whose mark, or else whose line, is at that point. */
 export function messageAt({ lines }: SpaceTime, point: Point): MessageMark | null {
   const nearest = (distanceTo: (line: MessageLine) => number, max: number): MessageMark | null => {
     let [found, least]: [MessageMark | null, number] = [null, max]

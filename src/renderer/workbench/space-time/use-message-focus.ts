@@ -1,3 +1,4 @@
+/** Automatic zoom for the space-time diagram. */
 import { onBeforeUnmount, watch } from 'vue'
 import type { MessageMark, MessageSample } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'

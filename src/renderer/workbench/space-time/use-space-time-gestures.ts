@@ -1,3 +1,4 @@
+/** Pointer handling for the space-time diagram. */
 import { ref, type Ref } from 'vue'
 import type { Point } from '../topology/node-layout.ts'
 import { useSelection } from '../stores/selection.ts'
@@ -6,11 +7,11 @@ import type { TimeView } from '../timeline/time-view.ts'
 import { useAxisGestures, type AxisGestures } from '../timeline/use-axis-gestures.ts'
 
 export interface SpaceTimeGestures extends AxisGestures {
-  /** The pointer is on something that can be pressed. */
+  /** The pointer is over something clickable. */
   readonly isOnMark: Ref<boolean>
 }
 
-/** The pointer on messages over time: a press opens one, or looks closer at those that are folded. */
+/** A click selects a message, or zooms in on a fold. */
 export function useSpaceTimeGestures(
   frame: Ref<HTMLElement | null>,
   messages: Ref<SpaceTime>,
@@ -19,7 +20,7 @@ export function useSpaceTimeGestures(
   const selection = useSelection()
   const isOnMark = ref(false)
 
-  /** What a press at that point does; null: it means the moment. */
+  /** The action for a click at that point; null if it should move the playhead. */
   function meantBy(point: Point): (() => void) | null {
     const fold = foldAt(messages.value, point)
     if (fold !== null) return () => view.show({ from: fold.span.fromUs, to: fold.span.untilUs })

@@ -1,3 +1,4 @@
+/** Keeps the space-time diagram's canvas up to date. */
 import { useElementSize } from '@vueuse/core'
 import { computed, onBeforeUnmount, watch, type ComputedRef, type Ref } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
@@ -24,9 +25,9 @@ import { useSpanMessages } from './use-span-messages.ts'
 export interface SpaceTimeCanvas {
   readonly plot: ComputedRef<Plot>
   readonly messages: ComputedRef<SpaceTime>
-  /** Of the messages in sight those nearest to the shown moment, in the order of time: the keyboard goes through them. */
+  /** The visible messages nearest to the playhead, in time order, for keyboard navigation. */
   readonly near: ComputedRef<readonly MessageMark[]>
-  /** One of so many messages is shown. */
+  /** The sampling ratio: one in this many messages is shown. */
   readonly oneOf: ComputedRef<number>
 }
 
@@ -34,7 +35,7 @@ const nearMax = 40
 /** Up to this many messages are drawn as lines even if they are nearly vertical, as those of a local live cluster are. */
 const unfoldedMax = 250
 
-/** The picture of messages over time; drawn again, once a frame, when anything in it changes. */
+/** Redraws at most once per frame, when an input changes. */
 export function useSpaceTime(
   canvas: Ref<HTMLCanvasElement | null>,
   frame: Ref<HTMLElement | null>,
@@ -61,7 +62,7 @@ export function useSpaceTime(
   const marks = computed(() => sample.value.sample.filter(isShown))
   useMessageFocus(view, isShown)
   const each = computed(() => sample.value.of / Math.max(1, sample.value.sample.length))
-  /** Marks that move on with the run are nothing for the keyboard. */
+  /** Moving marks are not offered to the keyboard. */
   const standsStill = computed(
     () => bench.mode === 'replay' || bench.pastUs !== null || bench.phase === 'paused',
   )
@@ -102,7 +103,7 @@ function nearest({ lines }: SpaceTime, nowUs: number): readonly MessageMark[] {
   return shown.slice(from, from + nearMax)
 }
 
-/** Who was what, from when to when. */
+/** Each node's roles over time. */
 function useLanes(): ComputedRef<SpaceTimePicture['lanes']> {
   const bench = useWorkbench()
   const session = useSession()

@@ -1,3 +1,4 @@
+/** Loads the messages of the visible time span. */
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import type { MessageSample } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'
@@ -8,14 +9,14 @@ import { heardWithin } from '../stores/heard-messages.ts'
 import { useSession } from '../stores/session.ts'
 import type { Span, TimeView } from '../timeline/time-view.ts'
 
-/** More lines than these nobody can follow. */
+/** More lines than this are unreadable. */
 const shownMax = 4_000
 
 interface Answer extends MessageSample, Span {
   readonly runId: string
 }
 
-/** The messages of the part of the run that the time axis shows; of a part that still grows, those that were heard of. */
+/** For a span that is still being recorded, these are the messages received in frames. */
 export function useSpanMessages(view: TimeView): ComputedRef<MessageSample> {
   const bench = useWorkbench()
   const session = useSession()
@@ -27,7 +28,7 @@ export function useSpanMessages(view: TimeView): ComputedRef<MessageSample> {
 
   const ask = newest(async ({ id, span }: { readonly id: string; readonly span: Span }) => {
     if (isKnown(answer.value, id, span)) return
-    // A little more than is shown, for those who move on.
+    // Fetch a margin on both sides, for panning.
     const marginUs = Math.round((span.untilUs - span.fromUs) / 4)
     const fromUs = Math.max(0, Math.round(span.fromUs) - marginUs)
     const untilUs = Math.round(span.untilUs) + marginUs
@@ -49,7 +50,7 @@ export function useSpanMessages(view: TimeView): ComputedRef<MessageSample> {
   })
 }
 
-/** A part of which every message is here need not be asked for again; of a sample a closer look shows more. */
+/** A complete result covers every span inside it. A sample does not, because zooming in reveals more. */
 function isKnown(answer: Answer | null, id: string, { fromUs, untilUs }: Span): boolean {
   if (answer === null || answer.runId !== id) return false
   const isWithin = answer.fromUs <= fromUs && answer.untilUs >= untilUs

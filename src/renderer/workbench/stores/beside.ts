@@ -1,5 +1,5 @@
+/** The store for a second recorded run, shown for comparison on the same time axis and at the same moment. */
 import { defineStore } from 'pinia'
 import { openedRun } from './opened-run.ts'
 
-/** A second recorded run, on the same time axis and at the same moment as the one on the bench. */
 export const useBeside = defineStore('beside', openedRun)

@@ -1,3 +1,4 @@
+/** Batches the frames of a run in progress. */
 import type { MessageMark, SessionFrame } from '../../../contract/session.ts'
 
 type MessageDelta = Pick<SessionFrame, 'messages' | 'retold'>

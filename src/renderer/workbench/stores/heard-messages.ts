@@ -1,13 +1,14 @@
+/** The messages received so far from a run in progress. */
 import type { MessageMark, MessageSample, SessionFrame } from '../../../contract/session.ts'
 import { thinned } from '../../../core/base/thinned.ts'
 
-/** So many of the newest messages are kept for whoever looks back. */
+/** The number of recent messages kept for looking back. */
 const heardMax = 10_000
 
-/** `standsFor`: so many were sent for each one that its frame told of; absent: it told of all. */
+/** `standsFor` is the sampling ratio of the message's frame; absent if the frame had all messages. */
 export type HeardMark = MessageMark & { readonly standsFor?: number }
 
-/** The messages of a run that goes on, with what one more frame tells of them; newest last. */
+/** Adds one frame's new and updated messages to the list, newest last. */
 export function heardAfter(
   heard: readonly HeardMark[],
   { messages: { sample, of }, retold }: Pick<SessionFrame, 'messages' | 'retold'>,
@@ -16,7 +17,7 @@ export function heardAfter(
   const standsFor = of / sample.length
   const all = [...heard, ...(standsFor > 1 ? sample.map((mark) => ({ ...mark, standsFor })) : sample)]
   for (const mark of retold) {
-    // It was sent a moment ago, mostly.
+    // Search from the end, because it is usually recent.
     const place = all.findLastIndex(({ id }) => id === mark.id)
     if (place >= 0) all[place] = { ...all[place], ...mark }
   }

@@ -1,3 +1,4 @@
+/** The store for the messages in flight and pending timers of the run on the workbench. */
 import { defineStore } from 'pinia'
 import { computed, shallowRef, watch } from 'vue'
 import type { InFlight } from '../../../contract/session.ts'
@@ -8,14 +9,14 @@ import { useWorkbench } from './workbench.ts'
 import { lastStep } from '../inspector/last-step.ts'
 import { useSession } from './session.ts'
 
-/** What can happen next in the run on the bench; known only while time stands still. */
+/** Known only while the run is paused. */
 export const useInFlight = defineStore('under-way', () => {
   const bench = useWorkbench()
   const session = useSession()
   const known = shallowRef<InFlight | null>(null)
   const isPaused = computed(() => !bench.isPast && bench.phase === 'paused')
 
-  /** What the last step did, and from when on. */
+  /** The description and start time of the last step. */
   const step = shallowRef<{ readonly did: Sentence; readonly sinceUs: number } | null>(null)
 
   const ask = newest(async () => {
@@ -27,11 +28,11 @@ export const useInFlight = defineStore('under-way', () => {
       const did = lastStep(before, found, session.heard)
       step.value = did === null ? null : { did, sinceUs: before.atUs }
     } catch {
-      // The run has gone on or ended meanwhile.
+      // The run has resumed or ended meanwhile.
       known.value = null
     }
   })
-  /** After something was done to it. */
+  /** Call after an intervention. */
   const refresh = (): Promise<void> => ask(undefined)
 
   watch(

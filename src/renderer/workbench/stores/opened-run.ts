@@ -1,3 +1,4 @@
+/** Loads a recorded run for the workbench. */
 import { computed, ref, shallowRef, type ComputedRef, type Ref, type ShallowRef } from 'vue'
 import type { EventWindow, RunDetail, WindowQuestion } from '../../../contract/run.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
@@ -5,7 +6,7 @@ import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
 import { useNotices } from '../../shell/notices.ts'
 
-/** What happened to the cluster, from the run's first moment on: at most so many events of it are held here. */
+/** The query for a run's feed events from its start, up to a limit. */
 const wholeStory: WindowQuestion = {
   fromUs: 0,
   untilUs: Number.MAX_SAFE_INTEGER,
@@ -17,7 +18,7 @@ const wholeStory: WindowQuestion = {
 }
 const nothing: EventWindow = { before: { nodes: [], faults: [] }, events: [], of: 0 }
 
-/** A recorded run that was opened, and what happened in it around the moment that is looked at. */
+/** An open run, with the events around the shown moment. */
 export interface OpenedRun {
   readonly detail: ShallowRef<RunDetail | null>
   readonly story: ShallowRef<EventWindow>
@@ -25,11 +26,11 @@ export interface OpenedRun {
   readonly faultEvents: ShallowRef<readonly TraceEvent[]>
   readonly isLoading: Ref<boolean>
   readonly endUs: ComputedRef<number>
-  /** `begin` says which moment of it is looked at first. */
+  /** `begin` chooses the initial moment. */
   readonly open: (id: string, begin: (opened: RunDetail) => number) => Promise<void>
   /** Opens a branch of the open run without a gap: the parent has the same past, and is shown until the branch is loaded. */
   readonly switchTo: OpenedRun['open']
-  /** Has the story around that moment, as soon as it was fetched. */
+  /** Loads the feed events around that moment. */
   readonly lookAt: (atUs: number) => void
   readonly close: () => void
 }
@@ -66,7 +67,7 @@ export function openedRun(): OpenedRun {
 
   const look = newest(async ({ id, atUs }: { readonly id: string; readonly atUs: number }) => {
     const found = await lab().request('runs.window', id, { ...wholeStory, nearUs: Math.round(atUs) })
-    // Another run was opened, or this one closed, while the answer was on its way.
+    // The run was closed or replaced during the request.
     if (isShown(id)) story.value = found
   })
 

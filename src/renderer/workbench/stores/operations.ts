@@ -1,3 +1,4 @@
+/** The store for the client operations of the shown run. */
 import { defineStore } from 'pinia'
 import { computed, shallowRef, watch } from 'vue'
 import type { EventWindow } from '../../../contract/run.ts'
@@ -10,10 +11,10 @@ import { useNotices } from '../../shell/notices.ts'
 import { useWorkbench } from './workbench.ts'
 import { useSession } from './session.ts'
 
-/** Of a recorded run so many events around the shown moment are held. */
+/** The number of events around the playhead that are loaded from a recorded run. */
 const eventsMax = 4_000
 
-/** What clients asked and were answered, up to the shown moment; of a long recorded run the last of it. */
+/** Up to the shown moment. For a long recorded run, only the latest ones. */
 export const useOperations = defineStore('operations', () => {
   const bench = useWorkbench()
   const session = useSession()
@@ -33,7 +34,7 @@ export const useOperations = defineStore('operations', () => {
       kinds: null,
       node: null,
     })
-    // Another run was opened, or this one closed, while the answer was on its way.
+    // The run was closed or replaced during the request.
     if (recordedId.value === id) recorded.value = found
   })
 
@@ -52,23 +53,23 @@ export const useOperations = defineStore('operations', () => {
     { immediate: true },
   )
 
-  /** In their order. In a recorded run some of them may lie behind the shown moment. */
+  /** In order. In a recorded run, some may be later than the shown moment. */
   const events = computed<readonly TraceEvent[]>(() =>
     recordedId.value !== null ? (recorded.value?.events ?? []) : session.operations,
   )
   return { events }
 })
 
-/** One operation of a client, as far as it has come. */
+/** A client operation, complete or pending. */
 export interface Asked {
   readonly client: ClientId
   readonly operation: Operation
   readonly sinceUs: number
-  /** Null: it waits. */
+  /** Null while it is pending. */
   readonly answer: EventOf<'completed'> | null
 }
 
-/** What a client asked under that number, as far as the events tell. */
+/** The client's operation with that number, if the events contain it. */
 export function askedAs(events: readonly TraceEvent[], client: ClientId, op: number): Asked | null {
   const own = events.filter(
     (event): event is EventOf<'invoked' | 'completed'> =>
@@ -80,7 +81,7 @@ export function askedAs(events: readonly TraceEvent[], client: ClientId, op: num
   return { client, operation: asked.operation, sinceUs: asked.timeUs, answer }
 }
 
-/** What each of these clients asked last, up to that moment, in their order. */
+/** The latest operation of each of these clients up to that moment, in client order. */
 export function lastAsked(
   events: readonly TraceEvent[],
   clients: readonly ClientId[],

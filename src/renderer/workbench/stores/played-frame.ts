@@ -1,3 +1,4 @@
+/** Builds node frames from the events of a recorded run. */
 import type { RoleShape } from '../../../core/model/node-view.ts'
 import { sentence, type Sentence } from '../../../core/model/sentence.ts'
 import { linkTroubles, type ToldFault } from '../../../core/fault/trouble.ts'
@@ -12,7 +13,7 @@ import { nodeLook, type NodeLook } from '../topology/node-look.ts'
 
 const shapes: readonly RoleShape[] = ['leader', 'candidate', 'follower', 'learner', 'blocked', 'outside']
 
-/** A recorded cluster as a small picture shows it: its nodes, cut links and active faults. */
+/** A recorded cluster's nodes, cut links and active faults, for a thumbnail. */
 export function playedPicture(
   { nodes, faults }: PlayedCluster,
   ids: readonly NodeId[],
@@ -48,7 +49,10 @@ export function withPendingCrashes(
   return { ...cluster, nodes }
 }
 
-/** A follower goes into a later epoch without taking another role: its own is shown only while that is the latest, and led. */
+/**
+ * A follower can enter a later epoch without a role change, so its recorded epoch is shown only while that is the
+ * latest and has a leader.
+ */
 export function playedFrames(nodes: readonly PlayedNode[], protocol = ''): NodeFrame[] {
   const latest = Math.max(...nodes.map(({ role }) => role?.epoch ?? 0))
   const isLed = nodes.some(({ role }) => role?.leads === true && role.epoch === latest)
@@ -61,8 +65,8 @@ export function playedFrames(nodes: readonly PlayedNode[], protocol = ''): NodeF
 }
 
 /**
- * A recorded node as a frame: role and epoch are known from the trace, its memory is not. Where the protocol has followers,
- * a node that has taken no role yet is one.
+ * The trace gives a node's role and epoch, but not its state. If the protocol has followers, a node without a role
+ * yet is one.
  */
 export function playedFrame(played: PlayedNode, protocol = ''): NodeFrame {
   const { node, up, paused, role } = played
@@ -84,18 +88,18 @@ export function playedFrame(played: PlayedNode, protocol = ''): NodeFrame {
   return { node, up, paused, view }
 }
 
-/** How a recorded node is drawn; before its first life it is not there yet. */
+/** The look of a recorded node, which is idle before its first start. */
 export function playedLook(node: PlayedNode): NodeLook {
   return node.incarnation === 0 ? 'idle' : nodeLook(playedFrame(node))
 }
 
-/** A protocol whose epoch is a plain number has a word for it beside its roles: `raft.role.leader`, `raft.epoch`. */
+/** A protocol with numeric epochs has a key for them next to its roles: `raft.role.leader`, `raft.epoch`. */
 function epochSentence(role: string, number: number): Sentence {
   const own = role.replace(/\.role\..*$/, '.epoch')
   return sentence(own in wordsOf('en') ? own : 'trace.epoch', { number })
 }
 
-/** `raft.role.candidate` is drawn as a candidate; a word that names no shape is drawn as a follower. */
+/** `raft.role.candidate` is drawn as a candidate; a role that names no shape is drawn as a follower. */
 function shapeOf(role: string, leads: boolean): RoleShape {
   if (leads) return 'leader'
   const last = role.split('.').at(-1) ?? ''

@@ -1,17 +1,17 @@
+/** Prefetches the messages of a recorded run during playback. */
 import type { MessageMark, MessageSample } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'
 
-/** Marks that are fetched for a second of playback: eight in each picture of a quick screen. */
+/** Marks fetched per second of playback: eight per frame at 60 Hz. */
 const marksPerSecond = 480
 
-/** What travelled in a recorded run, fetched ahead of its playback and given out picture by picture. */
 export class PlayedMessages {
   readonly #runId: string
-  /** What was asked for reaches from here to there. */
+  /** The span that has been requested. */
   #fromUs = 0
   #untilUs = 0
   #marks: readonly MessageMark[] = []
-  /** What was on its way where the playback began. */
+  /** The messages in flight when playback started. */
   #before: readonly MessageMark[] = []
   /** Messages that one mark stands for. */
   #each = 1
@@ -22,7 +22,8 @@ export class PlayedMessages {
   }
 
   /**
-   * Messages sent in (fromUs, untilUs], as far as they are here already; at first also those that are on their way. A second of playback shows `secondUs` of the run.
+   * The already loaded messages sent in (fromUs, untilUs], and on the first call also those in flight. One second of
+   * playback covers `secondUs` of the run.
    */
   between(fromUs: number, untilUs: number, secondUs: number): MessageSample {
     if (fromUs < this.#fromUs || fromUs > this.#untilUs) {
@@ -45,9 +46,9 @@ export class PlayedMessages {
     try {
       const question = { fromUs: fromUs + 1, untilUs, node: null, countMax: marksPerSecond }
       const { sample, of } = await lab().request('runs.messages', this.#runId, question)
-      // Somebody went elsewhere in the run meanwhile.
+      // The user has moved the playhead meanwhile.
       if (this.#fromUs !== beginUs) return
-      // Later on that is known from the question before.
+      // For later spans, the previous request already returned these.
       if (fromUs === beginUs) this.#before = sample.filter(({ sentUs }) => sentUs <= fromUs)
       const sent = sample.filter(({ sentUs }) => sentUs > fromUs)
       this.#marks = [...this.#marks.filter(({ sentUs }) => sentUs > fromUs - lengthUs), ...sent]

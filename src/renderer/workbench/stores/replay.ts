@@ -1,3 +1,4 @@
+/** The store for a recorded run on the workbench: its playhead, and the events around it. */
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef } from 'vue'
 import type { RunDetail } from '../../../contract/run.ts'
@@ -8,7 +9,6 @@ import { useBeside } from './beside.ts'
 import { openedRun } from './opened-run.ts'
 import { PlayedMessages } from './played-messages.ts'
 
-/** A recorded run on the bench: the moment that is shown, and what happened around it. */
 export const useReplay = defineStore('replay', () => {
   const run = openedRun()
   const beside = useBeside()
@@ -18,10 +18,10 @@ export const useReplay = defineStore('replay', () => {
   const speed = ref(1)
   /** A run in progress is being stopped and saved so that it can be branched; the shown moment stays meanwhile. */
   const isSaving = ref(false)
-  /** What travelled since the moment shown before, while it plays. */
+  /** During playback, the messages sent since the previous frame. */
   const messages = shallowRef<MessageSample>({ sample: [], of: 0 })
   const isOpen = computed(() => detail.value !== null)
-  /** Of two runs side by side the longer one says where time ends. */
+  /** With two runs side by side, the longer one sets the end. */
   const endUs = computed(() => Math.max(run.endUs.value, beside.endUs))
   let travelling: PlayedMessages | null = null
 
@@ -34,7 +34,7 @@ export const useReplay = defineStore('replay', () => {
     })
   }
 
-  /** What was written about the run is part of it from now on. */
+  /** Updates the open run after its notes were saved. */
   function noted(id: string, written: Required<Pick<RunDetail, 'notes' | 'about'>>): void {
     if (detail.value?.summary.id === id) detail.value = { ...detail.value, ...written }
   }
@@ -65,7 +65,7 @@ export const useReplay = defineStore('replay', () => {
     beside.lookAt(timeUs.value)
   }
 
-  /** Lets recorded time go on by so much. */
+  /** Advances the playhead. */
   function advance(byUs: number): void {
     const fromUs = timeUs.value
     seek(fromUs + byUs)

@@ -1,3 +1,4 @@
+/** Limits the data that the renderer keeps of a sandbox run. */
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { isRecorded } from '../../../core/trace/recording.ts'
 import { indexAfter } from '../../kit/index-after.ts'

@@ -1,3 +1,4 @@
+/** The store for the replayed node states at the shown past moment. */
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { RunMoment } from '../../../contract/run.ts'
@@ -5,10 +6,10 @@ import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
 import { useWorkbench } from './workbench.ts'
 
-/** An answer that is further away from the shown moment than this tells of another one. */
+/** A result further than this from the playhead is out of date. */
 const lagMaxUs = 500_000
 
-/** What the nodes held at the past moment that is shown: one question, whoever wants to know. */
+/** One request serves all consumers. */
 export const useRunMoment = defineStore('run-moment', () => {
   const bench = useWorkbench()
   const moment = shallowRef<RunMoment | null>(null)
@@ -25,7 +26,7 @@ export const useRunMoment = defineStore('run-moment', () => {
     } catch (error) {
       refusal = error instanceof Error ? error.message : String(error)
     }
-    // Another run was opened, or this one closed, while the answer was on its way.
+    // The run was closed or replaced during the request.
     if (runId.value === id) [moment.value, problem.value] = [found, refusal]
   })
 

@@ -1,3 +1,4 @@
+/** The store for the user's selection: a node, message or entry, and a moment on the time axis. */
 import { defineStore } from 'pinia'
 import { ref, shallowRef } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
@@ -6,25 +7,24 @@ import type { LogRow } from '../../../core/model/node-view.ts'
 
 export type Side = 'events' | 'faults' | 'experiment' | 'notes'
 
-/** What the person looks at: a node or a message, and a moment on the one time axis. */
 export const useSelection = defineStore('selection', () => {
   const node = ref<NodeId | null>(null)
-  /** An entry of the logs, a transaction or a key, as that node has it. */
+  /** The selected log entry, transaction or key, on that node. */
   const entry = shallowRef<{ readonly node: NodeId; readonly index: LogRow['index'] } | null>(null)
-  /** The message that is open beside the picture. */
+  /** The message shown in the side panel. */
   const message = shallowRef<MessageMark | null>(null)
-  /** The moment under the pointer; null when it is elsewhere. */
+  /** The time under the pointer; null when the pointer is not on the axis. */
   const hoverUs = ref<number | null>(null)
   /** The moment that was clicked. */
   const pinnedUs = ref<number | null>(null)
-  /** The feed tells of this node only. */
+  /** Filters the feed to this node. */
   const feedNode = ref<NodeId | null>(null)
   const storyIsOpen = ref(false)
-  /** What stands beside the picture while nothing is open there. */
+  /** The side panel's tab, shown while no details are open. */
   const side = ref<Side>('experiment')
-  /** The inside of the chosen node has the place beside the picture. */
+  /** The side panel shows the inspector for the selected node. */
   const inspectorIsOpen = ref(false)
-  /** The check whose evidence is shown. */
+  /** The check whose counterexample is shown. */
   const check = ref<string | null>(null)
 
   /** Undefined: there is no such node. */
@@ -50,7 +50,7 @@ export const useSelection = defineStore('selection', () => {
     closeDrawers()
   }
 
-  /** True when one was open. */
+  /** True if one was open. */
   function closeDrawers(): boolean {
     const wasOpen = storyIsOpen.value || inspectorIsOpen.value || message.value !== null
     storyIsOpen.value = false
@@ -59,7 +59,7 @@ export const useSelection = defineStore('selection', () => {
     return wasOpen
   }
 
-  /** Opens a tab of the side, whatever was open there. */
+  /** Closes any details and opens a tab of the side panel. */
   function turnTo(tab: Side): void {
     closeDrawers()
     side.value = tab

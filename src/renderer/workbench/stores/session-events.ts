@@ -1,3 +1,4 @@
+/** The events that the renderer holds of the run in progress. */
 import { shallowRef, type ShallowRef } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
@@ -7,7 +8,6 @@ import { narrate, type Explain } from '../../../core/narrative/narration.ts'
 import { joined } from './joined-events.ts'
 import { expiredCount, withRecentNotes } from './retention.ts'
 
-/** The events that the page holds of the current run. */
 export interface SessionEvents {
   /** The events of the feed: starts, crashes, role changes, faults and protocol notes. */
   readonly story: ShallowRef<readonly TraceEvent[]>

@@ -1,3 +1,4 @@
+/** The store for the run in progress, updated from its frames. */
 import { until } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, markRaw, shallowRef } from 'vue'
@@ -24,18 +25,17 @@ import { isOpenEnded } from '../../../core/experiment/sandbox.ts'
 
 const shownPhases: readonly SessionState['phase'][] = ['starting', 'running', 'paused', 'finishing']
 
-/** The run on the bench, as its frames tell it. */
 export const useSession = defineStore('session', () => {
   const state = shallowRef<SessionState | null>(null)
   const nodes = shallowRef<readonly NodeFrame[]>([])
-  /** How nodes that are down were last seen. */
+  /** The last view of each node that is down. */
   const fallen = markRaw(new Map<NodeId, NodeView>())
   const verdicts = shallowRef<readonly Verdict[] | null>(null)
   const measures = shallowRef<Measures | null>(null)
   const events = sessionEvents()
   const { story, operations, expired } = events
   const messages = shallowRef<MessageSample>({ sample: [], of: 0 })
-  /** Messages told before, of whose end more is known now. */
+  /** Earlier messages whose outcome has been updated. */
   const retold = shallowRef<readonly MessageMark[]>([])
   /** The newest sampled messages, newest last. */
   const heard = shallowRef<readonly HeardMark[]>([])
@@ -44,17 +44,17 @@ export const useSession = defineStore('session', () => {
     return phase !== undefined && phase !== 'done' && phase !== 'failed'
   })
   const acceptsFaults = computed(() => state.value?.phase === 'running' || state.value?.phase === 'paused')
-  /** The run that was put away last: a frame of it that was still on its way does not bring it back. */
+  /** The id of the last cleared run, so that a late frame cannot bring it back. */
   let putAwayId: string | null = null
 
   const listen = (): (() => void) => lab().listen('session', batched(see))
 
-  /** Catches up with a run that is on the bench already. */
+  /** Catches up with a run that is already in progress. */
   async function load(): Promise<void> {
     const frame = await lab().request('session.get')
     if (frame === null) return
     if (state.value === null) return see(frame)
-    // A frame of the stream was faster; it says what is new and not what is known.
+    // A streamed frame arrived first. It has only changes, not the earlier state.
     if (state.value.runId !== frame.state.runId) return
     verdicts.value ??= frame.verdicts
     measures.value ??= frame.measures
@@ -73,10 +73,10 @@ export const useSession = defineStore('session', () => {
     if (frame.state.runId !== state.value?.runId) clear()
     state.value = frame.state
     for (const { node, view } of nodes.value) if (view !== null) fallen.set(node, view)
-    // When the clients are done the cluster is taken down; the picture keeps how it stood.
+    // The cluster is shut down at the end, but the view keeps its last state.
     if (shownPhases.includes(frame.state.phase) && frame.nodes.some(({ up }) => up)) nodes.value = frame.nodes
     else if (frame.state.phase === 'running') nodes.value = frame.nodes
-    // It was over before this page came.
+    // The run ended before this page was loaded.
     else if (frame.state.phase === 'done' && nodes.value.length === 0) nodes.value = frame.nodes
     const allHeard = heardAfter(heard.value, frame)
     heard.value = isOpenEnded(frame.state.experiment) ? recentMessages(allHeard) : allHeard
@@ -94,7 +94,7 @@ export const useSession = defineStore('session', () => {
     heard.value = []
   }
 
-  /** Clears the bench of a run that is over or was discarded. */
+  /** Clears a finished or discarded run from the workbench. */
   function putAway(): void {
     putAwayId = state.value?.runId ?? null
     state.value = null

@@ -1,3 +1,4 @@
+/** The store that gives all views one interface to a run in progress, a recorded run or the draft. */
 import { defineStore } from 'pinia'
 import { computed } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
@@ -22,7 +23,6 @@ import { happenings } from '../timeline/timed-run.ts'
 /** The time axis shows this much of a longer run while it is running. */
 export const slidingWindowUs = 20_000_000
 
-/** What stands on the bench: a run that goes on or is over, a recorded run, or nothing but the draft. */
 export const useWorkbench = defineStore('bench', () => {
   const session = useSession()
   const replay = useReplay()
@@ -38,26 +38,26 @@ export const useWorkbench = defineStore('bench', () => {
     if (mode.value === 'replay') return replay.detail!.experiment
     const told = session.state?.experiment
     if (told === undefined) return draft.experiment
-    // Every frame brings a copy, and its storm and budget are not to be worked out for each.
+    // Every frame brings a copy. Keep the old object, so that its random faults and budget are not recomputed.
     return before !== undefined && JSON.stringify(before) === JSON.stringify(told) ? before : told
   })
   const protocol = computed<Card | null>(() => findCard(experiment.value))
   const explain = computed<Explain>(() => (note, node) => protocol.value?.explain(note, node) ?? null)
-  /** The nodes of what is shown; before a run, of the draft. */
+  /** The nodes of the shown run or, before a run, of the draft. */
   const ids = computed(() => nodeIds(experiment.value.nodes))
-  /** How far the run came. */
+  /** How far the run has progressed. */
   const ranUs = computed(() =>
     mode.value === 'replay' ? replay.detail!.summary.durationUs : (session.state?.nowUs ?? 0),
   )
-  /** The moment that is looked back at while the run goes on; null: the newest one is shown. */
+  /** The past moment shown while the run continues; null when the present is shown. */
   const pastUs = computed(() =>
     mode.value === 'session' && (session.isOn || replay.isSaving) ? selection.pinnedUs : null,
   )
   const isPast = computed(() => mode.value === 'replay' || pastUs.value !== null)
-  /** The run whose recording tells of the shown moment; null: frames do, or nobody. */
+  /** The run whose recording describes the shown moment; null if frames do, or there is no run. */
   const pastRunId = computed(() => (isPast.value ? runId.value : null))
   const isLight = computed(() => experiment.value.recording === 'light')
-  /** The moment that everything shows. */
+  /** The moment that all views show. */
   const nowUs = computed(() => (mode.value === 'replay' ? replay.timeUs : (pastUs.value ?? ranUs.value)))
   /** Where the time axis ends. */
   const endUs = computed(() => {
@@ -70,11 +70,11 @@ export const useWorkbench = defineStore('bench', () => {
   })
   const recordedFaults = computed(() => (mode.value === 'replay' ? replay.faultEvents : session.story))
   const distances = computed(() => distancesTold(experiment.value.faults, recordedFaults.value))
-  /** What the feed tells; of a long run only what happened around the shown moment. */
+  /** The feed's events. For a long run, only those near the shown moment. */
   const story = computed(() =>
     happenings(mode.value === 'replay' ? replay.story.events.filter(isTold) : session.story, distances.value),
   )
-  /** At least every beginning and end of a fault. */
+  /** At least the start and end of every fault. */
   const faultEvents = computed(() => happenings(recordedFaults.value, distances.value))
   function isTold(event: TraceEvent): boolean {
     return narrate(event, explain.value).length > 0
@@ -88,7 +88,7 @@ export const useWorkbench = defineStore('bench', () => {
     if (session.state === null) return []
     return phase.value === 'done' ? asItEnded() : session.nodes
   })
-  /** The last frame may be older than the healing at the end: who came back since then is shown as the trace has it. */
+  /** The last frame may predate the final healing, so nodes that have restarted since are taken from the trace. */
   function asItEnded(): readonly NodeFrame[] {
     const ended = new Map(clusterAt(story.value, ids.value, Infinity).nodes.map((one) => [one.node, one]))
     return session.nodes.map((frame) => {

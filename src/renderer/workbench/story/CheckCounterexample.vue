@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** One verdict with its counterexample. */
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Verdict } from '../../../core/model/verdict.ts'
@@ -15,7 +16,6 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 import WitnessBars from '../../analysis/WitnessBars.vue'
 
-/** One verdict with everything that it rests on. */
 const factsMax = 3
 
 const { verdict } = defineProps<{ verdict: Verdict }>()
@@ -26,13 +26,13 @@ const goTo = usePlayhead()
 
 const witness = useWitness(() => verdict)
 const chart = computed(() => witnessChart(witness.value.operations))
-/** What clients were told and cannot all be true; of a long counterexample only the last result, as all of it stands below. */
+/** The contradictory results. For a long counterexample only the last, because all are listed below. */
 const told = computed(() =>
   [...witness.value.operations]
     .sort((a, b) => endUs(a) - endUs(b))
     .filter((_, i, all) => all.length <= factsMax || i === all.length - 1),
 )
-/** Events of the proof that can be told. */
+/** The counterexample's events that have a description. */
 const proof = computed(() => witness.value.events.filter((event) => narrate(event, bench.explain).length > 0))
 /** The statement of a check that held is its definition already. */
 const definition = computed(() =>

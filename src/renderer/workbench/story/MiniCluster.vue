@@ -33,9 +33,9 @@ const {
   formation?: Formation
   /** The faults and events that badges are derived from. */
   context?: BadgeContext
-  /** Role and epoch stand beside each node. */
+  /** Shows each node's role and epoch. */
   hasWords?: boolean
-  /** In pixels at which its words have their size; it grows with its place. */
+  /** The size in pixels at which the text has its nominal size. The picture scales with its container. */
   width?: number
   height?: number
 }>()

@@ -9,7 +9,7 @@ import { usePresets } from '../../experiment/presets.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 
-/** The description of the preset that the experiment on the bench came from. */
+/** The description of the preset that the current experiment came from. */
 const { t } = useI18n()
 const { language } = useSpeech()
 const bench = useWorkbench()

@@ -4,7 +4,7 @@ import { summaryText } from '../../../core/narrative/summary-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { useStory } from './story.ts'
 
-/** What the whole run came to, in the place of what has just happened. */
+/** The run's headline, which replaces the caption in the summary. */
 const { language } = useSpeech()
 const story = useStory()
 const summary = computed(() => story.told && summaryText(story.told, language.value))

@@ -21,7 +21,7 @@ import LivenessVerdict from './LivenessVerdict.vue'
 import WhatIfPanel from '../debug/WhatIfPanel.vue'
 import ShrinkFigures from '../debug/ShrinkFigures.vue'
 
-/** Beside the story: why it is impossible, or what was checked, and what to try next. */
+/** The summary's side panel: the counterexample or the list of checks, and what to try next. */
 const { t } = useI18n()
 const checkTitle = useCheckTitle()
 const { say } = useSpeech()
@@ -35,7 +35,7 @@ const goTo = usePlayhead()
 const top = ref<HTMLElement | null>(null)
 const icons = { ok: 'check', illegal: 'cross', unpromised: 'cross', unknown: 'question' } as const
 const verdicts = computed(() => byAnswer(bench.verdicts ?? []))
-/** The check that the person chose, else the one that decides. */
+/** The selected check, or else the one that decides the run. */
 const shown = computed(() => {
   const wanted = selection.check ?? verdictState(bench.verdicts, bench.phase).check
   return verdicts.value.find(({ check }) => check === wanted) ?? verdicts.value[0] ?? null
@@ -44,16 +44,16 @@ const title = computed(() => {
   const [worst] = verdicts.value
   return t(`story.title-${worst === undefined ? 'waiting' : toneOf(worst)}`)
 })
-/** What broke besides it. */
+/** The other violations. */
 const broken = computed(() => {
   const decisive = verdictState(bench.verdicts, bench.phase).check
   return (story.told?.broken ?? []).filter(({ verdict }) => verdict.check !== decisive)
 })
-/** One broken promise brings others with it, which would look like as many mistakes. */
+/** One violation causes others, which would look like separate bugs. */
 const restIsShown = ref(false)
 const allHold = computed(() => verdicts.value.every(({ answer }) => answer === 'ok'))
 const isOnWorkbench = computed(() => navigation.place.view === 'workbench')
-/** What is said of the check stands above the list. */
+/** The check's details appear above the list. */
 function show({ check }: Verdict): void {
   selection.check = check
   top.value?.scrollIntoView({ block: 'start' })

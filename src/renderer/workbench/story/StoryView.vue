@@ -17,7 +17,7 @@ import Icon from '../../kit/Icon.vue'
 import MiniCluster from './MiniCluster.vue'
 import StoryTable from './StoryTable.vue'
 
-/** The run in four or five moments, each a small picture that leads there. */
+/** The Summary view: a thumbnail for each key moment, which jumps there when clicked. */
 const { t } = useI18n()
 const { language } = useSpeech()
 const bench = useWorkbench()

@@ -1,3 +1,4 @@
+/** The values shown below the nodes of a thumbnail. */
 import type { MomentNode } from '../../../contract/run.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Card } from '../../../core/protocol/contract.ts'

@@ -1,26 +1,27 @@
+/** The layout of cluster thumbnails. */
 import type { Formation } from '../../../core/model/formation.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import { angles, anglesAround, areDrawable, type Point } from '../topology/node-layout.ts'
 
-/** So many nodes have no room for names of 12 px in circles of 16. */
+/** This many nodes leave no room for 12 px names in circles of radius 16. */
 const crowded = 7
 
 /** A node that is down has its name above it. */
 const nameHeight = 14
-/** What a node holds stands below it. */
+/** The height of the value box below a node. */
 export const valueHeight = 18
 
 export interface MiniLayout {
   readonly places: readonly Point[]
   readonly radius: number
-  /** Below 1 where neighbours would cover each other at their full size. */
+  /** Below 1 if neighbours would overlap at full size. */
   readonly scale: number
 }
 
-/** So wide a node's role and epoch are, beside it, and so high above the first one. */
+/** The space for a node's role and epoch: its width beside a node, and its height above the first one. */
 const wordWidth = 92
 const wordHeight = 44
-/** Wider than this, for its height, a ring of nodes is none any more. */
+/** The greatest aspect ratio at which the nodes still look like a ring. */
 const flatMost = 1.9
 
 export interface MiniOptions {
@@ -78,7 +79,7 @@ function unitPlaces(ids: readonly NodeId[], { middle, groups }: Formation): Read
   return isStar ? places.set(middle, { x: 0, y: yOf(0) }) : places
 }
 
-/** The point between two others at that share of the way. */
+/** Linear interpolation between two points. */
 export function between(a: Point, b: Point, share: number): Point {
   return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share }
 }

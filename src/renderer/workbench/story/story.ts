@@ -1,3 +1,4 @@
+/** The store for the summary of the run on the workbench. */
 import { defineStore } from 'pinia'
 import { computed, shallowRef, watch } from 'vue'
 import { brokenPromises, noticedOf } from '../../../core/narrative/story-proof.ts'
@@ -10,8 +11,8 @@ import { useSelection } from '../stores/selection.ts'
 import { useTurningPoints } from '../debug/use-turning-point.ts'
 
 /**
- * The summary of the run on the bench. For a stored run it comes from the host, which has the whole trace; until then it is
- * computed from the events that the page has seen.
+ * For a stored run it comes from the host, which has the whole trace. Until then it is computed from the events that
+ * the renderer has seen.
  */
 export const useStory = defineStore('story', () => {
   const bench = useWorkbench()

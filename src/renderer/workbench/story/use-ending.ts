@@ -1,10 +1,11 @@
+/** Switches to the summary at the end of a run. */
 import { watch } from 'vue'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useStageView } from '../stage-views.ts'
 
-/** When a run on the workbench is over, or one was played to its end, its story is told, unless the Metrics view is open. */
+/** Applies when a run finishes or its playback reaches the end, unless the Metrics view is open. */
 export function useEnding(): void {
   const bench = useWorkbench()
   const replay = useReplay()

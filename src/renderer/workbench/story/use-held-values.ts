@@ -1,3 +1,4 @@
+/** Loads the nodes' values for the summary's thumbnails. */
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import { lab } from '../../api/lab.ts'
 import { newest } from '../../kit/newest.ts'
@@ -6,9 +7,8 @@ import { logEnds, logTableOf, valuesOfKey, type HeldValues } from './held-values
 import { useStory } from './story.ts'
 
 /**
- * What the nodes held at each moment of the summary: for a durability bug the end of the log in memory and on disk, otherwise
- * the value of the key that a client misread.
- * The moments are replayed one after the other, so the pictures fill from left to right.
+ * For a durability bug, the end of the log in memory and on disk; otherwise the value of the key that a client
+ * misread. The moments are replayed in order, so the thumbnails fill from left to right.
  */
 export function useHeldValues(): {
   readonly key: ComputedRef<string | null>
@@ -54,7 +54,7 @@ export function useHeldValues(): {
     () => JSON.stringify(question.value),
     () => {
       held.value = new Map()
-      // A run that cannot be stepped again is told without them.
+      // A run that cannot be replayed has thumbnails without values.
       if (question.value !== null) ask(question.value).catch(() => undefined)
     },
     { immediate: true },

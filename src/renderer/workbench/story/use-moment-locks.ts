@@ -1,3 +1,4 @@
+/** Loads the held locks for the summary's thumbnails. */
 import { computed, shallowRef, watch } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'

@@ -1,3 +1,4 @@
+/** Builds a thumbnail for each key moment of the summary. */
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import type { LinkTroubles } from '../../../core/fault/trouble.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
@@ -14,7 +15,7 @@ import { playedPicture, withPendingCrashes } from '../stores/played-frame.ts'
 import { useStory } from './story.ts'
 import { useMomentLocks } from './use-moment-locks.ts'
 
-/** The cluster as it stood at a moment, and what was on its way. */
+/** The cluster's state and messages at one moment. */
 export interface MomentPicture {
   readonly nodes: readonly NodeFrame[]
   readonly cut: LinkTroubles['cut']
@@ -22,11 +23,11 @@ export interface MomentPicture {
   readonly context: BadgeContext
 }
 
-/** What is sent this soon after a moment belongs to it; a picture has room for a few. */
+/** Messages sent this soon after a moment belong to it. A thumbnail has room for a few. */
 const soonUs = 30_000
 const sentMax = 4
 
-/** A picture of each moment of the run on the bench. Its messages are known once it is kept. */
+/** Messages are available only once the run is saved. */
 export function useMomentPictures(
   moments: () => readonly StoryMoment[],
 ): ComputedRef<readonly MomentPicture[]> {
@@ -45,7 +46,7 @@ export function useMomentPictures(
         cut,
         context: { atUs, faults, events: story.events },
         centre: centre.filter((id) => frames.find(({ node }) => node === id)?.up).slice(0, 1),
-        /** The kind of message that it speaks of, if it does. */
+        /** The message type that the sentence mentions, if any. */
         type: sentence.values['message'],
         atUs,
       }
@@ -86,7 +87,7 @@ export function useMomentPictures(
   )
 }
 
-/** The first message of that node to each peer, signs of life aside. */
+/** The node's first message to each peer, excluding heartbeats. */
 function marksOf(
   messages: readonly MessageMark[],
   from: NodeId | undefined,

@@ -1,13 +1,13 @@
+/** Moves the playhead from event to event. */
 import { narrate } from '../../../core/narrative/narration.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 
 export interface Moments {
-  /** To the event after (1) or before (-1) the shown moment; `grave`: to the next fault, or promise that broke. */
+  /** Goes to the next (1) or previous (-1) event; with `grave`, to a fault or violation only. */
   readonly go: (by: 1 | -1, grave?: boolean) => void
 }
 
-/** From one moment that is told to the next. */
 export function useMoments(): Moments {
   const bench = useWorkbench()
   const goTo = usePlayhead()

@@ -1,3 +1,4 @@
+/** Sizes the summary's thumbnails to fit the viewport. */
 import { useResizeObserver } from '@vueuse/core'
 import { ref, type Ref } from 'vue'
 

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The track of faults and interventions. */
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { TraceEvent } from '../../../core/trace/event.ts'
@@ -27,7 +28,7 @@ const textOf = useFaultText()
 const plan = useScheduleGestures()
 const lanesMax = 4
 
-/** Faults that overlap lie below each other. */
+/** Overlapping faults get separate lanes. */
 const laid = computed(() => {
   const ends: number[] = []
   return together(bands).map((band) => {
@@ -60,7 +61,7 @@ function place(band: { fromUs: number; toUs: number; lane: number }): Record<str
   return { ...view.boxOf(band.fromUs, band.toUs), top: `${6 + band.lane * 18}px` }
 }
 
-/** The axis below it stays where it is. */
+/** Dragging a fault must not pan the axis. */
 function handlesOf(band: FaultBand): Record<string, (event: PointerEvent) => void> {
   const alone = (act: (event: PointerEvent) => void) => (event: PointerEvent) => {
     event.stopPropagation()

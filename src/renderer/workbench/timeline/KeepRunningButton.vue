@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The button that starts the shown run's cluster as a sandbox. */
 import { useI18n } from 'vue-i18n'
 import Hint from '../../kit/Hint.vue'
 import { useSandbox } from '../use-sandbox.ts'

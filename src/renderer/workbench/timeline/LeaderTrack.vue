@@ -6,7 +6,7 @@ import { leaderBars } from './leader-bars.ts'
 import { useTimeView } from './time-view.ts'
 import type { TimedRun } from './timed-run.ts'
 
-/** Who led when, and when nobody did. */
+/** The track of leaders and leaderless periods. */
 const { run } = defineProps<{ run: TimedRun }>()
 const { t } = useI18n()
 const view = useTimeView()
@@ -14,7 +14,7 @@ const view = useTimeView()
 const bars = computed(() =>
   leaderBars(run.measures?.leaders ?? [], run.measures?.stalls ?? [], run.story, run.ranUs),
 )
-/** Between two leaders, and after the last one where nobody follows. */
+/** The periods between two leaders, and after the last one. */
 const gaps = computed(() =>
   bars.value.flatMap((bar, i) => {
     const next = bars.value[i + 1]?.fromUs ?? run.ranUs

@@ -3,12 +3,12 @@ import { computed } from 'vue'
 import { linePaths, numberText, type Track } from './line-track.ts'
 import type { Span } from './time-view.ts'
 
-/** Numbers over time, a line each; the value at the cursor stands below the title, the largest at the right end. */
+/** A track of line charts. The value at the cursor appears below the title, and the maximum at the right end. */
 const { track, windowUs, span, atUs } = defineProps<{
   track: Track
   windowUs: number
   span: Span
-  /** The moment that the numbers beside the title tell of; null: the last window. */
+  /** The time of the displayed values; null for the last window. */
   atUs: number | null
 }>()
 

@@ -9,7 +9,7 @@ import { lookMs, useRequests } from './use-requests.ts'
 import { useTimeView } from './time-view.ts'
 import type { TimedRun } from './timed-run.ts'
 
-/** Each request from its call to its answer: an outage is people waiting. Of many clients, how many wait. */
+/** A track with a bar per request from invocation to response or, with many clients, the number of waiting ones. */
 const { run } = defineProps<{ run: TimedRun }>()
 const { t } = useI18n()
 const view = useTimeView()

@@ -15,7 +15,7 @@ import { useTimeView } from './time-view.ts'
 import type { TimedRun } from './timed-run.ts'
 import { useTracks } from './use-tracks.ts'
 
-/** Everything of one run that has a time, over each other. */
+/** All tracks of one run, stacked. */
 const {
   run,
   bands,
@@ -24,11 +24,11 @@ const {
 } = defineProps<{
   run: TimedRun
   bands: readonly FaultBand[]
-  /** The moment that the numbers beside the names tell of; null: the last one. */
+  /** The time of the displayed values; null for the latest. */
   readUs: number | null
   hasRequests?: boolean
 }>()
-/** A promise that broke was pressed. */
+/** A violation's mark was clicked. */
 const emit = defineEmits<{ evidence: [atUs: number, check: string] }>()
 const { t } = useI18n()
 const settings = useSettings()
@@ -43,7 +43,7 @@ const tracks = useTracks(
   ],
 )
 const windowUs = computed(() => run.measures?.series.windowUs ?? 1_000_000)
-/** Of the axis: a shorter time without service has no room for its length. */
+/** An outage that is shorter than this share of the axis has no room for its label. */
 const outageShareMin = 0.03
 const outages = computed(() =>
   (run.measures?.downtimes ?? [])
@@ -55,7 +55,7 @@ const outages = computed(() =>
       time: durationText(untilUs - fromUs),
     })),
 )
-/** What lasts from the first moment to the last would tint everything and tell nothing. */
+/** A fault that lasts the whole run would tint everything, so it is omitted. */
 const tints = computed(() =>
   together(bands)
     .map((band) => ({ ...band, toUs: band.toUs ?? run.ranUs }))

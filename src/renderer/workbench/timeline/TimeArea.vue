@@ -10,7 +10,7 @@ import { useTimeView } from './time-view.ts'
 import { useAxisGestures } from './use-axis-gestures.ts'
 import { usePlayhead } from './use-playhead.ts'
 
-/** The time axis and what lies along it: a press goes to a moment, a drag moves the axis, the wheel zooms. */
+/** The time axis with its tracks: a click moves the playhead, a drag pans, the wheel zooms. */
 const { atUs } = defineProps<{ atUs: number | null }>()
 const { t } = useI18n()
 const bench = useWorkbench()
@@ -23,7 +23,7 @@ const goTo = usePlayhead({ zooms: false })
 const lines = computed(() =>
   [
     { name: 'pointer', atUs: selection.hoverUs },
-    // A lab keeps its run on the bench: there a moment of one that is over is only marked.
+    // A lab does not open its finished run for replay, so a clicked moment is only marked.
     { name: 'marked', atUs: bench.pastUs === null ? selection.pinnedUs : null },
     { name: 'playhead', atUs },
   ].flatMap(({ name, atUs }) =>

@@ -6,7 +6,7 @@ import type { FaultBand } from './fault-bands.ts'
 import { linePaths } from './line-track.ts'
 import { useTimeView } from './time-view.ts'
 
-/** The whole run in a strip: how busy it was, and its faults. */
+/** A strip with the activity and the faults of the whole run. */
 const { bands, atUs } = defineProps<{ bands: readonly FaultBand[]; atUs: number | null }>()
 const bench = useWorkbench()
 const view = useTimeView()
@@ -16,7 +16,6 @@ const box = (fromUs: number, toUs: number): Record<string, string> => ({
   left: `${share(fromUs) * 100}%`,
   width: `max(2px, ${(share(toUs) - share(fromUs)) * 100}%)`,
 })
-/** How busy it was. */
 const activity = computed(() => {
   const series = bench.measures?.series
   if (series === undefined) return null

@@ -16,7 +16,7 @@ import TrackMenu from './TrackMenu.vue'
 import TransportRow from './TransportRow.vue'
 import { usePlayhead } from './use-playhead.ts'
 
-/** Everything that has a time in the run on the bench, on one axis. */
+/** The timeline of the run on the workbench. */
 const { canFold } = defineProps<{ canFold?: boolean }>()
 const { t } = useI18n()
 const bench = useWorkbench()
@@ -30,7 +30,6 @@ const area = ref<HTMLElement | null>(null)
 /** The Metrics view shows the same at full size and needs the room. */
 const isFolded = computed(() => canFold && stage.face === 'metrics' && bench.measures !== null)
 const bands = computed(() => bandsOf(bench))
-/** The playhead stands at the moment that everything shows. */
 const playheadUs = computed(() => (bench.mode === 'empty' ? null : bench.nowUs))
 const readUs = computed(() => selection.hoverUs ?? (bench.isPast ? bench.nowUs : null))
 

@@ -11,7 +11,7 @@ import Icon from '../../kit/Icon.vue'
 import { useSettings } from '../../shell/settings.ts'
 import { moreTracks } from './more-tracks.ts'
 
-/** What else the axis may show; remembered. */
+/** The menu of optional tracks. The choice is saved. */
 const { choices = moreTracks } = defineProps<{ choices?: readonly (typeof moreTracks)[number][] }>()
 const { t } = useI18n()
 const settings = useSettings()

@@ -24,7 +24,7 @@ import { useMoments } from '../story/use-moments.ts'
 import { usePlayhead } from './use-playhead.ts'
 import { useRunControl } from './use-run-control.ts'
 
-/** Run, stop, step and the clock, over the time that they move. */
+/** The transport controls: run, stop, step and the clock. */
 const { t } = useI18n()
 const bench = useWorkbench()
 const session = useSession()
@@ -41,7 +41,7 @@ const { keep } = useKeptPast()
 
 const speeds = [0.1, 0.25, 0.5, 1, 2, 5, 10]
 const isReplay = computed(() => bench.mode === 'replay')
-/** What runs cannot change its driver. */
+/** The driver cannot change during a run. */
 const isFixed = computed(() => navigation.place.view === 'lab' || session.isOn || isReplay.value)
 const speed = computed(() => (isReplay.value ? replay.speed : (session.state?.speed ?? 1)))
 const hasOwnTime = computed(() => driverAbilities[bench.experiment.driver].hasOwnTime)
@@ -50,7 +50,7 @@ const isLookingBack = computed(
   () => bench.pastUs !== null || (isReplay.value && replay.timeUs < replay.endUs && !replay.isPlaying),
 )
 
-/** The one button that lets time go on or stand still. */
+/** The play and pause button. */
 const main = computed(() => {
   if (isReplay.value) return replay.isPlaying ? 'pause' : 'play'
   if (control.isPaused.value) return 'resume'

@@ -1,3 +1,4 @@
+/** Divides a run into spans by consistency state. */
 import type { Measures } from '../../../core/measure/measures.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
 import type { Span } from './time-view.ts'

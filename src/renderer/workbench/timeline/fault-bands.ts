@@ -1,3 +1,4 @@
+/** Turns faults into bands on the time axis. */
 import { kindNamed } from '../../../core/fault/kinds/index.ts'
 import type { FaultReport } from '../../../core/measure/measures.ts'
 import type { Fault } from '../../../core/model/fault.ts'
@@ -10,23 +11,23 @@ import { struckText } from '../../../core/trace/injection.ts'
 export interface FaultBand {
   readonly id: string
   readonly kind: string
-  /** Whom or what it hits: `n5`, `n1 n2 | n3`, or a selector that is not resolved yet. */
+  /** Its target: `n5`, `n1 n2 | n3`, or an unresolved selector. */
   readonly text: string
   readonly fromUs: number
-  /** Null: it lasts. */
+  /** Null while it is active. */
   readonly toUs: number | null
   readonly isPlanned: boolean
-  /** Known when it is over. */
+  /** Known once it has ended. */
   readonly isInert: boolean | null
 }
 
-/** The faults that began, in order of their beginning. Only `reports` tell whether an operator command was refused. */
+/** The injected faults, by start time. Only `reports` show whether an admin command was refused. */
 export function faultBands(story: readonly TraceEvent[], reports: readonly FaultReport[] = []): FaultBand[] {
   const bands = new Map<string, FaultBand>()
   for (const event of story) {
     if (event.kind === 'injected') {
       const { fault: id, faultKind: kind } = event
-      // An order is given once: there is nothing to heal about a member that was added.
+      // An admin command is instantaneous and cannot be healed.
       const isOrder = kindNamed(kind)?.command !== undefined
       bands.set(id, {
         id,
@@ -51,7 +52,7 @@ export function faultBands(story: readonly TraceEvent[], reports: readonly Fault
   return [...bands.values()].map((band) => (inert.has(band.id) ? { ...band, isInert: true } : band))
 }
 
-/** Faults of one kind that begin and end together are one band: a schedule cuts or slows link by link. */
+/** Merges faults of one kind that start and end together, because a schedule lists links one by one. */
 export function together(bands: readonly FaultBand[]): FaultBand[] {
   const joined = new Map<string, FaultBand>()
   for (const band of bands) {
@@ -63,11 +64,11 @@ export function together(bands: readonly FaultBand[]): FaultBand[] {
   return [...joined.values()]
 }
 
-/** The faults of the schedule that are still to come. */
+/** The scheduled faults that have not started yet. */
 export function plannedBands(schedule: readonly Fault[], nowUs: number, endUs: number): FaultBand[] {
   return (
     schedule
-      // What lies after the end has no place on the axis; the schedule says so.
+      // Faults after the end of the run are not drawn; the editor warns about them.
       .filter((fault) => fault.atMs * 1000 < endUs && (fault.atMs * 1000 > nowUs || nowUs === 0))
       .map((fault, i) => ({
         id: `planned ${i}`,

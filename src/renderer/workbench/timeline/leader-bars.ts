@@ -1,15 +1,16 @@
+/** Computes the bars of the leader track. */
 import type { Downtime, Leadership } from '../../../core/measure/measures.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 
-/** A node that led, from when to when. */
+/** One node's period as leader. */
 export interface LeaderBar extends Pick<Leadership, 'node' | 'epoch'> {
   readonly fromUs: number
   readonly toUs: number
 }
 
 /**
- * Who led when: until it crashed, as the `story` tells, or somebody else took the lead. Where nobody was served before that,
- * the one before had lost it.
+ * A period ends when the leader crashes or another node takes over. If an outage precedes the takeover, it ends with
+ * the start of that outage.
  */
 export function leaderBars(
   leaders: readonly Leadership[],

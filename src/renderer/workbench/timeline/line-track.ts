@@ -1,10 +1,11 @@
+/** Computes the SVG paths of a line track. */
 import type { Span } from './time-view.ts'
 
 export interface TrackLine {
   readonly label: string
-  /** One value a window; null is a gap. */
+  /** One value per window; null is a gap. */
   readonly values: readonly (number | null)[]
-  /** Token of the line's colour. */
+  /** The CSS token of the line's colour. */
   readonly token: string
   readonly filled?: boolean
 }
@@ -15,23 +16,23 @@ export interface Track {
   readonly unit: string
   readonly lines: readonly TrackLine[]
   readonly isLog: boolean
-  /** Upper end of the scale; null: as the values want it. */
+  /** The top of the scale; null to fit the values. */
   readonly max: number | null
-  /** The whole track in one sentence, for those who cannot see it. */
+  /** A one-sentence description for screen readers. */
   readonly sentence: string
 }
 
 export interface DrawnLine {
   readonly token: string
   readonly path: string
-  /** The same closed to the ground; null: a line only. */
+  /** The path closed along the baseline; null for a plain line. */
   readonly area: string | null
 }
 
-/** More points than pixels only take time: of more windows the worst of each few is drawn. */
+/** More points than pixels only cost time, so longer series show the worst value of each group of windows. */
 const pointsMax = 600
 
-/** The lines in a box of 1000 by 100, and the number at its upper edge where that is not fixed. */
+/** The lines in a 1000 × 100 box, and the top of the scale if it is not fixed. */
 export function linePaths(
   { lines, isLog, max }: Pick<Track, 'lines' | 'isLog' | 'max'>,
   windowUs: number,
@@ -66,7 +67,7 @@ interface Point {
   readonly value: number
 }
 
-/** The values without their gaps; a lone one is as long as its window. */
+/** Splits the values at gaps. A single value is drawn as wide as its window. */
 function stretches(
   values: readonly (number | null)[],
   worst: (...values: number[]) => number,
@@ -91,13 +92,13 @@ function stretches(
     )
 }
 
-/** The next of 1, 2, 4, 6, 8 times a power of ten. */
+/** Rounds up to 1, 2, 4, 6 or 8 times a power of ten. */
 function roundUp(value: number): number {
   const power = 10 ** Math.floor(Math.log10(value))
   return ([1, 2, 4, 6, 8, 10].find((step) => step * power >= value) ?? 10) * power
 }
 
-/** Short, for a track: `1.2k`, `35`, `0.1`. */
+/** A compact number: `1.2k`, `35`, `0.1`. */
 export function numberText(value: number): string {
   if (value >= 10_000) return `${Math.round(value / 1000)}k`
   if (value >= 1000) return `${(value / 1000).toFixed(1)}k`

@@ -1,2 +1,3 @@
-/** What the time axis shows when somebody asks for it. */
+/** The optional tracks of the timeline. */
+
 export const moreTracks = ['throughput', 'latency', 'table'] as const

@@ -1,17 +1,18 @@
+/** Pairs invocations with completions for the request track. */
 import type { Outcome } from '../../../core/model/operation.ts'
 import type { ClientId } from '../../../core/model/identity.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 
-/** What a client asked, from its call to its answer. */
+/** A client operation, from invocation to completion. */
 export interface Request {
   readonly client: ClientId
   readonly fromUs: number
-  /** Null: nobody has answered so far. */
+  /** Null while it is pending. */
   readonly untilUs: number | null
   readonly outcome: Outcome | null
 }
 
-/** The requests whose call is among these events, in order of it. */
+/** The requests invoked in these events, in invocation order. */
 export function requestsOf(events: readonly TraceEvent[]): Request[] {
   const requests: Request[] = []
   const open = new Map<string, number>()
@@ -27,7 +28,7 @@ export function requestsOf(events: readonly TraceEvent[]): Request[] {
   return requests
 }
 
-/** How many waited, from each moment at which that changed. */
+/** The number of pending requests, at each time at which it changes. */
 export function waitingOf(
   requests: readonly Request[],
 ): readonly { readonly atUs: number; readonly count: number }[] {

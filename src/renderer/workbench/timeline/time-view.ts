@@ -1,3 +1,4 @@
+/** The stores for the visible window of the time axis. */
 import { defineStore } from 'pinia'
 import { computed, ref, watch, type ComputedRef, type Ref } from 'vue'
 import { createTimeAxis } from '../../kit/time-axis.ts'
@@ -32,7 +33,7 @@ const shortestUs = 200
 const nowShare = 0.9
 const slideShare = 0.005
 
-/** The part of the run that the time axis shows. Everything that is drawn along the axis takes its x from here. */
+/** Everything that is drawn along the axis takes its x coordinate from here. */
 export const useTimeView = defineStore('time-view', createTimeView)
 /** The window of a space-time diagram that is shown below the cluster, independent of the tracks. */
 export const useDetailView = defineStore('detail-view', createTimeView)

@@ -1,3 +1,4 @@
+/** The data from which the timeline's tracks are drawn. */
 import type { RunDetail, EventWindow } from '../../../contract/run.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { distancesTold, isDistance } from '../../../core/fault/distance.ts'
@@ -9,18 +10,18 @@ import type { TraceEvent } from '../../../core/trace/event.ts'
 import type { SessionState } from '../../../contract/session.ts'
 import { faultBands, plannedBands, type FaultBand } from './fault-bands.ts'
 
-/** What the tracks on the time axis are drawn from: the run on the bench, or any recorded one. */
+/** The run on the workbench, or any recorded one. */
 export interface TimedRun {
   readonly mode: 'empty' | 'session' | 'replay'
   readonly phase: SessionState['phase'] | null
   readonly runId: string | null
   readonly experiment: Experiment
   readonly protocol: Card | null
-  /** How far it came. */
+  /** How far it has progressed. */
   readonly ranUs: number
   readonly endUs: number
   readonly story: readonly TraceEvent[]
-  /** At least every beginning and end of a fault. */
+  /** At least the start and end of every fault. */
   readonly faultEvents: readonly TraceEvent[]
   readonly verdicts: readonly Verdict[] | null
   readonly measures: Measures | null
@@ -48,7 +49,7 @@ export function recordedRun(
   }
 }
 
-/** Without the faults that only say how far apart the machines stand: they are how this cluster is. */
+/** Omits the faults that only model the base link delays. */
 export function happenings(
   events: readonly TraceEvent[],
   distances: ReadonlySet<string>,
@@ -59,7 +60,7 @@ export function happenings(
   )
 }
 
-/** Its faults on the time axis: those that began, and while it goes on those that are still to come. */
+/** The injected faults and, during a run, the scheduled ones. */
 export function bandsOf(run: TimedRun): readonly FaultBand[] {
   const begun = faultBands(run.faultEvents, run.measures?.faults)
   if (run.mode === 'replay' || run.phase === 'done') return begun

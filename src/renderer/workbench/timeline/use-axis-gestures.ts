@@ -1,3 +1,4 @@
+/** Pointer and wheel handling for the time axis. */
 import type { Ref } from 'vue'
 import { axisEdgesPx, rollAxis } from '../../kit/time-axis.ts'
 import { useSelection } from '../stores/selection.ts'
@@ -12,18 +13,17 @@ export interface AxisGestures {
 }
 
 export interface AxisLayout {
-  /** From the edges of the area to the ends of the axis. */
+  /** The distance from the area's edges to the ends of the axis. */
   readonly edgesPx: { readonly left: number; readonly right: number }
   readonly scroller: () => HTMLElement | null
 }
 
-/** So far the hand trembles in a press. */
+/** A pointer that moves less than this still clicks. */
 const tremblePx = 4
 
 /**
- * The pointer on anything that lies along the axis: a press goes to the moment, a drag moves it, the wheel zooms around it, and
- * two fingers stretch time between them.
- * `press` is asked first: true where it meant something that stands there.
+ * A click moves the playhead, a drag pans, and the wheel or a pinch zooms. `press` sees a click first, and returns
+ * true if it handled it.
  */
 export function useAxisGestures(
   area: Ref<HTMLElement | null>,
@@ -33,7 +33,7 @@ export function useAxisGestures(
 ): AxisGestures {
   const selection = useSelection()
   const goTo = usePlayhead({ zooms: false })
-  /** Where pointers are pressed down. */
+  /** The positions of the active pointers. */
   const down = new Map<number, number>()
   let held: { readonly x: number; lastX: number; isDrag: boolean } | null = null
 
@@ -66,7 +66,7 @@ export function useAxisGestures(
     move,
     take(event) {
       if (event.button !== 0 || !isOn(shareAt(event))) return
-      // The first finger: whatever was down has left without a word.
+      // A primary pointer starts a new gesture, so any remaining ones are stale.
       if (event.isPrimary) down.clear()
       down.set(event.pointerId, event.clientX)
       held = { x: event.clientX, lastX: event.clientX, isDrag: down.size > 1 }
@@ -78,7 +78,7 @@ export function useAxisGestures(
       if (isPress && !press(event)) void goTo(view.timeAt(shareAt(event)))
     },
     wheel(event) {
-      // Where there are more tracks than room, the wheel rolls through them and Ctrl zooms.
+      // If the tracks overflow, the wheel scrolls them and Ctrl+wheel zooms.
       const { scrollHeight, clientHeight } = scroller()!
       if (scrollHeight > clientHeight && !event.ctrlKey) return
       rollAxis(view, event, view.timeAt(shareAt(event)))

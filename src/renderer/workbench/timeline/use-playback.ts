@@ -1,7 +1,8 @@
+/** The playback clock of a recorded run. */
 import { onBeforeUnmount, watch } from 'vue'
 import { useReplay } from '../stores/replay.ts'
 
-/** The playback clock: moves the shown moment of a recorded run while it plays. The only one that does. */
+/** Nothing else advances the playhead during playback. */
 export function usePlayback(): void {
   const replay = useReplay()
   let request = 0

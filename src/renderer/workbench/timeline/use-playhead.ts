@@ -1,3 +1,4 @@
+/** Moves the playhead to a clicked time, event or fault. */
 import { useNotices } from '../../shell/notices.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
@@ -5,9 +6,8 @@ import { useSelection } from '../stores/selection.ts'
 import { useTimeView } from './time-view.ts'
 
 /**
- * Goes to a moment, wherever it was pressed: on the time axis, an event, a fault or a line of evidence. A run that is over
- * stands still at it and can be gone through from there; one that goes on does so, while everything shows that moment.
- * `zooms`: the moment is an event, so an open space-time diagram zooms to it.
+ * A finished run is paused at that moment. A run in progress continues while the views show it. `zooms`: the moment
+ * is an event, so an open space-time diagram zooms to it.
  */
 export function usePlayhead({ zooms = true }: { readonly zooms?: boolean } = {}): (
   atUs: number,
@@ -22,7 +22,7 @@ export function usePlayhead({ zooms = true }: { readonly zooms?: boolean } = {})
     if (isKept && bench.runId !== null)
       await replay.open(bench.runId, Math.min(atUs, bench.ranUs)).catch(notices.complain)
     if (bench.mode === 'replay') replay.seek(atUs)
-    // What is still to come cannot be shown.
+    // The future cannot be shown.
     selection.pinnedUs = bench.mode === 'replay' || atUs >= bench.ranUs ? null : atUs
     view.revealPlayhead()
     if (zooms) view.requestFocus()

@@ -1,3 +1,4 @@
+/** Loads the client requests of the visible time span. */
 import { refThrottled } from '@vueuse/core'
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import type { EventWindow, WindowQuestion } from '../../../contract/run.ts'
@@ -9,12 +10,12 @@ import { useSession } from '../stores/session.ts'
 import type { Span } from './time-view.ts'
 import type { TimedRun } from './timed-run.ts'
 
-/** More bars than that are a grey field and take long to draw. */
+/** More bars than this are unreadable and slow to draw. */
 const eventsMax = 6_000
-/** Nobody sees a bar grow twenty times a second. */
+/** The update interval. Updating on every frame would not be visible. */
 export const lookMs = 200
 
-/** What clients asked in a part of the run; null: more than can be shown one by one. */
+/** Null if there are too many to show individually. */
 export function useRequests(
   run: () => Pick<TimedRun, 'phase' | 'runId' | 'experiment'>,
   span: () => Span,
@@ -41,7 +42,7 @@ export function useRequests(
   })
   watch(
     [recordedId, span],
-    // A run that was deleted meanwhile shows what is known of it.
+    // A run that was deleted meanwhile keeps the requests already loaded.
     ([id, { fromUs, untilUs }]) => {
       if (id !== null) ask({ id, fromUs, untilUs }).catch(() => undefined)
     },

@@ -1,3 +1,4 @@
+/** Starts, pauses and resumes runs. */
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { driverAbilities, type Experiment } from '../../../core/experiment/experiment.ts'
@@ -17,7 +18,7 @@ export interface RunControl {
   readonly isPaused: ComputedRef<boolean>
   /** Starts the experiment, by default the one that the editor shows. The draft is not changed. */
   readonly run: (experiment?: Experiment) => Promise<void>
-  /** What the space bar does: start, pause or go on, whichever fits. */
+  /** The space bar's action: start, pause or resume. */
   readonly runOrPause: () => Promise<void>
   readonly step: () => Promise<unknown>
   readonly finish: () => Promise<unknown>
@@ -85,7 +86,7 @@ function useRun(): RunControl['run'] {
     const named = wanted.name === '' ? { ...wanted, name: t('bench.unnamed') } : wanted
     selection.clear()
     replay.close()
-    // A lab has a bench of its own.
+    // A lab has its own workbench.
     if (navigation.place.view !== 'lab') navigation.go({ view: 'workbench' })
     await editor.start(named, isDraft).catch(notices.complain)
   }

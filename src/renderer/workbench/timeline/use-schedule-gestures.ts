@@ -1,3 +1,4 @@
+/** Dragging of scheduled faults on the time axis. */
 import { computed, type ComputedRef } from 'vue'
 import type { Fault } from '../../../core/model/fault.ts'
 import { useDraft } from '../../experiment/draft.ts'
@@ -16,7 +17,6 @@ export interface ScheduleGestures {
 /** Within this distance of an end, dragging resizes a fault instead of moving it. */
 const edgePx = 6
 
-/** Dragging of scheduled faults on the time axis. */
 export function useScheduleGestures(): ScheduleGestures {
   const bench = useWorkbench()
   const draft = useDraft()
@@ -43,7 +43,7 @@ export function useScheduleGestures(): ScheduleGestures {
     if (held === null) return
     const { band, faults, grip } = held
     const byMs = (event.clientX - held.x) * held.msPerPx
-    // Several that begin and end together are one bar.
+    // Faults that start and end together share one bar.
     const isIt = ({ kind, atMs, untilMs }: Fault): boolean =>
       kind === band.kind &&
       atMs * 1000 === band.fromUs &&

@@ -1,3 +1,4 @@
+/** Compact versions of the Metrics view's charts, for the timeline. */
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { lineStyles, metricChart, type MetricChart } from '../../../core/report/metric-charts.ts'
@@ -6,7 +7,6 @@ import { useSpeech } from '../../shell/use-speech.ts'
 import type { Track, TrackLine } from './line-track.ts'
 import type { TimedRun } from './timed-run.ts'
 
-/** Compact versions of the Metrics view's charts. */
 export function useTracks(
   run: () => Pick<TimedRun, 'measures' | 'phase'>,
   ids: () => readonly Track['id'][],

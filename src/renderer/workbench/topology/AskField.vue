@@ -11,7 +11,7 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { askedAs, useOperations } from '../stores/operations.ts'
 import { useFaults } from '../faults/use-faults.ts'
 
-/** A press on a client: a line to write what it asks next, and what the cluster answered. */
+/** A field for typing a client's next operation, and the cluster's response. */
 const { client, example } = defineProps<{ client: ClientId; example: string }>()
 const { t } = useI18n()
 const bench = useWorkbench()

@@ -9,7 +9,7 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { useSession } from '../stores/session.ts'
 import { useInFlight } from '../stores/in-flight.ts'
 
-/** Two lines over the picture: what has just happened, and what to watch. */
+/** The caption above the view: what just happened, and what to watch. */
 const { t } = useI18n()
 const { say } = useSpeech()
 const bench = useWorkbench()
@@ -17,10 +17,10 @@ const navigation = useNavigation()
 const underWay = useInFlight()
 const session = useSession()
 
-/** Nobody can read faster, and what comes meanwhile is in the list of events. A caption that has become false does not wait. */
+/** The minimum display time; skipped news is in the event list. A caption that has become false is replaced at once. */
 const restMs = 1_500
 
-/** Why the run broke off; a node that stops by itself is news like any other. */
+/** Why the run failed. A node that stops by itself is ordinary news. */
 const problem = computed(() => (bench.phase === 'failed' ? (session.state?.problem ?? null) : null))
 const told = computed(() => {
   if (bench.mode === 'empty' || bench.protocol === null || bench.nodes.length === 0) return null
@@ -29,18 +29,18 @@ const told = computed(() => {
   const { protocol: card, experiment, nowUs, nodes } = bench
   return toldOf({ card, config: experiment.config, nowUs, story, nodes, verdicts: known })
 })
-/** In a lab the run stays on its bench, to be handed in. */
+/** A lab keeps its run open for submission. */
 const canGoBack = computed(
   () => bench.mode === 'session' && bench.phase === 'done' && navigation.place.view === 'workbench',
 )
 const news = computed(() => {
   if (told.value === null) return null
   const { step } = underWay
-  // What people are told of counts more than the step that brought it about.
+  // A narrated event takes precedence over the step that caused it.
   const isSilent = step !== null && (bench.story.at(-1)?.timeUs ?? 0) <= step.sinceUs
   return say(isSilent ? step.did : told.value.happened)
 })
-/** What to watch, or do, now. */
+/** What to watch or do next. */
 const advice = computed(() => {
   if (canGoBack.value) return t('told.over')
   if (told.value === null) return ''

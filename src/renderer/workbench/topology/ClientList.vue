@@ -10,14 +10,14 @@ import { clientRowPx, type ClientDock } from './client-places.ts'
 import { lastAsked, useOperations, type Asked } from '../stores/operations.ts'
 import AskField from './AskField.vue'
 
-/** Who asks the cluster, for what, and how long they have waited: an outage is people waiting. */
+/** The clients, with their current operations and waiting times. */
 const { dock } = defineProps<{ dock: ClientDock }>()
 const { t } = useI18n()
 const { word } = useSpeech()
 const bench = useWorkbench()
 const operations = useOperations()
 
-/** Whoever waits longer than this is held up. */
+/** A client that waits longer than this is shown as stalled. */
 const patienceUs = 100_000
 
 interface Row {
@@ -43,10 +43,10 @@ const together = computed(() => {
       : t('clients.waiting', { count: waits.length, time: durationText(Math.max(...waits)) })
   return { all: t('clients.all', { count: clients.value.length }), words, isHeldUp: waits.length > 0 }
 })
-/** With the first one that is free somebody's question goes out at once. */
+/** The first idle client can send the user's operation immediately. */
 const free = computed(() => asked.value.find(({ answer }) => answer !== null)?.client ?? 'c1')
 
-/** What they will do once the run begins. */
+/** The workload, shown before the run starts. */
 const plan = computed(() => {
   const { kind, ratePerSecond } = bench.experiment.workload
   if (bench.mode !== 'empty') return ''

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The Cluster view: nodes, links, clients and the messages between them. */
 import { computed, onMounted, ref, shallowRef, watch } from 'vue'
 import { storeToRefs } from 'pinia'
 import { useI18n } from 'vue-i18n'
@@ -45,7 +46,7 @@ const still = useStill()
 
 const { formation, dockOf, roomOf } = useClusterRoom()
 const drawn = { ids, frames: nodes, troubles, selected, theme, formation, roomOf }
-/** The message whose mark was pressed last: a press on it does not mean the link below. */
+/** The last clicked message, so that the click does not also select the link below it. */
 let pressed: MessageMark | null = null
 const topology = useTopology(graph, drawn, (link) => {
   if (stroke.value.length < 3 && pressed === null) press.value = link
@@ -76,7 +77,7 @@ function paint(): void {
   })
   drawOn(over.value, width, height, (context) => drawGlyphs(context, named, frames, chosen, picture))
 }
-/** Frames come many times a second; most of them change nothing in this picture. */
+/** Frames arrive many times a second, and most change nothing in this view. */
 const pictureKey = computed(() => {
   const looks = nodes.value.map((frame) => {
     const { decided, length } = frame.view?.progress ?? { decided: 0, length: 0 }

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The consistent-hashing ring in the middle of the cluster. */
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Point } from './node-layout.ts'
@@ -8,13 +9,13 @@ import { ringRoom } from './ring-room.ts'
 const { stands, places, radius, selected } = defineProps<{
   stands: readonly Stand[]
   places: ReadonlyMap<string, Point>
-  /** Of a node's circle. */
+  /** The radius of a node's circle. */
   radius: number
   selected: string | null
 }>()
 const { t } = useI18n()
 
-/** A smaller ring tells nothing. */
+/** A smaller ring would be unreadable. */
 const reachMin = 22
 
 const room = computed(() => ringRoom([...places.values()], radius))

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The legend of message marks. */
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { messageName, messageTypesFor } from '../../../core/model/message-names.ts'
@@ -11,7 +12,7 @@ import { useShownPurposes } from './shown-purposes.ts'
 
 const { experiment, oneOf, perSecond, isStill } = defineProps<{
   experiment: ProtocolChoice
-  /** One of so many messages has a mark. */
+  /** The sampling ratio: one in this many messages has a mark. */
   oneOf: number
   perSecond: number
   isStill: boolean

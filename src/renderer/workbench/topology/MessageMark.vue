@@ -2,7 +2,7 @@
 import type { Purpose } from '../../../core/model/purpose.ts'
 import { messageLooks } from './message-look.ts'
 
-/** The mark that moves for a message; an answer's is hollow. */
+/** The symbol of a message. A response's is hollow. */
 const { purpose, isAnswer = false } = defineProps<{ purpose: Purpose; isAnswer?: boolean }>()
 </script>
 

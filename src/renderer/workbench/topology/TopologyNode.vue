@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** A node of the Cluster view, with its labels and badges. */
 import { ContextMenuRoot, ContextMenuTrigger } from 'reka-ui'
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
@@ -28,9 +29,9 @@ const {
   frame: NodeFrame | undefined
   place: NodePlace
   radius: number
-  /** Who of the others does not hold it to be alive. */
+  /** The other nodes that suspect it or have declared it dead. */
   doubts?: readonly Doubt[]
-  /** Its part of a hash ring, if there is one. */
+  /** Its share of the hash ring, if there is one. */
   stand?: Stand | undefined
 }>()
 const { t } = useI18n()
@@ -55,7 +56,7 @@ const fell = computed(() => {
   )
   return death === undefined ? '' : t('topology.ago', { time: durationText(bench.nowUs - death.timeUs) })
 })
-/** A cross or two bars stand where the id stands else; the id goes below then. */
+/** When a cross or pause symbol fills the circle, the id moves below it. */
 const idIsBelow = computed(() => look.value === 'down' || look.value === 'paused')
 const doubted = computed(() =>
   doubts.length === 0 ? '' : t('topology.doubted', { who: doubtText(doubts, t('topology.dead')) }),

@@ -1,18 +1,19 @@
+/** The layout of the client list in the Cluster view. */
 import type { Point } from './node-layout.ts'
 
-/** More clients than these are one row together. */
+/** More clients than this share a single row. */
 const rowsMax = 9
 
 export const clientRowPx = 24
 /** The list takes more room where there is some, so that operations fit on one line. */
 const besidePx = { min: 216, max: 272 }
-/** What the cluster needs for itself, with few nodes and with many. */
+/** The width that the cluster needs, with few nodes and with many. */
 const clusterPx = { few: 480, many: 640 }
 
-/** How clients are shown: a row each beside the cluster, one row there for all, or one over its corner. */
+/** The list's layout: a row per client beside the cluster, one shared row there, or one row over its corner. */
 export interface ClientDock {
   readonly isFolded: boolean
-  /** What of the stage's width they have for themselves. */
+  /** The width reserved for the list. */
   readonly width: number
   /** Where the first row begins. */
   readonly top: number
@@ -29,7 +30,7 @@ export function clientDock(clients: number, nodes: number, width: number, height
   }
 }
 
-/** Where a client's messages come from and go to: its row. */
+/** The end point of a client's messages, at its row. */
 export function clientPlace(client: string, { isFolded, width, top }: ClientDock): Point {
   const row = isFolded ? 0 : Number(client.slice(1)) - 1
   return { x: Math.max(8, width - 8), y: top + (row + 0.5) * clientRowPx }

@@ -1,3 +1,4 @@
+/** Routes a client's messages around nodes and labels. */
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { NodePlace, Point } from './node-layout.ts'
 

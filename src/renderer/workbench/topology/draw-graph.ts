@@ -1,6 +1,6 @@
+/** Redraws the Cytoscape graph for image export. */
 import type { Core, EdgeSingular, NodeSingular } from 'cytoscape'
 
-/** The graph of the cluster as Cytoscape has it on the screen, for a picture that is taken home. */
 export function drawGraph(context: CanvasRenderingContext2D, core: Core): void {
   core.edges().forEach((edge) => drawLink(context, edge))
   core.nodes().forEach((node) => drawNode(context, node))

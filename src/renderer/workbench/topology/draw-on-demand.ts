@@ -1,6 +1,7 @@
+/** Patches Cytoscape to render only after a change. */
 import cytoscape from 'cytoscape'
 
-/** What Cytoscape's canvas renderer (3.34) has and its types do not name. */
+/** Members of Cytoscape's canvas renderer (3.34) that its types omit. */
 interface CanvasRenderer {
   requestedFrame: boolean
   renderLoopStarted: boolean
@@ -15,8 +16,7 @@ interface CanvasRenderer {
 type Extension = (type: 'renderer', name: 'canvas') => { readonly prototype: CanvasRenderer }
 
 /**
- * Makes Cytoscape draw when something has changed. By itself it asks for a picture sixty times a second for ever, which
- * takes a twentieth of a processor from a bench that nobody touches.
+ * By default Cytoscape requests 60 animation frames a second forever, which costs 5 % of a core on an idle workbench.
  */
 export function drawOnDemand(): void {
   const { prototype } = (cytoscape as unknown as Extension)('renderer', 'canvas')

@@ -1,3 +1,4 @@
+/** Canvas layers of the Cluster view: partitions and node symbols. */
 import type { NodeFrame } from '../../../contract/session.ts'
 import { link, type Link } from '../../../core/fault/partition.ts'
 import type { Point } from './node-layout.ts'
@@ -60,7 +61,7 @@ function drawZigzag(context: CanvasRenderingContext2D, [from, to]: Segment, { co
   context.stroke()
 }
 
-/** What circles cannot say: progress rings, the leader's star, crosses, pause bars, marks of blocked and doubted nodes. */
+/** Progress rings, the leader's star, crosses, pause bars, and the marks of blocked and suspected nodes. */
 export function drawGlyphs(
   context: CanvasRenderingContext2D,
   ids: readonly string[],
@@ -103,7 +104,7 @@ export function drawGlyphs(
   }
 }
 
-/** How much of its log a node knows to be decided: a full ring means all of it. */
+/** The committed share of a node's log. */
 function drawRing(
   context: CanvasRenderingContext2D,
   radius: number,
@@ -162,7 +163,7 @@ function drawBlocked(context: CanvasRenderingContext2D, radius: number, { colour
   context.restore()
 }
 
-/** Others have an eye on this node: they suspect it. Struck out when somebody declares it dead. */
+/** An eye marks a suspected node. It is struck out once another node declares it dead. */
 function drawEye(
   context: CanvasRenderingContext2D,
   radius: number,

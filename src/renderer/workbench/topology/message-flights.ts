@@ -1,3 +1,4 @@
+/** Animates the messages of the Cluster view. */
 import type { MessageMark } from '../../../contract/session.ts'
 import { isClient } from '../../../core/model/identity.ts'
 import { purposeOf, type MessagePurposes } from '../../../core/model/purpose.ts'
@@ -8,7 +9,7 @@ import { messageLooks } from './message-look.ts'
 import { between } from '../story/mini-places.ts'
 import type { Point } from './node-layout.ts'
 
-/** A mark on its way on the screen: between two moments of the page's clock it goes from one share of its way to another. */
+/** An animated mark, which moves from one fraction of its route to another between two wall-clock times. */
 interface Flight {
   readonly mark: MessageMark
   readonly beginsMs: number
@@ -17,12 +18,12 @@ interface Flight {
   readonly to: number
 }
 
-/** The eye misses what is quicker. */
+/** The shortest animation that the eye can follow. */
 const seenMs = 240
-/** A message that was lost leaves a cross for so long. */
+/** How long the cross of a lost message stays. */
 const crossMs = 300
 const flightsMax = 160
-/** Nobody can say how far a message is whose end is not known: it waits half way. */
+/** A message without a known end waits halfway. */
 const half = 0.5
 const pressedPx = 14
 
@@ -34,34 +35,34 @@ export interface Route {
 }
 export type RouteOf = (mark: Pick<MessageMark, 'from' | 'to'>) => Route | null
 
-/** How the marks look, and which one has a ring around it. */
+/** The marks' styles, and the selected message. */
 export interface FlightLook extends Picture {
-  /** What each kind of message is for. */
+  /** The purpose of each message type. */
   readonly messages: MessagePurposes
   readonly chosen: number | null
 }
 
-/** What the clocks show when marks are taken. */
+/** The clock readings at which marks are added. */
 interface Frame {
   readonly nowMs: number
-  /** Until the next one. */
+  /** The time until the next frame. */
   readonly frameMs: number
   readonly atUs: number
   readonly speed: number
 }
 
-/** The marks that are on their way now. */
+/** The marks currently in flight. */
 export class MessageFlights {
   #flights: readonly Flight[] = []
 
-  /** Whether the next picture will be another one: some marks only wait. */
+  /** Whether another animation frame is needed; some marks are stationary. */
   isMoving(nowMs: number): boolean {
     return this.#flights.some(({ endsMs, mark }) => endsMs > 0 && (nowMs < endsMs || mark.endUs !== null))
   }
 
   /**
-   * Marks of one frame start one after the other, spread over the time until the next frame; what was sent long before
-   * `atUs` is where it is by then. A second shows `speed` of them.
+   * Staggers a frame's marks over the time until the next frame. A message sent long before `atUs` starts at its
+   * current position. `speed` is run seconds per second.
    */
   take(marks: readonly MessageMark[], { nowMs, frameMs, atUs, speed }: Frame): void {
     const begun = marks.map((mark, i): Flight => {
@@ -73,18 +74,18 @@ export class MessageFlights {
     this.#flights = [...this.#flights, ...begun].slice(-flightsMax)
   }
 
-  /** More is known of where some of them end. */
+  /** Updates messages whose outcome has become known. */
   retell(marks: readonly MessageMark[], nowMs: number, speed: number): void {
     const retold = new Map(marks.map((mark) => [mark.id, mark]))
     this.#flights = this.#flights.map((flight) => {
       const mark = retold.get(flight.mark.id)
       if (mark === undefined) return flight
-      // It goes on from where it is seen.
+      // Continue from the displayed position.
       return goOn(mark, shareAt(flight, nowMs), Math.max(nowMs, flight.beginsMs), speed)
     })
   }
 
-  /** Time stands still at `atUs`: each mark stands where its message is. */
+  /** Pauses at `atUs`, with each mark at its message's position. */
   stand(marks: readonly MessageMark[], atUs: number): void {
     this.#flights = marks.slice(-flightsMax).map((mark) => {
       const share = shareOf(mark, atUs)
@@ -92,7 +93,7 @@ export class MessageFlights {
     })
   }
 
-  /** Time goes on. */
+  /** Resumes the animation. */
   resume(nowMs: number, speed: number): void {
     this.#flights = this.#flights.map(({ mark, to }) => goOn(mark, to, nowMs, speed))
   }
@@ -109,7 +110,7 @@ export class MessageFlights {
     }
   }
 
-  /** The message whose mark is nearest to that point, if one is near it. */
+  /** The message whose mark is nearest to that point, if it is close enough for a click. */
   at(point: Point, nowMs: number, routeOf: RouteOf, radius: number): MessageMark | null {
     let [found, nearest]: [MessageMark | null, number] = [null, pressedPx]
     for (const flight of this.#flights) {
@@ -121,12 +122,12 @@ export class MessageFlights {
   }
 }
 
-/** How far on its way a message is. */
+/** The fraction of its route that a message has covered. */
 function shareOf({ sentUs, endUs }: MessageMark, atUs: number): number {
   return endUs === null ? half : Math.min(1, (atUs - sentUs) / Math.max(1, endUs - sentUs))
 }
 
-/** What was cut or taken away dies half way; what nobody hears dies at the door. */
+/** A dropped message stops halfway, and one to a crashed node stops at the receiver. */
 function goalOf({ endUs, fate }: MessageMark): number {
   return endUs === null || fate === 'cut' || fate === 'loss' || fate === 'hand' ? half : 1
 }
@@ -146,7 +147,9 @@ function shareAt({ beginsMs, endsMs, from, to }: Flight, nowMs: number): number 
   return from + (to - from) * Math.max(0, (nowMs - beginsMs) / (endsMs - beginsMs))
 }
 
-/** Marks that stand still stay, and those whose end is not known. News of what became of the others may be a little late. */
+/**
+ * Paused marks stay, as do those without a known end. The others linger, because their outcome may be reported late.
+ */
 function isOver({ mark, endsMs }: Flight, nowMs: number): boolean {
   if (endsMs === 0 || mark.endUs === null) return false
   return nowMs >= endsMs + (mark.fate === 'delivered' ? 0 : crossMs)
@@ -217,7 +220,7 @@ function drawFlight(
   context.restore()
 }
 
-/** Where a message was lost, around the origin. */
+/** The cross of a lost message, centred on the origin. */
 export function drawCross(context: CanvasRenderingContext2D, colour: string): void {
   context.strokeStyle = colour
   context.lineWidth = 2
@@ -229,7 +232,7 @@ export function drawCross(context: CanvasRenderingContext2D, colour: string): vo
   context.stroke()
 }
 
-/** Around the chosen message. */
+/** The ring around the selected message. */
 export function drawRing(context: CanvasRenderingContext2D, colour: string): void {
   context.strokeStyle = colour
   context.lineWidth = 1.5

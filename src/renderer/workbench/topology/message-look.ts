@@ -1,6 +1,7 @@
+/** The shape and colour of a message's mark, by purpose. */
 import type { Purpose } from '../../../core/model/purpose.ts'
 
-/** The mark of a message, by what it is for: its outline around the origin in pixels, and the token of its colour. */
+/** The outline is in pixels around the origin, and the colour is a CSS token. */
 export const messageLooks: {
   readonly [P in Purpose]: { readonly outline: string; readonly colour: string }
 } = {

@@ -1,3 +1,4 @@
+/** Derives a node's badges: active faults, disk damage and held locks. */
 import type { NodeFrame } from '../../../contract/session.ts'
 import { kindNamed } from '../../../core/fault/kinds/index.ts'
 import type { NodeId } from '../../../core/model/identity.ts'

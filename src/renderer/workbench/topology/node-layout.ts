@@ -1,3 +1,4 @@
+/** Positions the nodes of the Cluster view. */
 import type { Formation } from '../../../core/model/formation.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 
@@ -8,14 +9,14 @@ export interface Point {
 
 export type WordsSide = 'above' | 'below' | 'left' | 'right'
 
-/** Where a node stands and on which side its words do. */
+/** A node's position and the side of its label. */
 export interface NodePlace extends Point {
   readonly words: WordsSide
-  /** Where many stand close, words beside a node make way for its neighbours: so far down. */
+  /** A vertical offset that keeps the label clear of close neighbours. */
   readonly wordsDown?: number
 }
 
-/** The part of the stage that the cluster has for itself. */
+/** The area available to the cluster. */
 export interface Room {
   readonly left: number
   readonly width: number
@@ -29,22 +30,22 @@ export interface GroupFrame extends Room {
 
 export interface Layout {
   readonly places: ReadonlyMap<NodeId, NodePlace>
-  /** Around nodes that belong together. */
+  /** The frames around groups of nodes. */
   readonly frames: readonly GroupFrame[]
-  /** Of a node's circle. */
+  /** The radius of a node's circle. */
   readonly radius: number
 }
 
-/** Free space around the outermost nodes for their words, which stand outside of the ellipse; `bare`: there are none. */
+/** The margin for labels, which lie outside the ellipse. `bare` applies without labels. */
 const marginPx = { x: 140, words: 82, bare: 48 }
 
-/** So many nodes need the width of the stage for their words. */
+/** This many nodes need the full width for their labels. */
 const crowded = 8
 
-/** A group needs so much for itself, words included. */
+/** The size of a group, including its labels. */
 const groupPx = { width: 176, height: 230 }
 
-/** Nodes as their system says that they stand; on an ellipse where it says nothing, the first at the top, clockwise. */
+/** Uses the protocol's formation, or else an ellipse, clockwise from the top. */
 export function nodeLayout(ids: readonly NodeId[], room: Room, { middle, groups }: Formation = {}): Layout {
   if (groups !== undefined && groupsFit(ids, groups, room)) return inGroups(groups, room)
   const radius = nodeRadius(ids.length, room.width, room.height)
@@ -56,14 +57,14 @@ export function nodeLayout(ids: readonly NodeId[], room: Room, { middle, groups 
   return { places, frames: [], radius }
 }
 
-/** The first at the top, clockwise. */
+/** Clockwise from the top. */
 export function angles(count: number): number[] {
   return Array.from({ length: count }, (_, i) => -Math.PI / 2 + (2 * Math.PI * i) / count)
 }
 
 /**
- * The same around somebody in the middle: an even number leaves a gap below, so that no two have him on their way, and
- * his words have room.
+ * Angles around a central node. An even count leaves a gap at the bottom, so that no link passes through the centre
+ * and its label has room.
  */
 export function anglesAround(count: number): number[] {
   if (count % 2 === 1) return angles(count)
@@ -79,11 +80,11 @@ function onEllipse(
   const sides = at.map(sideOf)
   const top = sides.includes('above') ? marginPx.words : marginPx.bare
   const bottom = sides.includes('below') ? marginPx.words : marginPx.bare
-  // Nodes that stand beside each other at an end do not reach it.
+  // If two nodes flank the top or bottom of the ellipse, neither reaches it.
   const sines = at.map(Math.sin)
   const [up, down] = [Math.max(0.1, -Math.min(...sines)), Math.max(0.1, ...sines)]
   const ry = Math.max(20, (height - top - bottom) / (up + down))
-  // On a phone the words make do with less, or the nodes would touch.
+  // On a phone the labels get less room, or the nodes would touch.
   const aside = Math.min(marginPx.x, 0.3 * width)
   const rx = Math.max(20, Math.min(width / 2 - aside, ry * (ids.length < crowded ? 2.2 : 4)))
   const centre = { x: left + width / 2, y: top + ry * up }
@@ -98,7 +99,7 @@ function onEllipse(
   return { places, centre }
 }
 
-/** Words stand on the side that looks away from the others. */
+/** A label goes on the side that faces away from the other nodes. */
 function sideOf(angle: number): WordsSide {
   const aside = Math.cos(angle)
   if (Math.abs(aside) < 0.2) return Math.sin(angle) < 0 ? 'above' : 'below'
@@ -119,7 +120,7 @@ function groupsFit(ids: readonly NodeId[], groups: Groups, { width, height }: Ro
   return areDrawable(ids, groups) && groups.length * groupPx.width <= width && height >= groupPx.height
 }
 
-/** Groups side by side: one node above, two below it, words on the outer sides. */
+/** Groups side by side: one node above two, with labels on the outer sides. */
 function inGroups(groups: Groups, { left, width, height }: Room): Layout {
   const radius = 24
   const each = Math.min(260, (width - 32) / groups.length)
@@ -142,7 +143,7 @@ function inGroups(groups: Groups, { left, width, height }: Room): Layout {
   return { places, frames, radius }
 }
 
-/** The circle of a node: smaller where many share the stage. */
+/** Smaller when there are many nodes. */
 function nodeRadius(count: number, width: number, height: number): number {
   const room = Math.min(width, height * 1.4) / (count < 6 ? 14 : count * 2.2)
   return Math.round(Math.max(14, Math.min(32, room)))

@@ -1,10 +1,11 @@
+/** Chooses how a node is drawn. */
 import type { RoleShape } from '../../../core/model/node-view.ts'
 import type { NodeFrame } from '../../../contract/session.ts'
 
-/** How a node is drawn: its role's shape while it runs, else what keeps it from running. */
+/** A running node's role shape, or else the reason why it is not running. */
 export type NodeLook = RoleShape | 'down' | 'paused' | 'idle'
 
-/** A frame that does not exist is a node of a run that has not begun. */
+/** There is no frame before the run starts. */
 export function nodeLook(frame: NodeFrame | undefined): NodeLook {
   if (frame === undefined) return 'idle'
   if (!frame.up) return 'down'
@@ -12,7 +13,7 @@ export function nodeLook(frame: NodeFrame | undefined): NodeLook {
   return frame.view?.shape ?? 'follower'
 }
 
-/** The token that carries the colour of a look. */
+/** The CSS colour token of a look. */
 export function lookToken(look: NodeLook): string {
   return look === 'idle' || look === 'outside' ? 'state-down' : `state-${look}`
 }

@@ -1,3 +1,4 @@
+/** Computes the line drawn between the sides of a partition. */
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { Point } from './node-layout.ts'
 

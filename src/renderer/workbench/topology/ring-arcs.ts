@@ -1,22 +1,24 @@
-/** A node's points on a hash ring, 0 to 1 clockwise from the top, and its part of the keys. */
+/** Computes the arcs of a consistent-hashing ring. */
+
+/** A node's tokens on the hash ring, 0 to 1 clockwise from the top, and its share of the keys. */
 export interface Stand {
   readonly node: string
   readonly points: readonly number[]
   readonly share: number
-  /** Which of the owners' colours is its own, from 1. */
+  /** The number of its colour, from 1. */
   readonly colour: number
-  /** False for a node that does not run: its keys wait for it. */
+  /** False if the node is not running, so that its keys are unavailable. */
   readonly up: boolean
 }
 
-/** A part of the circle that belongs to one node: it ends at that node's point. May go past 1, over the top. */
+/** A range owned by one node, which ends at that node's token. It may exceed 1 if it wraps. */
 export interface Arc {
   readonly from: number
   readonly to: number
   readonly stand: Stand
 }
 
-/** A point owns what lies between it and the point before; neighbours of the same owner are one arc. */
+/** A token owns the range since the previous token. Adjacent ranges of one owner are merged. */
 export function ringArcs(stands: readonly Stand[]): Arc[] {
   const points = stands
     .flatMap((stand) => stand.points.map((at) => ({ at, stand })))
@@ -36,7 +38,7 @@ export function ringArcs(stands: readonly Stand[]): Arc[] {
 
 /** An arc of a circle around the origin, as the path of an SVG stroke. */
 export function arcPath({ from, to }: Pick<Arc, 'from' | 'to'>, radius: number): string {
-  // A whole circle has no two ends; two halves are drawn.
+  // An SVG arc needs two distinct ends, so a full circle is two halves.
   if (to - from >= 1 - 1e-9)
     return `M0 ${-radius}A${radius} ${radius} 0 1 1 0 ${radius}A${radius} ${radius} 0 1 1 0 ${-radius}`
   const place = (part: number): string => {

@@ -1,9 +1,10 @@
+/** Finds the space for the hash ring. */
 import type { Point } from './node-layout.ts'
 
 const gapPx = 12
 const reachMax = 84
 
-/** The circle in the middle of the nodes that keeps clear of them. Their words stand outside. */
+/** The circle between the nodes that does not touch them. Their labels lie outside. */
 export function ringRoom(
   places: readonly Point[],
   radius: number,

@@ -1,8 +1,9 @@
+/** The filter for which kinds of messages are drawn. */
 import { computed, type ComputedRef } from 'vue'
 import type { Purpose } from '../../../core/model/purpose.ts'
 import { useSettings } from '../../shell/settings.ts'
 
-/** Which messages have marks, by what they are for. Signs of life are hidden at first; the choice is remembered. */
+/** Heartbeats are hidden by default, and the choice is saved. */
 export function useShownPurposes(): {
   readonly hidden: ComputedRef<ReadonlySet<Purpose>>
   readonly toggle: (purpose: Purpose) => void

@@ -1,12 +1,13 @@
+/** Collects the failure detectors' opinions of a node. */
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { Suspicion } from '../../../core/model/node-view.ts'
 
-/** Who doubts a node, and how strongly. */
+/** A suspecting node and its level of suspicion. */
 export interface Doubt extends Omit<Suspicion, 'node'> {
   readonly by: string
 }
 
-/** What the others believe of a node, of those that run and do not hold it to be alive. */
+/** The running nodes that suspect this one or have declared it dead. */
 export function doubtsAbout(id: string, frames: readonly NodeFrame[]): Doubt[] {
   return frames.flatMap(({ node, up, view }) =>
     !up || node === id
@@ -17,7 +18,7 @@ export function doubtsAbout(id: string, frames: readonly NodeFrame[]): Doubt[] {
   )
 }
 
-/** In few words for a tooltip: `n1 2.0, n3 dead`. */
+/** A tooltip such as `n1 2.0, n3 dead`. */
 export function doubtText(doubts: readonly Doubt[], dead: string): string {
   return doubts
     .map(({ by, level, state }) => `${by} ${state === 'dead' ? dead : level.toFixed(1)}`)

@@ -1,15 +1,16 @@
+/** The Cytoscape stylesheet for nodes and links. */
 import type { StylesheetJson } from 'cytoscape'
 
 type Colour = (token: string) => string
 
-/** How the graph of the cluster draws nodes and links; what is worse is written later and wins. */
+/** Rules for worse conditions come later and take precedence. */
 export function topologyStyle(colour: Colour): StylesheetJson {
   return [...nodeStyles(colour), ...linkStyles(colour)] as StylesheetJson
 }
 
 function nodeStyles(colour: Colour): object[] {
   return [
-    // The disc that Cytoscape shows under a press means nothing here.
+    // Hide the disc that Cytoscape shows under a click.
     { selector: 'core', style: { 'active-bg-opacity': 0 } },
     {
       selector: 'node',

@@ -1,3 +1,4 @@
+/** Highlights the links that carried a message just before the shown moment. */
 import { watch } from 'vue'
 import { isClient } from '../../../core/model/identity.ts'
 import type { MessageMark } from '../../../contract/session.ts'
@@ -5,13 +6,12 @@ import { useWorkbench } from '../stores/workbench.ts'
 import type { Topology } from './use-topology.ts'
 import type { Travelling } from './use-travelling.ts'
 
-/** Who carried something in that time is busy; longer where only a sample of the messages is known. */
+/** A link counts as busy for this long after a message, and longer if messages are sampled. */
 const freshUs = { all: 100_000, sample: 300_000 }
 
-/** The picture of hundreds of links takes long to draw, and there the marks of the messages say the same. */
+/** Hundreds of links are slow to draw, and the message marks show the same. */
 const nodesMax = 12
 
-/** Lights the links that carried something just before the shown moment. */
 export function useBusyLinks({ messages, standing }: Travelling, { light, places }: Topology): void {
   const bench = useWorkbench()
   let recent: readonly MessageMark[] = []
@@ -33,7 +33,7 @@ export function useBusyLinks({ messages, standing }: Travelling, { light, places
   )
 }
 
-/** As the graph names it: the lower node first. */
+/** The link's id in the graph, with the lower node first. */
 function linkBetween(a: string, b: string): readonly string[] {
   if (isClient(a) || isClient(b)) return []
   return [Number(a.slice(1)) < Number(b.slice(1)) ? `${a}-${b}` : `${b}-${a}`]

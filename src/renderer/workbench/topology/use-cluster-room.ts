@@ -1,3 +1,4 @@
+/** Divides the Cluster view between the client list and the nodes. */
 import { computed, type ComputedRef } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { Formation } from '../../../core/model/formation.ts'
@@ -7,7 +8,6 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { clientDock, type ClientDock } from './client-places.ts'
 import type { Room } from './node-layout.ts'
 
-/** Who stands where on a stage of some size: the clients, and beside them the cluster as its system says. */
 export function useClusterRoom(): {
   readonly formation: ComputedRef<Formation>
   readonly dockOf: (width: number, height: number) => ClientDock

@@ -1,13 +1,14 @@
+/** Tracks the nodes' positions on the hash ring. */
 import { computed, type ComputedRef, type Ref } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { Stand } from './ring-arcs.ts'
 
-/** Distinct colours that the style sheets have for owners. */
+/** The number of owner colours in the style sheets. */
 const coloursMax = 8
 
 /**
- * Where the nodes stand on a hash ring; empty for a system without one. A node that is down shows nothing of itself,
- * but keeps its place: its keys are not another's.
+ * Empty if the protocol has no ring. A node that is down reports nothing, but keeps its last tokens, because its keys
+ * do not move.
  */
 export function useHashRing(
   ids: Ref<readonly string[]>,
@@ -26,7 +27,7 @@ export function useHashRing(
       else known.set(node, stand)
     })
     const stands = ids.value.flatMap((node) => known.get(node) ?? [])
-    // Frames come many times a second and mostly change nothing here.
+    // Frames arrive many times a second and rarely change the ring.
     const next = stands.map(({ node, up, points }) => `${node} ${up} ${points.join()}`).join('|')
     if (next !== key) [key, shown] = [next, stands]
     return shown

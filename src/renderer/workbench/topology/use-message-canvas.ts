@@ -1,3 +1,4 @@
+/** The canvas layer that draws messages over the topology. */
 import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { MessageMark } from '../../../contract/session.ts'
@@ -17,21 +18,21 @@ import { useRoutes } from './use-routes.ts'
 import { useTravelling, type Travelling } from './use-travelling.ts'
 
 export interface MessageCanvas {
-  /** One of so many messages is shown. */
+  /** The sampling ratio: one in this many messages is shown. */
   readonly oneOf: Ref<number>
-  /** Messages of the last second, for those who want no motion. */
+  /** Messages in the last second, for users who prefer reduced motion. */
   readonly perSecond: Ref<number>
   /** The message whose mark is at that point of the stage. */
   readonly markAt: (point: Point) => MessageMark | null
 }
 
-/** Thirty pictures a second are enough for the eye and leave the machine to the cluster. */
+/** About 30 frames a second are smooth enough and leave the processor to the cluster. */
 const pictureMs = 30
 
-/** Frames come about 20 a second; marks of one are spread over that time. */
+/** Frames arrive about 20 times a second, and each one's marks are spread over this interval. */
 const frameMs = 50
 
-/** Shows the messages over the topology. The animation runs only while there is something to move. */
+/** The animation runs only while something moves. */
 export function useMessageCanvas(
   canvas: Ref<HTMLCanvasElement | null>,
   topology: Topology,
@@ -86,7 +87,7 @@ export function useMessageCanvas(
   return { ...useMessageCount(travelling), markAt }
 }
 
-/** Lets marks fly while time goes on, and stand where they are while it stands still. */
+/** Animates the marks while the run plays, and freezes them while it is paused. */
 function useFlights(
   flights: MessageFlights,
   { messages, retold, speed, standing }: Travelling,

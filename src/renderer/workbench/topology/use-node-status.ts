@@ -1,3 +1,4 @@
+/** A node's role and badges, in the user's language. */
 import { useI18n } from 'vue-i18n'
 import type { NodeFrame } from '../../../contract/session.ts'
 import { unreachable } from '../../../core/base/unreachable.ts'
@@ -22,7 +23,6 @@ export interface NodeStatus {
 
 const icons = { node: 'bolt', disk: 'disk', clock: 'wait' } as const
 
-/** A node's role and badges, in the user's language. */
 export function useNodeStatus(): (frame: NodeFrame | undefined, context: BadgeContext) => NodeStatus {
   const { t } = useI18n()
   const { word } = useSpeech()

@@ -1,9 +1,10 @@
+/** The role and epoch labels of a node. */
 import { useI18n } from 'vue-i18n'
 import type { NodeFrame } from '../../../contract/session.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { nodeLook } from './node-look.ts'
 
-/** What a node is, in words: what keeps it from running comes before its role. Empty where there is nothing to say. */
+/** A reason for not running takes precedence over the role. Empty if there is neither. */
 export function useNodeWords(): {
   readonly role: (frame: NodeFrame | undefined) => string
   /** Its term, ballot or view. */

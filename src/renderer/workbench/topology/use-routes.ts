@@ -1,3 +1,4 @@
+/** The routes along which messages are drawn. */
 import { computed, type Ref } from 'vue'
 import { isClient } from '../../../core/model/identity.ts'
 import { clientPlace, type ClientDock } from './client-places.ts'

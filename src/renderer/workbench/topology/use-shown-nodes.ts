@@ -1,3 +1,4 @@
+/** The node frames that the Cluster view shows. */
 import { computed, type ComputedRef } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
 import { useWorkbench } from '../stores/workbench.ts'
@@ -6,8 +7,8 @@ import { useRunMoment } from '../stores/run-moment.ts'
 import { useNodeMoments } from '../inspector/use-node-moment.ts'
 
 /**
- * The nodes of the run on the bench for the stage. While a recorded run stands still they are known as
- * well as in one that goes on; while it plays the trace tells their roles, except of those that never changed theirs.
+ * A paused recorded run has full replayed views, like a run in progress. During playback the roles come from the
+ * trace, except for nodes that never changed role.
  */
 export function useShownNodes(): ComputedRef<readonly NodeFrame[]> {
   const bench = useWorkbench()

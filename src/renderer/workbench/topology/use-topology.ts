@@ -1,3 +1,4 @@
+/** The Cytoscape graph of the cluster. */
 import { useResizeObserver } from '@vueuse/core'
 import cytoscape, { type Core, type ElementDefinition } from 'cytoscape'
 import { markRaw, onBeforeUnmount, onMounted, shallowRef, watch, type Ref, type ShallowRef } from 'vue'
@@ -22,7 +23,7 @@ export interface TopologyInput {
   readonly selected: Ref<string | null>
   readonly theme: Ref<string>
   readonly formation: Ref<Formation>
-  /** What of a stage of that size the cluster has for itself. */
+  /** The cluster's area within a view of that size. */
   readonly roomOf: (width: number, height: number) => Room
 }
 
@@ -38,13 +39,13 @@ export interface Topology {
   readonly frames: ShallowRef<readonly GroupFrame[]>
   readonly radius: ShallowRef<number>
   readonly size: ShallowRef<{ readonly width: number; readonly height: number }>
-  /** Shows these links (`n1-n2`) as ones that carry something. */
+  /** Highlights these links (`n1-n2`) as busy. */
   readonly light: (links: ReadonlySet<string>) => void
 }
 
 /**
- * The graph of the cluster: the only place that knows Cytoscape. It draws circles and links and tells presses on
- * links; one unit of the graph is one pixel of the stage, so that canvases beside it share its places.
+ * Draws circles and links, and reports clicks on links. One graph unit is one pixel, so that the other canvas layers
+ * share its coordinates.
  */
 export function useTopology(
   stage: Ref<HTMLElement | null>,
@@ -107,13 +108,13 @@ export function useTopology(
   return { places, frames, radius, size, light }
 }
 
-/** Does what a change of the input asks for. */
+/** Updates the graph when its input changes. */
 function follow(
   { ids, formation, frames, troubles, selected, theme }: TopologyInput,
   then: Readonly<Record<'rebuild' | 'rearrange' | 'repaint' | 'restyle', () => void>>,
 ): void {
   watch(() => ids.value.join(), then.rebuild)
-  // It is worked out anew with each frame, and hardly ever another one.
+  // It is recomputed on every frame, but rarely changes.
   watch(() => JSON.stringify(formation.value), then.rearrange)
   watch([frames, troubles, selected], then.repaint)
   // The new theme's tokens are on the page only after this tick.
@@ -150,7 +151,7 @@ function placeNodes(core: Core, places: ReadonlyMap<string, NodePlace>, radius: 
   })
 }
 
-/** Frames come many times a second and mostly change nothing that is drawn here. */
+/** Frames arrive many times a second and rarely change what is drawn here. */
 function pictureKey({ frames, troubles, selected }: TopologyInput): string {
   const looks = frames.value.map((frame) => `${frame.node} ${nodeLook(frame)}`)
   const { cut, lossy, slow } = troubles.value
@@ -201,7 +202,7 @@ function create(container: HTMLElement, onLink: (press: LinkPress) => void): Cor
   return core
 }
 
-/** Both ways cut; one way cut, by direction; lossy; slow. The worst wins. */
+/** In order of precedence: cut both ways, cut one way, lossy, slow. */
 export function troubleOf({ cut, lossy, slow }: LinkTroubles, a: string, b: string): string {
   const [there, back] = [cut.has(link(a, b)), cut.has(link(b, a))]
   if (there && back) return 'cut'

@@ -1,3 +1,4 @@
+/** The messages in flight in the shown run, whether it is running, playing back or paused. */
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import type { MessageMark, MessageSample } from '../../../contract/session.ts'
 import { lab } from '../../api/lab.ts'
@@ -7,19 +8,18 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSession } from '../stores/session.ts'
 
-/** What is on its way in the run on the bench, whether it goes on, is played again or stands still. */
 export interface Travelling {
-  /** Sent since the picture before. */
+  /** Sent since the previous frame. */
   readonly messages: ComputedRef<MessageSample>
-  /** Of those before, the ones of whose end more is known now. */
+  /** Earlier messages whose outcome has been updated. */
   readonly retold: ComputedRef<readonly MessageMark[]>
-  /** Seconds of the run in a second on the screen. */
+  /** Run seconds per wall-clock second. */
   readonly speed: ComputedRef<number>
-  /** What is on its way at the shown moment while time stands still; null: it goes on. */
+  /** The messages in flight while paused; null while playing. */
   readonly standing: ComputedRef<readonly MessageMark[] | null>
 }
 
-/** More marks than these nobody can tell apart. */
+/** More marks than this cannot be told apart. */
 const standingMax = 160
 
 export function useTravelling(): Travelling {
@@ -32,7 +32,7 @@ export function useTravelling(): Travelling {
   const look = newest(async ({ id, atUs }: { readonly id: string; readonly atUs: number }) => {
     const question = { fromUs: atUs, untilUs: atUs, node: null, countMax: standingMax }
     const { sample } = await lab().request('runs.messages', id, question)
-    // Another run was opened, or this one plays, while the answer was on its way.
+    // The run was replaced or resumed during the request.
     if (bench.runId === id && !replay.isPlaying) recorded.value = sample
   })
   watch(
@@ -46,7 +46,7 @@ export function useTravelling(): Travelling {
 
   const standing = computed(() => {
     const { pastUs } = bench
-    // A light recording has no messages: of those, what frames told is all that there is.
+    // A light recording has no messages, so only those received in frames are known.
     if (pastUs !== null && bench.isLight)
       return session.heard.filter(
         ({ sentUs, endUs }) => sentUs <= pastUs && (endUs === null || endUs > pastUs),
