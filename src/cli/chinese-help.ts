@@ -85,6 +85,7 @@ const descriptions: { readonly [key: string]: string } = {
   'storm <protocol>': '协议的 id',
   'storm <seed>': '随机种子',
   'storm --mutant': '注入此缺陷（见 `faultline protocols`）',
+  'storm --out': '将故障序列保存为实验文件（.json）',
   detection: '在随机故障序列中注入每个缺陷，并报告哪项检查在哪个种子发现了它。',
   'detection --seeds': '每个缺陷最多尝试的种子数',
   'detection --out': '将表格写入此 Markdown 文件',

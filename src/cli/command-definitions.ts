@@ -186,10 +186,11 @@ export function addStorms({ program, terminal, signal, end }: Bar): void {
     .addOption(generatorOption('2, or with --mutant the one that `detection` uses'))
     .addOption(workloadOption())
     .option('--disks', 'also inject disk faults')
+    .option('--out <file>', 'save the schedule as an experiment (.json)')
     .option('--json', 'print JSON')
     .action(async (protocol: string, seed: number, options: StormFlags) => {
       const { stormCommand } = await import('./storm-commands.ts')
-      end(stormCommand({ protocol, seed, ...options }, terminal))
+      end(await stormCommand({ protocol, seed, ...options }, terminal))
     })
   program
     .command('detection')
@@ -268,6 +269,7 @@ interface ServeFlags {
 }
 interface StormFlags extends StormWish, ListFlags {
   readonly mutant?: string
+  readonly out?: string
 }
 interface StormsFlags extends StormWish, ListFlags {
   readonly seeds: Seeds

@@ -3,6 +3,7 @@ import { Refusal } from '../contract/refusal.ts'
 import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
 import { speak } from '../core/i18n/speak.ts'
 import {
+  chosenStorm,
   detectionCampaign,
   detectionTable,
   isDetectionTable,
@@ -10,9 +11,14 @@ import {
   stormCampaign,
   type StormCampaign,
 } from '../host/campaigns/storms.ts'
+import { isStormExperiment, stormExperiment } from '../host/campaigns/storm-experiment.ts'
+import { runAnswer } from '../host/library/run-result.ts'
+import { runExperiment } from '../host/run/run-experiment.ts'
 import { writeWhole } from '../platform/node/files.ts'
+import { onDisk } from '../platform/disk-problem.ts'
+import type { Experiment } from './experiment-source.ts'
 import { exitCodes } from './exit-code.ts'
-import { tellSaved } from './notice.ts'
+import { tellSaved, warn } from './notice.ts'
 import type { Seeds } from './option-values.ts'
 import { printJson, type Terminal } from './terminal.ts'
 
@@ -74,20 +80,30 @@ function summaryOf(
 }
 
 /** Replays one random fault schedule. */
-export function stormCommand(
+export async function stormCommand(
   command: StormWish & {
     protocol: string
     seed: number
     mutant?: string
+    out?: string
     json?: boolean
     language: Language
   },
   terminal: Terminal,
-): number {
-  const { protocol, seed, mutant, json, language } = command
+): Promise<number> {
+  const { protocol, seed, mutant, out, json, language } = command
   const print = (line: Sentence): void => terminal.out(`${speak(line, language)}\n`)
   checkSeed(seed, 'seed')
-  const replay = replayStorm(protocol, seed, mutant ?? null, command)
+  const setup = chosenStorm(protocol, seed, mutant ?? null, command)
+  if (
+    out !== undefined &&
+    existsSync(out) &&
+    !isStormExperiment(onDisk(out, () => readFileSync(out, 'utf8')))
+  )
+    throw new Refusal(
+      phrase`${out}: this file exists and is not a saved random fault schedule, so it is not overwritten.`,
+    )
+  const replay = replayStorm(setup)
   if (json === true) printJson(terminal, replay)
   else {
     const { nodes, config, workload, operations, fingerprint, faults, findings } = replay
@@ -98,7 +114,26 @@ export function stormCommand(
     if (findings.length === 0) print(phrase`no violation`)
     else terminal.out(`${findings.join('\n')}\n`)
   }
+  if (out !== undefined) {
+    const experiment = stormExperiment(setup)
+    writeWhole(out, `${JSON.stringify(experiment, null, 2)}\n`)
+    tellSaved(terminal, out, language)
+    if (replay.findings.length > 0 && (await passes(experiment)))
+      warn(
+        terminal,
+        phrase`the saved experiment does not show this violation under "faultline run"; use the replay command instead.`,
+        language,
+      )
+  }
   return replay.findings.length === 0 ? exitCodes.ok : exitCodes.illegal
+}
+
+/** A node that fails an assertion ends the run with an error, which is no pass. */
+function passes(experiment: Experiment): Promise<boolean> {
+  return runExperiment(experiment).then(
+    ({ record }) => runAnswer(record) !== 'illegal',
+    () => false,
+  )
 }
 
 /** Prints the table of injected bugs and the checks that catch them. */

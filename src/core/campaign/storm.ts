@@ -30,7 +30,7 @@ import { drawPolicy, failsFast } from './random-policy.ts'
 import { Service } from './service.ts'
 import { drawSwarm } from './swarm.ts'
 
-/** What a storm brought to light: which check, and what it says. */
+/** A check's result under a random fault schedule. */
 export interface Finding {
   readonly check: string
   readonly text: string
@@ -49,6 +49,8 @@ export interface StormOutcome {
   readonly isServiceRequired: boolean
   readonly operations: { readonly [outcome in Outcome]: number }
   readonly fingerprint: string
+  /** When the workload ended: clients keep working after the faults until service is shown to be restored or stalled. */
+  readonly workloadEndUs: number
 }
 
 const durationMs = 4_000
@@ -57,9 +59,9 @@ const leaderLossMs = durationMs + 500
 const settleUs = 4_000_000
 
 /**
- * A storm from its seed: node count, settings, workload and faults, all within the protocol's fault model. The same
- * protocol and seed give the same storm, whatever the mutant; a hint replaces what it names. Transactions come by hint only,
- * so that known seeds keep their storms.
+ * Draws a random fault schedule from a seed: node count, settings, workload and faults, all within the protocol's fault
+ * model. The result does not depend on the mutant; a hint overrides what it names. Transactional workloads need a hint, so
+ * that recorded seeds keep their schedules.
  */
 export function stormSetup(
   protocol: Protocol,
@@ -156,7 +158,7 @@ function clusterOf({ configFields }: Protocol, nodes: number, config: Config): C
 
 const memberships: readonly FaultKind[] = ['add-member', 'add-learner', 'remove-member']
 
-/** Who stays dead: as many as the protocol can serve without. */
+/** Permanent crashes, of as many nodes as the protocol can serve without. */
 function deathsOf(
   protocol: Protocol,
   config: Config,
@@ -165,10 +167,10 @@ function deathsOf(
   seed: number,
 ): Fault[] {
   const chance = prng(seed, 'deaths')
-  // Where members are taken away the dead may become too many of those that are left.
+  // After a membership change the crashed nodes could be too many of the remaining members.
   if (chance.chance(0.3) || kinds.some((kind) => memberships.includes(kind))) return []
   const cluster = clusterOf(protocol, count, config)
-  // A traitor uses up a failure too.
+  // A Byzantine node counts as a failure too.
   const mortals = kinds.includes('byzantine') ? traitors : cluster.nodes
   return drawDeaths(mortals, (dead) => servesWithout(protocol, dead, cluster), durationMs, chance)
 }
@@ -181,7 +183,7 @@ function servesWithout({ faultModel }: Protocol, dead: readonly NodeId[], cluste
 }
 
 /**
- * Runs to the end or to the first finding (`whole`: always to the end). The trace is judged as it comes; only the
+ * Runs to the end or to the first finding (`whole`: always to the end). Events are checked as they come; only the
  * history is kept.
  */
 export function runStorm(setup: StormSetup, { whole = false } = {}): StormOutcome {
@@ -202,14 +204,12 @@ export function runStorm(setup: StormSetup, { whole = false } = {}): StormOutcom
     watchLives(protocol, found),
     (event: TraceEvent): void => service?.see(event),
   ]
-  const simulation = new Simulation(
-    { ...setup, quietUs, durationUs: service?.endUs ?? setup.durationUs },
-    (event) => {
-      for (const watch of watches) watch(event)
-      if (event.kind === 'invoked' || event.kind === 'completed') history.push(event)
-      if (event.kind === 'completed') operations[event.outcome]++
-    },
-  )
+  let workloadEndUs = service?.endUs ?? setup.durationUs
+  const simulation = new Simulation({ ...setup, quietUs, durationUs: workloadEndUs }, (event) => {
+    for (const watch of watches) watch(event)
+    if (event.kind === 'invoked' || event.kind === 'completed') history.push(event)
+    if (event.kind === 'completed') operations[event.outcome]++
+  })
   try {
     while (!simulation.isFinished && (whole || findings.length === 0)) {
       simulation.advance(simulation.nowUs + 20_000)
@@ -222,6 +222,7 @@ export function runStorm(setup: StormSetup, { whole = false } = {}): StormOutcom
           check: 'liveness',
           text: wait ?? 'The run ended before service was shown to be restored or stalled.',
         })
+      workloadEndUs = Math.min(workloadEndUs, simulation.nowUs)
       simulation.finish()
       service = null
     }
@@ -239,7 +240,14 @@ export function runStorm(setup: StormSetup, { whole = false } = {}): StormOutcom
     if ((answer === 'illegal' && promised !== false) || sentence.key === 'check.bound') found(finding)
     else if (answer === 'unknown') unknown.push(finding)
   }
-  return { findings, unknown, isServiceRequired, operations, fingerprint: simulation.fingerprint }
+  return {
+    findings,
+    unknown,
+    isServiceRequired,
+    operations,
+    fingerprint: simulation.fingerprint,
+    workloadEndUs,
+  }
 }
 
 function checkSetupOf({ protocol, nodes, config, workload }: SimulationSetup): CheckSetup {
@@ -269,7 +277,7 @@ function documentedWait(simulation: Simulation): string | null {
   return null
 }
 
-/** How long a cluster is left alone that must become level by itself. The first write of a client would help it on. */
+/** The quiet period in which replicas must converge without the help of a client's write. */
 function quietAfter({ protocol, nodes, config, faults }: SimulationSetup): number {
   const { faultModel } = protocol
   const mayDiffer = [...beyondOf(protocol), ...memberships]
@@ -281,7 +289,7 @@ function quietAfter({ protocol, nodes, config, faults }: SimulationSetup): numbe
   return 1000 * (faultModel.recoveryMs(clusterOf(protocol, nodes, config).config) ?? 0)
 }
 
-/** Members that have not decided the same, as a sentence; null: there are none. */
+/** Describes members whose decided prefixes differ; null: there are none. */
 function differences(simulation: Simulation): string | null {
   const members = simulation
     .view()
@@ -293,7 +301,7 @@ function differences(simulation: Simulation): string | null {
   return `All faults have ended and writes have stopped, but the members' decisions still differ: ${counts}.`
 }
 
-/** The demand for service after a storm; none where clients may be at a node that does not serve, or after faults beyond the model. */
+/** The service required after the faults; none where clients may be at a node that does not serve, or after faults beyond the model. */
 function serviceAfter({
   protocol,
   nodes,
@@ -369,7 +377,7 @@ function watchInvariants(
   }
 }
 
-/** Where traitors are within the fault model an honest node that trips over one is a mistake of the protocol. */
+/** If the fault model includes Byzantine nodes, an honest node that fails an assertion shows a bug in the protocol. */
 function watchLives(protocol: Protocol, found: (finding: Finding) => void): (event: TraceEvent) => void {
   const traitors = new Traitors()
   const bears = !beyondOf(protocol).includes('byzantine')

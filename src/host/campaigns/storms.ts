@@ -2,7 +2,7 @@ import { nearestKey } from '../../contract/guard/nearest-key.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { detectionMarkdown, type Detection } from '../../core/campaign/detection.ts'
 import type { StormsDone } from '../../core/campaign/batch.ts'
-import { report, runStorm, stormSetup, type Finding } from '../../core/campaign/storm.ts'
+import { report, runStorm, stormSetup, type Finding, type StormSetup } from '../../core/campaign/storm.ts'
 import type { WorkloadId } from '../../core/model/operation.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { Mutant, Protocol, StormHint } from '../../core/protocol/contract.ts'
@@ -20,15 +20,15 @@ interface StormOptions extends WatchedOptions {
 export interface StormCampaign extends StormOptions {
   readonly from: number
   readonly seeds: number
-  /** What clients ask for; absent: drawn for each storm, but never transactions. */
+  /** Absent: drawn for each schedule, but never transactions. */
   readonly workload?: WorkloadId | undefined
-  /** Disks are hurt too. */
+  /** Also injects disk faults. */
   readonly disks?: boolean | undefined
   /** Absent: the latest, or with a mutant the one that the detection table uses for it. */
   readonly generator?: StormHint['generator']
 }
 
-/** Random storms over the right protocols, on all cores: one result a protocol, in the order of the registry. */
+/** Runs the correct protocols under random fault schedules on all cores. One result per protocol, in registry order. */
 export async function stormCampaign(campaign: StormCampaign): Promise<StormsDone[]> {
   const { workload, generator = latestGenerator } = campaign
   const chosen = serving(chosenProtocols(campaign.protocols), workload)
@@ -61,7 +61,7 @@ export async function stormCampaign(campaign: StormCampaign): Promise<StormsDone
   })
 }
 
-/** Every planted mistake in storms until a check catches it, on all cores; rows in the order of the registry. */
+/** Runs every injected bug under random fault schedules until a check detects it. Rows are in registry order. */
 export function detectionCampaign(
   options: StormOptions & { readonly seedsMax: number },
 ): Promise<Detection[]> {
@@ -79,12 +79,12 @@ export function detectionCampaign(
 /** The rows as a document. */
 export const detectionTable = detectionMarkdown
 
-/** Whether a file is an earlier table, whose place a new one may take. */
+/** Whether a file is an earlier table, which a new one may replace. */
 export function isDetectionTable(text: string): boolean {
   return text.startsWith(detectionMarkdown([], 0).split('\n')[0]!)
 }
 
-/** One storm again, with what it was made of and what it brought to light. */
+/** The settings, faults and results of one random fault schedule. */
 export interface StormReplay {
   readonly protocol: string
   readonly seed: number
@@ -100,26 +100,26 @@ export interface StormReplay {
   readonly unknown: readonly Finding[]
 }
 
-export function replayStorm(
+/** The random fault schedule of a protocol and seed; refuses names that do not exist. */
+export function chosenStorm(
   id: string,
   seed: number,
   mutantName: string | null,
   wish: Pick<StormCampaign, 'workload' | 'disks' | 'generator'> = {},
-): StormReplay {
+): StormSetup {
   const [protocol] = serving(chosenProtocols([id]), wish.workload)
   const mutant = mutantName === null ? null : mutantNamed(protocol!, mutantName)
   const generator = wish.generator ?? (mutant === null ? latestGenerator : (mutant.storm?.generator ?? 1))
-  const setup = stormSetup(protocol!, seed, mutant?.name ?? null, {
-    ...mutant?.storm,
-    ...hintOf(wish),
-    generator,
-  })
+  return stormSetup(protocol!, seed, mutant?.name ?? null, { ...mutant?.storm, ...hintOf(wish), generator })
+}
+
+export function replayStorm(setup: StormSetup): StormReplay {
   const { findings, unknown, operations, fingerprint } = runStorm(setup)
-  const { nodes, config, workload, faults } = setup
+  const { protocol, seed, mutant, nodes, config, workload, faults, hint } = setup
   return {
-    protocol: protocol!.id,
+    protocol: protocol.id,
     seed,
-    mutant: mutant?.name ?? null,
+    mutant,
     nodes,
     config,
     workload,
@@ -127,7 +127,7 @@ export function replayStorm(
     operations,
     fingerprint,
     findings: findings.map((finding) => report(setup, finding)),
-    generator,
+    generator: hint?.generator ?? 1,
     unknown,
   }
 }
@@ -136,7 +136,7 @@ function hintOf({ workload, disks }: Pick<StormCampaign, 'workload' | 'disks'>):
   return { ...(workload !== undefined && { workload }), ...(disks === true && { disks }) }
 }
 
-/** Those that can serve the workload. */
+/** The protocols that support the workload. */
 function serving(chosen: readonly Protocol[], workload: WorkloadId | undefined): readonly Protocol[] {
   const able = chosen.filter(({ workloads }) => workload === undefined || workloads.includes(workload))
   if (able.length > 0) return able

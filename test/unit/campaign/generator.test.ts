@@ -6,7 +6,7 @@ import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
 import type { Config, Protocol } from '../../../src/core/protocol/contract.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
-import { replayStorm } from '../../../src/host/campaigns/storms.ts'
+import { chosenStorm, replayStorm } from '../../../src/host/campaigns/storms.ts'
 
 const raft = protocolOf({ protocol: 'raft' })
 
@@ -87,7 +87,7 @@ it('reports convergence as unknown when a single client reads a single replica, 
   const { seed } = schedules(protocolOf({ protocol })).find(({ workload }) => workload.clients === 1)!
   const done = runStorms({ kind: 'storms', protocol, from: seed, upTo: seed, hint: { generator: 2 } })
   expect(done).toMatchObject({ findings: [], unknown: [{ seed, check: 'converged' }] })
-  expect(replayStorm(protocol, seed, null)).toMatchObject({
+  expect(replayStorm(chosenStorm(protocol, seed, null))).toMatchObject({
     operations: { ok: done.succeeded },
     unknown: [{ check: 'converged' }],
   })
@@ -99,5 +99,7 @@ it('names the generator and a fixed workload in the replay command', () => {
 })
 
 it('generator 1 gives the run that release 6c409736 gave', () => {
-  expect(replayStorm('multi-primary', 3, null, { generator: 1 }).fingerprint).toBe('fdf45914de8b1d69')
+  expect(replayStorm(chosenStorm('multi-primary', 3, null, { generator: 1 })).fingerprint).toBe(
+    'fdf45914de8b1d69',
+  )
 })
