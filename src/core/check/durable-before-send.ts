@@ -55,9 +55,13 @@ export class DurabilityFold {
   /** True once the rule is broken: nothing that follows changes that. */
   see(event: TraceEvent): boolean {
     if (this.#violated !== null) return true
-    if ('node' in event) this.#disks.get(event.node)?.see(event)
-    this.#traitors.see(event)
-    if (event.kind === 'sent' && !this.#traitors.has(event.from)) this.#hold(event)
+    // Events have too many shapes for inline caches, so each property read is slow: the common kinds leave early.
+    const { kind } = event
+    if (kind === 'delivered' || kind === 'noted' || kind === 'fired') return false
+    if (kind === 'sent') {
+      if (!this.#traitors.has(event.from)) this.#hold(event)
+    } else if (kind === 'injected') this.#traitors.see(event)
+    else if ('node' in event) this.#disks.get(event.node)?.see(event)
     return this.#violated !== null
   }
 

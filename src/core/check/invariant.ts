@@ -30,15 +30,20 @@ export function checkInvariants(
   return folds.verdicts(budget.stopped === null ? null : boundSentence(budget))
 }
 
+interface RunningFold {
+  readonly invariant: Invariant
+  readonly fold: InvariantFold
+  violation: Violation | null
+  /** Time of the violation. */
+  atUs: number
+}
+
 /** The same while the trace grows. */
 export class InvariantFolds {
-  readonly #folds: {
-    readonly invariant: Invariant
-    readonly fold: InvariantFold
-    violation: Violation | null
-    /** Of the violation. */
-    atUs: number
-  }[]
+  readonly #folds: readonly RunningFold[]
+  /** Most events are not notes. They go only to these folds, and to the `skip` functions of the others. */
+  readonly #foldsOfAllEvents: readonly RunningFold[]
+  readonly #skips: readonly ((event: TraceEvent) => void)[]
   #seen = 0
   #nowUs = 0
 
@@ -50,15 +55,22 @@ export class InvariantFolds {
       violation: null,
       atUs: 0,
     }))
+    this.#foldsOfAllEvents = this.#folds.filter(({ fold }) => fold.skip === undefined)
+    this.#skips = [...new Set(this.#folds.flatMap(({ fold }) => fold.skip ?? []))]
   }
 
   see(event: TraceEvent): void {
     this.#seen++
     this.#nowUs = event.timeUs
-    for (const one of this.#folds) {
+    let folds = this.#folds
+    if (event.kind !== 'noted') {
+      folds = this.#foldsOfAllEvents
+      for (const skip of this.#skips) skip(event)
+    }
+    for (const one of folds) {
       if (one.violation !== null) continue
       one.violation = one.fold.see(event)
-      one.atUs = event.timeUs
+      one.atUs = this.#nowUs
     }
   }
 

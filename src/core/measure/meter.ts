@@ -104,15 +104,13 @@ class RunMeter implements Meter {
 
   see(event: TraceEvent): void {
     this.#consistency.see(event)
-    this.#nowUs = Math.min(event.timeUs, this.#workUntilUs)
+    const { kind, timeUs } = event
+    this.#nowUs = Math.min(timeUs, this.#workUntilUs)
     this.#windows.advance(this.#nowUs)
     // What ends at the last moment was done in time, what begins then was not.
-    if (
-      event.timeUs > this.#workUntilUs ||
-      (event.timeUs === this.#workUntilUs && event.kind !== 'completed')
-    )
+    if (timeUs > this.#workUntilUs || (timeUs === this.#workUntilUs && kind !== 'completed'))
       this.#isWorkOver = true
-    switch (event.kind) {
+    switch (kind) {
       case 'invoked':
         if (this.#isWorkOver) return
         this.#firstInvokedUs ??= event.timeUs

@@ -41,8 +41,9 @@ export class HistoryFold {
   }
 
   see(event: TraceEvent): void {
-    if (event.kind === 'invoked') this.#begin(event)
-    else if (event.kind === 'completed') this.#end(event)
+    const { kind } = event
+    if (kind === 'invoked') this.#begin(event)
+    else if (kind === 'completed') this.#end(event)
   }
 
   #begin({ client, process, op, operation, timeUs, seq }: EventOf<'invoked'>): void {

@@ -19,6 +19,11 @@ export interface Invariant {
 export interface InvariantFold {
   /** Looks at the next event; a violation ends the fold. */
   see(event: TraceEvent): Violation | null
+  /**
+   * Present if the fold checks only notes. For any other event a caller may call this instead of `see`, once for all the
+   * folds that share the function.
+   */
+  readonly skip?: ((event: TraceEvent) => void) | undefined
   /** After the last event so far; asked more than once while a trace grows. */
   end(): Violation | null
 }

@@ -8,13 +8,14 @@ export function safeWrites(
 ): (event: TraceEvent) => void {
   const waiting = new Map<NodeId, EventOf<'wrote'>[]>()
   return (event) => {
-    if (event.kind === 'wrote') {
+    const { kind } = event
+    if (kind === 'wrote') {
       const list = waiting.get(event.node)
       if (list === undefined) waiting.set(event.node, [event])
       else list.push(event)
       return
     }
-    if (event.kind !== 'synced' && event.kind !== 'crashed') return
+    if (kind !== 'synced' && kind !== 'crashed') return
     const list = waiting.get(event.node) ?? []
     const isSafe = (one: EventOf<'wrote'>): boolean =>
       event.kind === 'synced' ? one.version <= event.upTo : !event.lost.includes(one.version)

@@ -110,7 +110,7 @@ export class Mirror {
   }
 
   /** Takes in everything before that event. Each rule says so, one after the other. */
-  goTo(event: TraceEvent): void {
+  readonly goTo = (event: TraceEvent): void => {
     if (event === this.#next) return
     if (this.#next !== null) this.#see(this.#next)
     this.#next = event
@@ -118,9 +118,10 @@ export class Mirror {
 
   #see(event: TraceEvent): void {
     this.disks.see(event)
-    if (event.kind === 'noted') this.#onNote(event)
-    else if (event.kind === 'crashed') this.of(event.node).leads = null
-    else if (event.kind === 'completed') this.indexOf.delete(`${event.client}#${event.op}`)
+    const { kind } = event
+    if (kind === 'noted') this.#onNote(event)
+    else if (kind === 'crashed') this.of(event.node).leads = null
+    else if (kind === 'completed') this.indexOf.delete(`${event.client}#${event.op}`)
   }
 
   #onNote({ node, seq, note }: EventOf<'noted'>): void {

@@ -155,7 +155,7 @@ export function snapshotsOver(machineFor: MachineFor<Store>): Invariant {
   )
 }
 
-type See = (event: TraceEvent) => Violation | null
+type See = ((event: TraceEvent) => Violation | null) & { readonly checksOnlyNotes?: true }
 
 /** The check runs before the mirror takes the event in. */
 function invariant(
@@ -175,6 +175,7 @@ function invariant(
           mirror.goTo(event)
           return check(event)
         },
+        skip: check.checksOnlyNotes && mirror.goTo,
         end: () => null,
       }
     },
@@ -182,7 +183,8 @@ function invariant(
 }
 
 function onNote(check: (note: RaftNote, event: EventOf<'noted'>) => Violation | null): See {
-  return (event) => (event.kind === 'noted' ? check(event.note as RaftNote, event) : null)
+  const see: See = (event) => (event.kind === 'noted' ? check(event.note as RaftNote, event) : null)
+  return Object.assign(see, { checksOnlyNotes: true } as const)
 }
 
 function broken(id: string, values: Sentence['values'], events: readonly number[]): Violation {

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+import { InvariantFolds } from '../../../src/core/check/invariant.ts'
+import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
+import type { Violation } from '../../../src/core/model/verdict.ts'
+import { Simulation } from '../../../src/core/simulator/simulation.ts'
+import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { chosenStorm } from '../../../src/host/campaigns/storms.ts'
+import { stormExperiment } from '../../../src/host/campaigns/storm-experiment.ts'
+
+test.each([
+  ['keeps-log-in-memory', 2],
+  ['quorum-is-half', 3],
+  ['applies-retries-twice', 11],
+])('skipping events changes no verdict of Raft with %s', (mutant, seed) => {
+  const experiment = stormExperiment(chosenStorm('raft', seed, mutant))
+  const events: TraceEvent[] = []
+  new Simulation(runSetup(experiment), (event) => events.push(event)).run()
+  const setup = checkSetup(experiment)
+  // The reference: each fold alone, shown every event.
+  const expected = setup.invariants.map((invariant) => {
+    const fold = invariant.begin({ ...setup })
+    let violation: Violation | null = null
+    for (const event of events) violation ??= fold.see(event)
+    return violation?.sentence ?? null
+  })
+  const found = (invariants: typeof setup.invariants): unknown[] => {
+    const folds = new InvariantFolds(setup, invariants)
+    for (const event of events) folds.see(event)
+    return folds.verdicts().map(({ answer, sentence }) => (answer === 'ok' ? null : sentence))
+  }
+  expect(expected.some((sentence) => sentence !== null)).toBe(true)
+  expect(found(setup.invariants)).toEqual(expected)
+  expect(setup.invariants.flatMap((invariant) => found([invariant]))).toEqual(expected)
+})
