@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander'
 import {
   eventOrders,
   historyFormatNames,
-  judgingDefaults,
+  checkDefaults,
   openingDefaults,
 } from '../host/histories/history-check.ts'
 import { exportFormats, type ExportFormat } from '../host/histories/history-export.ts'
@@ -57,7 +57,7 @@ function addJudging({ program, terminal, signal, end }: Bar): void {
     .option(
       '--model <model>',
       'a model (see `faultline models`) or your own, such as ./model.mjs',
-      judgingDefaults.model,
+      checkDefaults.model,
     )
     .option('--check <names>', 'comma-separated checks to run in place of the default ones')
     .option('--level <level>', 'the isolation level to check transactions for')
@@ -66,7 +66,7 @@ function addJudging({ program, terminal, signal, end }: Bar): void {
       '--budget <seconds>',
       'time limit; a check that exceeds it answers unknown',
       seconds,
-      judgingDefaults.budgetSeconds,
+      checkDefaults.budgetSeconds,
     )
     .option('--json', 'print JSON')
     .addOption(languageOption())

@@ -1,7 +1,7 @@
 import type { Settings } from '../contract/api.ts'
 import { phrase, type Sentence } from '../core/model/sentence.ts'
 import { speak } from '../core/i18n/speak.ts'
-import { toldMoments } from '../host/library/run-report.ts'
+import { reportedMoments } from '../host/library/run-report.ts'
 import { shrinkRun, type ShrunkRun } from '../host/debug/shrink.ts'
 import { openRunFile } from '../host/recording/run-file.ts'
 import { saveAs } from '../host/run/run-experiment.ts'
@@ -55,7 +55,7 @@ async function shrinkCommand(
   const { run: _, ...found } = await shrinkRun(record, { output: saveAs(() => out), signal, onProgress })
   if (terminal.isInteractive) terminal.tell('\n')
   tellSaved(terminal, out, language)
-  const story = toldMoments(out, language)
+  const story = reportedMoments(out, language)
   if (json === true) printJson(terminal, { ...found, story })
   else {
     const { check, rule, before, after } = found

@@ -138,21 +138,21 @@ export interface ExploreResult {
   readonly depth: number
   /** Every order of these events was tried; false: a bound was reached before. */
   readonly isWhole: boolean
-  readonly violation: ForeseenViolation | null
+  readonly violation: ExploredViolation | null
 }
 
-export interface ForeseenViolation {
+export interface ExploredViolation {
   /** Its id, and the rule of the protocol's README. */
   readonly check: string
   readonly rule: string
   readonly sentence: Sentence
-  readonly steps: readonly ForeseenStep[]
+  readonly steps: readonly ExploredStep[]
   /** With this change a branch from that moment takes this way; null: none is known. */
   readonly change: BranchChange | null
 }
 
 /** One of the events that lead there, and what came of it. */
-export interface ForeseenStep {
+export interface ExploredStep {
   readonly event: Sentence
   readonly then: readonly Sentence[]
 }

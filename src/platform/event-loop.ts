@@ -4,7 +4,7 @@ import { Refusal } from '../contract/refusal.ts'
 import { phrase } from '../core/model/sentence.ts'
 
 /** Yields to the event loop during long work, and throws a `Refusal` if the signal is aborted. */
-export async function breath(signal: AbortSignal | undefined): Promise<void> {
+export async function yieldOrAbort(signal: AbortSignal | undefined): Promise<void> {
   await turn()
   refuseWhenStopped(signal)
 }

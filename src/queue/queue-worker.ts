@@ -7,7 +7,7 @@ import { phrase } from '../core/model/sentence.ts'
 import { buildId, releaseVersion } from '../platform/node/shipped.ts'
 import type { CampaignCalls } from '../host/campaigns/campaign.worker.ts'
 import { cellsOf, planOf, seedExperiment, type Cell } from '../host/campaigns/cells.ts'
-import { hire } from '../host/campaigns/worker-pool.ts'
+import { startWorker } from '../host/campaigns/worker-pool.ts'
 import { isCampaignRunning } from './campaign-presence.ts'
 import { queueName } from './queue-pool.ts'
 import { isAnswer, type RedisLink } from './redis-link.ts'
@@ -29,7 +29,7 @@ export interface WorkOptions {
 /** Carries out what campaigns leave in the queue, until the signal comes. */
 export async function workFor(link: RedisLink, options: WorkOptions): Promise<void> {
   const { threads, signal } = options
-  const pool = Array.from({ length: threads }, () => hire(signal))
+  const pool = Array.from({ length: threads }, () => startWorker(signal))
   const idle = [...pool]
   let fail: (error: unknown) => void
   const failure = new Promise<never>((_, reject) => (fail = reject))
@@ -73,7 +73,7 @@ export async function workFor(link: RedisLink, options: WorkOptions): Promise<vo
 async function resultOf(
   program: string,
   batch: unknown,
-  call: ReturnType<typeof hire>['call'],
+  call: ReturnType<typeof startWorker>['call'],
   { onRuns }: WorkOptions,
 ): Promise<BatchResult> {
   const runs = runsOf(program, batch)

@@ -5,7 +5,7 @@ import type { BridgeAnswer, LabBridge } from '../contract/bridge.ts'
 import { runOfAddress } from '../contract/run.ts'
 import { fileAt } from '../platform/web/file-store.ts'
 import { caller } from '../platform/worker-call.ts'
-import type { LabTold, PageLabCalls } from './lab.worker.ts'
+import type { HostNotification, PageLabCalls } from './lab.worker.ts'
 
 type Heard = (frame: string) => void
 
@@ -19,9 +19,9 @@ export function startLab(language: Settings['language']): LabBridge {
   thread.onFailure(abandon)
   const listeners = new Map<string, Set<Heard>>()
   /** Messages that arrived before the renderer subscribed. */
-  let early: LabTold[] = []
+  let early: HostNotification[] = []
   thread.on('message', (message) => {
-    const told = message as LabTold
+    const told = message as HostNotification
     if (told.kind !== 'frame') return
     const all = listeners.get(told.stream)
     if (all === undefined) early.push(told)

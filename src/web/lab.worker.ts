@@ -11,7 +11,7 @@ import { unpackShipped } from './shipped-files.ts'
 import { openStorage } from './storage.ts'
 
 /** A notification from the host, with its frame as JSON. */
-export interface LabTold {
+export interface HostNotification {
   readonly kind: 'frame'
   readonly stream: StreamName
   readonly frame: string
@@ -20,7 +20,7 @@ export interface LabTold {
 const dataFolder = '/lab'
 const { port, data } = thisThread()
 const tell = (stream: StreamName, frame: unknown): void =>
-  port.postMessage({ kind: 'frame', stream, frame: JSON.stringify(frame) } satisfies LabTold)
+  port.postMessage({ kind: 'frame', stream, frame: JSON.stringify(frame) } satisfies HostNotification)
 
 unpackShipped()
 await openStorage(dataFolder, (trouble) => tell('storage', trouble))

@@ -1,5 +1,5 @@
 import { Budget } from '../../src/core/check/budget.ts'
-import { judgeTransactions } from '../../src/core/check/transactions/transactions.ts'
+import { checkTransactions } from '../../src/core/check/transactions/transactions.ts'
 import type { RecordedHistory } from '../../src/core/history/recorded-history.ts'
 import type { Verdict } from '../../src/core/model/verdict.ts'
 import { conformanceFiles } from '../unit/check/conformance/conformance-history.ts'
@@ -38,7 +38,7 @@ function measured(name: string, history: RecordedHistory): Figure {
   let verdict: Verdict | null = null
   for (let round = 0; round < rounds; round++) {
     const start = performance.now()
-    verdict = judgeTransactions(history, history.model === 'list-append' ? 'list' : 'register', {
+    verdict = checkTransactions(history, history.model === 'list-append' ? 'list' : 'register', {
       ...{ level: null, progress: () => {} },
       budget: new Budget(Math.max(2_000_000, 200 * history.operations.length)),
     })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judge } from '../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../src/core/check/check-trace.ts'
 import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
 import { checkSetup, runSetup } from '../../src/core/experiment/run-setup.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
@@ -27,7 +27,7 @@ test.each(banks)(
     expect(history.at(-1)!.operation.f).toBe('read-balances')
     expect(Object.keys(history.at(-1)!.value ?? {})).toHaveLength(10_000)
     expect(history.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThan(50)
-    expect(judge(checkSetup(experiment), trace).filter(({ answer }) => answer !== 'ok')).toEqual([])
+    expect(checkTrace(checkSetup(experiment), trace).filter(({ answer }) => answer !== 'ok')).toEqual([])
     for (const { view } of simulation.view())
       expect(JSON.stringify(view).length, 'characters of a view').toBeLessThan(20_000)
   },

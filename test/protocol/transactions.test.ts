@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { modelNamed } from '../../src/core/check/model-choice.ts'
 import { firstMisfit, checkRecordedHistory } from '../../src/core/check/check-history.ts'
-import { judge } from '../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../src/core/check/check-trace.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { checkSetup, runSetup } from '../../src/core/experiment/run-setup.ts'
 import { isTransactional } from '../../src/core/model/operation.ts'
@@ -34,7 +34,7 @@ test.each(served)('%s serves %s while its leader dies, and the recorded history 
     faults: [{ kind: 'crash', target: 'leader', atMs: 2000, untilMs: 3000 }],
   })
   const trace = traceOf(experiment)
-  expect(judge(checkSetup(experiment), trace).filter(({ answer }) => answer !== 'ok')).toEqual([])
+  expect(checkTrace(checkSetup(experiment), trace).filter(({ answer }) => answer !== 'ok')).toEqual([])
 
   const { history } = reading([...renderEdn(historyOf(trace), false)].join(''))
   const model = modelNamed(kind)!

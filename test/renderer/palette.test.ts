@@ -123,7 +123,7 @@ test.each([
 test('“throughput” opens the Metrics view of the workbench', async () => {
   await opened(violated)
   await choose('throughput')
-  expect([useNavigation().place.view, useStageView().face]).toEqual(['workbench', 'metrics'])
+  expect([useNavigation().place.view, useStageView().view]).toEqual(['workbench', 'metrics'])
 })
 
 test('a glossary term opens the glossary at its entry', async () => {

@@ -170,14 +170,14 @@ describe('The bench', () => {
       }),
     )
     const replay = useReplay()
-    const bench = useWorkbench()
+    const workbench = useWorkbench()
     await replay.open('run-1')
-    expect(bench.nodes[0]).toMatchObject({ node: 'n1', up: false })
-    expect(bench.faults.map(({ kind, targets }) => [kind, targets])).toEqual([['crash', ['n1']]])
+    expect(workbench.nodes[0]).toMatchObject({ node: 'n1', up: false })
+    expect(workbench.faults.map(({ kind, targets }) => [kind, targets])).toEqual([['crash', ['n1']]])
     replay.seek(150_000)
-    expect(bench.nodes[0]).toMatchObject({ up: true, view: { leads: true, epoch: 3, shape: 'leader' } })
-    expect(bench.faults).toEqual([])
-    expect(bench.phase).toBe('done')
+    expect(workbench.nodes[0]).toMatchObject({ up: true, view: { leads: true, epoch: 3, shape: 'leader' } })
+    expect(workbench.faults).toEqual([])
+    expect(workbench.phase).toBe('done')
   })
 
   test('can be looked back at in a lab, whose next run begins as the learner set it', async () => {
@@ -232,10 +232,10 @@ describe('A recorded run too long to be held', () => {
       }),
     )
     const replay = useReplay()
-    const bench = useWorkbench()
+    const workbench = useWorkbench()
     await replay.open('run-1')
-    expect(bench.story).toHaveLength(100)
-    expect(bench.faultEvents).toHaveLength(2_000)
+    expect(workbench.story).toHaveLength(100)
+    expect(workbench.faultEvents).toHaveLength(2_000)
     for (const [atUs, up] of [
       [31_700_000, false],
       [700_200_000, true],
@@ -244,8 +244,8 @@ describe('A recorded run too long to be held', () => {
     ] as const) {
       replay.seek(atUs)
       await flushPromises()
-      expect(bench.nodes[0]).toMatchObject({ node: 'n1', up })
-      expect(bench.faults.map(({ id }) => id)).toEqual(up ? [] : [`f${Math.floor(atUs / 1_000_000)}`])
+      expect(workbench.nodes[0]).toMatchObject({ node: 'n1', up })
+      expect(workbench.faults.map(({ id }) => id)).toEqual(up ? [] : [`f${Math.floor(atUs / 1_000_000)}`])
     }
     const count = lab.asked.length
     replay.seek(999_000_000)

@@ -172,19 +172,19 @@ test('Whoever looks back sees that moment while the run goes on, may branch ther
   )
   const goOn = (nowUs: number): void => session.see(frame({ state: state({ nowUs }), events: [] }))
   session.see(frame({ state: state({ nowUs: 6 * second }), events }))
-  const bench = useWorkbench()
-  const isUp = (): boolean => bench.nodes.find(({ node }) => node === 'n1')!.up
+  const workbench = useWorkbench()
+  const isUp = (): boolean => workbench.nodes.find(({ node }) => node === 'n1')!.up
   const goTo = usePlayhead()
   await goTo(5 * second)
   goOn(7 * second)
-  expect([bench.nowUs, bench.ranUs, isUp()]).toEqual([5 * second, 7 * second, false])
+  expect([workbench.nowUs, workbench.ranUs, isUp()]).toEqual([5 * second, 7 * second, false])
   await goTo(3 * second)
   expect(isUp()).toBe(true)
   expect(useFaults().canBreak.value).toBe(true)
   useNavigation().go({ view: 'lab', id: 'leader-dies' })
   expect(useFaults().canBreak.value).toBe(false)
-  await goTo(bench.endUs)
-  expect([bench.nowUs, useFaults().canBreak.value]).toEqual([7 * second, true])
+  await goTo(workbench.endUs)
+  expect([workbench.nowUs, useFaults().canBreak.value]).toEqual([7 * second, true])
 })
 
 test('A key that a tab or a table has used already does not move the playhead, too', async () => {

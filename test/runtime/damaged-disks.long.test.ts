@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { afterEach, expect, test } from 'vitest'
-import { judge } from '../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../src/core/check/check-trace.ts'
 import type { FaultAction } from '../../src/core/model/fault.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
@@ -52,7 +52,7 @@ test.each(protocols.filter(({ faultModel }) => faultModel.repairs))(
     await work()
     await until('whole', () => inject({ kind: 'torn-write', target }))
     await work()
-    const verdicts = judge(trial.checkSetup, await trial.finish())
+    const verdicts = checkTrace(trial.checkSetup, await trial.finish())
     expect(verdicts.filter(({ answer, promised }) => answer === 'illegal' && promised !== false)).toEqual([])
     expect(trial.problems).toEqual([])
   },

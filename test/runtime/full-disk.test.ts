@@ -1,7 +1,7 @@
 import Database from 'better-sqlite3'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import { judge } from '../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../src/core/check/check-trace.ts'
 import { LiveTrial } from './live-trial.ts'
 
 let trial: LiveTrial
@@ -20,7 +20,7 @@ test('a full disk stops its node with one sentence, and nothing acknowledged is 
   expect(trace.some((event) => event.seq > crashed.seq && event.kind === 'sent' && event.from === 'n1')).toBe(
     false,
   )
-  expect(judge(trial.checkSetup, trace).map(({ answer }) => answer)).toEqual(['ok', 'ok'])
+  expect(checkTrace(trial.checkSetup, trace).map(({ answer }) => answer)).toEqual(['ok', 'ok'])
 
   const database = new Database(join(trial.setup.dataFolder, 'n1.db'), { readonly: true })
   const rows = database.prepare('SELECT value FROM log').all() as { value: string }[]

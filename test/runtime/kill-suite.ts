@@ -2,7 +2,7 @@ import Database from 'better-sqlite3'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
 import { prng } from '../../src/core/base/prng.ts'
-import { judge } from '../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../src/core/check/check-trace.ts'
 import { nodeIds } from '../../src/core/model/identity.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { LiveTrial } from './live-trial.ts'
@@ -39,7 +39,7 @@ export function killNodes(killCount: number): void {
 
     expect(trial.problems).toEqual([])
     expect(trace.filter((event) => event.kind === 'crashed')).toHaveLength(killCount)
-    const verdicts = judge(trial.checkSetup, trace)
+    const verdicts = checkTrace(trial.checkSetup, trace)
     expect(verdicts.filter(({ answer }) => answer !== 'ok')).toEqual([])
     expect(verdicts.map(({ check }) => check)).toContain('linearizable')
     expect(verdicts.map(({ check }) => check)).toContain('durable-before-send')

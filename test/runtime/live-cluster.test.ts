@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { afterEach, expect, test } from 'vitest'
-import { judge } from '../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../src/core/check/check-trace.ts'
 import { LiveCluster } from '../../src/drivers/live/cluster/live-cluster.ts'
 import { LiveTrial } from './live-trial.ts'
 
@@ -30,7 +30,7 @@ test('after the work every client reads everything once more, and the judge find
   const trace = await trial.finish()
   const lastReads = trace.filter((event) => event.kind === 'invoked').slice(-12)
   expect(lastReads.every((event) => event.operation.f === 'read')).toBe(true)
-  const verdicts = judge(trial.checkSetup, trace)
+  const verdicts = checkTrace(trial.checkSetup, trace)
   expect(verdicts.map(({ check, answer }) => `${check} ${answer}`)).toEqual([
     'linearizable ok',
     'durable-before-send ok',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { prng } from '../../src/core/base/prng.ts'
-import { judge } from '../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../src/core/check/check-trace.ts'
 import { beyondOf } from '../../src/core/fault/beyond.ts'
 import { stormFaults } from '../../src/core/fault/storm.ts'
 import { nodeIds } from '../../src/core/model/identity.ts'
@@ -89,7 +89,7 @@ function judgeTrial({ trace, problems, checkSetup }: LiveTrial, id: string): voi
   const healed = trace.filter((event) => event.kind === 'healed')
   expect(problems, id).toEqual([])
   expect(healed, id).toHaveLength(trace.filter((event) => event.kind === 'injected').length)
-  const verdicts = judge(checkSetup, trace)
+  const verdicts = checkTrace(checkSetup, trace)
   expect(
     verdicts.filter(({ answer, promised }) => answer !== 'ok' && promised !== false),
     id,

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { HistorySession } from '../../src/host/histories/history-session.ts'
-import { judgingDefaults, openingDefaults } from '../../src/host/histories/history-check.ts'
+import { checkDefaults, openingDefaults } from '../../src/host/histories/history-check.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 
 vi.mock('#platform/memory.ts', () => ({ heldBytes: () => null, memoryMbOf: () => 512 }))
@@ -38,6 +38,6 @@ test('A search that exceeds the limit answers unknown', async () => {
     Array.from({ length: 20 }, (_, i) => event(i, type, 'write', i)),
   )
   const bench = await openWithOneMb([...writes, event(0, 'invoke', 'read', null), event(0, 'ok', 'read', 0)])
-  const { verdicts } = await bench.judge({ ...judgingDefaults, modelFile })
+  const { verdicts } = await bench.judge({ ...checkDefaults, modelFile })
   expect(verdicts).toMatchObject([{ answer: 'unknown', sentence: { key: 'check.bound.memory' } }])
 })

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { judge } from '../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../src/core/check/check-trace.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { supervisorDefaults } from '../../src/core/recovery/supervisor.ts'
 import type { EventOf, TraceEvent } from '../../src/core/trace/event.ts'
@@ -29,7 +29,7 @@ test('SV-001: a supervised thread restarts with its disk, and nothing of its old
   expect(story.terms[0]).toBeGreaterThan(0)
   expect(story.terms[1]).toBeGreaterThanOrEqual(story.terms[0])
   expect(story).toMatchObject({ answeredForTheDead: 0, arrivedFromTheDead: 0, sentWhileDown: 0 })
-  expect(judge(trial.checkSetup, trace).filter(({ answer }) => answer !== 'ok')).toEqual([])
+  expect(checkTrace(trial.checkSetup, trace).filter(({ answer }) => answer !== 'ok')).toEqual([])
 })
 
 test('a live supervisor decides as the simulated one does: it gives up, and healing starts the node', async () => {

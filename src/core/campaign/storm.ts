@@ -1,7 +1,7 @@
 import { prng } from '../base/prng.ts'
 import type { CheckSetup } from '../check/check-setup.ts'
 import { checkNames } from '../check/check-names.ts'
-import { judge } from '../check/check-trace.ts'
+import { checkTrace } from '../check/check-trace.ts'
 import { ShadowDisk } from '../check/shadow-disk.ts'
 import { beyondOf } from '../fault/beyond.ts'
 import { isDamaging } from '../fault/kinds/index.ts'
@@ -411,5 +411,5 @@ function watchDurability(check: CheckSetup, found: (finding: Finding) => void): 
 function checkRecordedHistory(check: CheckSetup, history: readonly TraceEvent[]): Verdict[] {
   const folded = ['durable-before-send', ...check.invariants.map(({ id }) => id)]
   const checks = checkNames(check).filter((name) => !folded.includes(name))
-  return judge({ ...check, checks }, history)
+  return checkTrace({ ...check, checks }, history)
 }

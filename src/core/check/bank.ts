@@ -2,7 +2,7 @@ import { openingBalances } from '../model/bank.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import { Budget, stepsDefault } from './budget.ts'
-import { judgeBank } from './workload/judge-bank.ts'
+import { checkBankHistory } from './workload/bank-history.ts'
 import { runVerdict } from './workload/workload-check.ts'
 
 /** Money is neither made nor lost in the bank of the lab, and its readings and transfers have one order in real time. */
@@ -11,5 +11,5 @@ export function checkBank(
   budget: Budget = new Budget(stepsDefault),
   accounts?: number,
 ): Verdict {
-  return runVerdict('bank', history, budget, (matter) => judgeBank(matter, openingBalances(accounts)))
+  return runVerdict('bank', history, budget, (matter) => checkBankHistory(matter, openingBalances(accounts)))
 }

@@ -44,7 +44,11 @@ export interface CheckProgress {
  * Returns one verdict for each applicable check, or for each requested one; a requested check that does not apply
  * answers `unknown`. Pure. Given a `TraceWatch`, it reuses the invariants' verdicts and checks only the history.
  */
-export function judge(setup: CheckSetup, trace: Trace | TraceWatch, options: CheckOptions = {}): Verdict[] {
+export function checkTrace(
+  setup: CheckSetup,
+  trace: Trace | TraceWatch,
+  options: CheckOptions = {},
+): Verdict[] {
   const names = setup.checks ?? checkNames(setup)
   const isWatched = trace instanceof TraceWatch
   const history = isWatched ? trace.history : historyOf(trace)

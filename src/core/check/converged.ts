@@ -2,7 +2,7 @@ import type { Verdict } from '../model/verdict.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import type { Budget } from './budget.ts'
 import { lastReads } from './findings.ts'
-import { judgeConverged } from './workload/judge-converged.ts'
+import { checkConvergedHistory } from './workload/converged-history.ts'
 import { runVerdict } from './workload/workload-check.ts'
 import { workloadObjects } from './workload/workload-object.ts'
 
@@ -14,7 +14,7 @@ export function checkConverged(history: readonly HistoryOperation[], budget: Bud
   return runVerdict('converged', history, budget, ({ operations }) => {
     const last = new Set(lastReads(history).map((read) => read.index))
     const reads = operations.filter((one) => one.key !== null && last.has(one.index))
-    return judgeConverged(
+    return checkConvergedHistory(
       // The rest before these reads outlasts whatever was under way.
       workloadObjects(reads, '').map((one) => ({ name: one.name, reads: one.operations, late: [] })),
     )

@@ -3,7 +3,7 @@ import type { HistoryOperation } from '../trace/history.ts'
 import type { Budget } from './budget.ts'
 import { lastReads } from './findings.ts'
 import { noLastReads } from './workload/counter-bounds.ts'
-import { judgeCounter } from './workload/judge-counter.ts'
+import { checkCounterHistory } from './workload/counter-history.ts'
 import { runVerdict } from './workload/workload-check.ts'
 
 /**
@@ -13,6 +13,6 @@ import { runVerdict } from './workload/workload-check.ts'
 export function checkCounter(history: readonly HistoryOperation[], budget: Budget): Verdict {
   return runVerdict('counter', history, budget, (matter) => {
     const last = new Set(lastReads(history).map((read) => read.index))
-    return last.size === 0 ? noLastReads() : judgeCounter(matter, (read) => last.has(read.index))
+    return last.size === 0 ? noLastReads() : checkCounterHistory(matter, (read) => last.has(read.index))
   })
 }

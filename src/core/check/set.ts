@@ -1,7 +1,7 @@
 import type { Verdict } from '../model/verdict.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import type { Budget } from './budget.ts'
-import { judgeSet } from './workload/judge-set.ts'
+import { checkSetHistory } from './workload/set-history.ts'
 import { runVerdict } from './workload/workload-check.ts'
 
 /**
@@ -10,6 +10,6 @@ import { runVerdict } from './workload/workload-check.ts'
  */
 export function checkSet(history: readonly HistoryOperation[], budget: Budget): Verdict {
   return runVerdict('set', history, budget, (matter) =>
-    judgeSet(matter, { mayBeStale: false, mayBeUnread: true }),
+    checkSetHistory(matter, { mayBeStale: false, mayBeUnread: true }),
   )
 }

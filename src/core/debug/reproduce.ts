@@ -3,7 +3,7 @@
  * search.
  */
 import { InvariantFolds } from '../check/invariant.ts'
-import { judge } from '../check/check-trace.ts'
+import { checkTrace } from '../check/check-trace.ts'
 import { measure } from '../measure/measures.ts'
 import { meterOptions } from '../measure/meter.ts'
 import { Simulation } from '../simulator/simulation.ts'
@@ -46,7 +46,7 @@ export function brokenUs(
   trace: readonly TraceEvent[],
 ): number | null {
   const safety = checks.filter((check) => check !== 'liveness')
-  const verdicts = judge({ ...checkSetup(experiment), checks: safety }, trace)
+  const verdicts = checkTrace({ ...checkSetup(experiment), checks: safety }, trace)
   if (checks.includes('liveness'))
     verdicts.push(
       checkLiveness(budgetOf(experiment), measure(trace, meterOptions(experiment, baselineOf(experiment)))),

@@ -9,7 +9,10 @@ export function isDistance(fault: Fault): fault is Delay {
 }
 
 /** The ids under which a run tells of the distances that its experiment set. */
-export function distancesTold(faults: readonly Fault[], story: readonly TraceEvent[]): ReadonlySet<string> {
+export function distanceFaultIds(
+  faults: readonly Fault[],
+  story: readonly TraceEvent[],
+): ReadonlySet<string> {
   const told = new Set<string>()
   for (const { meanMs, jitterMs } of faults.filter(isDistance)) {
     const begin = story.find(

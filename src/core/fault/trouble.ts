@@ -14,9 +14,9 @@ export interface LinkTroubles {
 }
 
 /** A fault that lasts, as the trace tells it. */
-export type ToldFault = Injection & { readonly kind: string }
+export type RecordedFault = Injection & { readonly kind: string }
 
-export function linkTroubles(lasting: readonly ToldFault[], nodes: readonly NodeId[]): LinkTroubles {
+export function linkTroubles(lasting: readonly RecordedFault[], nodes: readonly NodeId[]): LinkTroubles {
   const cut = new Set<Link>()
   const lossy = new Set<Link>()
   const slow = new Set<Link>()
@@ -36,14 +36,14 @@ export function linkTroubles(lasting: readonly ToldFault[], nodes: readonly Node
 }
 
 /** The directed links between nodes that a fault touches; none for faults of processes. */
-export function touchedLinks(fault: ToldFault, nodes: readonly NodeId[]): readonly Link[] {
+export function touchedLinks(fault: RecordedFault, nodes: readonly NodeId[]): readonly Link[] {
   const strikes = kindNamed(fault.kind)?.strikes
   if (strikes === 'sides') return cutLinks(fault, nodes)
   return strikes === 'links' ? linksOf(firstNotation(fault), fault.targets, nodes) : []
 }
 
 /** Sides that were drawn stay as they are; all other shapes are made again from their targets. */
-function cutLinks(fault: ToldFault, nodes: readonly NodeId[]): readonly Link[] {
+function cutLinks(fault: RecordedFault, nodes: readonly NodeId[]): readonly Link[] {
   const shape = shapeOf(fault) ?? 'groups'
   const partition = {
     kind: 'partition',

@@ -14,7 +14,7 @@ import { cutOff, hasStableLeader } from './story-troubles.ts'
 import { checkName } from '../i18n/verdict-text.ts'
 
 /** The latest news, and what to watch. Both are true at the playhead. */
-export interface Told {
+export interface Caption {
   readonly happened: Sentence
   /** The event that `happened` narrates, if any. */
   readonly event?: TraceEvent
@@ -48,7 +48,7 @@ export interface Playhead {
 /** An event that is older than this is shown with its time. */
 const recentUs = 500_000
 
-export function toldOf(playhead: Playhead): Told {
+export function captionOf(playhead: Playhead): Caption {
   const { card, story, verdicts } = playhead
   const current = currentNews(card, story)
   const event = current.at(-1)
@@ -80,7 +80,7 @@ function isBroken(verdict: Verdict): verdict is Verdict & { readonly atUs: numbe
 function brokenTold(
   { check, sentence: proof, atUs }: Verdict & { readonly atUs: number },
   card: Card,
-): Pick<Told, 'happened' | 'watch'> {
+): Pick<Caption, 'happened' | 'watch'> {
   if (check === 'durable-before-send')
     return { happened: sentence('told.early', proof.values), watch: sentence('told.early.watch') }
   const values = { name: checkName(check, card), seconds: (atUs / 1_000_000).toFixed(3) }
@@ -88,7 +88,7 @@ function brokenTold(
 }
 
 /** The most pressing first: missing nodes that are needed, repairs, partitions, a missing leader, a stuck node. */
-function watchOf(playhead: Playhead, current: readonly TraceEvent[]): Pick<Told, 'watch' | 'node'> {
+function watchOf(playhead: Playhead, current: readonly TraceEvent[]): Pick<Caption, 'watch' | 'node'> {
   const { card, nodes } = playhead
   const there = nodes.filter(({ up, paused }) => up && !paused)
   const absence = absenceOf(playhead, current)

@@ -13,7 +13,7 @@ import type { WorkloadSettings } from '../workload/workload.ts'
 
 /** While a run is in progress, it covers the run so far. */
 export interface NarratedRun {
-  readonly experiment: ToldExperiment
+  readonly experiment: NarratedExperiment
   /** At least the run's `summaryEvents`, oldest first. */
   readonly story: readonly TraceEvent[]
   readonly endUs: number
@@ -29,7 +29,7 @@ export interface NarratedRun {
 }
 
 /** The fields of an `Experiment` that a summary reads. Its name is not one of them: presets get no special text. */
-export interface ToldExperiment {
+export interface NarratedExperiment {
   readonly protocol: string
   readonly nodes: number
   readonly config: Config

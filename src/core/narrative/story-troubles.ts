@@ -9,7 +9,7 @@ import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { firstNotation, shapeOf, sidesOf } from '../trace/injection.ts'
 import { clusterAfter, clusterAtStart, type PlayedCluster } from '../trace/playback.ts'
 import { narrate } from './narration.ts'
-import type { ToldExperiment } from './narrated-run.ts'
+import type { NarratedExperiment } from './narrated-run.ts'
 
 /** Faults of one kind that start together, described as one. */
 export interface Trouble {
@@ -48,7 +48,7 @@ export function hasStableLeader({ leaderless, leadsBriefly }: Card): boolean {
  */
 export function withoutLinkConditions(
   story: readonly TraceEvent[],
-  experiment: Pick<ToldExperiment, 'faults' | 'durationSeconds'>,
+  experiment: Pick<NarratedExperiment, 'faults' | 'durationSeconds'>,
 ): readonly TraceEvent[] {
   const conditions = linkConditions(experiment)
   const injected = story.filter((event) => event.kind === 'injected')

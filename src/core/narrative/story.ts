@@ -26,7 +26,7 @@ import {
   withoutMisses,
   type Trouble,
 } from './story-troubles.ts'
-import type { ToldExperiment, NarratedRun } from './narrated-run.ts'
+import type { NarratedExperiment, NarratedRun } from './narrated-run.ts'
 
 /** The workbench, the list of runs, reports and the command line all show this value. */
 export interface Story {
@@ -98,7 +98,7 @@ function counterexampleOf(broken: readonly BrokenPromise[], run: NarratedRun): C
 }
 
 /** Nothing while a lab asks which bug it is. */
-function injectedBug(card: Card, experiment: ToldExperiment): readonly Sentence[] {
+function injectedBug(card: Card, experiment: NarratedExperiment): readonly Sentence[] {
   const name = mistakeIn(experiment)
   if (name === null || experiment.secret !== undefined || !namedOn(card, 'mutant').includes(name)) return []
   return [sentence('story.bug', { name, description: sentence(`${card.id}.mutant.${name}`) })]

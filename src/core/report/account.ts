@@ -15,13 +15,13 @@ export interface Account {
   readonly lead: string
   /** Its other lines and, for a shrunk run, what is left of the original. */
   readonly course: string
-  readonly moments: readonly ToldMoment[]
+  readonly moments: readonly ReportedMoment[]
   readonly troubles: readonly NamedTrouble[]
   /** What the troubles cost those who asked: a head and rows; null: there is nothing to compare. */
   readonly change: Table | null
 }
 
-export interface ToldMoment {
+export interface ReportedMoment {
   readonly atUs: number
   readonly text: string
   readonly tag: Story['moments'][number]['tag']

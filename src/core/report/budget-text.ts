@@ -9,7 +9,7 @@ import { together } from './account.ts'
 import type { ReportDocument } from './document.ts'
 
 /** The JSON form. */
-export interface ToldBudget {
+export interface ReportedBudget {
   readonly label: Budget
   readonly pauseMsMax: number | null
   /** Null if nothing was guaranteed, or the run does not show it. */
@@ -18,10 +18,10 @@ export interface ToldBudget {
   readonly text: string
 }
 
-export function toldBudget(
+export function reportedBudget(
   { experiment, measures, verdicts }: Pick<ReportDocument, 'experiment' | 'measures' | 'verdicts'>,
   language: Language,
-): ToldBudget {
+): ReportedBudget {
   const budget = budgetOf(experiment)
   const outcome = budgetOutcome(budget, measures, verdicts)
   const text = together([budgetText(budget, language), speak(outcome.sentence, language)], language)

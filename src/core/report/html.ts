@@ -4,7 +4,7 @@ import { accountOf, together, type Account } from './account.ts'
 import { percentAxis } from './chart-axis.ts'
 import { renderChart } from './chart.ts'
 import { checkedOf } from './checked.ts'
-import { toldDecision } from './turning-point.ts'
+import { reportedDecision } from './turning-point.ts'
 import { overallTone, reproduceCommand, tone, workUntilUs, type ReportDocument } from './document.ts'
 import { evidenceOf, type Evidence } from './evidence.ts'
 import { barsMax, renderProofBars } from './proof-bars.ts'
@@ -24,7 +24,7 @@ import {
   type Table,
 } from './table.ts'
 import { longWaitUs, renderTimeline } from './timeline.ts'
-import { toldBudget } from './budget-text.ts'
+import { reportedBudget } from './budget-text.ts'
 import { renderTopology } from './topology.ts'
 import { verdictsBySeverity, verdictsTable, verdictSummary } from './verdict-summary.ts'
 
@@ -97,7 +97,7 @@ const hatchedKey =
   '<svg class="mark" viewBox="0 0 20 10" width="20" height="10" aria-hidden="true"><rect class="waits" x="0.5" y="0.5" width="19" height="9"/></svg>'
 
 function decided(document: ReportDocument, { troubles }: Account, language: Language): string {
-  const told = toldDecision(document, language)
+  const told = reportedDecision(document, language)
   if (told === null) return ''
   const { lines, curve } = told
   const caption = label('decidedCurve', language)
@@ -189,7 +189,7 @@ function details(document: ReportDocument, { troubles }: Account, language: Lang
     ),
     section(
       'faults',
-      `<p>${text(toldBudget(document, language).text)}</p>` +
+      `<p>${text(reportedBudget(document, language).text)}</p>` +
         (faults.length === 0
           ? `<p>${text(label('noFaults', language))}</p>`
           : table(columns, faults, 'faults')),

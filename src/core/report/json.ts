@@ -7,7 +7,7 @@ import { verdictStatement } from '../i18n/verdict-text.ts'
 import { accountOf } from './account.ts'
 import { promiseText } from './checked.ts'
 import { documentLabels, type ReportDocument } from './document.ts'
-import { toldBudget } from './budget-text.ts'
+import { reportedBudget } from './budget-text.ts'
 
 /**
  * The whole document as JSON; beside each key of a sentence stand its words in that language. The history comes last, operation
@@ -27,7 +27,7 @@ export function* renderJson(document: ReportDocument, language: Language): Gener
   const whole = {
     format: 1,
     labels: documentLabels(document),
-    budget: toldBudget(document, language),
+    budget: reportedBudget(document, language),
     text,
     summary,
     ...rest,

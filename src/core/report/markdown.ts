@@ -1,7 +1,7 @@
 import type { Language } from '../model/sentence.ts'
 import { accountOf, together } from './account.ts'
 import { checkedOf } from './checked.ts'
-import { toldDecision } from './turning-point.ts'
+import { reportedDecision } from './turning-point.ts'
 import { reproduceCommand, type ReportDocument } from './document.ts'
 import { evidenceOf, type Evidence } from './evidence.ts'
 import { markdownLine, markdownParagraphs } from './markdown-text.ts'
@@ -18,7 +18,7 @@ import {
   setupTable,
   type Table,
 } from './table.ts'
-import { toldBudget } from './budget-text.ts'
+import { reportedBudget } from './budget-text.ts'
 import { verdictsTable, verdictSummary } from './verdict-summary.ts'
 
 /** The report as Markdown (CommonMark with tables): what the HTML says, in the same order, without pictures. */
@@ -49,7 +49,7 @@ export function renderMarkdown(document: ReportDocument, language: Language): st
     heading('numbers'),
     table(['', ''], numbersTable(document, language)),
     heading('faults'),
-    `${markdownLine(toldBudget(document, language).text)}\n\n`,
+    `${markdownLine(reportedBudget(document, language).text)}\n\n`,
     faults.length === 0 ? `${label('noFaults', language)}\n` : table(headers(faultColumns), faults),
     heading('everyCheck'),
     table(headers(['check', 'answer', 'finding']), verdictsTable(document, language)),
@@ -71,7 +71,7 @@ function about({ about: written }: ReportDocument, language: Language): string {
 }
 
 function decided(document: ReportDocument, language: Language): string {
-  const told = toldDecision(document, language)
+  const told = reportedDecision(document, language)
   if (told === null) return ''
   const lines = told.lines.map(
     ({ atUs, text }) => `- ${atUs === null ? '' : `${secondsText(atUs)} s: `}${markdownLine(text)}\n`,

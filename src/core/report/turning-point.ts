@@ -41,7 +41,7 @@ export function decisionOf({ curve, likely, certain, types }: TurningPoints, exp
 }
 
 /** The description for a report; null if there is none. */
-export function toldDecision(
+export function reportedDecision(
   { decided, experiment }: ReportDocument,
   language: Language,
 ): {

@@ -13,7 +13,7 @@ import { thinkingTime } from '../workload/client-timing.ts'
 import type { ClientPool } from '../workload/policy/client-pool.ts'
 import { operationSource, type OperationSource, type WorkloadSettings } from '../workload/workload.ts'
 import type { ClientMoment } from '../driver/moment.ts'
-import type { World } from './simulated-node.ts'
+import type { SimulatedEnvironment } from './simulated-node.ts'
 
 export interface SimulatedClientSetup {
   readonly id: ClientId
@@ -32,11 +32,11 @@ type Untimed = ClientInput extends infer I ? (I extends ClientInput ? Omit<I, 'n
 export class SimulatedClient {
   readonly client: Client
   readonly #source: OperationSource
-  readonly #world: World
+  readonly #world: SimulatedEnvironment
   readonly #timers: Prng
   #timer = 0
 
-  constructor(setup: SimulatedClientSetup, world: World) {
+  constructor(setup: SimulatedClientSetup, world: SimulatedEnvironment) {
     const { id, index, home, nodes, terms, workload, seed, pool } = setup
     this.#source = operationSource(workload, index, prng(seed, `workload ${id}`))
     this.#timers = prng(seed, `timers ${id}`)

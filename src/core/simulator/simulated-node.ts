@@ -27,7 +27,7 @@ import { shaping } from './shaping.ts'
 import { SimulatedDisk } from './simulated-disk.ts'
 
 /** What a node needs of the world around it. */
-export interface World {
+export interface SimulatedEnvironment {
   readonly agenda: Agenda
   readonly environment: Environment
   readonly protection: DiskProtection
@@ -71,7 +71,7 @@ export class SimulatedNode {
   readonly id: NodeId
   readonly #protocol: Protocol
   #context: NodeContext
-  readonly #world: World
+  readonly #world: SimulatedEnvironment
   chance: NodeChance
   readonly #disk: SimulatedDisk
   readonly #layer: DiskLayer
@@ -92,7 +92,7 @@ export class SimulatedNode {
   /** When it will have read all that has come so far. */
   #freeUs = 0
 
-  constructor(protocol: Protocol, context: NodeContext, world: World, chance: NodeChance) {
+  constructor(protocol: Protocol, context: NodeContext, world: SimulatedEnvironment, chance: NodeChance) {
     this.id = context.self
     this.#protocol = protocol
     this.#context = context

@@ -30,7 +30,7 @@ import type { MessageMoment, Moment } from '../driver/moment.ts'
 import { deliveryOf, type InFlightMessage, type Planned } from './planned.ts'
 import { standInAuthenticator } from './stand-in-authenticator.ts'
 import { simulatedActuator } from './simulated-actuator.ts'
-import { chanceOf, SimulatedNode, type World } from './simulated-node.ts'
+import { chanceOf, SimulatedNode, type SimulatedEnvironment } from './simulated-node.ts'
 
 export interface SimulationSetup extends RunSetup {
   readonly environment?: Environment
@@ -70,7 +70,7 @@ export class Simulation {
     const config = completeConfig(protocol.configFields, setup.config)
     this.#given = { config, mutant: setup.mutant }
     const deceive = (): void => void (this.#isDeceived = true)
-    const world: World = {
+    const world: SimulatedEnvironment = {
       agenda: this.#agenda,
       environment: setup.environment ?? defaultEnvironment,
       protection: protectionOf(setup),
@@ -118,7 +118,7 @@ export class Simulation {
     else this.#continueFrom(setup.from)
   }
 
-  #newNode(self: NodeId, nodes: readonly NodeId[], world: World): SimulatedNode {
+  #newNode(self: NodeId, nodes: readonly NodeId[], world: SimulatedEnvironment): SimulatedNode {
     const { protocol, workload, seed } = this.setup
     const { kind, accounts } = workload
     const authenticator = this.setup.authenticator?.(self) ?? standInAuthenticator(self, seed)

@@ -2,7 +2,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import type { DriverEnd, DriverOptions, RunSink } from '../driver.ts'
 import { shortestUs } from './paced-simulation.ts'
 
@@ -34,7 +34,7 @@ export async function runSimulated(
     while (simulation.nextAtUs <= untilUs && simulation.step()) if (batch.length >= batchLength) flush()
     flush()
     onTime?.(simulation.nowUs)
-    await breath(signal)
+    await yieldOrAbort(signal)
     if (shortened === null && simulation.nowUs + 1 < setup.durationUs && shouldFinish?.() === true) {
       // Between two events, so that the shortened experiment replays to the same trace.
       const endUs = Math.max(shortestUs, simulation.nowUs + 1)

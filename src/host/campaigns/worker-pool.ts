@@ -15,7 +15,7 @@ export interface WatchedOptions extends PoolOptions {
 }
 
 /** A thread that does one call at a time. A signal ends it in the midst of one, with a refusal. */
-export function hire(signal?: AbortSignal): {
+export function startWorker(signal?: AbortSignal): {
   readonly call: Caller<CampaignCalls>
   readonly dismiss: () => Promise<void>
 } {
@@ -48,7 +48,7 @@ export async function distribute<P, R>(
   const serve = async (): Promise<void> => {
     let next = left.next()
     if (next.done === true) return
-    const { call, dismiss } = hire(signal)
+    const { call, dismiss } = startWorker(signal)
     try {
       for (; next.done !== true && !isOver; next = left.next()) {
         if (signal?.aborted === true) throw new Refusal(phrase`stopped`)

@@ -1,5 +1,5 @@
 /** Runs a state-space exploration on a recorded run and formats its result. */
-import { eventsAheadMax, type ExploreResult, type ForeseenStep } from '../../contract/run.ts'
+import { eventsAheadMax, type ExploreResult, type ExploredStep } from '../../contract/run.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
 import { explore } from '../../core/debug/explore/explore.ts'
@@ -13,7 +13,7 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import { eventSentences } from '../../core/narrative/event-sentences.ts'
 import { narrate, type Explain } from '../../core/narrative/narration.ts'
 import { speak } from '../../core/i18n/speak.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
 import { repeatable } from './replay-setup.ts'
 import { requireReproducible } from './run-version.ts'
@@ -56,7 +56,7 @@ export async function exploreRun(
   const bounds = { events: steps, crashes, states: statesMax }
   const { violation, change, ...sight } = await explore(experiment, atUs, bounds, async (seen) => {
     onProgress?.(seen)
-    await breath(signal)
+    await yieldOrAbort(signal)
     return performance.now() < untilMs
   })
   if (violation === null) return { ...sight, violation }
@@ -93,8 +93,8 @@ function refuseNumber(name: string, value: number, min: number, max: number): vo
 }
 
 /** The steps to a violation: the nodes' inputs, and those of their notes that have a description. */
-function stepsOf(path: readonly TraceEvent[], explain: Explain): ForeseenStep[] {
-  const steps: { readonly event: ForeseenStep['event']; readonly then: ForeseenStep['then'][number][] }[] = []
+function stepsOf(path: readonly TraceEvent[], explain: Explain): ExploredStep[] {
+  const steps: { readonly event: ExploredStep['event']; readonly then: ExploredStep['then'][number][] }[] = []
   for (const event of path) {
     if (event.kind === 'wrote' || event.kind === 'synced' || event.kind === 'sent') continue
     if (event.kind === 'noted') steps.at(-1)?.then.push(...narrate(event, explain))

@@ -6,7 +6,7 @@ import type { Difference } from '../../core/debug/replay/difference.ts'
 import { TraceComparison } from '../../core/debug/replay/trace-comparison.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import { speak } from '../../core/i18n/speak.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import { interrupted } from '../recording/recorded-run.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { repeatable } from './replay-setup.ts'
@@ -78,7 +78,7 @@ async function carriedOutAgain(file: RunFile, options: Again): Promise<Differenc
   while (!simulation.isFinished && seen < untilSeq && comparison.difference === null) {
     for (let i = 0; i < stepsInARow && simulation.step(); i++);
     options.onProgress?.(seen, length)
-    await breath(options.signal)
+    await yieldOrAbort(options.signal)
   }
   return comparison.end()
 }

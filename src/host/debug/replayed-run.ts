@@ -3,7 +3,7 @@ import { Refusal } from '../../contract/refusal.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { Replayer, type KeptState } from '../../core/debug/replay/replayer.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import { replaySetups } from './replay-setup.ts'
 import type { RunHead, RunRecord } from '../recording/recorded-run.ts'
 import type { RunFile } from '../recording/run-file.ts'
@@ -41,7 +41,7 @@ export interface SteppingOptions {
 /** A snapshot takes about 30 ms to write and 50 ms to read; replaying this many events takes about 100 ms. */
 const keptEvery = 25_000
 /** Events between two checks for cancellation. */
-const breathEvery = 4_096
+const yieldEvery = 4_096
 /** Beyond this distance a snapshot is closer. */
 const nearUs = 2_000_000
 
@@ -70,9 +70,9 @@ export async function steppedTo(
       stepper.see(event)
       if (beside !== undefined && event.timeUs >= beside.fromUs) beside.see(event, stepper)
       if (event.seq % keptEvery === 0) states?.put(stepper.kept)
-      if (event.seq % breathEvery !== 0) continue
+      if (event.seq % yieldEvery !== 0) continue
       onProgress?.(event.seq, file.trace.length)
-      await breath(signal)
+      await yieldOrAbort(signal)
     }
     return stepper
   } finally {

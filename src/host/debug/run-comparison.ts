@@ -5,7 +5,7 @@ import type { Measures } from '../../core/measure/measures.ts'
 import type { Difference } from '../../core/debug/replay/difference.ts'
 import { TraceComparison } from '../../core/debug/replay/trace-comparison.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import { shownDifference, type ShownDifference } from './replay.ts'
 import { withDeadline } from '../recording/remeasure.ts'
 import type { RunFile } from '../recording/run-file.ts'
@@ -38,7 +38,7 @@ export interface RunComparison {
 }
 
 /** Events between two checks for cancellation. */
-const breathEvery = 20_000
+const yieldEvery = 20_000
 
 type Options = Pick<SteppingOptions, 'onProgress' | 'signal'>
 
@@ -78,9 +78,9 @@ async function firstDifference(
   for (const event of second.trace) {
     comparison.see(event)
     if (comparison.difference !== null) break
-    if (event.seq % breathEvery !== 0) continue
+    if (event.seq % yieldEvery !== 0) continue
     onProgress?.(event.seq, second.trace.length)
-    await breath(signal)
+    await yieldOrAbort(signal)
   }
   return comparison.end()
 }

@@ -6,7 +6,7 @@ import { phrase, type Sentence } from '../../core/model/sentence.ts'
 import type { Difference } from '../../core/debug/replay/difference.ts'
 import { Simulation } from '../../core/simulator/simulation.ts'
 import { speak } from '../../core/i18n/speak.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import type { RunHead, RunRecord } from '../recording/recorded-run.ts'
 import { repeatable } from './replay-setup.ts'
 
@@ -27,7 +27,7 @@ export async function requireReproducible(record: RunRecord, signal: AbortSignal
   const simulation = new Simulation(runSetup(repeatable(record)), () => undefined)
   while (!simulation.isFinished) {
     for (let i = 0; i < stepsPerSlice && simulation.step(); i++);
-    await breath(signal)
+    await yieldOrAbort(signal)
   }
   if (simulation.fingerprint === record.fingerprint) return
   throw new Refusal(

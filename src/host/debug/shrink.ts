@@ -6,7 +6,7 @@ import type { Measures } from '../../core/measure/measures.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import { brokenPromises, noticedOf } from '../../core/narrative/story-proof.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import { runExperiment } from '../run/run-experiment.ts'
 import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
 import type { OpenOutput } from '../recording/run-output.ts'
@@ -55,7 +55,7 @@ export async function shrinkRun(
   const { check, rule } = breakOf({ experiment, verdicts })
   const smallest = await shrink(experiment, rule === null ? [check] : [check, rule], async (runs, size) => {
     onProgress?.(runs, size)
-    await breath(signal)
+    await yieldOrAbort(signal)
   })
   if (smallest === null)
     throw new Refusal(

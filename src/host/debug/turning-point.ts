@@ -8,7 +8,7 @@ import { phrase, sentence } from '../../core/model/sentence.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
 import { brokenPromises } from '../../core/narrative/story-proof.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
 import { requireReproducible } from './run-version.ts'
 import { breakOf } from './shrink.ts'
@@ -31,7 +31,7 @@ export async function turningPointsOf(
   await requireReproducible(run, signal)
   const found = await turningPoints(run.experiment, rule === null ? [check] : [check, rule], async (part) => {
     onProgress?.(part)
-    await breath(signal)
+    await yieldOrAbort(signal)
   })
   if (found === null) throw new Refusal(phrase`${check} is not violated when this build replays the run.`)
   return found
@@ -48,7 +48,7 @@ export function tellsDecision({ experiment, verdicts }: RunRecord, format: Repor
 }
 
 /** The point of no return for a report. Cancelling the search cancels the report. */
-export async function toldTurningPoints(
+export async function reportedTurningPoints(
   record: RunRecord,
   { signal, onProgress }: TurningOptions = {},
 ): Promise<NonNullable<ReportDocument['decided']>> {

@@ -66,7 +66,7 @@ export const openingDefaults: HistoryOpening = {
   memoryMb: memoryMbOf(),
 }
 
-export const judgingDefaults: HistoryCheckSettings = {
+export const checkDefaults: HistoryCheckSettings = {
   model: 'auto',
   modelFile: null,
   checks: null,
@@ -252,7 +252,7 @@ function openHistoryOn(thread: BenchThread, summary: OpenedSummary): OpenHistory
     get isGone() {
       return thread.isGone
     },
-    judge: (request, options = {}) => judge(thread, { ...judgingDefaults, ...request }, options),
+    judge: (request, options = {}) => judge(thread, { ...checkDefaults, ...request }, options),
     operations: (from, limit) => thread.call('operations', from, limit),
     columns: () => thread.call('columns'),
     exportTo: (request) => thread.call('exportTo', request),

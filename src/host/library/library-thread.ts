@@ -3,7 +3,7 @@ import { Refusal } from '../../contract/refusal.ts'
 import type { LibraryProgress } from '../../contract/run.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { LibraryFolders } from './library.ts'
-import type { LibraryCalls, LibraryTold } from './library.worker.ts'
+import type { LibraryCalls, LibraryNotification } from './library.worker.ts'
 import { OutOfMemory } from '../../platform/thread.ts'
 import { caller, type Caller } from '../../platform/worker-call.ts'
 
@@ -45,7 +45,7 @@ function beginThread(
   const thread = start('library', import.meta.url, { data: { runs, bin }, waits: true })
   const serving = { ...caller<LibraryCalls>(thread), isGone: false, end: () => thread.end() }
   thread.on('message', (message) => {
-    const told = message as LibraryTold
+    const told = message as LibraryNotification
     if (told.kind === 'progress') heard(told.progress)
   })
   thread.onFailure((error) => {

@@ -6,7 +6,7 @@ import { carryOut } from './carried-run.ts'
 import { Library, type LibraryFolders } from './library.ts'
 import { answerCalls } from '../../platform/worker-call.ts'
 
-export interface LibraryTold {
+export interface LibraryNotification {
   readonly kind: 'progress'
   readonly progress: LibraryProgress
 }
@@ -14,7 +14,7 @@ export interface LibraryTold {
 const { port, data } = thisThread()
 const folders = data as LibraryFolders
 const library = new Library(folders, (progress) =>
-  port.postMessage({ kind: 'progress', progress } satisfies LibraryTold),
+  port.postMessage({ kind: 'progress', progress } satisfies LibraryNotification),
 )
 
 type Given<M extends keyof Library> = Parameters<Library[M]>

@@ -8,7 +8,7 @@ import { cardOf } from '../../core/protocol/card-of.ts'
 import type { ProtocolChoice } from '../../core/protocol/contract.ts'
 import { metricFigures, type Figure } from '../../core/report/metric-figures.ts'
 import { labelLines } from '../../core/report/table.ts'
-import { toldBudget } from '../../core/report/budget-text.ts'
+import { reportedBudget } from '../../core/report/budget-text.ts'
 import { verdictsBySeverity, verdictSentences } from '../../core/report/verdict-summary.ts'
 import { struckText } from '../../core/trace/injection.ts'
 import { refusalSentences } from '../../core/i18n/refusal-text.ts'
@@ -45,7 +45,7 @@ export function runLines(
     '',
     ...figureLines(run.measures, language),
     ...faultLines(run, language),
-    `budget: ${toldBudget(run, language).text}`,
+    `budget: ${reportedBudget(run, language).text}`,
     `fingerprint: ${run.fingerprint}`,
   ]
 }

@@ -1,6 +1,6 @@
 import { presetNamed } from '../../contract/preset.ts'
 import type { ReportFormat } from '../../contract/run.ts'
-import { joinedWindows, turningPointQuestions } from '../../contract/turning-point.ts'
+import { joinedWindows, summaryWindowQuestions } from '../../contract/summary-windows.ts'
 import { canonicalJson } from '../../core/base/canonical-json.ts'
 import type { Json } from '../../core/base/json.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -13,7 +13,7 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import { historyOf } from '../../core/trace/history.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import { summaryEvents } from '../../core/narrative/summary-events.ts'
-import { tellsDecision, toldTurningPoints, type TurningOptions } from '../debug/turning-point.ts'
+import { tellsDecision, reportedTurningPoints, type TurningOptions } from '../debug/turning-point.ts'
 import { withDeadline } from '../recording/remeasure.ts'
 import { openRunFile, type RunFile } from '../recording/run-file.ts'
 import { readPresets } from '../presets/presets.ts'
@@ -29,7 +29,7 @@ export async function decidedIn(
 ): Promise<ReportDocument['decided']> {
   const file = openRunFile(path, 'trusting')
   file.close()
-  return tellsDecision(file.record, format) ? toldTurningPoints(file.record, options) : undefined
+  return tellsDecision(file.record, format) ? reportedTurningPoints(file.record, options) : undefined
 }
 
 /** The report on a run file, piece by piece. */
@@ -49,7 +49,7 @@ export function* reportOf(
 }
 
 /** What happened in a run, moment by moment, as its report tells it. */
-export function toldMoments(
+export function reportedMoments(
   path: string,
   language: Language,
 ): { readonly atMs: number; readonly text: string }[] {
@@ -73,7 +73,7 @@ export function documentOf(file: RunFile, decided?: ReportDocument['decided']): 
     history: historyOf(file.operationEvents),
     ...(situation === undefined ? {} : { situation }),
     ...(decided === undefined ? {} : { decided }),
-    story: joinedWindows(turningPointQuestions(record.measures.downtimes).map((one) => file.window(one))),
+    story: joinedWindows(summaryWindowQuestions(record.measures.downtimes).map((one) => file.window(one))),
     summaryEvents: summaryEvents(cardOf(record.experiment), file.storyEvents),
     proof: proofOf(file),
   }

@@ -11,7 +11,7 @@ import type { Card } from '../../core/protocol/contract.ts'
 import { documentLabels, overallAnswer } from '../../core/report/document.ts'
 import { recoveryMsMax } from '../../core/report/metric-figures.ts'
 import { labelLines } from '../../core/report/table.ts'
-import { budgetText, toldBudget } from '../../core/report/budget-text.ts'
+import { budgetText, reportedBudget } from '../../core/report/budget-text.ts'
 import { struckText } from '../../core/trace/injection.ts'
 import { refusalSentences } from '../../core/i18n/refusal-text.ts'
 import { speak } from '../../core/i18n/speak.ts'
@@ -45,7 +45,7 @@ export function runResult(checked: CheckedRun, language: Language) {
     answer: runAnswer(run),
     unsafe: documentLabels(run).some(({ kind }) => kind === 'unsafe'),
     labels: labelLines(run, language),
-    budget: toldBudget(run, language),
+    budget: reportedBudget(run, language),
     summary: summaryText(storyOfRun(checked), language),
     ...figuresOf(measures),
     faults: measures.faults.map((fault) => ({

@@ -3,7 +3,7 @@ import type { TurningPoints } from '../../core/debug/turning-point/turning-point
 import type { ReportDocument } from '../../core/report/document.ts'
 import { exploreRun, usualBounds } from '../debug/explore.ts'
 import { shrinkRun } from '../debug/shrink.ts'
-import { tellsDecision, toldTurningPoints, turningPointsOf } from '../debug/turning-point.ts'
+import { tellsDecision, reportedTurningPoints, turningPointsOf } from '../debug/turning-point.ts'
 import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
 import type { OpenOutput } from '../recording/run-output.ts'
 
@@ -45,7 +45,7 @@ export class RunStudies {
     const { fingerprint } = record
     if (this.#decided?.fingerprint !== fingerprint) {
       const onProgress = this.#weighing(record)
-      const found = await this.#study((signal) => toldTurningPoints(record, { signal, onProgress }))
+      const found = await this.#study((signal) => reportedTurningPoints(record, { signal, onProgress }))
       this.#decided = { fingerprint, found }
     }
     return this.#decided.found

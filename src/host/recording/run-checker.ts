@@ -1,5 +1,5 @@
 import { assert } from '../../core/base/assert.ts'
-import { judge, type CheckOptions } from '../../core/check/check-trace.ts'
+import { checkTrace, type CheckOptions } from '../../core/check/check-trace.ts'
 import { withLostWrite } from '../../core/check/lost-write-verdict.ts'
 import { TraceWatch } from '../../core/check/trace-watch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
@@ -22,7 +22,7 @@ export interface RunAssessment {
 export function checkRun(experiment: Experiment, events: Trace, options: CheckOptions = {}): RunAssessment {
   const meter = createMeter(runMeterOptions(experiment))
   for (const event of events) meter.see(event)
-  return assessmentOf(experiment, judge(checkSetup(experiment), events, options), meter)
+  return assessmentOf(experiment, checkTrace(checkSetup(experiment), events, options), meter)
 }
 
 function assessmentOf(experiment: Experiment, safety: readonly Verdict[], meter: Meter): RunAssessment {
@@ -93,7 +93,7 @@ export class RunChecker {
   judgement(options: CheckOptions = {}): RunAssessment {
     return assessmentOf(
       this.#experiment,
-      judge(checkSetup(this.#experiment), this.#watch, options),
+      checkTrace(checkSetup(this.#experiment), this.#watch, options),
       this.#meter,
     )
   }

@@ -10,7 +10,7 @@ export function eachLane<T>(make: (lane: Lane) => T): EachLane<T> {
 }
 
 /** How things stand where a part of a trace begins. */
-export interface Standing {
+export interface PartStart {
   /** `seq` of the part's first event. */
   readonly first: number
   /** Operations that clients had begun: a witness names them by their place in the history. */
@@ -19,7 +19,7 @@ export interface Standing {
 }
 
 /** What is known of some thousand events without reading them. */
-export interface Part extends Standing {
+export interface Part extends PartStart {
   readonly fromUs: number
   readonly untilUs: number
   readonly counts: EachLane<number>
@@ -27,15 +27,15 @@ export interface Part extends Standing {
   readonly hashes: EachLane<string>
 }
 
-export function standingAtStart(nodes: readonly NodeId[]): Standing {
+export function firstPartStart(nodes: readonly NodeId[]): PartStart {
   return { first: 1, invoked: 0, cluster: clusterAtStart(nodes) }
 }
 
 /** How things stand after the events of a part. */
-export function standingAfter(
-  { first, invoked, cluster }: Standing,
+export function nextPartStart(
+  { first, invoked, cluster }: PartStart,
   events: EachLane<readonly TraceEvent[]>,
-): Standing {
+): PartStart {
   return {
     first: first + lanes.reduce((count, lane) => count + events[lane].length, 0),
     invoked: invoked + events.operations.filter(({ kind }) => kind === 'invoked').length,
@@ -45,7 +45,7 @@ export function standingAfter(
 
 /** The head of a part; at least one of its lanes has an event. */
 export function partOf(
-  standing: Standing,
+  standing: PartStart,
   events: EachLane<readonly TraceEvent[]>,
   hashes: EachLane<string>,
 ): Part {

@@ -10,7 +10,7 @@ import type { Trace } from '../../core/trace/trace.ts'
 import type { Database } from '../../platform/database.ts'
 import { hashOf, unpackText } from '#platform/bytes.ts'
 import { EventGuard } from './recording-guard.ts'
-import { eachLane, lengthOf, partOf, standingAfter, standingAtStart, type Part } from './trace-part.ts'
+import { eachLane, lengthOf, partOf, nextPartStart, firstPartStart, type Part } from './trace-part.ts'
 import { eventsWithin } from './trace-window.ts'
 
 export const partsTable =
@@ -125,7 +125,7 @@ export class TraceStore {
    */
   *verify(): Generator<number> {
     const guard = new EventGuard()
-    let standing = standingAtStart(this.#nodes)
+    let standing = firstPartStart(this.#nodes)
     for (const part of this.#parts) {
       const sorted = eachLane((lane) => this.#read(part, [lane]))
       for (const event of inOrder(lanes.map((lane) => sorted[lane]))) guard.see(event)
@@ -134,7 +134,7 @@ export class TraceStore {
       const expected = partOf(standing, sorted, part.hashes)
       if (!lanes.every(inLane) || JSON.stringify(part) !== JSON.stringify(expected))
         throw new Refusal(phrase`the index of the events from ${part.first} on does not match them`)
-      standing = standingAfter(standing, sorted)
+      standing = nextPartStart(standing, sorted)
       yield guard.length
     }
   }

@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import { laneOf, lanes } from '../../core/trace/lane.ts'
 import type { Database } from '../../platform/database.ts'
 import { hashOf, pack } from '#platform/bytes.ts'
-import { eachLane, partOf, standingAfter, standingAtStart, type Standing } from './trace-part.ts'
+import { eachLane, partOf, nextPartStart, firstPartStart, type PartStart } from './trace-part.ts'
 
 /** Events in a part, at most. */
 const eventsMax = 4_096
@@ -14,7 +14,7 @@ const lengthMax = 1 << 23
 export class TraceWriter {
   readonly #database: Database
   readonly #isTold: (event: TraceEvent) => boolean
-  #standing: Standing
+  #standing: PartStart
   /** Appended and not yet written. */
   #waiting: TraceEvent[] = []
   #isWriting = false
@@ -23,7 +23,7 @@ export class TraceWriter {
   constructor(database: Database, nodes: readonly NodeId[], isTold: (event: TraceEvent) => boolean) {
     this.#database = database
     this.#isTold = isTold
-    this.#standing = standingAtStart(nodes)
+    this.#standing = firstPartStart(nodes)
   }
 
   append(events: Iterable<TraceEvent>): void {
@@ -69,6 +69,6 @@ export class TraceWriter {
     this.#isWriting = true
     const cells = [part.first, JSON.stringify(part), ...lanes.map((lane) => packed[lane])]
     this.#database.run('INSERT INTO parts VALUES (?, ?, ?, ?, ?)', ...cells)
-    this.#standing = standingAfter(this.#standing, sorted)
+    this.#standing = nextPartStart(this.#standing, sorted)
   }
 }

@@ -5,7 +5,7 @@ import { summaryFilter } from '../../core/narrative/summary-events.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { DriverOptions, RunSink } from '../../drivers/driver.ts'
-import { breath, refuseWhenStopped } from '../../platform/event-loop.ts'
+import { yieldOrAbort, refuseWhenStopped } from '../../platform/event-loop.ts'
 import type { CheckedRun, RunHead, RunRecord } from '../recording/recorded-run.ts'
 import { fileOutput, type OpenOutput } from '../recording/run-output.ts'
 import { RunPipeline } from '../recording/run-pipeline.ts'
@@ -63,7 +63,7 @@ export async function runExperiment(experiment: Experiment, options: RunOptions 
     report('judging', end.durationUs)
     const checked = pipeline.end(end, { progress: ({ check }) => report('judging', end.durationUs, check) })
     // Checking is synchronous: a signal that arrived meanwhile is seen only now.
-    await breath(signal)
+    await yieldOrAbort(signal)
     const record = beforeSave(checked)
     output?.end(record)
     return { record, eventCount: checker.length, summaryEvents, history: checker.history }

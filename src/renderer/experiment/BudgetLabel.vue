@@ -9,17 +9,17 @@ import { useWorkbench } from '../workbench/stores/workbench.ts'
 /** `isJudged`: it is the experiment of the run on the bench, which is over. */
 const props = defineProps<{ experiment: Experiment; isJudged?: boolean }>()
 const { word, say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 
 const budget = computed(() => {
   const { faults, storm } = props.experiment
-  return bench.protocol === null || (faults.length === 0 && storm === null)
+  return workbench.protocol === null || (faults.length === 0 && storm === null)
     ? null
     : budgetOf(props.experiment)
 })
 const outcome = computed(() =>
-  props.isJudged && budget.value !== null && bench.measures !== null
-    ? budgetOutcome(budget.value, bench.measures, bench.verdicts ?? [])
+  props.isJudged && budget.value !== null && workbench.measures !== null
+    ? budgetOutcome(budget.value, workbench.measures, workbench.verdicts ?? [])
     : null,
 )
 </script>

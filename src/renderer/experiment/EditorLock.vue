@@ -9,14 +9,14 @@ import { useShowDraft } from './use-show-draft.ts'
 
 /** Says why the editor is read-only or differs from the shown run, and offers the ways to an editable experiment. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const editor = useEditor()
 const reason = useLockReason()
 const showDraft = useShowDraft()
 
 const scheduleLength = ({ faults, deeds = [] }: Experiment): number => faults.length + deeds.length
 /** The draft was run, and the run got faults or interventions by hand. */
-const hasAdditions = computed(() => scheduleLength(bench.experiment) > scheduleLength(editor.experiment))
+const hasAdditions = computed(() => scheduleLength(workbench.experiment) > scheduleLength(editor.experiment))
 </script>
 
 <template>
@@ -27,7 +27,7 @@ const hasAdditions = computed(() => scheduleLength(bench.experiment) > scheduleL
       class="button"
       type="button"
       :title="t('editor.editCopyHint')"
-      @click="showDraft({ experiment: bench.experiment, rejected: {} })"
+      @click="showDraft({ experiment: workbench.experiment, rejected: {} })"
     >
       {{ t('editor.editCopy') }}
     </button>

@@ -19,7 +19,7 @@ import { useNewExperiment } from './use-new-experiment.ts'
 
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const draft = useDraft()
 const editor = useEditor()
 const session = useSession()
@@ -56,8 +56,8 @@ function save(): void {
   const rejected = Object.keys(editor.rejected)
   if (rejected.length > 0) return notices.complain(t('editor.correctFirst', { fields: rejected.join(', ') }))
   // An experiment file needs a name.
-  const experiment = { ...bench.experiment, name: bench.experiment.name || t('bench.unnamed') }
-  const name = fileName(bench.experiment.name || 'experiment', 'json')
+  const experiment = { ...workbench.experiment, name: workbench.experiment.name || t('bench.unnamed') }
+  const name = fileName(workbench.experiment.name || 'experiment', 'json')
   const content = `${JSON.stringify(experiment, null, 2)}\n`
   saveFile({ name, mediaType: 'application/json', encoding: 'utf8', content })
 }

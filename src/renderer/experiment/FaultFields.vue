@@ -20,7 +20,7 @@ const emit = defineEmits<{ change: [action: FaultAction] }>()
 const { t } = useI18n()
 const { word } = useSpeech()
 const textOf = useFaultText()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 
 const NumberInput: Component = path === undefined ? NumberField : DraftNumberField
 const ChoiceInput: Component = path === undefined ? ChoiceField : DraftChoiceField
@@ -29,11 +29,13 @@ const singleLink = 'single link'
 const target = computed(() => targetOf(action))
 const ends = computed(() => ('links' in action ? linkEnds(action.links) : null))
 const targets = computed(() =>
-  choices([...offeredSelectors(bench.protocol), ...bench.ids], target.value, textOf),
+  choices([...offeredSelectors(workbench.protocol), ...workbench.ids], target.value, textOf),
 )
 const links = computed(() => [
   { value: 'all', label: t('faults.allLinks') },
-  ...(bench.ids.length > 1 || ends.value !== null ? [{ value: singleLink, label: t('faults.oneLink') }] : []),
+  ...(workbench.ids.length > 1 || ends.value !== null
+    ? [{ value: singleLink, label: t('faults.oneLink') }]
+    : []),
   ...targets.value
     .filter(({ value }) => value !== 'all')
     .map(({ value, label }) => ({ value, label: t('faults.linksOf', { target: label }) })),
@@ -60,11 +62,11 @@ function set(name: string, value: number | string): void {
 
 function setShape(shape: PartitionShape): void {
   if (action.kind === 'partition')
-    emit('change', withShape(action, shape, bench.ids, offeredSelectors(bench.protocol)[0]))
+    emit('change', withShape(action, shape, workbench.ids, offeredSelectors(workbench.protocol)[0]))
 }
 
 function setLinks(value: string): void {
-  set('links', value === singleLink ? bench.ids.slice(0, 2).join('-') : value)
+  set('links', value === singleLink ? workbench.ids.slice(0, 2).join('-') : value)
 }
 
 /** Choosing the node at the other end swaps the ends. */
@@ -89,7 +91,7 @@ function numberProps(field: FaultField & { readonly kind: 'number' }, value: num
 function settingChoices(field: FaultField, value: string) {
   if (field.kind === 'choice') return choices(field.choices, value, (one) => word(`${field.words}.${one}`))
   return choices(
-    ['', ...Object.keys(bench.protocol?.tables ?? {})],
+    ['', ...Object.keys(workbench.protocol?.tables ?? {})],
     value,
     (one) => one || word('fault.anyTable'),
   )
@@ -117,7 +119,7 @@ function settingChoices(field: FaultField, value: string) {
       v-for="end in ['from', 'to'] as const"
       :key="end"
       v-bind="bind(end, t(`faults.link-${end}`), ends[end], (node) => setEnd(end, node))"
-      :choices="choices(bench.ids, ends[end], String)"
+      :choices="choices(workbench.ids, ends[end], String)"
     />
     <ChoiceInput
       v-bind="bind('arrow', t('faults.direction'), ends.arrow, (arrow) => setEnd('arrow', arrow))"

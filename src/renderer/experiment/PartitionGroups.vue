@@ -10,13 +10,13 @@ import { useLockReason } from './use-field-state.ts'
 const { groups, inDraft } = defineProps<{ groups: readonly (readonly NodeId[])[]; inDraft: boolean }>()
 const emit = defineEmits<{ change: [groups: NodeId[][]] }>()
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const lockReason = useLockReason()
 
 const reason = computed(() => (inDraft ? lockReason.value : ''))
 /** The last row is empty and starts another group. */
 const rows = computed(() =>
-  groups.length < bench.ids.length && reason.value === '' ? [...groups, []] : groups,
+  groups.length < workbench.ids.length && reason.value === '' ? [...groups, []] : groups,
 )
 </script>
 
@@ -32,10 +32,10 @@ const rows = computed(() =>
     <span class="nodes">
       <!-- A listed node that no longer exists stays visible, so that it can be removed. -->
       <button
-        v-for="node in new Set([...bench.ids, ...group])"
+        v-for="node in new Set([...workbench.ids, ...group])"
         :key="node"
         class="node mono small"
-        :class="{ missing: !bench.ids.includes(node) }"
+        :class="{ missing: !workbench.ids.includes(node) }"
         type="button"
         :aria-pressed="group.includes(node)"
         :disabled="reason !== ''"

@@ -19,43 +19,43 @@ import FaultSchedule from './FaultSchedule.vue'
 const { t } = useI18n()
 const { word, sayAll } = useSpeech()
 const textOf = useFaultText()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const editor = useEditor()
 const session = useSession()
 const goTo = usePlayhead()
 
-const bands = computed(() => faultBands(bench.faultEvents, bench.measures?.faults))
+const bands = computed(() => faultBands(workbench.faultEvents, workbench.measures?.faults))
 const over = computed(() => bands.value.filter((band) => band.toUs !== null).reverse())
 /** The effect of each fault that has ended. */
 const effects = computed(() => {
   const nodes = new Map<string, number | null>()
   const known = new Map<string, string>()
-  for (const event of bench.faultEvents) {
+  for (const event of workbench.faultEvents) {
     if (event.kind === 'injected') nodes.set(event.fault, struckAlike(event.faultKind, event.targets))
     else if (event.kind === 'healed')
       known.set(event.fault, sayAll(effectSentences(event.effect, nodes.get(event.fault))))
   }
-  for (const report of bench.measures?.faults ?? [])
+  for (const report of workbench.measures?.faults ?? [])
     if (report.refusals !== undefined) known.set(report.fault, sayAll(refusalSentences(report)))
   return known
 })
 /** The scheduled faults that a finished run never reached. */
 const unreached = computed(() =>
-  bench.phase === 'done'
-    ? unreachedFaults(bench.experiment.faults, bench.measures?.faults ?? bands.value)
+  workbench.phase === 'done'
+    ? unreachedFaults(workbench.experiment.faults, workbench.measures?.faults ?? bands.value)
     : [],
 )
-const isOver = computed(() => bench.mode === 'replay' || bench.phase === 'done')
+const isOver = computed(() => workbench.mode === 'replay' || workbench.phase === 'done')
 </script>
 
 <template>
   <div class="schedule">
     <template v-if="!isOver || editor.lock === null">
-      <FaultSchedule :after-ms="session.isOn ? bench.ranUs / 1000 : -1" />
-      <BudgetLabel v-if="!isOver" :experiment="bench.experiment" />
+      <FaultSchedule :after-ms="session.isOn ? workbench.ranUs / 1000 : -1" />
+      <BudgetLabel v-if="!isOver" :experiment="workbench.experiment" />
     </template>
     <h2 v-if="over.length + unreached.length > 0" class="section">{{ t('schedule.over') }}</h2>
-    <BudgetLabel v-if="isOver" :experiment="bench.experiment" is-judged />
+    <BudgetLabel v-if="isOver" :experiment="workbench.experiment" is-judged />
     <ul>
       <li v-for="(fault, i) in unreached" :key="`unreached ${i}`" class="row" data-testid="unreached">
         <span class="mono soft time">{{ secondsText(fault.atMs * 1000) }}</span>

@@ -21,24 +21,24 @@ interface Launch {
 /** The experiment that the editor shows: the draft, or read-only that of a preset, link or recorded run on the workbench. */
 export const useEditor = defineStore('editor', () => {
   const draft = useDraft()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const selection = useSelection()
   const latest = shallowRef<Launch | null>(null)
   /** Raised to scroll the form into view, where it is below the stage. */
   const wantsReveal = ref(false)
-  const launch = computed(() => (latest.value?.runId === bench.runId ? latest.value : null))
+  const launch = computed(() => (latest.value?.runId === workbench.runId ? latest.value : null))
 
   const isViewing = computed(
-    () => !draft.isLab && bench.mode !== 'empty' && launch.value?.draft !== draft.own,
+    () => !draft.isLab && workbench.mode !== 'empty' && launch.value?.draft !== draft.own,
   )
   /** Why nothing can be edited; null if the draft can. */
   const lock = computed(() => {
     if (session.isOn) return 'running'
     return isViewing.value ? 'viewing' : null
   })
-  const experiment = computed(() => (isViewing.value ? bench.experiment : draft.experiment))
+  const experiment = computed(() => (isViewing.value ? workbench.experiment : draft.experiment))
   const protocol = computed(() => findCard(experiment.value))
   const rejected = computed(() => (isViewing.value ? {} : draft.current.rejected))
   const problems = computed(() =>
@@ -46,7 +46,7 @@ export const useEditor = defineStore('editor', () => {
   )
   /** The experiment that Run starts. */
   const next = computed(() =>
-    isViewing.value ? draft.runnableHere(launch.value?.experiment ?? bench.experiment) : draft.experiment,
+    isViewing.value ? draft.runnableHere(launch.value?.experiment ?? workbench.experiment) : draft.experiment,
   )
 
   async function start(wanted: Experiment, isDraft: boolean): Promise<void> {
@@ -57,7 +57,7 @@ export const useEditor = defineStore('editor', () => {
 
   function setDriver(driver: DriverKind): void {
     if (!isViewing.value) return draft.set({ driver })
-    latest.value = { runId: bench.runId, experiment: { ...next.value, driver }, draft: null }
+    latest.value = { runId: workbench.runId, experiment: { ...next.value, driver }, draft: null }
   }
 
   /** Takes a finished or recorded run off the workbench, which then previews the draft. The run stays in the library. */

@@ -12,10 +12,10 @@ import Icon from './Icon.vue'
 const { t } = useI18n()
 const checkTitle = useCheckTitle()
 const { say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 
-const state = computed(() => verdictState(bench.verdicts, bench.phase))
+const state = computed(() => verdictState(workbench.verdicts, workbench.phase))
 const icon = computed(
   () =>
     ({
@@ -30,20 +30,20 @@ const icon = computed(
 const longLetters = 28
 const texts = computed(() => {
   const { tone, check, isFinal } = state.value
-  const verdict = bench.verdicts?.find((one) => one.check === check)
+  const verdict = workbench.verdicts?.find((one) => one.check === check)
   if (verdict === undefined) return { label: t('verdict.checking') }
   if (tone === 'ok' && !isFinal)
-    return { label: t('verdict.holdsSoFar', { check: checkTitle(verdict.check, bench.protocol) }) }
+    return { label: t('verdict.holdsSoFar', { check: checkTitle(verdict.check, workbench.protocol) }) }
   return {
-    label: say(verdictLabel(verdict, bench.protocol)),
-    statement: say(verdictStatement(verdict, bench.protocol)),
+    label: say(verdictLabel(verdict, workbench.protocol)),
+    statement: say(verdictStatement(verdict, workbench.protocol)),
   }
 })
 </script>
 
 <template>
   <button
-    v-if="bench.mode !== 'empty'"
+    v-if="workbench.mode !== 'empty'"
     class="chip"
     :class="state.tone"
     type="button"

@@ -12,7 +12,7 @@ const nothing: RunWitness = { operations: [], events: [] }
 
 /** What a verdict rests on. A run that is over is asked for it; of one that goes on there is what the page holds. */
 export function useWitness(verdict: () => Verdict | null): ComputedRef<RunWitness> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const recorded = shallowRef(nothing)
   const ask = newest(async ({ id, check }: { readonly id: string; readonly check: string }) => {
@@ -20,9 +20,9 @@ export function useWitness(verdict: () => Verdict | null): ComputedRef<RunWitnes
   })
   const question = computed(() => {
     const check = verdict()?.check
-    return bench.phase !== 'done' || bench.runId === null || check === undefined
+    return workbench.phase !== 'done' || workbench.runId === null || check === undefined
       ? null
-      : { id: bench.runId, check }
+      : { id: workbench.runId, check }
   })
   watch(
     // Every frame and every reopening brings new verdict objects for the same question.

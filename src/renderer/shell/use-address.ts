@@ -9,15 +9,15 @@ import { useLinks } from './use-links.ts'
 
 /** Keeps the run and the shown moment in the address, so that a bookmark or a copy of it leads back there, here and elsewhere. */
 export function useAddress(): { readonly follow: () => Promise<void> } {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const notices = useNotices()
   const links = useLinks()
   const follow = (): Promise<void> => links.follow(location.hash)
   /** The experiment of a simulated run; frames bring the same one again and again. */
   const experiment = computed(() => {
     const isRepeatable =
-      links.here.value.run !== undefined && driverAbilities[bench.experiment.driver].isDeterministic
-    return isRepeatable ? JSON.stringify(bench.experiment) : null
+      links.here.value.run !== undefined && driverAbilities[workbench.experiment.driver].isDeterministic
+    return isRepeatable ? JSON.stringify(workbench.experiment) : null
   })
   const packed = shallowRef<string | null>(null)
   watch(experiment, async (text) => {

@@ -29,13 +29,13 @@ export interface Links {
 export function useLinks(): Links {
   const navigation = useNavigation()
   const replay = useReplay()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const here = computed((): Partial<Link> => {
     const { place } = navigation
     if (place.view === 'lab') return { lab: place.id }
     // What failed is in no library.
-    const isRun = bench.mode === 'session' && bench.phase !== 'failed'
-    if (replay.detail === null) return isRun ? { run: bench.runId } : {}
+    const isRun = workbench.mode === 'session' && workbench.phase !== 'failed'
+    if (replay.detail === null) return isRun ? { run: workbench.runId } : {}
     const { summary, fingerprint } = replay.detail
     const beside = place.view === 'compare' ? place.right : null
     return { run: summary.id, beside, atUs: replay.timeUs, print: fingerprint.slice(0, printLength) }
@@ -46,7 +46,7 @@ export function useLinks(): Links {
 
 function useCopying(here: ComputedRef<Partial<Link>>): () => Promise<void> {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const notices = useNotices()
   const replay = useReplay()
   const settings = useSettings()
@@ -55,12 +55,12 @@ function useCopying(here: ComputedRef<Partial<Link>>): () => Promise<void> {
   async function written(): Promise<{ readonly link: Partial<Link>; readonly said: string }> {
     const { lab: place } = here.value
     if (place !== undefined) return { link: { lab: place }, said: t('link.copiedLab') }
-    const x = await lab().request('experiments.link', bench.experiment)
-    if (bench.mode === 'empty') return { link: { x }, said: t('link.copiedExperiment') }
+    const x = await lab().request('experiments.link', workbench.experiment)
+    if (workbench.mode === 'empty') return { link: { x }, said: t('link.copiedExperiment') }
     // Live nodes never run twice in the same way, nor does a branch that began with them.
-    if (!isRepeatable(replay.detail ?? bench)) return { link: { x }, said: t('link.copiedLive') }
-    const seconds = (bench.nowUs / 1_000_000).toFixed(1)
-    return { link: { ...here.value, atUs: bench.nowUs, x }, said: t('link.copiedMoment', { seconds }) }
+    if (!isRepeatable(replay.detail ?? workbench)) return { link: { x }, said: t('link.copiedLive') }
+    const seconds = (workbench.nowUs / 1_000_000).toFixed(1)
+    return { link: { ...here.value, atUs: workbench.nowUs, x }, said: t('link.copiedMoment', { seconds }) }
   }
 
   return async () => {
@@ -68,8 +68,8 @@ function useCopying(here: ComputedRef<Partial<Link>>): () => Promise<void> {
       const { link, said } = await written()
       const address = `${settings.about?.page ?? appLinkPrefix}${hashOf({ ...link, beside: null })}`
       if (!(await copyText(address))) return notices.say(t('link.notCopied', { address }))
-      const id = bench.runId
-      const isLiveRun = said === t('link.copiedLive') && bench.phase === 'done' && id !== null
+      const id = workbench.runId
+      const isLiveRun = said === t('link.copiedLive') && workbench.phase === 'done' && id !== null
       const file = { label: t('link.takeFile'), run: () => void takeHome(id!, 'file') }
       const text = address.startsWith(appLinkPrefix) ? t('link.pasteInApp', { copied: said }) : said
       notices.say(text, isLiveRun ? file : null)

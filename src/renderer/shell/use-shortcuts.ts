@@ -72,7 +72,7 @@ export function useShortcuts(): void {
 
 /** Looks elsewhere in time, or at the same moment in another way; true when the key means that. */
 function useLookKeys(): (event: KeyboardEvent) => boolean {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const moments = useMoments()
   const time = useTimeView()
   const face = useStageView()
@@ -83,8 +83,8 @@ function useLookKeys(): (event: KeyboardEvent) => boolean {
       ArrowRight: () => moments.go(1, shiftKey),
       ',': () => moments.go(-1),
       Home: () => goTo(0),
-      End: () => goTo(bench.endUs),
-      ...axisKeys(time, () => bench.nowUs),
+      End: () => goTo(workbench.endUs),
+      ...axisKeys(time, () => workbench.nowUs),
       '[': () => face.turn(-1),
       ']': () => face.turn(1),
     }
@@ -97,14 +97,14 @@ function useLookKeys(): (event: KeyboardEvent) => boolean {
 /** Does something to the run, or to what is chosen in it; true when the key means that. */
 function useActionKeys(): (key: string) => boolean {
   const selection = useSelection()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const faults = useFaults()
   const control = useRunControl()
   const moments = useMoments()
   const breakChosen = useBreakKeys()
   return (key) => {
     if (/^[1-9]$/.test(key)) {
-      selection.inspect(bench.ids[Number(key) - 1])
+      selection.inspect(workbench.ids[Number(key) - 1])
       return true
     }
     switch (key.toLowerCase()) {
@@ -115,7 +115,7 @@ function useActionKeys(): (key: string) => boolean {
         if (control.canFinish.value) void control.finish()
         return true
       case '.':
-        if (bench.isPast) moments.go(1)
+        if (workbench.isPast) moments.go(1)
         else if (control.canStep.value) void control.step()
         return true
       case 'h':

@@ -8,17 +8,19 @@ import { useSession } from './stores/session.ts'
 
 /** The run's phase and, once it is saved, the button that opens it for replay. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const session = useSession()
 const openRun = useOpenRun()
 
-const keptId = computed(() => (bench.mode === 'session' && bench.phase === 'done' ? bench.runId : null))
+const keptId = computed(() =>
+  workbench.mode === 'session' && workbench.phase === 'done' ? workbench.runId : null,
+)
 const text = computed(() => {
-  if (bench.mode === 'replay') return t('bench.recorded')
-  if (bench.pastUs !== null) return t('bench.lookingBack')
+  if (workbench.mode === 'replay') return t('bench.recorded')
+  if (workbench.pastUs !== null) return t('bench.lookingBack')
   // Shown here permanently, because a notice would vanish before anyone looked at a long sandbox run.
-  if (bench.phase === 'done' && isOpenEnded(bench.experiment)) return t('phase.limit')
-  return bench.phase === null ? t('bench.notStarted') : t(`phase.${bench.phase}`)
+  if (workbench.phase === 'done' && isOpenEnded(workbench.experiment)) return t('phase.limit')
+  return workbench.phase === null ? t('bench.notStarted') : t(`phase.${workbench.phase}`)
 })
 </script>
 
@@ -26,7 +28,7 @@ const text = computed(() => {
   <span
     class="small soft"
     data-testid="phase"
-    :data-phase="bench.phase ?? 'none'"
+    :data-phase="workbench.phase ?? 'none'"
     :data-bench-run="session.state?.runId"
   >
     <button v-if="keptId !== null" class="kept" type="button" @click="openRun(keptId)">{{ text }}</button>

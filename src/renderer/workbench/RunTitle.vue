@@ -19,16 +19,16 @@ import { useReplay } from './stores/replay.ts'
 /** The run's name, origin and labels. */
 const { t } = useI18n()
 const { word } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const replay = useReplay()
 const titleOf = useRunTitle()
-const name = computed(() => titleOf(bench.experiment.name) || t('bench.unnamed'))
+const name = computed(() => titleOf(workbench.experiment.name) || t('bench.unnamed'))
 const about = computed(() => {
-  const system = bench.protocol === null ? '' : word(bench.protocol.title)
-  const { nodes, driver, faults } = bench.experiment
+  const system = workbench.protocol === null ? '' : word(workbench.protocol.title)
+  const { nodes, driver, faults } = workbench.experiment
   const links = faults.filter(isDistance).map(({ meanMs }) => t('bench.links', { count: meanMs }))
   const sandbox =
-    bench.mode === 'session' && isOpenEnded(bench.experiment) && name.value !== t('bench.sandbox')
+    workbench.mode === 'session' && isOpenEnded(workbench.experiment) && name.value !== t('bench.sandbox')
       ? [t('bench.sandbox')]
       : []
   return [...sandbox, system, t('bench.nodes', { count: nodes }), ...links, t(`bench.${driver}`)].join(' · ')
@@ -46,15 +46,17 @@ const branch = computed(() => {
   const parent = replay.detail?.parent
   if (parent === undefined) return null
   const time = secondsText(parent.atUs)
-  const known = family.tree?.branches.find(({ id }) => id === bench.runId)
+  const known = family.tree?.branches.find(({ id }) => id === workbench.runId)
   return { label: t('bench.branch', { time }), change: known === undefined ? '' : changed(known.difference) }
 })
 const labelsOf = useRunLabels()
 /** What happened or, before a run, what is planned. */
 const labels = computed(() => {
-  const happened = bench.faultEvents.flatMap((event) => (event.kind === 'injected' ? [event.faultKind] : []))
-  const planned = bench.experiment.faults.map(({ kind }) => kind)
-  return labelsOf(bench.experiment, bench.mode === 'empty' ? planned : happened, bench.measures)
+  const happened = workbench.faultEvents.flatMap((event) =>
+    event.kind === 'injected' ? [event.faultKind] : [],
+  )
+  const planned = workbench.experiment.faults.map(({ kind }) => kind)
+  return labelsOf(workbench.experiment, workbench.mode === 'empty' ? planned : happened, workbench.measures)
 })
 </script>
 
@@ -73,7 +75,7 @@ const labels = computed(() => {
     </span>
     <RunLabels :labels="labels" />
     <button
-      v-if="bench.mode === 'replay'"
+      v-if="workbench.mode === 'replay'"
       class="button quiet narrow"
       type="button"
       :aria-label="t('bench.closeReplay')"

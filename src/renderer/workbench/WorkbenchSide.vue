@@ -21,12 +21,12 @@ import StorySide from './story/StorySide.vue'
 
 /** The side panel: the editor before a run, events during it, or the details of the selected item. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const session = useSession()
 const selection = useSelection()
 
-const tellsStory = computed(() => selection.storyIsOpen && bench.mode !== 'empty')
-const isRunning = (): boolean => session.isOn || bench.mode === 'replay'
+const tellsStory = computed(() => selection.storyIsOpen && workbench.mode !== 'empty')
+const isRunning = (): boolean => session.isOn || workbench.mode === 'replay'
 const { side: tab } = storeToRefs(selection)
 if (isRunning()) tab.value = 'events'
 
@@ -34,7 +34,7 @@ watch(isRunning, (is) => {
   if (is) tab.value = 'events'
 })
 watch(
-  () => bench.mode,
+  () => workbench.mode,
   (mode) => {
     const isGone = tab.value === 'notes' ? mode !== 'replay' : tab.value === 'events' && mode === 'empty'
     if (isGone) tab.value = 'experiment'
@@ -57,7 +57,7 @@ watch(
         <TabsTrigger class="tab" value="events">{{ t('feed.title') }}</TabsTrigger>
         <TabsTrigger class="tab" value="faults">{{ t('faults.title') }}</TabsTrigger>
         <TabsTrigger class="tab" value="experiment">{{ t('editor.title') }}</TabsTrigger>
-        <TabsTrigger v-if="bench.mode === 'replay'" class="tab" value="notes">{{
+        <TabsTrigger v-if="workbench.mode === 'replay'" class="tab" value="notes">{{
           t('bench.notes')
         }}</TabsTrigger>
       </TabsList>
@@ -72,7 +72,9 @@ watch(
         <ScheduleList />
       </TabsContent>
       <TabsContent class="tab-body" value="experiment"><ExperimentEditor /></TabsContent>
-      <TabsContent v-if="bench.mode === 'replay'" class="tab-body" value="notes"><RunNotes /></TabsContent>
+      <TabsContent v-if="workbench.mode === 'replay'" class="tab-body" value="notes"
+        ><RunNotes
+      /></TabsContent>
     </TabsRoot>
     <PresetDescription v-show="selection.message === null && !selection.inspectorIsOpen" />
   </div>

@@ -5,7 +5,7 @@ import { useI18n } from 'vue-i18n'
 import PictureButton from '../kit/PictureButton.vue'
 import { useRunTitle } from '../runs/use-run-title.ts'
 import { useWorkbench } from './stores/workbench.ts'
-import { faces, useStageView, type Face } from './stage-views.ts'
+import { stageViews, useStageView, type StageView } from './stage-views.ts'
 import ClusterView from './topology/ClusterView.vue'
 import LogsView from './logs/LogsView.vue'
 import MetricsHead from './metrics/MetricsHead.vue'
@@ -16,10 +16,10 @@ import CaptionLines from './topology/CaptionLines.vue'
 
 /** The main area of the workbench: the caption and the selected view. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const stage = useStageView()
 const titleOf = useRunTitle()
-const pictures: { readonly [face in Face]: Component } = {
+const pictures: { readonly [view in StageView]: Component } = {
   cluster: ClusterView,
   logs: LogsView,
   metrics: defineAsyncComponent(() => import('./metrics/MetricsView.vue')),
@@ -32,39 +32,44 @@ const frame = ref<HTMLElement | null>(null)
 const shown = ref<HTMLElement | null>(null)
 const { width, height } = useElementSize(frame)
 const isLarge = computed(() => width.value >= 1200 && height.value >= 640)
-const isBoth = computed(() => isLarge.value && stage.face === 'cluster')
+const isBoth = computed(() => isLarge.value && stage.view === 'cluster')
 const hasMetrics = computed(
-  () => stage.face === 'metrics' && bench.measures !== null && bench.phase !== 'failed',
+  () => stage.view === 'metrics' && workbench.measures !== null && workbench.phase !== 'failed',
 )
-const nameOf = (face: Face): string => t(`stage.${face === 'cluster' && isLarge.value ? 'both' : face}`)
+const nameOf = (view: StageView): string => t(`stage.${view === 'cluster' && isLarge.value ? 'both' : view}`)
 </script>
 
 <template>
   <div ref="frame" class="stage">
     <header class="head" :class="{ slim: hasMetrics }">
       <StoryHead
-        v-if="stage.face === 'story' && bench.mode !== 'empty' && bench.phase !== 'failed'"
+        v-if="stage.view === 'story' && workbench.mode !== 'empty' && workbench.phase !== 'failed'"
         class="told"
       />
       <MetricsHead v-else-if="hasMetrics" class="controls" />
       <CaptionLines v-else class="told" />
-      <div v-if="faces.length > 1" class="faces segments" role="radiogroup" :aria-label="t('stage.faces')">
+      <div
+        v-if="stageViews.length > 1"
+        class="faces segments"
+        role="radiogroup"
+        :aria-label="t('stage.faces')"
+      >
         <button
-          v-for="face in faces"
-          :key="face"
+          v-for="view in stageViews"
+          :key="view"
           class="segment"
           type="button"
           role="radio"
-          :aria-checked="stage.face === face"
-          @click="stage.show(face)"
+          :aria-checked="stage.view === view"
+          @click="stage.show(view)"
         >
-          {{ nameOf(face) }}
+          {{ nameOf(view) }}
         </button>
       </div>
-      <PictureButton class="take" :of="shown" :name="`${titleOf(bench.experiment.name)} ${stage.face}`" />
+      <PictureButton class="take" :of="shown" :name="`${titleOf(workbench.experiment.name)} ${stage.view}`" />
     </header>
     <div ref="shown" class="shown">
-      <component :is="pictures[stage.face]" class="picture" :class="{ upper: isBoth }" />
+      <component :is="pictures[stage.view]" class="picture" :class="{ upper: isBoth }" />
       <SpaceTimeView v-if="isBoth" class="picture" has-own-axis />
     </div>
   </div>

@@ -5,28 +5,28 @@ import { useSettings } from '../shell/settings.ts'
 import { useSelection } from './stores/selection.ts'
 
 /** The views, in tab order. */
-export const faces = ['cluster', 'space-time', 'logs', 'metrics', 'story'] as const
-export type Face = (typeof faces)[number]
+export const stageViews = ['cluster', 'space-time', 'logs', 'metrics', 'story'] as const
+export type StageView = (typeof stageViews)[number]
 
 /** The current view, which the next run starts with. */
 export const useStageView = defineStore('stage-face', () => {
   const settings = useSettings()
   const selection = useSelection()
-  const face = computed<Face>(() => {
+  const view = computed<StageView>(() => {
     if (selection.storyIsOpen) return 'story'
     const kept = settings.remembered('face', 'cluster')
-    return faces.find((one) => one === kept) ?? 'cluster'
+    return stageViews.find((one) => one === kept) ?? 'cluster'
   })
 
   /** Every view but the summary is remembered for the next run. */
-  async function show(next: Face): Promise<void> {
+  async function show(next: StageView): Promise<void> {
     selection.storyIsOpen = next === 'story'
     if (next !== 'story') await settings.remember('face', next)
   }
 
   /** Switches to the previous or next tab, wrapping around. */
   const turn = (by: 1 | -1): Promise<void> =>
-    show(faces[(faces.indexOf(face.value) + by + faces.length) % faces.length]!)
+    show(stageViews[(stageViews.indexOf(view.value) + by + stageViews.length) % stageViews.length]!)
 
-  return { face, show, turn }
+  return { view, show, turn }
 })

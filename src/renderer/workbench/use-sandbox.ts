@@ -22,7 +22,7 @@ export interface Sandbox {
 /** Starts clusters that run until they are stopped. The draft is not touched; errors are shown as notices. */
 export function useSandbox(): Sandbox {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const selection = useSelection()
@@ -46,8 +46,8 @@ export function useSandbox(): Sandbox {
   return {
     start: () => run({ ...defaultCluster, name: t('bench.sandbox') }),
     canKeepRunning: computed(
-      () => bench.phase === 'done' && !session.isOn && navigation.place.view !== 'lab',
+      () => workbench.phase === 'done' && !session.isOn && navigation.place.view !== 'lab',
     ),
-    keepRunning: () => run(bench.experiment),
+    keepRunning: () => run(workbench.experiment),
   }
 }

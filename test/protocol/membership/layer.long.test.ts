@@ -3,7 +3,7 @@ import { ShadowDisk } from '../../../src/core/check/shadow-disk.ts'
 import { detectorDefaults, type DetectorKind } from '../../../src/core/detect/settings.ts'
 import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'
 import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import { multiPaxos } from '../../../src/core/protocol/multi-paxos/machine.ts'
 import type { Protocol } from '../../../src/core/protocol/contract.ts'
 import { raft } from '../../../src/core/protocol/raft/machine.ts'
@@ -53,7 +53,7 @@ describe('a detector beside another protocol', () => {
       event.kind === 'noted' ? [setup.protocol.explain(event.note, event.node)?.key] : [],
     )
     expect(told.some((key) => key?.startsWith('detector.note.'))).toBe(true)
-    const illegal = judge(checkSetup(reading.experiment), trace).filter(({ answer }) => answer !== 'ok')
+    const illegal = checkTrace(checkSetup(reading.experiment), trace).filter(({ answer }) => answer !== 'ok')
     expect(illegal).toEqual([])
   })
 

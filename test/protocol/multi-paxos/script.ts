@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../src/core/model/identity.ts'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import { completeConfig, type Config } from '../../../src/core/protocol/contract.ts'
 import { multiPaxos } from '../../../src/core/protocol/multi-paxos/machine.ts'
 import type { Command, PaxosMessage, PaxosNote } from '../../../src/core/protocol/multi-paxos/messages.ts'
@@ -93,7 +93,7 @@ export class PaxosScript extends ScriptedCluster<PaxosState, PaxosMessage> {
     const { tables, invariants, durability } = multiPaxos
     const config = completeConfig(multiPaxos.configFields, this.#config)
     const context = { nodes: this.nodes, config, workload: 'kv' } as const
-    const verdicts = judge({ ...context, tables, invariants, durability, checks: null }, this.trace)
+    const verdicts = checkTrace({ ...context, tables, invariants, durability, checks: null }, this.trace)
     return verdicts.flatMap(({ check, answer }) => (answer === 'illegal' ? [check] : []))
   }
 }

@@ -1,4 +1,4 @@
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { Json } from '../../../src/core/base/json.ts'
 import type { NodeId } from '../../../src/core/model/identity.ts'
 import type { Operation, WorkloadId } from '../../../src/core/model/operation.ts'
@@ -64,7 +64,9 @@ export function scriptOf(
         durability,
         checks,
       }
-      return judge(setup, cluster.trace).flatMap(({ check, answer }) => (answer === 'illegal' ? [check] : []))
+      return checkTrace(setup, cluster.trace).flatMap(({ check, answer }) =>
+        answer === 'illegal' ? [check] : [],
+      )
     },
   }
 }

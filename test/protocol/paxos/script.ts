@@ -1,5 +1,5 @@
 import type { Json } from '../../../src/core/base/json.ts'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { NodeId } from '../../../src/core/model/identity.ts'
 import { completeConfig, type Config } from '../../../src/core/protocol/contract.ts'
 import { paxos } from '../../../src/core/protocol/paxos/machine.ts'
@@ -93,7 +93,7 @@ export class PaxosScript extends ScriptedCluster<PaxosNode, PaxosMessage> {
     const { tables, invariants, durability } = paxos
     const config = completeConfig(paxos.configFields, this.#config)
     const context = { nodes: this.nodes, config, workload: 'decree' } as const
-    const verdicts = judge({ ...context, tables, invariants, durability, checks: null }, this.trace)
+    const verdicts = checkTrace({ ...context, tables, invariants, durability, checks: null }, this.trace)
     return verdicts.flatMap(({ check, answer }) => (answer === 'illegal' ? [check] : []))
   }
 }

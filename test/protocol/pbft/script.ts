@@ -1,4 +1,4 @@
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { NodeId } from '../../../src/core/model/identity.ts'
 import { completeConfig, type Config } from '../../../src/core/protocol/contract.ts'
 import { pbft } from '../../../src/core/protocol/pbft/machine.ts'
@@ -109,7 +109,7 @@ export class PbftScript extends ScriptedCluster<PbftState, PbftMessage> {
     const { tables, invariants, durability } = pbft
     const config = completeConfig(pbft.configFields, this.#config)
     const context = { nodes: this.nodes, config, workload: 'kv' } as const
-    const verdicts = judge({ ...context, tables, invariants, durability, checks: null }, this.trace)
+    const verdicts = checkTrace({ ...context, tables, invariants, durability, checks: null }, this.trace)
     return verdicts.flatMap(({ check, answer }) => (answer === 'illegal' ? [check] : []))
   }
 }

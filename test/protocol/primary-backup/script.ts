@@ -1,4 +1,4 @@
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { NodeId } from '../../../src/core/model/identity.ts'
 import { completeConfig, type Config } from '../../../src/core/protocol/contract.ts'
 import { primaryBackup } from '../../../src/core/protocol/primary-backup/machine.ts'
@@ -85,7 +85,7 @@ export function broken({ script, config }: Cluster): string[] {
     durability,
     checks,
   } as const
-  return judge(setup, script.trace)
+  return checkTrace(setup, script.trace)
     .filter(({ answer }) => answer === 'illegal')
     .map(({ check }) => check)
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import { prng } from '../../../src/core/base/prng.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { stormFaults } from '../../../src/core/fault/storm.ts'
@@ -162,7 +162,7 @@ function run(config: Config, nodes: number, faults: readonly Fault[], seed: numb
   const { tables, invariants, durability, configFields } = publishSubscribe
   const setup = { nodes: nodeIds(nodes), workload: 'log', tables, invariants, durability } as const
   const complete = completeConfig(configFields, config)
-  const verdicts = judge({ ...setup, config: complete, checks: null, copies: true }, trace)
+  const verdicts = checkTrace({ ...setup, config: complete, checks: null, copies: true }, trace)
   const data = verdicts.find(({ check }) => check === 'log')!.witness.data as { lost: number }
   return {
     lost: data.lost,

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../src/core/model/identity.ts'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { completeConfig, type Config } from '../../../src/core/protocol/contract.ts'
 import { threePhaseCommit } from '../../../src/core/protocol/three-phase-commit/machine.ts'
@@ -90,7 +90,7 @@ export function illegal(cluster: Cluster, config: Config = {}): Verdict[] {
     durability,
     checks: null,
   } as const
-  return judge(setup, cluster.trace).filter(({ answer }) => answer === 'illegal')
+  return checkTrace(setup, cluster.trace).filter(({ answer }) => answer === 'illegal')
 }
 
 /** The names of the checks that raise the alarm. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { runStorm, stormSetup } from '../../../src/core/campaign/storm.ts'
 import { prng } from '../../../src/core/base/prng.ts'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { nodeIds } from '../../../src/core/model/identity.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
@@ -54,7 +54,7 @@ function run(protocol: Protocol, { seed, faults, config = {}, durationMs }: Sett
     durability,
     checks: null,
   } as const
-  return { trace, illegal: judge(setup, trace).filter(({ answer }) => answer === 'illegal') }
+  return { trace, illegal: checkTrace(setup, trace).filter(({ answer }) => answer === 'illegal') }
 }
 
 /** Yes votes of nodes that never crashed and that no decision of that node followed. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../src/core/model/identity.ts'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import { completeConfig, type Config } from '../../../src/core/protocol/contract.ts'
 import { twoPhaseCommit } from '../../../src/core/protocol/two-phase-commit/machine.ts'
 import type {
@@ -106,7 +106,7 @@ export function broken(cluster: Cluster): string[] {
     durability,
     checks: null,
   } as const
-  return judge(setup, cluster.trace)
+  return checkTrace(setup, cluster.trace)
     .filter(({ answer }) => answer === 'illegal')
     .map(({ check }) => check)
 }

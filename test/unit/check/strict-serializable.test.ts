@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { CheckSetup } from '../../../src/core/check/check-setup.ts'
 import type { Operation, Step, WorkloadId } from '../../../src/core/model/operation.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
@@ -18,7 +18,7 @@ function judged(workload: WorkloadId, script: HistoryScript): Verdict {
     durability: [],
     checks: null,
   }
-  return judge(setup, script.trace()).find(({ check }) => check === 'strict-serializable')!
+  return checkTrace(setup, script.trace()).find(({ check }) => check === 'strict-serializable')!
 }
 
 describe.each([

@@ -12,7 +12,7 @@ import type { RunComparison } from '../../../src/host/debug/run-comparison.ts'
 import { runExperiment } from '../host/traced-run.ts'
 import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { writeForgedRun } from '../host/forged-run.ts'
-import { preset } from '../replay/stepped-run.ts'
+import { preset } from '../replay/replayed-run.ts'
 
 let folder: string
 let printed = { out: '', err: '' }

@@ -1,4 +1,4 @@
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
 import { completedExperiment } from '../../../src/core/experiment/experiment-of.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
@@ -6,7 +6,7 @@ import { checkSetup } from '../../../src/core/experiment/run-setup.ts'
 import { measure, type Measures } from '../../../src/core/measure/measures.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { cardOf } from '../../../src/core/protocol/card-of.ts'
-import { traceOf } from '../replay/stepped-run.ts'
+import { traceOf } from '../replay/replayed-run.ts'
 
 export function planned({ protocol = 'raft', ...rest }: Partial<ExperimentFile>): Experiment {
   return completedExperiment({ name: 'budget', protocol, driver: 'simulated', ...rest }, cardOf({ protocol }))
@@ -16,7 +16,7 @@ export function judged(experiment: Experiment): [Measures, readonly Verdict[]] {
   const trace = traceOf(experiment)
   return [
     measure(trace, { workUntilUs: experiment.durationSeconds * 1_000_000 }),
-    judge(checkSetup(experiment), trace),
+    checkTrace(checkSetup(experiment), trace),
   ]
 }
 

@@ -9,7 +9,7 @@ import type { FaultAction } from '../../../src/core/model/fault.ts'
 import { speak } from '../../../src/core/i18n/speak.ts'
 import { ManualSchedule } from '../../../src/drivers/manual-schedule.ts'
 import { refusalText } from '../../refusal-text.ts'
-import { preset } from '../replay/stepped-run.ts'
+import { preset } from '../replay/replayed-run.ts'
 import { judged, planned } from './budget-trial.ts'
 
 const crash = (target: string): FaultAction => ({ kind: 'crash', target })

@@ -4,7 +4,7 @@ import type { ExperimentFile } from '../../../src/core/experiment/experiment-fil
 import { livenessOf } from '../../../src/core/experiment/budget/liveness.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { overallAnswer } from '../../../src/core/report/document.ts'
-import { toldBudget } from '../../../src/core/report/budget-text.ts'
+import { reportedBudget } from '../../../src/core/report/budget-text.ts'
 import { runExperiment } from '../host/traced-run.ts'
 import { runSeed } from '../../../src/host/campaigns/seed-run.ts'
 import { shrinkRun } from '../../../src/host/debug/shrink.ts'
@@ -31,7 +31,7 @@ describe('a stall within the fault model', () => {
     const file = { ...stalling, budget: 'must-survive' } as const
     const stalled = await run(file)
     expect(overallAnswer(stalled.verdicts)).toBe('illegal')
-    expect(toldBudget(stalled, 'en').text).toContain('Failed: no client was served')
+    expect(reportedBudget(stalled, 'en').text).toContain('Failed: no client was served')
     expect(runSeed(planned(file))).toMatchObject({ answer: 'illegal', violations: [{ check: 'liveness' }] })
     expect(livenessOf(await run({ ...file, mutant: null })).answer).toBe('ok')
   })
@@ -58,7 +58,7 @@ test.each<Partial<ExperimentFile>>([
 ])('a run that never serves does not pass: %j', async (file) => {
   const unserved = await run(file)
   expect(livenessOf(unserved).answer).toBe('unknown')
-  expect(toldBudget(unserved, 'en').text).not.toContain('never stopped')
+  expect(reportedBudget(unserved, 'en').text).not.toContain('never stopped')
 })
 
 test('the bound allows for link latency, loss, think time and the client policy', () => {

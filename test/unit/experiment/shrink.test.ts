@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { shrink, sizeOf } from '../../../src/core/debug/shrink/shrink.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
@@ -17,7 +17,7 @@ test('a lost write needs one fault, one write and two nodes', async () => {
   expect(smallest!.deeds).toHaveLength(1)
   const events: TraceEvent[] = []
   new Simulation(runSetup(smallest!), (event) => events.push(event)).run()
-  const verdicts = judge(checkSetup(smallest!), events)
+  const verdicts = checkTrace(checkSetup(smallest!), events)
   for (const check of checks) expect(verdicts.find((one) => one.check === check)?.answer).toBe('illegal')
 })
 

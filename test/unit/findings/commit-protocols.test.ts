@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
 import { completedExperiment } from '../../../src/core/experiment/experiment-of.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
@@ -30,7 +30,7 @@ function run(name: string, changes: Partial<ExperimentFile> = {}): Run {
 }
 
 function unmetChecks({ experiment, trace }: Run): string[] {
-  return judge(checkSetup(experiment), trace).flatMap(({ check, answer }) =>
+  return checkTrace(checkSetup(experiment), trace).flatMap(({ check, answer }) =>
     answer === 'ok' ? [] : [`${check}: ${answer}`],
   )
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
 import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'
 import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
@@ -24,7 +24,7 @@ function simulate(file: ExperimentFile): Run {
   const { experiment } = reading
   const trace: TraceEvent[] = []
   new Simulation(runSetup(experiment), (event) => void trace.push(event)).run()
-  const violated = judge(checkSetup(experiment), trace)
+  const violated = checkTrace(checkSetup(experiment), trace)
     .filter(({ answer, promised }) => answer === 'illegal' && promised !== false)
     .map(({ check }) => check)
   return { trace, durationMs: experiment.durationSeconds * 1000, violated }

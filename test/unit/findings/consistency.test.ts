@@ -12,7 +12,7 @@ import {
   noticedOf,
 } from '../../../src/core/narrative/story-proof.ts'
 import { checkRun } from '../../../src/host/recording/run-checker.ts'
-import { preset, traceOf } from '../replay/stepped-run.ts'
+import { preset, traceOf } from '../replay/replayed-run.ts'
 
 function run(id: string, change: Partial<Experiment> = {}) {
   const experiment = preset(id, change)

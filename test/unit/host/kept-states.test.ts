@@ -7,7 +7,7 @@ import { StateCache } from '../../../src/host/debug/state-cache.ts'
 import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 import { runExperiment } from './traced-run.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
-import { preset } from '../replay/stepped-run.ts'
+import { preset } from '../replay/replayed-run.ts'
 
 let folder: string
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'faultline-kept-'))))

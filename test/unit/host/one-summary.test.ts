@@ -9,7 +9,7 @@ import { documentOf } from '../../../src/host/library/run-report.ts'
 import { runResult } from '../../../src/host/library/run-result.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
-import { preset } from '../replay/stepped-run.ts'
+import { preset } from '../replay/replayed-run.ts'
 import { openLibrary } from './open-library.ts'
 import { scratchFolder } from './scratch-folder.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { evaluateStep } from '../../../src/core/lab/evaluate.ts'
 import type { LabRun } from '../../../src/core/lab/evidence.ts'
@@ -36,7 +36,7 @@ function handIn({ experiment }: ExperimentStep, { set, hands }: Try, seed: numbe
     experiment: chosen,
     events,
     measures: measureRun(chosen, events),
-    verdicts: judge(checkSetup(chosen), events),
+    verdicts: checkTrace(checkSetup(chosen), events),
   }
 }
 

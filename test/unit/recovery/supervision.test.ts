@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'
 import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
@@ -62,7 +62,7 @@ describe('A supervised node in virtual time', () => {
     expect(story.terms[0]).toBeGreaterThan(0)
     expect(story.terms[1]).toBeGreaterThanOrEqual(story.terms[0])
     expect(story).toMatchObject({ answeredForTheDead: 0, sentWhileDown: 0 })
-    expect(judge(checkSetup(setup), trace).filter(({ answer }) => answer !== 'ok')).toEqual([])
+    expect(checkTrace(checkSetup(setup), trace).filter(({ answer }) => answer !== 'ok')).toEqual([])
   })
 
   test('waits for the end of the fault where there is no supervisor, or one that never restarts', () => {

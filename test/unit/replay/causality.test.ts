@@ -5,7 +5,7 @@ import type { Causality } from '../../../src/core/debug/replay/causality.ts'
 import type { DropReason, EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
 import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
 import { causalityOf, storyOfWrite, wordOf, writeStory } from './causes.ts'
-import { preset, traceOf } from './stepped-run.ts'
+import { preset, traceOf } from './replayed-run.ts'
 
 const countMax = 1_000
 

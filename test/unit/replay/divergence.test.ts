@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import { shownMoment } from '../../../src/core/debug/replay/shown-moment.ts'
 import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
-import { preset, presets, traceOf } from './stepped-run.ts'
+import { preset, presets, traceOf } from './replayed-run.ts'
 
 const onePerProtocol = new Map(presets.map(({ id, experiment }) => [experiment.protocol, id]))
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkSetup } from '../../../src/core/experiment/run-setup.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import type { LeaseLockNote } from '../../../src/core/protocol/lease-lock/messages.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
-import { preset, steppedBeside, traceOf } from '../replay/stepped-run.ts'
+import { preset, steppedBeside, traceOf } from '../replay/replayed-run.ts'
 
 const hourMs = 3_600_000
 const when = { target: 'n1', atMs: 200, untilMs: 800 } as const
@@ -26,7 +26,7 @@ const drift = (target: string, driftPercent: number, atMs = 0): Fault => ({
 })
 
 const isBroken = (experiment: Experiment, check: string): boolean =>
-  judge({ ...checkSetup(experiment), checks: [check] }, traceOf(experiment))[0]!.answer === 'illegal'
+  checkTrace({ ...checkSetup(experiment), checks: [check] }, traceOf(experiment))[0]!.answer === 'illegal'
 
 describe.each(wallFaults)('a wrong wall clock ($kind)', (fault) => {
   const second = (id: string, faults: readonly Fault[]): Experiment =>

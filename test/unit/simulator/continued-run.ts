@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
 import { Simulation, type SimulationSetup } from '../../../src/core/simulator/simulation.ts'
@@ -21,7 +21,7 @@ export function continued(of: Experiment, atUs: number, change: Partial<Simulati
 
 /** The checks that a protocol promises to pass and does not. */
 export function broken(of: Experiment, trace: readonly TraceEvent[]): string[] {
-  return judge(checkSetup(of), trace)
+  return checkTrace(checkSetup(of), trace)
     .filter(({ answer, promised }) => answer !== 'ok' && promised !== false)
     .map(({ check }) => check)
 }

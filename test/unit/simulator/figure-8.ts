@@ -1,4 +1,4 @@
-import { preset } from '../replay/stepped-run.ts'
+import { preset } from '../replay/replayed-run.ts'
 
 /**
  * Figure 8 of the Raft paper: an entry of an old term lies on a majority, counts as committed by the planted mistake, and

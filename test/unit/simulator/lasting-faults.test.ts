@@ -3,7 +3,7 @@ import { runSetup } from '../../../src/core/experiment/run-setup.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import { preset } from '../replay/stepped-run.ts'
+import { preset } from '../replay/replayed-run.ts'
 
 describe.each([
   ['in one simulation', null],

@@ -13,7 +13,7 @@ import { explain } from './explain.ts'
 import { linearizationPoints } from './linearization-points.ts'
 import type { Scene } from './scene.ts'
 import { decide, type SequentialObject } from './sequential-object.ts'
-import { judgeTied, type OperationsByKey, type TiedMatter } from './tied-history.ts'
+import { checkTied, type OperationsByKey, type TiedMatter } from './tied-history.ts'
 import { operationsByKey, type TimedOperation } from './timed-operation.ts'
 
 export interface LinearizableOptions {
@@ -48,7 +48,7 @@ export function checkLinearizable(
   if (broken !== null) return { check, answer: 'unknown', sentence: broken, witness: noWitness }
   const object: SequentialObject =
     options.object === 'set' ? { kind: 'set', initial: [] } : { kind: 'register', initial: null }
-  const verdict = judgeObjects(object, operationsByKey(history), options)
+  const verdict = checkObjects(object, operationsByKey(history), options)
   const chosen = new Set(verdict.witness.operations)
   const events = history.flatMap((one) =>
     chosen.has(one.index) ? one.events.filter((seq) => seq !== null) : [],
@@ -57,7 +57,7 @@ export function checkLinearizable(
 }
 
 /** The same for operations from anywhere, by key, each list in order of call. The witness names no events. */
-export function judgeObjects(
+export function checkObjects(
   object: SequentialObject,
   keys: ReadonlyMap<string, readonly TimedOperation[]>,
   { budget, progress, clock = 'us' }: Omit<LinearizableOptions, 'object'>,
@@ -74,7 +74,7 @@ export function judgeObjects(
   }
   const moment = (time: number): string => timeText(time, clock)
   return (
-    judgeTied({ object, keys, budget, moment, byTimes, linearized }) ?? byTimes(keys, (time) => time, budget)
+    checkTied({ object, keys, budget, moment, byTimes, linearized }) ?? byTimes(keys, (time) => time, budget)
   )
 }
 

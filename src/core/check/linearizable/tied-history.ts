@@ -31,7 +31,7 @@ const check = 'linearizable'
 const firstSearchSteps = 50
 
 /** The verdict, or null where no process ties and times alone decide. */
-export function judgeTied(matter: TiedMatter): Verdict | null {
+export function checkTied(matter: TiedMatter): Verdict | null {
   const { object, keys, budget, byTimes } = matter
   if (
     ProcessTies.of(

@@ -3,10 +3,10 @@ import type { RecordedHistory, RecordedOperation } from '../../history/recorded-
 import { sentence, type Words } from '../../model/sentence.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { HistoryCheck, HistoryModel } from '../history-check.ts'
-import { judgeObjects } from '../linearizable/linearizable.ts'
+import { checkObjects } from '../linearizable/linearizable.ts'
 import { recordedObjects } from '../linearizable/recorded-objects.ts'
 import type { SequentialObject } from '../linearizable/sequential-object.ts'
-import { judgeSequential } from '../sequential/sequential.ts'
+import { checkSequential } from '../sequential/sequential.ts'
 import { expectedOf, type OperationShape } from './operation-shape.ts'
 
 /** What makes an object one that histories can be judged by. */
@@ -30,14 +30,14 @@ export function objectModel(spec: ObjectSpec): HistoryModel {
   const { id, words, operations, object, objectOf } = spec
   const linearizable: HistoryCheck = ({ history, budget, progress }) => {
     if (history.order !== 'realtime') return withoutRealTime
-    return judgeObjects(object(history), recordedObjects(history, objectOf), {
+    return checkObjects(object(history), recordedObjects(history, objectOf), {
       budget,
       clock: history.clock,
       progress: (done, of) => progress(done / of),
     })
   }
   const sequential: HistoryCheck = ({ history, budget }) =>
-    judgeSequential(object(history), recordedObjects(history, objectOf), { budget, order: history.order })
+    checkSequential(object(history), recordedObjects(history, objectOf), { budget, order: history.order })
   return {
     id,
     words,

@@ -26,7 +26,7 @@ export interface SequentialOptions {
  * (Lamport 1979)? Real time does not count, and the answer of each object alone does not decide. A linearizable history is
  * one; registers of values told apart are refuted by a circle of what must come before what; all else is searched for.
  */
-export function judgeSequential(
+export function checkSequential(
   object: SequentialObject,
   keys: ReadonlyMap<string, readonly TimedOperation[]>,
   { budget, order }: SequentialOptions,

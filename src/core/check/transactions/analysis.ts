@@ -6,7 +6,7 @@ import type { CycleKind } from './anomaly.ts'
 import { findBrokenAppends, findBrokenLists } from './broken-lists.ts'
 import { findCycles, type Cycle } from './cycles.ts'
 import { EdgeList } from './dependency-graph.ts'
-import { findDirtyReads, type Ground } from './dirty-reads.ts'
+import { findDirtyReads, type AnomalySearch } from './dirty-reads.ts'
 import { Discoveries, type Discovery } from './discoveries.ts'
 import {
   kindOf,
@@ -64,7 +64,7 @@ export function analyse(
   const found = new Discoveries()
   const order = kind === 'list' ? listOrderOf(transactions) : null
   const writers = writersOf(transactions, order?.seen ?? seenVersions(transactions))
-  const ground: Ground = { transactions, writers, scene, found, isInitialKnown }
+  const ground: AnomalySearch = { transactions, writers, scene, found, isInitialKnown }
   const facts = { transactions, writers, scene, found, isInitialKnown }
   if (!budget.spend(transactions.owner.length >> 3))
     return { ...facts, dependencies: 0, keysOpen: 0, isFinished: false }
@@ -98,7 +98,7 @@ export function analyse(
   }
 }
 
-function listGraph({ transactions, writers, scene }: Ground, near: ListNeighbours): DataGraph {
+function listGraph({ transactions, writers, scene }: AnomalySearch, near: ListNeighbours): DataGraph {
   const edges = new EdgeList(transactions.count)
   addListDependencies(edges, near)
   const reason = (from: number, to: number, bits: number): EdgeReason => {
@@ -111,7 +111,7 @@ function listGraph({ transactions, writers, scene }: Ground, near: ListNeighbour
 }
 
 function registerGraph(
-  ground: Ground,
+  ground: AnomalySearch,
   order: RecordedHistory['order'],
   assumed: OrderAssumptions,
   budget: Budget,

@@ -1,11 +1,14 @@
 import { sentence } from '../../model/sentence.ts'
-import type { Ground } from './dirty-reads.ts'
+import type { AnomalySearch } from './dirty-reads.ts'
 import { listOf, type ListOrder } from './list-order.ts'
 import type { Transactions } from './transaction.ts'
 import { several } from './writers.ts'
 
 /** Finds lists with an element twice, and lists of which neither is a beginning of the other. */
-export function findBrokenLists({ transactions, writers, scene, found }: Ground, order: ListOrder): void {
+export function findBrokenLists(
+  { transactions, writers, scene, found }: AnomalySearch,
+  order: ListOrder,
+): void {
   const { owner, key, value } = transactions
   const read = (s: number): { [name: string]: string } => ({
     reader: scene.transaction(owner[s]!),
@@ -55,7 +58,10 @@ function firstRepeated(of: Transactions, s: number): number {
  * Finds transactions whose own elements stand in a list in another order than they were appended in, or the later one without
  * the earlier one. O(steps).
  */
-export function findBrokenAppends({ transactions, writers, scene, found }: Ground, order: ListOrder): void {
+export function findBrokenAppends(
+  { transactions, writers, scene, found }: AnomalySearch,
+  order: ListOrder,
+): void {
   const { owner, isWrite, key, version } = transactions
   /** By key: the last step that appended to it. */
   const last = new Int32Array(transactions.keys.length).fill(-1)

@@ -6,7 +6,7 @@ import { aborted, committed, initialVersion, unknownVersion, type Transactions }
 import { nobody, type Writers } from './writers.ts'
 
 /** What the finders of faults in single reads and updates are given. */
-export interface Ground {
+export interface AnomalySearch {
   readonly transactions: Transactions
   readonly writers: Writers
   readonly scene: Scene
@@ -18,7 +18,7 @@ export interface Ground {
  * Finds committed transactions that read what an aborted one wrote (G1a), what nobody wrote, or what its writer replaced
  * itself (G1b); Adya 1999, section 4.2.2. `order` for lists, null for registers. O(steps), and the elements of odd reads.
  */
-export function findDirtyReads(ground: Ground, order: ListOrder | null): void {
+export function findDirtyReads(ground: AnomalySearch, order: ListOrder | null): void {
   const { transactions, writers } = ground
   const { owner, isWrite, key, version, status, value } = transactions
   const isAborted = (v: number): boolean => writers.of[v]! >= 0 && status[writers.of[v]!] === aborted
@@ -53,16 +53,16 @@ export function findDirtyReads(ground: Ground, order: ListOrder | null): void {
   for (const [s, element] of order?.strange ?? []) tellUnexpected(ground, s, element)
 }
 
-function tellAborted(ground: Ground, s: number, v: number): void {
+function tellAborted(ground: AnomalySearch, s: number, v: number): void {
   tellRead(ground, 'G1a', s, v, 'transactions.G1a')
 }
 
-function tellIntermediate(ground: Ground, s: number, v: number): void {
+function tellIntermediate(ground: AnomalySearch, s: number, v: number): void {
   tellRead(ground, 'G1b', s, v, 'transactions.G1b')
 }
 
 function tellRead(
-  { transactions, writers, scene, found }: Ground,
+  { transactions, writers, scene, found }: AnomalySearch,
   anomaly: 'G1a' | 'G1b',
   s: number,
   v: number,
@@ -83,7 +83,7 @@ function tellRead(
 }
 
 function tellUnexpected(
-  { transactions, scene, found, isInitialKnown }: Ground,
+  { transactions, scene, found, isInitialKnown }: AnomalySearch,
   s: number,
   value: Parameters<Scene['value']>[0],
 ): void {

@@ -1,7 +1,7 @@
 import type { Json } from '../../base/json.ts'
 import { sentence } from '../../model/sentence.ts'
 import type { Discoveries } from './discoveries.ts'
-import type { Ground } from './dirty-reads.ts'
+import type { AnomalySearch } from './dirty-reads.ts'
 import { listOf } from './list-order.ts'
 import type { Scene } from './scene.ts'
 import { committed, isSame, unknownVersion, type Transactions } from './transaction.ts'
@@ -20,7 +20,7 @@ interface Expected {
  * key before (axiom INT of Cerone, Bernardi and Gotsman 2015), or that sees what the transaction writes only later.
  * O(elements read by transactions that touch a key twice).
  */
-export function findOwnReads({ transactions, writers, scene, found }: Ground): void {
+export function findOwnReads({ transactions, writers, scene, found }: AnomalySearch): void {
   const { count, status, first, key } = transactions
   const touched = new Int32Array(transactions.keys.length).fill(-1)
   for (let t = 0; t < count; t++) {

@@ -5,7 +5,7 @@ import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryCheck, HistoryMatter } from '../history-check.ts'
 import { LevelSearch } from './level-search.ts'
 import { stepsOf } from './transaction.ts'
-import { judgeTransactions } from './transactions.ts'
+import { checkTransactions } from './transactions.ts'
 
 /**
  * Checks transactions over registers: by cycles first, which names the anomaly and is quick. The versions of registers can
@@ -27,7 +27,7 @@ function judged(matter: HistoryMatter, isInitialKnown: boolean): Verdict {
   const { history, budget, progress, wishes } = matter
   const search = new LevelSearch({ ...matter, progress: (part) => progress(0.5 + part / 2) })
   const half = (part: number): void => progress(part / 2)
-  return judgeTransactions(history, 'register', {
+  return checkTransactions(history, 'register', {
     level: wishes.level,
     budget,
     progress: half,

@@ -2,7 +2,7 @@ import { sentence } from '../../model/sentence.ts'
 import type { Anomaly } from './anomaly.ts'
 import { componentsOf, tangles } from './components.ts'
 import { rw, wr, ww, type EdgeList } from './dependency-graph.ts'
-import type { Ground } from './dirty-reads.ts'
+import type { AnomalySearch } from './dirty-reads.ts'
 import type { Discovery } from './discoveries.ts'
 import { PathSearch } from './path-search.ts'
 import {
@@ -33,7 +33,7 @@ const tiers: readonly (readonly [sources: readonly OrderSource[], anomaly: Anoma
  * that contradicts those before it, nothing is believed about the versions concerned.
  */
 export function registerOrderOf(
-  ground: Ground,
+  ground: AnomalySearch,
   assumed: OrderAssumptions,
   uses: { readonly process: boolean; readonly realtime: boolean },
   spend: (work: number) => boolean,
@@ -69,7 +69,7 @@ export function registerOrderOf(
 }
 
 /** Tells of a shortest circle of versions of one key, through the first of what is known about them that lies on one. */
-function tellCircle({ transactions, scene }: Ground, known: readonly OlderVersion[]): Discovery {
+function tellCircle({ transactions, scene }: AnomalySearch, known: readonly OlderVersion[]): Discovery {
   const versions = transactions.versionKey.length
   const graph = versionGraphOf(known, versions, transactions.keys.length).graph()
   const { of } = componentsOf(graph, 0)
@@ -115,7 +115,7 @@ function keysOpen(older: readonly OlderVersion[], versions: number, keys: number
  */
 export function addRegisterDependencies(
   edges: EdgeList,
-  { transactions, writers }: Ground,
+  { transactions, writers }: AnomalySearch,
   older: readonly OlderVersion[],
 ): void {
   const { owner, isWrite, key, version, status, versionKey } = transactions

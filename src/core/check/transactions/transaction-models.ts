@@ -4,10 +4,10 @@ import { anything } from '../objects/operation-shape.ts'
 import { registerCheck } from './register-check.ts'
 import { withReplyCheck } from './reply-mismatch.ts'
 import { expectedTransaction } from './transaction.ts'
-import { judgeTransactions } from './transactions.ts'
+import { checkTransactions } from './transactions.ts'
 
 const lists: HistoryCheck = ({ history, budget, progress, wishes }) =>
-  judgeTransactions(history, 'list', { level: wishes.level, budget, progress })
+  checkTransactions(history, 'list', { level: wishes.level, budget, progress })
 
 /** Transactions over lists that are only appended to: every read shows the order of what was appended. */
 export const listAppendModel: HistoryModel = {

@@ -39,7 +39,7 @@ const check = 'transactions'
  * dependencies (Adya 1999; Kingsbury and Alvaro 2020). `illegal` is proved. `ok` says that nothing was found: of lists that
  * is nearly everything there is to find, of registers what follows from the versions that could be ordered.
  */
-export function judgeTransactions(
+export function checkTransactions(
   history: RecordedHistory,
   kind: 'list' | 'register',
   { level: wished, assumed = nothingAssumed, search, isInitialKnown, budget, progress }: TransactionsOptions,

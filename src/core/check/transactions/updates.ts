@@ -1,5 +1,5 @@
 import { sentence } from '../../model/sentence.ts'
-import type { Ground } from './dirty-reads.ts'
+import type { AnomalySearch } from './dirty-reads.ts'
 import type { ListOrder } from './list-order.ts'
 import { aborted, committed, initialVersion, unknownVersion } from './transaction.ts'
 import { several } from './writers.ts'
@@ -8,7 +8,7 @@ import { several } from './writers.ts'
  * Finds versions that two committed transactions read first and replaced both (Adya 1999, section 4.3.1; found without a
  * version order, as in Kingsbury and Alvaro 2020). O(steps).
  */
-export function findLostUpdates({ transactions, writers, scene, found }: Ground): void {
+export function findLostUpdates({ transactions, writers, scene, found }: AnomalySearch): void {
   const { count, status, first, isWrite, key, version } = transactions
   /** By version, or by key behind them where it is the beginning: the first transaction that read and replaced it. */
   const updater = new Int32Array(transactions.versionKey.length + transactions.keys.length).fill(-1)
@@ -45,7 +45,10 @@ export function findLostUpdates({ transactions, writers, scene, found }: Ground)
 }
 
 /** Finds committed elements of a list that stand behind an aborted one (Kingsbury and Alvaro 2020, section 4.1.5). */
-export function findDirtyUpdates({ transactions, writers, scene, found }: Ground, order: ListOrder): void {
+export function findDirtyUpdates(
+  { transactions, writers, scene, found }: AnomalySearch,
+  order: ListOrder,
+): void {
   for (const [k, versions] of order.versions.entries()) {
     let dirty = -1
     for (const v of versions) {

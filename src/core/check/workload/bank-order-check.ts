@@ -2,11 +2,11 @@ import type { Json } from '../../base/json.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { sentence } from '../../model/sentence.ts'
 import { isSheet, type BankSheet } from './bank-sheets.ts'
-import { judgeBank } from './judge-bank.ts'
+import { checkBankHistory } from './bank-history.ts'
 import { undecided, workloadCheck } from './workload-check.ts'
 
 /**
- * What `judgeBank` asks of the lab's bank, asked of any: each reading shows the transfers before it and no other. The
+ * What `checkBankHistory` asks of the lab's bank, asked of any: each reading shows the transfers before it and no other. The
  * opening balances are those of the history, or what a reading shows that returned before any transfer was asked for.
  */
 export const bankOrder = workloadCheck('bank-order', true, (matter) => {
@@ -14,7 +14,7 @@ export const bankOrder = workloadCheck('bank-order', true, (matter) => {
   const strange = operations.find((one) => one.f === 'transfer' && !isTransfer(one.input))
   if (strange !== undefined) return undecided(sentence('bank.strange-transfer', { index: strange.index }))
   const opening = isSheet(initial) ? initial : firstSheet(operations)
-  return opening === null ? undecided(sentence('bank.no-opening')) : judgeBank(matter, opening)
+  return opening === null ? undecided(sentence('bank.no-opening')) : checkBankHistory(matter, opening)
 })
 
 function firstSheet(operations: readonly RecordedOperation[]): BankSheet | null {

@@ -1,6 +1,6 @@
 import { orNull, wholeNumber } from '../objects/operation-shape.ts'
 import { counterAtLast } from './counter-bounds.ts'
-import { converged } from './judge-converged.ts'
+import { converged } from './converged-history.ts'
 import { workloadModel } from './workload-model.ts'
 
 const byMaybe = { input: orNull(wholeNumber) }

@@ -1,5 +1,5 @@
 import { list, orNull, truth } from '../objects/operation-shape.ts'
-import { converged } from './judge-converged.ts'
+import { converged } from './converged-history.ts'
 import { fresh, setFull } from './set-full.ts'
 import { workloadModel } from './workload-model.ts'
 

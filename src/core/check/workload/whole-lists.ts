@@ -1,5 +1,5 @@
 import { noLastReads } from './counter-bounds.ts'
-import { judgeLists } from './judge-lists.ts'
+import { checkListsHistory } from './lists-history.ts'
 import { lastReads } from './last-reads.ts'
 import { workloadCheck } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
@@ -8,5 +8,5 @@ import { workloadObjects } from './workload-object.ts'
 export const wholeLists = workloadCheck('log', true, (matter) => {
   const objects = workloadObjects(matter.operations, '')
   const last = new Set(objects.flatMap(({ operations }) => lastReads(operations)))
-  return last.size === 0 ? noLastReads() : judgeLists(matter, (read) => last.has(read))
+  return last.size === 0 ? noLastReads() : checkListsHistory(matter, (read) => last.has(read))
 })

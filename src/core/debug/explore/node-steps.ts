@@ -43,7 +43,7 @@ export interface Outcome {
 }
 
 /** A node's context and clock. */
-export interface Seat {
+export interface NodeEnvironment {
   readonly context: NodeContext
   readonly clock: ClockSetting
 }
@@ -57,7 +57,7 @@ const timeMax = 2 ** 30
  */
 export class NodeSteps {
   readonly #protocol: Protocol
-  readonly #seats: readonly Seat[]
+  readonly #seats: readonly NodeEnvironment[]
   readonly #chances: Transitions
   readonly #fromUs: number
   /** Without crashes no disk is ever read again. */
@@ -69,7 +69,7 @@ export class NodeSteps {
 
   constructor(
     protocol: Protocol,
-    seats: readonly Seat[],
+    seats: readonly NodeEnvironment[],
     chances: Transitions,
     { fromUs, keepsDisks }: { readonly fromUs: number; readonly keepsDisks: boolean },
   ) {

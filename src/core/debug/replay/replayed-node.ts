@@ -53,7 +53,7 @@ type Fact =
   | { readonly kind: 'noted'; readonly note: Note }
 
 /** The replay's bookkeeping for a node, as plain data. Excludes the protocol state and the durability gate. */
-interface Standing {
+interface ReplayState {
   isUp: boolean
   isPaused: boolean
   /** The node is Byzantine: it sends other messages than its steps produce. */
@@ -86,7 +86,7 @@ interface Standing {
 }
 
 /** A snapshot of a node, from which the replay can resume. */
-export interface KeptNode extends Readonly<Standing> {
+export interface KeptNode extends Readonly<ReplayState> {
   readonly gate: GateMoment<Origin>
   /** The protocol state, or null if there is none. */
   readonly memory: unknown
@@ -106,7 +106,7 @@ export interface ReplayedNodeSetup {
  */
 export class ReplayedNode {
   readonly #setup: ReplayedNodeSetup
-  readonly #now: Standing
+  readonly #now: ReplayState
   readonly #gate: Gate<Origin>
   #state: unknown = null
   #chance: Prng | null = null
@@ -125,7 +125,7 @@ export class ReplayedNode {
     if (memory !== null) this.#state = revived(memory, this.#fresh(emptyDisk(setup.protocol.tables)))
   }
 
-  get now(): Readonly<Standing> {
+  get now(): Readonly<ReplayState> {
     return this.#now
   }
 
@@ -422,7 +422,7 @@ function causesOf({ causes, after }: Made<unknown>): Causes {
   return after === null || after.seq === 0 ? causes : [...causes, after.seq]
 }
 
-function unborn({ protocol, context: { config, mutant } }: ReplayedNodeSetup): Standing {
+function unborn({ protocol, context: { config, mutant } }: ReplayedNodeSetup): ReplayState {
   return {
     config,
     mutant,
@@ -441,7 +441,7 @@ function unborn({ protocol, context: { config, mutant } }: ReplayedNodeSetup): S
 }
 
 /** The bookkeeping of a node that is down. */
-function idle(): Pick<Standing, 'unsynced' | 'notedRole' | 'timers' | 'facts' | 'leaving' | 'tripped'> {
+function idle(): Pick<ReplayState, 'unsynced' | 'notedRole' | 'timers' | 'facts' | 'leaving' | 'tripped'> {
   return {
     unsynced: new Map(),
     notedRole: null,

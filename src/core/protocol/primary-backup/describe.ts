@@ -7,13 +7,13 @@ import {
   lengthOf,
   type PrimaryBackupState,
   type Server,
-  type Standing,
+  type ServerRole,
   type ViewService,
 } from './state.ts'
 
 const rowsMax = 50
 
-const shapes: { readonly [standing in Standing]: RoleShape } = {
+const shapes: { readonly [standing in ServerRole]: RoleShape } = {
   idle: 'learner',
   backup: 'follower',
   collecting: 'candidate',

@@ -164,13 +164,13 @@ export interface Wish {
   readonly operation: Operation
 }
 
-export type Standing = 'idle' | 'backup' | 'collecting' | 'primary'
+export type ServerRole = 'idle' | 'backup' | 'collecting' | 'primary'
 
 export interface Server extends Common {
   readonly role: 'server'
   readonly durable: DurableState
   readonly volatile: {
-    standing: Standing
+    standing: ServerRole
     /** An operator asked this node to become primary; the view service is told until then. */
     wishUntilUs: number
     /** Periodic pings since the view service was last heard. */

@@ -13,7 +13,7 @@ import {
   viewOf,
   type Progress,
   type Server,
-  type Standing,
+  type ServerRole,
 } from './state.ts'
 
 /** The view service's word. The same view again matters only to a primary that has just started. */
@@ -130,7 +130,7 @@ export function becomePrimary(node: Server): void {
   for (const { client, seq, operation } of waiting) onRequested(node, client, seq, operation)
 }
 
-function becomeStanding(node: Server, standing: Standing): void {
+function becomeStanding(node: Server, standing: ServerRole): void {
   node.volatile.standing = standing
   const epoch = viewOf(node).number
   note(node, {

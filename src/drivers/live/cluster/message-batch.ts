@@ -21,7 +21,7 @@ export function unpacked(batch: MessageBatch): [Label, Message[]] {
 }
 
 /** A message that travels on its own, because a fault rule routes it through the switch or because it is forged. */
-export interface Letter {
+export interface SingleMessage {
   readonly id: number
   readonly from: Address
   readonly to: Address
@@ -38,8 +38,8 @@ export interface Letter {
 /** Anything received on a port between two threads. */
 export type InFlightMessage =
   | MessageBatch
-  | { readonly kind: 'letters'; readonly letters: readonly Letter[] }
+  | { readonly kind: 'letters'; readonly letters: readonly SingleMessage[] }
   /** Requests that the switch could not deliver, because the node was down. */
-  | { readonly kind: 'returned'; readonly letters: readonly Letter[] }
+  | { readonly kind: 'returned'; readonly letters: readonly SingleMessage[] }
   /** The receiver must skip this message, which is queued in one of its channels. */
   | { readonly kind: 'void'; readonly id: number }

@@ -7,7 +7,7 @@ import type { Message } from '../../../core/model/message.ts'
 import type { MessageMoment } from '../../../core/driver/moment.ts'
 import type { DropReason, Happening } from '../../../core/trace/event.ts'
 import type { AddressBook } from './address-book.ts'
-import type { Letter } from './message-batch.ts'
+import type { SingleMessage } from './message-batch.ts'
 import type { MessageIntervention, Still } from './thread-message.ts'
 
 /** A message queued in the switch. Its due time is infinite while it is held. */
@@ -15,7 +15,7 @@ export interface Waiting {
   readonly dueUs: number
   /** Its arrival order. */
   readonly order: number
-  readonly letter: Letter
+  readonly letter: SingleMessage
 }
 
 /** The switch's operations that interventions use. Times are run times. */
@@ -25,11 +25,11 @@ export interface SwitchReach {
   readonly nowUs: () => number
   readonly isHalted: () => boolean
   readonly record: (happening: Happening) => void
-  readonly drop: (letter: Letter, reason: DropReason) => void
+  readonly drop: (letter: SingleMessage, reason: DropReason) => void
   /** Schedules the delivery of a message. */
-  readonly plan: (letter: Letter, dueUs: number) => void
+  readonly plan: (letter: SingleMessage, dueUs: number) => void
   /** Takes over a message that waits in a direct channel of the paused run. */
-  readonly takeOver: (mail: MessageMoment) => Letter
+  readonly takeOver: (mail: MessageMoment) => SingleMessage
   /** Called when the set of links with rules has changed. */
   readonly linksChanged: () => void
 }
@@ -111,7 +111,7 @@ export class SwitchInterventions {
   }
 
   /** The handling that the rules prescribe for a new message, or null. */
-  rulingOn({ from, to, text }: Letter): Handling | null {
+  rulingOn({ from, to, text }: SingleMessage): Handling | null {
     const { length } = this.#rules.left
     if (length === 0) return null
     const how = this.#rules.rulingOn({ from, to, message: JSON.parse(text) as Message })
@@ -120,17 +120,17 @@ export class SwitchInterventions {
   }
 
   /** `dueUs` is the message's original delivery time, infinite if it is held. */
-  handle(letter: Letter, dueUs: number, how: Handling): void {
+  handle(letter: SingleMessage, dueUs: number, how: Handling): void {
     const { nowUs, drop, plan } = this.#reach
     const message = JSON.parse(letter.text) as Message
     const { arrivalsUs, restated } = handled(message, how, { dueUs, nowUs: nowUs() })
     if (arrivalsUs.length === 0) drop(letter, 'hand')
-    const sent: Letter =
+    const sent: SingleMessage =
       restated === null ? letter : { ...letter, text: JSON.stringify(restated), isRestated: true }
     for (const atUs of arrivalsUs) plan(sent, atUs)
   }
 
-  #take(mail: Reachable): Letter {
+  #take(mail: Reachable): SingleMessage {
     const { isHalted, waiting, takeOver } = this.#reach
     if (isHalted()) this.#handled.add(mail.id)
     if (mail.waiting === null) return takeOver(mail)

@@ -10,7 +10,7 @@ import type { Message } from '../../../core/model/message.ts'
 import type { MessageMoment } from '../../../core/driver/moment.ts'
 import type { DropReason } from '../../../core/trace/event.ts'
 import { AddressBook } from './address-book.ts'
-import type { Letter, InFlightMessage, MessageBatch } from './message-batch.ts'
+import type { SingleMessage, InFlightMessage, MessageBatch } from './message-batch.ts'
 import { Recorder } from './recorder.ts'
 import { runClock } from './run-clock.ts'
 import { SharedState } from './shared-state.ts'
@@ -27,7 +27,7 @@ export class SwitchThread {
   readonly #report: (message: SwitchReport) => void
   readonly #book: AddressBook
   readonly #shared: SharedState
-  readonly #network = new Network<Letter>()
+  readonly #network = new Network<SingleMessage>()
   readonly #chance: Prng
   readonly #ports = new Map<number, MessagePort>()
   readonly #waiting = new PriorityQueue<Waiting>(
@@ -125,13 +125,13 @@ export class SwitchThread {
     this.#arm()
   }
 
-  #route(letter: Letter): void {
+  #route(letter: SingleMessage): void {
     const read = (): Message => JSON.parse(letter.text) as Message
     const route = this.#network.route(letter.from, letter.to, this.#chance, this.#nowUs, read)
     if (route.kind === 'dropped') return this.#drop(letter, route.reason)
     const text = route.damaged === undefined ? letter.text : JSON.stringify(route.damaged)
     const isRestated = text !== letter.text || route.delaysUs.length > 1
-    const sent: Letter = isRestated ? { ...letter, text, isRestated } : letter
+    const sent: SingleMessage = isRestated ? { ...letter, text, isRestated } : letter
     const how = this.#interventions.rulingOn(letter)
     for (const delayUs of route.delaysUs) {
       const dueUs = this.#nowUs + delayUs
@@ -140,12 +140,12 @@ export class SwitchThread {
     }
   }
 
-  #plan(letter: Letter, dueUs: number): void {
+  #plan(letter: SingleMessage, dueUs: number): void {
     if (dueUs <= this.#nowUs && !this.#shared.halt.isOn) this.#forward(letter)
     else this.#waiting.push({ dueUs, order: this.#order++, letter })
   }
 
-  #forward(letter: Letter): void {
+  #forward(letter: SingleMessage): void {
     const thread = this.#book.threadOf(letter.to)
     if (thread === undefined) return
     // A partition also drops messages that were in flight when it began.
@@ -161,12 +161,12 @@ export class SwitchThread {
     this.#ports.get(thread)?.postMessage(mail)
   }
 
-  #drop({ id, from, to }: Letter, reason: DropReason): void {
+  #drop({ id, from, to }: SingleMessage, reason: DropReason): void {
     this.#recorder?.dropped(id, from, to, reason)
   }
 
   /** Takes over a message that waits in a direct channel of the paused run. */
-  #takeOver({ id, from, to, message, as }: MessageMoment): Letter {
+  #takeOver({ id, from, to, message, as }: MessageMoment): SingleMessage {
     const receiver = required(this.#book.threadOf(to), `${to} is there.`)
     const sender = required(this.#book.threadOf(from), `${from} is there.`)
     this.#post(receiver, { kind: 'void', id })

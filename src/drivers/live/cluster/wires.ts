@@ -3,7 +3,13 @@ import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads'
 import type { Address, NodeId } from '../../../core/model/identity.ts'
 import type { Message } from '../../../core/model/message.ts'
 import type { AddressBook } from './address-book.ts'
-import { packed, unpacked, type Letter, type InFlightMessage, type MessageBatch } from './message-batch.ts'
+import {
+  packed,
+  unpacked,
+  type SingleMessage,
+  type InFlightMessage,
+  type MessageBatch,
+} from './message-batch.ts'
 import type { Recorder } from './recorder.ts'
 import type { SharedState } from './shared-state.ts'
 
@@ -168,7 +174,7 @@ export class Wires {
     const { book, shared, incarnation } = this.#setup
     const isClientWire = thread === book.clientThread || this.#setup.thread === book.clientThread
     const allClear = shared.isAllClear
-    const clear = ({ from, to }: Outgoing | Letter): boolean =>
+    const clear = ({ from, to }: Outgoing | SingleMessage): boolean =>
       allClear || shared.isClear(book.linkOf(from, to))
     if (thread === this.#setup.thread && messages.every(clear)) {
       this.#sendToSelf(thread, messages, posts)
@@ -189,7 +195,7 @@ export class Wires {
       posts.push(() => this.#ports.get(thread)?.postMessage(batch))
     }
     if (others.length === 0) return
-    const letters = others.map((message): Letter => {
+    const letters = others.map((message): SingleMessage => {
       const id = this.#nextId(thread)
       this.#tell(message, id)
       return { ...message, id, incarnation }
@@ -203,7 +209,7 @@ export class Wires {
     )
   }
 
-  #mail(thread: number, letters: readonly Letter[], posts: (() => void)[]): void {
+  #mail(thread: number, letters: readonly SingleMessage[], posts: (() => void)[]): void {
     if (letters.length === 0) return
     const mail: InFlightMessage = { kind: 'letters', letters }
     posts.push(() => this.#ports.get(thread)?.postMessage(mail))

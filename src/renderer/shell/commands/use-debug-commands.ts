@@ -18,7 +18,7 @@ import { useSavedRunObstacle } from './use-saved-run-obstacle.ts'
 /** Finding out why a run went as it did. */
 export function useDebugCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
   const navigation = useNavigation()
   const family = useFamily()
@@ -37,16 +37,16 @@ export function useDebugCommands(): ComputedRef<readonly Command[]> {
 
   function analyse(): Promise<unknown> {
     navigation.go({ view: 'analysis' })
-    return analysis.openOwn({ kind: 'run', id: bench.runId! }, titleOf(bench.experiment.name))
+    return analysis.openOwn({ kind: 'run', id: workbench.runId! }, titleOf(workbench.experiment.name))
   }
 
   return computed(() => [
     {
       id: 'branch',
       label: t('bench.goOn'),
-      obstacle: bench.isPast
+      obstacle: workbench.isPast
         ? cannotInject.value
-        : t(bench.runId === null ? 'command.whyNoRun' : 'command.whyNotPast'),
+        : t(workbench.runId === null ? 'command.whyNoRun' : 'command.whyNotPast'),
       run: onWorkbench(branch),
     },
     ...studies.value,
@@ -63,7 +63,7 @@ export function useDebugCommands(): ComputedRef<readonly Command[]> {
 /** The commands that run the saved run again. */
 function useStudyCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const runs = useRuns()
   const selection = useSelection()
   const navigation = useNavigation()
@@ -72,7 +72,7 @@ function useStudyCommands(): ComputedRef<readonly Command[]> {
   const onWorkbench = useOnWorkbench()
   const savedRunObstacle = useSavedRunObstacle()
   const unless = (isMet: boolean, key: string): string | null => (isMet ? null : t(key))
-  const isBeforeEnd = computed(() => bench.nowUs < bench.endUs)
+  const isBeforeEnd = computed(() => workbench.nowUs < workbench.endUs)
 
   function study(id: string, label: string, action: () => Promise<void>, obstacle: string | null): Command {
     return {
@@ -81,7 +81,7 @@ function useStudyCommands(): ComputedRef<readonly Command[]> {
       obstacle:
         unless(navigation.place.view !== 'lab', 'command.whyLab') ??
         savedRunObstacle.value ??
-        unless(!bench.isLight, 'command.whyLight') ??
+        unless(!workbench.isLight, 'command.whyLight') ??
         obstacle ??
         unless(runs.work === null, 'runs.busy'),
       run: onWorkbench(() => {
@@ -94,10 +94,10 @@ function useStudyCommands(): ComputedRef<readonly Command[]> {
   }
 
   return computed(() => {
-    const hasViolation = bench.verdicts?.some(({ answer }) => answer === 'illegal') ?? false
+    const hasViolation = workbench.verdicts?.some(({ answer }) => answer === 'illegal') ?? false
     const noViolation = unless(hasViolation, 'command.whyNoViolation')
     const live = unless(studies.isSimulated.value, 'command.whyLive')
-    const noBug = unless(bench.experiment.mutant !== null, 'command.whyNoBug')
+    const noBug = unless(workbench.experiment.mutant !== null, 'command.whyNoBug')
     return [
       study('shrink', t('story.shrink'), studies.shrink, noViolation),
       study(

@@ -11,7 +11,7 @@ import { useSavedRunObstacle } from './use-saved-run-obstacle.ts'
 /** Exporting the shown run or the campaign, in each format. */
 export function useExportCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const links = useLinks()
   const exportRun = useRunExport()
   const campaign = useCampaignExport()
@@ -21,7 +21,7 @@ export function useExportCommands(): ComputedRef<readonly Command[]> {
       id: `export-${format}`,
       label: t('command.exportAs', { format: t(`format.${format}`) }),
       obstacle: obstacle.value,
-      run: () => exportRun(bench.runId!, format),
+      run: () => exportRun(workbench.runId!, format),
     })),
     ...campaignFormats.map((format) => ({
       id: `campaign-${format}`,

@@ -18,7 +18,7 @@ const isolateLeader: FaultAction = { kind: 'partition', shape: 'isolate', target
 export function useFaultCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
   const { word } = useSpeech()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
   const faults = useFaults()
   const cannotInject = useObstacle()
@@ -26,12 +26,12 @@ export function useFaultCommands(): ComputedRef<readonly Command[]> {
   const navigation = useNavigation()
   const onNode = useNodeCommands()
   const healObstacle = computed(() => {
-    if (bench.isPast) return t('bench.whyPast')
-    return bench.faults.length === 0 ? t('command.whyNoFaults') : null
+    if (workbench.isPast) return t('bench.whyPast')
+    return workbench.faults.length === 0 ? t('command.whyNoFaults') : null
   })
 
   function injection(id: string, action: FaultAction): Command {
-    const lacksLeader = 'target' in action && bench.protocol?.leaderless === true
+    const lacksLeader = 'target' in action && workbench.protocol?.leaderless === true
     const obstacle = cannotInject.value ?? (lacksLeader ? t('command.whyLeaderless') : null)
     return { id, label: t(`command.${id}`), obstacle, run: onWorkbench(() => faults.inject(action)) }
   }

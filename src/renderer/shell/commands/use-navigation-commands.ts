@@ -2,7 +2,7 @@ import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { useWorkbench } from '../../workbench/stores/workbench.ts'
 import { useSelection } from '../../workbench/stores/selection.ts'
-import { faces, useStageView } from '../../workbench/stage-views.ts'
+import { stageViews, useStageView } from '../../workbench/stage-views.ts'
 import { useNavigation } from '../navigation.ts'
 import { useSettings } from '../settings.ts'
 import type { Command } from './command.ts'
@@ -35,15 +35,15 @@ export function useScreenCommands(): ComputedRef<readonly Command[]> {
 /** The views of the stage, and the tabs beside it. */
 export function useViewCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
   const navigation = useNavigation()
   const stage = useStageView()
   const onWorkbench = useOnWorkbench()
   return computed(() => {
-    const noRun = bench.mode === 'empty' ? t('command.whyNoRun') : null
+    const noRun = workbench.mode === 'empty' ? t('command.whyNoRun') : null
     return [
-      ...faces.map((face) => ({
+      ...stageViews.map((face) => ({
         id: `view-${face}`,
         label: t(`stage.${face}`),
         keys: face === 'story' ? 'E' : '',

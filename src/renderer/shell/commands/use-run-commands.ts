@@ -15,7 +15,7 @@ import { useOnWorkbench } from './use-on-workbench.ts'
 /** Starting, stepping and stopping a run. */
 export function useRunCommands(): ComputedRef<readonly Command[]> {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const navigation = useNavigation()
   const control = useRunControl()
@@ -23,8 +23,8 @@ export function useRunCommands(): ComputedRef<readonly Command[]> {
   const sandbox = useSandbox()
   const onWorkbench = useOnWorkbench()
   const whyNotRunning = (): string => {
-    if (!session.isOn || bench.mode === 'replay') return t('command.whyNotRunning')
-    return t(bench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping')
+    if (!session.isOn || workbench.mode === 'replay') return t('command.whyNotRunning')
+    return t(workbench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping')
   }
   const whyNotEnded = (): string =>
     t(navigation.place.view === 'lab' ? 'command.whyLab' : 'command.whyNotEnded')
@@ -48,8 +48,8 @@ export function useRunCommands(): ComputedRef<readonly Command[]> {
       id: 'step',
       label: t('command.step'),
       keys: '.',
-      obstacle: bench.isPast || control.canStep.value ? null : t('command.whyNoStep'),
-      run: onWorkbench(() => (bench.isPast ? moments.go(1) : control.step())),
+      obstacle: workbench.isPast || control.canStep.value ? null : t('command.whyNoStep'),
+      run: onWorkbench(() => (workbench.isPast ? moments.go(1) : control.step())),
     },
     {
       id: 'discard',

@@ -5,10 +5,10 @@ import { useWorkbench } from '../../workbench/stores/workbench.ts'
 /** Why the workbench does not show a saved run; null if it does. */
 export function useSavedRunObstacle(): ComputedRef<string | null> {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   return computed(() => {
-    if (bench.runId === null) return t('command.whyNoRun')
-    if (bench.phase === 'failed') return t('bench.whyFailed')
-    return bench.phase === 'done' ? null : t('command.whyRunning')
+    if (workbench.runId === null) return t('command.whyNoRun')
+    if (workbench.phase === 'failed') return t('bench.whyFailed')
+    return workbench.phase === 'done' ? null : t('command.whyRunning')
   })
 }

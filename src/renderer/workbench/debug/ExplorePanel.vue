@@ -12,7 +12,7 @@ import { useWhatIf } from './use-what-if.ts'
 /** The result of a state-space exploration: the steps to a violation, and the branch that reproduces it. */
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const foresight = useExplore()
 const takeOtherCourse = useWhatIf()
 
@@ -20,7 +20,7 @@ const takeOtherCourse = useWhatIf()
 const part = ref<HTMLElement | null>(null)
 watch(part, (shown) => shown?.scrollIntoView({ block: 'start' }))
 
-const known = computed(() => (foresight.known?.runId === bench.runId ? foresight.known : null))
+const known = computed(() => (foresight.known?.runId === workbench.runId ? foresight.known : null))
 const violation = computed(() => known.value?.found.violation ?? null)
 const said = computed(() => {
   if (known.value === null) return ''

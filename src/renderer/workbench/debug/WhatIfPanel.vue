@@ -18,7 +18,7 @@ import ExplorePanel from './ExplorePanel.vue'
 
 /** Follow-ups for a finished run: without its injected bug, shrunk, or with other faults. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const navigation = useNavigation()
 const story = useStory()
 const takeOtherCourse = useWhatIf()
@@ -31,27 +31,29 @@ const { say, sayAll } = useSpeech()
 /** Only a saved run can be branched, and a lab keeps its own run open. */
 const canBranch = computed(
   () =>
-    bench.phase === 'done' &&
-    bench.runId !== null &&
-    bench.experiment.recording === 'full' &&
+    workbench.phase === 'done' &&
+    workbench.runId !== null &&
+    workbench.experiment.recording === 'full' &&
     navigation.place.view === 'workbench',
 )
 const hasMutant = computed(
-  () => canBranch.value && bench.experiment.mutant !== null && (story.told?.broken.length ?? 0) > 0,
+  () => canBranch.value && workbench.experiment.mutant !== null && (story.told?.broken.length ?? 0) > 0,
 )
 const canShrink = computed(() => canBranch.value && (story.told?.broken.length ?? 0) > 0)
 const canExplore = computed(() => canBranch.value && isSimulated.value)
 const hintOf = (key: string): string => t(runs.work === null ? key : 'runs.busy')
-const isAtEnd = computed(() => bench.nowUs >= bench.endUs)
+const isAtEnd = computed(() => workbench.nowUs >= workbench.endUs)
 const ifs = computed(() =>
-  canBranch.value && !hasMutant.value && bench.protocol !== null && story.told !== null
-    ? whatIfs(bench.experiment, bench.protocol, story.told.trouble)
+  canBranch.value && !hasMutant.value && workbench.protocol !== null && story.told !== null
+    ? whatIfs(workbench.experiment, workbench.protocol, story.told.trouble)
     : [],
 )
 
 /** The point of no return; null until it is requested. */
 const decision = computed(() =>
-  odds.known !== null && odds.known.runId === bench.runId ? decisionOf(odds.known, bench.explain) : null,
+  odds.known !== null && odds.known.runId === workbench.runId
+    ? decisionOf(odds.known, workbench.explain)
+    : null,
 )
 
 /** The result appears below the buttons, often out of view. */

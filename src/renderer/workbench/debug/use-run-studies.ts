@@ -21,7 +21,7 @@ export interface RunStudies {
 
 /** Results appear in the run's summary, errors as notices. */
 export function useRunStudies(): RunStudies {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const replay = useReplay()
   const selection = useSelection()
   const notices = useNotices()
@@ -29,7 +29,7 @@ export function useRunStudies(): RunStudies {
   const foresight = useExplore()
 
   async function shrink(): Promise<void> {
-    const { id } = await lab().request('runs.shrink', bench.runId!)
+    const { id } = await lab().request('runs.shrink', workbench.runId!)
     await replay.open(id)
     selection.clear()
     selection.storyIsOpen = true
@@ -37,10 +37,10 @@ export function useRunStudies(): RunStudies {
 
   return {
     isSimulated: computed(() =>
-      isRepeatable({ experiment: bench.experiment, parent: replay.detail?.parent }),
+      isRepeatable({ experiment: workbench.experiment, parent: replay.detail?.parent }),
     ),
     shrink: () => shrink().catch(notices.complain),
-    findPointOfNoReturn: () => odds.ask(bench.runId!).catch(notices.complain),
-    explore: () => foresight.ask(bench.runId!, Math.round(bench.nowUs)).catch(notices.complain),
+    findPointOfNoReturn: () => odds.ask(workbench.runId!).catch(notices.complain),
+    explore: () => foresight.ask(workbench.runId!, Math.round(workbench.nowUs)).catch(notices.complain),
   }
 }

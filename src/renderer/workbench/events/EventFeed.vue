@@ -18,7 +18,7 @@ import FeedFilters from './FeedFilters.vue'
 import FeedLine from './FeedLine.vue'
 
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const replay = useReplay()
 const selection = useSelection()
 const goTo = usePlayhead()
@@ -35,11 +35,11 @@ let isHidden = false
 const type = ref<EventType | null>(null)
 const events = computed(() => {
   const node = selection.feedNode
-  const ofNode = node === null ? bench.story : bench.story.filter((event) => isAbout(event, node))
+  const ofNode = node === null ? workbench.story : workbench.story.filter((event) => isAbout(event, node))
   return type.value === null ? ofNode : ofNode.filter((event) => eventTypeOf(event) === type.value)
 })
 /** For a very long run, only the events near the playhead are loaded. */
-const isWhole = computed(() => bench.mode !== 'replay' || replay.story.events.length === replay.story.of)
+const isWhole = computed(() => workbench.mode !== 'replay' || replay.story.events.length === replay.story.of)
 /** Cached, because folding runs many times a second. */
 const sayings = new WeakMap<TraceEvent, string>()
 const folded = computed(() => foldFeed(events.value, sayingOf))
@@ -63,10 +63,10 @@ function measure(line: HTMLElement | null): void {
 }
 /** The last line up to the shown or pinned moment. */
 const current = computed(() => {
-  if (!bench.isPast) return -1
+  if (!workbench.isPast) return -1
   const begun = indexAfter(
     folded.value.map(({ events: [first] }) => first),
-    bench.nowUs,
+    workbench.nowUs,
   )
   const row = folded.value[begun - 1]
   return row === undefined ? -1 : items.value.findIndex((item) => item.row === row)
@@ -75,7 +75,7 @@ const current = computed(() => {
 function sayingOf(event: TraceEvent): string {
   const known = sayings.get(event)
   if (known !== undefined) return known
-  const saying = JSON.stringify(narrate(event, bench.explain))
+  const saying = JSON.stringify(narrate(event, workbench.explain))
   sayings.set(event, saying)
   return saying
 }
@@ -102,7 +102,7 @@ function pick(event: TraceEvent): void {
 }
 
 const unseenCount = computed(() =>
-  follows.value || bench.mode === 'replay' ? 0 : items.value.length - seenCount.value,
+  follows.value || workbench.mode === 'replay' ? 0 : items.value.length - seenCount.value,
 )
 
 let lastTop = 0
@@ -125,15 +125,15 @@ async function showNewest(): Promise<void> {
 function keepInSight(): void {
   if (isHidden) return
   if (current.value >= 0) rows.value.scrollToIndex(current.value, { align: 'auto' })
-  else if (follows.value && !bench.isPast) void showNewest()
+  else if (follows.value && !workbench.isPast) void showNewest()
 }
 
 watch(
-  () => bench.isPast,
+  () => workbench.isPast,
   (isPast) => (follows.value = !isPast),
 )
 watch(
-  [current, () => (bench.isPast ? null : `${items.value.length} ${keyOf(items.value.at(-1))}`)],
+  [current, () => (workbench.isPast ? null : `${items.value.length} ${keyOf(items.value.at(-1))}`)],
   keepInSight,
 )
 // A panel that opens above the list shortens it at the bottom.
@@ -143,7 +143,7 @@ useResizeObserver(list, ([seen]) => {
 })
 // Event numbers are per run, and a new run is followed even if the last one was not.
 watch(
-  () => bench.runId,
+  () => workbench.runId,
   () => {
     opened.value = new Set()
     follow()
@@ -170,7 +170,13 @@ function follow(): void {
     <div ref="list" class="list" tabindex="0" data-testid="feed" @scroll="scrolled">
       <p v-if="events.length === 0" class="empty">
         {{
-          t(bench.mode === 'empty' ? 'feed.empty' : bench.story.length > 0 ? 'feed.noMatch' : 'feed.quiet')
+          t(
+            workbench.mode === 'empty'
+              ? 'feed.empty'
+              : workbench.story.length > 0
+                ? 'feed.noMatch'
+                : 'feed.quiet',
+          )
         }}
       </p>
       <ol v-else class="rows" :style="{ height: `${rows.getTotalSize()}px` }">

@@ -7,7 +7,7 @@ import { useSelection } from '../stores/selection.ts'
 /** Narrows the event list to one type of event, one node, or both. */
 const type = defineModel<EventType | null>('type', { required: true })
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 
 const labels: Readonly<Record<EventType, string>> = {
@@ -26,7 +26,7 @@ const labels: Readonly<Record<EventType, string>> = {
     </select>
     <select v-model="selection.feedNode" :aria-label="t('feed.filter')">
       <option :value="null">{{ t('feed.all') }}</option>
-      <option v-for="id in bench.ids" :key="id" :value="id">{{ id }}</option>
+      <option v-for="id in workbench.ids" :key="id" :value="id">{{ id }}</option>
     </select>
   </div>
 </template>

@@ -18,11 +18,11 @@ const { item, isCurrent, isOpened } = defineProps<{
 const emit = defineEmits<{ pick: [event: TraceEvent]; toggle: [] }>()
 const { t } = useI18n()
 const { sayAll } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 
 /** The event that the line stands for. */
 const event = computed(() => item.repeat ?? item.row.events[0])
-const text = computed(() => sayAll(narrate(event.value, bench.explain)))
+const text = computed(() => sayAll(narrate(event.value, workbench.explain)))
 const isFolded = computed(() => item.repeat === null && item.row.events.length > 1)
 const until = computed(() => secondsText(item.row.events.at(-1)!.timeUs))
 const times = computed(() => {

@@ -12,12 +12,12 @@ import { useFaults } from './use-faults.ts'
 const { t } = useI18n()
 const { word } = useSpeech()
 const textOf = useFaultText()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const session = useSession()
 const faults = useFaults()
 
-const lasting = computed(() => faultBands(bench.faultEvents).filter((band) => band.toUs === null))
-const canHeal = computed(() => session.acceptsFaults && !bench.isPast)
+const lasting = computed(() => faultBands(workbench.faultEvents).filter((band) => band.toUs === null))
+const canHeal = computed(() => session.acceptsFaults && !workbench.isPast)
 </script>
 
 <template>

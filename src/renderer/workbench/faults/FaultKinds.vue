@@ -12,9 +12,9 @@ const props = defineProps<{ chosen: FaultKind }>()
 const emit = defineEmits<{ choose: [kind: FaultKind] }>()
 const { t } = useI18n()
 const { word } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 
-const offered = computed(() => faultKinds.filter((kind) => isOffered(kind, bench.protocol?.administers)))
+const offered = computed(() => faultKinds.filter((kind) => isOffered(kind, workbench.protocol?.administers)))
 const kindsOf = (group: string): FaultKind[] =>
   offered.value.filter((kind) => kindOfFault(kind).group === group)
 const groups = computed(() => faultGroups.filter((group) => kindsOf(group).length > 0))

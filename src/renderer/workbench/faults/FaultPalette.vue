@@ -21,7 +21,7 @@ import { useFaults } from './use-faults.ts'
 
 /** Composes a fault, and adds it to the draft or injects it into the shown run. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const draft = useDraft()
 const editor = useEditor()
 const session = useSession()
@@ -29,19 +29,19 @@ const selection = useSelection()
 const faults = useFaults()
 const root = useTemplateRef('root')
 
-const defaultTarget = (): string => offeredSelectors(bench.protocol)[0]
+const defaultTarget = (): string => offeredSelectors(workbench.protocol)[0]
 const action = shallowRef(defaultAction('crash', defaultTarget()))
 const seconds = reactive({ from: 5, for: 5 })
-const canSchedule = computed(() => !session.isOn && !bench.isPast)
-const unlisted = computed(() => unlistedNodes(action.value, bench.ids))
+const canSchedule = computed(() => !session.isOn && !workbench.isPast)
+const unlisted = computed(() => unlistedNodes(action.value, workbench.ids))
 const whyNot = computed(() => {
   if (faults.canBreak.value) return ''
-  if (!bench.isPast) return t('faults.notRunning')
-  const isAtEnd = bench.nowUs >= bench.experiment.durationSeconds * 1_000_000
+  if (!workbench.isPast) return t('faults.notRunning')
+  const isAtEnd = workbench.nowUs >= workbench.experiment.durationSeconds * 1_000_000
   return t(isAtEnd ? 'faults.atEnd' : 'faults.noBranch')
 })
 
-watch([() => bench.protocol, () => bench.ids.length], () => {
+watch([() => workbench.protocol, () => workbench.ids.length], () => {
   action.value = defaultAction(action.value.kind, defaultTarget())
 })
 
@@ -81,7 +81,7 @@ function submit(): void {
         @change="(value) => value !== null && (seconds[name] = value)"
       />
     </template>
-    <p v-else-if="whyNot || bench.isPast" class="about small soft">{{ whyNot || t('faults.past') }}</p>
+    <p v-else-if="whyNot || workbench.isPast" class="about small soft">{{ whyNot || t('faults.past') }}</p>
     <div class="actions">
       <button v-if="canSchedule" class="button" type="button" @click="submit">
         {{ t('faults.schedule') }}
@@ -95,7 +95,9 @@ function submit(): void {
         @click="submit"
       >
         <Icon name="bolt" />{{
-          bench.isPast ? t('faults.injectThen', { time: secondsText(bench.nowUs) }) : t('faults.injectNow')
+          workbench.isPast
+            ? t('faults.injectThen', { time: secondsText(workbench.nowUs) })
+            : t('faults.injectNow')
         }}
       </button>
     </div>

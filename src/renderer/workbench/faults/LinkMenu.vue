@@ -20,15 +20,15 @@ import ObstacleLabel from './ObstacleLabel.vue'
 
 const press = defineModel<LinkPress | null>({ required: true })
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const faults = useFaults()
 
 const links = computed(() => (press.value === null ? '' : `${press.value.from}-${press.value.to}`))
 const obstacle = useObstacle()
-const healObstacle = computed(() => obstacle.value ?? (bench.isPast ? t('bench.whyPast') : null))
+const healObstacle = computed(() => obstacle.value ?? (workbench.isPast ? t('bench.whyPast') : null))
 const here = computed(() =>
-  bench.faults.filter((fault) => {
-    const touched = touchedLinks(fault, bench.ids)
+  workbench.faults.filter((fault) => {
+    const touched = touchedLinks(fault, workbench.ids)
     const { from, to } = press.value ?? { from: '', to: '' }
     return touched.includes(`${from}>${to}`) || touched.includes(`${to}>${from}`)
   }),

@@ -8,7 +8,7 @@ import { useFieldWords } from '../inspector/use-field-words.ts'
 
 /** The intervention controls for the selected message. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const hand = useMessageInterventions()
 const { nameOf } = useFieldWords()
 
@@ -38,7 +38,8 @@ watch(
 )
 const note = computed(() => {
   if (!hand.canAct.value || hand.mark.value === null) return hand.obstacle.value ?? ''
-  if (bench.isPast) return t(bench.mode === 'replay' ? 'message.branches' : 'message.stopsAndBranches')
+  if (workbench.isPast)
+    return t(workbench.mode === 'replay' ? 'message.branches' : 'message.stopsAndBranches')
   return hand.isUnderWay.value ? '' : t('message.gone', { ...hand.mark.value })
 })
 

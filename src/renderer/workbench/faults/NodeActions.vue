@@ -12,12 +12,12 @@ import { useNodeActions } from './use-node-actions.ts'
 /** The most common faults of a node as buttons, and the full menu behind one more. */
 const { node } = defineProps<{ node: string }>()
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const obstacle = useObstacle()
 const actions = useNodeActions(() => node)
 const note = computed(() => {
-  if (obstacle.value !== null || !bench.isPast) return obstacle.value
-  return t(bench.mode === 'replay' ? 'message.branches' : 'message.stopsAndBranches')
+  if (obstacle.value !== null || !workbench.isPast) return obstacle.value
+  return t(workbench.mode === 'replay' ? 'message.branches' : 'message.stopsAndBranches')
 })
 </script>
 

@@ -9,9 +9,9 @@ import { useWorkbench } from '../stores/workbench.ts'
 export function useFaultText(): (text: string) => string {
   const { t } = useI18n()
   const { language } = useSpeech()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const translate = (part: string): string => {
-    const role = roleName(part, bench.protocol)
+    const role = roleName(part, workbench.protocol)
     return role === null ? targetWords(part, language.value) : t(`faults.role-${role}`)
   }
   return (text) => text.split(' ').map(translate).join(' ')

@@ -36,7 +36,7 @@ const clients = 'home'
 /** Errors are shown as notices. */
 export function useFaults(): Faults {
   const session = useSession()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const breaking = useBreaking()
   const notices = useNotices()
   const obstacle = useObstacleKey()
@@ -54,9 +54,9 @@ export function useFaults(): Faults {
   const inject = (action: FaultAction): Promise<boolean> => said(() => breaking.inject(action))
 
   async function healNode(node: string, kinds: readonly string[]): Promise<boolean> {
-    const hit = bench.faults.filter((fault) => kinds.includes(fault.kind) && fault.targets.includes(node))
+    const hit = workbench.faults.filter((fault) => kinds.includes(fault.kind) && fault.targets.includes(node))
     // A past fault cannot be healed.
-    if (!bench.isPast) await said(() => Promise.all(hit.map((fault) => session.heal(fault.id))))
+    if (!workbench.isPast) await said(() => Promise.all(hit.map((fault) => session.heal(fault.id))))
     return hit.length > 0
   }
 
@@ -96,22 +96,22 @@ function useBreaking(): {
   readonly ask: (client: ClientId, operation: Operation) => Promise<unknown>
 } {
   const session = useSession()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const replay = useReplay()
   const { keep } = useKeptPast()
   const begun = (action: FaultAction, atMs: number): Fault => ({ ...action, atMs, untilMs: null })
   return {
     async inject(action) {
-      if (!bench.isPast) await session.inject(begun(action, 0))
+      if (!workbench.isPast) await session.inject(begun(action, 0))
       else if (await keep()) {
         const atMs = Math.round(replay.timeUs) / 1000
         // Later scheduled faults still happen.
-        const later = allFaults(bench.experiment).filter((fault) => fault.atMs >= atMs)
+        const later = allFaults(workbench.experiment).filter((fault) => fault.atMs >= atMs)
         await replay.branch({ faults: [...later, begun(action, atMs)] })
       }
     },
     async ask(client, operation) {
-      if (!bench.isPast) await session.act({ kind: 'ask', client, operation })
+      if (!workbench.isPast) await session.act({ kind: 'ask', client, operation })
       else if (await keep()) await replay.branch({ operations: [{ client, operation }] })
     },
   }

@@ -18,7 +18,7 @@ interface KeptPast {
 }
 
 export function useKeptPast(): KeptPast {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const selection = useSelection()
   const navigation = useNavigation()
@@ -26,22 +26,22 @@ export function useKeptPast(): KeptPast {
 
   // Finishing a lab's run submits the student's answer, so it must not happen as a side effect.
   const canFinish = (): boolean => session.acceptsFaults && navigation.place.view !== 'lab'
-  const canBranch = computed(() => bench.mode === 'replay' || (bench.isPast && canFinish()))
+  const canBranch = computed(() => workbench.mode === 'replay' || (workbench.isPast && canFinish()))
 
   async function keep(): Promise<boolean> {
-    const { pastUs } = bench
+    const { pastUs } = workbench
     if (pastUs !== null && canFinish()) {
       replay.isSaving = true
       try {
         await session.finish()
         await until(() => session.isOn).toBe(false)
-        if (bench.phase === 'done') await replay.open(bench.runId!, pastUs)
+        if (workbench.phase === 'done') await replay.open(workbench.runId!, pastUs)
       } finally {
         replay.isSaving = false
       }
       selection.pinnedUs = null
     }
-    return bench.mode === 'replay'
+    return workbench.mode === 'replay'
   }
   return { canBranch, keep }
 }

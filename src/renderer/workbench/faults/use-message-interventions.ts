@@ -34,26 +34,26 @@ export interface MessageInterventionControls extends ChosenMessage {
 }
 
 export function useChosenMessage(): ChosenMessage {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const selection = useSelection()
   const mark = computed(() => {
     const { message: chosen } = selection
     const newest =
-      bench.mode === 'session' ? session.heard.findLast(({ id }) => id === chosen?.id) : undefined
+      workbench.mode === 'session' ? session.heard.findLast(({ id }) => id === chosen?.id) : undefined
     return newest ?? chosen
   })
   const isUnderWay = computed(() => {
     if (mark.value === null) return false
     const { sentUs, endUs, fate } = mark.value
-    if (!bench.isPast) return fate === null
-    return sentUs <= bench.nowUs && (endUs === null || endUs > bench.nowUs)
+    if (!workbench.isPast) return fate === null
+    return sentUs <= workbench.nowUs && (endUs === null || endUs > workbench.nowUs)
   })
   return { mark, isUnderWay }
 }
 
 export function useMessageInterventions(): MessageInterventionControls {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const notices = useNotices()
@@ -63,23 +63,23 @@ export function useMessageInterventions(): MessageInterventionControls {
   const { keep } = useKeptPast()
   const { mark, isUnderWay } = useChosenMessage()
 
-  const reachedUs = computed(() => interventionUs(mark.value, isUnderWay.value ? bench.nowUs : null))
+  const reachedUs = computed(() => interventionUs(mark.value, isUnderWay.value ? workbench.nowUs : null))
   const runObstacle = useObstacle(() => reachedUs.value)
   const obstacle = computed(() => {
     if (mark.value === null) return null
     const wasInFlight = (mark.value.endUs ?? Infinity) - mark.value.sentUs > 1
-    return bench.isPast && !wasInFlight ? t('message.whyNeverInFlight') : runObstacle.value
+    return workbench.isPast && !wasInFlight ? t('message.whyNeverInFlight') : runObstacle.value
   })
   const canAct = computed(() => mark.value !== null && obstacle.value === null)
   const isHeld = useIsHeld({ mark, isUnderWay })
 
   /** Null if the list would be incomplete. */
   async function allUnderWay(): Promise<readonly Travelling[] | null> {
-    if (bench.mode === 'session')
+    if (workbench.mode === 'session')
       return underWay.known?.messages.map(({ message, ...mail }) => ({ ...mail, type: message.type })) ?? null
     const atUs = reachedUs.value
     const question = { fromUs: atUs, untilUs: atUs, node: null, countMax: 1_000 }
-    const { sample, of } = await lab().request('runs.messages', bench.runId!, question)
+    const { sample, of } = await lab().request('runs.messages', workbench.runId!, question)
     return sample.length < of ? null : sample.filter(({ endUs }) => endUs === null || endUs >= atUs)
   }
 
@@ -87,7 +87,7 @@ export function useMessageInterventions(): MessageInterventionControls {
     if (mark.value === null) return
     if (obstacle.value !== null) return notices.say(obstacle.value)
     try {
-      if (bench.isPast) {
+      if (workbench.isPast) {
         // Once the run is saved, only the selection knows the message.
         selection.message = mark.value
         if (!(await keep())) return
@@ -107,7 +107,7 @@ export function useMessageInterventions(): MessageInterventionControls {
 }
 
 function useIsHeld({ mark, isUnderWay }: ChosenMessage): ComputedRef<boolean> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const underWay = useInFlight()
   return computed(() => {
     const chosen = mark.value
@@ -115,8 +115,8 @@ function useIsHeld({ mark, isUnderWay }: ChosenMessage): ComputedRef<boolean> {
     // A paused run knows exactly.
     if (underWay.known !== null)
       return underWay.known.messages.some(({ id, dueUs }) => id === chosen.id && dueUs === null)
-    const workloadEndUs = bench.experiment.durationSeconds * 1_000_000
-    return isHeldAt(chosen, bench.faultEvents, { atUs: bench.nowUs, workloadEndUs })
+    const workloadEndUs = workbench.experiment.durationSeconds * 1_000_000
+    return isHeldAt(chosen, workbench.faultEvents, { atUs: workbench.nowUs, workloadEndUs })
   })
 }
 
@@ -147,15 +147,15 @@ function named(
 
 /** A branch and its parent have the same message, each with its own outcome. */
 export function useSameMessage(): void {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
   watch(
-    () => bench.runId,
+    () => workbench.runId,
     async (id) => {
       const { message } = selection
       if (message === null) return
       // A saved run was closed or a new run has started: the message belongs to neither.
-      if (id === null || bench.mode !== 'replay') {
+      if (id === null || workbench.mode !== 'replay') {
         selection.message = null
         return
       }

@@ -36,7 +36,7 @@ export interface NodeActions {
 export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   const { t } = useI18n()
   const { word } = useSpeech()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const notices = useNotices()
   const faults = useFaults()
@@ -82,7 +82,9 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
       ['transferLeadership', injecting(t('faults.handOver'), { kind: 'transfer-leadership', target })],
       ['snapshot', action(t('faults.snapshot'), snapshot, needsNow() ?? needsUp())],
     ]
-    return all.flatMap(([kind, one]) => (bench.protocol?.administers?.includes(kind) === true ? [one] : []))
+    return all.flatMap(([kind, one]) =>
+      workbench.protocol?.administers?.includes(kind) === true ? [one] : [],
+    )
   }
 
   return computed(() => ({
@@ -133,15 +135,15 @@ interface NodeState {
 
 function useNodeState(nodeOf: () => NodeId): NodeState {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const runObstacle = useObstacle()
-  const frame = computed(() => bench.nodes.find(({ node }) => node === nodeOf()))
+  const frame = computed(() => workbench.nodes.find(({ node }) => node === nodeOf()))
   const isDown = computed(() => frame.value?.up === false)
   const isPaused = computed(() => frame.value?.paused === true)
   const has = (kind: FaultKind): boolean =>
-    bench.faults.some((fault) => fault.kind === kind && fault.targets.includes(nodeOf()))
+    workbench.faults.some((fault) => fault.kind === kind && fault.targets.includes(nodeOf()))
   const needsUp = (): string | null => (isDown.value ? t('bench.whyDown', { node: nodeOf() }) : null)
-  const needsNow = (): string | null => (bench.isPast ? t('bench.whyPast') : null)
+  const needsNow = (): string | null => (workbench.isPast ? t('bench.whyPast') : null)
 
   const action = (label: string, run: () => unknown, obstacle: string | null = null): NodeAction => ({
     label,

@@ -15,21 +15,21 @@ export function useObstacle(atUs?: () => number): ComputedRef<string | null> {
 
 /** The locale key of that sentence. */
 export function useObstacleKey(atUs?: () => number): ComputedRef<string | null> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const navigation = useNavigation()
   const { canBranch } = useKeptPast()
   const ended = (): string => (navigation.place.view === 'lab' ? 'bench.whyLabEnded' : 'bench.whyEnded')
 
   return computed(() => {
-    if (bench.isPast) {
+    if (workbench.isPast) {
       if (!canBranch.value) return session.acceptsFaults ? 'bench.whyLab' : 'bench.whyStopping'
-      return (atUs?.() ?? bench.nowUs) < bench.experiment.durationSeconds * 1_000_000 ? null : ended()
+      return (atUs?.() ?? workbench.nowUs) < workbench.experiment.durationSeconds * 1_000_000 ? null : ended()
     }
     if (session.acceptsFaults) return null
-    if (bench.phase === 'done') return ended()
-    if (bench.phase === null) return 'bench.whyNotStarted'
-    if (bench.phase === 'starting') return 'bench.whyStarting'
-    return bench.phase === 'failed' ? 'bench.whyFailed' : 'bench.whyStopping'
+    if (workbench.phase === 'done') return ended()
+    if (workbench.phase === null) return 'bench.whyNotStarted'
+    if (workbench.phase === 'starting') return 'bench.whyStarting'
+    return workbench.phase === 'failed' ? 'bench.whyFailed' : 'bench.whyStopping'
   })
 }

@@ -14,7 +14,7 @@ const { node, recorded, unknown } = defineProps<{
   unknown: string
 }>()
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const session = useSession()
 
 const pageLength = 50
@@ -40,7 +40,7 @@ async function read(): Promise<void> {
     const table = (page.value ?? all.find(({ rowCount }) => rowCount > 0) ?? all[0])?.table
     const rows =
       table === undefined ? null : await lab().request('session.table', node, table, offset.value, pageLength)
-    if (!bench.isPast) [tables.value, page.value] = [all, rows]
+    if (!workbench.isPast) [tables.value, page.value] = [all, rows]
     problem.value = ''
   } catch (refusal) {
     problem.value = refusal instanceof Error ? refusal.message : String(refusal)
@@ -48,7 +48,7 @@ async function read(): Promise<void> {
 }
 
 async function readAgain(): Promise<void> {
-  if (!bench.isPast) await read()
+  if (!workbench.isPast) await read()
   if (!isGone && session.isOn) timer = setTimeout(() => void readAgain(), refreshMs)
 }
 
@@ -69,7 +69,7 @@ function showRecorded(): void {
 watch(() => recorded, showRecorded, { immediate: true })
 
 onMounted(() => {
-  if (bench.mode === 'session' && session.state?.phase !== 'failed') void readAgain()
+  if (workbench.mode === 'session' && session.state?.phase !== 'failed') void readAgain()
 })
 onBeforeUnmount(() => {
   isGone = true
@@ -79,7 +79,7 @@ onBeforeUnmount(() => {
 
 <template>
   <p v-if="unknown && recorded === null" class="empty" role="status">{{ unknown }}</p>
-  <p v-else-if="bench.mode === 'empty'" class="empty">{{ t('inspector.databaseAbout') }}</p>
+  <p v-else-if="workbench.mode === 'empty'" class="empty">{{ t('inspector.databaseAbout') }}</p>
   <p v-else-if="problem" class="empty">{{ problem }}</p>
   <template v-else>
     <div class="tables">

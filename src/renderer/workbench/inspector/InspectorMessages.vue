@@ -13,12 +13,12 @@ import { useSession } from '../stores/session.ts'
 /** The messages to and from the node: a sample of the newest, all of them at a past moment. */
 const { node } = defineProps<{ node: string }>()
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const session = useSession()
 const selection = useSelection()
 
 const shownMax = 100
-const isRecorded = computed(() => bench.mode === 'replay' || (bench.isPast && !bench.isLight))
+const isRecorded = computed(() => workbench.mode === 'replay' || (workbench.isPast && !workbench.isLight))
 /** Up to the shown moment, newest first. */
 const recorded = shallowRef<readonly MessageMark[]>([])
 const ask = newest(async ({ id, untilUs }: { readonly id: string; readonly untilUs: number }) => {
@@ -26,7 +26,7 @@ const ask = newest(async ({ id, untilUs }: { readonly id: string; readonly until
   recorded.value = (await lab().request('runs.messages', id, question)).sample
 })
 watch(
-  () => [isRecorded.value, bench.runId, bench.nowUs, node] as const,
+  () => [isRecorded.value, workbench.runId, workbench.nowUs, node] as const,
   ([isWanted, id, nowUs]) => {
     if (isWanted && id !== null) ask({ id, untilUs: Math.round(nowUs) }).catch(useNotices().complain)
   },
@@ -36,7 +36,7 @@ const marks = computed(() =>
   isRecorded.value
     ? recorded.value
     : session.heard
-        .filter((mark) => (mark.from === node || mark.to === node) && mark.sentUs <= bench.nowUs)
+        .filter((mark) => (mark.from === node || mark.to === node) && mark.sentUs <= workbench.nowUs)
         .slice(-shownMax)
         .reverse(),
 )

@@ -9,12 +9,12 @@ import { useWorkbench } from '../stores/workbench.ts'
 const { frame, unknown } = defineProps<{ frame: NodeFrame | undefined; unknown: string }>()
 const { t } = useI18n()
 const { word, say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 
 const view = computed(() => frame?.view ?? null)
 const store = computed(() => Object.entries(view.value?.store ?? {}))
 const why = computed(() => {
-  if (bench.mode === 'empty' || frame === undefined) return t('inspector.whenRunning')
+  if (workbench.mode === 'empty' || frame === undefined) return t('inspector.whenRunning')
   return frame.up ? '' : t('inspector.downAbout')
 })
 

@@ -24,7 +24,7 @@ import { usePlayhead } from '../timeline/use-playhead.ts'
 /** The selected message: its content, status, causes and consequences. */
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 const causes = useCauses()
 const goTo = usePlayhead()
@@ -34,17 +34,17 @@ useSameMessage()
 
 const shownMax = 3
 
-const look = computed(() => purposeOf(cardOf(bench.experiment).messages, mark.value?.type ?? ''))
+const look = computed(() => purposeOf(cardOf(workbench.experiment).messages, mark.value?.type ?? ''))
 /** The protocol's description of the message type, if any. */
 const meaning = computed(() => {
-  const key = `${bench.experiment.protocol}.message.${mark.value?.type}`
+  const key = `${workbench.experiment.protocol}.message.${mark.value?.type}`
   const said = say({ key, values: {} })
   return said === key ? '' : said
 })
 const way = computed(() => {
   if (mark.value === null) return ''
   const { sentUs, endUs, fate } = mark.value
-  const gone = durationText(Math.max(0, bench.nowUs - sentUs))
+  const gone = durationText(Math.max(0, workbench.nowUs - sentUs))
   if (isHeld.value) return t('message.heldFor', { gone })
   if (endUs === null) return t('message.waiting', { gone })
   const whole = durationText(endUs - sentUs)
@@ -55,12 +55,12 @@ const way = computed(() => {
 })
 
 const sentenceOf = (event: TraceEvent): string =>
-  eventSentences(event, bench.explain, causes.known?.types ?? {})
+  eventSentences(event, workbench.explain, causes.known?.types ?? {})
     .slice(0, 1)
     .map(say)
     .join()
 
-const isTold = (event: TraceEvent): boolean => narrate(event, bench.explain).length > 0
+const isTold = (event: TraceEvent): boolean => narrate(event, workbench.explain).length > 0
 /** The direct causes. Writes and internal notes are omitted if there are others. */
 const because = computed(() => {
   const direct = directIn(causes.known?.causes)
@@ -124,7 +124,11 @@ const unknown = computed(() => {
           <div
             v-for="part in [
               { word: 'because', events: because, none: 'first' },
-              { word: 'leadsTo', events: leadsTo, none: bench.phase === 'done' ? 'nothingYet' : 'notYet' },
+              {
+                word: 'leadsTo',
+                events: leadsTo,
+                none: workbench.phase === 'done' ? 'nothingYet' : 'notYet',
+              },
             ]"
             :key="part.word"
             class="fact"

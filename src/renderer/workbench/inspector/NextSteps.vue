@@ -16,7 +16,7 @@ import { useInFlight } from '../stores/in-flight.ts'
 
 /** The events that can happen next in a paused run, soonest first. A click triggers one. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const session = useSession()
 const selection = useSelection()
 const notices = useNotices()
@@ -34,10 +34,10 @@ interface Next {
   readonly deed: InterventionAction
 }
 
-const hasOwnTime = computed(() => driverAbilities[bench.experiment.driver].hasOwnTime)
+const hasOwnTime = computed(() => driverAbilities[workbench.experiment.driver].hasOwnTime)
 const all = computed<readonly Next[]>(() => {
   const { messages, timers } = underWay.known ?? { messages: [], timers: [] }
-  const purposes = cardOf(bench.experiment).messages
+  const purposes = cardOf(workbench.experiment).messages
   const mails = messages.map(({ id, from, to, message, dueUs }, i): Next => ({
     key: `${id} ${i}`,
     look: purposeOf(purposes, message.type),

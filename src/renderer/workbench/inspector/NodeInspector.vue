@@ -18,21 +18,22 @@ import NodeActions from '../faults/NodeActions.vue'
 
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 const tab = ref('state')
 
 const node = computed(() => selection.node)
 const { held, unknown } = useNodeMoment(node)
 const frame = computed(
-  () => (unknown.value === '' ? held.value : null) ?? bench.nodes.find((one) => one.node === node.value),
+  () => (unknown.value === '' ? held.value : null) ?? workbench.nodes.find((one) => one.node === node.value),
 )
 const look = computed(() => nodeLook(frame.value))
 const statusOf = useNodeStatus()
 const role = computed(() =>
   look.value === 'idle'
     ? t('inspector.notStarted')
-    : statusOf(frame.value, { atUs: bench.nowUs, faults: bench.faults, events: bench.story }).role,
+    : statusOf(frame.value, { atUs: workbench.nowUs, faults: workbench.faults, events: workbench.story })
+        .role,
 )
 const epoch = computed(() => {
   const known = frame.value?.view?.epochText ?? null

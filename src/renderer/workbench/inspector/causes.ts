@@ -17,13 +17,13 @@ const followedUs = 2_000_000
 const againMs = 500
 
 export const useCauses = defineStore('causes', () => {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
   const { mark } = useChosenMessage()
   const known = shallowRef<RunCauses | null>(null)
   const problem = ref('')
   const question = computed(() => {
-    const { runId: id, isLight } = bench
+    const { runId: id, isLight } = workbench
     return id === null || isLight || selection.message === null ? null : { id, seq: selection.message.seq }
   })
 
@@ -47,9 +47,9 @@ export const useCauses = defineStore('causes', () => {
     { immediate: true },
   )
   watchThrottled(
-    [() => Math.min(bench.ranUs, (mark.value?.endUs ?? Infinity) + followedUs), () => mark.value?.fate],
+    [() => Math.min(workbench.ranUs, (mark.value?.endUs ?? Infinity) + followedUs), () => mark.value?.fate],
     () => {
-      if (question.value !== null && bench.mode === 'session') void ask(question.value)
+      if (question.value !== null && workbench.mode === 'session') void ask(question.value)
     },
     { throttle: againMs },
   )

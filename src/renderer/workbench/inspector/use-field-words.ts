@@ -12,9 +12,9 @@ export function useFieldWords(): {
   readonly valueOf: (value: string | number | boolean) => string
 } {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
-  const card = computed(() => cardOf(bench.experiment))
+  const card = computed(() => cardOf(workbench.experiment))
   const type = computed(() => selection.message?.type ?? '')
   return {
     typeName: computed(() => messageName(card.value, type.value)),

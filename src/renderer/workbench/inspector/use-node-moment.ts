@@ -18,23 +18,23 @@ export function useNodeMoments(isWanted: () => boolean): {
 } {
   const { t } = useI18n()
   const { say } = useSpeech()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const known = useRunMoment()
   watch(
-    [isWanted, () => bench.pastRunId, () => bench.nowUs],
+    [isWanted, () => workbench.pastRunId, () => workbench.nowUs],
     ([wanted]) => {
-      if (wanted && !bench.isLight) known.ask()
+      if (wanted && !workbench.isLight) known.ask()
     },
     { immediate: true },
   )
   const held = computed(() => (known.isNear ? known.moment!.nodes : null))
   const unknown = computed(() => {
-    if (!bench.isPast) return ''
+    if (!workbench.isPast) return ''
     if (held.value !== null) {
       const { divergence } = known.moment!
       return divergence === undefined ? '' : say(divergenceNotice(divergence, 'state'))
     }
-    if (bench.isLight) return t('inspector.lightAbout')
+    if (workbench.isLight) return t('inspector.lightAbout')
     return known.problem === '' ? t('inspector.stepping') : known.problem
   })
   return { held, unknown }

@@ -21,7 +21,7 @@ import Icon from '../../kit/Icon.vue'
 const { index, node } = defineProps<{ index: LogRow['index']; node: NodeId }>()
 const { t } = useI18n()
 const { word, say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const logs = useLogs()
 const operations = useOperations()
 const selection = useSelection()
@@ -62,11 +62,11 @@ const asked = computed(() => {
 })
 const answer = computed(() => {
   const given = asked.value?.answer ?? null
-  return given === null || given.timeUs > bench.nowUs ? null : given
+  return given === null || given.timeUs > workbench.nowUs ? null : given
 })
 /** In the protocol's terms if it has any: `term 2`. */
 const epoch = computed(() => {
-  const key = `${bench.experiment.protocol}.epoch`
+  const key = `${workbench.experiment.protocol}.epoch`
   const [number = ''] = own.value?.row.epoch.split(' ') ?? []
   const hasWord = logs.kind?.holds === 'entries' && key in wordsOf('en')
   return hasWord ? say(sentence(key, { number })) : (own.value?.epoch ?? '')
@@ -75,7 +75,7 @@ const epoch = computed(() => {
 const taker = computed(() => {
   const [epoch] = own.value?.row.epoch.split(' ') ?? []
   if (logs.kind?.holds !== 'entries' || epoch === undefined) return null
-  const reign = bench.story.find((event) => {
+  const reign = workbench.story.find((event) => {
     const note = event.kind === 'noted' && isRoleNote(event.note) ? event.note : null
     return note !== null && note.leads && String(note.epoch) === epoch
   })
@@ -120,7 +120,7 @@ const taker = computed(() => {
       <div v-if="own !== undefined" class="fact">
         <dt>{{ t('logs.copies') }}</dt>
         <dd>
-          {{ t('logs.copiesOf', { count: own.nodes.length, nodes: bench.ids.length }) }}
+          {{ t('logs.copiesOf', { count: own.nodes.length, nodes: workbench.ids.length }) }}
           <span class="mono">{{ own.nodes.join(' ') }}</span>
         </dd>
       </div>

@@ -11,15 +11,15 @@ import LogMatrix from './LogMatrix.vue'
 /** The Logs view: the logs of all nodes side by side. */
 const { t } = useI18n()
 const { word } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const { kind, frames } = storeToRefs(useLogs())
 const { unknown } = useNodeMoments(() => kind.value !== null)
 
 const isEmpty = computed(() => frames.value.every(({ view }) => (view?.log ?? []).length === 0))
 /** The text that replaces the table when it cannot be shown. */
 const instead = computed(() => {
-  if (kind.value === null) return word(`${bench.experiment.protocol}.noLog`)
-  if (bench.mode === 'empty') return t('logs.waiting')
+  if (kind.value === null) return word(`${workbench.experiment.protocol}.noLog`)
+  if (workbench.mode === 'empty') return t('logs.waiting')
   if (isEmpty.value) return unknown.value || t('logs.nothing')
   return ''
 })

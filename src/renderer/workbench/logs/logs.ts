@@ -12,16 +12,16 @@ import { useSession } from '../stores/session.ts'
 
 /** For a node that is down, only its durable entries. */
 export const useLogs = defineStore('logs', () => {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const known = useRunMoment()
-  const kind = computed(() => bench.protocol?.log ?? null)
+  const kind = computed(() => workbench.protocol?.log ?? null)
   const fallen = useFallen()
 
   const frames = computed<readonly NodeFrame[]>(() => {
     if (kind.value === null) return []
-    const { isPast } = bench
-    const nodes: readonly NodeFrame[] = isPast ? (known.moment?.nodes ?? []) : bench.nodes
+    const { isPast } = workbench
+    const nodes: readonly NodeFrame[] = isPast ? (known.moment?.nodes ?? []) : workbench.nodes
     return nodes.map((frame) => {
       const last = isPast ? fallen.value.get(frame.node) : session.fallen.get(frame.node)
       return frame.up || last === undefined ? frame : { ...frame, view: onDisk(last) }
@@ -37,7 +37,7 @@ function onDisk(view: NodeView): NodeView {
 
 /** The views, just before their crash, of the nodes that are down at the shown past moment. */
 function useFallen() {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const known = useRunMoment()
   const views = shallowRef<ReadonlyMap<NodeId, NodeView>>(new Map())
 
@@ -45,7 +45,7 @@ function useFallen() {
   const crashes = computed(() =>
     (known.moment?.nodes ?? []).flatMap(({ node, up }) => {
       if (up) return []
-      const last = bench.story.findLast(
+      const last = workbench.story.findLast(
         (event) =>
           (event.kind === 'crashed' || event.kind === 'wiped') &&
           event.node === node &&
@@ -55,7 +55,7 @@ function useFallen() {
     }),
   )
   const key = computed(() =>
-    crashes.value.map(({ node, atUs }) => `${bench.pastRunId} ${node} ${atUs}`).join(),
+    crashes.value.map(({ node, atUs }) => `${workbench.pastRunId} ${node} ${atUs}`).join(),
   )
 
   async function look(wanted: string, id: string): Promise<void> {
@@ -73,7 +73,7 @@ function useFallen() {
     key,
     (wanted) => {
       views.value = new Map()
-      const id = bench.pastRunId
+      const id = workbench.pastRunId
       if (id !== null && wanted !== '') look(wanted, id).catch(useNotices().complain)
     },
     { immediate: true },

@@ -9,10 +9,12 @@ import { useSelection } from '../stores/selection.ts'
 /** The lines of a chart, with their values under the pointer or, in the past, at the playhead. */
 const { chart } = defineProps<{ chart: MetricChart }>()
 const { say, word } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 
-const readUs = computed(() => selection.hoverUs ?? (bench.nowUs < bench.ranUs ? bench.nowUs : null))
+const readUs = computed(
+  () => selection.hoverUs ?? (workbench.nowUs < workbench.ranUs ? workbench.nowUs : null),
+)
 const entries = computed(() => {
   const values = readUs.value === null ? [] : valuesAt(chart, readUs.value)
   return chart.lines.map(({ id, axis }, i) => {

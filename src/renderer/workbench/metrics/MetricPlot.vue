@@ -19,7 +19,7 @@ const { chart, scroller } = defineProps<{
   scroller: HTMLElement | null
 }>()
 const { word } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 const view = useTimeView()
 const host = ref<HTMLElement | null>(null)
@@ -34,12 +34,13 @@ const inset = `0 ${plotMarginsPx.right}px ${plotMarginsPx.bottom}px ${plotMargin
 const plotArea = computed(() => ({ inset, top: `calc(100% - ${height.value - plotMarginsPx.top}px)` }))
 /** The pause before the final reads; without a label the end of the lines would look like an outage. */
 const rest = computed(() => {
-  const fromUs = bench.experiment.durationSeconds * 1_000_000
-  const isShown = chart.id !== 'consistency' && fromUs < bench.ranUs && view.isShown(fromUs, bench.ranUs)
-  return isShown ? view.boxOf(fromUs, bench.ranUs) : null
+  const fromUs = workbench.experiment.durationSeconds * 1_000_000
+  const isShown =
+    chart.id !== 'consistency' && fromUs < workbench.ranUs && view.isShown(fromUs, workbench.ranUs)
+  return isShown ? view.boxOf(fromUs, workbench.ranUs) : null
 })
 const cursors = computed(() =>
-  Object.entries({ playhead: bench.nowUs, pointer: selection.hoverUs }).flatMap(([name, atUs]) =>
+  Object.entries({ playhead: workbench.nowUs, pointer: selection.hoverUs }).flatMap(([name, atUs]) =>
     atUs === null || !view.isShown(atUs, atUs) ? [] : [{ name, atUs, left: `${view.shareOf(atUs) * 100}%` }],
   ),
 )

@@ -12,21 +12,21 @@ import RunDeadline from './RunDeadline.vue'
 
 /** The controls of the Metrics view. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const titleOf = useRunTitle()
 const settings = useSettings()
 const hasTable = computed(() => settings.remembered('track.table', false))
 
 function saveCsv(): void {
-  if (bench.measures === null) return
-  const name = fileName(`${titleOf(bench.experiment.name)} metrics`, 'csv')
-  saveFile({ name, mediaType: 'text/csv', encoding: 'utf8', content: seriesText(bench.measures) })
+  if (workbench.measures === null) return
+  const name = fileName(`${titleOf(workbench.experiment.name)} metrics`, 'csv')
+  saveFile({ name, mediaType: 'text/csv', encoding: 'utf8', content: seriesText(workbench.measures) })
 }
 </script>
 
 <template>
   <div class="controls">
-    <RunDeadline v-if="bench.runId !== null" :run-id="bench.runId" />
+    <RunDeadline v-if="workbench.runId !== null" :run-id="workbench.runId" />
     <button
       class="button quiet table"
       type="button"

@@ -12,11 +12,11 @@ import MetricTotals from './MetricTotals.vue'
 /** The Metrics view: the four charts of the run on the workbench, each with its totals. */
 const { t } = useI18n()
 const { word, language } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const root = ref<HTMLElement | null>(null)
 
 const panels = computed(() => {
-  const { measures, phase } = bench
+  const { measures, phase } = workbench
   if (measures === null) return []
   return metricIds.map((id) => ({
     id,
@@ -29,7 +29,7 @@ const panels = computed(() => {
 <template>
   <section ref="root" class="metrics" tabindex="0" :aria-label="t('stage.metrics')">
     <p v-if="panels.length === 0" class="empty">
-      {{ t(bench.mode === 'empty' ? 'metrics.empty' : 'tracks.nothing') }}
+      {{ t(workbench.mode === 'empty' ? 'metrics.empty' : 'tracks.nothing') }}
     </p>
     <div v-else class="charts" data-picture>
       <div v-for="{ id, chart, figures } in panels" :key="id" class="metric" :data-metric="id">

@@ -13,19 +13,19 @@ import { useFaultText } from '../faults/use-fault-text.ts'
 defineProps<{ inset: string }>()
 const { word } = useSpeech()
 const targetText = useFaultText()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const view = useTimeView()
 const root = ref<HTMLElement | null>(null)
 const { width } = useElementSize(root)
 const rowPx = 14
 const rowsMax = 2
 
-const injected = computed(() => together(faultBands(bench.faultEvents, bench.measures?.faults)))
+const injected = computed(() => together(faultBands(workbench.faultEvents, workbench.measures?.faults)))
 /** A label takes the first row with room for it. If there is none, it cuts short the label that started first. */
 const bands = computed(() => {
   const rows: { left: number; room: number }[] = []
   return injected.value
-    .filter(({ fromUs, toUs }) => view.isShown(fromUs, toUs ?? bench.ranUs))
+    .filter(({ fromUs, toUs }) => view.isShown(fromUs, toUs ?? workbench.ranUs))
     .map(({ id, kind, text, fromUs, toUs }) => {
       const label = `${word(`fault.kind.${kind}`)} ${targetText(text)}`
       const left = Math.max(0, view.shareOf(fromUs)) * width.value
@@ -36,7 +36,7 @@ const bands = computed(() => {
         rows[row]!.room = left - rows[row]!.left
       }
       const place = (rows[row] = { left, room: Math.min(widthOf(label) + 12, width.value - left) })
-      const untilUs = toUs ?? bench.ranUs
+      const untilUs = toUs ?? workbench.ranUs
       const title = `${label} · ${secondsText(fromUs)} – ${secondsText(untilUs)} s`
       return { id, label, title, row, place, box: view.boxOf(fromUs, untilUs) }
     })

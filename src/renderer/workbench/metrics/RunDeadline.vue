@@ -8,7 +8,7 @@ import { useWorkbench } from '../stores/workbench.ts'
 /** Measures the finished run on the workbench again, with another deadline. */
 const { runId } = defineProps<{ runId: string }>()
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const deadlines = useDeadlines()
 const notices = useNotices()
 
@@ -19,9 +19,9 @@ const set = (deadlineMs: number | null): Promise<void> =>
 <template>
   <div class="deadline">
     <DeadlineField
-      :value="bench.measures?.deadlineMs ?? null"
-      :disabled="bench.phase !== 'done'"
-      :title="bench.phase === 'done' ? undefined : t('metrics.afterRun')"
+      :value="workbench.measures?.deadlineMs ?? null"
+      :disabled="workbench.phase !== 'done'"
+      :title="workbench.phase === 'done' ? undefined : t('metrics.afterRun')"
       @change="set"
     />
     <button v-if="deadlines.measuresOf(runId)" class="button quiet" type="button" @click="set(null)">

@@ -23,7 +23,7 @@ const { hasOwnAxis } = defineProps<{
 }>()
 const { t } = useI18n()
 const view = hasOwnAxis ? useDetailView() : useTimeView()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 const words = useNodeWords()
 const nodes = useShownNodes()
@@ -34,7 +34,7 @@ const { plot, messages, near, oneOf } = useSpaceTime(canvas, frame, view)
 const hand = useSpaceTimeGestures(frame, messages, view)
 
 const lanes = computed(() =>
-  bench.ids.map((id) => {
+  workbench.ids.map((id) => {
     const known = nodes.value.find(({ node }) => node === id)
     return {
       id,
@@ -51,7 +51,7 @@ const cursor = computed(() => {
   const x = selection.hoverUs === null ? 0 : timeX(plot.value, selection.hoverUs)
   return x < axisEdgesPx.left ? null : { left: `${x}px` }
 })
-const isLight = computed(() => bench.mode === 'replay' && bench.isLight)
+const isLight = computed(() => workbench.mode === 'replay' && workbench.isLight)
 const isTight = computed(() => laneHeight(plot.value) < 32)
 const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>
   t('stage.message', { type, from, to, time: secondsText(sentUs) })
@@ -59,7 +59,7 @@ const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>
 
 <template>
   <div class="whole">
-    <AxisRuler v-if="hasOwnAxis" :axis="view" :at="bench.nowUs" :flag="secondsText(bench.nowUs)" />
+    <AxisRuler v-if="hasOwnAxis" :axis="view" :at="workbench.nowUs" :flag="secondsText(workbench.nowUs)" />
     <section
       ref="frame"
       class="frame"
@@ -98,7 +98,7 @@ const nameOf = ({ type, from, to, sentUs }: MessageMark): string =>
         </li>
       </ol>
     </section>
-    <MessageLegend :experiment="bench.experiment" :one-of="oneOf" :per-second="0" :is-still="false">
+    <MessageLegend :experiment="workbench.experiment" :one-of="oneOf" :per-second="0" :is-still="false">
       {{ t(isLight ? 'stage.noMessages' : 'stage.spaceTimeHint') }}
     </MessageLegend>
   </div>

@@ -22,7 +22,7 @@ const tolerance = 2
  * event is clicked. Closing the diagram undoes the zoom, unless the user has changed it.
  */
 export function useMessageFocus(view: TimeView, isShown: (mark: MessageMark) => boolean): void {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const requests = useTimeView()
@@ -34,9 +34,9 @@ export function useMessageFocus(view: TimeView, isShown: (mark: MessageMark) => 
   let isOpen = true
 
   const zoom = newest(async (id: string) => {
-    const isMoving = view.isAtNow ? bench.phase !== 'paused' : replay.isPlaying
+    const isMoving = view.isAtNow ? workbench.phase !== 'paused' : replay.isPlaying
     const lengthUs = await idealLengthUs(id, isMoving ? 'moving' : 'still')
-    if (!isOpen || bench.runId !== id) return
+    if (!isOpen || workbench.runId !== id) return
     isWaiting = lengthUs === null
     if (lengthUs === null || view.lengthUs <= lengthUs * tolerance) return view.revealPlayhead()
     const fromLengthUs = zoomed === null ? (view.isWhole ? null : view.lengthUs) : zoomed.fromLengthUs
@@ -44,12 +44,13 @@ export function useMessageFocus(view: TimeView, isShown: (mark: MessageMark) => 
     zoomed = { fromLengthUs, toLengthUs: view.lengthUs }
   })
   function focus(): void {
-    if (bench.runId !== null && bench.phase !== 'failed') zoom(bench.runId).catch(notices.complain)
+    if (workbench.runId !== null && workbench.phase !== 'failed')
+      zoom(workbench.runId).catch(notices.complain)
   }
 
   watch(() => requests.focusRequests, focus, { immediate: true })
   watch(
-    () => bench.runId,
+    () => workbench.runId,
     (_id, before) => {
       if (replay.detail?.parent?.id === before) return
       zoomed = null
@@ -57,8 +58,8 @@ export function useMessageFocus(view: TimeView, isShown: (mark: MessageMark) => 
     },
     { flush: 'post' },
   )
-  watch([() => session.heard, () => bench.phase], () => {
-    if (isWaiting && !bench.isPast) focus()
+  watch([() => session.heard, () => workbench.phase], () => {
+    if (isWaiting && !workbench.isPast) focus()
   })
   onBeforeUnmount(() => {
     isOpen = false
@@ -73,7 +74,7 @@ function useIdealLength(
   view: TimeView,
   isShown: (mark: MessageMark) => boolean,
 ): (id: string, motion: Motion) => Promise<number | null> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
 
   async function messagesNear(id: string, atUs: number, reachUs: number): Promise<MessageSample> {
@@ -83,7 +84,7 @@ function useIdealLength(
   }
 
   async function idealLengthUs(id: string, motion: Motion): Promise<number | null> {
-    const atUs = Math.round(bench.nowUs)
+    const atUs = Math.round(workbench.nowUs)
     let lengthUs: number | null = null
     for (const reachUs of reachesUs) {
       const { sample, of } = await messagesNear(id, atUs, reachUs)

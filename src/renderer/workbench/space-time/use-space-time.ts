@@ -41,7 +41,7 @@ export function useSpaceTime(
   frame: Ref<HTMLElement | null>,
   view: TimeView,
 ): SpaceTimeCanvas {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
   const causes = useCauses()
   const settings = useSettings()
@@ -53,10 +53,10 @@ export function useSpaceTime(
   const plot = computed<Plot>(() => ({
     width: width.value,
     height: height.value,
-    ids: bench.ids,
+    ids: workbench.ids,
     span: view.span,
   }))
-  const purposes = computed(() => cardOf(bench.experiment).messages)
+  const purposes = computed(() => cardOf(workbench.experiment).messages)
   const isShown = ({ type }: MessageMark): boolean =>
     !hidden.value.has(purposeOf(purposes.value, type).purpose)
   const marks = computed(() => sample.value.sample.filter(isShown))
@@ -64,10 +64,14 @@ export function useSpaceTime(
   const each = computed(() => sample.value.of / Math.max(1, sample.value.sample.length))
   /** Moving marks are not offered to the keyboard. */
   const standsStill = computed(
-    () => bench.mode === 'replay' || bench.pastUs !== null || bench.phase === 'paused',
+    () => workbench.mode === 'replay' || workbench.pastUs !== null || workbench.phase === 'paused',
   )
   const messages = computed(() =>
-    spaceTime(marks.value, plot.value, purposes.value, { ranUs: bench.ranUs, each: each.value, unfoldedMax }),
+    spaceTime(marks.value, plot.value, purposes.value, {
+      ranUs: workbench.ranUs,
+      each: each.value,
+      unfoldedMax,
+    }),
   )
   let request = 0
 
@@ -77,8 +81,8 @@ export function useSpaceTime(
       plot: plot.value,
       lanes: lanes.value,
       messages: messages.value,
-      nowUs: bench.nowUs,
-      ranUs: bench.ranUs,
+      nowUs: workbench.nowUs,
+      ranUs: workbench.ranUs,
       chosen: selection.message?.id ?? null,
       lit: causes.lit,
       colour: colourOf,
@@ -87,12 +91,12 @@ export function useSpaceTime(
   }
 
   watch(
-    [messages, lanes, () => bench.nowUs, () => selection.message, () => causes.lit, () => settings.theme],
+    [messages, lanes, () => workbench.nowUs, () => selection.message, () => causes.lit, () => settings.theme],
     () => (request ||= requestAnimationFrame(draw)),
     { flush: 'post', immediate: true },
   )
   onBeforeUnmount(() => cancelAnimationFrame(request))
-  const near = computed(() => (standsStill.value ? nearest(messages.value, bench.nowUs) : []))
+  const near = computed(() => (standsStill.value ? nearest(messages.value, workbench.nowUs) : []))
   return { plot, messages, near, oneOf: computed(() => Math.round(each.value)) }
 }
 
@@ -105,12 +109,12 @@ function nearest({ lines }: SpaceTime, nowUs: number): readonly MessageMark[] {
 
 /** Each node's roles over time. */
 function useLanes(): ComputedRef<SpaceTimePicture['lanes']> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   return computed(() =>
-    bench.mode === 'replay'
+    workbench.mode === 'replay'
       ? nodeSpans(replay.story.before, replay.story.events, playedLook)
-      : nodeSpans(clusterAtStart(bench.ids), session.story, playedLook),
+      : nodeSpans(clusterAtStart(workbench.ids), session.story, playedLook),
   )
 }

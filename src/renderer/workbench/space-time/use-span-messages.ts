@@ -18,12 +18,12 @@ interface Answer extends MessageSample, Span {
 
 /** For a span that is still being recorded, these are the messages received in frames. */
 export function useSpanMessages(view: TimeView): ComputedRef<MessageSample> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const answer = shallowRef<Answer | null>(null)
   const runId = computed(() => {
-    const isWritten = bench.phase === 'done' || view.span.untilUs < bench.ranUs
-    return bench.mode === 'replay' || (isWritten && !bench.isLight) ? bench.runId : null
+    const isWritten = workbench.phase === 'done' || view.span.untilUs < workbench.ranUs
+    return workbench.mode === 'replay' || (isWritten && !workbench.isLight) ? workbench.runId : null
   })
 
   const ask = newest(async ({ id, span }: { readonly id: string; readonly span: Span }) => {
@@ -33,7 +33,7 @@ export function useSpanMessages(view: TimeView): ComputedRef<MessageSample> {
     const fromUs = Math.max(0, Math.round(span.fromUs) - marginUs)
     const untilUs = Math.round(span.untilUs) + marginUs
     const question = { fromUs, untilUs, node: null, countMax: shownMax }
-    const writtenUs = bench.phase === 'done' ? untilUs : Math.min(untilUs, bench.ranUs)
+    const writtenUs = workbench.phase === 'done' ? untilUs : Math.min(untilUs, workbench.ranUs)
     const found = await lab().request('runs.messages', id, question)
     if (runId.value === id) answer.value = { ...found, fromUs, untilUs: writtenUs, runId: id }
   })

@@ -11,10 +11,10 @@ import { useSession } from './session.ts'
 
 /** Known only while the run is paused. */
 export const useInFlight = defineStore('under-way', () => {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const known = shallowRef<InFlight | null>(null)
-  const isPaused = computed(() => !bench.isPast && bench.phase === 'paused')
+  const isPaused = computed(() => !workbench.isPast && workbench.phase === 'paused')
 
   /** The description and start time of the last step. */
   const step = shallowRef<{ readonly did: Sentence; readonly sinceUs: number } | null>(null)
@@ -36,7 +36,7 @@ export const useInFlight = defineStore('under-way', () => {
   const refresh = (): Promise<void> => ask(undefined)
 
   watch(
-    [isPaused, () => bench.ranUs, () => session.heard],
+    [isPaused, () => workbench.ranUs, () => session.heard],
     () => {
       if (isPaused.value) void refresh()
       else known.value = step.value = null

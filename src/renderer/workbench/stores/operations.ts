@@ -16,12 +16,12 @@ const eventsMax = 4_000
 
 /** Up to the shown moment. For a long recorded run, only the latest ones. */
 export const useOperations = defineStore('operations', () => {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const recorded = shallowRef<EventWindow | null>(null)
   /** The run whose recording is read: a saved run, or a running one at a moment whose operations have expired. */
   const recordedId = computed(() =>
-    bench.mode === 'replay' || bench.nowUs <= session.expired.untilUs ? bench.runId : null,
+    workbench.mode === 'replay' || workbench.nowUs <= session.expired.untilUs ? workbench.runId : null,
   )
 
   const look = newest(async (id: string) => {
@@ -29,7 +29,7 @@ export const useOperations = defineStore('operations', () => {
       fromUs: 0,
       untilUs: Number.MAX_SAFE_INTEGER,
       countMax: eventsMax,
-      nearUs: Math.round(bench.nowUs),
+      nearUs: Math.round(workbench.nowUs),
       lanes: ['operations'],
       kinds: null,
       node: null,
@@ -46,7 +46,7 @@ export const useOperations = defineStore('operations', () => {
 
   watch(recordedId, () => (recorded.value = null), { flush: 'sync' })
   watch(
-    () => [recordedId.value, bench.nowUs] as const,
+    () => [recordedId.value, workbench.nowUs] as const,
     ([id, timeUs]) => {
       if (id !== null && !isHeld(timeUs)) look(id).catch(useNotices().complain)
     },

@@ -1,7 +1,7 @@
 /** Builds node frames from the events of a recorded run. */
 import type { RoleShape } from '../../../core/model/node-view.ts'
 import { sentence, type Sentence } from '../../../core/model/sentence.ts'
-import { linkTroubles, type ToldFault } from '../../../core/fault/trouble.ts'
+import { linkTroubles, type RecordedFault } from '../../../core/fault/trouble.ts'
 import type { Link } from '../../../core/fault/partition.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
@@ -21,7 +21,7 @@ export function playedPicture(
 ): {
   readonly nodes: readonly NodeFrame[]
   readonly cut: ReadonlySet<Link>
-  readonly faults: readonly ToldFault[]
+  readonly faults: readonly RecordedFault[]
 } {
   const told = faults.map((event) => ({ kind: event.faultKind, ...injectionOf(event) }))
   return { nodes: playedFrames(nodes, protocol), cut: linkTroubles(told, ids).cut, faults: told }

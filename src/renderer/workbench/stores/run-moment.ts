@@ -11,11 +11,11 @@ const lagMaxUs = 500_000
 
 /** One request serves all consumers. */
 export const useRunMoment = defineStore('run-moment', () => {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const moment = shallowRef<RunMoment | null>(null)
   const problem = ref('')
   let asked = ''
-  const runId = computed(() => bench.pastRunId)
+  const runId = computed(() => workbench.pastRunId)
   watch(runId, () => ([moment.value, problem.value, asked] = [null, '', '']), { flush: 'sync' })
 
   const look = newest(async ({ id, timeUs }: { readonly id: string; readonly timeUs: number }) => {
@@ -31,7 +31,7 @@ export const useRunMoment = defineStore('run-moment', () => {
   })
 
   function ask(): void {
-    const timeUs = Math.round(bench.nowUs)
+    const timeUs = Math.round(workbench.nowUs)
     const id = runId.value
     if (id === null || `${id} ${timeUs}` === asked) return
     asked = `${id} ${timeUs}`
@@ -39,7 +39,7 @@ export const useRunMoment = defineStore('run-moment', () => {
   }
 
   const isNear = computed(
-    () => moment.value !== null && Math.abs(moment.value.atUs - bench.nowUs) <= lagMaxUs,
+    () => moment.value !== null && Math.abs(moment.value.atUs - workbench.nowUs) <= lagMaxUs,
   )
   return { moment, problem, isNear, ask }
 })

@@ -2,8 +2,8 @@
 import { defineStore } from 'pinia'
 import { computed } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
-import { distancesTold } from '../../../core/fault/distance.ts'
-import { linkTroubles, type ToldFault } from '../../../core/fault/trouble.ts'
+import { distanceFaultIds } from '../../../core/fault/distance.ts'
+import { linkTroubles, type RecordedFault } from '../../../core/fault/trouble.ts'
 import { nodeIds } from '../../../core/model/identity.ts'
 import { findCard } from '../../../core/protocol/card-of.ts'
 import type { Card } from '../../../core/protocol/contract.ts'
@@ -69,7 +69,7 @@ export const useWorkbench = defineStore('bench', () => {
     return Math.min(plannedUs, Math.max(slidingWindowUs, aheadUs))
   })
   const recordedFaults = computed(() => (mode.value === 'replay' ? replay.faultEvents : session.story))
-  const distances = computed(() => distancesTold(experiment.value.faults, recordedFaults.value))
+  const distances = computed(() => distanceFaultIds(experiment.value.faults, recordedFaults.value))
   /** The feed's events. For a long run, only those near the shown moment. */
   const story = computed(() =>
     happenings(mode.value === 'replay' ? replay.story.events.filter(isTold) : session.story, distances.value),
@@ -97,7 +97,7 @@ export const useWorkbench = defineStore('bench', () => {
     })
   }
   const faults = computed(() => lasting.value.filter(({ id }) => !distances.value.has(id)))
-  const lasting = computed<readonly (ToldFault & { readonly id: string })[]>(() => {
+  const lasting = computed<readonly (RecordedFault & { readonly id: string })[]>(() => {
     if (played.value !== null)
       return played.value.faults.map((event) => ({
         id: event.fault,

@@ -21,7 +21,7 @@ const factsMax = 3
 const { verdict } = defineProps<{ verdict: Verdict }>()
 const { t } = useI18n()
 const speech = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const goTo = usePlayhead()
 
 const witness = useWitness(() => verdict)
@@ -33,17 +33,19 @@ const told = computed(() =>
     .filter((_, i, all) => all.length <= factsMax || i === all.length - 1),
 )
 /** The counterexample's events that have a description. */
-const proof = computed(() => witness.value.events.filter((event) => narrate(event, bench.explain).length > 0))
+const proof = computed(() =>
+  witness.value.events.filter((event) => narrate(event, workbench.explain).length > 0),
+)
 /** The statement of a check that held is its definition already. */
 const definition = computed(() =>
-  verdict.answer === 'ok' ? null : checkDefinition(verdict.check, bench.protocol),
+  verdict.answer === 'ok' ? null : checkDefinition(verdict.check, workbench.protocol),
 )
 </script>
 
 <template>
   <section class="shown" :class="toneOf(verdict)">
     <h3 class="answer" :class="toneOf(verdict)">
-      {{ speech.say(verdictStatement(verdict, bench.protocol)) }}
+      {{ speech.say(verdictStatement(verdict, workbench.protocol)) }}
     </h3>
     <ul v-if="told.length > 0" class="told">
       <li v-for="operation in told" :key="operation.index">
@@ -65,7 +67,7 @@ const definition = computed(() =>
         <li v-for="event in proof" :key="event.seq">
           <button class="press-line" type="button" @click="goTo(event.timeUs)">
             <span class="mono soft at">{{ secondsText(event.timeUs) }}</span>
-            {{ speech.sayAll(narrate(event, bench.explain)) }}
+            {{ speech.sayAll(narrate(event, workbench.explain)) }}
           </button>
         </li>
       </ul>

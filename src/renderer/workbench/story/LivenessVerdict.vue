@@ -7,10 +7,10 @@ import { useWorkbench } from '../stores/workbench.ts'
 
 /** The liveness verdict of a finished run, whether or not a fault budget enforces it. */
 const { say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 
 const verdict = computed(() => {
-  const { experiment, measures, verdicts, phase, protocol } = bench
+  const { experiment, measures, verdicts, phase, protocol } = workbench
   if (phase !== 'done' || protocol === null || measures === null || verdicts === null) return null
   return livenessOf({ experiment, measures, verdicts })
 })

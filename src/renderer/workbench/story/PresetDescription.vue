@@ -12,12 +12,12 @@ import { useWorkbench } from '../stores/workbench.ts'
 /** The description of the preset that the current experiment came from. */
 const { t } = useI18n()
 const { language } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const presets = usePresets()
 
-const preset = computed(() => presetNamed(bench.experiment.name, presets.presets))
+const preset = computed(() => presetNamed(workbench.experiment.name, presets.presets))
 const isModified = computed(
-  () => preset.value !== undefined && setupOf(preset.value.experiment) !== setupOf(bench.experiment),
+  () => preset.value !== undefined && setupOf(preset.value.experiment) !== setupOf(workbench.experiment),
 )
 
 /** The settings that a description relies on. */

@@ -26,7 +26,7 @@ const { t } = useI18n()
 const checkTitle = useCheckTitle()
 const { say } = useSpeech()
 const titleOf = useRunTitle()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const navigation = useNavigation()
 const selection = useSelection()
 const story = useStory()
@@ -34,10 +34,10 @@ const goTo = usePlayhead()
 
 const top = ref<HTMLElement | null>(null)
 const icons = { ok: 'check', illegal: 'cross', unpromised: 'cross', unknown: 'question' } as const
-const verdicts = computed(() => byAnswer(bench.verdicts ?? []))
+const verdicts = computed(() => byAnswer(workbench.verdicts ?? []))
 /** The selected check, or else the one that decides the run. */
 const shown = computed(() => {
-  const wanted = selection.check ?? verdictState(bench.verdicts, bench.phase).check
+  const wanted = selection.check ?? verdictState(workbench.verdicts, workbench.phase).check
   return verdicts.value.find(({ check }) => check === wanted) ?? verdicts.value[0] ?? null
 })
 const title = computed(() => {
@@ -46,7 +46,7 @@ const title = computed(() => {
 })
 /** The other violations. */
 const broken = computed(() => {
-  const decisive = verdictState(bench.verdicts, bench.phase).check
+  const decisive = verdictState(workbench.verdicts, workbench.phase).check
   return (story.told?.broken ?? []).filter(({ verdict }) => verdict.check !== decisive)
 })
 /** One violation causes others, which would look like separate bugs. */
@@ -66,7 +66,7 @@ async function follow(verdict: Verdict): Promise<void> {
 
 /** Notes belong to the recorded run. */
 async function note(): Promise<void> {
-  if (bench.mode === 'session') await goTo(bench.nowUs)
+  if (workbench.mode === 'session') await goTo(workbench.nowUs)
   selection.turnTo('notes')
 }
 </script>
@@ -97,7 +97,7 @@ async function note(): Promise<void> {
               <span class="mono soft at">{{
                 verdict.atUs === undefined ? '' : secondsText(verdict.atUs)
               }}</span>
-              {{ say(verdictLabel(verdict, bench.protocol)) }}
+              {{ say(verdictLabel(verdict, workbench.protocol)) }}
             </button>
           </li>
           <li v-if="broken.length > 1 && !restIsShown">
@@ -128,16 +128,16 @@ async function note(): Promise<void> {
               <span class="answer" :class="toneOf(verdict)">
                 <Icon :name="icons[toneOf(verdict)]" />{{ t(`answer.${toneOf(verdict)}`) }}
               </span>
-              <span class="name">{{ checkTitle(verdict.check, bench.protocol) }}</span>
+              <span class="name">{{ checkTitle(verdict.check, workbench.protocol) }}</span>
             </button>
           </li>
         </ul>
       </details>
-      <section v-if="bench.phase === 'done' && bench.runId !== null">
+      <section v-if="workbench.phase === 'done' && workbench.runId !== null">
         <h3 class="part">{{ t('story.kept') }}</h3>
         <div class="acts">
-          <ExportMenu :id="bench.runId" has-word />
-          <AnalyseButton :id="bench.runId" has-word :title="titleOf(bench.experiment.name)" />
+          <ExportMenu :id="workbench.runId" has-word />
+          <AnalyseButton :id="workbench.runId" has-word :title="titleOf(workbench.experiment.name)" />
           <button v-if="isOnWorkbench" class="button narrow" type="button" @click="note">
             {{ t('story.note') }}
           </button>

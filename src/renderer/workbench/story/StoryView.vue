@@ -20,13 +20,13 @@ import StoryTable from './StoryTable.vue'
 /** The Summary view: a thumbnail for each key moment, which jumps there when clicked. */
 const { t } = useI18n()
 const { language } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const story = useStory()
 const goTo = usePlayhead()
 
 const moments = computed(() => story.told?.moments ?? [])
 const pictures = useMomentPictures(() => moments.value)
-const formation = computed(() => formationOf(bench.protocol, bench.experiment))
+const formation = computed(() => formationOf(workbench.protocol, workbench.experiment))
 const statusOf = useNodeStatus()
 /** Each thumbnail's badges in words, because its icons alone do not name the fault or the token. */
 const badges = computed(() =>
@@ -46,7 +46,8 @@ const size = computed(() => {
   const heightMin = held.key.value === null && held.logTable.value === null ? 104 : 160
   return { width, height: Math.max(heightMin, Math.min(176, Math.floor(ratio.value * width))) }
 })
-const isHere = (atUs: number): boolean => bench.mode === 'replay' && Math.abs(bench.nowUs - atUs) < 1000
+const isHere = (atUs: number): boolean =>
+  workbench.mode === 'replay' && Math.abs(workbench.nowUs - atUs) < 1000
 </script>
 
 <template>

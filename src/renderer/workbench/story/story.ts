@@ -8,24 +8,26 @@ import { useDeadlines } from '../../runs/deadlines.ts'
 import { useWitness } from '../../runs/use-witness.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
-import { useTurningPoints } from '../debug/use-turning-point.ts'
+import { useSummaryEvents } from './use-summary-events.ts'
 
 /**
  * For a stored run it comes from the host, which has the whole trace. Until then it is computed from the events that
  * the renderer has seen.
  */
 export const useStory = defineStore('story', () => {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
   const deadlines = useDeadlines()
   const noticed = computed(() =>
-    bench.protocol === null ? null : noticedOf(brokenPromises(bench.protocol, bench.verdicts ?? [])),
+    workbench.protocol === null
+      ? null
+      : noticedOf(brokenPromises(workbench.protocol, workbench.verdicts ?? [])),
   )
-  const storedId = computed(() => (bench.phase === 'done' ? bench.runId : null))
+  const storedId = computed(() => (workbench.phase === 'done' ? workbench.runId : null))
   const stored = shallowRef<Story | null>(null)
   watch(
     // A lab's secret may be revealed while its run is open.
-    [storedId, () => bench.experiment.secret, () => deadlines.measuresOf(storedId.value)],
+    [storedId, () => workbench.experiment.secret, () => deadlines.measuresOf(storedId.value)],
     async ([id]) => {
       stored.value = null
       if (id === null) return
@@ -38,11 +40,11 @@ export const useStory = defineStore('story', () => {
     { immediate: true },
   )
   const witness = useWitness(() => (selection.storyIsOpen && storedId.value === null ? noticed.value : null))
-  const events = useTurningPoints()
+  const events = useSummaryEvents()
   const told = computed<Story | null>(() => {
-    if (bench.protocol === null || bench.mode === 'empty') return null
+    if (workbench.protocol === null || workbench.mode === 'empty') return null
     if (stored.value !== null) return stored.value
-    const { experiment, ranUs: endUs, measures, verdicts } = bench
+    const { experiment, ranUs: endUs, measures, verdicts } = workbench
     const proof = witness.value.operations
     return storyOf({ experiment, story: events.value, endUs, measures, verdicts, history: () => [], proof })
   })

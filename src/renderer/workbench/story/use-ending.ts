@@ -7,15 +7,15 @@ import { useStageView } from '../stage-views.ts'
 
 /** Applies when a run finishes or its playback reaches the end, unless the Metrics view is open. */
 export function useEnding(): void {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const replay = useReplay()
   const selection = useSelection()
   const stage = useStageView()
   function openStory(): void {
-    if (stage.face !== 'metrics') selection.storyIsOpen = true
+    if (stage.view !== 'metrics') selection.storyIsOpen = true
   }
   watch(
-    () => (bench.mode === 'session' ? bench.phase : null),
+    () => (workbench.mode === 'session' ? workbench.phase : null),
     (phase, before) => {
       const went = before === 'running' || before === 'paused' || before === 'finishing'
       if (went && !replay.isSaving && (phase === 'judging' || phase === 'done')) openStory()

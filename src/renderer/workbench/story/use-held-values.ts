@@ -15,7 +15,7 @@ export function useHeldValues(): {
   readonly logTable: ComputedRef<string | null>
   readonly at: (atUs: number) => HeldValues | null
 } {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const story = useStory()
   const held = shallowRef<ReadonlyMap<number, HeldValues>>(new Map())
   const key = computed(() => {
@@ -23,18 +23,18 @@ export function useHeldValues(): {
     return operation !== undefined && 'key' in operation ? operation.key : null
   })
   const logTable = computed(() =>
-    bench.protocol !== null &&
+    workbench.protocol !== null &&
     story.told?.broken.some(({ verdict }) => verdict.check === 'durable-before-send')
-      ? logTableOf(bench.protocol)
+      ? logTableOf(workbench.protocol)
       : null,
   )
   const question = computed(() =>
-    bench.phase === 'done' &&
-    bench.runId !== null &&
+    workbench.phase === 'done' &&
+    workbench.runId !== null &&
     (key.value !== null || logTable.value !== null) &&
-    bench.experiment.recording === 'full'
+    workbench.experiment.recording === 'full'
       ? {
-          id: bench.runId,
+          id: workbench.runId,
           key: key.value,
           table: logTable.value,
           times: story.told!.moments.map(({ atUs }) => atUs),

@@ -9,11 +9,14 @@ import { useWorkbench } from '../stores/workbench.ts'
 export function useMomentLocks(
   timesUs: () => readonly number[],
 ): (frame: NodeFrame, atUs: number) => NodeFrame {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const replayed = shallowRef<ReadonlyMap<number, readonly NodeFrame[]>>(new Map())
   const question = computed(() =>
-    bench.phase === 'done' && bench.runId !== null && bench.protocol?.hasLocks && !bench.isLight
-      ? { id: bench.runId, times: timesUs() }
+    workbench.phase === 'done' &&
+    workbench.runId !== null &&
+    workbench.protocol?.hasLocks &&
+    !workbench.isLight
+      ? { id: workbench.runId, times: timesUs() }
       : null,
   )
   const load = newest(async ({ id, times }: NonNullable<typeof question.value>) => {

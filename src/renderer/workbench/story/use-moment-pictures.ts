@@ -31,14 +31,14 @@ const sentMax = 4
 export function useMomentPictures(
   moments: () => readonly StoryMoment[],
 ): ComputedRef<readonly MomentPicture[]> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const story = useStory()
   const sent = shallowRef<ReadonlyMap<number, readonly MessageMark[]>>(new Map())
   const withLocks = useMomentLocks(() => moments().map(({ atUs }) => atUs))
   const pictures = computed(() =>
     moments().map(({ atUs, nodes: about, sentence }) => {
-      const cluster = withPendingCrashes(clusterAt(story.events, bench.ids, atUs), story.events, atUs)
-      const { nodes: frames, cut, faults } = playedPicture(cluster, bench.ids)
+      const cluster = withPendingCrashes(clusterAt(story.events, workbench.ids, atUs), story.events, atUs)
+      const { nodes: frames, cut, faults } = playedPicture(cluster, workbench.ids)
       const centre =
         about.length > 0 ? about : frames.filter(({ view }) => view?.leads).map(({ node }) => node)
       return {
@@ -63,12 +63,15 @@ export function useMomentPictures(
     },
   )
   watch(
-    () => (bench.phase === 'done' ? JSON.stringify([bench.runId, moments().map(({ atUs }) => atUs)]) : null),
+    () =>
+      workbench.phase === 'done'
+        ? JSON.stringify([workbench.runId, moments().map(({ atUs }) => atUs)])
+        : null,
     (isKept) => {
       sent.value = new Map()
       // A run that was deleted meanwhile, or recorded without messages, has pictures without them.
-      if (isKept !== null && bench.runId !== null)
-        ask({ id: bench.runId, wanted: pictures.value }).catch(() => undefined)
+      if (isKept !== null && workbench.runId !== null)
+        ask({ id: workbench.runId, wanted: pictures.value }).catch(() => undefined)
     },
     { immediate: true },
   )
@@ -79,8 +82,8 @@ export function useMomentPictures(
       const marks = marksOf(
         meant.length > 0 ? meant : all,
         centre[0],
-        bench.ids,
-        bench.protocol?.messages ?? {},
+        workbench.ids,
+        workbench.protocol?.messages ?? {},
       )
       return { nodes, cut, context, sent: marks.filter(({ from, to }) => !cut.has(`${from}>${to}`)) }
     }),

@@ -9,15 +9,17 @@ export interface Moments {
 }
 
 export function useMoments(): Moments {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const goTo = usePlayhead()
   return {
     go(by, grave = false) {
-      const broken = (bench.verdicts ?? []).flatMap(({ atUs }) => atUs ?? [])
+      const broken = (workbench.verdicts ?? []).flatMap(({ atUs }) => atUs ?? [])
       const told = grave
-        ? [...bench.faultEvents.map(({ timeUs }) => timeUs), ...broken]
-        : bench.story.flatMap((event) => (narrate(event, bench.explain).length > 0 ? event.timeUs : []))
-      const beyond = told.filter((atUs) => (atUs - Math.round(bench.nowUs)) * by > 0)
+        ? [...workbench.faultEvents.map(({ timeUs }) => timeUs), ...broken]
+        : workbench.story.flatMap((event) =>
+            narrate(event, workbench.explain).length > 0 ? event.timeUs : [],
+          )
+      const beyond = told.filter((atUs) => (atUs - Math.round(workbench.nowUs)) * by > 0)
       const next = by === 1 ? Math.min(...beyond) : Math.max(...beyond)
       if (beyond.length > 0) void goTo(next)
     },

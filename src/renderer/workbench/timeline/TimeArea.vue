@@ -13,7 +13,7 @@ import { usePlayhead } from './use-playhead.ts'
 /** The time axis with its tracks: a click moves the playhead, a drag pans, the wheel zooms. */
 const { atUs } = defineProps<{ atUs: number | null }>()
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 const view = useTimeView()
 const area = ref<HTMLElement | null>(null)
@@ -24,7 +24,7 @@ const lines = computed(() =>
   [
     { name: 'pointer', atUs: selection.hoverUs },
     // A lab does not open its finished run for replay, so a clicked moment is only marked.
-    { name: 'marked', atUs: bench.pastUs === null ? selection.pinnedUs : null },
+    { name: 'marked', atUs: workbench.pastUs === null ? selection.pinnedUs : null },
     { name: 'playhead', atUs },
   ].flatMap(({ name, atUs }) =>
     atUs === null || !view.isShown(atUs, atUs) ? [] : [{ name, left: leftOf(view.shareOf(atUs)) }],
@@ -54,7 +54,7 @@ function leftOf(share: number): string {
         type="range"
         min="0"
         step="1000"
-        :max="bench.endUs"
+        :max="workbench.endUs"
         :value="atUs ?? 0"
         :aria-label="t('tracks.moment')"
         :aria-valuetext="clockText(atUs ?? 0)"

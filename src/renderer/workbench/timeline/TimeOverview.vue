@@ -8,20 +8,22 @@ import { useTimeView } from './time-view.ts'
 
 /** A strip with the activity and the faults of the whole run. */
 const { bands, atUs } = defineProps<{ bands: readonly FaultBand[]; atUs: number | null }>()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const view = useTimeView()
 
-const share = (us: number): number => Math.max(0, Math.min(1, us / bench.endUs))
+const share = (us: number): number => Math.max(0, Math.min(1, us / workbench.endUs))
 const box = (fromUs: number, toUs: number): Record<string, string> => ({
   left: `${share(fromUs) * 100}%`,
   width: `max(2px, ${(share(toUs) - share(fromUs)) * 100}%)`,
 })
 const activity = computed(() => {
-  const series = bench.measures?.series
+  const series = workbench.measures?.series
   if (series === undefined) return null
   const lines = [{ label: '', values: series.throughput, token: 'text-faint', filled: true }]
-  return linePaths({ lines, isLog: false, max: null }, series.windowUs, { fromUs: 0, untilUs: bench.endUs })
-    .lines[0]!.area
+  return linePaths({ lines, isLog: false, max: null }, series.windowUs, {
+    fromUs: 0,
+    untilUs: workbench.endUs,
+  }).lines[0]!.area
 })
 </script>
 
@@ -32,7 +34,7 @@ const activity = computed(() => {
       :key="band.id"
       class="band"
       :class="{ planned: band.isPlanned }"
-      :style="box(band.fromUs, band.toUs ?? bench.ranUs)"
+      :style="box(band.fromUs, band.toUs ?? workbench.ranUs)"
     />
     <svg
       v-if="activity !== null"

@@ -19,7 +19,7 @@ import { usePlayhead } from './use-playhead.ts'
 /** The timeline of the run on the workbench. */
 const { canFold } = defineProps<{ canFold?: boolean }>()
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 const settings = useSettings()
 const stage = useStageView()
@@ -28,10 +28,10 @@ const titleOf = useRunTitle()
 const area = ref<HTMLElement | null>(null)
 
 /** The Metrics view shows the same at full size and needs the room. */
-const isFolded = computed(() => canFold && stage.face === 'metrics' && bench.measures !== null)
-const bands = computed(() => bandsOf(bench))
-const playheadUs = computed(() => (bench.mode === 'empty' ? null : bench.nowUs))
-const readUs = computed(() => selection.hoverUs ?? (bench.isPast ? bench.nowUs : null))
+const isFolded = computed(() => canFold && stage.view === 'metrics' && workbench.measures !== null)
+const bands = computed(() => bandsOf(workbench))
+const playheadUs = computed(() => (workbench.mode === 'empty' ? null : workbench.nowUs))
+const readUs = computed(() => selection.hoverUs ?? (workbench.isPast ? workbench.nowUs : null))
 
 function showEvidence(atUs: number, check: string): void {
   selection.check = check
@@ -47,13 +47,13 @@ function showEvidence(atUs: number, check: string): void {
       <TimeArea :at-us="playheadUs">
         <template #gutter>
           <TrackMenu />
-          <PictureButton :of="area" :name="titleOf(bench.experiment.name)" />
+          <PictureButton :of="area" :name="titleOf(workbench.experiment.name)" />
         </template>
-        <RunTracks :run="bench" :bands="bands" :read-us="readUs" @evidence="showEvidence" />
+        <RunTracks :run="workbench" :bands="bands" :read-us="readUs" @evidence="showEvidence" />
       </TimeArea>
     </div>
     <div v-if="settings.remembered('track.table', false)" class="table" tabindex="0">
-      <SeriesTable :measures="bench.measures" />
+      <SeriesTable :measures="workbench.measures" />
     </div>
   </section>
 </template>

@@ -26,7 +26,7 @@ import { useRunControl } from './use-run-control.ts'
 
 /** The transport controls: run, stop, step and the clock. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const session = useSession()
 const replay = useReplay()
 const editor = useEditor()
@@ -40,14 +40,14 @@ const { canBreak } = useFaults()
 const { keep } = useKeptPast()
 
 const speeds = [0.1, 0.25, 0.5, 1, 2, 5, 10]
-const isReplay = computed(() => bench.mode === 'replay')
+const isReplay = computed(() => workbench.mode === 'replay')
 /** The driver cannot change during a run. */
 const isFixed = computed(() => navigation.place.view === 'lab' || session.isOn || isReplay.value)
 const speed = computed(() => (isReplay.value ? replay.speed : (session.state?.speed ?? 1)))
-const hasOwnTime = computed(() => driverAbilities[bench.experiment.driver].hasOwnTime)
+const hasOwnTime = computed(() => driverAbilities[workbench.experiment.driver].hasOwnTime)
 const hasSpeed = computed(() => isReplay.value || (session.isOn && hasOwnTime.value))
 const isLookingBack = computed(
-  () => bench.pastUs !== null || (isReplay.value && replay.timeUs < replay.endUs && !replay.isPlaying),
+  () => workbench.pastUs !== null || (isReplay.value && replay.timeUs < replay.endUs && !replay.isPlaying),
 )
 
 /** The play and pause button. */
@@ -57,11 +57,13 @@ const main = computed(() => {
   return session.isOn ? 'pause' : 'run'
 })
 const canPress = computed(() => isReplay.value || control.canRun.value || control.canPause.value)
-const busyReason = computed(() => t(bench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping'))
-const canStep = computed(() => bench.isPast || control.canStep.value)
+const busyReason = computed(() =>
+  t(workbench.phase === 'starting' ? 'bench.whyStarting' : 'bench.whyStopping'),
+)
+const canStep = computed(() => workbench.isPast || control.canStep.value)
 const stepReason = computed(() => (control.canPause.value ? t('bench.whyRunning') : busyReason.value))
 /** At the end of a run there is nothing left to branch; the cluster can be kept running instead. */
-const offersBranch = computed(() => bench.isPast && canBreak.value)
+const offersBranch = computed(() => workbench.isPast && canBreak.value)
 
 async function goOn(): Promise<void> {
   await keep().catch(useNotices().complain)
@@ -92,14 +94,14 @@ async function setSpeed(event: Event): Promise<void> {
     </button>
     <Hint
       v-if="isReplay || (session.isOn && hasOwnTime)"
-      :text="t(bench.isPast ? 'bench.nextHint' : 'bench.stepHint')"
+      :text="t(workbench.isPast ? 'bench.nextHint' : 'bench.stepHint')"
     >
       <button
         class="button"
         type="button"
         :disabled="!canStep"
         :title="canStep ? undefined : stepReason"
-        @click="bench.isPast ? moments.go(1) : control.step()"
+        @click="workbench.isPast ? moments.go(1) : control.step()"
       >
         <Icon name="step" /><span class="word">{{ t('bench.step') }}</span>
       </button>
@@ -112,10 +114,10 @@ async function setSpeed(event: Event): Promise<void> {
         :title="control.canFinish.value ? undefined : busyReason"
         @click="control.finish()"
       >
-        <Icon name="finish" />{{ t(isOpenEnded(bench.experiment) ? 'bench.stop' : 'bench.finish') }}
+        <Icon name="finish" />{{ t(isOpenEnded(workbench.experiment) ? 'bench.stop' : 'bench.finish') }}
       </button>
     </Hint>
-    <span class="clock mono" data-testid="clock">{{ clockText(bench.nowUs) }}</span>
+    <span class="clock mono" data-testid="clock">{{ clockText(workbench.nowUs) }}</span>
     <div
       v-if="!isFixed && settings.drivers.length > 1"
       class="driver"
@@ -141,7 +143,7 @@ async function setSpeed(event: Event): Promise<void> {
       class="button end"
       type="button"
       :title="t('keys.end')"
-      @click="goTo(bench.endUs)"
+      @click="goTo(workbench.endUs)"
     >
       {{ t(isReplay ? 'bench.toEnd' : 'bench.toNow') }}
     </button>

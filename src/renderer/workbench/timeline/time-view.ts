@@ -40,24 +40,24 @@ export const useDetailView = defineStore('detail-view', createTimeView)
 export type TimeView = ReturnType<typeof useTimeView> | ReturnType<typeof useDetailView>
 
 function createTimeView(): TimeViewState {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const axis = createTimeAxis(
-    () => ({ from: 0, to: bench.endUs }),
+    () => ({ from: 0, to: workbench.endUs }),
     () => shortestUs,
     Math.round,
   )
   const span = computed<Span>(() => ({ fromUs: axis.window.value.from, untilUs: axis.window.value.to }))
   const lengthUs = computed(() => span.value.untilUs - span.value.fromUs)
-  const isAtNow = computed(() => session.isOn && !bench.isPast)
+  const isAtNow = computed(() => session.isOn && !workbench.isPast)
 
   function showPlayhead(length: number): void {
-    const from = bench.nowUs - length * (isAtNow.value ? nowShare - slideShare : 0.5)
+    const from = workbench.nowUs - length * (isAtNow.value ? nowShare - slideShare : 0.5)
     axis.show({ from, to: from + length })
   }
   function revealPlayhead(): void {
-    if (!axis.isShown(bench.nowUs, bench.nowUs)) showPlayhead(lengthUs.value)
+    if (!axis.isShown(workbench.nowUs, workbench.nowUs)) showPlayhead(lengthUs.value)
   }
   function reset(): void {
     if (isAtNow.value) showPlayhead(slidingWindowUs)
@@ -66,20 +66,25 @@ function createTimeView(): TimeViewState {
 
   reset()
   watch(
-    () => ({ id: bench.runId, parentId: replay.detail?.parent?.id, endUs: bench.endUs, isOn: session.isOn }),
+    () => ({
+      id: workbench.runId,
+      parentId: replay.detail?.parent?.id,
+      endUs: workbench.endUs,
+      isOn: session.isOn,
+    }),
     (run, before) => {
       // A branch and its parent share their past, so the window stays.
       const isRelated = run.parentId === before.id || before.parentId === run.id
       if (run.id !== before.id && !isRelated) return reset()
       const outgrew = before.endUs <= slidingWindowUs && run.endUs > slidingWindowUs
-      if (outgrew && bench.mode === 'session' && axis.isWhole.value) showPlayhead(slidingWindowUs)
-      const ended = before.isOn && !run.isOn && !bench.isPast
+      if (outgrew && workbench.mode === 'session' && axis.isWhole.value) showPlayhead(slidingWindowUs)
+      const ended = before.isOn && !run.isOn && !workbench.isPast
       if (ended && lengthUs.value === slidingWindowUs) axis.showAll()
     },
   )
   // The window follows the playhead, unless the user has moved it away.
   watch(
-    () => bench.nowUs,
+    () => workbench.nowUs,
     (nowUs, beforeUs) => {
       if (axis.isWhole.value || !axis.isShown(beforeUs, beforeUs)) return
       const passedMark = axis.shareOf(beforeUs) <= nowShare && axis.shareOf(nowUs) > nowShare

@@ -1,7 +1,7 @@
 /** The data from which the timeline's tracks are drawn. */
 import type { RunDetail, EventWindow } from '../../../contract/run.ts'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
-import { distancesTold, isDistance } from '../../../core/fault/distance.ts'
+import { distanceFaultIds, isDistance } from '../../../core/fault/distance.ts'
 import type { Measures } from '../../../core/measure/measures.ts'
 import type { Verdict } from '../../../core/model/verdict.ts'
 import { findCard } from '../../../core/protocol/card-of.ts'
@@ -32,7 +32,7 @@ export function recordedRun(
   story: EventWindow,
   faultEvents: readonly TraceEvent[],
 ): TimedRun {
-  const distances = distancesTold(experiment.faults, faultEvents)
+  const distances = distanceFaultIds(experiment.faults, faultEvents)
   const ranUs = summary.durationUs
   return {
     mode: 'replay',

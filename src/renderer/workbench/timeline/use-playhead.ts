@@ -13,17 +13,17 @@ export function usePlayhead({ zooms = true }: { readonly zooms?: boolean } = {})
   atUs: number,
 ) => Promise<void> {
   const view = useTimeView()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const replay = useReplay()
   const selection = useSelection()
   const notices = useNotices()
   return async (atUs) => {
-    const isKept = bench.mode === 'session' && bench.phase === 'done'
-    if (isKept && bench.runId !== null)
-      await replay.open(bench.runId, Math.min(atUs, bench.ranUs)).catch(notices.complain)
-    if (bench.mode === 'replay') replay.seek(atUs)
+    const isKept = workbench.mode === 'session' && workbench.phase === 'done'
+    if (isKept && workbench.runId !== null)
+      await replay.open(workbench.runId, Math.min(atUs, workbench.ranUs)).catch(notices.complain)
+    if (workbench.mode === 'replay') replay.seek(atUs)
     // The future cannot be shown.
-    selection.pinnedUs = bench.mode === 'replay' || atUs >= bench.ranUs ? null : atUs
+    selection.pinnedUs = workbench.mode === 'replay' || atUs >= workbench.ranUs ? null : atUs
     view.revealPlayhead()
     if (zooms) view.requestFocus()
   }

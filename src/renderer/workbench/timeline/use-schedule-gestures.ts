@@ -18,7 +18,7 @@ export interface ScheduleGestures {
 const edgePx = 6
 
 export function useScheduleGestures(): ScheduleGestures {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const draft = useDraft()
   const view = useTimeView()
   let held: {
@@ -47,7 +47,7 @@ export function useScheduleGestures(): ScheduleGestures {
     const isIt = ({ kind, atMs, untilMs }: Fault): boolean =>
       kind === band.kind &&
       atMs * 1000 === band.fromUs &&
-      (untilMs === null ? bench.endUs : untilMs * 1000) === band.toUs
+      (untilMs === null ? workbench.endUs : untilMs * 1000) === band.toUs
     const edit = (): void =>
       draft.set({ faults: faults.map((fault) => (isIt(fault) ? moved(fault, byMs, grip) : fault)) })
     // A whole drag is one undo step.
@@ -71,7 +71,7 @@ export function useScheduleGestures(): ScheduleGestures {
     held = null
   }
 
-  return { canMove: computed(() => bench.mode === 'empty'), take, move, release }
+  return { canMove: computed(() => workbench.mode === 'empty'), take, move, release }
 }
 
 /** Dragging snaps to this step. */

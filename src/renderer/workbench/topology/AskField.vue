@@ -14,7 +14,7 @@ import { useFaults } from '../faults/use-faults.ts'
 /** A field for typing a client's next operation, and the cluster's response. */
 const { client, example } = defineProps<{ client: ClientId; example: string }>()
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const operations = useOperations()
 const { canBreak, ask } = useFaults()
 
@@ -35,7 +35,7 @@ const answer = computed(() => {
   )
   const asked = begun?.kind === 'invoked' ? askedAs(operations.events, client, begun.op) : null
   const given = asked?.answer ?? null
-  if (asked === null || given === null || given.timeUs > bench.nowUs)
+  if (asked === null || given === null || given.timeUs > workbench.nowUs)
     return `${operationText(operation)}: ${t('clients.onWay')}`
   const words =
     given.outcome === 'ok'
@@ -45,10 +45,10 @@ const answer = computed(() => {
 })
 
 async function send(): Promise<void> {
-  const operation = operationIn(text.value, bench.experiment.workload.kind)
+  const operation = operationIn(text.value, workbench.experiment.workload.kind)
   isWrong.value = operation === null
   if (operation === null) return
-  const sinceUs = Math.floor(bench.nowUs)
+  const sinceUs = Math.floor(workbench.nowUs)
   if (!(await ask(client, operation))) return
   sent.value = { operation, sinceUs }
   text.value = ''
@@ -84,7 +84,7 @@ async function send(): Promise<void> {
             </div>
             <p v-if="isWrong" class="wrong" role="alert">{{ t('clients.wrong', { text: example }) }}</p>
             <p v-else-if="answer !== ''" class="mono" role="status">{{ answer }}</p>
-            <p v-else-if="bench.isPast" class="small soft">{{ t('clients.branches') }}</p>
+            <p v-else-if="workbench.isPast" class="small soft">{{ t('clients.branches') }}</p>
           </form>
           <p v-else class="small soft">{{ t('clients.cannot') }}</p>
         </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { toldOf } from '../../../core/narrative/caption.ts'
+import { captionOf } from '../../../core/narrative/caption.ts'
 import { indexAfter } from '../../kit/index-after.ts'
 import { useNavigation } from '../../shell/navigation.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
@@ -12,7 +12,7 @@ import { useInFlight } from '../stores/in-flight.ts'
 /** The caption above the view: what just happened, and what to watch. */
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const navigation = useNavigation()
 const underWay = useInFlight()
 const session = useSession()
@@ -21,23 +21,23 @@ const session = useSession()
 const restMs = 1_500
 
 /** Why the run failed. A node that stops by itself is ordinary news. */
-const problem = computed(() => (bench.phase === 'failed' ? (session.state?.problem ?? null) : null))
+const problem = computed(() => (workbench.phase === 'failed' ? (session.state?.problem ?? null) : null))
 const told = computed(() => {
-  if (bench.mode === 'empty' || bench.protocol === null || bench.nodes.length === 0) return null
-  const story = bench.story.slice(0, indexAfter(bench.story, bench.nowUs))
-  const known = (bench.verdicts ?? []).filter(({ atUs = 0 }) => atUs <= bench.nowUs)
-  const { protocol: card, experiment, nowUs, nodes } = bench
-  return toldOf({ card, config: experiment.config, nowUs, story, nodes, verdicts: known })
+  if (workbench.mode === 'empty' || workbench.protocol === null || workbench.nodes.length === 0) return null
+  const story = workbench.story.slice(0, indexAfter(workbench.story, workbench.nowUs))
+  const known = (workbench.verdicts ?? []).filter(({ atUs = 0 }) => atUs <= workbench.nowUs)
+  const { protocol: card, experiment, nowUs, nodes } = workbench
+  return captionOf({ card, config: experiment.config, nowUs, story, nodes, verdicts: known })
 })
 /** A lab keeps its run open for submission. */
 const canGoBack = computed(
-  () => bench.mode === 'session' && bench.phase === 'done' && navigation.place.view === 'workbench',
+  () => workbench.mode === 'session' && workbench.phase === 'done' && navigation.place.view === 'workbench',
 )
 const news = computed(() => {
   if (told.value === null) return null
   const { step } = underWay
   // A narrated event takes precedence over the step that caused it.
-  const isSilent = step !== null && (bench.story.at(-1)?.timeUs ?? 0) <= step.sinceUs
+  const isSilent = step !== null && (workbench.story.at(-1)?.timeUs ?? 0) <= step.sinceUs
   return say(isSilent ? step.did : told.value.happened)
 })
 /** What to watch or do next. */
@@ -63,7 +63,8 @@ watch(
       shownSeq.value = told.value?.event?.seq
       saidMs = performance.now()
     }
-    const restLeftMs = bench.phase === 'running' && !bench.isPast ? restMs - (performance.now() - saidMs) : 0
+    const restLeftMs =
+      workbench.phase === 'running' && !workbench.isPast ? restMs - (performance.now() - saidMs) : 0
     if (restLeftMs <= 0 || !holds) tell()
     else waiting = setTimeout(tell, restLeftMs)
   },
@@ -84,9 +85,9 @@ onBeforeUnmount(() => clearTimeout(waiting))
     </template>
     <template v-else>
       <strong>{{
-        t(bench.mode === 'empty' ? 'told.ready' : 'told.starting', { count: bench.ids.length })
+        t(workbench.mode === 'empty' ? 'told.ready' : 'told.starting', { count: workbench.ids.length })
       }}</strong>
-      <span v-if="bench.mode === 'empty'" class="soft">{{ t('told.press') }}</span>
+      <span v-if="workbench.mode === 'empty'" class="soft">{{ t('told.press') }}</span>
     </template>
   </div>
 </template>

@@ -14,7 +14,7 @@ import AskField from './AskField.vue'
 const { dock } = defineProps<{ dock: ClientDock }>()
 const { t } = useI18n()
 const { word } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const operations = useOperations()
 
 /** A client that waits longer than this is shown as stalled. */
@@ -27,10 +27,11 @@ interface Row {
   readonly isHeldUp: boolean
 }
 
-const clients = computed(() => clientIds(bench.experiment.workload.clients))
-const asked = computed(() => lastAsked(operations.events, clients.value, bench.nowUs))
-const isOver = computed(() => bench.mode === 'session' && bench.phase === 'done')
-const waitUs = (one: Asked): number => (one.answer === null && !isOver.value ? bench.nowUs - one.sinceUs : 0)
+const clients = computed(() => clientIds(workbench.experiment.workload.clients))
+const asked = computed(() => lastAsked(operations.events, clients.value, workbench.nowUs))
+const isOver = computed(() => workbench.mode === 'session' && workbench.phase === 'done')
+const waitUs = (one: Asked): number =>
+  one.answer === null && !isOver.value ? workbench.nowUs - one.sinceUs : 0
 const rows = computed<readonly Row[]>(() => {
   const byClient = new Map(asked.value.map((one) => [one.client, one]))
   return clients.value.map((client) => rowOf(client, byClient.get(client)))
@@ -48,8 +49,8 @@ const free = computed(() => asked.value.find(({ answer }) => answer !== null)?.c
 
 /** The workload, shown before the run starts. */
 const plan = computed(() => {
-  const { kind, ratePerSecond } = bench.experiment.workload
-  if (bench.mode !== 'empty') return ''
+  const { kind, ratePerSecond } = workbench.experiment.workload
+  if (workbench.mode !== 'empty') return ''
   const what = word(`workload.${kind}`)
   if (ratePerSecond === null) return what
   return t('clients.plan', { what, rate: Number((ratePerSecond / clients.value.length).toPrecision(2)) })

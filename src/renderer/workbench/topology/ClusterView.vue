@@ -28,9 +28,9 @@ import MessageLegend from './MessageLegend.vue'
 import TopologyNode from './TopologyNode.vue'
 
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const faults = useFaults()
-const { ids, troubles, experiment } = storeToRefs(bench)
+const { ids, troubles, experiment } = storeToRefs(workbench)
 const nodes = useShownNodes()
 const selection = useSelection()
 const { node: selected } = storeToRefs(selection)

@@ -35,14 +35,14 @@ const {
   stand?: Stand | undefined
 }>()
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 
 const look = computed(() => nodeLook(frame))
 const words = useNodeWords()
 const statusOf = useNodeStatus()
 const status = computed(() =>
-  statusOf(frame, { atUs: bench.nowUs, faults: bench.faults, events: bench.story }),
+  statusOf(frame, { atUs: workbench.nowUs, faults: workbench.faults, events: workbench.story }),
 )
 const role = computed(() => status.value.role)
 /** The trailing space keeps the visible text a substring of the accessible name. */
@@ -51,10 +51,10 @@ const epoch = computed(() => words.epoch(frame))
 /** How long it has been down. */
 const fell = computed(() => {
   if (look.value !== 'down') return ''
-  const death = bench.story.findLast(
-    (event) => event.kind === 'crashed' && event.node === id && event.timeUs <= bench.nowUs,
+  const death = workbench.story.findLast(
+    (event) => event.kind === 'crashed' && event.node === id && event.timeUs <= workbench.nowUs,
   )
-  return death === undefined ? '' : t('topology.ago', { time: durationText(bench.nowUs - death.timeUs) })
+  return death === undefined ? '' : t('topology.ago', { time: durationText(workbench.nowUs - death.timeUs) })
 })
 /** When a cross or pause symbol fills the circle, the id moves below it. */
 const idIsBelow = computed(() => look.value === 'down' || look.value === 'paused')

@@ -13,16 +13,16 @@ const freshUs = { all: 100_000, sample: 300_000 }
 const nodesMax = 12
 
 export function useBusyLinks({ messages, standing }: Travelling, { light, places }: Topology): void {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   let recent: readonly MessageMark[] = []
   let shown = ''
 
   watch(
     [messages, standing, places],
     ([{ sample, of }, still]) => {
-      if (bench.ids.length > nodesMax) return
-      const sinceUs = bench.nowUs - (of > sample.length ? freshUs.sample : freshUs.all)
-      recent = [...recent, ...sample].filter(({ sentUs }) => sentUs >= sinceUs && sentUs <= bench.nowUs)
+      if (workbench.ids.length > nodesMax) return
+      const sinceUs = workbench.nowUs - (of > sample.length ? freshUs.sample : freshUs.all)
+      recent = [...recent, ...sample].filter(({ sentUs }) => sentUs >= sinceUs && sentUs <= workbench.nowUs)
       const links = new Set((still ?? recent).flatMap(({ from, to }) => linkBetween(from, to)))
       const key = [...links].sort().join()
       if (key === shown) return

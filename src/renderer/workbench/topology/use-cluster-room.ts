@@ -13,10 +13,10 @@ export function useClusterRoom(): {
   readonly dockOf: (width: number, height: number) => ClientDock
   readonly roomOf: (width: number, height: number) => Room
 } {
-  const bench = useWorkbench()
-  const formation = computed(() => formationOf(bench.protocol, bench.experiment))
+  const workbench = useWorkbench()
+  const formation = computed(() => formationOf(workbench.protocol, workbench.experiment))
   const dockOf = (width: number, height: number): ClientDock =>
-    clientDock(bench.experiment.workload.clients, bench.ids.length, width, height)
+    clientDock(workbench.experiment.workload.clients, workbench.ids.length, width, height)
   const roomOf = (width: number, height: number): Room => {
     const { width: left } = dockOf(width, height)
     return { left, width: width - left, height }

@@ -101,14 +101,14 @@ function useFlights(
     readonly onChange: () => void
   },
 ): void {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const isFlying = (): boolean => standing.value === null && !isStill.value
   watch(messages, ({ sample }) => {
     if (sample.length === 0 || !isFlying()) return
     flights.take(sample.filter(isShown), {
       nowMs: performance.now(),
       frameMs,
-      atUs: bench.nowUs,
+      atUs: workbench.nowUs,
       speed: speed.value,
     })
     onChange()
@@ -121,7 +121,7 @@ function useFlights(
   watch(
     () => standing.value?.filter(isShown) ?? null,
     (marks, before) => {
-      if (marks !== null) flights.stand(marks, bench.nowUs)
+      if (marks !== null) flights.stand(marks, workbench.nowUs)
       else if (before === null) return
       else if (isStill.value) flights.clear()
       else flights.resume(performance.now(), speed.value)
@@ -131,7 +131,7 @@ function useFlights(
   )
   // Deliveries were not applied while the past was shown, and another run never reports those of the last one.
   watch(
-    [() => bench.pastUs === null, () => bench.runId],
+    [() => workbench.pastUs === null, () => workbench.runId],
     () => {
       if (standing.value === null) flights.clear()
       onChange()

@@ -11,15 +11,15 @@ import { useNodeMoments } from '../inspector/use-node-moment.ts'
  * trace, except for nodes that never changed role.
  */
 export function useShownNodes(): ComputedRef<readonly NodeFrame[]> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const replay = useReplay()
   const known = useRunMoment()
   useNodeMoments(() => !replay.isPlaying)
 
   return computed(() => {
-    if (known.moment === null) return bench.nodes
+    if (known.moment === null) return workbench.nodes
     const held = new Map(known.moment.nodes.map((node) => [node.node, node]))
-    return bench.nodes.map((frame) => {
+    return workbench.nodes.map((frame) => {
       const moment = held.get(frame.node)
       if (moment === undefined || !frame.up || !moment.up || moment.view === null) return frame
       const isSure = known.isNear && !replay.isPlaying

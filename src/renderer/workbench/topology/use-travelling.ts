@@ -23,20 +23,20 @@ export interface Travelling {
 const standingMax = 160
 
 export function useTravelling(): Travelling {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
-  const isReplay = computed(() => bench.mode === 'replay')
+  const isReplay = computed(() => workbench.mode === 'replay')
   const recorded = shallowRef<readonly MessageMark[]>([])
 
   const look = newest(async ({ id, atUs }: { readonly id: string; readonly atUs: number }) => {
     const question = { fromUs: atUs, untilUs: atUs, node: null, countMax: standingMax }
     const { sample } = await lab().request('runs.messages', id, question)
     // The run was replaced or resumed during the request.
-    if (bench.runId === id && !replay.isPlaying) recorded.value = sample
+    if (workbench.runId === id && !replay.isPlaying) recorded.value = sample
   })
   watch(
-    () => [replay.isPlaying ? null : bench.pastRunId, bench.nowUs] as const,
+    () => [replay.isPlaying ? null : workbench.pastRunId, workbench.nowUs] as const,
     ([id, nowUs], before) => {
       if (id !== before?.[0]) recorded.value = []
       if (id !== null) look({ id, atUs: Math.round(nowUs) }).catch(useNotices().complain)
@@ -45,20 +45,20 @@ export function useTravelling(): Travelling {
   )
 
   const standing = computed(() => {
-    const { pastUs } = bench
+    const { pastUs } = workbench
     // A light recording has no messages, so only those received in frames are known.
-    if (pastUs !== null && bench.isLight)
+    if (pastUs !== null && workbench.isLight)
       return session.heard.filter(
         ({ sentUs, endUs }) => sentUs <= pastUs && (endUs === null || endUs > pastUs),
       )
-    if (bench.isPast) return replay.isPlaying ? null : recorded.value
-    if (bench.phase !== 'paused') return session.isOn ? null : []
+    if (workbench.isPast) return replay.isPlaying ? null : recorded.value
+    if (workbench.phase !== 'paused') return session.isOn ? null : []
     return session.heard.filter(({ fate }) => fate === null)
   })
   return {
     messages: computed(() => {
       if (isReplay.value) return replay.messages
-      return bench.pastUs === null ? session.messages : { sample: [], of: 0 }
+      return workbench.pastUs === null ? session.messages : { sample: [], of: 0 }
     }),
     retold: computed(() => (isReplay.value ? [] : session.retold)),
     speed: computed(() => (isReplay.value ? replay.speed : (session.state?.speed ?? 1))),

@@ -7,7 +7,7 @@ import { checkRecordedHistory } from '../../../../src/core/check/check-history.t
 import { modelOf } from '../../../../src/core/check/linearizable/model-of.ts'
 import type { SequentialObject } from '../../../../src/core/check/linearizable/sequential-object.ts'
 import type { TimedOperation } from '../../../../src/core/check/linearizable/timed-operation.ts'
-import { judgeSequential } from '../../../../src/core/check/sequential/sequential.ts'
+import { checkSequential } from '../../../../src/core/check/sequential/sequential.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
 import { english } from '../history-script.ts'
 import { Recorded } from '../objects/recorded.ts'
@@ -106,7 +106,7 @@ describe('sequential consistency agrees with trying every interleaving', () => {
     const verbs = ['read', 'read', 'write', 'write', 'cas']
     fc.assert(
       fc.property(histories(verbs, 8, options), (keys) => {
-        const verdict = judgeSequential(register, keys, { budget: ample(), order: 'realtime' })
+        const verdict = checkSequential(register, keys, { budget: ample(), order: 'realtime' })
         expect(verdict.answer).toBe(canInterleave(modelOf(register), keys) ? 'ok' : 'illegal')
         tally[verdict.answer]++
         if (verdict.answer === 'illegal') expect(verdict.witness.operations.length).toBeGreaterThan(0)
@@ -122,7 +122,7 @@ describe('sequential consistency agrees with trying every interleaving', () => {
     const mutex: SequentialObject = { kind: 'mutex' }
     fc.assert(
       fc.property(histories(['acquire', 'release'], 8, { unique: false, apart: false }), (keys) => {
-        const verdict = judgeSequential(mutex, keys, { budget: ample(), order: 'session' })
+        const verdict = checkSequential(mutex, keys, { budget: ample(), order: 'session' })
         expect(verdict.answer).toBe(canInterleave(modelOf(mutex), keys) ? 'ok' : 'illegal')
       }),
       { numRuns: sampled(1_000) },

@@ -6,7 +6,7 @@ import {
   type IsolationLevel,
 } from '../../../../src/core/check/transactions/isolation-level.ts'
 import { rwRegisterModel } from '../../../../src/core/check/transactions/transaction-models.ts'
-import { judgeTransactions } from '../../../../src/core/check/transactions/transactions.ts'
+import { checkTransactions } from '../../../../src/core/check/transactions/transactions.ts'
 import type { Answer } from '../../../../src/core/model/verdict.ts'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
 import { isExplained, type Keeps } from './every-order.ts'
@@ -27,7 +27,7 @@ const seeds = Array.from({ length: sampled(500) }, (_, seed) => seed + 1)
 function answerOf(history: RecordedHistory, level: string): Answer {
   const kind = history.model === 'list-append' ? 'list' : 'register'
   const options = { level, budget: new Budget(1_000_000), progress: () => {} }
-  return judgeTransactions(history, kind, options).answer
+  return checkTransactions(history, kind, options).answer
 }
 
 describe('on tiny histories of rw-register with a search', () => {

@@ -9,7 +9,7 @@ import {
   type IsolationLevel,
 } from '../../../../src/core/check/transactions/isolation-level.ts'
 import { registerCheck } from '../../../../src/core/check/transactions/register-check.ts'
-import { judgeTransactions } from '../../../../src/core/check/transactions/transactions.ts'
+import { checkTransactions } from '../../../../src/core/check/transactions/transactions.ts'
 import { conformanceFiles, conformanceFolder } from '../conformance/conformance-history.ts'
 import { readTransactions, type TransactionCheck } from './transaction-file.ts'
 
@@ -127,7 +127,7 @@ function anomaliesOf(file: string, history: RecordedHistory, { options = {} }: T
   const known = found.get(key)
   if (known !== undefined) return known
   const kind = history.model === 'list-append' ? 'list' : 'register'
-  const verdict = judgeTransactions(history, kind, {
+  const verdict = checkTransactions(history, kind, {
     level: 'strict-serializable',
     assumed: {
       writesFollowReads: options['wfr-keys'] === true,

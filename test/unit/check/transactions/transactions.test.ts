@@ -5,7 +5,7 @@ import {
   listAppendModel,
   rwRegisterModel,
 } from '../../../../src/core/check/transactions/transaction-models.ts'
-import { judgeTransactions } from '../../../../src/core/check/transactions/transactions.ts'
+import { checkTransactions } from '../../../../src/core/check/transactions/transactions.ts'
 import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
 import type { Verdict } from '../../../../src/core/model/verdict.ts'
 import { speak } from '../../../../src/core/i18n/speak.ts'
@@ -194,6 +194,6 @@ describe('the judge of transactions', () => {
     const lines = Array.from({ length: 3000 }, (_, t) => `p${t % 3} append x ${t}`)
     const history = transactionHistory('list-append', [...lines, 'p0 r x []'])
     const options = { level: null, budget: new Budget(10), progress: () => {} }
-    expect(judgeTransactions(history, 'list', options).sentence.key).toBe('check.bound')
+    expect(checkTransactions(history, 'list', options).sentence.key).toBe('check.bound')
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { CheckSetup } from '../../../src/core/check/check-setup.ts'
 import { checkNames } from '../../../src/core/check/check-names.ts'
-import { judge, type CheckProgress } from '../../../src/core/check/check-trace.ts'
+import { checkTrace, type CheckProgress } from '../../../src/core/check/check-trace.ts'
 import { sentence } from '../../../src/core/model/sentence.ts'
 import type { Invariant } from '../../../src/core/trace/invariant.ts'
 import { english, HistoryScript } from './history-script.ts'
@@ -45,7 +45,7 @@ describe('the judge', () => {
     expect(checkNames({ ...setup, workload: 'kv' })[0]).toBe('linearizable')
     expect(checkNames({ ...setup, workload: 'set' }).slice(0, 2)).toEqual(['set', 'linearizable'])
     expect(checkNames({ ...setup, workload: 'bank' })[0]).toBe('bank')
-    const verdicts = judge(setup, twoTimers().trace())
+    const verdicts = checkTrace(setup, twoTimers().trace())
     expect(verdicts.map(({ check, answer }) => [check, answer])).toEqual([
       ['linearizable', 'ok'],
       ['durable-before-send', 'ok'],
@@ -55,32 +55,32 @@ describe('the judge', () => {
   })
 
   it('gives a broken invariant its sentence, its events in order and its rule', () => {
-    const verdict = judge({ ...setup, checks: ['T1'] }, twoTimers().trace())[0]!
+    const verdict = checkTrace({ ...setup, checks: ['T1'] }, twoTimers().trace())[0]!
     expect(verdict.sentence).toEqual(sentence('test.too-many', { max: 1 }))
     expect(verdict.witness.events).toEqual([3, 4])
     expect(english(verdict.witness.reasons[0]!)).toBe('The invariant checks rule TEST-2 of the protocol.')
   })
 
   it('makes only the checks that are asked for, in that order', () => {
-    const verdicts = judge({ ...setup, checks: ['T2', 'linearizable'] }, twoTimers().trace())
+    const verdicts = checkTrace({ ...setup, checks: ['T2', 'linearizable'] }, twoTimers().trace())
     expect(verdicts.map(({ check }) => check)).toEqual(['T2', 'linearizable'])
   })
 
   it('answers unknown to a check that does not fit', () => {
-    const verdict = judge({ ...setup, checks: ['bank'] }, twoTimers().trace())[0]!
+    const verdict = checkTrace({ ...setup, checks: ['bank'] }, twoTimers().trace())[0]!
     expect(verdict.answer).toBe('unknown')
     expect(english(verdict.sentence)).toBe('The check bank does not apply to this protocol and workload.')
   })
 
   it('judges clients but not nodes when the recording is light', () => {
-    const verdicts = judge(setup, new HistoryScript().write('c1', 1, 0, 1).trace())
+    const verdicts = checkTrace(setup, new HistoryScript().write('c1', 1, 0, 1).trace())
     expect(verdicts.map(({ answer }) => answer)).toEqual(['ok', 'unknown', 'unknown', 'unknown'])
     expect(english(verdicts[2]!.sentence)).toContain('a light recording omits')
   })
 
   it('does not call a run ok in which no operation succeeded', () => {
     const script = new HistoryScript().open('c1', { f: 'write', key: 'x', value: 1 }, 0)
-    const [verdict] = judge({ ...setup, checks: ['linearizable'] }, script.trace())
+    const [verdict] = checkTrace({ ...setup, checks: ['linearizable'] }, script.trace())
     expect(verdict!.answer).toBe('unknown')
     expect(english(verdict!.sentence)).toBe(
       'Not decided: no operation succeeded (of 1), so there is no result to check.',
@@ -89,7 +89,7 @@ describe('the judge', () => {
 
   it('tells its progress, check by check', () => {
     const seen: CheckProgress[] = []
-    judge(setup, twoTimers().trace(), { progress: (progress) => seen.push(progress) })
+    checkTrace(setup, twoTimers().trace(), { progress: (progress) => seen.push(progress) })
     expect(seen.filter(({ part }) => part === 0).map(({ check, done, of }) => [check, done, of])).toEqual([
       ['linearizable', 0, 4],
       ['durable-before-send', 1, 4],
@@ -107,7 +107,7 @@ describe('the judge', () => {
       { seq: 120_001, timeUs: 120_000, kind: 'fired', node: 'n1', timer: 'election' } as const,
     ]
     const parts: number[] = []
-    const verdicts = judge({ ...setup, checks: ['T1'] }, long, {
+    const verdicts = checkTrace({ ...setup, checks: ['T1'] }, long, {
       progress: ({ part }) => parts.push(part),
       cancelled: () => parts.length > 1,
     })
@@ -118,7 +118,7 @@ describe('the judge', () => {
 
   it('answers unknown to all that is left when it is cancelled between checks', () => {
     let cancelled = false
-    const verdicts = judge(setup, twoTimers().trace(), {
+    const verdicts = checkTrace(setup, twoTimers().trace(), {
       progress: ({ check }) => (cancelled = check === 'T1'),
       cancelled: () => cancelled,
     })
@@ -127,7 +127,7 @@ describe('the judge', () => {
   })
 
   it('respects the bound that it is given', () => {
-    const verdicts = judge(setup, twoTimers().trace(), { stepsMax: 3 })
+    const verdicts = checkTrace(setup, twoTimers().trace(), { stepsMax: 3 })
     expect(verdicts.slice(1).map(({ answer }) => answer)).toEqual(['unknown', 'unknown', 'unknown'])
   })
 })

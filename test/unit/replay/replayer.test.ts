@@ -7,7 +7,7 @@ import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { trueClock } from '../../../src/core/fault/node-clock.ts'
 import type { EventKind, EventOf, Happening, TraceEvent } from '../../../src/core/trace/event.ts'
 import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
-import { preset, steppedBeside, traceOf } from './stepped-run.ts'
+import { preset, steppedBeside, traceOf } from './replayed-run.ts'
 
 const quiet = preset('minority-cut-off', { durationSeconds: 1, faults: [] })
 const trace = traceOf(quiet)

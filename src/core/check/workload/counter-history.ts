@@ -18,7 +18,7 @@ const sumsMax = 20_000
  * negative. A read that began after every change also shows the acknowledged ones and some choice of those of unknown
  * outcome. (Jepsen's `counter`, Maelstrom's `pn-counter`.) `isHeld`: the reads to hold against it.
  */
-export function judgeCounter(
+export function checkCounterHistory(
   { operations, initial, moment, budget }: WorkloadMatter,
   isHeld: (read: RecordedOperation) => boolean = () => true,
 ): RunAssessment | null {

@@ -22,7 +22,7 @@ const lives: readonly EventKind[] = [
  * The windows of events that a summary needs, however long the run: all lifecycle and fault events, and all notes
  * around the longest outage.
  */
-export function turningPointQuestions(downtimes: readonly Downtime[]): readonly WindowQuestion[] {
+export function summaryWindowQuestions(downtimes: readonly Downtime[]): readonly WindowQuestion[] {
   const [longest] = [...downtimes].sort((a, b) => b.untilUs - b.fromUs - (a.untilUs - a.fromUs))
   const question: WindowQuestion = {
     fromUs: 0,

@@ -14,7 +14,7 @@ type Kind = 'lost' | 'unexpected' | 'duplicate' | 'order'
  * nobody made, and those of one process stand in the order in which it made them. No order is asked for between
  * processes.
  */
-export function judgeLists(
+export function checkListsHistory(
   { operations, budget }: WorkloadMatter,
   isLast: (read: RecordedOperation) => boolean,
 ): RunAssessment | null {

@@ -9,7 +9,7 @@ import { Replayer } from '../../../src/core/debug/replay/replayer.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { standInAuthenticator } from '../../../src/core/simulator/stand-in-authenticator.ts'
 import { replaySetup } from '../../../src/host/debug/replay-setup.ts'
-import { preset, traceOf } from '../replay/stepped-run.ts'
+import { preset, traceOf } from '../replay/replayed-run.ts'
 import { figure8 } from '../simulator/figure-8.ts'
 
 /** By then n3 has counted the old entry at index 23 on three of five disks, and n2 has a newer one in its place. */

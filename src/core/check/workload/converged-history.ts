@@ -15,7 +15,7 @@ const examplesMax = 5
 export const converged = workloadCheck('converged', true, ({ operations, budget }) => {
   const objects = workloadObjects(operations, 'linearizable.the-object')
   if (!budget.spend(operations.length)) return null
-  return judgeConverged(
+  return checkConvergedHistory(
     objects.map(({ name, operations: own }) => ({
       name,
       reads: lastReads(own),
@@ -36,7 +36,7 @@ interface Compared {
  * Whether all last reads of an object show the same. What copies may order differently (sets, versions side by side, the
  * appends of several clients) is compared without order. Unknown when no object was read by two processes at the end.
  */
-export function judgeConverged(objects: readonly Compared[]): RunAssessment {
+export function checkConvergedHistory(objects: readonly Compared[]): RunAssessment {
   const list = new FindingList<'differ'>(['differ'])
   let open: Sentence | null = null
   const compared = objects.filter(({ reads }) => new Set(reads.map((one) => one.process)).size > 1)

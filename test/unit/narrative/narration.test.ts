@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faultKinds } from '../../../src/core/fault/kinds/index.ts'
-import { linkTroubles, touchedLinks, type ToldFault } from '../../../src/core/fault/trouble.ts'
+import { linkTroubles, touchedLinks, type RecordedFault } from '../../../src/core/fault/trouble.ts'
 import { selectors, type PartitionShape } from '../../../src/core/model/fault.ts'
 import { clusterAt } from '../../../src/core/trace/playback.ts'
 import type { Happening, TraceEvent } from '../../../src/core/trace/event.ts'
@@ -118,11 +118,15 @@ describe('Operations', () => {
 describe('Links in trouble', () => {
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5']
 
-  const drawn = (shape: PartitionShape, sides: string[][], targets: string[] = []): ToldFault => {
+  const drawn = (shape: PartitionShape, sides: string[][], targets: string[] = []): RecordedFault => {
     const { fault: _, ...told } = injected({ kind: 'partition', shape }, targets, sides)
     return { ...told, kind: 'partition' }
   }
-  const first = (text: string, targets: string[] = []): ToldFault => ({ kind: 'partition', targets, text })
+  const first = (text: string, targets: string[] = []): RecordedFault => ({
+    kind: 'partition',
+    targets,
+    text,
+  })
 
   test.each([
     [

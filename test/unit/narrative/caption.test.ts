@@ -8,7 +8,7 @@ import { stormSetup } from '../../../src/core/campaign/storm.ts'
 import { protocols } from '../../../src/core/protocol/registry.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import { speak } from '../../../src/core/i18n/speak.ts'
-import { toldOf, type SeenNode } from '../../../src/core/narrative/caption.ts'
+import { captionOf, type SeenNode } from '../../../src/core/narrative/caption.ts'
 import type { Card } from '../../../src/core/protocol/contract.ts'
 import { noEffect } from '../../../src/core/trace/fault-effect.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
@@ -22,7 +22,7 @@ const seen = (node: string, shape: 'leader' | 'follower' | 'candidate' | null): 
   view: shape === null ? null : { shape, leads: shape === 'leader', trouble: null },
 })
 const said = (story: readonly TraceEvent[], nodes: readonly SeenNode[], card: Card = raft): string[] => {
-  const { happened, watch } = toldOf({
+  const { happened, watch } = captionOf({
     card,
     config: {},
     nowUs: story.at(-1)?.timeUs ?? 0,
@@ -136,7 +136,7 @@ test('a broken promise is told until something else happens', () => {
   })
   const told = (verdict: Verdict): string =>
     speak(
-      toldOf({ card: raft, config: {}, nowUs: 5e6, story: [crash], nodes, verdicts: [verdict] }).happened,
+      captionOf({ card: raft, config: {}, nowUs: 5e6, story: [crash], nodes, verdicts: [verdict] }).happened,
       'en',
     )
   expect(told(broken('durable-before-send', 4_100))).toBe('n2 sent Vote before its state was on disk')

@@ -38,7 +38,7 @@ const examplesMax = 10
  * read that began last after that, and _stale_ when it is missing from one and there again in one that began later.
  * (Jepsen's `set-full`, jepsen.checker, with its names; linear in what was read.)
  */
-export function judgeSet(
+export function checkSetHistory(
   { operations, initial, moment, recorded, budget }: WorkloadMatter,
   { mayBeStale, mayBeUnread }: SetDemands,
 ): RunAssessment | null {

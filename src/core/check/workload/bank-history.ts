@@ -31,7 +31,7 @@ interface Books {
  * all readings and transfers have one order in keeping with real time. Cheap conditions come first, because they give
  * the better evidence; the last one is searched for within the budget, and `unknown` when that runs out.
  */
-export function judgeBank(matter: WorkloadMatter, opening: BankSheet): RunAssessment {
+export function checkBankHistory(matter: WorkloadMatter, opening: BankSheet): RunAssessment {
   const { operations, moment, budget } = matter
   const accounts = Object.keys(opening)
   const malformed = operations.find((one) => isReading(one) && !isWhole(one.output, accounts))
