@@ -1,3 +1,4 @@
+/** A pool that distributes a campaign's seeds to workers on any machine, through a Redis queue. */
 import { randomUUID } from 'node:crypto'
 import { Queue, QueueEvents } from 'bullmq'
 import type { CampaignBatch, SeedPlace } from '../contract/campaign.ts'
@@ -11,18 +12,17 @@ import { allOf } from '../host/campaigns/worker-pool.ts'
 import { nullIfDenied, renewPresence } from './campaign-presence.ts'
 import type { RedisLink } from './redis-link.ts'
 
-/** Where campaigns leave their portions in Redis. */
+/** The Redis queue of campaign batches. */
 export const queueName = 'faultline-campaign'
 
-/** A portion keeps a thread busy for so long: much longer than its way takes, and little is lost with a worker. */
+/** The target duration of a batch: much longer than its transport, but little to lose with a worker. */
 const batchMs = 500
 const runsMax = 500
-/** How often the portions are looked after of which nothing is heard. */
+/** The polling interval for batches without news. */
 const lookMs = 10_000
-/** What nobody collects is gone after a while. */
+/** Uncollected results expire after this time. */
 const keptSeconds = 3_600
 
-/** Whoever works for the queue, on however many machines. */
 export function queuePool(link: RedisLink, tell: (sentence: string) => void): SeedPool {
   return async (work, { signal }) => {
     const [baselines = []] = await allOf(work.cells, work.baselines, { signal })
@@ -30,14 +30,14 @@ export function queuePool(link: RedisLink, tell: (sentence: string) => void): Se
     const queue = new Queue<CampaignBatch>(queueName, {
       connection: link.client,
       defaultJobOptions: { removeOnComplete: kept, removeOnFail: kept },
-      // The events carry the results: ten thousand of them, as is usual, would be a gigabyte.
+      // Events carry the results, so the default of 10,000 would take a gigabyte.
       streams: { events: { maxLen: 1_000 } },
     })
     const events = new QueueEvents(queueName, {
       connection: link.client,
       lastEventId: `${link.openedAtSeconds}000`,
     })
-    // The link tells what goes wrong on a connection.
+    // The link reports connection errors.
     queue.on('error', () => undefined)
     events.on('error', () => undefined)
     const batches = new Batches(link.id, queue, work, baselines)
@@ -62,16 +62,16 @@ export function queuePool(link: RedisLink, tell: (sentence: string) => void): Se
     } finally {
       clearInterval(look)
       const left = batches.close()
-      // What nobody has begun is taken back.
+      // Withdraw the batches that have not started.
       const removed = Promise.allSettled(left.map((id) => queue.remove(id)))
       await link.awaitCleanup([removed.then(() => queue.close()), events.close()])
     }
   }
 }
 
-/** The runs of one campaign in portions, each of which is open until its result is taken. */
+/** The batches of one campaign. Each stays open until its result is collected. */
 class Batches {
-  /** Settled when every run is taken, or one cannot be carried out. */
+  /** Settles when all runs are collected, or one fails. */
   readonly whole: Promise<void>
   #end!: () => void
   #fail!: (error: unknown) => void
@@ -81,7 +81,7 @@ class Batches {
   readonly #baselines: CampaignBatch['baselines']
   readonly #left: Iterator<SeedPlace>
   readonly #open = new Map<string, readonly SeedPlace[]>()
-  /** Runs in the next portion; how long one takes is known after the first. */
+  /** The number of runs in the next batch. The time per run is known after the first. */
   #size = 1
 
   constructor(
@@ -101,7 +101,10 @@ class Batches {
     })
   }
 
-  /** As many portions wait as are worked on, and a few: nobody waits for work, and whoever is killed leaves little behind. */
+  /**
+   * Keeps slightly more batches waiting than are running, so that no worker idles and a killed campaign leaves few
+   * behind.
+   */
   fill(): void {
     this.#attempt(async () => {
       const { active = 0 } = await this.#queue.getJobCounts('active')
@@ -135,7 +138,7 @@ class Batches {
     if (this.#open.has(id)) this.#fail(new Refusal(phrase`A run failed to execute: ${reason}`))
   }
 
-  /** News may have been missed, and a Redis that was started again may have lost what was in it. */
+  /** Events may have been missed, and a restarted Redis may have lost its jobs. */
   lookAfter(): void {
     this.#attempt(async () => {
       for (const [id, places] of [...this.#open]) {
@@ -148,7 +151,7 @@ class Batches {
     })
   }
 
-  /** From now on nothing is put there and nothing taken. Answers what is still open. */
+  /** Stops adding and collecting batches, and returns the ids of the open ones. */
   close(): string[] {
     const ids = [...this.#open.keys()]
     this.#open.clear()
@@ -170,7 +173,7 @@ class Batches {
     return places
   }
 
-  /** Of one that is there already nothing changes. */
+  /** Does nothing if the job already exists. */
   async #put(id: string, places: readonly SeedPlace[]): Promise<void> {
     const { plan } = this.#work
     const baselines = places.map(([cell]) => this.#baselines[cell]!)

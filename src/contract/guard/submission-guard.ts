@@ -1,13 +1,14 @@
+/** The schema of a student's submission. */
 import * as v from 'valibot'
 import { experimentGuard } from './experiment-guard.ts'
 import { id, mapOf, problem, record, shown, text } from './field.ts'
 import { answersOfProgress } from './lab-guard.ts'
 
 export const handInKind = 'faultline-hand-in'
-/** A run of real threads travels whole. */
+/** A live run is submitted as a whole file. */
 const fileLengthMax = 200_000_000
 
-/** A file that a learner handed in. What its runs show is looked at afterwards, by carrying them out again. */
+/** Its runs are verified later, by running them again. */
 export const submissionGuard = record({
   format: v.literal(
     1,

@@ -1,14 +1,15 @@
+/** Encodes experiments in shareable links. */
 import { base64Of, bytesOf, pack, unpackText } from '#platform/bytes.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { phrase } from '../../core/model/sentence.ts'
 
-/** What a link says first: how the rest is to be read. Another number when that changes. */
+/** The link format's version, which a link starts with. Increment it when the encoding changes. */
 const version = '1'
-/** Programs that pass messages on cut longer addresses off. */
+/** Messaging apps truncate longer URLs. */
 const lengthMax = 8_000
 
-/** An experiment as letters for an address: its JSON, deflated. */
+/** The experiment's JSON, deflated and encoded for a URL. */
 export function linkOf(experiment: Experiment): string {
   const packed = base64Of(pack(JSON.stringify(experiment)))
   const link = version + packed.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')
@@ -17,7 +18,7 @@ export function linkOf(experiment: Experiment): string {
   return link
 }
 
-/** The text of the experiment that an address carries; null: it carries none. It is as foreign as that of any file. */
+/** The experiment text in a URL, or null if it has none. Untrusted, like a file's. */
 export function linkedText(address: string): string | null {
   const link = parametersOf(address).get('x')
   if (link === null) return null

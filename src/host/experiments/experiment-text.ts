@@ -1,3 +1,4 @@
+/** Parses and validates experiment files. */
 import { experimentGuard } from '../../contract/guard/experiment-guard.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
 import { refuseNewerFormat } from '../../contract/guard/newer-format.ts'
@@ -10,12 +11,12 @@ import { parseJson } from '../written-json.ts'
 export { clockFaultWarning } from '../../core/experiment/clock-migration.ts'
 export { ineffectiveSettings } from '../../core/experiment/validation/ineffective-settings.ts'
 
-/** The experiment that a file's text describes, complete and possible, or a refusal. */
+/** Returns a complete, valid experiment, or throws a refusal. */
 export function parseExperiment(text: string): Experiment {
   return validExperiment(parseJson(text))
 }
 
-/** The same for a value that came from elsewhere. */
+/** The same for an already parsed value. */
 export function validExperiment(value: unknown): Experiment {
   if (Array.isArray(value)) throw new Refusal(phrase`the experiment is a list, expected an object.`)
   refuseNewerFormat(value, 1)

@@ -1,10 +1,10 @@
+/** Describes every protocol's fault model, settings and injected bugs in one language. */
 import { beyondOf } from '../../core/fault/beyond.ts'
 import type { Language } from '../../core/model/sentence.ts'
 import type { Protocol } from '../../core/protocol/contract.ts'
 import { protocols } from '../../core/protocol/registry.ts'
 import { wordOf } from '../../core/i18n/speak.ts'
 
-/** Every protocol with its fault model, settings and planted mistakes, in words. */
 export function protocolCards(language: Language) {
   return protocols.map((protocol) => card(protocol, language))
 }

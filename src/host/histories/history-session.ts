@@ -1,4 +1,4 @@
-/** What the thread of one open history does: reads it, judges it as often as it is asked, and hands out its operations. */
+/** One open history, on its own thread: parses it, checks it on request, and serves its operations. */
 import { heldBytes } from '#platform/memory.ts'
 import { nearestKey } from '../../contract/guard/nearest-key.ts'
 import { Refusal } from '../../contract/refusal.ts'
@@ -41,14 +41,14 @@ import { historyFileAt } from './store-folder.ts'
 import { textParsers } from './text-parsers.ts'
 
 export interface HistorySessionSetup {
-  /** Raised by the other side when the work is to end. */
+  /** A shared flag that the parent thread sets to cancel. */
   readonly cancelled: Int32Array
   readonly memoryMb: number
 }
 
-/** Part of the memory at which a check is told to stop, so that it can still say so. */
+/** The share of the memory limit at which a check is stopped, while it can still report that. */
 const memoryPart = 0.85
-/** Time between two looks at the memory, and between two reports. */
+/** The interval between memory checks and progress reports. */
 const lookMs = 50
 
 export class HistorySession {
@@ -134,7 +134,7 @@ export class HistorySession {
       const [verdict] = checkRecordedHistory(history, model, {
         checks: [check],
         level,
-        // The clock is the bound here: a number of steps would only be another one, and nobody has asked for it.
+        // The time limit bounds the check; a step limit would be a second bound that the user did not set.
         stepsMax: Number.MAX_SAFE_INTEGER,
         ask: (searchBytes) => this.#boundReached(untilMs, searchBytes),
         progress: ({ part }) => {
@@ -237,7 +237,7 @@ export class HistorySession {
     return Atomics.load(this.#setup.cancelled, 0) !== 0
   }
 
-  /** The operations that the verdicts speak of, but not the whole of a long order. */
+  /** The operations that the verdicts cite, but not all of a long order. */
   #cited(verdicts: readonly Verdict[]): PlacedOperation[] {
     const { operations } = this.#opened().history
     const cited = new Set<number>()
@@ -268,7 +268,7 @@ function levelOf(typed: string | null): string | null {
   )
 }
 
-/** The history with what its objects held at first, where somebody says so. */
+/** The history with the initial value of its objects, if the user gave one. */
 function beginningWith(
   history: RecordedHistory,
   { id, begins }: HistoryModel,
@@ -285,7 +285,7 @@ function beginningWith(
   return { ...history, initial, isInitialGuessed: false }
 }
 
-/** Undefined where it is half a JSON. */
+/** Undefined for malformed JSON. */
 function initialValue(text: string): Json | undefined {
   try {
     return cellValue(text, { line: 1, column: 1 }, textParsers, () => undefined)

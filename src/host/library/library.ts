@@ -67,22 +67,22 @@ export interface LibraryFolders {
 }
 
 const openMax = 2
-/** Events and operations that are shown of what a verdict rests on. */
+/** The most events and operations shown of a counterexample. */
 const witnessMax = 200
 
-/** The recorded runs of a data folder: one file each, whose name is the run's id here. */
+/** The recorded runs of a data folder: one file each, named after the run's id. */
 export class Library {
   readonly #folders: LibraryFolders
   readonly #tell: (progress: LibraryProgress) => void
   readonly #index: RunIndex
-  /** Opened last, because events are asked for page by page; two runs may be looked at side by side. */
+  /** The most recently opened files: events are requested page by page, and two runs can be compared. */
   readonly #open = new Map<string, RunFile>()
   readonly #moments: DebugService
   readonly #studies: RunStudies
   readonly #importer: RunImporter
-  /** Labs whose secret was found out. */
+  /** The labs whose hidden bug the student has identified. */
   #found: readonly string[] = []
-  /** What takes its time and can be stopped. */
+  /** Cancels the current long operation. */
   #work = new AbortController()
 
   constructor(folders: LibraryFolders, tell: (progress: LibraryProgress) => void = () => undefined) {
@@ -105,7 +105,7 @@ export class Library {
     )
   }
 
-  /** These labs keep no secret any more, and no others: their mistakes are named from now on. */
+  /** Sets the labs whose hidden bug may be named. */
   found(labs: readonly string[]): void {
     this.#found = labs
     this.close()
@@ -121,7 +121,7 @@ export class Library {
     )
   }
 
-  /** Files of the library that are no run, or none that this version can read. They can be deleted like any other. */
+  /** Files that are not runs, or that this version cannot read. They can be deleted like any other. */
   unreadable(): UnreadableRun[] {
     return this.#ids().flatMap((id) => {
       const { problem } = this.#look(id)
@@ -163,7 +163,7 @@ export class Library {
     return this.#opened(id).window(question)
   }
 
-  /** What the nodes held; the run is stepped up to there, while others are served. */
+  /** The nodes' states at that time, from a replay that yields to other requests. */
   moment(id: string, timeUs: number): Promise<RunMoment> {
     return this.#moments.at(this.#path(id), timeUs)
   }
@@ -176,7 +176,7 @@ export class Library {
     return this.#moments.causes(this.#path(id), seq)
   }
 
-  /** Keeps the smallest run in which the same promise breaks. */
+  /** Shrinks the run and saves the result. */
   async shrink(id: string): Promise<RunSummary> {
     const output = saveAs((run) => this.#place(run))
     const { record, eventCount, summaryEvents } = await this.#studies.smallest(
@@ -194,11 +194,11 @@ export class Library {
     return this.#studies.lookAhead(this.#opened(id).record, atUs, steps)
   }
 
-  /** Goes on from a moment with something changed. The new run is kept beside the others, and its parent remembers it. */
+  /** Creates and saves a branch, and records it in its parent's file. */
   async branch(id: string, atUs: number, change: BranchChange): Promise<RunSummary> {
     const path = this.#path(id)
     const { signal } = (this.#work = new AbortController())
-    // A file of its own: others may look at another run meanwhile.
+    // Open the file separately, because other requests may close the cached ones.
     const file = openRunFile(path, 'trusting')
     const { experiment, durationUs } = file.record
     const onProgress = ({ nowUs }: RunProgress): void =>
@@ -218,7 +218,10 @@ export class Library {
     return runFamily(id, (run) => (isThere(this.#place(run)) ? this.#place(run) : null))
   }
 
-  /** Where two runs part. Files of their own: others may look at the runs meanwhile. */
+  /**
+   * The first difference between two runs. Opens the files separately, because other requests may close the cached
+   * ones.
+   */
   async parting(first: string, second: string): Promise<RunParting | null> {
     const paths = [this.#path(first), this.#path(second)]
     const files = paths.map((path) => openRunFile(path, 'trusting'))
@@ -243,7 +246,7 @@ export class Library {
     }
   }
 
-  /** What a run brings to its operations where they are looked at as a history. */
+  /** The run's context for analysing its operations as a history. */
   history(id: string): RunHistory {
     return runHistory(this.#opened(id).record)
   }
@@ -254,7 +257,7 @@ export class Library {
     this.#move(path, inside(this.#folders.bin, id + ending))
   }
 
-  /** Until the lab is closed. */
+  /** Restores a deleted run. Possible until the app is closed. */
   restore(id: string): RunSummary | null {
     const path = inside(this.#folders.bin, id + ending)
     if (!isThere(path)) throw new Refusal(phrase`There is no run ${id} in the trash.`)
@@ -262,7 +265,7 @@ export class Library {
     return this.#look(id).summary
   }
 
-  /** For good. */
+  /** Deletes the trash permanently. */
   emptyBin(): void {
     for (const name of namesIn(this.#folders.bin)) remove(inside(this.#folders.bin, name))
   }
@@ -273,7 +276,7 @@ export class Library {
     writeNotes(path, notes, about)
   }
 
-  /** The run file itself, or a report that was written, and the name that it gets outside of the library. */
+  /** The path and download name of the run file, or of a report from `writeReport`. */
   file(id: string, format: RunFileFormat = 'faultline'): NamedFile {
     const path = this.#path(id)
     const file = openRunFile(path, 'trusting')
@@ -282,7 +285,7 @@ export class Library {
     return { path: format === 'faultline' ? path : report, name: runFileName(file.record, format) }
   }
 
-  /** For a page that takes it soon: the report goes with the bin when the lab is closed. */
+  /** Writes a report for an imminent download. It goes into the trash folder, which is emptied on exit. */
   async writeReport(
     id: string,
     format: ReportFormat,
@@ -309,24 +312,24 @@ export class Library {
     return documentOf(withDeadline(this.#opened(id), deadlineMs), decided)
   }
 
-  /** Takes a small file as it is. */
+  /** Imports a small file that is passed by value. */
   import(file: FileContent): RunSummary {
     return this.#importer.import(file)
   }
 
-  /** Moves a run file that arrived into the library, once all of it was looked at. Nothing is left of one that is refused. */
+  /** Verifies a file on disk and moves it into the library. A rejected file is deleted. */
   take(arrived: NamedFile): Promise<RunSummary> {
     const { signal } = (this.#work = new AbortController())
     return this.#importer.take(arrived, signal)
   }
 
-  /** Stops taking a file, branching a run, grading, or finding something out about a run. */
+  /** Cancels the current import, branch, grading or analysis. */
   cancel(): void {
     this.#work.abort()
     this.#studies.cancel()
   }
 
-  /** Judges a step of a lab against a run, and the run that it is held against, if there is one. */
+  /** Evaluates a lab step on a run and, optionally, the run that it is compared with. */
   evaluate(id: string, step: ExperimentStep, against: string | null): LabCheckResult {
     const other = against === null ? null : openRunFile(this.#path(against), 'trusting')
     try {
@@ -336,17 +339,17 @@ export class Library {
     }
   }
 
-  /** What a run shows, for the holes of an explanation. */
+  /** The run's values for the placeholders of an explanation. */
   facts(id: string, own: ExperimentStep['facts']): Facts {
     return factsOf(labRun(this.#opened(id)), own)
   }
 
-  /** A run as a learner hands it in. */
+  /** The run as it appears in a submission. */
   handedRun(id: string): HandedRun {
     return handedRun(this.#path(id))
   }
 
-  /** Grades one file that a learner handed in; `cancel` stops it. */
+  /** Grades one submission; `cancel` stops it. */
   async grade({ name, content, encoding }: FileContent, labs: readonly Lab[]): Promise<SubmissionGrade> {
     const { signal } = (this.#work = new AbortController())
     try {
@@ -357,7 +360,7 @@ export class Library {
     }
   }
 
-  /** Runs that a crash of the lab interrupted, each a file without an end, become runs of the library. Gives their ids. */
+  /** Adds the runs that a crash left unfinished to the library, and returns their ids. */
   recover(left: readonly string[]): string[] {
     return this.#importer.recover(left)
   }
@@ -372,7 +375,7 @@ export class Library {
     return this.#index.entry(id, this.#place(id), this.#found)
   }
 
-  /** Opens a run that somebody will look at. Its mistake is named unless a lab still asks for it. */
+  /** Opens a run for display. Its injected bug is revealed unless a lab still asks for it. */
   #read(path: string): RunFile {
     const file = openRunFile(path, 'trusting')
     const { secret, ...experiment } = file.record.experiment

@@ -1,3 +1,4 @@
+/** Loads the presets from resources/presets. */
 import { inside, namesIn, readText } from '#platform/files.ts'
 import { guarded } from '../../contract/guard/guarded.ts'
 import { presetGuard } from '../../contract/guard/preset-guard.ts'
@@ -5,7 +6,7 @@ import type { Preset } from '../../contract/preset.ts'
 import { resourcesFolder } from '#platform/shipped.ts'
 import { validExperiment } from '../experiments/experiment-text.ts'
 
-/** The order in which a newcomer should meet them; others follow by name. */
+/** The order for newcomers. Other presets follow by name. */
 const order = [
   'leader-dies',
   'minority-cut-off',
@@ -15,7 +16,7 @@ const order = [
   'lost-write',
 ]
 
-/** The classic situations of resources/presets. A broken one does not hide the others: it goes to `refused`. */
+/** An invalid preset goes to `refused` and does not hide the others. */
 export function readPresets(
   refused: (sentence: string) => void,
   folder = inside(resourcesFolder, 'presets'),

@@ -37,7 +37,7 @@ export function majority(context: ClusterContext): number {
 
 export type ChosenValue = { readonly command: Command; readonly seq: number }
 
-/** What is chosen, by the definition: a majority of disks holds votes of one ballot for the slot. */
+/** A value is chosen when a majority of disks holds votes of one ballot for the slot. */
 export function choices(
   context: ClusterContext,
   again: (slot: number, first: ChosenValue, second: ChosenValue) => void,
@@ -79,7 +79,7 @@ export function execution() {
   return { executed, see }
 }
 
-/** What the proposer of a ballot knew when its phase 1 ended. */
+/** What the proposer of a ballot knew at the end of phase 1. */
 interface PhaseOne {
   /** Who promised, and from which slot on. */
   readonly promised: Map<NodeId, number>
@@ -104,7 +104,7 @@ export interface Proposal {
   readonly phaseOne: PhaseOne
 }
 
-/** Follows phase 1 of every ballot, and gives for each event the proposals that were never made before it. */
+/** Follows phase 1 of every ballot, and returns each event's new proposals. */
 export function proposals(): (event: TraceEvent) => readonly Proposal[] {
   const phases = new Map<string, PhaseOne>()
   const underWay = new Map<number, { readonly from: NodeId; readonly promise: MessageOf<'Promise'> }>()
@@ -138,7 +138,7 @@ export function proposals(): (event: TraceEvent) => readonly Proposal[] {
   }
 }
 
-/** Calls `visit` when a candidate's promise to itself is safe, with what its disk holds for slots not yet executed. */
+/** Calls `visit` when a candidate's promise to itself is durable, with its votes for the unexecuted slots. */
 function ownPromises(
   executed: ReadonlyMap<NodeId, number>,
   visit: (node: NodeId, ballot: Ballot, votes: readonly ReportedVote[], seq: number) => void,

@@ -30,7 +30,7 @@ export function freshUpdates(
   })
 }
 
-/** Copies as the updates themselves say that they should be, whatever way they came. */
+/** A key's state as determined by its updates alone. */
 export interface Expected {
   seen: VersionVector
   winner: Made | null
@@ -71,7 +71,7 @@ function stampOf({ intent }: Made): Extract<Intent, { kind: 'write' }>['stamp'] 
   return (intent as Extract<Intent, { kind: 'write' }>).stamp
 }
 
-/** Null when the copy is what the updates make of it, else what differs. */
+/** The difference from the expected state, or null. */
 export function difference(data: Data, { winner, sum, alive }: Expected): string | null {
   if (data.kind === 'register') {
     const has = data.written === null ? '' : dotOfWritten(data.written)
@@ -86,7 +86,7 @@ export function difference(data: Data, { winner, sum, alive }: Expected): string
   return has === wanted ? null : `[${has}], [${wanted}]`
 }
 
-/** Several updates may come in one write: what one of them was written over is not lost to the last of them. */
+/** One write can apply several updates, so a value that any of them knowingly replaced is not lost. */
 export function wasReplacedByReader(
   one: Made,
   { winner }: Expected,
@@ -99,7 +99,7 @@ export function wasReplacedByReader(
   )
 }
 
-/** True when the later write came about by writing over the earlier one, at once or by others in between. */
+/** Whether the later write overwrote the earlier one, directly or through a chain of writes. */
 function leadsTo(earlier: Made, later: Made, { made }: Follower): boolean {
   let at: Made | undefined = later
   while (at !== undefined && at.dot !== earlier.dot) {

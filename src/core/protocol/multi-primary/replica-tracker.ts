@@ -7,7 +7,7 @@ import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import type { Copy } from './merge.ts'
 import type { Intent, MultiPrimaryNote } from './messages.ts'
 
-/** One update as its maker announced it. */
+/** An update, as announced by the node that made it. */
 export interface Made {
   readonly node: NodeId
   readonly dot: Dot
@@ -15,7 +15,7 @@ export interface Made {
   readonly intent: Intent
   readonly deps: VersionVector
   readonly event: number
-  /** How often the maker's disk had been lost by then. */
+  /** How often that node's disk had been wiped by then. */
   readonly wipes: number
 }
 
@@ -24,7 +24,7 @@ interface Pending {
   readonly writes: readonly DurableWrite[]
 }
 
-/** A node as its writes show it: what it has in memory, and what is safe on its disk. */
+/** A node's volatile and durable state, as reconstructed from its writes. */
 interface Seat {
   delivered: VersionVector
   copies: Map<string, Copy>
@@ -34,7 +34,7 @@ interface Seat {
   wipes: number
 }
 
-/** A copy that a node has just written, with the one that it replaces. */
+/** A key's newly written state on a node, and the state that it replaces. */
 export interface Rewrite {
   readonly node: NodeId
   readonly key: string
@@ -44,12 +44,12 @@ export interface Rewrite {
   readonly version: number
 }
 
-/** Follows updates and disks through the trace; tells what each write changes. */
+/** Follows updates and disks through the trace, and reports what each write changes. */
 export class Follower {
   readonly made = new Map<Dot, Made>()
   readonly seats = new Map<NodeId, Seat>()
 
-  /** Gives the copies that the event rewrites, or null when it is no write. */
+  /** The states that the event rewrites, or null if it is not a write. */
   see(event: TraceEvent): readonly Rewrite[] | null {
     switch (event.kind) {
       case 'noted':
@@ -103,7 +103,7 @@ export class Follower {
     })
   }
 
-  /** What was not safe never left the node: its names may be given again. */
+  /** Updates that were not durable never left the node, so their dots may be reused. */
   #onCrash({ node, lost }: EventOf<'crashed'>): void {
     const seat = this.seat(node)
     for (const one of seat.pending) if (!lost.includes(one.version)) keep(seat, one)

@@ -4,7 +4,7 @@ import { compareBallots, sameVote, type Ballot, type MessageOf } from './message
 import { hear, onNack, preempt } from './proposer.ts'
 import { acceptorWrite, decreeOf, persist, send, type Decree, type PaxosNode } from './state.ts'
 
-/** Phase 1b: promises to vote for nothing lower, and tells its highest vote (PAXOS-3). */
+/** Phase 1b: promises not to vote for a lower ballot, and reports its highest vote (PAXOS-3). */
 export function onPrepare(node: PaxosNode, from: NodeId, { key, ballot }: MessageOf<'Prepare'>): void {
   if (!node.isAcceptor) return
   const decree = decreeOf(node, key)

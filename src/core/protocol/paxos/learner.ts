@@ -22,7 +22,7 @@ export function onAccepted(
   if (voters.length + 1 >= rules.quorum(node.roles.acceptors.length)) learn(node, key, value)
 }
 
-/** What was chosen never changes: the work for this decree is over, and its clients are answered. */
+/** A chosen value is final: ends the work on this decree and responds to its clients. */
 export function learn(node: PaxosNode, key: string, value: Json): void {
   if (node.learned.has(key)) return
   const decree = decreeOf(node, key)
@@ -42,7 +42,7 @@ export function learn(node: PaxosNode, key: string, value: Json): void {
   tellOthers(node, key, value)
 }
 
-/** The distinguished learner tells those to whom the acceptors tell nothing (PAXOS-8). */
+/** The distinguished learner informs the nodes that the acceptors do not (PAXOS-8). */
 function tellOthers(node: PaxosNode, key: string, value: Json): void {
   const { learners, proposers } = node.roles
   if (learners[0] !== node.self) return

@@ -42,7 +42,10 @@ export function answer(node: PaxosNode, client: ClientId, seq: number, given: Re
   node.effects.push({ kind: 'reply', client, seq, reply: given, early: true })
 }
 
-/** A quorum has promised: phase 2 proposes the value of the highest vote reported, or the own wish (PAXOS-5, PAXOS-6). */
+/**
+ * With a quorum of promises, phase 2 proposes the value of the highest reported vote, or else its own (PAXOS-5,
+ * PAXOS-6).
+ */
 export function onPromise(node: PaxosNode, from: NodeId, { key, ballot, vote }: MessageOf<'Promise'>): void {
   const decree = decreeOf(node, key)
   const { campaign } = decree
@@ -79,7 +82,7 @@ export function becomeProposer(
   beginBallot(node, decree, decree.campaign)
 }
 
-/** A new ballot, above every round used or heard of, safe before anybody hears of it (PAXOS-2, PAXOS-14). */
+/** Starts a ballot above every round used or seen. It is durable before it is sent (PAXOS-2, PAXOS-14). */
 function beginBallot(node: PaxosNode, decree: Decree, campaign: Campaign): void {
   const { key } = decree
   decree.maxRound = 1 + Math.max(decree.maxRound, decree.seenRound, decree.promised?.round ?? 0)
@@ -123,14 +126,14 @@ function sendAccept(node: PaxosNode, decree: Decree, campaign: Campaign): void {
   const voters = decree.tallies.get(node.rules.tallyOf(ballot, value)) ?? []
   const message = { type: 'Accept', key, ballot, value } as const
   for (const to of node.roles.acceptors) {
-    // Early: a quorum has answered the Prepare, which left when its round was safe.
+    // Early, because the round was already durable when the Prepare was sent.
     if (to !== node.self) {
       if (!voters.includes(to)) send(node, to, message, node.rules.preparesFirst)
     } else if (campaign.resends === 0) onAccept(node, to, message)
   }
 }
 
-/** Nothing came of it in time, or the back-off is over (PAXOS-10, PAXOS-11). */
+/** The attempt has timed out, or the backoff has ended (PAXOS-10, PAXOS-11). */
 export function onRetry(node: PaxosNode, timer: string): void {
   const decree = node.decrees.get(keyOfTimer(timer))
   const campaign = decree?.campaign ?? null
@@ -158,7 +161,7 @@ export function onNack(node: PaxosNode, { key, ballot, promised }: MessageOf<'Na
     preempt(node, decree, promised)
 }
 
-/** Somebody has a higher ballot: this one will not come through any more (PAXOS-10). */
+/** A higher ballot exists, so this one can no longer succeed (PAXOS-10). */
 export function preempt(node: PaxosNode, decree: Decree, by: Ballot): void {
   const { campaign, key } = decree
   decree.seenRound = Math.max(decree.seenRound, by.round)
@@ -187,7 +190,7 @@ export function hear(node: PaxosNode, ballot: Ballot): void {
   node.ballot = ballot
 }
 
-/** The campaign that the node is shown with: the one that is furthest, the highest ballot of those. */
+/** The campaign to display: the most advanced one, and among those the highest ballot. */
 export function currentCampaign(
   node: PaxosNode,
 ): { readonly key: string; readonly campaign: Campaign } | null {
@@ -205,7 +208,7 @@ function isFurther(a: Campaign, b: Campaign): boolean {
   return a.phase === b.phase ? compareBallots(a.ballot, b.ballot) > 0 : order[a.phase] > order[b.phase]
 }
 
-/** Key of the word for what the node does now, or for the roles that it holds. */
+/** The translation key for the node's current activity, or for its roles. */
 export function roleOf(node: PaxosNode): string {
   const current = currentCampaign(node)
   if (current !== null) return `paxos.role.${current.campaign.phase}`
@@ -225,7 +228,7 @@ export function epochOf(node: PaxosNode): Ballot | null {
   return currentCampaign(node)?.campaign.ballot ?? node.ballot
 }
 
-/** Notes a change of role; what is told once is not told again. */
+/** Emits a note if the role has changed. */
 export function tellRole(node: PaxosNode): void {
   const role = roleOf(node)
   const leads = leadsNow(node)
