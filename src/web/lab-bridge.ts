@@ -1,33 +1,34 @@
+/** Starts the host in a web worker, behind the same bridge interface as in the desktop app. */
 import { startThread } from '#platform/threads.ts'
 import type { Download, Settings } from '../contract/api.ts'
 import type { BridgeAnswer, LabBridge } from '../contract/bridge.ts'
 import { runOfAddress } from '../contract/run.ts'
 import { fileAt } from '../platform/web/file-store.ts'
 import { caller } from '../platform/worker-call.ts'
-import type { LabTold, PageLabCalls } from './lab.worker.ts'
+import type { HostNotification, PageLabCalls } from './lab.worker.ts'
 
 type Heard = (frame: string) => void
 
-/** As long as a browser may take to begin to save a file. */
+/** The time that a browser may need to start a download. */
 const addressMs = 60_000
 
-/** The lab on a thread of this page, behind the bridge that the window of the app has. `language`: for the first start. */
+/** `language` is the default for the first start. */
 export function startLab(language: Settings['language']): LabBridge {
   const thread = startThread('lab', import.meta.url, { data: language })
   const { call, abandon } = caller<PageLabCalls>(thread)
   thread.onFailure(abandon)
   const listeners = new Map<string, Set<Heard>>()
-  /** What nobody listened to yet: the screens may come later than the lab. */
-  let early: LabTold[] = []
+  /** Messages that arrived before the renderer subscribed. */
+  let early: HostNotification[] = []
   thread.on('message', (message) => {
-    const told = message as LabTold
+    const told = message as HostNotification
     if (told.kind !== 'frame') return
     const all = listeners.get(told.stream)
     if (all === undefined) early.push(told)
     else for (const heard of all) heard(told.frame)
   })
 
-  /** No server can be asked for a file: it gets an address within this page. */
+  /** There is no server to download from, so the file gets an object URL. */
   async function addressed(answer: string): Promise<string> {
     const { value } = JSON.parse(answer) as { readonly value?: Download }
     if (value === undefined) return answer

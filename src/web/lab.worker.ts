@@ -1,4 +1,4 @@
-/** The lab itself, on a thread of the page. */
+/** The web worker that runs the host. */
 import { thisThread } from '#platform/threads.ts'
 import type { Settings, StreamName } from '../contract/api.ts'
 import type { BridgeAnswer } from '../contract/bridge.ts'
@@ -10,8 +10,8 @@ import { createHost } from '../host/host.ts'
 import { unpackShipped } from './shipped-files.ts'
 import { openStorage } from './storage.ts'
 
-/** What the lab tells by itself; the frame as JSON. */
-export interface LabTold {
+/** A notification from the host, with its frame as JSON. */
+export interface HostNotification {
   readonly kind: 'frame'
   readonly stream: StreamName
   readonly frame: string
@@ -20,7 +20,7 @@ export interface LabTold {
 const dataFolder = '/lab'
 const { port, data } = thisThread()
 const tell = (stream: StreamName, frame: unknown): void =>
-  port.postMessage({ kind: 'frame', stream, frame: JSON.stringify(frame) } satisfies LabTold)
+  port.postMessage({ kind: 'frame', stream, frame: JSON.stringify(frame) } satisfies HostNotification)
 
 unpackShipped()
 await openStorage(dataFolder, (trouble) => tell('storage', trouble))

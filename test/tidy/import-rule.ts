@@ -21,6 +21,22 @@ export function importOffences(
   return files.flatMap((file) => importsOf(file).flatMap((found) => offencesOfImport(found, table)))
 }
 
+/** Imports of a restricted file or folder, types included, by a file that is not listed for it. */
+export function restrictionOffences(
+  files: readonly SourceText[],
+  restrictions: Readonly<Record<string, readonly string[]>>,
+): string[] {
+  return files
+    .flatMap(importsOf)
+    .filter(({ specifier }) => isOurs(specifier))
+    .flatMap(({ place, from, specifier }) =>
+      Object.entries(restrictions)
+        .filter(([restricted]) => resolved(from, specifier).startsWith(restricted))
+        .filter(([, importers]) => !importers.some((importer) => from.startsWith(importer)))
+        .map(([restricted]) => `${place} imports ${restricted}, and is not listed among its importers`),
+    )
+}
+
 /** The first ring of zones that import each other, as a sentence; none when all imports point one way. */
 export function cycleOffences(files: readonly SourceText[]): string[] {
   const graph = new Map<string, Set<string>>()
@@ -36,12 +52,17 @@ export function cycleOffences(files: readonly SourceText[]): string[] {
   return ring === undefined ? [] : [`zones import each other in a ring: ${ring.join(' -> ')}`]
 }
 
-/** Files that a folder loads although it must not, each with the way to it, as sentences; types are not loaded. */
+/** Files that `folder` loads although `loadable` does not list them, each with its import chain. Type imports do not count. */
 export function loadOffences(
   files: readonly SourceText[],
   folder: string,
-  forbidden: readonly RegExp[],
+  loadable: Readonly<Record<string, readonly RegExp[]>>,
 ): string[] {
+  const isForbidden = (path: string): boolean =>
+    Object.entries(loadable).some(
+      ([prefix, allowed]) =>
+        path.startsWith(prefix) && !allowed.some((one) => one.test(path.slice(prefix.length))),
+    )
   const loads = new Map<string, string[]>(files.map(({ path }) => [path, []]))
   for (const { from, specifier, typesOnly } of files.flatMap(importsOf))
     if (isOurs(specifier) && !typesOnly) loads.get(from)!.push(resolved(from, specifier))
@@ -50,7 +71,7 @@ export function loadOffences(
   )
   const offences: string[] = []
   for (const [path, way] of ways) {
-    if (forbidden.some((one) => one.test(path))) offences.push(`${folder} must not load ${way}`)
+    if (isForbidden(path)) offences.push(`${folder} must not load ${way}`)
     else for (const next of loads.get(path) ?? []) if (!ways.has(next)) ways.set(next, `${next} <- ${way}`)
   }
   return offences
@@ -150,7 +171,7 @@ function offencesOfOurs(
 }
 
 /** What every protocol may know beside its own folder: what one is, and what several of them share. */
-const sharedByProtocols = /^src\/core\/protocol\/(?!registry|cards)[^/]+\.ts$/
+const sharedByProtocols = /^src\/core\/protocol\/(?!registry|cards|card-of|protocol-of)[^/]+\.ts$/
 
 /**
  * A protocol knows the contract, its own folder, the common ground that it shares with others like it, and the door of

@@ -27,6 +27,7 @@ const core = [
   'core/check',
   'core/measure',
   'core/theory',
+  'core/driver',
   'core/simulator',
   'core/debug',
   'core/campaign',
@@ -51,17 +52,41 @@ export const commonGround: Readonly<Record<string, readonly string[]>> = {
 }
 
 /**
- * What the page must not load, however long the way to it: it shows what others have run and judged. Of a protocol it
- * needs the card, of the judges their names and words.
+ * Folders from which the renderer may load, directly or indirectly, only the files that match. It displays results
+ * and never runs a protocol or a checker, so it needs their cards, names and text, but not their code.
  */
-export const notForThePage: readonly RegExp[] = [
-  /^src\/core\/(simulator|campaign)\//,
-  /^src\/core\/debug\/explore\/(?!words\.ts$)/,
-  /^src\/core\/check\/(?!.*(words|check-names|anomaly|isolation-level|linearization-points)\.ts$)/,
-  /^src\/core\/protocol\/registry\.ts$/,
-  /^src\/core\/protocol\/[^/]+\/(machine|step|normal|read|change|recovery|durability|invariants|describe|mutants)\.ts$/,
-  /^src\/core\/protocol\/atomic-commitment\/(?!(membership|words|invariant-words)\.ts$)/,
-]
+export const loadableByRenderer: Readonly<Record<string, readonly RegExp[]>> = {
+  'src/core/simulator/': [],
+  'src/core/campaign/': [],
+  'src/core/debug/explore/': [/^words\.ts$/],
+  'src/core/check/': [/(words|check-names|anomaly|isolation-level|linearization-points)\.ts$/],
+  'src/core/protocol/': [
+    /^(cards|card-of|contract|nested)\.ts$/,
+    /^[^/]+\/(card|words|invariant-words|membership)\.ts$/,
+    /^(?!atomic-commitment\/)[^/]+\/(messages|state)\.ts$/,
+    /^sharding\/placement\.ts$/,
+  ],
+}
+
+/** Files and folders that only the listed files and folders of src/ may import, whatever their zones allow. */
+export const restrictedImports: Readonly<Record<string, readonly string[]>> = {
+  // The built-in protocols are listed only to offer a choice. Other code uses `cardOf` or `protocolOf`.
+  'src/core/protocol/cards.ts': [
+    'src/core/protocol/card-of.ts',
+    'src/core/i18n/catalogue.ts',
+    'src/host/experiments/json-schema.ts',
+    'src/renderer/campaigns/offered-settings.ts',
+    'src/renderer/experiment/draft-edits.ts',
+    'src/renderer/experiment/ExperimentEditor.vue',
+  ],
+  'src/core/protocol/registry.ts': [
+    'src/core/protocol/protocol-of.ts',
+    'src/host/campaigns/storms.ts',
+    'src/host/experiments/protocol-card.ts',
+  ],
+  // What other drivers share with the simulator is in core/driver.
+  'src/core/simulator/': ['src/core/', 'src/host/', 'src/drivers/simulated/', 'src/drivers/page-drivers.ts'],
+}
 
 /**
  * Who may import whom. A zone is a folder of src/, and in src/core/ a folder below it. What is not written here
@@ -97,6 +122,21 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     ],
     types: ['core/protocol', 'core/experiment'],
   },
+  // The types that every driver shares.
+  'core/driver': {
+    zones: [],
+    types: [
+      'core/base',
+      'core/model',
+      'core/trace',
+      'core/fault',
+      'core/workload',
+      'core/disk',
+      'core/recovery',
+      'core/protocol',
+      'core/node',
+    ],
+  },
   'core/simulator': {
     zones: [
       'core/base',
@@ -108,6 +148,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/recovery',
       'core/protocol',
       'core/node',
+      'core/driver',
     ],
   },
   'core/campaign': {
@@ -121,6 +162,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/workload',
       'core/protocol',
       'core/check',
+      'core/driver',
       'core/simulator',
     ],
   },

@@ -1,7 +1,8 @@
+/** Assembles the summary of a run. */
 import { mistakeIn } from '../model/intervention.ts'
 import { nodeIds } from '../model/identity.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import { completeConfig, namedOn, type Card } from '../protocol/contract.ts'
 import { headlineOf } from './headline.ts'
 import type { KeyFigure } from './key-figures/key-figure.ts'
@@ -25,9 +26,9 @@ import {
   withoutMisses,
   type Trouble,
 } from './story-troubles.ts'
-import type { ToldExperiment, NarratedRun } from './narrated-run.ts'
+import type { NarratedExperiment, NarratedRun } from './narrated-run.ts'
 
-/** The summary of a run. The workbench, the list of runs, reports and the command line all show this value. */
+/** The workbench, the list of runs, reports and the command line all show this value. */
 export interface Story {
   /** Clauses of one sentence: see `sayHeadline`. */
   readonly headline: readonly Sentence[]
@@ -48,7 +49,7 @@ export interface Story {
 
 export function storyOf(given: NarratedRun): Story {
   const { experiment, measures, verdicts } = given
-  const card = cardOf(experiment.protocol)
+  const card = cardOf(experiment)
   const nodes = nodeIds(experiment.nodes)
   const story = withoutLinkConditions(given.story, experiment)
   const troubles = withoutMisses(troublesOf(story, nodes))
@@ -97,7 +98,7 @@ function counterexampleOf(broken: readonly BrokenPromise[], run: NarratedRun): C
 }
 
 /** Nothing while a lab asks which bug it is. */
-function injectedBug(card: Card, experiment: ToldExperiment): readonly Sentence[] {
+function injectedBug(card: Card, experiment: NarratedExperiment): readonly Sentence[] {
   const name = mistakeIn(experiment)
   if (name === null || experiment.secret !== undefined || !namedOn(card, 'mutant').includes(name)) return []
   return [sentence('story.bug', { name, description: sentence(`${card.id}.mutant.${name}`) })]
@@ -112,7 +113,7 @@ export function sayHeadline(clauses: readonly Sentence[], language: Language): s
   return `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}.`
 }
 
-/** A sentence of the story as it stands by itself, with its full stop. */
+/** Formats a sentence on its own, with a full stop. */
 export function sayWhole(said: Sentence, language: Language): string {
   const text = speak(said, language)
   return /[.。?？!！]$/.test(text) ? text : `${text}${language === 'zh-CN' ? '。' : '.'}`

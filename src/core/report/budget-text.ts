@@ -1,3 +1,4 @@
+/** Describes a run's fault budget and its outcome in reports. */
 import { budgetOf } from '../experiment/all-faults.ts'
 import { budgetOutcome } from '../experiment/budget/budget-outcome.ts'
 import type { FaultBudget } from '../experiment/budget/fault-budget.ts'
@@ -7,20 +8,20 @@ import { speak } from '../i18n/speak.ts'
 import { together } from './account.ts'
 import type { ReportDocument } from './document.ts'
 
-/** The label of a run's schedule and what came of it, as JSON gives it. */
-export interface ToldBudget {
+/** The JSON form. */
+export interface ReportedBudget {
   readonly label: Budget
   readonly pauseMsMax: number | null
-  /** Null: nothing was promised, or nobody can tell. */
+  /** Null if nothing was guaranteed, or the run does not show it. */
   readonly kept: boolean | null
   /** Label, reason and outcome. */
   readonly text: string
 }
 
-export function toldBudget(
+export function reportedBudget(
   { experiment, measures, verdicts }: Pick<ReportDocument, 'experiment' | 'measures' | 'verdicts'>,
   language: Language,
-): ToldBudget {
+): ReportedBudget {
   const budget = budgetOf(experiment)
   const outcome = budgetOutcome(budget, measures, verdicts)
   const text = together([budgetText(budget, language), speak(outcome.sentence, language)], language)

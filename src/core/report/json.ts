@@ -1,13 +1,13 @@
 import { livenessOf } from '../experiment/budget/liveness.ts'
 import type { Language } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import { speak } from '../i18n/speak.ts'
 import { verdictStatement } from '../i18n/verdict-text.ts'
 import { accountOf } from './account.ts'
 import { promiseText } from './checked.ts'
 import { documentLabels, type ReportDocument } from './document.ts'
-import { toldBudget } from './budget-text.ts'
+import { reportedBudget } from './budget-text.ts'
 
 /**
  * The whole document as JSON; beside each key of a sentence stand its words in that language. The history comes last, operation
@@ -19,7 +19,7 @@ export function* renderJson(document: ReportDocument, language: Language): Gener
   const withText = (verdict: Verdict): object => ({
     ...verdict,
     promise: promiseText(document, verdict, language),
-    statement: speak(verdictStatement(verdict, cardOf(document.experiment.protocol)), language),
+    statement: speak(verdictStatement(verdict, cardOf(document.experiment)), language),
     text: speak(verdict.sentence, language),
     reasons: verdict.witness.reasons.map((reason) => speak(reason, language)),
   })
@@ -27,7 +27,7 @@ export function* renderJson(document: ReportDocument, language: Language): Gener
   const whole = {
     format: 1,
     labels: documentLabels(document),
-    budget: toldBudget(document, language),
+    budget: reportedBudget(document, language),
     text,
     summary,
     ...rest,

@@ -1,14 +1,15 @@
+/** Describes the point of no return of a run. */
 import type { TurningPoints } from '../debug/turning-point/turning-point.ts'
 import { shareRange } from '../measure/interval.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
-import { cardOf } from '../protocol/cards.ts'
+import { cardOf } from '../protocol/card-of.ts'
 import { eventSentences } from '../narrative/event-sentences.ts'
 import type { Explain } from '../narrative/narration.ts'
 import { speak } from '../i18n/speak.ts'
 import type { ChartPoint } from './chart.ts'
 import type { ReportDocument } from './document.ts'
 
-/** An event after which a promise would break in most futures, or in all. */
+/** An event after which most continuations, or all, violate the guarantee. */
 export interface Turn {
   readonly atUs: number
   readonly event: readonly Sentence[]
@@ -17,11 +18,11 @@ export interface Turn {
 
 export interface Decision {
   readonly turns: readonly Turn[]
-  /** Why there are none, else null. */
+  /** Why there are none; otherwise null. */
   readonly why: Sentence | null
 }
 
-/** When it was decided that a run would break its promise, as people are told. */
+/** Describes the turning points. */
 export function decisionOf({ curve, likely, certain, types }: TurningPoints, explain: Explain): Decision {
   const found = [
     ...(likely === null || likely.seq === certain?.seq ? [] : [{ event: likely, key: 'story.likely' }]),
@@ -39,8 +40,8 @@ export function decisionOf({ curve, likely, certain, types }: TurningPoints, exp
   }
 }
 
-/** The same as a report tells it; null: there is nothing to tell. */
-export function toldDecision(
+/** The description for a report; null if there is none. */
+export function reportedDecision(
   { decided, experiment }: ReportDocument,
   language: Language,
 ): {
@@ -50,7 +51,7 @@ export function toldDecision(
   if (decided === undefined) return null
   const say = (one: Sentence): string => speak(one, language)
   if ('why' in decided) return { lines: [{ atUs: null, text: say(decided.why) }], curve: [] }
-  const card = cardOf(experiment.protocol)
+  const card = cardOf(experiment)
   const { turns, why } = decisionOf(decided, (note, node) => card.explain(note, node))
   return {
     lines: [

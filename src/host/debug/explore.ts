@@ -1,32 +1,33 @@
-import { eventsAheadMax, type ExploreResult, type ForeseenStep } from '../../contract/run.ts'
+/** Runs a state-space exploration on a recorded run and formats its result. */
+import { eventsAheadMax, type ExploreResult, type ExploredStep } from '../../contract/run.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
 import { explore } from '../../core/debug/explore/explore.ts'
 import { allFaults } from '../../core/experiment/all-faults.ts'
 import type { BranchChange } from '../../core/debug/branch/branch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { protocolOf } from '../../core/experiment/run-setup.ts'
+import { protocolOf } from '../../core/protocol/protocol-of.ts'
 import type { SearchResult } from '../../core/debug/explore/explorer.ts'
 import { phrase, sentence, type Language, type Sentence } from '../../core/model/sentence.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { eventSentences } from '../../core/narrative/event-sentences.ts'
 import { narrate, type Explain } from '../../core/narrative/narration.ts'
 import { speak } from '../../core/i18n/speak.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
 import { repeatable } from './replay-setup.ts'
 import { requireReproducible } from './run-version.ts'
 
-/** Some hundred megabytes. */
+/** Takes a few hundred megabytes. */
 const statesMax = 500_000
 
 export interface ExploreRequest {
   readonly atUs: number
-  /** How many events ahead. */
+  /** The depth bound, in events. */
   readonly steps: number
-  /** How many nodes may crash on the way. */
+  /** The maximum number of crashes on a path. */
   readonly crashes: number
-  /** How long it may take. */
+  /** The time limit. */
   readonly seconds: number
 }
 
@@ -37,7 +38,10 @@ interface ExploreOptions {
   readonly onProgress?: (sight: SearchResult) => void
 }
 
-/** Whether anything can go wrong within the next events after a moment of a simulated run. Refuses a run or a moment of which nobody could tell. */
+/**
+ * Searches for an invariant violation within the next events after a moment of a simulated run. Refuses runs and
+ * moments that cannot be explored.
+ */
 export async function exploreRun(
   record: RunRecord,
   { atUs, steps, crashes, seconds }: ExploreRequest,
@@ -52,12 +56,12 @@ export async function exploreRun(
   const bounds = { events: steps, crashes, states: statesMax }
   const { violation, change, ...sight } = await explore(experiment, atUs, bounds, async (seen) => {
     onProgress?.(seen)
-    await breath(signal)
+    await yieldOrAbort(signal)
     return performance.now() < untilMs
   })
   if (violation === null) return { ...sight, violation }
   const { id: check, rule } = violation.invariant
-  const protocol = protocolOf(experiment.protocol)
+  const protocol = protocolOf(experiment)
   const explain: Explain = (note, node) => protocol.explain(note, node)
   return {
     ...sight,
@@ -88,9 +92,9 @@ function refuseNumber(name: string, value: number, min: number, max: number): vo
     )
 }
 
-/** What leads to a violation: what happened to nodes, and what they made of it as far as people are told. */
-function stepsOf(path: readonly TraceEvent[], explain: Explain): ForeseenStep[] {
-  const steps: { readonly event: ForeseenStep['event']; readonly then: ForeseenStep['then'][number][] }[] = []
+/** The steps to a violation: the nodes' inputs, and those of their notes that have a description. */
+function stepsOf(path: readonly TraceEvent[], explain: Explain): ExploredStep[] {
+  const steps: { readonly event: ExploredStep['event']; readonly then: ExploredStep['then'][number][] }[] = []
   for (const event of path) {
     if (event.kind === 'wrote' || event.kind === 'synced' || event.kind === 'sent') continue
     if (event.kind === 'noted') steps.at(-1)?.then.push(...narrate(event, explain))
@@ -102,7 +106,7 @@ function stepsOf(path: readonly TraceEvent[], explain: Explain): ForeseenStep[] 
   return steps
 }
 
-/** What a program is told: sentences in words. */
+/** The JSON result, with sentences translated. */
 export interface ShownExploration extends Pick<ExploreResult, 'states' | 'depth'> {
   readonly violation: {
     readonly check: string
@@ -124,7 +128,7 @@ export function shownExploration(
   return { states, depth, violation: { check, rule, sentence: say(violation.sentence), steps, change } }
 }
 
-/** The same for people. */
+/** The result as text. */
 export function explorationLines(found: ExploreResult, steps: number, language: Language): string[] {
   const { states, depth, violation } = shownExploration(found, language)
   if (violation === null)

@@ -1,10 +1,12 @@
+/** The causes and consequences of an event of a recorded run. */
 import { Refusal } from '../../contract/refusal.ts'
 import type { RunCauses } from '../../contract/run.ts'
-import { protocolOf } from '../../core/experiment/run-setup.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import { nodeIds, type NodeId } from '../../core/model/identity.ts'
 import { type Language, phrase } from '../../core/model/sentence.ts'
 import { Causality, type Followed } from '../../core/debug/replay/causality.ts'
 import { divergenceNotice, divergenceOf } from '../../core/debug/replay/divergence.ts'
+import type { ProtocolChoice } from '../../core/protocol/contract.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { eventSentences } from '../../core/narrative/event-sentences.ts'
 import { speak, wordOf } from '../../core/i18n/speak.ts'
@@ -12,11 +14,11 @@ import type { RunFile } from '../recording/run-file.ts'
 import { checkMoment, inspectedTo } from './run-moment.ts'
 import type { SteppingOptions, WrittenRun } from './replayed-run.ts'
 
-/** So many events before the one that is asked for are looked at, and as many after it: some tenths of a second of work. */
+/** The number of events analysed on each side of the given one, a few tenths of a second of work. */
 const reach = 25_000
 const shownMax = 200
 
-/** What an event of a recorded run followed from, and what followed from it, stepped again around it. */
+/** Replays the events around `seq` and returns its causes and consequences. */
 export async function runCauses(
   file: WrittenRun,
   seq: number,
@@ -41,7 +43,10 @@ export async function runCauses(
   return { event, causes, consequences, types, ...divergenceOf(stepper) }
 }
 
-/** The last decision of a node, or of any (null), up to a moment: a change of role, a commit, whatever people are told. */
+/**
+ * The last decision (a role change, a commit or another described note) up to a time, of one node or, for null, of
+ * any.
+ */
 export function lastDecision(file: RunFile, atUs: number, node: NodeId | null): number {
   checkMoment(file, atUs)
   const { events } = file.window({
@@ -58,15 +63,15 @@ export function lastDecision(file: RunFile, atUs: number, node: NodeId | null): 
   throw new Refusal(phrase`${node ?? phrase`No node`} has decided nothing up to ${atUs / 1_000_000} s.`)
 }
 
-/** The same for people: a line an event, with its number. */
+/** The result as text, one numbered event per line. */
 export function causeLines(
   { event, causes, consequences, types, divergence }: RunCauses,
-  protocol: string,
+  experiment: ProtocolChoice,
   language: Language,
 ): string[] {
-  const machine = protocolOf(protocol)
+  const card = cardOf(experiment)
   const lineOf = (one: TraceEvent): string => {
-    const said = eventSentences(one, (note, node) => machine.explain(note, node), types)
+    const said = eventSentences(one, (note, node) => card.explain(note, node), types)
     return `${one.seq}  ${(one.timeUs / 1_000_000).toFixed(6)} s  ${said.map((sentence) => speak(sentence, language)).join(' · ')}`
   }
   const part = ({ events, isCut }: Followed, some: string, none: string): string[] => [

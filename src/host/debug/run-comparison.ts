@@ -1,16 +1,17 @@
+/** Compares the traces and metrics of two runs. */
 import type { RunParting } from '../../contract/run.ts'
 import type { Language } from '../../core/model/sentence.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { Difference } from '../../core/debug/replay/difference.ts'
 import { TraceComparison } from '../../core/debug/replay/trace-comparison.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import { shownDifference, type ShownDifference } from './replay.ts'
 import { withDeadline } from '../recording/remeasure.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import type { SteppingOptions } from './replayed-run.ts'
 
-/** What of a run's measures can stand beside another run's. */
+/** The metrics that are comparable between runs. */
 export type ComparedMeasures = Pick<
   Measures,
   | 'operations'
@@ -36,8 +37,8 @@ export interface RunComparison {
   readonly runs: readonly [ComparedRun, ComparedRun]
 }
 
-/** Between two looks at whether to go on. */
-const breathEvery = 20_000
+/** Events between two checks for cancellation. */
+const yieldEvery = 20_000
 
 type Options = Pick<SteppingOptions, 'onProgress' | 'signal'>
 
@@ -58,7 +59,7 @@ export async function compareRuns(
   }
 }
 
-/** Where two runs part, as each has it; null: they are the same. */
+/** The first differing event of each run; null if the traces are equal. */
 export async function partingOf(first: RunFile, second: RunFile): Promise<RunParting | null> {
   const difference = await firstDifference(first, second)
   if (difference === null) return null
@@ -77,9 +78,9 @@ async function firstDifference(
   for (const event of second.trace) {
     comparison.see(event)
     if (comparison.difference !== null) break
-    if (event.seq % breathEvery !== 0) continue
+    if (event.seq % yieldEvery !== 0) continue
     onProgress?.(event.seq, second.trace.length)
-    await breath(signal)
+    await yieldOrAbort(signal)
   }
   return comparison.end()
 }

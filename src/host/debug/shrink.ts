@@ -1,27 +1,33 @@
+/** Shrinks a recorded run and records the result as a new run. */
 import { Refusal } from '../../contract/refusal.ts'
 import { allFaults } from '../../core/experiment/all-faults.ts'
 import { shrink, sizeOf, type RunSize } from '../../core/debug/shrink/shrink.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { phrase } from '../../core/model/sentence.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import { brokenPromises, noticedOf } from '../../core/narrative/story-proof.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import { runExperiment } from '../run/run-experiment.ts'
-import type { RecordedRun } from '../recording/recorded-run.ts'
+import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
+import type { OpenOutput } from '../recording/run-output.ts'
 
 export interface ShrunkRun extends ReturnType<typeof breakOf> {
   readonly before: RunSize
   readonly after: RunSize
-  readonly run: RecordedRun
+  readonly run: CheckedRun
 }
 
 interface ShrinkOptions {
+  readonly output?: OpenOutput
   readonly signal?: AbortSignal | undefined
   readonly onProgress?: (runs: number, smallest: RunSize) => void
 }
 
-/** Which promise a run broke: what clients could notice, else the last rule of the system; and the first rule before it, if there is one. */
-export function breakOf({ experiment, verdicts }: Pick<RecordedRun, 'experiment' | 'verdicts'>): {
+/**
+ * The check to preserve: a violation visible to clients, or else the last violated invariant. Also returns the first
+ * invariant violated before it, if any.
+ */
+export function breakOf({ experiment, verdicts }: Pick<RunRecord, 'experiment' | 'verdicts'>): {
   readonly check: string
   readonly rule: string | null
 } {
@@ -30,7 +36,7 @@ export function breakOf({ experiment, verdicts }: Pick<RecordedRun, 'experiment'
   // A violated safety guarantee is the more specific lead; liveness comes before anomalies that the configuration allows.
   if (safety.length < violated.length && safety.every(({ promised }) => promised === false))
     return { check: 'liveness', rule: null }
-  const broken = brokenPromises(cardOf(experiment.protocol), safety)
+  const broken = brokenPromises(cardOf(experiment), safety)
   const check = noticedOf(broken)?.check ?? broken.at(-1)?.verdict.check
   if (check === undefined)
     throw new Refusal(phrase`This run violates no guarantee, so there is nothing to analyse.`)
@@ -38,15 +44,18 @@ export function breakOf({ experiment, verdicts }: Pick<RecordedRun, 'experiment'
   return { check, rule: behind?.verdict.check ?? null }
 }
 
-/** The smallest run in which the same promise breaks. Refuses a run that kept all, and one whose break is of real threads alone. */
+/**
+ * The smallest run found that violates the same check. Refuses a run without a violation, and one whose violation
+ * does not recur in the simulator.
+ */
 export async function shrinkRun(
-  { id, experiment, verdicts, measures }: Pick<RecordedRun, 'id' | 'experiment' | 'verdicts' | 'measures'>,
-  { signal, onProgress }: ShrinkOptions = {},
+  { id, experiment, verdicts, measures }: Pick<RunRecord, 'id' | 'experiment' | 'verdicts' | 'measures'>,
+  { output, signal, onProgress }: ShrinkOptions = {},
 ): Promise<ShrunkRun> {
   const { check, rule } = breakOf({ experiment, verdicts })
   const smallest = await shrink(experiment, rule === null ? [check] : [check, rule], async (runs, size) => {
     onProgress?.(runs, size)
-    await breath(signal)
+    await yieldOrAbort(signal)
   })
   if (smallest === null)
     throw new Refusal(
@@ -54,14 +63,13 @@ export async function shrinkRun(
     )
   // Shrinking drops the budget, without which liveness is not enforced.
   const budget = check === 'liveness' ? ({ budget: 'must-survive' } as const) : {}
-  const run = await runExperiment({ ...smallest, ...budget }, signal === undefined ? {} : { signal })
   const before = sizeOf({ ...experiment, faults: allFaults(experiment) }, operationsOf(measures))
   const shrunk = { check, rule, before }
-  return {
-    ...shrunk,
-    after: sizeOf(smallest, operationsOf(run.measures)),
-    run: { ...run, shrunk: { ...shrunk, parentId: id } },
-  }
+  const run = await runExperiment(
+    { ...smallest, ...budget },
+    { output, signal, beforeSave: (record) => ({ ...record, shrunk: { ...shrunk, parentId: id } }) },
+  )
+  return { ...shrunk, after: sizeOf(smallest, operationsOf(run.record.measures)), run }
 }
 
 function operationsOf({ operations: { ok, fail, info } }: Measures): number {

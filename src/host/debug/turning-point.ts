@@ -1,12 +1,14 @@
+/** Runs the search for the point of no return on a recorded run. */
 import { Refusal } from '../../contract/refusal.ts'
 import type { ReportFormat } from '../../contract/run.ts'
 import { isRepeatable } from '../../core/debug/branch/branch.ts'
 import { turningPoints, type TurningPoints } from '../../core/debug/turning-point/turning-point.ts'
+import { driverAbilities } from '../../core/experiment/experiment.ts'
 import { phrase, sentence } from '../../core/model/sentence.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
 import type { ReportDocument } from '../../core/report/document.ts'
 import { brokenPromises } from '../../core/narrative/story-proof.ts'
-import { breath } from '../../platform/event-loop.ts'
+import { yieldOrAbort } from '../../platform/event-loop.ts'
 import type { RunRecord } from '../recording/recorded-run.ts'
 import { requireReproducible } from './run-version.ts'
 import { breakOf } from './shrink.ts'
@@ -16,7 +18,7 @@ export interface TurningOptions {
   readonly onProgress?: ((part: number) => void) | undefined
 }
 
-/** When it was decided that a run would break its promise. Refuses a run that kept all, and one of real threads. */
+/** Finds when the run's violation became inevitable. Refuses live runs and runs without a violation. */
 export async function turningPointsOf(
   run: RunRecord,
   { signal, onProgress }: TurningOptions = {},
@@ -29,24 +31,24 @@ export async function turningPointsOf(
   await requireReproducible(run, signal)
   const found = await turningPoints(run.experiment, rule === null ? [check] : [check, rule], async (part) => {
     onProgress?.(part)
-    await breath(signal)
+    await yieldOrAbort(signal)
   })
   if (found === null) throw new Refusal(phrase`${check} is not violated when this build replays the run.`)
   return found
 }
 
-/** Nobody waits longer for a report. */
+/** The time limit of the search for a report. */
 const secondsMax = 15
 const telling: readonly ReportFormat[] = ['html', 'md', 'json']
 
-/** Whether a report in that form says when it was decided: of a simulated run that broke a promise. */
+/** Whether a report in that format includes the point of no return, which requires a simulated run with a violation. */
 export function tellsDecision({ experiment, verdicts }: RunRecord, format: ReportFormat): boolean {
-  const isBroken = brokenPromises(cardOf(experiment.protocol), verdicts).length > 0
-  return isBroken && experiment.driver === 'simulated' && telling.includes(format)
+  const isBroken = brokenPromises(cardOf(experiment), verdicts).length > 0
+  return isBroken && driverAbilities[experiment.driver].isDeterministic && telling.includes(format)
 }
 
-/** What it says of that. Who stops it wants no report. */
-export async function toldTurningPoints(
+/** The point of no return for a report. Cancelling the search cancels the report. */
+export async function reportedTurningPoints(
   record: RunRecord,
   { signal, onProgress }: TurningOptions = {},
 ): Promise<NonNullable<ReportDocument['decided']>> {

@@ -1,16 +1,5 @@
 import { bytesOf } from '#platform/bytes.ts'
-import {
-  folderOf,
-  inside,
-  isThere,
-  move,
-  nameOf,
-  namesIn,
-  remove,
-  unfinished,
-  writeWhole,
-} from '#platform/files.ts'
-import { turn } from '#platform/threads.ts'
+import { folderOf, inside, isThere, move, namesIn, remove, writeWhole } from '#platform/files.ts'
 import type { FileContent } from '../../contract/api.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import type {
@@ -36,7 +25,7 @@ import { decodeText, writtenBytesMax } from '../../contract/written-text.ts'
 import type { BranchChange } from '../../core/debug/branch/branch.ts'
 import type { TurningPoints } from '../../core/debug/turning-point/turning-point.ts'
 import { type Language, phrase } from '../../core/model/sentence.ts'
-import type { RunProgress } from '../../drivers/driver.ts'
+import { saveAs, type RunProgress } from '../run/run-experiment.ts'
 import type { ExperimentStep, Lab, LabCheckResult } from '../../core/lab/lab.ts'
 import type { HandedRun, SubmissionGrade } from '../../core/lab/submission.ts'
 import { evaluateStep } from '../../core/lab/evaluate.ts'
@@ -50,7 +39,6 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import type { Story } from '../../core/narrative/story.ts'
 import { summaryOf } from '../recording/recorded-run.ts'
 import { withDeadline } from '../recording/remeasure.ts'
-import { convertJournal } from '../recording/first-journal.ts'
 import { messageMarks } from '../debug/message-marks.ts'
 import { noteBranch } from '../debug/branch-notes.ts'
 import { runFamily } from '../debug/run-family.ts'
@@ -58,20 +46,20 @@ import { partingOf } from '../debug/run-comparison.ts'
 import { branchRun } from '../debug/branch.ts'
 import { fileDebugService, type DebugService } from '../debug/debug-service.ts'
 import { runEnding as ending } from '../recording/unfinished-runs.ts'
-import { recoverRun } from '../recording/recovered-run.ts'
 import { gradeSubmission } from '../labs/submission-grading.ts'
 import { handedRun } from '../labs/submitted-run.ts'
 import { storyOfRecord } from '../recording/run-story.ts'
 import { summarizeAndClose, withResolvedOrigins } from './file-summary.ts'
 import { labRun } from './lab-run.ts'
+import { RunImporter } from './run-importer.ts'
 import { RunIndex, type IndexEntry } from './run-index.ts'
 import { RunStudies } from './run-studies.ts'
 import { runFileName } from './run-file-name.ts'
 import { runHistory, type RunHistory } from './run-history.ts'
 import { documentOf } from './run-report.ts'
-import { dropExtras, openRunFile, writeNotes, writeRunFile, type RunFile } from '../recording/run-file.ts'
+import { openRunFile, writeNotes, type RunFile } from '../recording/run-file.ts'
 import type { NamedFile } from '../../platform/file.ts'
-import { diskProblem, onDisk } from '../../platform/disk-problem.ts'
+import { onDisk } from '../../platform/disk-problem.ts'
 
 export interface LibraryFolders {
   readonly runs: string
@@ -79,22 +67,22 @@ export interface LibraryFolders {
 }
 
 const openMax = 2
-const dayMs = 86_400_000
-/** Events and operations that are shown of what a verdict rests on. */
+/** The most events and operations shown of a counterexample. */
 const witnessMax = 200
 
-/** The recorded runs of a data folder: one file each, whose name is the run's id here. */
+/** The recorded runs of a data folder: one file each, named after the run's id. */
 export class Library {
   readonly #folders: LibraryFolders
   readonly #tell: (progress: LibraryProgress) => void
   readonly #index: RunIndex
-  /** Opened last, because events are asked for page by page; two runs may be looked at side by side. */
+  /** The most recently opened files: events are requested page by page, and two runs can be compared. */
   readonly #open = new Map<string, RunFile>()
   readonly #moments: DebugService
   readonly #studies: RunStudies
-  /** Labs whose secret was found out. */
+  readonly #importer: RunImporter
+  /** The labs whose hidden bug the student has identified. */
   #found: readonly string[] = []
-  /** What takes its time and can be stopped. */
+  /** Cancels the current long operation. */
   #work = new AbortController()
 
   constructor(folders: LibraryFolders, tell: (progress: LibraryProgress) => void = () => undefined) {
@@ -105,9 +93,19 @@ export class Library {
       summarizeAndClose(this.#read(path)),
     )
     this.#studies = new RunStudies(tell)
+    this.#importer = new RunImporter(
+      {
+        folder: folders.runs,
+        place: (id) => this.#place(id),
+        look: (id) => this.#look(id),
+        read: (path) => this.#read(path),
+        delete: (id) => this.delete(id),
+      },
+      tell,
+    )
   }
 
-  /** These labs keep no secret any more, and no others: their mistakes are named from now on. */
+  /** Sets the labs whose hidden bug may be named. */
   found(labs: readonly string[]): void {
     this.#found = labs
     this.close()
@@ -123,7 +121,7 @@ export class Library {
     )
   }
 
-  /** Files of the library that are no run, or none that this version can read. They can be deleted like any other. */
+  /** Files that are not runs, or that this version cannot read. They can be deleted like any other. */
   unreadable(): UnreadableRun[] {
     return this.#ids().flatMap((id) => {
       const { problem } = this.#look(id)
@@ -165,7 +163,7 @@ export class Library {
     return this.#opened(id).window(question)
   }
 
-  /** What the nodes held; the run is stepped up to there, while others are served. */
+  /** The nodes' states at that time, from a replay that yields to other requests. */
   moment(id: string, timeUs: number): Promise<RunMoment> {
     return this.#moments.at(this.#path(id), timeUs)
   }
@@ -178,11 +176,14 @@ export class Library {
     return this.#moments.causes(this.#path(id), seq)
   }
 
-  /** Keeps the smallest run in which the same promise breaks. */
+  /** Shrinks the run and saves the result. */
   async shrink(id: string): Promise<RunSummary> {
-    const run = await this.#studies.smallest(this.#opened(id).record)
-    writeRunFile(this.#place(run.id), run)
-    return summaryOf(run, run.events.length, run.events)
+    const output = saveAs((run) => this.#place(run))
+    const { record, eventCount, summaryEvents } = await this.#studies.smallest(
+      this.#opened(id).record,
+      output,
+    )
+    return summaryOf(record, eventCount, summaryEvents)
   }
 
   turningPoints(id: string): Promise<TurningPoints> {
@@ -193,20 +194,20 @@ export class Library {
     return this.#studies.lookAhead(this.#opened(id).record, atUs, steps)
   }
 
-  /** Goes on from a moment with something changed. The new run is kept beside the others, and its parent remembers it. */
+  /** Creates and saves a branch, and records it in its parent's file. */
   async branch(id: string, atUs: number, change: BranchChange): Promise<RunSummary> {
     const path = this.#path(id)
     const { signal } = (this.#work = new AbortController())
-    // A file of its own: others may look at another run meanwhile.
+    // Open the file separately, because other requests may close the cached ones.
     const file = openRunFile(path, 'trusting')
     const { experiment, durationUs } = file.record
     const onProgress = ({ nowUs }: RunProgress): void =>
       this.#tell({ kind: 'branching', name: experiment.name, part: Math.min(1, nowUs / durationUs) })
     try {
-      const branch = await branchRun(file, atUs, change, { signal, onProgress })
-      writeRunFile(this.#place(branch.id), branch)
-      noteBranch(branch, path, (run) => (isThere(this.#place(run)) ? this.#place(run) : null))
-      return summaryOf(branch, branch.events.length, branch.events)
+      const output = saveAs((run) => this.#place(run))
+      const branch = await branchRun(file, atUs, change, { output, signal, onProgress })
+      noteBranch(branch.record, path, (run) => (isThere(this.#place(run)) ? this.#place(run) : null))
+      return summaryOf(branch.record, branch.eventCount, branch.summaryEvents)
     } finally {
       file.close()
       this.#tell({ kind: 'idle' })
@@ -217,7 +218,10 @@ export class Library {
     return runFamily(id, (run) => (isThere(this.#place(run)) ? this.#place(run) : null))
   }
 
-  /** Where two runs part. Files of their own: others may look at the runs meanwhile. */
+  /**
+   * The first difference between two runs. Opens the files separately, because other requests may close the cached
+   * ones.
+   */
   async parting(first: string, second: string): Promise<RunParting | null> {
     const paths = [this.#path(first), this.#path(second)]
     const files = paths.map((path) => openRunFile(path, 'trusting'))
@@ -242,7 +246,7 @@ export class Library {
     }
   }
 
-  /** What a run brings to its operations where they are looked at as a history. */
+  /** The run's context for analysing its operations as a history. */
   history(id: string): RunHistory {
     return runHistory(this.#opened(id).record)
   }
@@ -253,7 +257,7 @@ export class Library {
     this.#move(path, inside(this.#folders.bin, id + ending))
   }
 
-  /** Until the lab is closed. */
+  /** Restores a deleted run. Possible until the app is closed. */
   restore(id: string): RunSummary | null {
     const path = inside(this.#folders.bin, id + ending)
     if (!isThere(path)) throw new Refusal(phrase`There is no run ${id} in the trash.`)
@@ -261,7 +265,7 @@ export class Library {
     return this.#look(id).summary
   }
 
-  /** For good. */
+  /** Deletes the trash permanently. */
   emptyBin(): void {
     for (const name of namesIn(this.#folders.bin)) remove(inside(this.#folders.bin, name))
   }
@@ -272,7 +276,7 @@ export class Library {
     writeNotes(path, notes, about)
   }
 
-  /** The run file itself, or a report that was written, and the name that it gets outside of the library. */
+  /** The path and download name of the run file, or of a report from `writeReport`. */
   file(id: string, format: RunFileFormat = 'faultline'): NamedFile {
     const path = this.#path(id)
     const file = openRunFile(path, 'trusting')
@@ -281,7 +285,7 @@ export class Library {
     return { path: format === 'faultline' ? path : report, name: runFileName(file.record, format) }
   }
 
-  /** For a page that takes it soon: the report goes with the bin when the lab is closed. */
+  /** Writes a report for an imminent download. It goes into the trash folder, which is emptied on exit. */
   async writeReport(
     id: string,
     format: ReportFormat,
@@ -308,53 +312,24 @@ export class Library {
     return documentOf(withDeadline(this.#opened(id), deadlineMs), decided)
   }
 
-  /** Takes a small file as it is. */
+  /** Imports a small file that is passed by value. */
   import(file: FileContent): RunSummary {
-    const arriving = unfinished(inside(this.#folders.runs, 'arriving'))
-    try {
-      writeWhole(arriving, bytesOf(file.content, file.encoding))
-      const run = openRunFile(arriving)
-      run.close()
-      return this.#keep(arriving, run)
-    } catch (error) {
-      throw arrivalProblem(error, { path: arriving, name: file.name })
-    } finally {
-      remove(arriving)
-    }
+    return this.#importer.import(file)
   }
 
-  /** Moves a run file that arrived into the library, once all of it was looked at. Nothing is left of one that is refused. */
-  async take(arrived: NamedFile): Promise<RunSummary> {
-    const { path, name } = arrived
+  /** Verifies a file on disk and moves it into the library. A rejected file is deleted. */
+  take(arrived: NamedFile): Promise<RunSummary> {
     const { signal } = (this.#work = new AbortController())
-    try {
-      const file = openRunFile(path, 'trusting')
-      try {
-        for (const seen of file.verify()) {
-          this.#tell({ kind: 'importing', name, part: seen / file.trace.length })
-          // Others are served meanwhile, and the person may think better of it.
-          await turn()
-          if (signal.aborted) throw new Refusal(phrase`${name}: the import was stopped.`)
-        }
-      } finally {
-        file.close()
-      }
-      return this.#keep(path, file)
-    } catch (error) {
-      throw arrivalProblem(error, arrived)
-    } finally {
-      remove(path)
-      this.#tell({ kind: 'idle' })
-    }
+    return this.#importer.take(arrived, signal)
   }
 
-  /** Stops taking a file, branching a run, grading, or finding something out about a run. */
+  /** Cancels the current import, branch, grading or analysis. */
   cancel(): void {
     this.#work.abort()
     this.#studies.cancel()
   }
 
-  /** Judges a step of a lab against a run, and the run that it is held against, if there is one. */
+  /** Evaluates a lab step on a run and, optionally, the run that it is compared with. */
   evaluate(id: string, step: ExperimentStep, against: string | null): LabCheckResult {
     const other = against === null ? null : openRunFile(this.#path(against), 'trusting')
     try {
@@ -364,17 +339,17 @@ export class Library {
     }
   }
 
-  /** What a run shows, for the holes of an explanation. */
+  /** The run's values for the placeholders of an explanation. */
   facts(id: string, own: ExperimentStep['facts']): Facts {
     return factsOf(labRun(this.#opened(id)), own)
   }
 
-  /** A run as a learner hands it in. */
+  /** The run as it appears in a submission. */
   handedRun(id: string): HandedRun {
     return handedRun(this.#path(id))
   }
 
-  /** Grades one file that a learner handed in; `cancel` stops it. */
+  /** Grades one submission; `cancel` stops it. */
   async grade({ name, content, encoding }: FileContent, labs: readonly Lab[]): Promise<SubmissionGrade> {
     const { signal } = (this.#work = new AbortController())
     try {
@@ -385,51 +360,9 @@ export class Library {
     }
   }
 
-  /** Runs that a crash of the lab interrupted, each a file without an end, become runs of the library. Gives their ids. */
+  /** Adds the runs that a crash left unfinished to the library, and returns their ids. */
   recover(left: readonly string[]): string[] {
-    return left.flatMap((path) => {
-      try {
-        return this.#recover(path) ?? []
-      } catch (error) {
-        // The others are worth as much; this one is tried again at the next start.
-        console.warn(`faultline: ${path} could not be recovered: ${(error as Error).message}`)
-        return []
-      } finally {
-        this.#tell({ kind: 'idle' })
-      }
-    })
-  }
-
-  /** The id of the run; null where nothing had happened yet. */
-  #recover(left: string): string | null {
-    const id = nameOf(left).replace(/\.\w+$/, '')
-    const path = this.#place(id)
-    const file = inside(folderOf(left), id + ending)
-    if (left !== file) {
-      if (!isThere(path)) convertJournal(left, file)
-      remove(left)
-    }
-    return isThere(file) && recoverRun(file, path, this.#tell) ? id : null
-  }
-
-  #keep(arrived: string, { record }: RunFile): RunSummary {
-    const { id, recordedAt, fingerprint } = record
-    if (Date.parse(recordedAt) > Date.now() + dayMs)
-      throw new Refusal(phrase`${arrived}: recordedAt: ${recordedAt} is in the future.`)
-    const path = this.#place(id)
-    const present = isThere(path) ? this.#look(id) : null
-    // A broken file does not stand in the way of a whole one.
-    if (present?.summary === null) this.delete(id)
-    else if (present !== null) {
-      const other = openRunFile(path, 'trusting')
-      other.close()
-      if (other.record.fingerprint !== fingerprint || other.record.recordedAt !== recordedAt)
-        throw new Refusal(phrase`${arrived}: the library already has a different run with the id ${id}.`)
-      return summarizeAndClose(this.#read(path))
-    }
-    dropExtras(arrived)
-    move(arrived, path)
-    return summarizeAndClose(this.#read(path))
+    return this.#importer.recover(left)
   }
 
   #ids(): string[] {
@@ -442,7 +375,7 @@ export class Library {
     return this.#index.entry(id, this.#place(id), this.#found)
   }
 
-  /** Opens a run that somebody will look at. Its mistake is named unless a lab still asks for it. */
+  /** Opens a run for display. Its injected bug is revealed unless a lab still asks for it. */
   #read(path: string): RunFile {
     const file = openRunFile(path, 'trusting')
     const { secret, ...experiment } = file.record.experiment
@@ -479,10 +412,4 @@ export class Library {
   #move(from: string, to: string): void {
     onDisk(from, () => move(from, to))
   }
-}
-
-/** The sentence names the file as the person knows it. */
-function arrivalProblem(error: unknown, { path, name }: NamedFile): unknown {
-  const problem = diskProblem(error, path)
-  return problem instanceof Refusal ? problem.renamed(path, name) : problem
 }

@@ -4,10 +4,11 @@ import type { Measures } from '../../core/measure/measures.ts'
 import { mistakeIn } from '../../core/model/intervention.ts'
 import { sentence, type Language } from '../../core/model/sentence.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
-import { cardOf } from '../../core/protocol/cards.ts'
+import { cardOf } from '../../core/protocol/card-of.ts'
+import type { ProtocolChoice } from '../../core/protocol/contract.ts'
 import { metricFigures, type Figure } from '../../core/report/metric-figures.ts'
 import { labelLines } from '../../core/report/table.ts'
-import { toldBudget } from '../../core/report/budget-text.ts'
+import { reportedBudget } from '../../core/report/budget-text.ts'
 import { verdictsBySeverity, verdictSentences } from '../../core/report/verdict-summary.ts'
 import { struckText } from '../../core/trace/injection.ts'
 import { refusalSentences } from '../../core/i18n/refusal-text.ts'
@@ -15,7 +16,7 @@ import { speak, wordOf } from '../../core/i18n/speak.ts'
 import { summaryText } from '../../core/narrative/summary-text.ts'
 import { targetWords } from '../../core/i18n/target-words.ts'
 import { checkName, verdictLabel } from '../../core/i18n/verdict-text.ts'
-import type { RecordedRun } from '../recording/recorded-run.ts'
+import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
 import { storyOfRun } from '../recording/run-story.ts'
 
 /** Checks that a folded line names; the others are only counted. */
@@ -24,13 +25,14 @@ const indent = ' '.repeat(10)
 
 /** A run's result for the terminal: summary, violations, the other checks, figures and faults. */
 export function runLines(
-  run: RecordedRun,
+  checked: CheckedRun,
   language: Language,
   { verbose = false }: { readonly verbose?: boolean | undefined } = {},
 ): string[] {
+  const run = checked.record
   const { name, protocol, driver, seed } = run.experiment
   const mutant = mistakeIn(run.experiment)
-  const summary = summaryText(storyOfRun(run), language)
+  const summary = summaryText(storyOfRun(checked), language)
   return [
     `${name}: ${protocol}${mutant === null ? '' : ` (${mutant})`}, ${driver}, seed ${seed}`,
     ...labelLines(run, language).map((label) => `warning: ${label}`),
@@ -38,19 +40,19 @@ export function runLines(
     ...summary.lines,
     '',
     ...(verbose
-      ? verdictsBySeverity(run).flatMap((one) => verdictLines(one, protocol, language))
+      ? verdictsBySeverity(run).flatMap((one) => verdictLines(one, run.experiment, language))
       : foldedLines(run, language)),
     '',
     ...figureLines(run.measures, language),
     ...faultLines(run, language),
-    `budget: ${toldBudget(run, language).text}`,
+    `budget: ${reportedBudget(run, language).text}`,
     `fingerprint: ${run.fingerprint}`,
   ]
 }
 
 /** Violations in full; one line for the checks that held, and one for each reason why checks are undecided. */
-function foldedLines(run: RecordedRun, language: Language): string[] {
-  const card = cardOf(run.experiment.protocol)
+function foldedLines(run: RunRecord, language: Language): string[] {
+  const card = cardOf(run.experiment)
   const groups = new Map<string, Verdict[]>()
   for (const verdict of verdictsBySeverity(run)) {
     const { check, answer } = verdict
@@ -67,7 +69,7 @@ function foldedLines(run: RecordedRun, language: Language): string[] {
     const finding = speak(first.sentence, language)
     if (first.check === 'liveness' && first.answer !== 'illegal')
       return `${statusOf(first)}${speak(sentence('result.sentence', { text: verdictLabel(first, card) }), language)} ${finding}`
-    if (group.length === 1 && first.answer !== 'ok') return verdictLines(first, card.id, language)
+    if (group.length === 1 && first.answer !== 'ok') return verdictLines(first, run.experiment, language)
     const names = group.slice(0, namedMax).map(({ check }) => speak(checkName(check, card), language))
     const folded = sentence('result.folded', {
       count: sentence(`result.count.${first.answer}`, { count: group.length }),
@@ -77,9 +79,9 @@ function foldedLines(run: RecordedRun, language: Language): string[] {
   })
 }
 
-function verdictLines(verdict: Verdict, protocol: string, language: Language): string[] {
+function verdictLines(verdict: Verdict, experiment: ProtocolChoice, language: Language): string[] {
   const reasons = verdict.answer === 'ok' ? [] : verdict.witness.reasons
-  return [...verdictSentences(verdict, protocol), ...reasons].map(
+  return [...verdictSentences(verdict, experiment), ...reasons].map(
     (one, i) => (i === 0 ? statusOf(verdict) : indent) + speak(one, language),
   )
 }
@@ -118,7 +120,7 @@ function figureList(figures: readonly Figure[], language: Language): string {
   return [...items.values()].map(({ names, text }) => `${names.join(', ')} ${text}`).join('; ')
 }
 
-function faultLines({ experiment, measures }: RecordedRun, language: Language): string[] {
+function faultLines({ experiment, measures }: RunRecord, language: Language): string[] {
   const named = (kind: string, target: string): string =>
     `fault: ${wordOf(`fault.kind.${kind}`, language)} ${targetWords(target, language)}`
   return [

@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { judge } from '../../../src/core/check/check-trace.ts'
+import { checkTrace } from '../../../src/core/check/check-trace.ts'
 import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
 import { completedExperiment } from '../../../src/core/experiment/experiment-of.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import { faultBudget } from '../../../src/core/experiment/budget/fault-budget.ts'
-import { checkSetup, protocolOf, runSetup } from '../../../src/core/experiment/run-setup.ts'
+import { checkSetup, runSetup } from '../../../src/core/experiment/run-setup.ts'
+import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 
@@ -19,7 +20,7 @@ interface Run {
 function run(name: string, changes: Partial<ExperimentFile> = {}): Run {
   const text = readFileSync(new URL(`experiments/${name}.json`, import.meta.url), 'utf8')
   const file = { ...(JSON.parse(text) as ExperimentFile), ...changes }
-  const experiment = completedExperiment(file, protocolOf(file.protocol))
+  const experiment = completedExperiment(file, protocolOf(file))
   const trace: TraceEvent[] = []
   new Simulation(runSetup(experiment), (event) => void trace.push(event)).run()
   const successesMs = trace.flatMap((event) =>
@@ -29,7 +30,7 @@ function run(name: string, changes: Partial<ExperimentFile> = {}): Run {
 }
 
 function unmetChecks({ experiment, trace }: Run): string[] {
-  return judge(checkSetup(experiment), trace).flatMap(({ check, answer }) =>
+  return checkTrace(checkSetup(experiment), trace).flatMap(({ check, answer }) =>
     answer === 'ok' ? [] : [`${check}: ${answer}`],
   )
 }
@@ -48,7 +49,9 @@ describe('PBFT after its primary crashes at 1 s', () => {
   it('states a recovery bound that includes requestMs', () => {
     const result = run('p3-pbft-pause-bound')
     expect(outageMs(result)).toBeGreaterThan(5000)
-    expect(outageMs(result)).toBeLessThan(faultBudget(result.experiment, protocolOf('pbft')).pauseMsMax!)
+    expect(outageMs(result)).toBeLessThan(
+      faultBudget(result.experiment, protocolOf({ protocol: 'pbft' })).pauseMsMax!,
+    )
   })
 })
 

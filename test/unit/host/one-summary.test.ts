@@ -3,13 +3,13 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { accountOf } from '../../../src/core/report/account.ts'
 import { summaryText } from '../../../src/core/narrative/summary-text.ts'
-import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+import { asChecked, runExperiment } from './traced-run.ts'
 import type { Library } from '../../../src/host/library/library.ts'
 import { documentOf } from '../../../src/host/library/run-report.ts'
 import { runResult } from '../../../src/host/library/run-result.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { openRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
-import { preset } from '../replay/stepped-run.ts'
+import { preset } from '../replay/replayed-run.ts'
 import { openLibrary } from './open-library.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
@@ -34,7 +34,7 @@ test.each([
   const document = documentOf(file)
   file.close()
   for (const language of ['en', 'zh-CN'] as const) {
-    const { summary } = runResult(run, language)
+    const { summary } = runResult(asChecked(run), language)
     expect(summaryText(library.story(run.id), language)).toEqual(summary)
     expect(library.list()[0]!.headline[language]).toBe(summary.headline)
     const account = accountOf(document, language)

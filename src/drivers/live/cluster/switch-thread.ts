@@ -1,3 +1,4 @@
+/** The switch: the thread that relays messages on links affected by a fault or an intervention. */
 import type { MessagePort } from 'node:worker_threads'
 import { required } from '../../../core/base/assert.ts'
 import { PriorityQueue } from '../../../core/base/priority-queue.ts'
@@ -6,10 +7,10 @@ import { unreachable } from '../../../core/base/unreachable.ts'
 import { Network } from '../../../core/fault/network.ts'
 import { isClient } from '../../../core/model/identity.ts'
 import type { Message } from '../../../core/model/message.ts'
-import type { MessageMoment } from '../../../core/simulator/moment.ts'
+import type { MessageMoment } from '../../../core/driver/moment.ts'
 import type { DropReason } from '../../../core/trace/event.ts'
 import { AddressBook } from './address-book.ts'
-import type { Letter, InFlightMessage, MessageBatch } from './message-batch.ts'
+import type { SingleMessage, InFlightMessage, MessageBatch } from './message-batch.ts'
 import { Recorder } from './recorder.ts'
 import { runClock } from './run-clock.ts'
 import { SharedState } from './shared-state.ts'
@@ -17,17 +18,16 @@ import { SwitchInterventions, type Waiting } from './switch-interventions.ts'
 import type { SwitchOrder, SwitchReport, ThreadData } from './thread-message.ts'
 
 /**
- * The thread that messages pass while a fault or somebody's hands concern their link. It owns the rules, their chance and
- * the timers of delayed messages; the flags that send messages here are set by it, after the rule is in force.
- *
- * It never blocks: while the run stands still it lets nothing arrive, but hands reach what is on its way.
+ * Owns the network rules, their random choices and the timers of delayed messages. It sets a link's flag, which
+ * routes messages here, only after the rule is in effect. It never blocks: while the run is paused it delivers
+ * nothing, but still serves interventions.
  */
 export class SwitchThread {
   readonly #data: ThreadData
   readonly #report: (message: SwitchReport) => void
   readonly #book: AddressBook
   readonly #shared: SharedState
-  readonly #network = new Network<Letter>()
+  readonly #network = new Network<SingleMessage>()
   readonly #chance: Prng
   readonly #ports = new Map<number, MessagePort>()
   readonly #waiting = new PriorityQueue<Waiting>(
@@ -125,13 +125,13 @@ export class SwitchThread {
     this.#arm()
   }
 
-  #route(letter: Letter): void {
+  #route(letter: SingleMessage): void {
     const read = (): Message => JSON.parse(letter.text) as Message
     const route = this.#network.route(letter.from, letter.to, this.#chance, this.#nowUs, read)
     if (route.kind === 'dropped') return this.#drop(letter, route.reason)
     const text = route.damaged === undefined ? letter.text : JSON.stringify(route.damaged)
     const isRestated = text !== letter.text || route.delaysUs.length > 1
-    const sent: Letter = isRestated ? { ...letter, text, isRestated } : letter
+    const sent: SingleMessage = isRestated ? { ...letter, text, isRestated } : letter
     const how = this.#interventions.rulingOn(letter)
     for (const delayUs of route.delaysUs) {
       const dueUs = this.#nowUs + delayUs
@@ -140,15 +140,15 @@ export class SwitchThread {
     }
   }
 
-  #plan(letter: Letter, dueUs: number): void {
+  #plan(letter: SingleMessage, dueUs: number): void {
     if (dueUs <= this.#nowUs && !this.#shared.halt.isOn) this.#forward(letter)
     else this.#waiting.push({ dueUs, order: this.#order++, letter })
   }
 
-  #forward(letter: Letter): void {
+  #forward(letter: SingleMessage): void {
     const thread = this.#book.threadOf(letter.to)
     if (thread === undefined) return
-    // A partition also stops what was under way when it began.
+    // A partition also drops messages that were in flight when it began.
     if (this.#network.isCut(letter.from, letter.to)) return this.#drop(letter, 'cut')
     if (this.#network.keeps(letter)) return
     const isDown = thread !== this.#book.clientThread && !this.#shared.isUp(thread)
@@ -161,12 +161,12 @@ export class SwitchThread {
     this.#ports.get(thread)?.postMessage(mail)
   }
 
-  #drop({ id, from, to }: Letter, reason: DropReason): void {
+  #drop({ id, from, to }: SingleMessage, reason: DropReason): void {
     this.#recorder?.dropped(id, from, to, reason)
   }
 
-  /** A message that stands still on a direct wire goes on from here. */
-  #takeOver({ id, from, to, message, as }: MessageMoment): Letter {
+  /** Takes over a message that waits in a direct channel of the paused run. */
+  #takeOver({ id, from, to, message, as }: MessageMoment): SingleMessage {
     const receiver = required(this.#book.threadOf(to), `${to} is there.`)
     const sender = required(this.#book.threadOf(from), `${from} is there.`)
     this.#post(receiver, { kind: 'void', id })

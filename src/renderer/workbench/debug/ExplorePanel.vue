@@ -9,18 +9,18 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { eventsAhead, useExplore } from './explore.ts'
 import { useWhatIf } from './use-what-if.ts'
 
-/** What can go wrong after a moment: the events that lead there, one by one, and the run in which they happen. */
+/** The result of a state-space exploration: the steps to a violation, and the branch that reproduces it. */
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const foresight = useExplore()
 const takeOtherCourse = useWhatIf()
 
-/** The answer comes below what is shown. */
+/** The result appears below the visible area. */
 const part = ref<HTMLElement | null>(null)
 watch(part, (shown) => shown?.scrollIntoView({ block: 'start' }))
 
-const known = computed(() => (foresight.known?.runId === bench.runId ? foresight.known : null))
+const known = computed(() => (foresight.known?.runId === workbench.runId ? foresight.known : null))
 const violation = computed(() => known.value?.found.violation ?? null)
 const said = computed(() => {
   if (known.value === null) return ''

@@ -1,3 +1,4 @@
+/** Starts analyses of the saved run on the workbench. */
 import { computed, type ComputedRef } from 'vue'
 import { isRepeatable } from '../../../core/debug/branch/branch.ts'
 import { lab } from '../../api/lab.ts'
@@ -18,9 +19,9 @@ export interface RunStudies {
   readonly explore: () => Promise<void>
 }
 
-/** Analyses of the saved run on the workbench. Results appear in its summary, errors as notices. */
+/** Results appear in the run's summary, errors as notices. */
 export function useRunStudies(): RunStudies {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const replay = useReplay()
   const selection = useSelection()
   const notices = useNotices()
@@ -28,7 +29,7 @@ export function useRunStudies(): RunStudies {
   const foresight = useExplore()
 
   async function shrink(): Promise<void> {
-    const { id } = await lab().request('runs.shrink', bench.runId!)
+    const { id } = await lab().request('runs.shrink', workbench.runId!)
     await replay.open(id)
     selection.clear()
     selection.storyIsOpen = true
@@ -36,10 +37,10 @@ export function useRunStudies(): RunStudies {
 
   return {
     isSimulated: computed(() =>
-      isRepeatable({ experiment: bench.experiment, parent: replay.detail?.parent }),
+      isRepeatable({ experiment: workbench.experiment, parent: replay.detail?.parent }),
     ),
     shrink: () => shrink().catch(notices.complain),
-    findPointOfNoReturn: () => odds.ask(bench.runId!).catch(notices.complain),
-    explore: () => foresight.ask(bench.runId!, Math.round(bench.nowUs)).catch(notices.complain),
+    findPointOfNoReturn: () => odds.ask(workbench.runId!).catch(notices.complain),
+    explore: () => foresight.ask(workbench.runId!, Math.round(workbench.nowUs)).catch(notices.complain),
   }
 }

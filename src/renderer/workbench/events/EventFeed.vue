@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The virtualized list of a run's events. */
 import { useVirtualizer } from '@tanstack/vue-virtual'
 import { useResizeObserver } from '@vueuse/core'
 import { computed, nextTick, ref, watch } from 'vue'
@@ -17,29 +18,29 @@ import FeedFilters from './FeedFilters.vue'
 import FeedLine from './FeedLine.vue'
 
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const replay = useReplay()
 const selection = useSelection()
 const goTo = usePlayhead()
 
 const list = ref<HTMLElement | null>(null)
-/** The newest event is in sight until the person scrolls away from it. */
+/** The list follows the newest event until the user scrolls away. */
 const follows = ref(true)
-/** Lines that were there when the newest one was last in sight. */
+/** The number of lines when the newest one was last visible. */
 const seenCount = ref(0)
 const rowPx = 24
-/** A hidden list does not scroll, and the virtualizer would try again with every picture for five seconds. */
+/** A hidden list cannot scroll, and the virtualizer would retry on every frame for five seconds. */
 let isHidden = false
 
 const type = ref<EventType | null>(null)
 const events = computed(() => {
   const node = selection.feedNode
-  const ofNode = node === null ? bench.story : bench.story.filter((event) => isAbout(event, node))
+  const ofNode = node === null ? workbench.story : workbench.story.filter((event) => isAbout(event, node))
   return type.value === null ? ofNode : ofNode.filter((event) => eventTypeOf(event) === type.value)
 })
-/** Of a very long run only what happened around the shown moment is here. */
-const isWhole = computed(() => bench.mode !== 'replay' || replay.story.events.length === replay.story.of)
-/** Events are told once and folded many times a second. */
+/** For a very long run, only the events near the playhead are loaded. */
+const isWhole = computed(() => workbench.mode !== 'replay' || replay.story.events.length === replay.story.of)
+/** Cached, because folding runs many times a second. */
 const sayings = new WeakMap<TraceEvent, string>()
 const folded = computed(() => foldFeed(events.value, sayingOf))
 const opened = ref<ReadonlySet<number>>(new Set())
@@ -54,7 +55,7 @@ const rows = useVirtualizer(
   })),
 )
 const measured = new WeakMap<HTMLElement, string | undefined>()
-/** Once for each line: asking for a height makes the browser lay out the whole page, and lines are drawn with each frame. */
+/** Measure each line once: reading a height forces a layout, and lines are rendered on every frame. */
 function measure(line: HTMLElement | null): void {
   if (line === null || measured.get(line) === line.dataset['index']) return
   measured.set(line, line.dataset['index'])
@@ -62,10 +63,10 @@ function measure(line: HTMLElement | null): void {
 }
 /** The last line up to the shown or pinned moment. */
 const current = computed(() => {
-  if (!bench.isPast) return -1
+  if (!workbench.isPast) return -1
   const begun = indexAfter(
     folded.value.map(({ events: [first] }) => first),
-    bench.nowUs,
+    workbench.nowUs,
   )
   const row = folded.value[begun - 1]
   return row === undefined ? -1 : items.value.findIndex((item) => item.row === row)
@@ -74,7 +75,7 @@ const current = computed(() => {
 function sayingOf(event: TraceEvent): string {
   const known = sayings.get(event)
   if (known !== undefined) return known
-  const saying = JSON.stringify(narrate(event, bench.explain))
+  const saying = JSON.stringify(narrate(event, workbench.explain))
   sayings.set(event, saying)
   return saying
 }
@@ -101,7 +102,7 @@ function pick(event: TraceEvent): void {
 }
 
 const unseenCount = computed(() =>
-  follows.value || bench.mode === 'replay' ? 0 : items.value.length - seenCount.value,
+  follows.value || workbench.mode === 'replay' ? 0 : items.value.length - seenCount.value,
 )
 
 let lastTop = 0
@@ -124,25 +125,25 @@ async function showNewest(): Promise<void> {
 function keepInSight(): void {
   if (isHidden) return
   if (current.value >= 0) rows.value.scrollToIndex(current.value, { align: 'auto' })
-  else if (follows.value && !bench.isPast) void showNewest()
+  else if (follows.value && !workbench.isPast) void showNewest()
 }
 
 watch(
-  () => bench.isPast,
+  () => workbench.isPast,
   (isPast) => (follows.value = !isPast),
 )
 watch(
-  [current, () => (bench.isPast ? null : `${items.value.length} ${keyOf(items.value.at(-1))}`)],
+  [current, () => (workbench.isPast ? null : `${items.value.length} ${keyOf(items.value.at(-1))}`)],
   keepInSight,
 )
-// What opens above the list takes room from its end.
+// A panel that opens above the list shortens it at the bottom.
 useResizeObserver(list, ([seen]) => {
   isHidden = seen?.contentRect.height === 0
   keepInSight()
 })
-// Numbers of another run mean other events, and a new run is followed wherever the last one was left.
+// Event numbers are per run, and a new run is followed even if the last one was not.
 watch(
-  () => bench.runId,
+  () => workbench.runId,
   () => {
     opened.value = new Set()
     follow()
@@ -169,7 +170,13 @@ function follow(): void {
     <div ref="list" class="list" tabindex="0" data-testid="feed" @scroll="scrolled">
       <p v-if="events.length === 0" class="empty">
         {{
-          t(bench.mode === 'empty' ? 'feed.empty' : bench.story.length > 0 ? 'feed.noMatch' : 'feed.quiet')
+          t(
+            workbench.mode === 'empty'
+              ? 'feed.empty'
+              : workbench.story.length > 0
+                ? 'feed.noMatch'
+                : 'feed.quiet',
+          )
         }}
       </p>
       <ol v-else class="rows" :style="{ height: `${rows.getTotalSize()}px` }">

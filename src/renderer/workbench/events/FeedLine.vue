@@ -9,7 +9,7 @@ import { secondsText } from '../../kit/time-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 
-/** One line of the feed: when and what; a folded one shows its count and expands. */
+/** One line of the event list. A folded line shows its count and can be expanded. */
 const { item, isCurrent, isOpened } = defineProps<{
   item: FeedItem
   isCurrent: boolean
@@ -18,11 +18,11 @@ const { item, isCurrent, isOpened } = defineProps<{
 const emit = defineEmits<{ pick: [event: TraceEvent]; toggle: [] }>()
 const { t } = useI18n()
 const { sayAll } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 
 /** The event that the line stands for. */
 const event = computed(() => item.repeat ?? item.row.events[0])
-const text = computed(() => sayAll(narrate(event.value, bench.explain)))
+const text = computed(() => sayAll(narrate(event.value, workbench.explain)))
 const isFolded = computed(() => item.repeat === null && item.row.events.length > 1)
 const until = computed(() => secondsText(item.row.events.at(-1)!.timeUs))
 const times = computed(() => {

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The picker for the kind of a fault. */
 import { computed, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { faultKinds, isOffered, kindOfFault } from '../../../core/fault/kinds/index.ts'
@@ -11,9 +12,9 @@ const props = defineProps<{ chosen: FaultKind }>()
 const emit = defineEmits<{ choose: [kind: FaultKind] }>()
 const { t } = useI18n()
 const { word } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 
-const offered = computed(() => faultKinds.filter((kind) => isOffered(kind, bench.protocol?.administers)))
+const offered = computed(() => faultKinds.filter((kind) => isOffered(kind, workbench.protocol?.administers)))
 const kindsOf = (group: string): FaultKind[] =>
   offered.value.filter((kind) => kindOfFault(kind).group === group)
 const groups = computed(() => faultGroups.filter((group) => kindsOf(group).length > 0))

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** The context menu of a link. */
 import {
   DropdownMenuContent,
   DropdownMenuItem,
@@ -19,20 +20,20 @@ import ObstacleLabel from './ObstacleLabel.vue'
 
 const press = defineModel<LinkPress | null>({ required: true })
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const faults = useFaults()
 
 const links = computed(() => (press.value === null ? '' : `${press.value.from}-${press.value.to}`))
 const obstacle = useObstacle()
-const healObstacle = computed(() => obstacle.value ?? (bench.isPast ? t('bench.whyPast') : null))
+const healObstacle = computed(() => obstacle.value ?? (workbench.isPast ? t('bench.whyPast') : null))
 const here = computed(() =>
-  bench.faults.filter((fault) => {
-    const touched = touchedLinks(fault, bench.ids)
+  workbench.faults.filter((fault) => {
+    const touched = touchedLinks(fault, workbench.ids)
     const { from, to } = press.value ?? { from: '', to: '' }
     return touched.includes(`${from}>${to}`) || touched.includes(`${to}>${from}`)
   }),
 )
-/** The menu hangs on a point, not on a button: the browser resolves it against this. */
+/** The menu is anchored to a point, not to a button. */
 const anchor = computed(() => ({
   getBoundingClientRect: () => new DOMRect(press.value?.clientX ?? 0, press.value?.clientY ?? 0, 1, 1),
 }))

@@ -6,9 +6,9 @@ import { useWorkbench } from '../stores/workbench.ts'
 import { useMessageInterventions } from './use-message-interventions.ts'
 import { useFieldWords } from '../inspector/use-field-words.ts'
 
-/** What hands can do to the chosen message. */
+/** The intervention controls for the selected message. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const hand = useMessageInterventions()
 const { nameOf } = useFieldWords()
 
@@ -25,7 +25,7 @@ const simple = computed<readonly { readonly word: string; readonly how: Handling
 const isUnedited = computed(() => Object.keys(edited.value).length === 0)
 const isOpen = ref(false)
 const delayMs = ref(100)
-/** Numbers and truths can be changed; the inside of a list or of another message cannot. */
+/** Only numbers and booleans can be edited, not lists or nested messages. */
 const editable = computed(() => {
   const says = hand.mark.value?.says ?? {}
   if ('message' in says) return []
@@ -38,7 +38,8 @@ watch(
 )
 const note = computed(() => {
   if (!hand.canAct.value || hand.mark.value === null) return hand.obstacle.value ?? ''
-  if (bench.isPast) return t(bench.mode === 'replay' ? 'message.branches' : 'message.stopsAndBranches')
+  if (workbench.isPast)
+    return t(workbench.mode === 'replay' ? 'message.branches' : 'message.stopsAndBranches')
   return hand.isUnderWay.value ? '' : t('message.gone', { ...hand.mark.value })
 })
 

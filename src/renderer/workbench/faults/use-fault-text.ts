@@ -1,3 +1,4 @@
+/** Display text for fault targets. */
 import { useI18n } from 'vue-i18n'
 import { targetWords } from '../../../core/i18n/target-words.ts'
 import { roleName } from '../../experiment/fault-targets.ts'
@@ -8,9 +9,9 @@ import { useWorkbench } from '../stores/workbench.ts'
 export function useFaultText(): (text: string) => string {
   const { t } = useI18n()
   const { language } = useSpeech()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const translate = (part: string): string => {
-    const role = roleName(part, bench.protocol)
+    const role = roleName(part, workbench.protocol)
     return role === null ? targetWords(part, language.value) : t(`faults.role-${role}`)
   }
   return (text) => text.split(' ').map(translate).join(' ')

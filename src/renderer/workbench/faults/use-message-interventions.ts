@@ -1,3 +1,4 @@
+/** Interventions on the selected message. */
 import { computed, watch, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { MessageMark } from '../../../contract/session.ts'
@@ -14,9 +15,9 @@ import { useKeptPast } from './use-kept-past.ts'
 import { useObstacle } from './use-obstacle.ts'
 
 interface ChosenMessage {
-  /** With what is known of it by now. */
+  /** The message, with its latest known status. */
   readonly mark: ComputedRef<MessageMark | null>
-  /** It has been sent and has not arrived at the shown moment. */
+  /** It is in flight at the shown moment. */
   readonly isUnderWay: ComputedRef<boolean>
 }
 
@@ -26,34 +27,33 @@ export interface MessageInterventionControls extends ChosenMessage {
   readonly obstacle: ComputedRef<string | null>
   readonly isHeld: ComputedRef<boolean>
   /**
-   * Does that to the message. One of a run that goes on may be gone: then to the next one like it. In the past it is
-   * done while the message is on its way, and the run goes on from there as another one.
+   * Applies the handling to the message or, if a run in progress has already delivered it, to the next one like it.
+   * At a past moment, it branches the run while the message is in flight.
    */
   readonly act: (how: Handling) => Promise<void>
 }
 
 export function useChosenMessage(): ChosenMessage {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const selection = useSelection()
   const mark = computed(() => {
     const { message: chosen } = selection
     const newest =
-      bench.mode === 'session' ? session.heard.findLast(({ id }) => id === chosen?.id) : undefined
+      workbench.mode === 'session' ? session.heard.findLast(({ id }) => id === chosen?.id) : undefined
     return newest ?? chosen
   })
   const isUnderWay = computed(() => {
     if (mark.value === null) return false
     const { sentUs, endUs, fate } = mark.value
-    if (!bench.isPast) return fate === null
-    return sentUs <= bench.nowUs && (endUs === null || endUs > bench.nowUs)
+    if (!workbench.isPast) return fate === null
+    return sentUs <= workbench.nowUs && (endUs === null || endUs > workbench.nowUs)
   })
   return { mark, isUnderWay }
 }
 
-/** What hands can do to the message that is looked at. */
 export function useMessageInterventions(): MessageInterventionControls {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   const notices = useNotices()
@@ -63,23 +63,23 @@ export function useMessageInterventions(): MessageInterventionControls {
   const { keep } = useKeptPast()
   const { mark, isUnderWay } = useChosenMessage()
 
-  const reachedUs = computed(() => interventionUs(mark.value, isUnderWay.value ? bench.nowUs : null))
+  const reachedUs = computed(() => interventionUs(mark.value, isUnderWay.value ? workbench.nowUs : null))
   const runObstacle = useObstacle(() => reachedUs.value)
   const obstacle = computed(() => {
     if (mark.value === null) return null
     const wasInFlight = (mark.value.endUs ?? Infinity) - mark.value.sentUs > 1
-    return bench.isPast && !wasInFlight ? t('message.whyNeverInFlight') : runObstacle.value
+    return workbench.isPast && !wasInFlight ? t('message.whyNeverInFlight') : runObstacle.value
   })
   const canAct = computed(() => mark.value !== null && obstacle.value === null)
   const isHeld = useIsHeld({ mark, isUnderWay })
 
-  /** Null where not all of them are known. */
+  /** Null if the list would be incomplete. */
   async function allUnderWay(): Promise<readonly Travelling[] | null> {
-    if (bench.mode === 'session')
+    if (workbench.mode === 'session')
       return underWay.known?.messages.map(({ message, ...mail }) => ({ ...mail, type: message.type })) ?? null
     const atUs = reachedUs.value
     const question = { fromUs: atUs, untilUs: atUs, node: null, countMax: 1_000 }
-    const { sample, of } = await lab().request('runs.messages', bench.runId!, question)
+    const { sample, of } = await lab().request('runs.messages', workbench.runId!, question)
     return sample.length < of ? null : sample.filter(({ endUs }) => endUs === null || endUs >= atUs)
   }
 
@@ -87,7 +87,7 @@ export function useMessageInterventions(): MessageInterventionControls {
     if (mark.value === null) return
     if (obstacle.value !== null) return notices.say(obstacle.value)
     try {
-      if (bench.isPast) {
+      if (workbench.isPast) {
         // Once the run is saved, only the selection knows the message.
         selection.message = mark.value
         if (!(await keep())) return
@@ -107,7 +107,7 @@ export function useMessageInterventions(): MessageInterventionControls {
 }
 
 function useIsHeld({ mark, isUnderWay }: ChosenMessage): ComputedRef<boolean> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const underWay = useInFlight()
   return computed(() => {
     const chosen = mark.value
@@ -115,8 +115,8 @@ function useIsHeld({ mark, isUnderWay }: ChosenMessage): ComputedRef<boolean> {
     // A paused run knows exactly.
     if (underWay.known !== null)
       return underWay.known.messages.some(({ id, dueUs }) => id === chosen.id && dueUs === null)
-    const workloadEndUs = bench.experiment.durationSeconds * 1_000_000
-    return isHeldAt(chosen, bench.faultEvents, { atUs: bench.nowUs, workloadEndUs })
+    const workloadEndUs = workbench.experiment.durationSeconds * 1_000_000
+    return isHeldAt(chosen, workbench.faultEvents, { atUs: workbench.nowUs, workloadEndUs })
   })
 }
 
@@ -134,7 +134,7 @@ const kindOf = ({ type, from, to }: MessageMark): MessagePattern => ({ type, fro
 
 type Travelling = Pick<MessageMark, 'id' | 'type' | 'from' | 'to'>
 
-/** A message by what it is, which people read where it is told; by its number where not all others are known. */
+/** Identifies a message by a readable pattern, or by its id if the other messages in flight are not all known. */
 function named(
   { id, type, from, to }: Travelling,
   all: readonly Travelling[] | null,
@@ -145,17 +145,17 @@ function named(
   return { type, from, to, ...(skip === 0 ? {} : { skip }) }
 }
 
-/** The run beside the one that was changed has the same message, with an end of its own. */
+/** A branch and its parent have the same message, each with its own outcome. */
 export function useSameMessage(): void {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
   watch(
-    () => bench.runId,
+    () => workbench.runId,
     async (id) => {
       const { message } = selection
       if (message === null) return
       // A saved run was closed or a new run has started: the message belongs to neither.
-      if (id === null || bench.mode !== 'replay') {
+      if (id === null || workbench.mode !== 'replay') {
         selection.message = null
         return
       }

@@ -1,3 +1,4 @@
+/** The faults and commands for one node at the shown moment. */
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { diskFaults } from '../../../core/fault/kinds/index.ts'
@@ -32,11 +33,10 @@ export interface NodeActions {
   readonly commands: readonly NodeAction[]
 }
 
-/** The faults and commands for one node at the shown moment. */
 export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
   const { t } = useI18n()
   const { word } = useSpeech()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const notices = useNotices()
   const faults = useFaults()
@@ -82,7 +82,9 @@ export function useNodeActions(nodeOf: () => NodeId): ComputedRef<NodeActions> {
       ['transferLeadership', injecting(t('faults.handOver'), { kind: 'transfer-leadership', target })],
       ['snapshot', action(t('faults.snapshot'), snapshot, needsNow() ?? needsUp())],
     ]
-    return all.flatMap(([kind, one]) => (bench.protocol?.administers?.includes(kind) === true ? [one] : []))
+    return all.flatMap(([kind, one]) =>
+      workbench.protocol?.administers?.includes(kind) === true ? [one] : [],
+    )
   }
 
   return computed(() => ({
@@ -133,15 +135,15 @@ interface NodeState {
 
 function useNodeState(nodeOf: () => NodeId): NodeState {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const runObstacle = useObstacle()
-  const frame = computed(() => bench.nodes.find(({ node }) => node === nodeOf()))
+  const frame = computed(() => workbench.nodes.find(({ node }) => node === nodeOf()))
   const isDown = computed(() => frame.value?.up === false)
   const isPaused = computed(() => frame.value?.paused === true)
   const has = (kind: FaultKind): boolean =>
-    bench.faults.some((fault) => fault.kind === kind && fault.targets.includes(nodeOf()))
+    workbench.faults.some((fault) => fault.kind === kind && fault.targets.includes(nodeOf()))
   const needsUp = (): string | null => (isDown.value ? t('bench.whyDown', { node: nodeOf() }) : null)
-  const needsNow = (): string | null => (bench.isPast ? t('bench.whyPast') : null)
+  const needsNow = (): string | null => (workbench.isPast ? t('bench.whyPast') : null)
 
   const action = (label: string, run: () => unknown, obstacle: string | null = null): NodeAction => ({
     label,

@@ -5,20 +5,20 @@ import type { NodeFrame } from '../../../contract/session.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 
-/** `unknown`: why a recorded node's memory is not known. */
+/** The inspector's state tab. `unknown` says why a recorded node's state is unavailable. */
 const { frame, unknown } = defineProps<{ frame: NodeFrame | undefined; unknown: string }>()
 const { t } = useI18n()
 const { word, say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 
 const view = computed(() => frame?.view ?? null)
 const store = computed(() => Object.entries(view.value?.store ?? {}))
 const why = computed(() => {
-  if (bench.mode === 'empty' || frame === undefined) return t('inspector.whenRunning')
+  if (workbench.mode === 'empty' || frame === undefined) return t('inspector.whenRunning')
   return frame.up ? '' : t('inspector.downAbout')
 })
 
-/** A value may be a word of its system. */
+/** A value may be one of the protocol's translation keys. */
 function text(value: unknown): string {
   return typeof value === 'string' ? word(value) : JSON.stringify(value)
 }

@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import type { Followed } from '../../../core/debug/replay/causality.ts'
 import { divergenceNotice } from '../../../core/debug/replay/divergence.ts'
 import { purposeOf } from '../../../core/model/purpose.ts'
-import { cardOf } from '../../../core/protocol/cards.ts'
+import { cardOf } from '../../../core/protocol/card-of.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 import { eventSentences } from '../../../core/narrative/event-sentences.ts'
 import { narrate } from '../../../core/narrative/narration.ts'
@@ -21,10 +21,10 @@ import { useFieldWords } from './use-field-words.ts'
 import { useMessageInterventions, useSameMessage } from '../faults/use-message-interventions.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 
-/** The message that was pressed: what it says, how far it is, why it was sent and where it leads. */
+/** The selected message: its content, status, causes and consequences. */
 const { t } = useI18n()
 const { say } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 const causes = useCauses()
 const goTo = usePlayhead()
@@ -34,17 +34,17 @@ useSameMessage()
 
 const shownMax = 3
 
-const look = computed(() => purposeOf(cardOf(bench.experiment.protocol).messages, mark.value?.type ?? ''))
-/** Its kind in a sentence, where the protocol has one. */
+const look = computed(() => purposeOf(cardOf(workbench.experiment).messages, mark.value?.type ?? ''))
+/** The protocol's description of the message type, if any. */
 const meaning = computed(() => {
-  const key = `${bench.experiment.protocol}.message.${mark.value?.type}`
+  const key = `${workbench.experiment.protocol}.message.${mark.value?.type}`
   const said = say({ key, values: {} })
   return said === key ? '' : said
 })
 const way = computed(() => {
   if (mark.value === null) return ''
   const { sentUs, endUs, fate } = mark.value
-  const gone = durationText(Math.max(0, bench.nowUs - sentUs))
+  const gone = durationText(Math.max(0, workbench.nowUs - sentUs))
   if (isHeld.value) return t('message.heldFor', { gone })
   if (endUs === null) return t('message.waiting', { gone })
   const whole = durationText(endUs - sentUs)
@@ -55,19 +55,19 @@ const way = computed(() => {
 })
 
 const sentenceOf = (event: TraceEvent): string =>
-  eventSentences(event, bench.explain, causes.known?.types ?? {})
+  eventSentences(event, workbench.explain, causes.known?.types ?? {})
     .slice(0, 1)
     .map(say)
     .join()
 
-const isTold = (event: TraceEvent): boolean => narrate(event, bench.explain).length > 0
-/** What came directly before; what the node wrote and remembered on the way says little where there is more to say. */
+const isTold = (event: TraceEvent): boolean => narrate(event, workbench.explain).length > 0
+/** The direct causes. Writes and internal notes are omitted if there are others. */
 const because = computed(() => {
   const direct = directIn(causes.known?.causes)
   const more = direct.filter((event) => !['synced', 'wrote', 'noted'].includes(event.kind) || isTold(event))
   return (more.length > 0 ? more : direct).slice(0, shownMax)
 })
-/** What people are told of counts more than what came directly after. */
+/** Prefers narrated events to direct consequences. */
 const leadsTo = computed(() => {
   const told = causes.known?.consequences.events.filter(isTold) ?? []
   return (told.length > 0 ? told : directIn(causes.known?.consequences)).slice(0, shownMax)
@@ -124,7 +124,11 @@ const unknown = computed(() => {
           <div
             v-for="part in [
               { word: 'because', events: because, none: 'first' },
-              { word: 'leadsTo', events: leadsTo, none: bench.phase === 'done' ? 'nothingYet' : 'notYet' },
+              {
+                word: 'leadsTo',
+                events: leadsTo,
+                none: workbench.phase === 'done' ? 'nothingYet' : 'notYet',
+              },
             ]"
             :key="part.word"
             class="fact"

@@ -4,7 +4,7 @@ import { useI18n } from 'vue-i18n'
 import { driverAbilities } from '../../../core/experiment/experiment.ts'
 import type { InterventionAction } from '../../../core/model/intervention.ts'
 import { purposeOf, type Purpose } from '../../../core/model/purpose.ts'
-import { cardOf } from '../../../core/protocol/cards.ts'
+import { cardOf } from '../../../core/protocol/card-of.ts'
 import Icon from '../../kit/Icon.vue'
 import { durationText } from '../../kit/time-text.ts'
 import { useNotices } from '../../shell/notices.ts'
@@ -14,9 +14,9 @@ import { useSelection } from '../stores/selection.ts'
 import { useSession } from '../stores/session.ts'
 import { useInFlight } from '../stores/in-flight.ts'
 
-/** While time stands still: everything that can happen next, soonest first. A press lets it happen. */
+/** The events that can happen next in a paused run, soonest first. A click triggers one. */
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const session = useSession()
 const selection = useSelection()
 const notices = useNotices()
@@ -29,15 +29,15 @@ interface Next {
   readonly look: { readonly purpose: Purpose; readonly isAnswer: boolean } | null
   readonly name: string
   readonly where: string
-  /** Infinite: it is held; absent: on a real wire, which does not say. */
+  /** Infinite if the message is held; undefined on the live driver, where it is unknown. */
   readonly dueUs: number | undefined
   readonly deed: InterventionAction
 }
 
-const hasOwnTime = computed(() => driverAbilities[bench.experiment.driver].hasOwnTime)
+const hasOwnTime = computed(() => driverAbilities[workbench.experiment.driver].hasOwnTime)
 const all = computed<readonly Next[]>(() => {
   const { messages, timers } = underWay.known ?? { messages: [], timers: [] }
-  const purposes = cardOf(bench.experiment.protocol).messages
+  const purposes = cardOf(workbench.experiment).messages
   const mails = messages.map(({ id, from, to, message, dueUs }, i): Next => ({
     key: `${id} ${i}`,
     look: purposeOf(purposes, message.type),
@@ -57,7 +57,7 @@ const all = computed<readonly Next[]>(() => {
   return [...mails, ...clocks].sort((a, b) => order(a) - order(b))
 })
 const order = ({ dueUs = 0 }: Next): number => dueUs
-/** What is held waits for a hand: it is always there. */
+/** Held messages are always listed, because only the user releases them. */
 const shown = computed(() => {
   const held = all.value.filter(({ dueUs }) => dueUs === Infinity)
   const coming = all.value.slice(0, all.value.length - held.length)

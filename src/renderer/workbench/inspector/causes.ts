@@ -1,3 +1,4 @@
+/** The store for the causes and consequences of the selected message. */
 import { watchThrottled } from '@vueuse/core'
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
@@ -11,19 +12,18 @@ import { useChosenMessage } from '../faults/use-message-interventions.ts'
 
 export type Lit = ReadonlyMap<number, 'cause' | 'consequence'>
 
-/** While a run goes on more comes of a message: for so long after its end it is asked again, so often. */
+/** In a run in progress a message has further consequences, so they are polled for this long after its end. */
 const followedUs = 2_000_000
 const againMs = 500
 
-/** Why the chosen message was sent, and what came of it. */
 export const useCauses = defineStore('causes', () => {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
   const { mark } = useChosenMessage()
   const known = shallowRef<RunCauses | null>(null)
   const problem = ref('')
   const question = computed(() => {
-    const { runId: id, isLight } = bench
+    const { runId: id, isLight } = workbench
     return id === null || isLight || selection.message === null ? null : { id, seq: selection.message.seq }
   })
 
@@ -47,14 +47,14 @@ export const useCauses = defineStore('causes', () => {
     { immediate: true },
   )
   watchThrottled(
-    [() => Math.min(bench.ranUs, (mark.value?.endUs ?? Infinity) + followedUs), () => mark.value?.fate],
+    [() => Math.min(workbench.ranUs, (mark.value?.endUs ?? Infinity) + followedUs), () => mark.value?.fate],
     () => {
-      if (question.value !== null && bench.mode === 'session') void ask(question.value)
+      if (question.value !== null && workbench.mode === 'session') void ask(question.value)
     },
     { throttle: againMs },
   )
 
-  /** Which messages led to the chosen one, and which came of it; null: nothing is known of them. */
+  /** The messages that caused the selected one and that it caused; null if unknown. */
   const lit = computed<Lit | null>(() => {
     if (known.value === null || selection.message === null) return null
     const { causes, consequences } = known.value

@@ -1,20 +1,20 @@
+/** The selected message's type and fields under the names of the protocol's paper. */
 import { computed, type ComputedRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { fieldName, messageName } from '../../../core/model/message-names.ts'
-import { cardOf } from '../../../core/protocol/cards.ts'
+import { cardOf } from '../../../core/protocol/card-of.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useSelection } from '../stores/selection.ts'
 
-/** The selected message's type and fields under the names of the protocol's paper. */
 export function useFieldWords(): {
   readonly typeName: ComputedRef<string>
   readonly nameOf: (field: string) => string
   readonly valueOf: (value: string | number | boolean) => string
 } {
   const { t } = useI18n()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
-  const card = computed(() => cardOf(bench.experiment.protocol))
+  const card = computed(() => cardOf(workbench.experiment))
   const type = computed(() => selection.message?.type ?? '')
   return {
     typeName: computed(() => messageName(card.value, type.value)),

@@ -1,3 +1,4 @@
+/** Replayed node states for the inspector and the logs view. */
 import { computed, watch, type ComputedRef, type Ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { MomentNode } from '../../../contract/run.ts'
@@ -7,36 +8,39 @@ import { useSpeech } from '../../shell/use-speech.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useRunMoment } from '../stores/run-moment.ts'
 
-/** What the nodes held at the past moment that is shown; else why it is not known, or '' where the present is shown. */
+/**
+ * The nodes' states at the shown past moment, or the reason why they are unknown. The reason is empty when the
+ * present is shown.
+ */
 export function useNodeMoments(isWanted: () => boolean): {
   readonly held: ComputedRef<readonly MomentNode[] | null>
   readonly unknown: ComputedRef<string>
 } {
   const { t } = useI18n()
   const { say } = useSpeech()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const known = useRunMoment()
   watch(
-    [isWanted, () => bench.pastRunId, () => bench.nowUs],
+    [isWanted, () => workbench.pastRunId, () => workbench.nowUs],
     ([wanted]) => {
-      if (wanted && !bench.isLight) known.ask()
+      if (wanted && !workbench.isLight) known.ask()
     },
     { immediate: true },
   )
   const held = computed(() => (known.isNear ? known.moment!.nodes : null))
   const unknown = computed(() => {
-    if (!bench.isPast) return ''
+    if (!workbench.isPast) return ''
     if (held.value !== null) {
       const { divergence } = known.moment!
       return divergence === undefined ? '' : say(divergenceNotice(divergence, 'state'))
     }
-    if (bench.isLight) return t('inspector.lightAbout')
+    if (workbench.isLight) return t('inspector.lightAbout')
     return known.problem === '' ? t('inspector.stepping') : known.problem
   })
   return { held, unknown }
 }
 
-/** The same of one node. */
+/** The same for one node. */
 export function useNodeMoment(node: Ref<NodeId | null>): {
   readonly held: ComputedRef<MomentNode | null>
   readonly unknown: ComputedRef<string>

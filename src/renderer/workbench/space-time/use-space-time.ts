@@ -1,8 +1,9 @@
+/** Keeps the space-time diagram's canvas up to date. */
 import { useElementSize } from '@vueuse/core'
 import { computed, onBeforeUnmount, watch, type ComputedRef, type Ref } from 'vue'
 import type { MessageMark } from '../../../contract/session.ts'
 import { purposeOf } from '../../../core/model/purpose.ts'
-import { cardOf } from '../../../core/protocol/cards.ts'
+import { cardOf } from '../../../core/protocol/card-of.ts'
 import { nodeSpans } from '../../../core/trace/node-spans.ts'
 import { clusterAtStart } from '../../../core/trace/playback.ts'
 import { drawOn } from '../../kit/drawing.ts'
@@ -24,9 +25,9 @@ import { useSpanMessages } from './use-span-messages.ts'
 export interface SpaceTimeCanvas {
   readonly plot: ComputedRef<Plot>
   readonly messages: ComputedRef<SpaceTime>
-  /** Of the messages in sight those nearest to the shown moment, in the order of time: the keyboard goes through them. */
+  /** The visible messages nearest to the playhead, in time order, for keyboard navigation. */
   readonly near: ComputedRef<readonly MessageMark[]>
-  /** One of so many messages is shown. */
+  /** The sampling ratio: one in this many messages is shown. */
   readonly oneOf: ComputedRef<number>
 }
 
@@ -34,13 +35,13 @@ const nearMax = 40
 /** Up to this many messages are drawn as lines even if they are nearly vertical, as those of a local live cluster are. */
 const unfoldedMax = 250
 
-/** The picture of messages over time; drawn again, once a frame, when anything in it changes. */
+/** Redraws at most once per frame, when an input changes. */
 export function useSpaceTime(
   canvas: Ref<HTMLCanvasElement | null>,
   frame: Ref<HTMLElement | null>,
   view: TimeView,
 ): SpaceTimeCanvas {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const selection = useSelection()
   const causes = useCauses()
   const settings = useSettings()
@@ -52,21 +53,25 @@ export function useSpaceTime(
   const plot = computed<Plot>(() => ({
     width: width.value,
     height: height.value,
-    ids: bench.ids,
+    ids: workbench.ids,
     span: view.span,
   }))
-  const purposes = computed(() => cardOf(bench.experiment.protocol).messages)
+  const purposes = computed(() => cardOf(workbench.experiment).messages)
   const isShown = ({ type }: MessageMark): boolean =>
     !hidden.value.has(purposeOf(purposes.value, type).purpose)
   const marks = computed(() => sample.value.sample.filter(isShown))
   useMessageFocus(view, isShown)
   const each = computed(() => sample.value.of / Math.max(1, sample.value.sample.length))
-  /** Marks that move on with the run are nothing for the keyboard. */
+  /** Moving marks are not offered to the keyboard. */
   const standsStill = computed(
-    () => bench.mode === 'replay' || bench.pastUs !== null || bench.phase === 'paused',
+    () => workbench.mode === 'replay' || workbench.pastUs !== null || workbench.phase === 'paused',
   )
   const messages = computed(() =>
-    spaceTime(marks.value, plot.value, purposes.value, { ranUs: bench.ranUs, each: each.value, unfoldedMax }),
+    spaceTime(marks.value, plot.value, purposes.value, {
+      ranUs: workbench.ranUs,
+      each: each.value,
+      unfoldedMax,
+    }),
   )
   let request = 0
 
@@ -76,8 +81,8 @@ export function useSpaceTime(
       plot: plot.value,
       lanes: lanes.value,
       messages: messages.value,
-      nowUs: bench.nowUs,
-      ranUs: bench.ranUs,
+      nowUs: workbench.nowUs,
+      ranUs: workbench.ranUs,
       chosen: selection.message?.id ?? null,
       lit: causes.lit,
       colour: colourOf,
@@ -86,12 +91,12 @@ export function useSpaceTime(
   }
 
   watch(
-    [messages, lanes, () => bench.nowUs, () => selection.message, () => causes.lit, () => settings.theme],
+    [messages, lanes, () => workbench.nowUs, () => selection.message, () => causes.lit, () => settings.theme],
     () => (request ||= requestAnimationFrame(draw)),
     { flush: 'post', immediate: true },
   )
   onBeforeUnmount(() => cancelAnimationFrame(request))
-  const near = computed(() => (standsStill.value ? nearest(messages.value, bench.nowUs) : []))
+  const near = computed(() => (standsStill.value ? nearest(messages.value, workbench.nowUs) : []))
   return { plot, messages, near, oneOf: computed(() => Math.round(each.value)) }
 }
 
@@ -102,14 +107,14 @@ function nearest({ lines }: SpaceTime, nowUs: number): readonly MessageMark[] {
   return shown.slice(from, from + nearMax)
 }
 
-/** Who was what, from when to when. */
+/** Each node's roles over time. */
 function useLanes(): ComputedRef<SpaceTimePicture['lanes']> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const session = useSession()
   const replay = useReplay()
   return computed(() =>
-    bench.mode === 'replay'
+    workbench.mode === 'replay'
       ? nodeSpans(replay.story.before, replay.story.events, playedLook)
-      : nodeSpans(clusterAtStart(bench.ids), session.story, playedLook),
+      : nodeSpans(clusterAtStart(workbench.ids), session.story, playedLook),
   )
 }

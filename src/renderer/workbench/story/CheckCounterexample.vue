@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** One verdict with its counterexample. */
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { Verdict } from '../../../core/model/verdict.ts'
@@ -16,35 +17,36 @@ import { usePlayhead } from '../timeline/use-playhead.ts'
 import TermText from '../../kit/TermText.vue'
 import WitnessBars from '../../analysis/WitnessBars.vue'
 
-/** One verdict with everything that it rests on. */
 const factsMax = 3
 
 const { verdict } = defineProps<{ verdict: Verdict }>()
 const { t } = useI18n()
 const speech = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const goTo = usePlayhead()
 
 const witness = useWitness(() => verdict)
 const chart = computed(() => witnessChart(witness.value.operations))
-/** What clients were told and cannot all be true; of a long counterexample only the last result, as all of it stands below. */
+/** The contradictory results. For a long counterexample only the last, because all are listed below. */
 const told = computed(() =>
   [...witness.value.operations]
     .sort((a, b) => endUs(a) - endUs(b))
     .filter((_, i, all) => all.length <= factsMax || i === all.length - 1),
 )
-/** Events of the proof that can be told. */
-const proof = computed(() => witness.value.events.filter((event) => narrate(event, bench.explain).length > 0))
+/** The counterexample's events that have a description. */
+const proof = computed(() =>
+  witness.value.events.filter((event) => narrate(event, workbench.explain).length > 0),
+)
 /** The statement of a check that held is its definition already. */
 const definition = computed(() =>
-  verdict.answer === 'ok' ? null : checkDefinition(verdict.check, bench.protocol),
+  verdict.answer === 'ok' ? null : checkDefinition(verdict.check, workbench.protocol),
 )
 </script>
 
 <template>
   <section class="shown" :class="toneOf(verdict)">
     <h3 class="answer" :class="toneOf(verdict)">
-      <TermText :text="speech.say(verdictStatement(verdict, bench.protocol))" />
+      <TermText :text="speech.say(verdictStatement(verdict, workbench.protocol))" />
     </h3>
     <ul v-if="told.length > 0" class="told">
       <li v-for="operation in told" :key="operation.index">
@@ -66,7 +68,7 @@ const definition = computed(() =>
         <li v-for="event in proof" :key="event.seq">
           <button class="press-line" type="button" @click="goTo(event.timeUs)">
             <span class="mono soft at">{{ secondsText(event.timeUs) }}</span>
-            {{ speech.sayAll(narrate(event, bench.explain)) }}
+            {{ speech.sayAll(narrate(event, workbench.explain)) }}
           </button>
         </li>
       </ul>

@@ -1,20 +1,21 @@
+/** Switches to the summary at the end of a run. */
 import { watch } from 'vue'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSelection } from '../stores/selection.ts'
 import { useStageView } from '../stage-views.ts'
 
-/** When a run on the workbench is over, or one was played to its end, its story is told, unless the Metrics view is open. */
+/** Applies when a run finishes or its playback reaches the end, unless the Metrics view is open. */
 export function useEnding(): void {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const replay = useReplay()
   const selection = useSelection()
   const stage = useStageView()
   function openStory(): void {
-    if (stage.face !== 'metrics') selection.storyIsOpen = true
+    if (stage.view !== 'metrics') selection.storyIsOpen = true
   }
   watch(
-    () => (bench.mode === 'session' ? bench.phase : null),
+    () => (workbench.mode === 'session' ? workbench.phase : null),
     (phase, before) => {
       const went = before === 'running' || before === 'paused' || before === 'finishing'
       if (went && !replay.isSaving && (phase === 'judging' || phase === 'done')) openStory()

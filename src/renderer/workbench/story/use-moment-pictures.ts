@@ -1,3 +1,4 @@
+/** Builds a thumbnail for each key moment of the summary. */
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import type { LinkTroubles } from '../../../core/fault/trouble.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
@@ -14,7 +15,7 @@ import { playedPicture, withPendingCrashes } from '../stores/played-frame.ts'
 import { useStory } from './story.ts'
 import { useMomentLocks } from './use-moment-locks.ts'
 
-/** The cluster as it stood at a moment, and what was on its way. */
+/** The cluster's state and messages at one moment. */
 export interface MomentPicture {
   readonly nodes: readonly NodeFrame[]
   readonly cut: LinkTroubles['cut']
@@ -22,22 +23,22 @@ export interface MomentPicture {
   readonly context: BadgeContext
 }
 
-/** What is sent this soon after a moment belongs to it; a picture has room for a few. */
+/** Messages sent this soon after a moment belong to it. A thumbnail has room for a few. */
 const soonUs = 30_000
 const sentMax = 4
 
-/** A picture of each moment of the run on the bench. Its messages are known once it is kept. */
+/** Messages are available only once the run is saved. */
 export function useMomentPictures(
   moments: () => readonly StoryMoment[],
 ): ComputedRef<readonly MomentPicture[]> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const story = useStory()
   const sent = shallowRef<ReadonlyMap<number, readonly MessageMark[]>>(new Map())
   const withLocks = useMomentLocks(() => moments().map(({ atUs }) => atUs))
   const pictures = computed(() =>
     moments().map(({ atUs, nodes: about, sentence }) => {
-      const cluster = withPendingCrashes(clusterAt(story.events, bench.ids, atUs), story.events, atUs)
-      const { nodes: frames, cut, faults } = playedPicture(cluster, bench.ids)
+      const cluster = withPendingCrashes(clusterAt(story.events, workbench.ids, atUs), story.events, atUs)
+      const { nodes: frames, cut, faults } = playedPicture(cluster, workbench.ids)
       const centre =
         about.length > 0 ? about : frames.filter(({ view }) => view?.leads).map(({ node }) => node)
       return {
@@ -45,7 +46,7 @@ export function useMomentPictures(
         cut,
         context: { atUs, faults, events: story.events },
         centre: centre.filter((id) => frames.find(({ node }) => node === id)?.up).slice(0, 1),
-        /** The kind of message that it speaks of, if it does. */
+        /** The message type that the sentence mentions, if any. */
         type: sentence.values['message'],
         atUs,
       }
@@ -62,12 +63,15 @@ export function useMomentPictures(
     },
   )
   watch(
-    () => (bench.phase === 'done' ? JSON.stringify([bench.runId, moments().map(({ atUs }) => atUs)]) : null),
+    () =>
+      workbench.phase === 'done'
+        ? JSON.stringify([workbench.runId, moments().map(({ atUs }) => atUs)])
+        : null,
     (isKept) => {
       sent.value = new Map()
       // A run that was deleted meanwhile, or recorded without messages, has pictures without them.
-      if (isKept !== null && bench.runId !== null)
-        ask({ id: bench.runId, wanted: pictures.value }).catch(() => undefined)
+      if (isKept !== null && workbench.runId !== null)
+        ask({ id: workbench.runId, wanted: pictures.value }).catch(() => undefined)
     },
     { immediate: true },
   )
@@ -78,15 +82,15 @@ export function useMomentPictures(
       const marks = marksOf(
         meant.length > 0 ? meant : all,
         centre[0],
-        bench.ids,
-        bench.protocol?.messages ?? {},
+        workbench.ids,
+        workbench.protocol?.messages ?? {},
       )
       return { nodes, cut, context, sent: marks.filter(({ from, to }) => !cut.has(`${from}>${to}`)) }
     }),
   )
 }
 
-/** The first message of that node to each peer, signs of life aside. */
+/** The node's first message to each peer, excluding heartbeats. */
 function marksOf(
   messages: readonly MessageMark[],
   from: NodeId | undefined,

@@ -1,23 +1,25 @@
+/** Moves the playhead from event to event. */
 import { narrate } from '../../../core/narrative/narration.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 
 export interface Moments {
-  /** To the event after (1) or before (-1) the shown moment; `grave`: to the next fault, or promise that broke. */
+  /** Goes to the next (1) or previous (-1) event; with `grave`, to a fault or violation only. */
   readonly go: (by: 1 | -1, grave?: boolean) => void
 }
 
-/** From one moment that is told to the next. */
 export function useMoments(): Moments {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const goTo = usePlayhead()
   return {
     go(by, grave = false) {
-      const broken = (bench.verdicts ?? []).flatMap(({ atUs }) => atUs ?? [])
+      const broken = (workbench.verdicts ?? []).flatMap(({ atUs }) => atUs ?? [])
       const told = grave
-        ? [...bench.faultEvents.map(({ timeUs }) => timeUs), ...broken]
-        : bench.story.flatMap((event) => (narrate(event, bench.explain).length > 0 ? event.timeUs : []))
-      const beyond = told.filter((atUs) => (atUs - Math.round(bench.nowUs)) * by > 0)
+        ? [...workbench.faultEvents.map(({ timeUs }) => timeUs), ...broken]
+        : workbench.story.flatMap((event) =>
+            narrate(event, workbench.explain).length > 0 ? event.timeUs : [],
+          )
+      const beyond = told.filter((atUs) => (atUs - Math.round(workbench.nowUs)) * by > 0)
       const next = by === 1 ? Math.min(...beyond) : Math.max(...beyond)
       if (beyond.length > 0) void goTo(next)
     },

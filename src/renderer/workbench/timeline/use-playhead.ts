@@ -1,3 +1,4 @@
+/** Moves the playhead to a clicked time, event or fault. */
 import { useNotices } from '../../shell/notices.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useReplay } from '../stores/replay.ts'
@@ -5,25 +6,24 @@ import { useSelection } from '../stores/selection.ts'
 import { useTimeView } from './time-view.ts'
 
 /**
- * Goes to a moment, wherever it was pressed: on the time axis, an event, a fault or a line of evidence. A run that is over
- * stands still at it and can be gone through from there; one that goes on does so, while everything shows that moment.
- * `zooms`: the moment is an event, so an open space-time diagram zooms to it.
+ * A finished run is paused at that moment. A run in progress continues while the views show it. `zooms`: the moment
+ * is an event, so an open space-time diagram zooms to it.
  */
 export function usePlayhead({ zooms = true }: { readonly zooms?: boolean } = {}): (
   atUs: number,
 ) => Promise<void> {
   const view = useTimeView()
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const replay = useReplay()
   const selection = useSelection()
   const notices = useNotices()
   return async (atUs) => {
-    const isKept = bench.mode === 'session' && bench.phase === 'done'
-    if (isKept && bench.runId !== null)
-      await replay.open(bench.runId, Math.min(atUs, bench.ranUs)).catch(notices.complain)
-    if (bench.mode === 'replay') replay.seek(atUs)
-    // What is still to come cannot be shown.
-    selection.pinnedUs = bench.mode === 'replay' || atUs >= bench.ranUs ? null : atUs
+    const isKept = workbench.mode === 'session' && workbench.phase === 'done'
+    if (isKept && workbench.runId !== null)
+      await replay.open(workbench.runId, Math.min(atUs, workbench.ranUs)).catch(notices.complain)
+    if (workbench.mode === 'replay') replay.seek(atUs)
+    // The future cannot be shown.
+    selection.pinnedUs = workbench.mode === 'replay' || atUs >= workbench.ranUs ? null : atUs
     view.revealPlayhead()
     if (zooms) view.requestFocus()
   }

@@ -1,3 +1,4 @@
+/** Dragging of scheduled faults on the time axis. */
 import { computed, type ComputedRef } from 'vue'
 import type { Fault } from '../../../core/model/fault.ts'
 import { useDraft } from '../../experiment/draft.ts'
@@ -16,9 +17,8 @@ export interface ScheduleGestures {
 /** Within this distance of an end, dragging resizes a fault instead of moving it. */
 const edgePx = 6
 
-/** Dragging of scheduled faults on the time axis. */
 export function useScheduleGestures(): ScheduleGestures {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const draft = useDraft()
   const view = useTimeView()
   let held: {
@@ -43,11 +43,11 @@ export function useScheduleGestures(): ScheduleGestures {
     if (held === null) return
     const { band, faults, grip } = held
     const byMs = (event.clientX - held.x) * held.msPerPx
-    // Several that begin and end together are one bar.
+    // Faults that start and end together share one bar.
     const isIt = ({ kind, atMs, untilMs }: Fault): boolean =>
       kind === band.kind &&
       atMs * 1000 === band.fromUs &&
-      (untilMs === null ? bench.endUs : untilMs * 1000) === band.toUs
+      (untilMs === null ? workbench.endUs : untilMs * 1000) === band.toUs
     const edit = (): void =>
       draft.set({ faults: faults.map((fault) => (isIt(fault) ? moved(fault, byMs, grip) : fault)) })
     // A whole drag is one undo step.
@@ -71,7 +71,7 @@ export function useScheduleGestures(): ScheduleGestures {
     held = null
   }
 
-  return { canMove: computed(() => bench.mode === 'empty'), take, move, release }
+  return { canMove: computed(() => workbench.mode === 'empty'), take, move, release }
 }
 
 /** Dragging snaps to this step. */

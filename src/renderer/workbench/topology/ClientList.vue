@@ -10,14 +10,14 @@ import { clientRowPx, type ClientDock } from './client-places.ts'
 import { lastAsked, useOperations, type Asked } from '../stores/operations.ts'
 import AskField from './AskField.vue'
 
-/** Who asks the cluster, for what, and how long they have waited: an outage is people waiting. */
+/** The clients, with their current operations and waiting times. */
 const { dock } = defineProps<{ dock: ClientDock }>()
 const { t } = useI18n()
 const { word } = useSpeech()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const operations = useOperations()
 
-/** Whoever waits longer than this is held up. */
+/** A client that waits longer than this is shown as stalled. */
 const patienceUs = 100_000
 
 interface Row {
@@ -27,10 +27,11 @@ interface Row {
   readonly isHeldUp: boolean
 }
 
-const clients = computed(() => clientIds(bench.experiment.workload.clients))
-const asked = computed(() => lastAsked(operations.events, clients.value, bench.nowUs))
-const isOver = computed(() => bench.mode === 'session' && bench.phase === 'done')
-const waitUs = (one: Asked): number => (one.answer === null && !isOver.value ? bench.nowUs - one.sinceUs : 0)
+const clients = computed(() => clientIds(workbench.experiment.workload.clients))
+const asked = computed(() => lastAsked(operations.events, clients.value, workbench.nowUs))
+const isOver = computed(() => workbench.mode === 'session' && workbench.phase === 'done')
+const waitUs = (one: Asked): number =>
+  one.answer === null && !isOver.value ? workbench.nowUs - one.sinceUs : 0
 const rows = computed<readonly Row[]>(() => {
   const byClient = new Map(asked.value.map((one) => [one.client, one]))
   return clients.value.map((client) => {
@@ -48,13 +49,13 @@ const together = computed(() => {
       : t('clients.waiting', { count: waits.length, time: durationText(Math.max(...waits)) })
   return { all: t('clients.all', { count: clients.value.length }), words, isHeldUp: waits.length > 0 }
 })
-/** With the first one that is free somebody's question goes out at once. */
+/** The first idle client can send the user's operation immediately. */
 const free = computed(() => asked.value.find(({ answer }) => answer !== null)?.client ?? 'c1')
 
-/** What they will do once the run begins. */
+/** The workload, shown before the run starts. */
 const plan = computed(() => {
-  const { kind, ratePerSecond } = bench.experiment.workload
-  if (bench.mode !== 'empty') return ''
+  const { kind, ratePerSecond } = workbench.experiment.workload
+  if (workbench.mode !== 'empty') return ''
   const what = word(`workload.${kind}`)
   if (ratePerSecond === null) return what
   return t('clients.plan', { what, rate: Number((ratePerSecond / clients.value.length).toPrecision(2)) })

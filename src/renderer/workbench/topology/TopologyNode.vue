@@ -1,4 +1,5 @@
 <script setup lang="ts">
+/** A node of the Cluster view, with its labels and badges. */
 import { ContextMenuRoot, ContextMenuTrigger } from 'reka-ui'
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
@@ -28,20 +29,20 @@ const {
   frame: NodeFrame | undefined
   place: NodePlace
   radius: number
-  /** Who of the others does not hold it to be alive. */
+  /** The other nodes that suspect it or have declared it dead. */
   doubts?: readonly Doubt[]
-  /** Its part of a hash ring, if there is one. */
+  /** Its share of the hash ring, if there is one. */
   stand?: Stand | undefined
 }>()
 const { t } = useI18n()
-const bench = useWorkbench()
+const workbench = useWorkbench()
 const selection = useSelection()
 
 const look = computed(() => nodeLook(frame))
 const words = useNodeWords()
 const statusOf = useNodeStatus()
 const status = computed(() =>
-  statusOf(frame, { atUs: bench.nowUs, faults: bench.faults, events: bench.story }),
+  statusOf(frame, { atUs: workbench.nowUs, faults: workbench.faults, events: workbench.story }),
 )
 const role = computed(() => status.value.role)
 /** The trailing space keeps the visible text a substring of the accessible name. */
@@ -50,12 +51,12 @@ const epoch = computed(() => words.epoch(frame))
 /** How long it has been down. */
 const fell = computed(() => {
   if (look.value !== 'down') return ''
-  const death = bench.story.findLast(
-    (event) => event.kind === 'crashed' && event.node === id && event.timeUs <= bench.nowUs,
+  const death = workbench.story.findLast(
+    (event) => event.kind === 'crashed' && event.node === id && event.timeUs <= workbench.nowUs,
   )
-  return death === undefined ? '' : t('topology.ago', { time: durationText(bench.nowUs - death.timeUs) })
+  return death === undefined ? '' : t('topology.ago', { time: durationText(workbench.nowUs - death.timeUs) })
 })
-/** A cross or two bars stand where the id stands else; the id goes below then. */
+/** When a cross or pause symbol fills the circle, the id moves below it. */
 const idIsBelow = computed(() => look.value === 'down' || look.value === 'paused')
 const doubted = computed(() =>
   doubts.length === 0 ? '' : t('topology.doubted', { who: doubtText(doubts, t('topology.dead')) }),

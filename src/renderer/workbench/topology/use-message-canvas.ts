@@ -1,8 +1,9 @@
+/** The canvas layer that draws messages over the topology. */
 import { computed, onBeforeUnmount, ref, watch, type Ref } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import type { MessageMark } from '../../../contract/session.ts'
 import { purposeOf } from '../../../core/model/purpose.ts'
-import { cardOf } from '../../../core/protocol/cards.ts'
+import { cardOf } from '../../../core/protocol/card-of.ts'
 import { drawOn } from '../../kit/drawing.ts'
 import { colourOf } from '../../shell/theme-colours.ts'
 import { useWorkbench } from '../stores/workbench.ts'
@@ -17,21 +18,21 @@ import { useRoutes } from './use-routes.ts'
 import { useTravelling, type Travelling } from './use-travelling.ts'
 
 export interface MessageCanvas {
-  /** One of so many messages is shown. */
+  /** The sampling ratio: one in this many messages is shown. */
   readonly oneOf: Ref<number>
-  /** Messages of the last second, for those who want no motion. */
+  /** Messages in the last second, for users who prefer reduced motion. */
   readonly perSecond: Ref<number>
   /** The message whose mark is at that point of the stage. */
   readonly markAt: (point: Point) => MessageMark | null
 }
 
-/** Thirty pictures a second are enough for the eye and leave the machine to the cluster. */
+/** About 30 frames a second are smooth enough and leave the processor to the cluster. */
 const pictureMs = 30
 
-/** Frames come about 20 a second; marks of one are spread over that time. */
+/** Frames arrive about 20 times a second, and each one's marks are spread over this interval. */
 const frameMs = 50
 
-/** Shows the messages over the topology. The animation runs only while there is something to move. */
+/** The animation runs only while something moves. */
 export function useMessageCanvas(
   canvas: Ref<HTMLCanvasElement | null>,
   topology: Topology,
@@ -41,7 +42,7 @@ export function useMessageCanvas(
 ): MessageCanvas {
   const selection = useSelection()
   const flights = new MessageFlights()
-  const messages = computed(() => cardOf(experiment.value.protocol).messages)
+  const messages = computed(() => cardOf(experiment.value).messages)
   const { hidden } = useShownPurposes()
   const travelling = useTravelling()
   useBusyLinks(travelling, topology)
@@ -86,7 +87,7 @@ export function useMessageCanvas(
   return { ...useMessageCount(travelling), markAt }
 }
 
-/** Lets marks fly while time goes on, and stand where they are while it stands still. */
+/** Animates the marks while the run plays, and freezes them while it is paused. */
 function useFlights(
   flights: MessageFlights,
   { messages, retold, speed, standing }: Travelling,
@@ -100,14 +101,14 @@ function useFlights(
     readonly onChange: () => void
   },
 ): void {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const isFlying = (): boolean => standing.value === null && !isStill.value
   watch(messages, ({ sample }) => {
     if (sample.length === 0 || !isFlying()) return
     flights.take(sample.filter(isShown), {
       nowMs: performance.now(),
       frameMs,
-      atUs: bench.nowUs,
+      atUs: workbench.nowUs,
       speed: speed.value,
     })
     onChange()
@@ -120,7 +121,7 @@ function useFlights(
   watch(
     () => standing.value?.filter(isShown) ?? null,
     (marks, before) => {
-      if (marks !== null) flights.stand(marks, bench.nowUs)
+      if (marks !== null) flights.stand(marks, workbench.nowUs)
       else if (before === null) return
       else if (isStill.value) flights.clear()
       else flights.resume(performance.now(), speed.value)
@@ -130,7 +131,7 @@ function useFlights(
   )
   // Deliveries were not applied while the past was shown, and another run never reports those of the last one.
   watch(
-    [() => bench.pastUs === null, () => bench.runId],
+    [() => workbench.pastUs === null, () => workbench.runId],
     () => {
       if (standing.value === null) flights.clear()
       onChange()

@@ -1,3 +1,4 @@
+/** The node frames that the Cluster view shows. */
 import { computed, type ComputedRef } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
 import { useWorkbench } from '../stores/workbench.ts'
@@ -6,19 +7,19 @@ import { useRunMoment } from '../stores/run-moment.ts'
 import { useNodeMoments } from '../inspector/use-node-moment.ts'
 
 /**
- * The nodes of the run on the bench for the stage. While a recorded run stands still they are known as
- * well as in one that goes on; while it plays the trace tells their roles, except of those that never changed theirs.
+ * A paused recorded run has full replayed views, like a run in progress. During playback the roles come from the
+ * trace, except for nodes that never changed role.
  */
 export function useShownNodes(): ComputedRef<readonly NodeFrame[]> {
-  const bench = useWorkbench()
+  const workbench = useWorkbench()
   const replay = useReplay()
   const known = useRunMoment()
   useNodeMoments(() => !replay.isPlaying)
 
   return computed(() => {
-    if (known.moment === null) return bench.nodes
+    if (known.moment === null) return workbench.nodes
     const held = new Map(known.moment.nodes.map((node) => [node.node, node]))
-    return bench.nodes.map((frame) => {
+    return workbench.nodes.map((frame) => {
       const moment = held.get(frame.node)
       if (moment === undefined || !frame.up || !moment.up || moment.view === null) return frame
       const isSure = known.isNear && !replay.isPlaying

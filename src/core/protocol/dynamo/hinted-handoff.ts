@@ -1,0 +1,74 @@
+/** Sloppy quorums and hinted handoff: substitutes for nodes that do not respond (Dynamo, section 4.6). */
+import type { NodeId } from '../../model/identity.ts'
+import { dotText } from '../../model/dotted-versions.ts'
+import { dropHint, hintKey } from './durability.ts'
+import { doubt, substitute } from './preference-list.ts'
+import type { MessageOf } from './messages.ts'
+import { answer, askSubstitute, endWork } from './coordinator.ts'
+import { repair } from './read.ts'
+import { note, send, setTimer, type DynamoNode, type Work } from './state.ts'
+
+/** DYN-6: the first time, substitutes are asked for those that keep silent; the second time the coordinator gives up. */
+export function onWorkLate(node: DynamoNode, id: string): void {
+  const work = node.works.get(id)
+  if (work === undefined) return
+  for (const { primary, answeredBy } of work.slots) if (answeredBy === null) suspect(node, primary)
+  if (!work.isLate) {
+    work.isLate = true
+    for (const slot of substitute(node, work.key, work.slots)) askSubstitute(node, work, slot)
+    return setTimer(node, `work ${id}`, node.settings.timeoutUs)
+  }
+  for (const { substitute: other, answeredBy } of work.slots)
+    if (answeredBy === null && other !== null) suspect(node, other)
+  if (!work.isAnswered) {
+    answer(node, work.asker, { kind: 'unknown', reason: 'too few copies answered' })
+    askPassedOver(node, work)
+  }
+  repair(node, work)
+  endWork(node, work)
+}
+
+/** Without anti-entropy a substitute that was silent once has no reason to speak again, and would be passed over for ever. */
+function askPassedOver(node: DynamoNode, { id, key, slots }: Work): void {
+  if (!node.settings.isSloppy || node.settings.antiEntropyUs > 0) return
+  const asked = new Set(slots.flatMap((slot) => [slot.primary, slot.substitute]))
+  for (const peer of node.suspects) if (!asked.has(peer)) send(node, peer, { type: 'Get', id, key })
+}
+
+/** The node that was to coordinate keeps silent. */
+export function onForwardLate(node: DynamoNode, id: string): void {
+  const to = node.forwarded.get(id)
+  if (to === undefined) return
+  node.forwarded.delete(id)
+  suspect(node, to)
+  const missed = node.missedForwards.get(to) ?? 0
+  node.missedForwards.delete(to)
+  node.missedForwards.set(to, missed + 1)
+  const slash = id.lastIndexOf('/')
+  const asker = { client: id.slice(0, slash), seq: Number(id.slice(slash + 1)), via: null }
+  answer(node, asker, { kind: 'unknown', reason: 'the coordinator did not answer' })
+}
+
+function suspect(node: DynamoNode, peer: NodeId): void {
+  if (doubt(node, peer)) note(node, { kind: 'doubted', about: peer })
+}
+
+/** DYN-7: all hints are offered to their owners, again and again. */
+export function onHandoffTime(node: DynamoNode): void {
+  for (const { owner, key, versions } of [...node.durable.hints.values()]) {
+    send(node, owner, { type: 'Store', id: null, key, versions, hintFor: null, purpose: 'handoff' })
+    if (!node.rules.keepsHints) dropHint(node, owner, key)
+  }
+  setTimer(node, 'handoff', node.settings.handoffUs)
+}
+
+/** DYN-7: the owner has what the hint held; a hint that has grown since stays. */
+export function onHandedOff(node: DynamoNode, owner: NodeId, { key, dots }: MessageOf<'Stored'>): void {
+  const hint = node.durable.hints.get(hintKey(owner, key))
+  if (hint === undefined) return
+  const known = new Set(dots.map(dotText))
+  if (!hint.versions.every(({ dot }) => known.has(dotText(dot)))) return
+  dropHint(node, owner, key)
+  node.handedOff++
+  note(node, { kind: 'handedOff', key, owner })
+}

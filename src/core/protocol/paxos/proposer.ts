@@ -1,0 +1,240 @@
+/** The proposer: client requests, ballots, phases 1a and 2a, retries and preemption. */
+import type { Json } from '../../base/json.ts'
+import type { ClientId, NodeId } from '../../model/identity.ts'
+import type { Operation, Reply } from '../../model/operation.ts'
+import { onAccept, onPrepare } from './acceptor.ts'
+import { learn } from './learner.ts'
+import { compareBallots, type Ballot, type MessageOf } from './messages.ts'
+import { onRead } from './read.ts'
+import {
+  ballotNumber,
+  decreeOf,
+  doublingsMax,
+  keyOfTimer,
+  note,
+  persist,
+  reply,
+  retryTimer,
+  send,
+  type Campaign,
+  type Decree,
+  type PaxosNode,
+} from './state.ts'
+
+/** A client proposes a value; the answer is the value that is chosen, whoever proposed it (PAXOS-9). */
+export function onRequested(node: PaxosNode, client: ClientId, seq: number, operation: Operation): void {
+  if (operation.f === 'read') return onRead(node, client, seq, operation.key)
+  if (operation.f !== 'propose') return answer(node, client, seq, { kind: 'rejected', reason: 'no decree' })
+  const { key, value } = operation
+  if (!node.isProposer) {
+    const { proposers } = node.roles
+    const to = proposers[node.nodes.indexOf(node.self) % proposers.length]!
+    return answer(node, client, seq, { kind: 'redirected', reason: 'no proposer', to })
+  }
+  const known = node.learned.get(key)
+  if (known !== undefined) return reply(node, client, seq, known)
+  const decree = decreeOf(node, key)
+  if (decree.campaign === null) becomeProposer(node, decree, value, client, seq)
+  else decree.campaign.clients.set(client, seq)
+}
+
+export function answer(node: PaxosNode, client: ClientId, seq: number, given: Reply): void {
+  node.effects.push({ kind: 'reply', client, seq, reply: given, early: true })
+}
+
+/**
+ * With a quorum of promises, phase 2 proposes the value of the highest reported vote, or else its own (PAXOS-5,
+ * PAXOS-6).
+ */
+export function onPromise(node: PaxosNode, from: NodeId, { key, ballot, vote }: MessageOf<'Promise'>): void {
+  const decree = decreeOf(node, key)
+  const { campaign } = decree
+  if (campaign?.phase !== 'prepare' || compareBallots(campaign.ballot, ballot) !== 0) return
+  const { rules, roles } = node
+  if (
+    !rules.isNewAnswer(
+      campaign.promises.map((one) => one.from),
+      from,
+    )
+  )
+    return
+  campaign.promises.push({ from, vote })
+  const quorum = rules.quorum(roles.acceptors.length)
+  if (campaign.promises.length < rules.promisesNeeded(quorum, roles.acceptors.length)) return
+  const votes = campaign.promises.flatMap((one) => (one.vote === null ? [] : [one.vote]))
+  const adopted = rules.adopt(votes)
+  if (adopted !== null) note(node, { kind: 'adopted', key, ballot, vote: adopted })
+  const value = adopted === null ? campaign.wish : adopted.value
+  if (rules.learnsFromPromises) learn(node, key, value)
+  else beginPhaseTwo(node, decree, campaign, value)
+}
+
+export function becomeProposer(
+  node: PaxosNode,
+  decree: Decree,
+  wish: Json,
+  client: ClientId,
+  seq: number,
+): void {
+  const ballot = { round: 0, node: node.self }
+  const idle = { phase: 'waiting', ballot, promises: [], proposal: wish, lost: 0, resends: 0 } as const
+  decree.campaign = { wish, clients: new Map([[client, seq]]), ...idle, promises: [] }
+  beginBallot(node, decree, decree.campaign)
+}
+
+/** Starts a ballot above every round used or seen. It is durable before it is sent (PAXOS-2, PAXOS-14). */
+function beginBallot(node: PaxosNode, decree: Decree, campaign: Campaign): void {
+  const { key } = decree
+  decree.maxRound = 1 + Math.max(decree.maxRound, decree.seenRound, decree.promised?.round ?? 0)
+  const maxRound = node.rules.roundToKeep(decree.maxRound)
+  persist(node, { kind: 'put', table: 'proposer', key, value: { maxRound } })
+  campaign.ballot = node.rules.ballotOf(decree.maxRound, node.self, node.nodes)
+  campaign.promises = []
+  campaign.resends = 0
+  campaign.phase = 'prepare'
+  note(node, { kind: 'prepared', key, ballot: campaign.ballot })
+  hear(node, campaign.ballot)
+  tellRole(node)
+  if (node.rules.preparesFirst) sendPrepare(node, decree, campaign)
+  else beginPhaseTwo(node, decree, campaign, campaign.wish)
+  armRetry(node, key)
+}
+
+export function beginPhaseTwo(node: PaxosNode, decree: Decree, campaign: Campaign, proposal: Json): void {
+  campaign.phase = 'accept'
+  campaign.proposal = proposal
+  campaign.resends = 0
+  tellRole(node)
+  sendAccept(node, decree, campaign)
+  armRetry(node, decree.key)
+}
+
+/** To those acceptors that have not promised yet: at first all of them. */
+function sendPrepare(node: PaxosNode, { key }: Decree, { ballot, promises }: Campaign): void {
+  const message = { type: 'Prepare', key, ballot } as const
+  for (const to of node.roles.acceptors) {
+    if (promises.some(({ from }) => from === to)) continue
+    if (to !== node.self) send(node, to, message)
+    else if (promises.length === 0) onPrepare(node, to, message)
+  }
+}
+
+/** To those acceptors whose vote in this ballot is not known here: at first all of them. */
+function sendAccept(node: PaxosNode, decree: Decree, campaign: Campaign): void {
+  const { key } = decree
+  const { ballot, proposal: value } = campaign
+  const voters = decree.tallies.get(node.rules.tallyOf(ballot, value)) ?? []
+  const message = { type: 'Accept', key, ballot, value } as const
+  for (const to of node.roles.acceptors) {
+    // Early, because the round was already durable when the Prepare was sent.
+    if (to !== node.self) {
+      if (!voters.includes(to)) send(node, to, message, node.rules.preparesFirst)
+    } else if (campaign.resends === 0) onAccept(node, to, message)
+  }
+}
+
+/** The attempt has timed out, or the backoff has ended (PAXOS-10, PAXOS-11). */
+export function onRetry(node: PaxosNode, timer: string): void {
+  const decree = node.decrees.get(keyOfTimer(timer))
+  const campaign = decree?.campaign ?? null
+  if (decree === undefined || campaign === null) return
+  campaign.resends++
+  if (campaign.phase === 'waiting') return beginBallot(node, decree, campaign)
+  if (campaign.phase === 'prepare') sendPrepare(node, decree, campaign)
+  else sendAccept(node, decree, campaign)
+  askLearner(node, decree, campaign)
+  armRetry(node, decree.key)
+}
+
+/** A proposer that does not count the votes itself asks one learner after the other. */
+function askLearner(node: PaxosNode, { key }: Decree, { resends }: Campaign): void {
+  const others = node.roles.learners.filter((learner) => learner !== node.self)
+  if (others.length === 0 || (node.isLearner && !node.settings.isDistinguished)) return
+  send(node, others[(resends - 1) % others.length]!, { type: 'Query', key }, true)
+}
+
+export function onNack(node: PaxosNode, { key, ballot, promised }: MessageOf<'Nack'>): void {
+  const decree = node.decrees.get(key)
+  if (decree === undefined) return
+  decree.seenRound = Math.max(decree.seenRound, promised.round)
+  if (decree.campaign !== null && compareBallots(decree.campaign.ballot, ballot) === 0)
+    preempt(node, decree, promised)
+}
+
+/** A higher ballot exists, so this one can no longer succeed (PAXOS-10). */
+export function preempt(node: PaxosNode, decree: Decree, by: Ballot): void {
+  const { campaign, key } = decree
+  decree.seenRound = Math.max(decree.seenRound, by.round)
+  if (campaign === null || campaign.phase === 'waiting' || compareBallots(by, campaign.ballot) <= 0) return
+  campaign.lost++
+  node.duelsLost++
+  note(node, { kind: 'preempted', key, ballot: campaign.ballot, by })
+  if (!node.settings.backsOff) return beginBallot(node, decree, campaign)
+  campaign.phase = 'waiting'
+  const toUs = node.settings.backOffUs * 2 ** Math.min(campaign.lost - 1, doublingsMax)
+  node.effects.push({ kind: 'setTimer', timer: retryTimer(key), fromUs: 0, toUs })
+  tellRole(node)
+}
+
+function armRetry(node: PaxosNode, key: string): void {
+  const { retryUs } = node.settings
+  node.effects.push({
+    kind: 'setTimer',
+    timer: retryTimer(key),
+    fromUs: retryUs,
+    toUs: Math.round(retryUs * 1.5),
+  })
+}
+
+export function hear(node: PaxosNode, ballot: Ballot): void {
+  node.ballot = ballot
+}
+
+/** The campaign to display: the most advanced one, and among those the highest ballot. */
+export function currentCampaign(
+  node: PaxosNode,
+): { readonly key: string; readonly campaign: Campaign } | null {
+  let best: { readonly key: string; readonly campaign: Campaign } | null = null
+  for (const key of node.open) {
+    const { campaign } = node.decrees.get(key)!
+    if (campaign !== null && (best === null || isFurther(campaign, best.campaign))) best = { key, campaign }
+  }
+  return best
+}
+
+const order = { waiting: 0, prepare: 1, accept: 2 }
+
+function isFurther(a: Campaign, b: Campaign): boolean {
+  return a.phase === b.phase ? compareBallots(a.ballot, b.ballot) > 0 : order[a.phase] > order[b.phase]
+}
+
+/** The translation key for the node's current activity, or for its roles. */
+export function roleOf(node: PaxosNode): string {
+  const current = currentCampaign(node)
+  if (current !== null) return `paxos.role.${current.campaign.phase}`
+  const held = [
+    node.isProposer ? 'Proposer' : '',
+    node.isAcceptor ? 'Acceptor' : '',
+    node.isLearner ? 'Learner' : '',
+  ]
+  return `paxos.role.is${held.join('')}`
+}
+
+export function leadsNow(node: PaxosNode): boolean {
+  return currentCampaign(node)?.campaign.phase === 'accept'
+}
+
+export function epochOf(node: PaxosNode): Ballot | null {
+  return currentCampaign(node)?.campaign.ballot ?? node.ballot
+}
+
+/** Emits a note if the role has changed. */
+export function tellRole(node: PaxosNode): void {
+  const role = roleOf(node)
+  const leads = leadsNow(node)
+  const epoch = ballotNumber(epochOf(node), node.nodes)
+  const told = leads ? `${role} ${epoch}` : role
+  if (told === node.told) return
+  node.told = told
+  note(node, { kind: 'role', role, leads, epoch })
+}

@@ -1,0 +1,316 @@
+/** Log replication: AppendEntries, heartbeats, commitment and applying committed entries. */
+import type { DurableWrite } from '../../model/durable.ts'
+import type { ClientId, NodeId } from '../../model/identity.ts'
+import { isReadOnly, type Operation } from '../../model/operation.ts'
+import { continueTransfer } from './election.ts'
+import {
+  adoptConfiguration,
+  configurationAt,
+  configurationOf,
+  hasLeft,
+  onConfigurationCommitted,
+  quorumValue,
+  revertConfigurations,
+} from './membership.ts'
+import type { AppendEntries, AppendResponse, Heartbeat, HeartbeatResponse } from './messages.ts'
+import { confirmRounds, onRead, releaseFollowerReads, releaseReads } from './read.ts'
+import { sendSnapshot, snapshotIfDue } from './recovery.ts'
+import {
+  agreementBelow,
+  entriesFrom,
+  entryAt,
+  hasCommittedInTerm,
+  lastIndex,
+  lastPosition,
+  note,
+  persist,
+  reply,
+  send,
+  sendEarly,
+  setTimer,
+  termAt,
+  type Entry,
+  type Progress,
+  type RaftNode,
+} from './state.ts'
+
+/** A message never carries more entries than this, so that one lagging follower does not stop the leader. */
+export const entriesPerMessageMax = 1000
+const nothing: readonly number[] = []
+
+/** A client asks. Writes go into the log; reads go the way that the configuration says. */
+export function onRequested(node: RaftNode, client: ClientId, seq: number, operation: Operation): void {
+  const { leadership } = node
+  if (node.repair !== null) return redirect(node, client, seq)
+  if (isReadOnly(operation) && (node.settings.read !== 'log' || node.rules.readsLocally)) {
+    return onRead(node, { kind: 'client', client, seq, operation })
+  }
+  if (leadership === null) return redirect(node, client, seq)
+  if (leadership.transferTo !== null) {
+    return reply(node, client, seq, {
+      kind: 'redirected',
+      reason: 'leadership is being handed over',
+      to: null,
+    })
+  }
+  appendAsLeader(node, { term: node.term, kind: 'command', client, seq, operation })
+}
+
+export function redirect(node: RaftNode, client: ClientId, seq: number): void {
+  const reason = node.leader === null ? 'no leader known' : 'not the leader'
+  reply(node, client, seq, { kind: 'redirected', reason, to: node.leader })
+}
+
+/** The leader's own log grows: to its disk and to the followers at the same time (dissertation, section 10.2.1). */
+export function appendAsLeader(node: RaftNode, entry: Entry): void {
+  const index = lastIndex(node) + 1
+  append(node, index, [entry], { append: index, term: node.term })
+  for (const member of node.leadership?.progress.keys() ?? []) replicateTo(node, member)
+  applyCommitted(node)
+}
+
+/** Sends what a follower lacks, unless as many messages as the window allows are still unanswered. */
+export function replicateTo(node: RaftNode, member: NodeId): void {
+  const { leadership, settings } = node
+  const progress = leadership?.progress.get(member)
+  if (leadership === null || progress === undefined) return
+  const { mode, next, inFlight } = progress
+  if (inFlight.length >= (mode === 'replicate' ? settings.appendWindow : 1)) return
+  if (mode === 'replicate' && next > lastIndex(node)) return
+  progress.sentRound = leadership.round
+  if (next <= node.base.index) return sendSnapshot(node, member, progress)
+  const prevIndex = next - 1
+  const prevTerm = termAt(node, prevIndex) ?? 0
+  const entries = entriesFrom(node, next, entriesPerMessageMax)
+  inFlight.push(prevIndex + entries.length)
+  // While probing, `next` waits for the answer; afterwards the answers follow the messages.
+  if (mode === 'replicate') progress.next += entries.length
+  const { term, commit } = node
+  const message: AppendEntries = { type: 'AppendEntries', term, prevIndex, prevTerm, entries, commit }
+  const verifies = progress.verifiesMatch && prevIndex === progress.match
+  sendEarly(node, member, verifies ? { ...message, acknowledged: true } : message)
+}
+
+/** Entries from the leader: refuse what does not fit, delete what conflicts, keep what matches (figure 2). */
+export function onAppendEntries(node: RaftNode, from: NodeId, message: AppendEntries): void {
+  // What was compacted away is committed, so it matches: only the rest is news.
+  const covered = Math.max(0, Math.min(message.entries.length, node.base.index - message.prevIndex))
+  const prevIndex = message.prevIndex + covered
+  const prevTerm = covered === 0 ? message.prevTerm : message.entries[covered - 1]!.term
+  if (prevIndex < node.base.index) return acknowledge(node, from, prevIndex)
+  if (!node.rules.fits(termAt(node, prevIndex), prevTerm)) {
+    const hint = agreementBelow(node, prevIndex, prevTerm)
+    return send(node, from, {
+      type: 'AppendResponse',
+      term: node.term,
+      success: false,
+      prevIndex: message.prevIndex,
+      hint,
+      ...(message.acknowledged && { lost: true }),
+    })
+  }
+  const entries = covered === 0 ? message.entries : message.entries.slice(covered)
+  const match = prevIndex + entries.length
+  const fresh = node.rules.keepsMatching ? matchingCount(node, prevIndex, entries) : 0
+  if (fresh < entries.length)
+    append(node, prevIndex + 1 + fresh, fresh === 0 ? entries : entries.slice(fresh))
+  else if (!node.rules.keepsMatching && match < lastIndex(node)) truncate(node, match + 1)
+  commitTo(node, Math.min(message.commit, match), false)
+  acknowledge(node, from, match)
+}
+
+export function onAppendResponse(node: RaftNode, from: NodeId, message: AppendResponse): void {
+  const progress = node.leadership?.progress.get(from)
+  if (progress === undefined) return
+  progress.heardUs = node.nowUs
+  if (message.success) onMatch(node, from, progress, message.match)
+  else onMismatch(node, from, progress, message)
+}
+
+/** A follower is known to hold the log up to `match`. */
+export function onMatch(node: RaftNode, from: NodeId, progress: Progress, match: number): void {
+  // An answer to what was sent before the snapshot: that one is still on its way.
+  if (progress.mode === 'snapshot' && match < progress.next - 1) return
+  progress.verifiesMatch = false
+  progress.match = Math.max(progress.match, node.rules.matchAfter(match, lastIndex(node)))
+  if (progress.mode === 'replicate') {
+    while (progress.inFlight.length > 0 && progress.inFlight[0]! <= match) progress.inFlight.shift()
+    progress.next = Math.max(progress.next, progress.match + 1)
+  } else resume(progress, 'replicate', progress.match + 1)
+  advanceCommit(node)
+  replicateTo(node, from)
+  continueTransfer(node)
+}
+
+/** Back up to where the logs may agree: one message a conflicting term, not one an entry (paper, section 5.3). */
+function onMismatch(
+  node: RaftNode,
+  from: NodeId,
+  progress: Progress,
+  { prevIndex, hint, lost }: AppendResponse & { success: false },
+): void {
+  // Only the answer to the latest probe counts, or one to what was sent after the last match; others are stale.
+  if (progress.mode === 'snapshot') return
+  if (progress.mode === 'probe' ? prevIndex !== progress.next - 1 : prevIndex < progress.match) return
+  const limit = Math.min(hint.index, prevIndex - 1)
+  // Below our base there is nothing to compare with: the snapshot comes next.
+  const agreed = limit < node.base.index ? limit : agreementBelow(node, limit, hint.term).index
+  // A rejection may be older than the acknowledgement that set `match`: only proof of a loss lowers it.
+  if (lost) progress.match = Math.min(progress.match, agreed)
+  progress.verifiesMatch = agreed < progress.match
+  resume(progress, 'probe', Math.max(agreed, progress.match) + 1)
+  replicateTo(node, from)
+}
+
+/** Goes on from there, as if nothing were on its way. */
+function resume(progress: Progress, mode: 'probe' | 'replicate', next: number): void {
+  progress.mode = mode
+  progress.next = next
+  progress.inFlight = []
+}
+
+/** Own or old-term entries on a quorum: only the former commit by counting (paper, section 5.4.2). */
+export function advanceCommit(node: RaftNode): void {
+  const { leadership } = node
+  if (leadership === null) return
+  const matchOf = (member: NodeId): number =>
+    member === node.self ? leadership.selfMatch : (leadership.progress.get(member)?.match ?? 0)
+  const { quorumSize } = node.rules
+  let reached = quorumValue(configurationOf(node), quorumSize, matchOf)
+  // RAFT-22: the followers counted may not know the newest configuration, so the one that they know must agree.
+  if (reached < node.configurations.at(-1)!.index)
+    reached = Math.min(reached, quorumValue(configurationAt(node, reached), quorumSize, matchOf))
+  if (reached <= node.commit || !node.rules.mayCommit(termAt(node, reached) ?? 0, node.term)) return
+  commitTo(node, reached, true)
+}
+
+export function commitTo(node: RaftNode, index: number, counted: boolean): void {
+  if (index <= node.commit || node.repair !== null) return
+  const wasReady = hasCommittedInTerm(node)
+  node.commit = index
+  note(node, { kind: 'committed', index, term: node.term, counted })
+  applyCommitted(node)
+  if (node.leadership !== null && !wasReady) releaseReads(node)
+  onConfigurationCommitted(node)
+}
+
+/** Puts what is committed into the state machine, in order, and answers the clients who asked here in this term. */
+export function applyCommitted(node: RaftNode): void {
+  const target = Math.min(node.rules.appliesUpTo(node.commit, lastIndex(node)), lastIndex(node))
+  if (target <= node.applied) return
+  const from = node.applied + 1
+  let skipped: number[] | null = null
+  while (node.applied < target) {
+    node.applied++
+    const entry = entryAt(node, node.applied)
+    if (entry?.kind !== 'command') continue
+    const { client, seq, operation } = entry
+    const seen = node.sessions.get(client)
+    if (seen !== undefined && seq <= seen.seq && node.rules.usesSessions) (skipped ??= []).push(node.applied)
+    const answer = node.rules.execute(node.store, node.sessions, client, seq, operation, node.machine.execute)
+    if (node.leadership !== null && entry.term === node.term) reply(node, client, seq, answer)
+  }
+  note(node, { kind: 'applied', from, to: target, skipped: skipped ?? nothing })
+  releaseFollowerReads(node)
+  snapshotIfDue(node)
+}
+
+export function onHeartbeatTimer(node: RaftNode): void {
+  if (node.leadership === null) return
+  setTimer(node, 'heartbeat', node.settings.heartbeatUs)
+  broadcastHeartbeat(node)
+}
+
+/** A new round: whoever answers it still followed us when it was sent. */
+export function broadcastHeartbeat(node: RaftNode): void {
+  const { leadership } = node
+  if (leadership === null) return
+  leadership.round++
+  leadership.roundsSent.push({ round: leadership.round, sentUs: node.nowUs })
+  for (const [member, { match }] of leadership.progress) {
+    const commit = node.rules.heartbeatCommit(node.commit, match)
+    sendEarly(node, member, { type: 'Heartbeat', term: node.term, commit, round: leadership.round })
+    if (hasLeft(node, member, commit)) leadership.progress.delete(member)
+  }
+  confirmRounds(node)
+}
+
+export function onHeartbeat(node: RaftNode, from: NodeId, { commit, round }: Heartbeat): void {
+  const last = lastPosition(node)
+  commitTo(node, Math.min(commit, last.index), false)
+  // A leader announces no more than we acknowledged: what is missing was lost with our disk.
+  if (commit > last.index) {
+    const refusal = { success: false, prevIndex: commit, hint: last, lost: true } as const
+    send(node, from, { type: 'AppendResponse', term: node.term, ...refusal })
+  }
+  send(node, from, { type: 'HeartbeatResponse', term: node.term, round })
+}
+
+export function onHeartbeatResponse(node: RaftNode, from: NodeId, { round }: HeartbeatResponse): void {
+  const progress = node.leadership?.progress.get(from)
+  if (progress === undefined) return
+  progress.heardUs = node.nowUs
+  progress.ackedRound = Math.max(progress.ackedRound, round)
+  // What left before that round was lost, or its answer was: what was sent on trust begins anew after the match, a
+  // probe asks again, and after a snapshot one asks whether that arrived.
+  if (progress.inFlight.length > 0 && round > progress.sentRound)
+    resume(progress, 'probe', progress.mode === 'replicate' ? progress.match + 1 : progress.next)
+  replicateTo(node, from)
+  // The target still answers in our term, so the TimeoutNow may have been lost.
+  if (node.leadership?.transferTo === from) continueTransfer(node)
+  confirmRounds(node)
+}
+
+/** Our own disk has an append: from now on it counts. A tag of an older term speaks of a leadership that ended. */
+export function onOwnAppendDurable(node: RaftNode, index: number, term: number): void {
+  if (node.leadership === null || term !== node.term) return
+  node.leadership.selfMatch = Math.max(node.leadership.selfMatch, index)
+  advanceCommit(node)
+}
+
+function acknowledge(node: RaftNode, to: NodeId, match: number): void {
+  // It would speak for all entries before these, too.
+  if (node.repair !== null) return
+  const message = { type: 'AppendResponse', term: node.term, success: true, match } as const
+  if (node.rules.acknowledgesEarly) sendEarly(node, to, message)
+  else send(node, to, message)
+}
+
+/** Puts entries at an index, in memory and on their way to the disk; what was there and behind it goes. */
+function append(
+  node: RaftNode,
+  from: number,
+  entries: readonly Entry[],
+  done?: { append: number; term: number },
+): void {
+  const writes: DurableWrite[] = []
+  if (from <= lastIndex(node)) {
+    writes.push({ kind: 'deleteFrom', table: 'log', key: from })
+    cut(node, from)
+  }
+  for (const [i, value] of entries.entries()) {
+    node.log.push(value)
+    if (node.rules.keepsOnDisk(from + i)) writes.push({ kind: 'put', table: 'log', key: from + i, value })
+  }
+  if (writes.length > 0 || done !== undefined) persist(node, writes, done)
+  note(node, { kind: 'appended', from, entries })
+  for (const [i, entry] of entries.entries())
+    if (entry.kind === 'configuration') adoptConfiguration(node, from + i, entry.configuration)
+}
+
+/** How many of the entries the log already holds: a message that was overtaken must not shorten it. */
+function matchingCount(node: RaftNode, prevIndex: number, entries: readonly Entry[]): number {
+  const conflict = entries.findIndex((entry, i) => termAt(node, prevIndex + 1 + i) !== entry.term)
+  return conflict === -1 ? entries.length : conflict
+}
+
+export function truncate(node: RaftNode, from: number, cause: { damaged?: true } = {}): void {
+  persist(node, [{ kind: 'deleteFrom', table: 'log', key: from }])
+  cut(node, from, cause)
+}
+
+function cut(node: RaftNode, from: number, cause: { damaged?: true } = {}): void {
+  node.log.length = Math.max(0, from - node.base.index - 1)
+  note(node, { kind: 'truncated', from, ...cause })
+  revertConfigurations(node, from)
+}

@@ -1,0 +1,283 @@
+/**
+ * Failure-free commit: can-commit, pre-commit and do-commit with their responses, the coordinator's side first. A
+ * participant does the work on can-commit, so a transfer costs six messages per participant. Locking and voting are
+ * shared with two-phase commit, in `../atomic-commitment/`.
+ */
+import { required } from '../../base/assert.ts'
+import { bankProblem, type Change } from '../../model/bank.ts'
+import type { DurableWrite } from '../../model/durable.ts'
+import type { NodeId } from '../../model/identity.ts'
+import { compareTxids, type Txid } from '../../model/transaction-name.ts'
+import { forgetBelowFloor, force } from '../atomic-commitment/log.ts'
+import type { Decision } from '../atomic-commitment/messages.ts'
+import { askForValues } from '../atomic-commitment/readings.ts'
+import { cancelTimer, reply, sendNow, setTimer, type Order } from '../atomic-commitment/state.ts'
+import {
+  countVote,
+  end,
+  isReading,
+  open,
+  recordIn,
+  requestOf,
+  sharesOf,
+  tellDecision,
+  transactionOf,
+  type Verdict,
+} from '../atomic-commitment/transactions.ts'
+import { close, drop, isActive, settle, voteYes } from '../atomic-commitment/votes.ts'
+import { awaitWord, followToStage, isRecovering, reportTo, tell } from './termination.ts'
+import { recordOf } from './membership.ts'
+import type { Grounds, MessageOf, SiteState } from './messages.ts'
+import { majorityOf } from './mutants.ts'
+import {
+  doubtOf,
+  inThreePhases,
+  note,
+  told,
+  type Coordinator,
+  type Participant,
+  type Transaction,
+} from './state.ts'
+
+/** A client's wish becomes a transaction: a transfer goes to the vote at once, a reading when all values are in. */
+export function begin(state: Coordinator, order: Order): void {
+  const problem = bankProblem(order.operation, state.accounts)
+  if (problem !== null) return reply(state, order, { kind: 'rejected', reason: problem })
+  const shares = sharesOf(state, order.operation)
+  const participants = [...shares.keys()]
+  if (lacksSite(state, order, participants)) return
+  const transaction = open(state, inThreePhases(transactionOf(state, order, participants)))
+  if (isReading(transaction)) return askForValues(state, transaction)
+  for (const [node, changes] of shares) askToCommit(state, transaction, node, changes)
+}
+
+/**
+ * NBC-16: silence means death, so what needs a silent site is refused at once. It would only hold locks that others can
+ * use. The site is asked to say so if it lives.
+ */
+function lacksSite(state: Coordinator, order: Order, participants: readonly NodeId[]): boolean {
+  const missing = participants.filter((node) => state.volatile.silent.has(node))
+  for (const node of missing) sendNow(state, node, { type: 'Hello', life: state.durable.epoch })
+  if (missing.length > 0)
+    reply(state, order, { kind: 'rejected', reason: `no answer from ${missing.join(', ')}` })
+  return missing.length > 0
+}
+
+export function askToCommit(
+  state: Coordinator,
+  transaction: Transaction,
+  to: NodeId,
+  changes: readonly Change[],
+): void {
+  sendNow(state, to, { type: 'CanCommit', ...requestOf(state, transaction, to, changes) })
+}
+
+/** NBC-1, NBC-5: counts a vote; a yes for a transaction that is unknown was given for one that was aborted. */
+export function onVote(
+  state: Coordinator,
+  from: NodeId,
+  message: MessageOf<'Vote'>,
+): Verdict<Transaction> | null {
+  const { txid, vote } = message
+  if (vote === 'yes' && !state.volatile.transactions.has(txid)) sendNow(state, from, { type: 'Abort', txid })
+  return countVote(state, from, message)
+}
+
+/** NBC-3: all have voted yes: the coordinator is pre-committed when its record is safe. */
+export function preCommit(state: Coordinator, transaction: Transaction): void {
+  const { txid } = transaction
+  cancelTimer(state, `votes ${txid}`)
+  if (state.rules.onAllYes === 'commit') return commit(state, transaction, acknowledged(transaction, []))
+  transaction.phase = 'pre-committing'
+  const record = recordIn(transaction)
+  state.durable.preCommits.set(txid, record)
+  const put = { kind: 'put', table: 'precommits', key: txid, value: record } as const
+  force(state, [put], { kind: 'pre-committed', txid })
+}
+
+export function onPreCommitSafe(state: Coordinator, txid: Txid): void {
+  const transaction = state.volatile.transactions.get(txid)
+  if (transaction?.phase !== 'pre-committing') return
+  note(state, { kind: 'staged', txid, stage: 'pre-committed' })
+  sendPreCommit(state, transaction)
+  if (!state.rules.awaitsPreCommits) commit(state, transaction, acknowledged(transaction, []))
+}
+
+/** To everybody who has not acknowledged it. */
+export function sendPreCommit(state: Coordinator, { txid, participants, preCommits }: Transaction): void {
+  for (const node of participants) {
+    if (!preCommits.has(node)) sendNow(state, node, { type: 'PreCommit', txid })
+  }
+  const { responseTimeoutUs } = state.settings
+  setTimer(state, `pre-commits ${txid}`, responseTimeoutUs)
+}
+
+export function onPreCommitAck(
+  state: Coordinator,
+  from: NodeId,
+  { txid, logged }: MessageOf<'PreCommitAck'>,
+): void {
+  const transaction = state.volatile.transactions.get(txid)
+  if (transaction?.phase !== 'pre-committing') return
+  if (logged || state.settings.termination === 'skeen') transaction.preCommits.add(from)
+  proceed(state, transaction, false)
+}
+
+/**
+ * NBC-4: commits when everybody who operates has acknowledged PreCommit. Whoever is late is taken for crashed; with the
+ * majority rule (NBC-8) there must be a majority that is pre-committed all the same.
+ */
+export function proceed(state: Coordinator, transaction: Transaction, isLate: boolean): void {
+  const { participants, preCommits, recovering } = transaction
+  const missing = participants.filter((node) => !preCommits.has(node) && !recovering.has(node))
+  if (missing.length > 0 && !isLate) return
+  const isMajority = preCommits.size + 1 >= majorityOf(participants.length + 1)
+  if (state.settings.termination === 'skeen' || isMajority)
+    return commit(state, transaction, acknowledged(transaction, missing))
+  transaction.isLate = true
+  sendPreCommit(state, transaction)
+}
+
+function acknowledged({ preCommits, recovering }: Transaction, without: readonly NodeId[]): Grounds {
+  const states: { [site: NodeId]: SiteState } = {}
+  for (const node of preCommits) states[node] = 'pre-committed'
+  for (const node of recovering) states[node] = 'recovering'
+  return { by: 'acknowledgements', without, states, reason: null }
+}
+
+/** The decision is taken when its record is safe. */
+export function commit(state: Coordinator, transaction: Transaction, grounds: Grounds): void {
+  const { txid } = transaction
+  cancelTimer(state, `pre-commits ${txid}`)
+  transaction.phase = 'committing'
+  transaction.grounds = grounds
+  transaction.isLate = false
+  const record = recordIn(transaction)
+  state.durable.preCommits.delete(txid)
+  state.durable.commits.set(txid, record)
+  const writes: DurableWrite[] = [
+    { kind: 'delete', table: 'precommits', key: txid },
+    { kind: 'put', table: 'commits', key: txid, value: record },
+  ]
+  force(state, writes, { kind: 'committed', txid })
+}
+
+/** NBC-5: the COMMIT record is safe. */
+export function onCommitSafe(state: Coordinator, txid: Txid): void {
+  const transaction = state.volatile.transactions.get(txid)
+  if (transaction?.phase !== 'committing') return
+  transaction.phase = 'committed'
+  const { order, grounds } = transaction
+  tellDecision(state, transaction, 'commit', grounds)
+  sendCommit(state, transaction)
+  if (order !== null) reply(state, order, { kind: 'done', value: null })
+}
+
+/** To everybody who has not acknowledged, and again after a time-out. */
+export function sendCommit(state: Coordinator, { txid, participants, acks }: Transaction): void {
+  for (const node of participants) if (!acks.has(node)) sendNow(state, node, { type: 'DoCommit', txid })
+  const { responseTimeoutUs } = state.settings
+  setTimer(state, `acks ${txid}`, responseTimeoutUs, 2 * responseTimeoutUs)
+}
+
+export function onAck(state: Coordinator, from: NodeId, txid: Txid): void {
+  const transaction = state.volatile.transactions.get(txid)
+  if (transaction?.phase !== 'committed') return
+  transaction.acks.add(from)
+  if (transaction.acks.size === transaction.participants.length) end(state, txid)
+}
+
+// The participant's half.
+
+/** NBC-2: the PREPARED record is safe: it votes yes, and may not abort by itself from here on. */
+export function onPreparedSafe(state: Participant, txid: Txid): void {
+  if (!voteYes(state, txid)) return
+  state.volatile.doubts.set(txid, doubtOf(state.nowUs, 'uncertain', false))
+  awaitWord(state, txid)
+}
+
+/** NBC-3: from uncertain to pre-committed; the acknowledgement waits for no disk unless majorities are counted. */
+export function onPreCommit(state: Participant, from: NodeId, txid: Txid): void {
+  const doubt = state.volatile.doubts.get(txid)
+  const mayMove = doubt !== undefined && doubt.stage !== 'pre-aborted' && !isRecovering(state, doubt)
+  if (!mayMove || state.volatile.deciding.has(txid)) return reportTo(state, from, txid)
+  followToStage(state, txid, doubt, 'pre-committed')
+  if (state.settings.termination === 'skeen')
+    sendNow(state, from, { type: 'PreCommitAck', txid, logged: false })
+  else state.out.push({ kind: 'send', to: from, message: { type: 'PreCommitAck', txid, logged: true } })
+}
+
+/** A decision that somebody told: the coordinator, a terminator, or a site that knows it. */
+export function onDecision(state: Participant, from: NodeId, txid: Txid, decision: Decision): void {
+  const { durable, volatile } = state
+  if (volatile.deciding.has(txid)) return
+  const isBelowFloor = compareTxids(txid, volatile.floor) < 0
+  const split = (own: Decision): void => {
+    note(state, { kind: 'split', txid, own, other: from, theirs: decision })
+    tell(state, from, txid, own)
+  }
+  if (decision === 'commit') {
+    if (durable.prepared.has(txid)) return decideHere(state, from, txid, 'commit', told)
+    if (durable.commits.has(txid) || isBelowFloor)
+      return void state.out.push({ kind: 'send', to: from, message: { type: 'Ack', txid } })
+    return split('abort')
+  }
+  if (durable.commits.has(txid)) return split('commit')
+  const isOver = volatile.closed.has(txid) || isBelowFloor
+  if (isActive(state, txid) || !isOver) abortHere(state, from, txid, told)
+}
+
+/** NBC-5: a decision that is taken here, and every commit, is forced before anybody hears of it. */
+export function decideHere(
+  state: Participant,
+  from: NodeId,
+  txid: Txid,
+  decision: Decision,
+  grounds: Grounds,
+): void {
+  const { durable, volatile } = state
+  const { writes } = recordOf(state, txid)
+  if (volatile.deciding.has(txid)) return
+  volatile.deciding.set(txid, { decision, grounds, from, askers: new Set() })
+  for (const timer of ['silence', 'answers', 'ask']) cancelTimer(state, `${timer} ${txid}`)
+  const over: DurableWrite[] = [{ kind: 'delete', table: 'prepared', key: txid }]
+  if (durable.stages.has(txid)) over.push({ kind: 'delete', table: 'stages', key: txid })
+  if (decision === 'commit') {
+    over.push({ kind: 'put', table: 'decisions', key: txid, value: writes })
+    for (const { account, balance } of writes)
+      over.push({ kind: 'put', table: 'accounts', key: account, value: balance })
+  }
+  force(state, [...over, ...forgetBelowFloor(state)], { kind: 'decided', txid })
+}
+
+/** The record of the decision is safe: now it is one. */
+export function onDecided(state: Participant, txid: Txid): void {
+  const { durable, volatile } = state
+  const deciding = required(volatile.deciding.get(txid), `${state.self} has not decided ${txid}.`)
+  const { decision, grounds, from, askers } = deciding
+  const record = recordOf(state, txid)
+  volatile.deciding.delete(txid)
+  durable.prepared.delete(txid)
+  durable.stages.delete(txid)
+  volatile.voted.delete(txid)
+  if (decision === 'commit') {
+    for (const { account, balance } of record.writes) durable.balances.set(account, balance)
+    durable.commits.set(txid, record.writes)
+    note(state, { kind: 'decided', txid, decision, at: 'participant', ...grounds, writes: record.writes })
+  } else close(state, txid, grounds)
+  settle(state, from, txid, decision, record.writes)
+  if (decision === 'commit') sendNow(state, record.coordinator, { type: 'Ack', txid })
+  if (grounds.by !== 'told') {
+    const type = decision === 'commit' ? 'DoCommit' : 'Abort'
+    for (const to of record.participants) if (to !== state.self) sendNow(state, to, { type, txid })
+    tell(state, record.coordinator, txid, decision)
+  }
+  for (const to of askers) tell(state, to, txid, decision)
+}
+
+/** Nothing is forced: until the records are gone from the disk, a restart asks those that told. */
+export function abortHere(state: Participant, from: NodeId, txid: Txid, grounds: Grounds): void {
+  drop(state, from, txid, grounds)
+  if (state.durable.stages.delete(txid)) state.unwritten.push({ kind: 'delete', table: 'stages', key: txid })
+  for (const timer of ['silence', 'answers', 'ask']) cancelTimer(state, `${timer} ${txid}`)
+}

@@ -1,0 +1,158 @@
+/**
+ * Failure-free commit: prepare, votes, decision and acknowledgements, the coordinator's side first. A participant
+ * does the work on prepare, so a transfer costs four messages per participant. Locking and voting are shared with
+ * three-phase commit, in `../atomic-commitment/`.
+ */
+import { assert } from '../../base/assert.ts'
+import { bankProblem, type Change } from '../../model/bank.ts'
+import type { DurableWrite } from '../../model/durable.ts'
+import type { NodeId } from '../../model/identity.ts'
+import { compareTxids, type Txid } from '../../model/transaction-name.ts'
+import { forgetBelowFloor, force } from '../atomic-commitment/log.ts'
+import type { Decision } from '../atomic-commitment/messages.ts'
+import { askForValues } from '../atomic-commitment/readings.ts'
+import {
+  cancelTimer,
+  note,
+  reply,
+  sendNow,
+  setTimer,
+  type Order,
+  type Transaction,
+} from '../atomic-commitment/state.ts'
+import {
+  countVote,
+  end,
+  isReading,
+  open,
+  recordIn,
+  requestOf,
+  sharesOf,
+  tellDecision,
+  transactionOf,
+  type Verdict,
+} from '../atomic-commitment/transactions.ts'
+import { drop, isActive, settle, voteYes } from '../atomic-commitment/votes.ts'
+import type { MessageOf } from './messages.ts'
+import type { Coordinator, Participant } from './state.ts'
+
+/** A client's wish becomes a transaction: a transfer goes to the vote at once, a reading when all values are in. */
+export function begin(state: Coordinator, order: Order): void {
+  const problem = bankProblem(order.operation, state.accounts)
+  if (problem !== null) return reply(state, order, { kind: 'rejected', reason: problem })
+  const shares = sharesOf(state, order.operation)
+  const transaction = open(state, transactionOf(state, order, [...shares.keys()]))
+  if (isReading(transaction)) return askForValues(state, transaction)
+  for (const [node, changes] of shares) prepare(state, transaction, node, changes)
+}
+
+export function prepare(
+  state: Coordinator,
+  transaction: Transaction,
+  to: NodeId,
+  changes: readonly Change[],
+): void {
+  sendNow(state, to, { type: 'Prepare', ...requestOf(state, transaction, to, changes) })
+}
+
+/** TPC-1, TPC-5: counts a vote; a yes for a transaction that is unknown was given for one that was aborted. */
+export function onVote(state: Coordinator, from: NodeId, message: MessageOf<'Vote'>): Verdict | null {
+  const { txid, vote } = message
+  if (vote === 'yes' && !state.volatile.transactions.has(txid)) answerUnknown(state, from, txid)
+  return countVote(state, from, message)
+}
+
+/** TPC-5: no record means that it was not committed, or that everybody has acknowledged it. */
+export function answerUnknown(state: Coordinator, to: NodeId, txid: Txid): void {
+  sendNow(state, to, { type: state.rules.presumption === 'abort' ? 'Abort' : 'Commit', txid })
+}
+
+/** All have voted yes: the decision is taken when its record is safe. */
+export function commit(state: Coordinator, transaction: Transaction): void {
+  const { txid } = transaction
+  cancelTimer(state, `votes ${txid}`)
+  transaction.phase = 'committing'
+  const record = recordIn(transaction)
+  if (state.rules.commitsBeforeForce) announce(state, transaction)
+  state.durable.commits.set(txid, record)
+  force(state, [{ kind: 'put', table: 'commits', key: txid, value: record }], { kind: 'committed', txid })
+}
+
+/** TPC-3: the COMMIT record is safe. */
+export function onCommitSafe(state: Coordinator, txid: Txid): void {
+  const transaction = state.volatile.transactions.get(txid)
+  if (transaction?.phase === 'committing') announce(state, transaction)
+}
+
+function announce(state: Coordinator, transaction: Transaction): void {
+  transaction.phase = 'committed'
+  tellDecision(state, transaction, 'commit', { reason: null })
+  sendCommit(state, transaction)
+  if (transaction.order !== null) reply(state, transaction.order, { kind: 'done', value: null })
+}
+
+/** To everybody who has not acknowledged, and again after a time-out. */
+export function sendCommit(state: Coordinator, { txid, participants, acks }: Transaction): void {
+  for (const node of participants) if (!acks.has(node)) sendNow(state, node, { type: 'Commit', txid })
+  const { ackTimeoutUs } = state.settings
+  setTimer(state, `acks ${txid}`, ackTimeoutUs, 2 * ackTimeoutUs)
+}
+
+/** TPC-4: with the last acknowledgement the transaction ends. */
+export function onAck(state: Coordinator, from: NodeId, { txid }: MessageOf<'Ack'>): void {
+  const transaction = state.volatile.transactions.get(txid)
+  if (transaction?.phase !== 'committed') return
+  transaction.acks.add(from)
+  if (state.rules.mayForget(transaction.acks.size, transaction.participants.length)) end(state, txid)
+}
+
+// The participant's half.
+
+/** TPC-2: the PREPARED record is safe: it votes yes, and is in doubt from here on. */
+export function onPreparedSafe(state: Participant, txid: Txid): void {
+  if (!voteYes(state, txid)) return
+  const doubt = { sinceUs: state.nowUs, restored: false, isNoted: false, uncertain: new Set<NodeId>() }
+  state.volatile.doubts.set(txid, doubt)
+  setTimer(state, `inquire ${txid}`, state.settings.inquiryTimeoutUs)
+}
+
+/** A decision that somebody told: the coordinator, or a participant that knows it. */
+export function onDecision(state: Participant, from: NodeId, txid: Txid, decision: Decision): void {
+  const { durable, volatile } = state
+  const isPrepared = durable.prepared.has(txid)
+  const isCommitted = durable.commits.has(txid) || compareTxids(txid, volatile.floor) < 0
+  if (decision === 'abort') {
+    if (isActive(state, txid) || !(isCommitted || volatile.closed.has(txid))) abortHere(state, from, txid)
+  } else if (isPrepared) commitHere(state, from, txid)
+  else if (isCommitted) state.out.push({ kind: 'send', to: from, message: { type: 'Ack', txid } })
+}
+
+/** TPC-4: forces the COMMIT record with the balances; the acknowledgement waits for it. */
+export function commitHere(state: Participant, from: NodeId, txid: Txid): void {
+  const { durable, volatile } = state
+  const record = durable.prepared.get(txid)
+  assert(record !== undefined, `${state.self} commits ${txid} without having prepared it.`)
+  const { coordinator, writes } = record
+  const puts = writes.map(({ account, balance }): DurableWrite => {
+    durable.balances.set(account, balance)
+    return { kind: 'put', table: 'accounts', key: account, value: balance }
+  })
+  durable.prepared.delete(txid)
+  durable.commits.set(txid, 'commit')
+  volatile.voted.delete(txid)
+  const moved: DurableWrite[] = [
+    { kind: 'delete', table: 'prepared', key: txid },
+    { kind: 'put', table: 'decisions', key: txid, value: 'commit' },
+  ]
+  force(state, [...puts, ...moved, ...forgetBelowFloor(state)], null)
+  note(state, { kind: 'decided', txid, decision: 'commit', at: 'participant', reason: null, writes })
+  cancelTimer(state, `inquire ${txid}`)
+  settle(state, from, txid, 'commit', writes)
+  state.out.push({ kind: 'send', to: coordinator, message: { type: 'Ack', txid } })
+}
+
+/** Nothing is forced: after a crash the participant asks, and hears abort. */
+export function abortHere(state: Participant, from: NodeId, txid: Txid): void {
+  cancelTimer(state, `inquire ${txid}`)
+  drop(state, from, txid, { reason: null })
+}

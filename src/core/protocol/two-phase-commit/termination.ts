@@ -1,0 +1,104 @@
+/**
+ * Timeouts and cooperative termination: the coordinator stops waiting for votes, and a participant in doubt asks the
+ * coordinator and the other participants.
+ */
+import { unreachable } from '../../base/unreachable.ts'
+import type { NodeId } from '../../model/identity.ts'
+import { compareTxids, type Txid } from '../../model/transaction-name.ts'
+import { note, sendNow, setTimer } from '../atomic-commitment/state.ts'
+import { forget, sendAbort, tryAgain, type Verdict } from '../atomic-commitment/transactions.ts'
+import { refuseWaiting } from '../atomic-commitment/votes.ts'
+import type { MessageOf } from './messages.ts'
+import { abortHere, answerUnknown, commitHere, onDecision, sendCommit } from './commit.ts'
+import type { Coordinator, Participant } from './state.ts'
+
+/** TPC-6: a vote is missing. */
+export function onVotesLate(state: Coordinator, txid: Txid): Verdict | null {
+  const transaction = state.volatile.transactions.get(txid)
+  if (transaction?.phase !== 'voting' && transaction?.phase !== 'reading') return null
+  return { transaction, decision: state.rules.onVoteTimeout, reason: 'no vote in time' }
+}
+
+/** Nothing is logged and nobody acknowledges: whoever asks later hears the presumption. */
+export function abort(state: Coordinator, { transaction, reason }: Verdict): void {
+  forget(state, transaction, 'abort', { reason })
+  sendAbort(state, transaction)
+  tryAgain(state, transaction, reason)
+}
+
+/** TPC-4: an acknowledgement is missing. */
+export function onAcksLate(state: Coordinator, txid: Txid): void {
+  const transaction = state.volatile.transactions.get(txid)
+  if (transaction?.phase !== 'committed') return
+  transaction.isLate = true
+  sendCommit(state, transaction)
+}
+
+/** TPC-5: a participant in doubt asks. While the votes are still coming in, the decision will reach it anyway. */
+export function onInquiry(state: Coordinator, from: NodeId, { txid }: MessageOf<'Inquiry'>): void {
+  const transaction = state.volatile.transactions.get(txid)
+  if (transaction === undefined) return answerUnknown(state, from, txid)
+  if (transaction.phase === 'committed') sendNow(state, from, { type: 'Commit', txid })
+}
+
+// The participant's half.
+
+/** TPC-9: no decision in time. The participant may neither commit nor abort: it says so, asks, and asks again. */
+export function onDoubt(state: Participant, txid: Txid): void {
+  const record = state.durable.prepared.get(txid)
+  const doubt = state.volatile.doubts.get(txid)
+  if (record === undefined || doubt === undefined) return
+  switch (state.rules.onDoubt) {
+    case 'abort':
+      return abortHere(state, state.self, txid)
+    case 'commit':
+      return commitHere(state, state.self, txid)
+    case 'ask':
+      break
+    default:
+      return unreachable(state.rules.onDoubt)
+  }
+  const { coordinator, participants, writes } = record
+  if (!doubt.isNoted) {
+    doubt.isNoted = true
+    const accounts = writes.map(({ account }) => account)
+    note(state, { kind: 'blocked', about: txid, accounts, writes, restored: doubt.restored })
+  }
+  for (const node of [coordinator, ...participants]) {
+    if (node !== state.self) sendNow(state, node, { type: 'Inquiry', txid })
+  }
+  const { inquiryTimeoutUs } = state.settings
+  setTimer(state, `inquire ${txid}`, inquiryTimeoutUs, 2 * inquiryTimeoutUs)
+}
+
+/** The coordinator started: whoever is in doubt need not wait for its own time-out to ask. */
+export function onCoordinatorBack(state: Participant, from: NodeId): void {
+  for (const [txid, { isNoted }] of state.volatile.doubts) {
+    if (isNoted) sendNow(state, from, { type: 'Inquiry', txid })
+  }
+}
+
+/**
+ * TPC-9: another participant is in doubt. One that knows tells; one that has not voted aborts, so that nobody can
+ * commit any more; one that voted yes is as uncertain as the asker. What is unknown here was aborted or never voted on:
+ * a committed transaction is kept until it is below the floor, where nobody can be in doubt about it.
+ */
+export function onPeerInquiry(state: Participant, from: NodeId, { txid }: MessageOf<'Inquiry'>): void {
+  const { durable, volatile } = state
+  if (durable.commits.has(txid)) {
+    // Not early: the COMMIT record may still be on its way to the disk.
+    state.out.push({ kind: 'send', to: from, message: { type: 'Outcome', txid, outcome: 'commit' } })
+    return
+  }
+  if (durable.prepared.has(txid)) return sendNow(state, from, { type: 'Outcome', txid, outcome: 'uncertain' })
+  const isOver = volatile.closed.has(txid) || compareTxids(txid, volatile.floor) < 0
+  if (!refuseWaiting(state, txid, 'given up') && !isOver) abortHere(state, from, txid)
+  sendNow(state, from, { type: 'Outcome', txid, outcome: 'abort' })
+}
+
+export function onOutcome(state: Participant, from: NodeId, message: MessageOf<'Outcome'>): void {
+  const { txid, outcome } = message
+  if (!state.durable.prepared.has(txid)) return
+  if (outcome === 'uncertain') state.volatile.doubts.get(txid)?.uncertain.add(from)
+  else onDecision(state, from, txid, outcome)
+}

@@ -1,0 +1,75 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { runExperiment } from '../unit/host/traced-run.ts'
+import { createHost, type Host } from '../../src/host/host.ts'
+import { replay } from '../../src/host/debug/replay.ts'
+import { openRunFile } from '../../src/host/recording/run-file.ts'
+import { frameWith } from './frame-with.ts'
+
+let folder: string
+let host: Host
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'faultline-live-hands-'))
+  host = await createHost({ dataFolder: folder, shell: 'browser' })
+})
+afterEach(async () => {
+  await host.close()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+test('what hands did to a live run stands in its file, is proven, and can be done again in virtual time', async () => {
+  const experiment = {
+    name: 'hands',
+    protocol: 'raft',
+    driver: 'live',
+    durationSeconds: 600,
+    config: { electionTimeoutMs: 1000 },
+  }
+  await host.request('session.start', [experiment])
+  await frameWith(host, ({ nodes }) => nodes.some(({ view }) => view?.leads === true))
+  const next = { type: 'AppendEntries' }
+  await host.request('session.act', [{ kind: 'intercept', next, how: { kind: 'hold' } }])
+  let reach = await host.api['session.underWay']()
+  while (reach.messages.length === 0) {
+    await frameWith(host, () => true)
+    reach = await host.api['session.underWay']()
+  }
+  const [held] = reach.messages
+  expect(held).toMatchObject({ message: next, dueUs: null })
+  await host.request('session.act', [{ kind: 'handle', message: held!.id, how: { kind: 'deliver' } }])
+  const { node } = reach.timers.find(({ timer }) => timer === 'election')!
+  await host.request('session.act', [{ kind: 'fire', node, timer: 'election' }])
+  const done = frameWith(host, ({ state }) => state.phase === 'done')
+  await host.request('session.finish', [])
+  const { state, verdicts } = await done
+  expect(verdicts!.filter(({ answer }) => answer !== 'ok')).toEqual([])
+
+  const file = openRunFile(join(folder, 'runs', `${state.runId}.faultline`))
+  const { deeds: interventions = [] } = file.record.experiment
+  expect(interventions.map(({ kind }) => kind)).toEqual(['intercept', 'handle', 'fire'])
+  expect(interventions[1]).toMatchObject({ message: { ...next, to: held!.to } })
+  expect(await replay(file, 1, 'en', {})).toMatchObject({ equal: true, firstDifference: null })
+  const { events } = await runExperiment({ ...file.record.experiment, driver: 'simulated' })
+  file.close()
+  const again = events.filter((event) => event.kind === 'intervened')
+  expect(again.map(({ deed: intervention }) => intervention.kind)).toEqual(['intercept', 'handle', 'fire'])
+})
+
+test('who crashes the leader by hand crashes whoever leads when the live run is repeated', async () => {
+  await host.request('session.start', [
+    { name: 'hands', protocol: 'raft', driver: 'live', durationSeconds: 600 },
+  ])
+  const led = await frameWith(host, ({ nodes }) => nodes.some(({ view }) => view?.leads === true))
+  const [leader, follower] = [true, false].map(
+    (leads) => led.nodes.find(({ view }) => view?.leads === leads)!.node,
+  )
+  for (const target of [follower, leader])
+    await host.request('session.inject', [{ kind: 'pause', target, atMs: 0, untilMs: null }])
+  const done = frameWith(host, ({ state }) => state.phase === 'done')
+  await host.request('session.finish', [])
+  const { state } = await done
+  const { faults } = (await host.api['runs.open'](state.runId)).experiment
+  expect(faults.map((fault) => 'target' in fault && fault.target)).toEqual([follower, 'leader'])
+})

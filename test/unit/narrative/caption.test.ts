@@ -1,0 +1,174 @@
+import { expect, test } from 'vitest'
+import { nodeIds } from '../../../src/core/model/identity.ts'
+import type { RoleNote } from '../../../src/core/model/note.ts'
+import { sentence } from '../../../src/core/model/sentence.ts'
+import { noWitness, type Verdict } from '../../../src/core/model/verdict.ts'
+import { cardOf } from '../../../src/core/protocol/card-of.ts'
+import { stormSetup } from '../../../src/core/campaign/storm.ts'
+import { protocols } from '../../../src/core/protocol/registry.ts'
+import { Simulation } from '../../../src/core/simulator/simulation.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
+import { captionOf, type SeenNode } from '../../../src/core/narrative/caption.ts'
+import type { Card } from '../../../src/core/protocol/contract.ts'
+import { noEffect } from '../../../src/core/trace/fault-effect.ts'
+import type { TraceEvent } from '../../../src/core/trace/event.ts'
+
+const raft = cardOf({ protocol: 'raft' })
+const at = (ms: number) => ({ seq: ms, timeUs: ms * 1000 })
+const seen = (node: string, shape: 'leader' | 'follower' | 'candidate' | null): SeenNode => ({
+  node,
+  up: shape !== null,
+  paused: false,
+  view: shape === null ? null : { shape, leads: shape === 'leader', trouble: null },
+})
+const said = (story: readonly TraceEvent[], nodes: readonly SeenNode[], card: Card = raft): string[] => {
+  const { happened, watch } = captionOf({
+    card,
+    config: {},
+    nowUs: story.at(-1)?.timeUs ?? 0,
+    story,
+    nodes,
+    verdicts: [],
+  })
+  return [speak(happened, 'en'), speak(watch, 'en')]
+}
+const crash: TraceEvent = { ...at(4000), kind: 'crashed', node: 'n3', incarnation: 1, lost: [] }
+const follows: RoleNote = { kind: 'role', role: 'raft.role.follower', leads: false, epoch: 2 }
+const late: TraceEvent = { ...at(4300), kind: 'noted', node: 'n1', note: follows }
+
+test('when the leader is gone, the next thing to watch is who asks to lead', () => {
+  expect(said([crash, late], [seen('n1', 'follower'), seen('n2', 'follower'), seen('n3', null)])).toEqual([
+    'n3 is down',
+    'No leader is running. Requests that need one wait.',
+  ])
+  expect(said([crash], [seen('n1', 'candidate'), seen('n2', 'follower'), seen('n3', null)])[1]).toMatch(
+    /^n1 is trying to become leader/,
+  )
+  expect(said([crash], [seen('n1', 'leader'), seen('n2', 'follower'), seen('n3', null)])[1]).toBe(
+    'Without n3, 2 of 3 nodes are running: still a quorum.',
+  )
+})
+
+test.each(protocols)('nobody is missed in $id while nothing is broken', (protocol) => {
+  const setup = stormSetup(protocol, 3)
+  const events: TraceEvent[] = []
+  const simulation = new Simulation({ ...setup, faults: [] }, (event) => events.push(event))
+  while (simulation.nowUs < 3_000_000 && simulation.step());
+  expect(said(events, simulation.view(), protocol)[1]).toMatch(/^All nodes are up/)
+})
+
+test('too few nodes are said before anything else, and a system without leaders misses none', () => {
+  const [, watch] = said([crash], [seen('n1', 'follower'), seen('n2', null), seen('n3', null)])
+  expect(watch).toBe('No quorum: 1 of 3 nodes is running, so nothing new can commit.')
+  const quiet = [seen('n1', 'follower'), seen('n2', 'follower'), seen('n3', 'follower')]
+  expect(said([], quiet, cardOf({ protocol: 'dynamo' }))).toEqual([
+    '3 of 3 nodes are up',
+    'All nodes are up. Click a node or a link to inject a fault.',
+  ])
+})
+
+test('where a whole cluster is dark, no single node is named', () => {
+  expect(said([crash], [seen('n1', null), seen('n2', null), seen('n3', null)])[0]).toBe(
+    'All 3 nodes are down',
+  )
+})
+
+const noteAt = (ms: number, node: string, note: { kind: string; [field: string]: unknown }): TraceEvent => ({
+  ...at(ms),
+  kind: 'noted',
+  node,
+  note,
+})
+const cluster = (count: number, leader: string, ...down: string[]): SeenNode[] =>
+  nodeIds(count).map((node) =>
+    seen(node, down.includes(node) ? null : node === leader ? 'leader' : 'follower'),
+  )
+
+test('a transaction is in doubt only until the participant learns the decision or crashes', () => {
+  const caption = (...story: TraceEvent[]): string[] =>
+    said([{ ...crash, node: 'n1' }, ...story], cluster(3, '', 'n1'), cardOf({ protocol: 'two-phase-commit' }))
+  const blocked = (ms: number, about: string): TraceEvent =>
+    noteAt(ms, 'n3', { kind: 'blocked', about, accounts: ['a1'], writes: [], restored: false })
+  const learned = noteAt(4459, 'n3', { kind: 'unblocked', about: '1.51' })
+  const [happened, watch] = caption(blocked(4400, '1.50'), blocked(4450, '1.51'), learned)
+  expect(happened).toContain('T1-50')
+  expect(watch).toMatch(/^The other nodes block/)
+  expect(caption(blocked(4450, '1.51'), learned)).toEqual([
+    'n1 is down',
+    'n1 is not running: requests that need it wait or fail.',
+  ])
+  expect(caption(blocked(4450, '1.51'), { ...crash, ...at(5000) })[1]).not.toMatch(/^The other nodes block/)
+})
+
+test('a node that has stepped down is not said to lead', () => {
+  const elected = noteAt(4200, 'n1', { ...follows, role: 'raft.role.leader', leads: true })
+  expect(said([crash, elected], cluster(3, 'n1', 'n3'))[0]).toMatch(/^n1 is elected leader/)
+  expect(said([crash, elected, late], cluster(3, '', 'n3'))[0]).toBe('n3 is down')
+})
+
+test('an event of the past is shown with its time', () => {
+  const resumed: TraceEvent = { ...at(1000), kind: 'resumed', node: 'n2' }
+  expect(said([resumed], cluster(3, 'n3'))[0]).toMatch(/^n2 /)
+  expect(said([resumed, late], cluster(3, 'n3'))[0]).toMatch(/^At 1\.0 s: n2 /)
+})
+
+test.each([
+  ['sharded-commit', 9, ['n4'], /^Group s1 has 2 of 3 replicas running: still a quorum/],
+  ['sharded-commit', 9, ['n4', 'n7'], /2 of 3 replicas running: still a quorum/],
+  ['sharded-commit', 9, ['n4', 'n7', 'n8'], /^Group s2 has 1 of 3 replicas running: no quorum/],
+  ['lease-lock', 4, ['n3'], /^n3 is not running: watch/],
+  ['lease-lock', 4, ['n1'], /^n1 is not running: requests that need it/],
+  ['sharding', 5, ['n3'], /^n3 is not running: requests that need it/],
+  ['multi-primary', 3, ['n2', 'n3'], /^n2, n3 are not running: watch/],
+  ['pbft', 4, ['n2', 'n3'], /^No quorum: 2 of 4/],
+])('%s with %i nodes and without %j is described by its own rules', (id, count, down, expected) => {
+  expect(said([], cluster(count, 'n1', ...down), cardOf({ protocol: id }))[1]).toMatch(expected)
+})
+
+test('a broken promise is told until something else happens', () => {
+  const nodes = [seen('n1', 'leader'), seen('n2', 'follower'), seen('n3', 'follower')]
+  const broken = (check: string, atMs: number): Verdict => ({
+    check,
+    answer: 'illegal',
+    sentence: sentence('invariant.rule', { node: 'n2', rule: 'R5', message: 'Vote' }),
+    witness: noWitness,
+    atUs: atMs * 1000,
+  })
+  const told = (verdict: Verdict): string =>
+    speak(
+      captionOf({ card: raft, config: {}, nowUs: 5e6, story: [crash], nodes, verdicts: [verdict] }).happened,
+      'en',
+    )
+  expect(told(broken('durable-before-send', 4_100))).toBe('n2 sent Vote before its state was on disk')
+  expect(told(broken('R3', 4_100))).toMatch(/\(R3\) was violated at 4\.100 s$/)
+  expect(told(broken('R3', 3_900))).toBe('n3 is down')
+  expect(told({ ...broken('R3', 4_100), promised: false })).toBe('n3 is down')
+})
+
+test('during a cut the clients on both sides are worth a look', () => {
+  const nodes = [seen('n1', 'leader'), seen('n2', 'follower'), seen('n3', 'follower')]
+  const cut: TraceEvent = {
+    ...at(4000),
+    kind: 'injected',
+    fault: 'f1',
+    faultKind: 'partition',
+    targets: ['n1', 'n2', 'n3'],
+    text: 'n1 | n2 n3',
+  }
+  expect(said([cut], nodes)[1]).toMatch(/^n1 is isolated/)
+  const healed: TraceEvent = {
+    ...at(5000),
+    kind: 'healed',
+    fault: 'f1',
+    faultKind: 'partition',
+    effect: noEffect,
+  }
+  expect(said([cut, healed], nodes)[1]).toMatch(/^All nodes are up/)
+})
+
+test('a node that waits for a good copy is why nobody leads, until it is whole', () => {
+  const noted = (kind: string): TraceEvent => ({ ...at(5000), kind: 'noted', node: 'n1', note: { kind } })
+  const nodes = [seen('n1', 'follower'), seen('n2', 'follower'), seen('n3', null)]
+  expect(said([noted('repairing')], nodes)[1]).toMatch(/^n1 is waiting for an intact replica/)
+  expect(said([noted('repairing'), noted('whole')], nodes)[1]).toMatch(/^No leader/)
+})

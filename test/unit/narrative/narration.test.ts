@@ -1,0 +1,197 @@
+import { describe, expect, test } from 'vitest'
+import { faultKinds } from '../../../src/core/fault/kinds/index.ts'
+import { linkTroubles, touchedLinks, type RecordedFault } from '../../../src/core/fault/trouble.ts'
+import { selectors, type PartitionShape } from '../../../src/core/model/fault.ts'
+import { clusterAt } from '../../../src/core/trace/playback.ts'
+import type { Happening, TraceEvent } from '../../../src/core/trace/event.ts'
+import { noEffect } from '../../../src/core/trace/fault-effect.ts'
+import { wordsOf } from '../../../src/core/i18n/catalogue.ts'
+import { operationText } from '../../../src/core/model/operation-text.ts'
+import { effectSentences, narrate } from '../../../src/core/narrative/narration.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
+import { injected } from '../../injected.ts'
+
+const event = (happening: Happening, timeUs = 0): TraceEvent => ({ seq: 1, timeUs, ...happening })
+const silent = (): null => null
+const said = (happening: Happening, language: 'en' | 'zh-CN' = 'en'): string =>
+  narrate(event(happening), silent)
+    .map((sentence) => speak(sentence, language))
+    .join(' · ')
+
+describe('The word lists', () => {
+  test('have the same keys and holes in both languages', () => {
+    const [en, zh] = [wordsOf('en'), wordsOf('zh-CN')]
+    expect(Object.keys(zh).sort()).toEqual(Object.keys(en).sort())
+    const holes = (text: string): string => [...new Set(text.match(/\{\w+\}/g) ?? [])].sort().join()
+    const different = Object.keys(en).filter((key) => holes(en[key] ?? '') !== holes(zh[key] ?? ''))
+    expect(different).toEqual([])
+  })
+
+  test('name every kind of fault, its beginning and its end, and every selector', () => {
+    const keys = faultKinds.flatMap((kind) =>
+      ['kind', 'about', 'injected', 'healed'].map((area) => `fault.${area}.${kind}`),
+    )
+    const missing = [...keys, ...selectors.map((one) => `fault.target.${one}`)].filter(
+      (key) => !(key in wordsOf('en')),
+    )
+    expect(missing).toEqual([])
+  })
+})
+
+describe('The event feed', () => {
+  test('names the node and the reason', () => {
+    expect(said({ kind: 'crashed', node: 'n3', incarnation: 1, lost: [7, 8] })).toBe(
+      'n3 is down and loses 2 unsynced writes',
+    )
+    expect(said({ kind: 'paused', node: 'n3' }, 'zh-CN')).toBe('n3 暂停')
+  })
+
+  test('says what a fault did when it ends, and that an inert one proved nothing', () => {
+    const effect = { ...noEffect, messagesCut: 42, nodeDownUs: 3_200_000 }
+    expect(said({ kind: 'healed', fault: 'f1', faultKind: 'partition', effect })).toBe(
+      'Partition healed · 42 messages blocked · 3.2 s of node downtime',
+    )
+    const threeDown = { ...noEffect, nodeDownUs: 3_000_000 }
+    expect(speak(effectSentences(threeDown, 3)[0]!, 'en')).toBe('3 nodes down for 1.0 s')
+    expect(speak(effectSentences(threeDown, 1)[0]!, 'en')).toBe('down for 3.0 s')
+    expect(effectSentences(noEffect)).toEqual([{ key: 'fault.effect.inert', values: {} }])
+  })
+
+  test('says when a fault found nobody', () => {
+    expect(said(injected({ kind: 'crash', target: 'leader' }))).toBe('Fault f1 has no target and no effect')
+  })
+
+  test('puts a selector of links into words', () => {
+    const loss = (links: string) => injected({ kind: 'loss', links, probability: 0.5 })
+    expect(said(loss('all'))).toBe('Messages are lost on the links of all nodes')
+    expect(said(loss('all'), 'zh-CN')).toBe('全部的链路开始丢失消息')
+    expect(said(loss('leader'), 'zh-CN')).toBe('领导者的链路开始丢失消息')
+    expect(said(loss('n1-n2'))).toBe('Messages are lost on the links of n1-n2')
+  })
+
+  test('says how a partition parts the nodes, in either language', () => {
+    const cut = (shape: PartitionShape, sides: string[][], targets: string[] = []) =>
+      injected({ kind: 'partition', shape }, targets, sides)
+    expect(said(cut('halves', [['n2'], ['n1', 'n3']]))).toBe('Network partition: n2 | n1 n3')
+    expect(said(cut('ring', [['n1', 'n2', 'n3']]), 'zh-CN')).toBe(
+      '环形分区，每个节点只能与相邻节点通信：n1 n2 n3',
+    )
+    expect(said(cut('one-way', [['n2', 'n3'], ['n1']], ['n1']))).toBe(
+      'One-way partition: n1 can send but not receive',
+    )
+  })
+
+  test('says of what an earlier lab recorded what it can', () => {
+    const first = (faultKind: string, targets: string[], text: string): Happening => ({
+      kind: 'injected',
+      fault: 'f1',
+      faultKind,
+      targets,
+      text,
+    })
+    expect(said(first('partition', [], 'n2 | n1 n3'))).toBe('Network partition: n2 | n1 n3')
+    expect(said(first('byzantine', ['n1'], 'n1 lie'))).toBe('n1 becomes Byzantine and misreports its state')
+    expect(said(first('delay', ['n1'], 'leader'))).toBe('Messages are delayed on the links of n1')
+    expect(said(first('partition', ['n1'], 'n2 n3 -x-> n1'), 'zh-CN')).toBe(
+      '单向分区：n1 可以发送，但无法接收',
+    )
+  })
+
+  test('keeps silent about messages, timers and writes', () => {
+    expect(said({ kind: 'fired', node: 'n1', timer: 't' })).toBe('')
+    expect(said({ kind: 'synced', node: 'n1', upTo: 1 })).toBe('')
+  })
+
+  test('tells a change of role even when its protocol does not explain it', () => {
+    const note = { kind: 'role', role: 'raft.role.leader', leads: true, epoch: 4 }
+    expect(said({ kind: 'noted', node: 'n2', note })).toBe('n2 becomes leader')
+  })
+})
+
+describe('Operations', () => {
+  test('are written as the field writes them', () => {
+    expect(operationText({ f: 'cas', key: 'x', from: 3, to: 5 })).toBe('cas x 3→5')
+    expect(operationText({ f: 'transfer', from: 'a1', to: 'a2', amount: 7 })).toBe('transfer a1→a2 7')
+  })
+})
+
+describe('Links in trouble', () => {
+  const nodes = ['n1', 'n2', 'n3', 'n4', 'n5']
+
+  const drawn = (shape: PartitionShape, sides: string[][], targets: string[] = []): RecordedFault => {
+    const { fault: _, ...told } = injected({ kind: 'partition', shape }, targets, sides)
+    return { ...told, kind: 'partition' }
+  }
+  const first = (text: string, targets: string[] = []): RecordedFault => ({
+    kind: 'partition',
+    targets,
+    text,
+  })
+
+  test.each([
+    [
+      'as they were drawn',
+      drawn('halves', [
+        ['n2', 'n4'],
+        ['n1', 'n3', 'n5'],
+      ]),
+    ],
+    ['as an earlier lab wrote them', first('n2 n4 | n1 n3 n5')],
+  ])('are cut between the sides of a partition, %s', (_, fault) => {
+    const { cut, sides } = linkTroubles([fault], nodes)
+    expect(cut.size).toBe(12)
+    expect(cut.has('n2>n4')).toBe(false)
+    expect(sides).toEqual([
+      ['n1', 'n3', 'n5'],
+      ['n2', 'n4'],
+    ])
+  })
+
+  test.each([drawn('bridge', [['n1', 'n2'], ['n3'], ['n4', 'n5']]), first('n1 n2 | n3 | n4 n5')])(
+    'leave a bridge standing: %j',
+    (fault) => {
+      const { cut } = linkTroubles([fault], nodes)
+      expect(cut.has('n1>n4')).toBe(true)
+      expect([...cut].filter((link) => link.includes('n3'))).toEqual([])
+    },
+  )
+
+  test.each([
+    drawn('one-way', [['n2', 'n3', 'n4', 'n5'], ['n1']], ['n1']),
+    first('n2 n3 n4 n5 -x-> n1', ['n1']),
+  ])('go one way when a node is deaf: %j', (fault) => {
+    const { cut, sides } = linkTroubles([fault], nodes)
+    expect([...cut].sort()).toEqual(['n2>n1', 'n3>n1', 'n4>n1', 'n5>n1'])
+    expect(sides).toEqual([])
+  })
+
+  test('are lossy or slow by the kind of the fault, and untouched by a crash', () => {
+    const loss = { ...injected({ kind: 'loss', links: 'n1-n2', probability: 1 }), kind: 'loss' }
+    const delay = { kind: 'delay', targets: ['n3'], text: 'leader' }
+    const { lossy, slow } = linkTroubles([loss, delay], nodes)
+    expect([...lossy]).toEqual(['n1>n2', 'n2>n1'])
+    expect(slow.size).toBe(8)
+    expect(touchedLinks({ kind: 'crash', targets: ['n1'], text: 'n1' }, nodes)).toEqual([])
+  })
+})
+
+describe('Playback', () => {
+  test('shows lives, pauses and faults as they were at that moment', () => {
+    const events = [
+      event({ kind: 'started', node: 'n1', incarnation: 1 }, 0),
+      event(injected({ kind: 'pause', target: 'n1' }, ['n1']), 10),
+      event({ kind: 'paused', node: 'n1' }, 10),
+      event({ kind: 'resumed', node: 'n1' }, 20),
+      event({ kind: 'healed', fault: 'f1', faultKind: 'pause', effect: noEffect }, 20),
+      event({ kind: 'crashed', node: 'n1', incarnation: 1, lost: [] }, 30),
+      event({ kind: 'started', node: 'n1', incarnation: 2 }, 40),
+    ]
+    const at = (timeUs: number) => clusterAt(events, ['n1', 'n2'], timeUs)
+    expect(at(15).nodes[0]).toMatchObject({ up: true, paused: true })
+    expect(at(15).faults.map(({ fault }) => fault)).toEqual(['f1'])
+    expect(at(25).nodes[0]).toMatchObject({ up: true, paused: false })
+    expect(at(35).nodes[0]).toMatchObject({ up: false })
+    expect(at(45).nodes[0]).toMatchObject({ up: true, incarnation: 2 })
+    expect(at(45).nodes[1]).toMatchObject({ up: false, incarnation: 0 })
+  })
+})

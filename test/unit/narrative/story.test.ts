@@ -1,0 +1,229 @@
+import { describe, expect, test } from 'vitest'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { experimentDefaults } from '../../../src/core/experiment/experiment.ts'
+import { nodeIds } from '../../../src/core/model/identity.ts'
+import { cards } from '../../../src/core/protocol/cards.ts'
+import { cardOf } from '../../../src/core/protocol/card-of.ts'
+import { historyOf } from '../../../src/core/trace/history.ts'
+import { sayHeadline, sayWhole, storyOf, type Story } from '../../../src/core/narrative/story.ts'
+import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
+import { summaryText } from '../../../src/core/narrative/summary-text.ts'
+import type { NarratedRun } from '../../../src/core/narrative/narrated-run.ts'
+import { workloadDefaults } from '../../../src/core/workload/workload.ts'
+import { runExperiment } from '../host/traced-run.ts'
+import { readPresets } from '../../../src/host/presets/presets.ts'
+
+const presets = readPresets(() => undefined)
+
+/** All that a screen knows of a run that was simulated and judged. */
+async function ran(experiment: Experiment): Promise<NarratedRun> {
+  const { events, measures, verdicts } = await runExperiment({ ...experiment, driver: 'simulated' })
+  const story = summaryEvents(cardOf(experiment), events)
+  return {
+    experiment,
+    story,
+    endUs: events.at(-1)!.timeUs,
+    measures,
+    verdicts,
+    history: () => historyOf(events),
+  }
+}
+
+const preset = (id: string): Promise<NarratedRun> => ran(presets.find((one) => one.id === id)!.experiment)
+const headline = (story: Story): string => sayHeadline(story.headline, 'en')
+const moments = ({ moments: told }: Story): string[] =>
+  told.map(({ sentence, tag }) => `${tag === null ? '' : `${tag}: `}${sayWhole(sentence, 'en')}`)
+
+describe('A run is told', () => {
+  test('from the moment at which all its nodes are up', () => {
+    const nodes = nodeIds(3)
+    const story = nodes.map(
+      (node, i) => ({ kind: 'started', node, incarnation: 1, seq: i + 1, timeUs: 900 * i }) as const,
+    )
+    const run = {
+      experiment: short('raft', { nodes: 3 }),
+      story,
+      endUs: 1e6,
+      measures: null,
+      verdicts: null,
+      history: () => [],
+    }
+    expect(storyOf(run).moments[0]).toMatchObject({ atUs: 1800, sentence: { key: 'told.began' } })
+  })
+
+  test('when the leader dies: who took over, and how long nobody was served', async () => {
+    const story = storyOf(await preset('leader-dies'))
+    expect(headline(story)).toMatch(/^n\d crashed, n\d took over, and no acknowledged write was lost\.$/)
+    expect(sayWhole(story.lines.at(-1)!, 'en')).toMatch(
+      /with one outage of \d+ ms until there was a leader again/,
+    )
+    expect(moments(story).map((text) => text.replaceAll(/n\d/g, 'n'))).toEqual([
+      'n, the leader, crashes.',
+      'n’s election timeout fires; it starts a pre-vote.',
+      'n is elected leader for term 2.',
+      'The outage ends.',
+      'n restarts and recovers from its disk.',
+    ])
+  })
+
+  test('without claiming an effect for a link fault that had none', async () => {
+    const loss = (probability: number) =>
+      ran(short('raft', { faults: [{ kind: 'loss', links: 'all', probability, atMs: 500, untilMs: 550 }] }))
+    expect(headline(storyOf(await loss(1e-9)))).toMatch(/^A link fault affected no message/)
+    expect(headline(storyOf(await loss(1)))).toMatch(/^The network dropped/)
+  })
+
+  test('with a coordinator, not a leader, in two-phase commit', async () => {
+    const faults = [{ kind: 'crash', target: 'coordinator', atMs: 1000, untilMs: 2000 }] as const
+    const { lines } = storyOf(await ran(short('two-phase-commit', { faults, durationSeconds: 4 })))
+    expect(sayWhole(lines.at(-1)!, 'en')).toMatch(/until a coordinator was running again\.$/)
+  })
+
+  test('when a write is lost: where a rule first broke, and what a client read', async () => {
+    const run = await preset('lost-write')
+    const story = storyOf(run)
+    expect(headline(story)).toBe('An acknowledged write was lost.')
+    const told = moments(story)
+    expect(told[0]).toMatch(/^first: n\d sends \w+ to n\d before the state it depends on is durable\.$/)
+    expect(told).toContain('All nodes crash and lose their volatile state.')
+    expect(told.at(-1)).toMatch(/^seen: c\d reads k\d+ and gets no value\.$/)
+    // Until the evidence has come the same is said, and the moments are those of the cluster.
+    const early = storyOf({ ...run, proof: [] })
+    expect(early.moments.some(({ tag }) => tag === 'seen')).toBe(false)
+    expect(headline(early)).toBe(headline(story))
+  })
+
+  test('when nobody can take over: everybody waits', async () => {
+    const story = storyOf(await preset('two-phase-commit-coordinator-dies'))
+    expect(headline(story)).toMatch(
+      /^n1 crashed twice, participants blocked for up to 4\.\d s, and safety held\.$/,
+    )
+    expect(story.outage?.reason).toBe('inDoubt')
+  })
+
+  test('when only what was never promised is violated: that is said too', async () => {
+    const { lines } = storyOf(await preset('dynamo-weak-quorums'))
+    expect(sayWhole(lines[0]!, 'en')).toMatch(
+      /^Linearizability was violated .*\(allowed by this configuration\)/,
+    )
+  })
+})
+
+const short = (protocol: string, change: Partial<Experiment> = {}): Experiment => {
+  const card = cardOf({ protocol })
+  return {
+    ...experimentDefaults,
+    name: 'told',
+    protocol,
+    nodes: card.nodeCount.default,
+    workload: { ...workloadDefaults, kind: card.workloads[0]!, ratePerSecond: 20 },
+    durationSeconds: 3,
+    ...change,
+  }
+}
+
+/** Every word is there, every hole filled, every moment within the run and in order. */
+function expectTold(run: NarratedRun): Story {
+  const story = storyOf(run)
+  for (const language of ['en', 'zh-CN'] as const) {
+    const said = [
+      sayHeadline(story.headline, language),
+      ...[...story.lines, ...story.moments.map(({ sentence }) => sentence)].map((one) =>
+        sayWhole(one, language),
+      ),
+    ]
+    expect(said.filter((text) => /\{\w+[}:]|(story|figure)\.\w|NaN|undefined|^\W?$/.test(text))).toEqual([])
+  }
+  const times = story.moments.map(({ atUs }) => atUs)
+  expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))
+  expect(times.length).toBeGreaterThan(0)
+  expect(times.length).toBeLessThanOrEqual(5)
+  expect(times.at(-1)).toBeLessThanOrEqual(run.endUs)
+  return story
+}
+
+describe.each(cards.map(({ id }) => id))('%s is told', (id) => {
+  test('with a crash, without any fault, and when it broke off before anybody judged it', async () => {
+    const crash = { kind: 'crash', target: 'random', atMs: 1000, untilMs: 2000 } as const
+    const run = await ran(short(id, { faults: [crash] }))
+    expect(headline(expectTold(run))).toMatch(/ crashed, /)
+    const half = run.story.filter(({ timeUs }) => timeUs < 1_500_000)
+    expectTold({ ...run, story: half, endUs: 1_500_000, verdicts: null, measures: null })
+    expect(headline(expectTold(await ran(short(id))))).toMatch(/^No fault was injected, /)
+  })
+})
+
+test('A run in which nobody was ever answered says so', async () => {
+  const down = { kind: 'crash', target: 'all', atMs: 0, untilMs: null } as const
+  const run = await ran(short('raft', { faults: [down], durationSeconds: 1 }))
+  const operations = { ok: 0, fail: 0, info: 12 }
+  const story = expectTold({ ...run, measures: { ...run.measures!, operations } })
+  expect(headline(story)).toMatch(/ crashed, .*and no operation succeeded\.$/)
+  expect(sayWhole(story.lines.at(-1)!, 'en')).toBe('None of 12 operations succeeded.')
+})
+
+test('A base link delay is not a fault, even if a busy machine injects it late', async () => {
+  const delay = { kind: 'delay', links: 'all', meanMs: 20, jitterMs: 0, atMs: 0, untilMs: null } as const
+  const run = await ran(short('raft', { faults: [delay] }))
+  const late = run.story.map((event) => ({ ...event, timeUs: event.timeUs + 400_000 }))
+  for (const story of [run.story, late])
+    expect(headline(storyOf({ ...run, story }))).toMatch(/^No fault was injected/)
+  const temporary = await ran(short('raft', { faults: [delay, { ...delay, atMs: 1000, untilMs: 2000 }] }))
+  expect(headline(storyOf(temporary))).toMatch(/^Messages were delayed,/)
+})
+
+test('The headline denies a loss only after final reads and a conclusive check of the history', async () => {
+  const run = await ran(short('raft'))
+  const [measures, verdicts] = [run.measures!, run.verdicts!]
+  const withLost = (lostWrites: number | null): Partial<NarratedRun> => ({
+    measures: { ...measures, consistency: { ...measures.consistency, lostWrites } },
+  })
+  const ending = (change: Partial<NarratedRun>): string | undefined =>
+    headline(storyOf({ ...run, ...change })).split(', and ')[1]
+  expect(ending({})).toBe('no acknowledged write was lost.')
+  const experiment = { ...run.experiment, workload: { ...workloadDefaults, kind: 'counter' } } as const
+  const operations = { ok: 9, fail: 0, info: 1 }
+  expect(ending({ experiment, measures: { ...measures, operations } })).toBe('no lost write was detected.')
+  expect(ending(withLost(null))).toBe('safety held.')
+  expect(ending(withLost(2))).toBe('acknowledged writes were lost.')
+  expect(ending({ verdicts: verdicts.filter(({ check }) => check === 'R1') })).toBe('safety held.')
+  expect(ending({ verdicts: verdicts.map((one) => ({ ...one, answer: 'unknown' })) })).toBe(
+    'some checks were inconclusive.',
+  )
+  expect(ending({ verdicts: null })).toBeUndefined()
+  const stalled = { ...verdicts[0]!, check: 'liveness', answer: 'illegal' } as const
+  expect(headline(storyOf({ ...run, verdicts: [...verdicts, stalled] }))).toMatch(/liveness was violated/i)
+})
+
+test('An outage that lasts to the end is stated in the headline', async () => {
+  const run = await ran(
+    short('raft', { faults: [{ kind: 'crash', target: 'all', atMs: 1000, untilMs: null }] }),
+  )
+  expect(headline(storyOf(run))).toMatch(/service had not recovered by the end/)
+})
+
+test('A fault that found no target does not take the place of the one that caused the outage', async () => {
+  const crash = { kind: 'crash', target: 'coordinator', atMs: 1000, untilMs: 2500 } as const
+  const story = storyOf(await ran(short('two-phase-commit', { faults: [crash, { ...crash, atMs: 1300 }] })))
+  expect(story.trouble).toMatchObject({ atUs: 1_000_000, nodes: ['n1'] })
+  expect(headline(story)).not.toContain('no node')
+})
+
+test('A refused command is not reported as a membership change', async () => {
+  const run = await ran(
+    short('raft', { faults: [{ kind: 'add-member', target: 'n2', atMs: 1000, untilMs: 2000 }] }),
+  )
+  expect(headline(storyOf(run))).toMatch(/^An operator command was refused/)
+})
+
+test('The injected bug is named, unless a lab asks for it', async () => {
+  const run = await ran(short('raft', { mutant: 'keeps-log-in-memory', durationSeconds: 1 }))
+  expect(summaryText(storyOf(run), 'en').lines[1]).toMatch(/^Injected bug “keeps-log-in-memory”: \w+ /)
+  const secret = storyOf({ ...run, experiment: { ...run.experiment, secret: 'a-lab' } })
+  expect(JSON.stringify(secret)).not.toContain('keeps-log-in-memory')
+})
+
+test('A light recording has no suspicions, so the summary does not count them', async () => {
+  const faults = [{ kind: 'pause', target: 'n1', atMs: 500, untilMs: 2500 }] as const
+  expect(storyOf(await ran(short('membership', { faults, recording: 'light' }))).figures).toEqual([])
+})
