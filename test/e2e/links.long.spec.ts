@@ -50,7 +50,7 @@ test('A link to a lost write opens the run at that moment, ready to be broken fu
   await expect(bench.verdict).toHaveAttribute('data-answer', 'illegal')
   await app.getByRole('radio', { name: t('stage.cluster') }).click()
   await bench.choose('n3', 'faults.pause')
-  await expect(app.getByRole('button', { name: t('bench.pause'), exact: true })).toBeVisible()
+  await expect(app.getByText(/^Branch at [\d.]+ s$/)).toBeVisible()
 })
 
 test('A link that was cut off, and one to a million nodes, are refused where they are opened', async ({
