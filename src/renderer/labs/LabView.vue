@@ -77,7 +77,7 @@ async function said(work: () => Promise<unknown>): Promise<void> {
 onMounted(() =>
   said(async () => {
     // The instructions refer to the nodes, whichever view the previous lab left open.
-    if (stage.face !== 'cluster') stage.show('cluster').catch(notices.complain)
+    if (stage.view !== 'cluster') stage.show('cluster').catch(notices.complain)
     await labs.open(id)
     const isToDo = (one: { kind: string; id: string }): boolean =>
       one.kind !== 'story' && one.kind !== 'explanation' && !labs.progress.passed.includes(one.id)

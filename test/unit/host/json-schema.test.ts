@@ -12,8 +12,8 @@ const jsonAt = (path: string) => JSON.parse(textAt(path)) as Record<string, unkn
 const pathsIn = (folder: string) => readdirSync(new URL(folder, root)).map((name) => `${folder}/${name}`)
 
 const ajv = new Ajv()
-const isExperiment = ajv.compile(jsonSchemaOf('experiment'))
-const isLab = ajv.compile(jsonSchemaOf('lab'))
+const isExperiment = ajv.compile(jsonSchemaOf('experiment') as object)
+const isLab = ajv.compile(jsonSchemaOf('lab') as object)
 const raft = { name: 'Example', protocol: 'raft' }
 const crash = { kind: 'crash', target: 'n1', atMs: 0 }
 
@@ -24,7 +24,7 @@ describe('the experiment schema', () => {
       ...pathsIn('test/unit/findings/experiments').map(jsonAt),
     ]
     expect(files.length).toBeGreaterThan(70)
-    for (const file of files) expect(isExperiment(file) ? [] : [file.name, isExperiment.errors]).toEqual([])
+    for (const file of files) expect(isExperiment(file) ? [] : [file, isExperiment.errors]).toEqual([])
   })
 
   it.each([
@@ -76,7 +76,7 @@ describe('the lab schema', () => {
 
   it('may be named by a file without changing the revision of the lab', () => {
     const hashOf = (file: object) =>
-      labOf(JSON.stringify(file), { presets: readPresets(), folder: null }).hash
+      labOf(JSON.stringify(file), { presets: readPresets(expect.unreachable), folder: null }).hash
     expect(hashOf({ $schema: './lab.schema.json', ...lab })).toBe(hashOf(lab))
   })
 })

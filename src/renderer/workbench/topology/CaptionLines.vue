@@ -87,7 +87,7 @@ onBeforeUnmount(() => clearTimeout(waiting))
       <strong><TermText :text="happened ?? ''" /></strong>
       <span class="soft" :title="advice"><TermText :text="advice" /></span>
     </template>
-    <template v-else-if="bench.mode === 'empty' && isInvalid">
+    <template v-else-if="workbench.mode === 'empty' && isInvalid">
       <strong>{{ t('told.invalid') }}</strong>
       <span class="soft">{{ t('told.correct') }}</span>
     </template>

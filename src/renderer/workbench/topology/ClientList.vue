@@ -37,7 +37,7 @@ const rows = computed<readonly Row[]>(() => {
   return clients.value.map((client) => {
     const row = rowOf(client, byClient.get(client))
     // Counters are named c1, c2, …, like the clients beside them.
-    const isCounter = bench.experiment.workload.kind === 'counter'
+    const isCounter = workbench.experiment.workload.kind === 'counter'
     return isCounter ? { ...row, what: row.what.replace(/ (c\d+)\b/, ' counter $1') } : row
   })
 })
