@@ -39,7 +39,7 @@ export async function runLive(
             sink.take(events)
           } catch (error) {
             isOver = true
-            reject(error)
+            reject(error instanceof Error ? error : new Error(String(error)))
           }
         },
         end: () => undefined,
