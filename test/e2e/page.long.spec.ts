@@ -163,14 +163,15 @@ test('A live run of the app opens in the page, and its nodes can be looked into'
 for (const trouble of ['full', 'cleared'] as const) {
   test(`A run that the browser does not keep (${trouble}) can still be taken home`, async ({ app }) => {
     const bench = new Workbench(app)
-    await bench.setUp()
-    await bench.button('bench.run').click()
+    // A sandbox stores no draft. After any write Chromium caches the free space, and would miss the new quota.
+    await bench.button('bench.sandbox').click()
     await bench.leaderId()
     const browser = await app.context().newCDPSession(app)
     const { origin } = new URL(app.url())
     if (trouble === 'full') await browser.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 })
     else await browser.send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' })
-    await bench.finish()
+    await bench.button('bench.stop').click()
+    await bench.untilKept()
     await expect(app.getByRole('list', { name: t('app.notices') })).toContainText(t(`storage.${trouble}`))
     await bench.button('app.runs').click()
     await app.getByRole('button', { name: t('runs.export') }).click()
