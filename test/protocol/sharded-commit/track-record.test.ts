@@ -10,3 +10,12 @@ it.each([89, 131, 135, 348])('sharded-commit: seed %i is served again without th
   const setup = stormSetup(protocol, seed)
   expect(runStorm(setup).findings.map((finding) => report(setup, finding))).toEqual([])
 })
+
+/** Redirecting a client changed where a shard sent its votes, and an Abort after a vote timeout missed the prepared shard. */
+it.each([545, 576, 1738])(
+  'sharded-commit: seed %i leaves no lock behind when clients ask every node',
+  (seed) => {
+    const setup = stormSetup(protocol, seed, null, { generator: 2 })
+    expect(runStorm(setup).findings.map((finding) => report(setup, finding))).toEqual([])
+  },
+)

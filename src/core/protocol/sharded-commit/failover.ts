@@ -103,9 +103,10 @@ export function onVotesLate(node: ShardedNode, txid: Txid): void {
   const part = node.parts.get(coordinatorName)
   const transaction = node.coordination?.transactions.get(txid)
   if (part === undefined || transaction?.phase !== 'voting') return
+  // The decision must follow the Prepare to the same replica, which may hold locks. Only then is another one tried.
+  if (node.rules.onVoteTimeout === 'commit' && !transaction.reading) commit(node, part, transaction)
+  else giveUp(node, part, transaction, 'no vote in time')
   for (const group of transaction.participants) if (!transaction.votes.has(group)) tryNextMember(node, group)
-  if (node.rules.onVoteTimeout === 'commit' && !transaction.reading) return commit(node, part, transaction)
-  giveUp(node, part, transaction, 'no vote in time')
 }
 
 /** A wish that met a lock is tried again. */

@@ -87,10 +87,22 @@ export function tryNextMember(node: ShardedNode, name: string): void {
   node.leaders.set(name, members[turn % members.length]!)
 }
 
+/**
+ * Where to send a client that asked a node outside the coordinator group. The presumed leader may be long gone, so successive
+ * clients get successive replicas. The node's own routing is left alone: a client's mistake says nothing about the leader.
+ */
+export function redirectTarget(node: ShardedNode): NodeId {
+  const { members } = node.groups.find((one) => one.name === coordinatorName)!
+  const target = node.nextRedirect ?? leaderOf(node, coordinatorName)
+  node.nextRedirect = members[(members.indexOf(target) + 1) % members.length]!
+  return target
+}
+
 /** A leader of another group has spoken. */
 export function learnLeader(node: ShardedNode, message: BetweenGroups): void {
   const from = addressee(message) === coordinatorName ? message.group : coordinatorName
   node.leaders.set(from, message.by)
+  if (from === coordinatorName) node.nextRedirect = null
 }
 
 export function isCoordinatorPart(part: Part): boolean {

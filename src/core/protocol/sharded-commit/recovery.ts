@@ -49,6 +49,7 @@ export function create(context: NodeContext, disk: DiskImage): ShardedNode {
     parts: new Map(parts),
     leaders: new Map(),
     turns: new Map(),
+    nextRedirect: null,
     coordination: null,
     doubts: new Map(),
     ownMail: [],

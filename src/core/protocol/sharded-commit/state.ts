@@ -180,6 +180,8 @@ export interface ShardedNode {
   readonly leaders: Map<string, NodeId>
   /** Whose turn it is in each group when nobody answers. */
   readonly turns: Map<string, number>
+  /** The coordinator replica that the next misdirected client is sent to; null: the presumed leader. */
+  nextRedirect: NodeId | null
   coordination: Coordination | null
   /** Transactions that a shard of this node has prepared, `s1 3.17`, and since when. */
   readonly doubts: Map<string, Doubt>
