@@ -1,44 +1,47 @@
 import { existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { announce, timeSince } from './announcement.mjs'
-import { build, buildPage, isBuilt } from './app-build.mjs'
+import { build, buildPage, ensureBuilt } from './app-build.mjs'
 import { ensureChromium } from './chromium.mjs'
 import { ensureCjkFont } from './cjk-font.mjs'
 import { fromRoot, inScratch } from './repository.mjs'
 import { slowness } from './slowness.mjs'
 import { lint, types } from './source-checks.mjs'
 import { addTallies, emptyTally, tallyOfReport, tallySentence } from './tally.mjs'
-import { testStages } from './test-stages.mjs'
+import { testStages, tierOf } from './test-stages.mjs'
+import { fileTimesOfReport, timeTable } from './test-times.mjs'
 import { runTool } from './tool.mjs'
 
 const checks = { types, lint, build }
-/** What is long and random: files named `*.long.test.ts` and `*.long.spec.ts`. All others are of the quick run. */
-const testFile = { quick: /(?<!\.long)\.(test|spec)\.ts$/, long: /\.long\.(test|spec)\.ts$/ }
+const failure = { tally: { ...emptyTally, failed: 1 }, files: [] }
 
 /**
- * Runs the named stages (all of them when none is named), goes on after a failure, and closes with one line of
- * numbers. Arguments that name no stage go to the test runners, for example `npm test -- unit -t prng`.
+ * Runs the named stages (all of the tier when none is named), goes on after a failure, and closes with the times and one
+ * line of counts. Arguments that name no stage go to the test runners, for example `npm test -- unit -t prng`.
  */
-export async function runStages(args, length = 'quick') {
+export async function runStages(args, tier = 'quick') {
   const startedAtMs = Date.now()
   const names = testStages.map((stage) => stage.name)
   const asked = args.filter((arg) => names.includes(arg))
   const runnerArgs = args.filter((arg) => !names.includes(arg))
-  const stages = testStages.filter(
-    (stage) => hasWork(stage, length) && (asked.length === 0 || asked.includes(stage.name)),
-  )
-  let total = emptyTally
-  for (const group of groupsOf(stages)) total = addTallies(total, await runGroup(group, length, runnerArgs))
-  print(`\n== all stages: ${timeSince(startedAtMs)}`)
+  const stages = testStages.filter((stage) => isSelected(stage, tier, asked))
+  const results = []
+  for (const group of groupsOf(stages)) results.push(...(await runGroup(group, tier, runnerArgs)))
+  const total = results.map(({ tally }) => tally).reduce(addTallies, emptyTally)
+  const files = results.flatMap((result) => result.files)
+  print(['', ...timeTable(results, files)].join('\n'))
+  print(`== all stages: ${timeSince(startedAtMs)}`)
   print(tallySentence(total))
   return total.failed === 0 ? 0 : 1
 }
 
-function hasWork({ kind, folders }, length) {
-  return kind === 'check' ? length === 'quick' : hasTests(folders, length)
+/** Checks belong to the long tier, and run in either when they are named. */
+function isSelected({ name, kind, folders, onlyByName }, tier, asked) {
+  if (asked.length > 0 && !asked.includes(name)) return false
+  if (kind !== 'check') return folders.some((folder) => hasTests(folder, tier))
+  return asked.length > 0 || (tier === 'long' && !onlyByName)
 }
 
-/** Checks run side by side, and stages that share their workers are one run; each of the others has the machine to itself. */
 function groupsOf(stages) {
   const groups = []
   for (const stage of stages) {
@@ -51,56 +54,57 @@ function groupsOf(stages) {
   return groups
 }
 
-async function runGroup(group, length, runnerArgs) {
+function runGroup(group, tier, runnerArgs) {
   print(`\n== ${group.map(({ name, title }) => `${name} (${title})`).join(', ')}`)
   const parts = group[0].kind === 'check' ? group.map((stage) => [stage]) : [group]
-  const tallies = await Promise.all(parts.map((part) => runPart(part, length, runnerArgs)))
-  return tallies.reduce(addTallies)
+  return Promise.all(parts.map((part) => runPart(part, tier, runnerArgs)))
 }
 
-async function runPart(stages, length, runnerArgs) {
+async function runPart(stages, tier, runnerArgs) {
   const startedAtMs = Date.now()
-  const tally = await tallyOf(stages, length, runnerArgs)
-  const names = stages.map(({ name }) => name).join(', ')
-  print(`== ${names}: ${tallySentence(tally)} in ${timeSince(startedAtMs)}`)
-  return tally
+  const result = await resultOf(stages, tier, runnerArgs)
+  const name = stages.map((stage) => stage.name).join(', ')
+  print(`== ${name}: ${tallySentence(result.tally)} in ${timeSince(startedAtMs)}`)
+  return { ...result, name, ms: Date.now() - startedAtMs }
 }
 
-async function tallyOf(stages, length, runnerArgs) {
-  const [{ kind, name, needsBuild }] = stages
+/** Returns `{ tally, files }`, where `files` has the time of each test file. */
+async function resultOf(stages, tier, runnerArgs) {
+  const [{ kind, name }] = stages
   try {
-    if (kind === 'check') return tallyOfCheck(await checks[name]())
-    if (needsBuild && !isBuilt() && (await build()) !== 0) return { ...emptyTally, failed: 1 }
-    return await (kind === 'vitest' ? runVitest : runPlaywright)(stages, length, runnerArgs)
+    if (kind === 'check')
+      return (await checks[name]()) === 0 ? { tally: { ...emptyTally, passed: 1 }, files: [] } : failure
+    if (stages.some((stage) => stage.needsBuild) && !(await ensureBuilt())) return failure
+    return await (kind === 'vitest' ? runVitest : runPlaywright)(stages, tier, runnerArgs)
   } catch (error) {
     announce(error instanceof Error ? error.message : String(error))
-    return { ...emptyTally, failed: 1 }
+    return failure
   }
 }
 
-async function runVitest(stages, length, runnerArgs) {
+async function runVitest(stages, tier, runnerArgs) {
   const name = stages.map((stage) => stage.name).join('-')
   const reportPath = freshReport(name)
-  const folders = stages.flatMap((stage) => stage.folders).filter((folder) => hasTests([folder], length))
+  const folders = stages.flatMap((stage) => stage.folders).filter((folder) => hasTests(folder, tier))
   const projects = folders.flatMap((folder) => ['--project', folder])
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportPath}`]
   const args = ['run', '--config', 'test/vitest.config.ts', ...projects, ...reporters, ...runnerArgs]
-  const { code } = await runTool('vitest', args, { env: settingsOf(length) })
-  return tallyAndKeep('vitest', name, reportPath, code)
+  const { code } = await runTool('vitest', args, { env: settingsOf(tier) })
+  return readAndKeep('vitest', name, reportPath, code)
 }
 
-async function runPlaywright([{ name }], length, runnerArgs) {
+async function runPlaywright([{ name }], tier, runnerArgs) {
   const chromium = await ensureChromium()
   if (chromium.path === undefined) {
     print(`skipped: ${chromium.reason}`)
-    return { ...emptyTally, skipped: 1 }
+    return { tally: { ...emptyTally, skipped: 1 }, files: [] }
   }
-  // The long stories are told in the lab that is a page, too.
-  if (length === 'long' && (await buildPage()) !== 0) return { ...emptyTally, failed: 1 }
+  // The long tier also tests the web edition.
+  if (tier === 'long' && (await buildPage()) !== 0) return failure
   await ensureCjkFont()
   const reportPath = freshReport(name)
   const env = {
-    ...settingsOf(length),
+    ...settingsOf(tier),
     FAULTLINE_CHROMIUM: chromium.path,
     PLAYWRIGHT_JSON_OUTPUT_FILE: reportPath,
     // Playwright settles colour for its workers by itself, and Node warns about two opinions.
@@ -111,16 +115,12 @@ async function runPlaywright([{ name }], length, runnerArgs) {
     ['test', '--config', 'test/playwright.config.ts', ...runnerArgs],
     { env },
   )
-  return tallyAndKeep('playwright', name, reportPath, code)
+  return readAndKeep('playwright', name, reportPath, code)
 }
 
-/** What the runners' configurations want to know: which tests, and how patient to be on this machine just now. */
-function settingsOf(length) {
-  return { FAULTLINE_TESTS: length, FAULTLINE_SLOWNESS: String(slowness()) }
-}
-
-function tallyOfCheck(code) {
-  return code === 0 ? { ...emptyTally, passed: 1 } : { ...emptyTally, failed: 1 }
+/** The runners' configurations read the tier, and the factor by which to stretch timeouts on this machine. */
+function settingsOf(tier) {
+  return { FAULTLINE_TESTS: tier, FAULTLINE_SLOWNESS: String(slowness()) }
 }
 
 /**
@@ -133,20 +133,17 @@ function freshReport(name) {
   return join(folder, `${name}.${process.pid}.json`)
 }
 
-function tallyAndKeep(kind, name, reportPath, code) {
-  const tally = tallyOfReport(kind, reportPath, code)
+function readAndKeep(kind, name, reportPath, code) {
+  const result = { tally: tallyOfReport(kind, reportPath, code), files: fileTimesOfReport(kind, reportPath) }
   if (existsSync(reportPath)) renameSync(reportPath, inScratch('reports', `${name}.json`))
-  return tally
+  return result
 }
 
-function hasTests(folders, length) {
-  return folders.some((folder) => hasTestFile(fromRoot('test', folder), testFile[length]))
-}
-
-function hasTestFile(path, pattern) {
+function hasTests(folder, tier) {
+  const path = fromRoot('test', folder)
   if (!existsSync(path)) return false
-  return readdirSync(path, { withFileTypes: true }).some((entry) =>
-    entry.isDirectory() ? hasTestFile(`${path}/${entry.name}`, pattern) : pattern.test(entry.name),
+  return readdirSync(path, { recursive: true }).some(
+    (file) => /\.(test|spec)\.ts$/.test(file) && tierOf(folder, file) === tier,
   )
 }
 

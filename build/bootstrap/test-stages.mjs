@@ -1,13 +1,13 @@
 /**
- * The stages of a test run, in order. `check` stages count as one check each and run side by side, because each of
- * them keeps one processor busy; `vitest` and `playwright` stages are counted test by test from the runner's own
- * report. Stages that share their workers (`together`) are one run of the runner, so that no worker waits for the last
- * file of each of them. `needsBuild`: the stage tries the app as it was built, not its sources.
+ * The stages of a test run, in order. A `check` stage counts as one test; adjacent ones run side by side, because each
+ * keeps one processor busy. `vitest` and `playwright` stages are counted from the runner's report. Adjacent stages marked
+ * `together` share one run of the runner, so that no worker waits for the last file of each. `needsBuild`: the stage
+ * tests the bundle, not the sources.
  */
 export const testStages = [
-  { name: 'types', kind: 'check', title: 'the source compiles' },
-  { name: 'lint', kind: 'check', title: 'rules and layout' },
-  { name: 'build', kind: 'check', title: 'the app bundles' },
+  { name: 'types', kind: 'check', title: 'type check of the source' },
+  { name: 'lint', kind: 'check', title: 'lint rules and formatting' },
+  { name: 'build', kind: 'check', title: 'the bundle builds and loads', onlyByName: true },
   { name: 'tidy', kind: 'vitest', title: 'import table, purity, names', folders: ['tidy'], together: true },
   {
     name: 'unit',
@@ -19,17 +19,38 @@ export const testStages = [
   {
     name: 'protocol',
     kind: 'vitest',
-    title: 'scenarios, conformance, storms',
+    title: 'scenarios, random fault schedules, injected bugs',
     folders: ['protocol', 'storm'],
     together: true,
   },
-  { name: 'runtime', kind: 'vitest', title: 'live threads and disks', folders: ['runtime'] },
+  {
+    name: 'integration',
+    kind: 'vitest',
+    title: 'commands and routes of the bundle',
+    folders: ['integration'],
+    needsBuild: true,
+    together: true,
+  },
   {
     name: 'package',
     kind: 'vitest',
-    title: 'the main process and what is packed',
+    title: 'the main process and the packages',
     folders: ['package'],
     needsBuild: true,
+    together: true,
   },
-  { name: 'e2e', kind: 'playwright', title: 'the app on a screen', folders: ['e2e'], needsBuild: true },
+  {
+    name: 'runtime',
+    kind: 'vitest',
+    title: 'live threads, processes and disks',
+    folders: ['runtime'],
+    needsBuild: true,
+  },
+  { name: 'e2e', kind: 'playwright', title: 'the app in a browser', folders: ['e2e'], needsBuild: true },
 ]
+
+/** The tier of a test file: `quick` for `npm test`, `long` for `npm run test:long`. Integration tests are long by default. */
+export function tierOf(folder, fileName) {
+  const isQuick = folder === 'integration' ? fileName.includes('.quick.') : !fileName.includes('.long.')
+  return isQuick ? 'quick' : 'long'
+}

@@ -1,16 +1,11 @@
-import fc from 'fast-check'
-
 /**
- * Random tests and collections of histories are taken in part by the quick run and whole by the long one, whose files
- * (`*.long.test.ts`) call `takeWhole` and then load the quick ones. The part is the same in every run, so that a red test is
- * the work of the last change; chance has its turn in the long run of a person, while CI gives a change the same answer twice.
+ * The quick tier takes a sample of the random cases and of the collections of histories. The long tier takes them whole:
+ * its files call `takeWhole` and then load the quick ones.
  */
 let part = 0.1
-fc.configureGlobal({ seed: 1 })
 
 export function takeWhole(): void {
   part = 1
-  if (process.env['CI'] === undefined) fc.resetConfigureGlobal()
 }
 
 /** How many of so many random cases are tried. */

@@ -1,0 +1,1 @@
+export function tierOf(folder: string, fileName: string): 'quick' | 'long'

@@ -1,0 +1,7 @@
+export interface Timing {
+  readonly name: string
+  readonly ms: number
+}
+
+export function fileTimesOfReport(kind: 'vitest' | 'playwright', reportPath: string): Timing[]
+export function timeTable(stageTimes: readonly Timing[], fileTimes: readonly Timing[]): string[]
