@@ -4,6 +4,7 @@ import { announce, timeSince } from './announcement.mjs'
 import { build, buildPage, ensureBuilt } from './app-build.mjs'
 import { ensureChromium } from './chromium.mjs'
 import { ensureCjkFont } from './cjk-font.mjs'
+import { missingDataNotes } from './outside-data.mjs'
 import { fromRoot, inScratch } from './repository.mjs'
 import { slowness } from './slowness.mjs'
 import { lint, types } from './source-checks.mjs'
@@ -29,7 +30,7 @@ export async function runStages(args, tier = 'quick') {
   for (const group of groupsOf(stages)) results.push(...(await runGroup(group, tier, runnerArgs)))
   const total = results.map(({ tally }) => tally).reduce(addTallies, emptyTally)
   const files = results.flatMap((result) => result.files)
-  print(['', ...timeTable(results, files)].join('\n'))
+  print(['', ...timeTable(results, files), ...missingDataNotes()].join('\n'))
   print(`== all stages: ${timeSince(startedAtMs)}`)
   print(tallySentence(total))
   return total.failed === 0 ? 0 : 1

@@ -19,7 +19,9 @@ describe.each(protocols)('$id with disks that are hurt', (protocol) => {
     expect(alarmsOf(protocol, seeds, { disks: true })).toEqual([])
   })
 
-  it.skipIf(answersAlone)('gives no wrong answer however many of them are damaged', () => {
+  // A node that answers from its own disk alone has no second copy to compare with.
+  if (answersAlone) return
+  it('gives no wrong answer however many of them are damaged', () => {
     const faults = [...diskFaults.filter((kind) => isDamaging({ kind })), 'crash']
     expect(alarmsOf(protocol, seeds, { faults })).toEqual([])
   })

@@ -1,3 +1,19 @@
-import { hunt } from './mutant-suite.ts'
+import { expect, test } from 'vitest'
+import { isSoak } from '../soak.ts'
+import { mutants } from './mutant-seeds.ts'
+import { report, runStorm, stormSetup } from './storm.ts'
 
-hunt('long')
+/** Many bugs share a schedule, which then runs once. */
+const schedules = new Map(
+  mutants.map((pinned) => [JSON.stringify([pinned.protocol.id, pinned.mutant.storm, pinned.seed]), pinned]),
+)
+
+for (const { title, protocol, mutant, seed: pinned } of schedules.values())
+  test(`the correct protocol passes the schedule that exposes ${title}`, () => {
+    expect(pinned).toBeLessThan(Infinity)
+    for (let seed = isSoak ? 1 : pinned; seed <= pinned; seed++) {
+      const setup = stormSetup(protocol, seed, null, mutant.storm)
+      const { findings } = runStorm({ ...setup, fingerprinted: false })
+      expect(findings.map((finding) => report(setup, finding))).toEqual([])
+    }
+  })

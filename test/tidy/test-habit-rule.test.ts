@@ -9,6 +9,8 @@ test('no test leaves others out, sleeps, or knows a machine', () => {
 test.each([
   "test.only('x', () => {})",
   'describe.only("x", f)',
+  "it.skip('x', () => {})",
+  'test.todo(`x ${y}`)',
   'await new Promise((resolve) => setTimeout(resolve, 100))',
   'await page.waitForTimeout(100)',
   "import { setTimeout as sleep } from 'node:timers/promises'",

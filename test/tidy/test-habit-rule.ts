@@ -19,6 +19,7 @@ function badHabitOf(node: ts.Node): string | undefined {
   if (ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression)) {
     const { name } = node.expression
     if (name.text === 'only') return 'leaves every other test out'
+    if (isAlwaysSkipped(node.expression, node.arguments)) return 'never runs; delete it, or use skipIf'
     if (name.text === 'waitForTimeout') return 'sleeps; wait for what should happen instead'
   }
   if (ts.isAwaitExpression(node) && below(node).some(isCallOfTimeout)) {
@@ -30,6 +31,18 @@ function badHabitOf(node: ts.Node): string | undefined {
   return ts.isStringLiteralLike(node) && machinePath.test(node.text)
     ? `names a place of one machine: ${node.text}`
     : undefined
+}
+
+/** Playwright's `test.skip(condition, reason)` is conditional; a title as the first argument declares a skipped test. */
+function isAlwaysSkipped(
+  { expression, name }: ts.PropertyAccessExpression,
+  args: readonly ts.Expression[],
+): boolean {
+  const [first] = args
+  const hasTitle = first !== undefined && (ts.isStringLiteralLike(first) || ts.isTemplateExpression(first))
+  return (
+    hasTitle && /^(it|test|describe)$/.test(expression.getText()) && /^(skip|todo|fixme)$/.test(name.text)
+  )
 }
 
 function isCallOfTimeout(node: ts.Node): boolean {

@@ -208,6 +208,4 @@ describe('agreement over time', () => {
     cluster.advance(1_000_000)
     expect(count()).toBeLessThanOrEqual(60)
   })
-
-  it.skip('RAFT-119 all three logs lose the same record: disk corruption is outside of this fault model', () => {})
 })

@@ -221,6 +221,4 @@ describe('partial partitions', () => {
     expect(calm.state('n5')).toMatchObject({ role: 'follower', leader: 'n1' })
     expect(calm.nodes.map((node) => calm.state(node).term)).toEqual([1, 1, 1, 1, 1])
   })
-
-  it.skip('RAFT-117 randomised timeouts against fixed ones: statistics of the paper’s hardware, for comparison only', () => {})
 })

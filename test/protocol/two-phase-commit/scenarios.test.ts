@@ -357,10 +357,6 @@ describe('2PC-015 a time-out while votes are collected never commits', () => {
   })
 })
 
-describe('2PC-017 Paxos Commit removes the blocking coordinator', () => {
-  it.skip('is another protocol: this one has a single coordinator and no acceptors, and its README leaves it out', () => {})
-})
-
 describe('2PC-019 locks are held from the yes vote to the decision', () => {
   it('a reading waits until the decision, and sees all of the transfer or nothing (TPC-7, TPC-13)', () => {
     const { cluster } = bothVoted()

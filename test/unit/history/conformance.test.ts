@@ -10,10 +10,7 @@ import { reading } from './read.ts'
 
 for (const folder of ['linearizability', 'synthetic', 'txn', 'workloads']) {
   const files = conformanceFiles(folder)
-  if (files.length === 0) {
-    it.skip(`reads the ${folder} histories (skipped: there is no folder ${conformanceFolder}/${folder})`)
-    continue
-  }
+  if (files.length === 0) continue
   describe(`every history of ${folder} is read whole, and again from its EDN`, () => {
     it.each(files)('%s', (file) => {
       const text = textOf(file)

@@ -2,21 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { Budget, stepsDefault } from '../../../../src/core/check/budget.ts'
 import { checkObjects } from '../../../../src/core/check/linearizable/linearizable.ts'
 import { decide, type SequentialObject } from '../../../../src/core/check/linearizable/sequential-object.ts'
-import {
-  conformanceFiles,
-  conformanceFolder,
-  readConformance,
-  type ConformanceHeader,
-} from './conformance-history.ts'
+import { conformanceFiles, readConformance, type ConformanceHeader } from './conformance-history.ts'
 
 for (const folder of ['linearizability', 'synthetic']) {
   const files = conformanceFiles(folder)
-  if (files.length === 0) {
-    it.skip(
-      `judges the ${folder} histories (skipped: there is no folder ${conformanceFolder}/${folder}; FAULTLINE_CONFORMANCE names another place)`,
-    )
-    continue
-  }
+  if (files.length === 0) continue
   describe(`the judge agrees with the known verdict on ${folder}`, () => {
     it.each(files)('%s', (file) => {
       const { header, keys } = readConformance(file)

@@ -6,9 +6,7 @@ import { reading } from '../../history/read.ts'
 import { conformanceFiles, conformanceFolder } from './conformance-history.ts'
 
 const files = conformanceFiles('workloads')
-if (files.length === 0)
-  it.skip(`judges the workload histories (skipped: there is no folder ${conformanceFolder}/workloads)`)
-else
+if (files.length > 0)
   describe('the judges agree with the known verdict on workloads', () => {
     it.each(files)('%s', (file) => {
       const { history } = reading(readFileSync(`${conformanceFolder}/${file}`, 'utf8'))

@@ -3,7 +3,7 @@ import type { RecordedHistory } from '../../../../src/core/history/recorded-hist
 import { isolationChecks } from '../../../../src/core/check/isolation/isolation-checks.ts'
 import { checkRecordedHistory } from '../../../../src/core/check/check-history.ts'
 import { rwRegisterModel } from '../../../../src/core/check/transactions/transaction-models.ts'
-import { conformanceFiles, conformanceFolder } from '../conformance/conformance-history.ts'
+import { conformanceFiles } from '../conformance/conformance-history.ts'
 import { readTransactions } from '../transactions/transaction-file.ts'
 
 /**
@@ -19,11 +19,7 @@ const elleLevels = ['read-committed', 'snapshot-isolation', 'serializable']
 
 const files = conformanceFiles('txn').filter((file) => /^txn.(awdit|cobra|dbcop|polysi)|-rw-/.test(file))
 
-if (files.length === 0) {
-  it.skip(
-    `judges the levels of the txn histories (skipped: there is no folder ${conformanceFolder}/txn; FAULTLINE_CONFORMANCE names another place)`,
-  )
-} else {
+if (files.length > 0) {
   describe('the judges of isolation agree with the known levels', () => {
     it.each(files)('%s', { timeout: 60_000 }, (file) => {
       const { header, history } = readTransactions(file)

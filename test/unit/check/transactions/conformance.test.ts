@@ -10,7 +10,7 @@ import {
 } from '../../../../src/core/check/transactions/isolation-level.ts'
 import { registerCheck } from '../../../../src/core/check/transactions/register-check.ts'
 import { checkTransactions } from '../../../../src/core/check/transactions/transactions.ts'
-import { conformanceFiles, conformanceFolder } from '../conformance/conformance-history.ts'
+import { conformanceFiles } from '../conformance/conformance-history.ts'
 import { readTransactions, type TransactionCheck } from './transaction-file.ts'
 
 /**
@@ -42,11 +42,7 @@ it.runIf(files.includes(mislabelled))(`refutes ${mislabelled}, whose label is wr
   expect(registerCheck(matter).answer).toBe('illegal')
 })
 
-if (files.length === 0) {
-  it.skip(
-    `judges the txn histories (skipped: there is no folder ${conformanceFolder}/txn; FAULTLINE_CONFORMANCE names another place)`,
-  )
-} else {
+if (files.length > 0) {
   describe('the judge of transactions agrees with the known verdicts', () => {
     it.each(files.filter((file) => file !== mislabelled))('%s', (file) => {
       const { header, history } = readTransactions(file)

@@ -1,0 +1,44 @@
+import { readFileSync } from 'node:fs'
+import type { Mutant, Protocol } from '../../src/core/protocol/contract.ts'
+import { protocols } from '../../src/core/protocol/registry.ts'
+import { runStorm, stormSetup } from './storm.ts'
+
+const searchedSeedsMax = 500
+
+/** The table that `faultline detection` writes pins each injected bug's first failing seed. */
+const sections = readFileSync('docs/detection.md', 'utf8').split(/^## /m)
+
+export const mutants = protocols.flatMap((protocol) =>
+  protocol.mutants.map((mutant) => ({
+    title: `${protocol.id} ${mutant.name}`,
+    protocol,
+    mutant,
+    seed: pinnedSeed(protocol, mutant),
+  })),
+)
+
+/** The first of the bug's own checks that fails under this seed's schedule. */
+export function detectingCheck(protocol: Protocol, mutant: Mutant, seed: number): string | undefined {
+  const setup = stormSetup(protocol, seed, mutant.name, mutant.storm)
+  const { findings } = runStorm({ ...setup, fingerprinted: false })
+  return findings.find(({ check }) => mutant.caughtBy.includes(check))?.check
+}
+
+/** Tells a moved seed from a bug that is no longer found. Only a failing test pays for the search. */
+export function searchResult(protocol: Protocol, mutant: Mutant): string {
+  for (let seed = 1; seed <= searchedSeedsMax; seed++) {
+    const check = detectingCheck(protocol, mutant, seed)
+    if (check !== undefined) return `${check} now detects it at seed ${seed}; update docs/detection.md`
+  }
+  return `none of ${searchedSeedsMax} seeds detects it`
+}
+
+/** Infinity for a bug that the table lacks or lists as undetected. */
+function pinnedSeed(protocol: Protocol, mutant: Mutant): number {
+  const rows = sections.find((section) => section.startsWith(`${protocol.id}\n`))?.split('\n') ?? []
+  const detections = rows.find((row) => row.startsWith(`| \`${mutant.name}\` |`))?.split('|')[4] ?? ''
+  const own = [...detections.matchAll(/(\S+) \((\d+)\)/g)].filter(([, check]) =>
+    mutant.caughtBy.includes(check),
+  )
+  return Math.min(...own.map(([, , seed]) => Number(seed)))
+}
