@@ -2,6 +2,7 @@
 export const etcdPhrases: { readonly [english: string]: string } = {
   'There is no etcd on PATH. Install it (on Debian and Ubuntu: apt install etcd-server), or test a running cluster with `faultline run --endpoints`.':
     'PATH 中没有 etcd。请先安装（Debian 和 Ubuntu：apt install etcd-server），或用 `faultline run --endpoints` 测试正在运行的集群。',
+  '{0} On macOS, use brew install etcd.': '{0}在 macOS 上可用 brew install etcd 安装。',
   'etcd member {0} cannot be started: {1}.': '无法启动 etcd 成员 {0}：{1}。',
   'etcd member {0} {1}.': 'etcd 成员 {0} {1}。',
   'etcd member {0} found no leader within {1} s.': 'etcd 成员 {0} 在 {1} 秒内未找到领导者。',

@@ -17,6 +17,11 @@ export const externalPhrases: { readonly [english: string]: string } = {
   'no such program, or the interpreter in its first line is missing.':
     '程序不存在，或其首行指定的解释器不存在。',
   'not executable; try chmod +x.': '不可执行；请尝试 chmod +x。',
+  'needs {0}, which is not on PATH.': '需要 {0}，但 PATH 中没有它。',
+  'Python 3 was not found. Install it from python.org.': '未找到 Python 3。请从 python.org 安装。',
+  'Node.js was not found. Install it from nodejs.org.': '未找到 Node.js。请从 nodejs.org 安装。',
+  'A batch file cannot be given {0}: it contains %, a quote or a line break.':
+    '无法将 {0} 传给批处理文件：其中含有 %、引号或换行符。',
   'cannot be started ({0}).': '无法启动（{0}）。',
   'Node {0} {1}.': '节点 {0} {1}。',
   'wrote {0} to its standard output, which is not JSON. Log to the standard error instead':

@@ -6,12 +6,13 @@ import { temporaryFolder } from '#platform/folders.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { phrase, type Sentence } from '../../core/model/sentence.ts'
 import { refuseWhenStopped } from '../../platform/event-loop.ts'
+import { findProgram, pathVariables, thisMachine, type Machine } from './find-program.ts'
 import { NodeProcess, type ProcessListener } from './node-process.ts'
 import { isWindows, killTagged, tagVariable } from './process-signals.ts'
 import { Watchdog } from './watchdog.ts'
 
 export interface ProcessOptions extends ProcessListener {
-  /** A path, or a name on PATH. No shell is involved. */
+  /** A path, or a name on PATH. A script is started through its interpreter. */
   readonly command: string
   readonly args: readonly string[]
   /** Replaces or, if undefined, removes these variables of Faultline's environment. */
@@ -30,6 +31,7 @@ export class ProcessGroups {
   readonly #runTag = `${randomUUID()}/`
   readonly #closing = new AbortController()
   #watchdog: Watchdog | null = null
+  #machine: Promise<Machine> | null = null
   #isReading = true
 
   /** A temporary folder that lasts as long as the run. */
@@ -46,17 +48,21 @@ export class ProcessGroups {
     whenMissing,
     ...listener
   }: ProcessOptions): Promise<NodeProcess> {
+    const machine = await (this.#machine ??= thisMachine())
     refuseWhenStopped(this.#closing.signal)
+    const program = findProgram(command, args, cwd, machine)
+    if (program === null) throw startRefusal(command, { code: 'ENOENT' }, whenMissing)
     if (!isWindows) this.#watchdog ??= new Watchdog(this.#runTag, this.folder)
     const tag = `${this.#runTag}${this.#processes.size}/`
     try {
       const options = {
         cwd,
-        env: { ...process.env, ...env, [tagVariable]: tag },
+        env: { ...process.env, ...pathVariables(machine), ...env, [tagVariable]: tag },
         detached: !isWindows,
         windowsHide: true,
+        windowsVerbatimArguments: program.isVerbatim === true,
       }
-      const child = spawn(command, args, options)
+      const child = spawn(program.file, program.args, options)
       if (child.pid === undefined) throw (await once(child, 'error'))[0]
       return this.#watch(new NodeProcess(child, child.pid, listener), child, tag)
     } catch (error) {
@@ -98,7 +104,7 @@ export class ProcessGroups {
 
 function startRefusal(
   command: string,
-  { code, message }: NodeJS.ErrnoException,
+  { code, message = '' }: Partial<NodeJS.ErrnoException>,
   whenMissing?: Sentence,
 ): Refusal {
   if (code === 'ENOENT')

@@ -9,6 +9,7 @@ test.each([
   ['--data', { kind: 'command', args: ['--data'] }],
   ['--version', { kind: 'command', args: ['--version'] }],
   ['--no-sandbox report a.faultline', { kind: 'command', args: ['report', 'a.faultline'] }],
+  ['-- --run-script a.mjs run --bug', { kind: 'script', file: 'a.mjs', args: ['run', '--bug'] }],
   ['--data other labs', { kind: 'command', args: ['--data', 'other', 'labs'] }],
 ])('The arguments %s mean the same in a package and in a checkout', (line, expected) => {
   expect(invocationOf(['faultline', ...line.split(' ')], true)).toEqual(expected)

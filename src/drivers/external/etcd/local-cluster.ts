@@ -100,11 +100,12 @@ export class LocalCluster implements ExternalSystem {
   }
 
   async #spawn(node: NodeId, ports: Network['ports'], push: Push): Promise<NodeProcess> {
+    const missing = phrase`There is no etcd on PATH. Install it (on Debian and Ubuntu: apt install etcd-server), or test a running cluster with \`faultline run --endpoints\`.`
     const member: NodeProcess = await this.#context.processes.spawn({
       command: 'etcd',
       args: Object.entries(this.#flags(node, ports)).map(([name, value]) => `--${name}=${value}`),
       env: withoutEtcdSettings(),
-      whenMissing: phrase`There is no etcd on PATH. Install it (on Debian and Ubuntu: apt install etcd-server), or test a running cluster with \`faultline run --endpoints\`.`,
+      whenMissing: phrase`${missing} On macOS, use brew install etcd.`,
       onStderr: (line) => push([stderrNote(line)]),
       onExit: (what) => this.#context.abort(node, member.withLastLines(phrase`etcd member ${node} ${what}.`)),
     })

@@ -1,0 +1,176 @@
+/**
+ * Turns a program and its arguments into something that the operating system can start: it searches PATH, chooses the
+ * interpreter of a script, and falls back on Faultline's own runtime for JavaScript.
+ */
+import { accessSync, closeSync, constants, openSync, readdirSync, readSync, statSync } from 'node:fs'
+import { basename, delimiter, extname, join, resolve } from 'node:path'
+import { desktopRuntime, type DesktopRuntime } from '#platform/desktop-runtime.ts'
+import { Refusal } from '../../contract/refusal.ts'
+import { phrase } from '../../core/model/sentence.ts'
+import { foldersOf, terminalPath } from './search-path.ts'
+
+export interface Machine {
+  readonly platform: NodeJS.Platform
+  readonly path: readonly string[]
+  readonly desktop: DesktopRuntime | null
+}
+
+export interface Executable {
+  readonly file: string
+  readonly args: readonly string[]
+  /** The arguments are already quoted for cmd.exe. */
+  readonly isVerbatim?: true
+}
+
+const interpreters: Readonly<Record<string, readonly string[]>> = {
+  '.js': ['node'],
+  '.mjs': ['node'],
+  '.cjs': ['node'],
+  '.py': ['python3'],
+  '.rb': ['ruby'],
+  '.sh': ['sh'],
+  '.jar': ['java', '-jar'],
+}
+
+const windowsExtensions = ['.com', '.exe', '.bat', '.cmd']
+
+export async function thisMachine(): Promise<Machine> {
+  const desktop = desktopRuntime()
+  const path = desktop?.hasWindow === true ? await terminalPath(process.env) : foldersOf(process.env['PATH'])
+  return { platform: process.platform, path, desktop }
+}
+
+/** The variables that let a program find what `findProgram` finds. On Windows the inherited ones do. */
+export function pathVariables({ platform, path }: Machine): NodeJS.ProcessEnv {
+  return platform === 'win32' || path.length === 0 ? {} : { PATH: path.join(delimiter) }
+}
+
+/** `command` is a name, or a path from `cwd`. Null if there is no such program; a missing interpreter is refused. */
+export function findProgram(
+  command: string,
+  args: readonly string[],
+  cwd: string,
+  machine: Machine,
+): Executable | null {
+  const isPath = (machine.platform === 'win32' ? /[\\/]/ : /\//).test(command)
+  if (!isPath && (command === 'node' || command === 'python3'))
+    return findInterpreter(command, command, args, machine)
+  const file = isPath ? spellings(resolve(cwd, command), machine).find(isFile) : onPath(command, machine)
+  if (file === undefined) return null
+  const [name, ...options] = interpreterOf(file, machine) ?? []
+  if (name === undefined) return direct(file, args, machine)
+  return findInterpreter(command, name, [...options, file, ...args], machine)
+}
+
+/** Null where the operating system starts the file itself, or says why it cannot. */
+function interpreterOf(file: string, { platform }: Machine): readonly string[] | null {
+  const byExtension = interpreters[extname(file).toLowerCase()] ?? null
+  const [program, ...words] = /^\uFEFF?#!\s*(\S.*)/.exec(head(file))?.[1]?.trim().split(/\s+/) ?? []
+  if (program === undefined) return byExtension
+  if (basename(program) === 'env') {
+    const named = words[0] === '-S' ? words.slice(1) : words
+    // Options, assignments and quotes are left to env.
+    if (/^[^-=][^=]*$/.test(named[0] ?? '') && !/["'$\\]/.test(named.join(''))) return named
+  } else if (platform === 'win32') return [basename(program), ...words]
+  return platform !== 'win32' && isExecutable(file) ? null : byExtension
+}
+
+function findInterpreter(
+  command: string,
+  name: string,
+  args: readonly string[],
+  machine: Machine,
+): Executable {
+  const found = name === 'python3' && machine.platform === 'win32' ? windowsPython(args, machine) : null
+  if (found !== null) return found
+  const file = name.includes('/') ? [name].find(isFile) : onPath(name, machine)
+  if (file !== undefined) return direct(file, args, machine)
+  if (name === 'node') return ownRuntime(args, machine)
+  if (name === 'python3') throw new Refusal(phrase`Python 3 was not found. Install it from python.org.`)
+  throw new Refusal(phrase`${command}: needs ${name}, which is not on PATH.`)
+}
+
+function ownRuntime(args: readonly string[], { desktop }: Machine): Executable {
+  if (desktop === null) return { file: process.execPath, args }
+  // The desktop app runs a script, but takes none of Node's options.
+  if (args[0]?.startsWith('-') !== false)
+    throw new Refusal(phrase`Node.js was not found. Install it from nodejs.org.`)
+  const [file, ...before] = desktop.scriptCommand
+  return { file: file!, args: [...before, ...args] }
+}
+
+/** The installer of python.org provides `py` and `python`, and no `python3`. */
+function windowsPython(args: readonly string[], machine: Machine): Executable | null {
+  for (const [name, ...options] of [['python3'], ['python'], ['py', '-3']]) {
+    const file = onPath(name!, machine)
+    if (file !== undefined) return direct(file, [...options, ...args], machine)
+  }
+  return null
+}
+
+function onPath(name: string, machine: Machine): string | undefined {
+  for (const folder of machine.path) {
+    const found = spellings(resolve(folder, name), machine).find((file) =>
+      machine.platform === 'win32' ? runsOnWindows(folder, file) : isFile(file) && isExecutable(file),
+    )
+    if (found !== undefined) return found
+  }
+  return undefined
+}
+
+/** The Store's aliases cannot be stat'ed, and until Python is installed its alias only opens the Store. */
+function runsOnWindows(folder: string, file: string): boolean {
+  if (!windowsExtensions.includes(extname(file).toLowerCase())) return false
+  if (basename(folder).toLowerCase() !== 'windowsapps') return isFile(file)
+  const names = orElse(() => readdirSync(folder), [])
+  const isPlaceholder =
+    basename(file).startsWith('python') && !names.some((name) => name.startsWith('PythonSoftwareFoundation.'))
+  return !isPlaceholder && names.includes(basename(file))
+}
+
+function spellings(file: string, { platform }: Machine): string[] {
+  return platform === 'win32' ? [...windowsExtensions.map((extension) => file + extension), file] : [file]
+}
+
+/** Only cmd.exe runs a batch file. Within quotes it still expands % and ends at a quote or line break. */
+function direct(file: string, args: readonly string[], { platform }: Machine): Executable {
+  if (platform !== 'win32' || !/\.(bat|cmd)$/i.test(file)) return { file, args }
+  const words = [file, ...args]
+  const unsafe = words.find((word) => /["%\r\n]/.test(word))
+  if (unsafe !== undefined)
+    throw new Refusal(phrase`A batch file cannot be given ${unsafe}: it contains %, a quote or a line break.`)
+  const line = words.map((word) => `"${word.replace(/\\+$/, '$&$&')}"`).join(' ')
+  const shell = join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'cmd.exe')
+  return { file: shell, args: ['/d', '/v:off', '/s', '/c', `"${line}"`], isVerbatim: true }
+}
+
+function head(file: string): string {
+  return orElse(() => {
+    const descriptor = openSync(file, 'r')
+    try {
+      const bytes = Buffer.alloc(512)
+      return bytes.toString('utf8', 0, readSync(descriptor, bytes))
+    } finally {
+      closeSync(descriptor)
+    }
+  }, '')
+}
+
+function isFile(path: string): boolean {
+  return orElse(() => statSync(path).isFile(), false)
+}
+
+function isExecutable(path: string): boolean {
+  return orElse(() => {
+    accessSync(path, constants.X_OK)
+    return true
+  }, false)
+}
+
+function orElse<T>(read: () => T, otherwise: T): T {
+  try {
+    return read()
+  } catch {
+    return otherwise
+  }
+}
