@@ -2,9 +2,16 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
+import { releases } from '../../src/core/lab/revision.ts'
 
 /** Files that released commits wrote, one folder per release. */
 export const releasedFixtures = fileURLToPath(new URL('../released', import.meta.url))
+
+/** Unpacks each release into a folder of its name, and all of them into `to` itself, where the oldest file of a name wins. */
+export function unpackReleases(to: string): void {
+  for (const release of releases)
+    for (const folder of [to, join(to, release)]) unpack(join(releasedFixtures, release), folder)
+}
 
 /** Writes new files, because a copy would inherit read-only permissions. */
 export function unpack(from: string, to: string): void {

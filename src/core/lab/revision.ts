@@ -6,8 +6,8 @@ import type { Lab, LabStep } from './lab.ts'
 export const firstRelease = 'c4898be6'
 /** Its progress files have format 2, which names no revision. */
 export const secondRelease = '6c409736'
-/** The releases that have a folder in `resources/lab-revisions`, newest first. */
-export const releases: readonly string[] = [secondRelease, firstRelease]
+/** Newest first. `resources/lab-revisions` has a folder for each release whose labs or presets have changed since. */
+export const releases: readonly string[] = ['28ac5f2d', secondRelease, firstRelease]
 
 const renamed = new Map([['two-phase-commit-blocks', 'bank-without-coordinator']])
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
 import type { Json } from '../../../src/core/base/json.ts'
-import { releases } from '../../../src/core/lab/revision.ts'
+import { releases, secondRelease } from '../../../src/core/lab/revision.ts'
 import type { ReportDocument } from '../../../src/core/report/document.ts'
 import type { ShownMoment } from '../../../src/core/debug/replay/shown-moment.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
@@ -34,15 +34,17 @@ interface Expected {
 
 /** A larger set than the repository's, in the same layout. It is not part of a clone. */
 const fullSet = fileURLToPath(new URL('../../../../shared/released', import.meta.url))
-const earlierDefinition = ['availability', 'recoveryMs']
 
 for (const release of releases) {
-  describe(`the fixtures of release ${release}`, () => releasedDataTests(join(releasedFixtures, release)))
+  describe(`the fixtures of release ${release}`, () => releasedDataTests(releasedFixtures, release))
   if (existsSync(join(fullSet, release)))
-    describe(`all data of release ${release}`, () => releasedDataTests(join(fullSet, release)))
+    describe(`all data of release ${release}`, () => releasedDataTests(fullSet, release))
 }
 
-function releasedDataTests(released: string): void {
+function releasedDataTests(set: string, release: string): void {
+  const released = join(set, release)
+  // Campaigns of format 1.
+  const earlierDefinition = release === secondRelease ? ['availability', 'recoveryMs'] : []
   const expected = JSON.parse(readFileSync(join(released, 'expected.json'), 'utf8')) as Expected
   let copy: ReturnType<typeof temporaryFolder>
   const at = (...names: string[]): string => join(copy.path, ...names)
@@ -68,7 +70,7 @@ function releasedDataTests(released: string): void {
     },
   )
 
-  test('the data folder is served whole', () => checkServed(at('data'), expected.data))
+  test('the data folder is served whole', () => checkServed(at('data'), expected.data, earlierDefinition))
 
   test.each(Object.entries(expected.experiments))('%s runs and is %s', async (name, answer) => {
     const { code, out, err } = await faultline('run', at('experiments', name), '--driver', 'simulated')
@@ -101,10 +103,9 @@ function releasedDataTests(released: string): void {
       ...campaign,
       earlierDefinition,
     })
-    expect(await faultline(...command)).toMatchObject({
-      code: 0,
-      out: expect.stringContaining('availability % *'),
-    })
+    const { code, out } = await faultline(...command)
+    expect(code).toBe(0)
+    expect(out.includes('availability % *')).toBe(earlierDefinition.length > 0)
   })
 
   test('the link runs', async () => {
@@ -113,11 +114,10 @@ function releasedDataTests(released: string): void {
   })
 }
 
+/** The keys are in the order of a JavaScript object: integers ascending, then the others sorted. */
 function digestOf(value: unknown): string {
-  return createHash('sha256')
-    .update(canonicalJson(value as Json))
-    .digest('hex')
-    .slice(0, 16)
+  const text = JSON.stringify(JSON.parse(canonicalJson(value as Json)))
+  return createHash('sha256').update(text).digest('hex').slice(0, 16)
 }
 
 async function reportOf(run: string): Promise<object> {
@@ -151,6 +151,7 @@ async function momentOf(run: string): Promise<object> {
 async function checkServed(
   dataFolder: string,
   { settings, runs, progress, campaign }: Expected['data'],
+  earlierDefinition: readonly string[],
 ): Promise<void> {
   const ask = await serve(dataFolder)
   expect(await ask('settings.get')).toMatchObject(settings)

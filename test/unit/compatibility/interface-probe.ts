@@ -40,12 +40,18 @@ const commands = [
   'labs check @hand-ins/leader-dies.handin --json',
   'campaign --resume @campaigns/finished.campaign --json',
   'storm raft 1 --json',
+  'campaign --resume @28ac5f2d/campaigns/finished.campaign --json',
+  'labs check @28ac5f2d/hand-ins/write-a-counter.handin --json',
+  'labs check @28ac5f2d/hand-ins/leader-dies.handin @6c409736/hand-ins/leader-dies.handin --json',
+  'report @28ac5f2d/external/etcd.faultline --format json',
+  'test @28ac5f2d/protocols/one-primary.ts --seeds 1 --json',
+  'test @28ac5f2d/protocols/one-primary.ts --seeds 20 --mutant forgets --json',
 ]
 
 /** Below these keys, the names are a run's data or a protocol's internals. */
 const opaque = new Set(['values', 'memory', 'tables', 'message', 'note', 'event', 'events', 'byKind'])
 
-/** `folder` holds the unpacked fixtures of all releases. */
+/** `folder` was filled by `unpackReleases`. */
 export async function observe(checkout: Checkout, folder: string): Promise<Observations> {
   const seen: Observations = { routes: [...checkout.channels] }
   await observeHelp(checkout, [], seen)
@@ -121,6 +127,13 @@ async function observeRoutes(host: Host, folder: string, seen: Observations): Pr
     ['runs.setNotes', 'ok', 'note'],
     ['runs.delete', 'ok'],
     ['runs.restore', 'ok'],
+    ['runs.unreadable'],
+    ['draft.get'],
+    ['code.getDraft'],
+    ['campaigns.get'],
+    ['session.get'],
+    ['labs.teacherPoints'],
+    ['labs.exportProgress'],
   ]
   for (const [route, ...parameters] of calls)
     await host.request(route, parameters).then(

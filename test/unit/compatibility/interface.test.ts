@@ -9,7 +9,7 @@ import { aboutFields } from '../../../src/core/report/run-about.ts'
 import { createHost } from '../../../src/host/host.ts'
 import { patient } from '../../patience.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
-import { releasedFixtures, unpack } from '../released-files.ts'
+import { releasedFixtures, unpackReleases } from '../released-files.ts'
 import { releasedCopy, serve } from '../released-fixtures.ts'
 import { observe, type Observations } from './interface-probe.ts'
 
@@ -26,7 +26,7 @@ const documented: Record<string, Observations> = {
 
 test('the commands, flags, ids, JSON keys, exit codes and routes of every release still exist', async () => {
   const folder = scratchFolder()
-  for (const release of releases) unpack(join(releasedFixtures, release), folder)
+  unpackReleases(folder)
   vi.stubEnv('FAULTLINE_DATA', join(folder, 'new-data'))
   onTestFinished(() => void vi.unstubAllEnvs())
   const current = await observe({ runCommandLine, createHost, channels }, folder)

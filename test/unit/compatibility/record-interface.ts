@@ -1,13 +1,12 @@
 /** Prints the `interface.json` of a release: `node test/unit/compatibility/record-interface.ts CHECKOUT`. */
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { releases } from '../../../src/core/lab/revision.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
-import { releasedFixtures, unpack } from '../released-files.ts'
+import { unpackReleases } from '../released-files.ts'
 import { observe, type Checkout } from './interface-probe.ts'
 
 const { path } = temporaryFolder()
-for (const release of releases) unpack(join(releasedFixtures, release), path)
+unpackReleases(path)
 process.env.FAULTLINE_DATA = join(path, 'new-data')
 const checkout = {}
 for (const file of ['cli/command-line.ts', 'host/host.ts', 'contract/channels.ts'])

@@ -1,0 +1,22 @@
+/** Prints the `revisions.json` of a release: `node test/unit/compatibility/record-revisions.ts CHECKOUT`. */
+import { resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
+import { hashOf } from '../../../src/core/base/hash.ts'
+import type { Json } from '../../../src/core/base/json.ts'
+import type * as Labs from '../../../src/host/labs/labs.ts'
+import type * as Presets from '../../../src/host/presets/presets.ts'
+
+const load = (file: string) => import(pathToFileURL(resolve(process.argv[2]!, 'src', file)).href)
+const { readLabs } = (await load('host/labs/labs.ts')) as typeof Labs
+const { readPresets } = (await load('host/presets/presets.ts')) as typeof Presets
+const fail = (problem: string): never => {
+  throw new Error(problem)
+}
+
+const labs = readLabs(fail).map(({ id, hash }) => [id, hash] as const)
+const presets = readPresets(fail).map(({ id, experiment, formerName = experiment.name }) => {
+  const pinned = { ...experiment, name: formerName }
+  return [id, hashOf(canonicalJson(pinned as Json))] as const
+})
+console.log(JSON.stringify({ labs: Object.fromEntries(labs), presets: Object.fromEntries(presets) }, null, 2))
