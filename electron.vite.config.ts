@@ -2,8 +2,10 @@ import { existsSync, globSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'electron-vite'
+import { commonJsPlugin } from './build/commonjs-plugin.ts'
 import { katexFontsPlugin } from './build/katex-fonts-plugin.ts'
 import { licensesPlugin } from './build/licenses-plugin.ts'
+import { loadCheckPlugin } from './build/load-check-plugin.ts'
 import { quickJsPlugin } from './build/quickjs-plugin.ts'
 import { releasePlugin } from './build/release-plugin.ts'
 import { sourceHash } from './src/platform/node/source-hash.ts'
@@ -29,6 +31,8 @@ function workerEntries(): Record<string, string> {
 const mainEntries = present({
   index: resolve('src/main/index.ts'),
   cli: resolve('src/cli/index.ts'),
+  // The commands without the process around them, so that tests can call the shipped code in their own process.
+  'command-line': resolve('src/cli/command-line.ts'),
   server: resolve('src/server/index.ts'),
   library: resolve('src/library/index.ts'),
   ...workerEntries(),
@@ -39,7 +43,13 @@ const rendererPage = resolve('src/renderer/index.html')
 export default defineConfig(({ command }) => ({
   ...(Object.keys(mainEntries).length > 0 && {
     main: {
-      plugins: [releasePlugin(resolve()), quickJsPlugin(), licensesPlugin(resolve())],
+      plugins: [
+        commonJsPlugin(),
+        releasePlugin(resolve()),
+        quickJsPlugin(),
+        licensesPlugin(resolve()),
+        loadCheckPlugin('node'),
+      ],
       // The development server reads this file once, so there the app hashes the changing sources itself.
       define:
         command === 'build'
@@ -60,6 +70,7 @@ export default defineConfig(({ command }) => ({
   }),
   ...(Object.keys(preloadEntries).length > 0 && {
     preload: {
+      plugins: [loadCheckPlugin('page')],
       build: {
         // A sandboxed preload script can require nothing but Electron, so everything else is bundled into it.
         externalizeDeps: false,
@@ -70,7 +81,7 @@ export default defineConfig(({ command }) => ({
   ...(existsSync(rendererPage) && {
     renderer: {
       root: 'src/renderer',
-      plugins: [vue(), katexFontsPlugin, licensesPlugin(resolve())],
+      plugins: [vue(), katexFontsPlugin, licensesPlugin(resolve()), loadCheckPlugin('page')],
       // The pages come from the disk beside them: one chunk of two megabytes costs nothing worth a warning.
       build: {
         minify: true,

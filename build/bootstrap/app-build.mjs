@@ -5,6 +5,7 @@ import {
   readdirSync,
   readFileSync,
   statSync,
+  unlinkSync,
   utimesSync,
   writeFileSync,
 } from 'node:fs'
@@ -14,12 +15,20 @@ import { fromRoot } from './repository.mjs'
 import { runTool } from './tool.mjs'
 
 const stampPath = fromRoot('out', '.built')
-const sources = ['src', 'electron.vite.config.ts', 'package-lock.json']
+const plugins = readdirSync(fromRoot('build')).filter((name) => name.endsWith('-plugin.ts'))
+const sources = [
+  'src',
+  'electron.vite.config.ts',
+  'package-lock.json',
+  ...plugins.map((name) => `build/${name}`),
+]
 
 /** Builds main, preload, server and renderer into out/; answers the exit code. */
 export async function build() {
   const startedAt = new Date()
   const settings = buildSettings()
+  // A build that fails or is interrupted leaves a partial out/, which must not count as built.
+  if (existsSync(stampPath)) unlinkSync(stampPath)
   const { code } = await runTool('electron-vite', ['build', '--logLevel', 'warn'], {
     stdio: ['ignore', 2, 2],
   })
