@@ -1,0 +1,45 @@
+/** The built command line and server. The stage runner builds them; before a run of vitest by hand, use `npm run build`. */
+import { createRequire } from 'node:module'
+import { fileURLToPath } from 'node:url'
+import { engineFlags } from '../build/bootstrap/engine-flags.mjs'
+import type * as CommandLine from '../src/cli/command-line.ts'
+
+const built = (name: string): string => fileURLToPath(new URL(`../out/main/${name}`, import.meta.url))
+
+/** The arguments with which Node starts each program: `spawn(process.execPath, [...cliProgram, 'run', file])`. */
+export const cliProgram: readonly string[] = [...engineFlags, built('cli.js')]
+export const serverProgram: readonly string[] = [...engineFlags, built('server.js')]
+
+/** `require` leaves the bundle to Node, where `import` would have the test runner transform it. */
+const commandLine = () => createRequire(import.meta.url)(built('command-line.js')) as typeof CommandLine
+
+/** For a test that needs its own terminal or an abort signal. */
+export const runCommandLine: typeof CommandLine.runCommandLine = (...given) =>
+  commandLine().runCommandLine(...given)
+
+export const createProgram: typeof CommandLine.createProgram = (...given) =>
+  commandLine().createProgram(...given)
+
+export interface Printed {
+  readonly code: number
+  readonly out: string
+  readonly err: string
+}
+
+/** Runs a command of the bundle in this process and collects its output. */
+export async function faultline(...parameters: readonly string[]): Promise<Printed> {
+  const printed = { out: '', err: '' }
+  const code = await runCommandLine(parameters, {
+    out: (text) => void (printed.out += text),
+    tell: (text) => void (printed.err += text),
+    isInteractive: false,
+  })
+  return { code, ...printed }
+}
+
+/** The JSON document that a command prints; throws its error message if it prints none. */
+export async function faultlineJson<T>(...parameters: readonly string[]): Promise<T> {
+  const { out, err } = await faultline(...parameters)
+  if (out === '') throw new Error(err)
+  return JSON.parse(out) as T
+}
