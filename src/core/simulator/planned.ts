@@ -21,13 +21,12 @@ export interface InFlightMessage {
 export type Planned =
   | { readonly kind: 'start'; readonly node: NodeId }
   | { readonly kind: 'begin'; readonly client: ClientId }
-  /** `isRead`: the message arrived earlier, and its slow receiver processes it only now. */
-  | { readonly kind: 'arrive'; readonly inFlight: InFlightMessage; readonly isRead?: true }
+  | { readonly kind: 'arrive'; readonly inFlight: InFlightMessage }
+  /** A slow node has processed its oldest message, unless a crash or a change of speed has outdated the token. */
+  | { readonly kind: 'process'; readonly node: NodeId; readonly token: number }
   /** Resetting a timer changes its token, which makes this event a no-op. */
   | { readonly kind: 'fire'; readonly node: NodeId; readonly timer: string; readonly token: number }
   | { readonly kind: 'wake'; readonly client: ClientId; readonly token: number }
-  /** The next request of a schedule that the clients share. */
-  | { readonly kind: 'request' }
   | { readonly kind: 'sync'; readonly node: NodeId; readonly incarnation: number }
   | { readonly kind: 'scrub'; readonly node: NodeId }
   | { readonly kind: 'inject'; readonly fault: Fault }

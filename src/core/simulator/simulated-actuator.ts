@@ -38,7 +38,7 @@ export function simulatedActuator({ nodes, network, agenda, reset, deceive }: Ac
     },
     byzantineCounts: (id) => node(id).byzantineCounts,
     setClock: (id, change) => node(id).setClock(change),
-    slow: (id, stepUs) => void (node(id).stepUs = stepUs),
+    slow: (id, stepUs) => node(id).slow(stepUs),
     setDiskFaults: (id, change) => node(id).setDiskFaults(change),
     harmDisk: (id, harm) => node(id).harmDisk(harm),
     hideHarm: (id, harm) => node(id).hideHarm(harm),

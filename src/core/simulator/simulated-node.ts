@@ -21,6 +21,7 @@ import type { NodeContext, Protocol } from '../protocol/contract.ts'
 import { memoryOf, OpaqueState, revived } from '../protocol/memory.ts'
 import type { Agenda } from './agenda.ts'
 import type { Environment } from './environment.ts'
+import { Inbox } from './inbox.ts'
 import type { NodeMoment } from '../driver/moment.ts'
 import { deliveryOf, type InFlightMessage, type Unplaced } from './planned.ts'
 import { shaping } from './shaping.ts'
@@ -67,6 +68,7 @@ type Held =
   | { readonly kind: 'message'; readonly inFlight: InFlightMessage }
   | { readonly kind: 'command'; readonly command: AdminCommand }
   | { readonly kind: 'fire'; readonly timer: string; readonly token: number }
+  | { readonly kind: 'process'; readonly token: number }
   | { readonly kind: 'synced' }
 
 /** A simulated node: its protocol state, gate, disk and timers. */
@@ -78,6 +80,7 @@ export class SimulatedNode {
   random: NodeStreams
   readonly #disk: SimulatedDisk
   readonly #layer: DiskLayer
+  readonly #inbox: Inbox
   #state: unknown = null
   #timers = new Map<string, Alarm>()
   #timerCount = 0
@@ -90,10 +93,6 @@ export class SimulatedNode {
   incarnation = 0
   isUp = false
   stepCount = 0
-  /** The processing time per message of a slow node, in microseconds. */
-  stepUs = 0
-  /** The time at which it will have processed all messages received so far. */
-  #freeUs = 0
 
   constructor(protocol: Protocol, context: NodeContext, world: SimulatedEnvironment, random: NodeStreams) {
     this.id = context.self
@@ -103,6 +102,7 @@ export class SimulatedNode {
     this.random = random
     this.#disk = new SimulatedDisk(protocol.tables)
     this.#layer = new DiskLayer(this.#disk, world.protection, this.id)
+    this.#inbox = new Inbox(this.id, world.agenda)
     this.#gate = new Gate(this.#driver())
   }
 
@@ -149,9 +149,10 @@ export class SimulatedNode {
     this.#sync()
   }
 
-  /** Messages that wait for the end of its pause. */
+  /** Messages that wait in its queue or for the end of its pause, oldest first. */
   get waiting(): readonly InFlightMessage[] {
-    return (this.#held ?? []).flatMap((what) => (what.kind === 'message' ? [what.inFlight] : []))
+    const held = (this.#held ?? []).flatMap((what) => (what.kind === 'message' ? [what.inFlight] : []))
+    return [...this.#inbox.messages, ...held]
   }
 
   view(): NodeView | null {
@@ -240,6 +241,7 @@ export class SimulatedNode {
     if (wasUp)
       this.#world.emit({ kind: 'crashed', node: this.id, incarnation: this.incarnation, lost, ...why })
     this.#layer.losePower()
+    for (const inFlight of this.#inbox.clear()) this.#miss(inFlight)
     for (const what of held) if (what.kind === 'message') this.#miss(what.inFlight)
     if (wipe) {
       this.#disk.wipe()
@@ -249,12 +251,9 @@ export class SimulatedNode {
     return lost.length
   }
 
-  /** Queues a message behind the unprocessed ones and returns its waiting time. */
-  queue(): number {
-    if (this.stepUs === 0) return 0
-    const { nowUs } = this.#world.agenda
-    this.#freeUs = Math.max(this.#freeUs, nowUs) + this.stepUs
-    return this.#freeUs - nowUs
+  /** Sets the processing time per message; 0 is normal speed. */
+  slow(stepUs: number): void {
+    this.#inbox.setStep(stepUs)
   }
 
   setDiskFaults(change: Partial<DiskFaultState>): void {
@@ -295,17 +294,29 @@ export class SimulatedNode {
       if (what.kind === 'message') this.receive(what.inFlight)
       else if (what.kind === 'command') this.administer(what.command)
       else if (what.kind === 'fire') this.fire(what.timer, what.token)
+      else if (what.kind === 'process') this.process(what.token)
       else this.#synced()
     }
   }
 
-  /** Delivers a message now, or at the end of the node's pause. */
+  /** Delivers a message now, or after the node's pause and its backlog. */
   receive(inFlight: InFlightMessage): void {
     if (!this.isUp) return this.#miss(inFlight)
+    if (this.#held !== null) this.#held.push({ kind: 'message', inFlight })
+    else if (!this.#inbox.enqueue(inFlight)) this.#deliver(inFlight)
+  }
+
+  /** A slow node has finished processing its oldest message. */
+  process(token: number): void {
     if (this.#held !== null) {
-      this.#held.push({ kind: 'message', inFlight })
+      this.#held.push({ kind: 'process', token })
       return
     }
+    const inFlight = this.#inbox.take(token)
+    if (inFlight !== null) this.#deliver(inFlight)
+  }
+
+  #deliver(inFlight: InFlightMessage): void {
     const { from, message, as } = inFlight
     this.#world.emit(deliveryOf(inFlight))
     if (isClient(from)) {

@@ -8,14 +8,7 @@ import { unreachable } from '../base/unreachable.ts'
 import { protectionOf } from '../disk/protection.ts'
 import type { NodeStatusView } from '../driver/node-status.ts'
 import type { RunSetup } from '../driver/setup.ts'
-import {
-  clientIds,
-  isClient,
-  nodeIdsOf,
-  type Address,
-  type ClientId,
-  type NodeId,
-} from '../model/identity.ts'
+import { clientIds, isClient, nodeIds, type Address, type ClientId, type NodeId } from '../model/identity.ts'
 import type { Request, Response } from '../model/envelope.ts'
 import type { Message } from '../model/message.ts'
 import type { DiskImage } from '../model/durable.ts'
@@ -35,7 +28,6 @@ import { Agenda } from './agenda.ts'
 import { Interventions } from './interventions.ts'
 import { defaultEnvironment, type Environment } from './environment.ts'
 import { LivenessMonitor, monitoredSettleUs } from './liveness-monitor.ts'
-import { RequestSchedule } from './request-schedule.ts'
 import { SimulatedClient } from './simulated-client.ts'
 import type { MessageMoment, Moment } from '../driver/moment.ts'
 import { deliveryOf, type InFlightMessage, type Planned, type Unplaced } from './planned.ts'
@@ -47,8 +39,6 @@ export interface SimulationSetup extends RunSetup {
   readonly environment?: Environment
   /** Replaces the workload's generator for the client with that index. */
   readonly operations?: (client: number) => OperationSource
-  /** The clients share one `RequestSchedule`, instead of each pausing between its own operations. */
-  readonly sharesSchedule?: boolean
   /** Draws a message's latency, which is added to the environment's. */
   readonly latencyUs?: (from: Address, to: Address) => number
   /** Answers a message to a service: an address that is neither a node nor a client. Null: no answer. */
@@ -65,7 +55,6 @@ export class Simulation {
   #networkPrng: Prng
   readonly #nodes: Map<NodeId, SimulatedNode>
   readonly #clients: Map<ClientId, SimulatedClient>
-  readonly #schedule: RequestSchedule | null
   readonly #director: FaultDirector
   readonly #interventions: Interventions
   /** The current settings and injected bug. */
@@ -90,7 +79,7 @@ export class Simulation {
     this.#monitor = setup.liveness === undefined ? null : new LivenessMonitor(setup)
     const { seed, protocol } = setup
     this.#networkPrng = prng(seed, 'network')
-    const nodes = nodeIdsOf(setup)
+    const nodes = nodeIds(setup.nodes)
     const config = completeConfig(protocol.configFields, setup.config)
     this.#given = { config, mutant: setup.mutant }
     const deceive = (): void => void (this.#isDeceived = true)
@@ -132,11 +121,6 @@ export class Simulation {
         return [id, client]
       }),
     )
-    const rate = setup.sharesSchedule === true ? setup.workload.ratePerSecond : null
-    this.#schedule =
-      rate === null
-        ? null
-        : new RequestSchedule([...this.#clients.values()], rate, this.#agenda, prng(seed, 'schedule'))
     const reset = (node: NodeId): void => this.#reset(node)
     this.#director = new FaultDirector(
       {
@@ -420,7 +404,9 @@ export class Simulation {
   #execute(what: Planned): void {
     switch (what.kind) {
       case 'arrive':
-        return this.#arrive(what.inFlight, what.isRead === true)
+        return this.#arrive(what.inFlight)
+      case 'process':
+        return this.#nodes.get(what.node)!.process(what.token)
       case 'fire':
         return this.#nodes.get(what.node)!.fire(what.timer, what.token)
       case 'sync':
@@ -430,8 +416,6 @@ export class Simulation {
         return
       case 'wake':
         return this.#clients.get(what.client)!.wake(what.token)
-      case 'request':
-        return this.#schedule?.request()
       case 'start':
         return this.#nodes.get(what.node)!.start()
       case 'begin':
@@ -517,14 +501,12 @@ export class Simulation {
     this.#emit({ kind: 'dropped', id, from, to, reason })
   }
 
-  #arrive(inFlight: InFlightMessage, isRead: boolean): void {
+  #arrive(inFlight: InFlightMessage): void {
     const { id, from, to, message } = inFlight
     const node = this.#nodes.get(to)
     // A partition also drops the messages that were in flight when it began.
-    if (!isRead && this.#network.isCut(from, to)) return this.#drop(id, from, to, 'cut')
-    if (!isRead && this.#network.keeps(inFlight)) return
-    const waitUs = isRead ? 0 : (node?.queue() ?? 0)
-    if (waitUs > 0) return this.#agenda.after(waitUs, { kind: 'arrive', inFlight, isRead: true })
+    if (this.#network.isCut(from, to)) return this.#drop(id, from, to, 'cut')
+    if (this.#network.keeps(inFlight)) return
     if (node === undefined) {
       this.#emit(deliveryOf(inFlight))
       this.#clients.get(to)?.receive(from, message as Response)

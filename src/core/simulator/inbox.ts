@@ -1,0 +1,68 @@
+/**
+ * A slow node's queue. Messages are processed one at a time in order of arrival, each for the processing time that holds
+ * when its turn ends, so a backlog drains at normal speed once the fault has healed.
+ */
+import type { NodeId } from '../model/identity.ts'
+import type { Agenda } from './agenda.ts'
+import type { InFlightMessage } from './planned.ts'
+
+export class Inbox {
+  readonly #node: NodeId
+  readonly #agenda: Agenda
+  #messages: InFlightMessage[] = []
+  /** The processing time per message, in microseconds. */
+  #stepUs = 0
+  /** When processing of the first message began. */
+  #begunUs = 0
+  /** Identifies the one scheduled `process` event that is still valid. */
+  #token = 0
+
+  constructor(node: NodeId, agenda: Agenda) {
+    this.#node = node
+    this.#agenda = agenda
+  }
+
+  /** Oldest first. */
+  get messages(): readonly InFlightMessage[] {
+    return this.#messages
+  }
+
+  setStep(stepUs: number): void {
+    this.#stepUs = stepUs
+    this.#schedule()
+  }
+
+  /** False if the message need not wait: the node is not slow and has no backlog. */
+  enqueue(inFlight: InFlightMessage): boolean {
+    if (this.#stepUs === 0 && this.#messages.length === 0) return false
+    if (this.#messages.push(inFlight) === 1) this.#beginNext()
+    return true
+  }
+
+  /** The message whose processing ends with this `process` event; null if the event is out of date. */
+  take(token: number): InFlightMessage | null {
+    if (token !== this.#token) return null
+    const inFlight = this.#messages.shift() ?? null
+    this.#beginNext()
+    return inFlight
+  }
+
+  /** Empties the queue and returns its messages. */
+  clear(): readonly InFlightMessage[] {
+    const messages = this.#messages
+    this.#messages = []
+    this.#token++
+    return messages
+  }
+
+  #beginNext(): void {
+    this.#begunUs = this.#agenda.nowUs
+    this.#schedule()
+  }
+
+  #schedule(): void {
+    if (this.#messages.length === 0) return
+    const delayUs = Math.max(0, this.#begunUs + this.#stepUs - this.#agenda.nowUs)
+    this.#agenda.after(delayUs, { kind: 'process', node: this.#node, token: ++this.#token })
+  }
+}
