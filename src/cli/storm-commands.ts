@@ -101,7 +101,7 @@ export function stormCommand(
     throw new Refusal(
       phrase`${out}: this file exists and is not a saved random fault schedule, so it is not overwritten.`,
     )
-  const replay = replayStorm(setup)
+  const replay = replayStorm(setup, language)
   if (json === true) printJson(terminal, replay)
   else {
     const { nodes, config, workload, operations, fingerprint, faults, findings } = replay

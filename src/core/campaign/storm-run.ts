@@ -3,10 +3,10 @@ import { checkExperiment } from '../experiment/check-experiment.ts'
 import { experimentDefaults, type Experiment } from '../experiment/experiment.ts'
 import { runSetup } from '../experiment/run-setup.ts'
 import { experimentProblem } from '../experiment/validation/experiment-problem.ts'
-import { livenessWords } from '../i18n/liveness-words.ts'
+import { speak } from '../i18n/speak.ts'
 import { shortestDefaultDeadlineMs } from '../measure/meter.ts'
 import type { Outcome } from '../model/operation.ts'
-import { fill } from '../model/sentence.ts'
+import type { Language } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { requiredService } from '../simulator/liveness-terms.ts'
 import type { StormSetup } from './storm.ts'
@@ -53,7 +53,7 @@ export function stormExperiment(setup: StormSetup): Experiment {
   return { ...experiment, unsafe: experimentProblem(experiment, protocol) !== null }
 }
 
-export function runStorm(setup: StormSetup): StormOutcome {
+export function runStorm(setup: StormSetup, language: Language = 'en'): StormOutcome {
   const { protocol, fingerprinted } = setup
   const experiment = stormExperiment(setup)
   const operations = { ok: 0, fail: 0, info: 0 }
@@ -70,8 +70,8 @@ export function runStorm(setup: StormSetup): StormOutcome {
     findings: verdicts
       .filter(isAlarm)
       .sort((a, b) => timeOf(a) - timeOf(b))
-      .map(findingOf),
-    unknown: verdicts.filter(isUndecided).map(findingOf),
+      .map((verdict) => findingOf(verdict, language)),
+    unknown: verdicts.filter(isUndecided).map((verdict) => findingOf(verdict, language)),
     isServiceRequired: requiredService(runSetup(experiment, protocol)) !== null,
     operations,
     fingerprint,
@@ -87,11 +87,9 @@ function isUndecided(verdict: Verdict): boolean {
   return verdict.answer === 'unknown' && !isAlarm(verdict)
 }
 
-function findingOf({ check, answer, sentence, witness: { data } }: Verdict): Finding {
-  const liveness = livenessWords.en[sentence.key]
-  if (liveness !== undefined) return { check, text: fill(liveness, sentence.values) }
+function findingOf({ check, sentence, witness: { data } }: Verdict, language: Language): Finding {
   const stack = typeof data === 'object' && data !== null && 'stack' in data ? data['stack'] : null
-  return { check, text: typeof stack === 'string' ? stack : `${answer}: ${JSON.stringify(sentence)}` }
+  return { check, text: typeof stack === 'string' ? stack : speak(sentence, language) }
 }
 
 /** One line for a failure: the finding, and the command that reproduces it. */

@@ -68,8 +68,9 @@ export class LivenessMonitor {
     const { protocol, faults } = this.#setup
     if (!faults.some((fault) => fault.untilMs === null || isDamaging(fault))) return null
     for (const { node, view } of nodes) {
-      const state = view?.trouble?.key ?? ''
-      if (protocol.faultModel.waits?.includes(state)) return sentence('liveness.waits', { node, state })
+      const state = view?.trouble
+      if (state && protocol.faultModel.waits?.includes(state.key))
+        return sentence('liveness.waits', { node, state })
     }
     return null
   }

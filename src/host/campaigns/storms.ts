@@ -12,7 +12,7 @@ import {
 } from '../../core/campaign/storm-run.ts'
 import { stormSetup, type StormSetup } from '../../core/campaign/storm.ts'
 import type { WorkloadId } from '../../core/model/operation.ts'
-import { phrase } from '../../core/model/sentence.ts'
+import { phrase, type Language } from '../../core/model/sentence.ts'
 import type { Mutant, Protocol, StormHint } from '../../core/protocol/contract.ts'
 import { protocols } from '../../core/protocol/registry.ts'
 import { allOf, type WatchedOptions } from './worker-pool.ts'
@@ -121,8 +121,8 @@ export function chosenStorm(
   return stormSetup(protocol!, seed, mutant?.name ?? null, { ...mutant?.storm, ...hintOf(wish), generator })
 }
 
-export function replayStorm(setup: StormSetup): StormReplay {
-  const { findings, unknown, operations, fingerprint } = runStorm(setup)
+export function replayStorm(setup: StormSetup, language: Language = 'en'): StormReplay {
+  const { findings, unknown, operations, fingerprint } = runStorm(setup, language)
   const { protocol, seed, mutant, nodes, config, workload, faults, hint } = setup
   return {
     protocol: protocol.id,

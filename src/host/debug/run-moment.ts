@@ -71,7 +71,10 @@ export function momentLines(
       [node, up ? wordOf(role ?? '', language) : 'down', ...(paused ? ['paused'] : [])].join(' '),
       ...log
         .slice(-logRowsMax)
-        .map(({ index, epoch, text, status }) => `  ${index} ${epoch} ${text} ${status}`),
+        .map(
+          ({ index, epoch, text, status }) =>
+            `  ${index} ${wordOf(epoch, language)} ${wordOf(text, language)} ${status}`,
+        ),
       ...Object.entries(tables).map(([table, rows]) => `  ${table}: rows ${Object.keys(rows).length}`),
     ]),
     ...timers.map(({ node, timer, dueUs }) => `timer: ${timer} of ${node} in ${inMs(dueUs)} ms`),

@@ -110,6 +110,8 @@ export const commitmentWords: Words = {
     'message.Ack': 'Acknowledges that the commit is durable.',
     'violation.AC2': '{node} committed {txid:txid}, but {missing} never voted yes.',
     'violation.AC3': '{node} aborted {txid:txid} without a no vote, a timeout or a crash.',
+    'violation.reusedId':
+      '{finding} The id {txid:txid} names two transactions: {node} lost its log and used the id again.',
     'violation.AC4': '{node} decided {first} for {txid:txid} and later {second}.',
     'violation.T-Iso.vote':
       '{node} prepared {txid:txid} on {account}, which {holder:txid} had held locked since its yes vote.',
@@ -175,6 +177,7 @@ export const commitmentWords: Words = {
     'message.Ack': '确认提交已持久化。',
     'violation.AC2': '{node} 提交了 {txid:txid}，但 {missing} 从未投赞成票。',
     'violation.AC3': '{node} 中止了 {txid:txid}，但没有反对票、超时或崩溃。',
+    'violation.reusedId': '{finding}标识 {txid:txid} 对应两个事务：{node} 丢失日志后再次使用了它。',
     'violation.AC4': '{node} 对 {txid:txid} 先决定 {first}，后又决定 {second}。',
     'violation.T-Iso.vote':
       '{node} 在 {account} 上准备了 {txid:txid}，而 {holder:txid} 自投赞成票起一直持有该账户的锁。',

@@ -6,6 +6,7 @@ import type { ClusterContext, Invariant, InvariantFold } from '../../trace/invar
 import { conservation, finality, isolation, reasons, unanimity } from '../atomic-commitment/invariants.ts'
 import { traceRules, type See } from '../trace-rules.ts'
 import { coordinatorOf } from '../atomic-commitment/membership.ts'
+import { namingReusedIds } from '../atomic-commitment/reused-ids.ts'
 import type { Decision } from '../atomic-commitment/messages.ts'
 import type { NoteOf, ThreePhaseNote } from './messages.ts'
 import { majorityOf } from './mutants.ts'
@@ -25,7 +26,7 @@ export const invariants: readonly Invariant[] = [
   invariant('3N4', 'NBC-10', totalFailure),
   invariant('T-Iso', 'NBC-12', () => isolation(rules, true)),
   invariant('T-Conserve', 'NBC-1', () => conservation(rules)),
-]
+].map((one) => namingReusedIds(rules.protocol, one))
 
 function noteOf(event: TraceEvent): ThreePhaseNote | null {
   return event.kind === 'noted' ? (event.note as ThreePhaseNote) : null

@@ -12,6 +12,7 @@ import {
 } from '../atomic-commitment/invariants.ts'
 import { traceRules, type See } from '../trace-rules.ts'
 import { coordinatorOf } from '../atomic-commitment/membership.ts'
+import { namingReusedIds } from '../atomic-commitment/reused-ids.ts'
 import type { Decision } from '../atomic-commitment/messages.ts'
 import type { TwoPhaseMessage, TwoPhaseNote } from './messages.ts'
 
@@ -27,7 +28,7 @@ export const invariants: readonly Invariant[] = [
   invariant('T-Iso', 'TPC-7', () => isolation(rules, false)),
   invariant('T-Presume', 'TPC-5', presumption),
   invariant('T-Conserve', 'TPC-1', () => conservation(rules)),
-]
+].map((one) => namingReusedIds(rules.protocol, one))
 
 function noteOf(event: TraceEvent): TwoPhaseNote | null {
   return event.kind === 'noted' ? (event.note as TwoPhaseNote) : null

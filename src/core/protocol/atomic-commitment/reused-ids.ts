@@ -1,0 +1,45 @@
+/** Explains violations that arise because a coordinator lost its log and gave an old transaction id to a new transaction. */
+import type { NodeId } from '../../model/identity.ts'
+import { sentence } from '../../model/sentence.ts'
+import type { Violation } from '../../model/verdict.ts'
+import type { Invariant } from '../../trace/invariant.ts'
+import type { CommitmentNote } from './messages.ts'
+
+/** The invariant, with the reuse added to a violation whose transaction id names two transactions. */
+export function namingReusedIds(protocol: string, invariant: Invariant): Invariant {
+  return {
+    ...invariant,
+    begin(context) {
+      const fold = invariant.begin(context)
+      /** The `seq` of each id's first use, and of each node's latest loss of data. */
+      const begun = new Map<string, number>()
+      const lost = new Map<NodeId, number>()
+      const reused = new Map<unknown, { readonly node: NodeId; readonly events: readonly number[] }>()
+      const explained = (violation: Violation | null): Violation | null => {
+        if (violation === null) return null
+        const { txid } = violation.sentence.values
+        const reuse = reused.get(txid)
+        if (reuse === undefined) return violation
+        const values = { finding: violation.sentence, txid: txid!, node: reuse.node }
+        return {
+          sentence: sentence(`${protocol}.violation.reusedId`, values),
+          events: [...new Set([...violation.events, ...reuse.events])].sort((a, b) => a - b),
+        }
+      }
+      return {
+        see(event) {
+          if (event.kind === 'wiped' || event.kind === 'damaged') lost.set(event.node, event.seq)
+          else if (event.kind === 'noted' && event.note.kind === 'began') {
+            const { node, seq } = event
+            const { txid } = event.note as CommitmentNote & { readonly kind: 'began' }
+            const [first, loss = 0] = [begun.get(txid), lost.get(node)]
+            if (first !== undefined && first < loss) reused.set(txid, { node, events: [first, loss, seq] })
+            else begun.set(txid, seq)
+          }
+          return explained(fold.see(event))
+        },
+        end: () => explained(fold.end()),
+      }
+    },
+  }
+}
