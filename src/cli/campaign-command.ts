@@ -21,7 +21,7 @@ import { withSettings } from '../host/campaigns/setting.ts'
 import { readPresets } from '../host/presets/presets.ts'
 import { campaignLines } from './campaign-lines.ts'
 import { budgetOption, checkedWorkers, languageOption, queueAt, type Bar } from './command-bar.ts'
-import { warnOfChangedMeaning, warnOfIneffectiveSettings } from './experiment-warning.ts'
+import { warnOfAmbiguousFile, warnOfIneffectiveSettings } from './experiment-warning.ts'
 import { exitCodes } from './exit-code.ts'
 import { namedExperiment } from './experiment-source.ts'
 import { warn, warnOfSkipped } from './notice.ts'
@@ -192,7 +192,7 @@ async function begun(
     seeds: rangeOf(seeds),
     swarm,
   }
-  warnOfChangedMeaning({ source: named, language: flags.language }, plan.experiment, terminal)
+  warnOfAmbiguousFile({ source: named, language: flags.language }, plan.experiment, terminal)
   const count = runCountOf(plan)
   if (count <= runsUnasked || yes === true) {
     const campaign = Campaign.begin(plan, out)

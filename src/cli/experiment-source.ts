@@ -1,4 +1,5 @@
 import { existsSync, statSync } from 'node:fs'
+import { isDeepStrictEqual } from 'node:util'
 import { nearMiss } from '../contract/guard/nearest-key.ts'
 import type { Preset } from '../contract/preset.ts'
 import { reasonOf, Refusal } from '../contract/refusal.ts'
@@ -7,8 +8,12 @@ import { phrase } from '../core/model/sentence.ts'
 import { settingOf } from '../host/campaigns/setting-text.ts'
 import { withSettings, withSwarm } from '../host/campaigns/setting.ts'
 import { linkedText } from '../host/experiments/experiment-link.ts'
-import { parseExperiment, validExperiment } from '../host/experiments/experiment-text.ts'
-import { fileStart, readWrittenText } from '../host/written-json.ts'
+import {
+  experimentFileOf,
+  runnableExperiment,
+  unvalidatedExperiment,
+} from '../host/experiments/experiment-text.ts'
+import { fileStart, parseJson, readWrittenText } from '../host/written-json.ts'
 
 export interface ExperimentChoices {
   readonly driver?: string | undefined
@@ -32,34 +37,71 @@ export async function chosenExperiment(
   choices: ExperimentChoices,
 ): Promise<Experiment> {
   const { driver, seed, duration, budget, deadline, set = [], swarm } = choices
-  const experiment = await namedExperiment(source, presets)
-  const chosen = validExperiment({
-    ...experiment,
+  const flags = {
     ...(driver === undefined ? {} : { driver }),
     ...(budget === undefined ? {} : { budget }),
     ...(deadline === undefined ? {} : { deadlineMs: deadline }),
     ...(seed === undefined ? {} : { seed }),
     ...(duration === undefined ? {} : { durationSeconds: duration }),
-  })
-  const changed = withSettings(chosen, set.map(settingOf))
+  }
+  const written = await writtenExperiment(source, presets)
+  const settings = set.map(settingOf)
+  let changed: Experiment
+  try {
+    changed = runnableExperiment(withSettings(unvalidatedExperiment({ ...written, ...flags }), settings))
+  } catch (error) {
+    throw isOwnProblem(error, written) ? located(source, error) : error
+  }
   return swarm === true ? withSwarm(changed) : changed
 }
 
-export async function namedExperiment(source: string, presets: readonly Preset[]): Promise<Experiment> {
-  if (/^[^#]*\.[cm]?[jt]s$/i.test(source))
-    return (await import('./protocol-file.ts')).experimentOfFile(source)
-  // statSync throws for a link that is longer than a file name may be.
-  if (existsSync(source) && statSync(source).isFile()) {
-    try {
-      if (fileStart(source).startsWith('SQLite format 3'))
-        throw new Refusal(phrase`This is a run file, expected an experiment; see \`faultline report\`.`)
-      return parseExperiment(readWrittenText(source, writtenBytesMax.experiment))
-    } catch (error) {
-      throw new Refusal(phrase`${source}: ${reasonOf(error)}`)
-    }
+/** The experiment of a file, a link or a preset, ready to run as it is. */
+export function namedExperiment(source: string, presets: readonly Preset[]): Promise<Experiment> {
+  return chosenExperiment(source, presets, {})
+}
+
+/** The fields that an experiment file states; null if the source is not such a file. */
+export function fileFields(source: string): ReturnType<typeof experimentFileOf> | null {
+  if (isSourceCode(source) || !isFile(source)) return null
+  try {
+    if (fileStart(source).startsWith('SQLite format 3'))
+      throw new Refusal(phrase`This is a run file, expected an experiment; see \`faultline report\`.`)
+    return experimentFileOf(parseJson(readWrittenText(source, writtenBytesMax.experiment)))
+  } catch (error) {
+    throw located(source, error)
   }
+}
+
+/** Whether the experiment has this problem without the command line's changes too. */
+function isOwnProblem(error: unknown, written: object): boolean {
+  try {
+    runnableExperiment(written)
+    return false
+  } catch (own) {
+    return isDeepStrictEqual(reasonOf(own), reasonOf(error))
+  }
+}
+
+function located(source: string, error: unknown): unknown {
+  return isFile(source) ? new Refusal(phrase`${source}: ${reasonOf(error)}`) : error
+}
+
+function isSourceCode(source: string): boolean {
+  return /^[^#]*\.[cm]?[jt]s$/i.test(source)
+}
+
+function isFile(source: string): boolean {
+  // statSync throws for a link that is longer than a file name may be.
+  return existsSync(source) && statSync(source).isFile()
+}
+
+/** Well-formed, but not yet validated against its protocol. */
+async function writtenExperiment(source: string, presets: readonly Preset[]): Promise<object> {
+  if (isSourceCode(source)) return (await import('./protocol-file.ts')).experimentOfFile(source)
+  const file = fileFields(source)
+  if (file !== null) return file
   const linked = linkedText(source)
-  if (linked !== null) return parseExperiment(linked)
+  if (linked !== null) return experimentFileOf(parseJson(linked))
   const preset = presets.find((one) => one.id === source.toLowerCase())
   if (preset !== undefined) return preset.experiment
   const near = nearMiss(

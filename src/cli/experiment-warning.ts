@@ -1,19 +1,25 @@
 import { existsSync } from 'node:fs'
 import type { GridAxis } from '../contract/campaign.ts'
 import { phrase, type Language } from '../core/model/sentence.ts'
-import { clockFaultWarning, ineffectiveSettings } from '../host/experiments/experiment-text.ts'
-import type { Experiment } from './experiment-source.ts'
+import {
+  clockFaultWarning,
+  ineffectiveSettings,
+  partialMixWarning,
+} from '../host/experiments/experiment-text.ts'
+import { fileFields, type Experiment } from './experiment-source.ts'
 import { warn } from './notice.ts'
 import type { Terminal } from './terminal.ts'
 
-/** Warns if an experiment file meant something else in an earlier release. Presets and links are unambiguous. */
-export function warnOfChangedMeaning(
+/** Warns if an experiment file meant something else in an earlier release, or is easy to misread. Presets and links are unambiguous. */
+export function warnOfAmbiguousFile(
   { source, language }: { readonly source: string; readonly language: Language },
   experiment: Experiment,
   terminal: Terminal,
 ): void {
-  const warning = existsSync(source) ? clockFaultWarning(experiment) : null
-  if (warning !== null) warn(terminal, phrase`${source}: ${warning}`, language)
+  if (!existsSync(source)) return
+  const mix = fileFields(source)?.workload?.mix
+  for (const warning of [clockFaultWarning(experiment), partialMixWarning(mix, experiment)])
+    if (warning !== null) warn(terminal, phrase`${source}: ${warning}`, language)
 }
 
 /** Warns of settings without effect. `axes` are those of `--set` or `--grid`. */

@@ -13,7 +13,7 @@ import { readPresets } from '../host/presets/presets.ts'
 import { onEndpoints, type EndpointChoices } from './etcd-endpoints.ts'
 import { exitCodes } from './exit-code.ts'
 import { chosenExperiment, type Experiment, type ExperimentChoices } from './experiment-source.ts'
-import { warnOfChangedMeaning, warnOfIneffectiveSettings } from './experiment-warning.ts'
+import { warnOfAmbiguousFile, warnOfIneffectiveSettings } from './experiment-warning.ts'
 import { warnOfDifferentRun } from './link-warning.ts'
 import { warn, warnOfSkipped } from './notice.ts'
 import { checkRunOut } from './out-file.ts'
@@ -44,7 +44,7 @@ export async function runCommand(
     experiment: chosen,
     launch: localLaunch(chosen),
   }
-  warnOfChangedMeaning(command, experiment, terminal)
+  warnOfAmbiguousFile(command, experiment, terminal)
   warnOfIneffectiveSettings(experiment, (command.set ?? []).map(axisOf), command.language, terminal)
   return runAndPrint(experiment, { ...command, launch }, terminal, signal)
 }

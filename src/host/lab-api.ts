@@ -10,7 +10,7 @@ import type { CodeApi } from './code/code-api.ts'
 import type { CodeService } from './code/code-service.ts'
 import type { DataFolder } from './data-folder.ts'
 import { DraftStore, validDraft } from './draft-store.ts'
-import { parseExperiment, validExperiment } from './experiments/experiment-text.ts'
+import { parseExperiment, runnableExperiment, validExperiment } from './experiments/experiment-text.ts'
 import { linkedText, linkOf } from './experiments/experiment-link.ts'
 import { maelstromExperiment } from './experiments/maelstrom-experiment.ts'
 import { maelstromSamples } from './experiments/maelstrom-samples.ts'
@@ -84,7 +84,7 @@ export function labApi(
 
 function sessionApi(bench: Workbench): Part<'session'> {
   return {
-    'session.start': async (experiment) => (await bench.start(validExperiment(experiment))).state,
+    'session.start': async (experiment) => (await bench.start(runnableExperiment(experiment))).state,
     async 'session.launch'(given, program) {
       const { experiment, launch } = programLaunch(validExperiment(given), program)
       return (await bench.start(experiment, launch)).state
@@ -108,7 +108,7 @@ function sessionApi(bench: Workbench): Part<'session'> {
 
 function campaignsApi(service: CampaignService, { call }: LibraryThread): Part<'campaigns'> {
   return {
-    'campaigns.start': (plan) => service.start({ ...plan, experiment: validExperiment(plan.experiment) }),
+    'campaigns.start': (plan) => service.start({ ...plan, experiment: runnableExperiment(plan.experiment) }),
     'campaigns.stop': () => service.stop(),
     'campaigns.resume': () => service.resume(),
     'campaigns.get': () => service.state(),

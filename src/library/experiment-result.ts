@@ -8,10 +8,10 @@ import { speak } from '../core/i18n/speak.ts'
 import { phrase } from '../core/model/sentence.ts'
 import { overallAnswer } from '../core/report/document.ts'
 import { loadCode } from '../drivers/code/load-code.ts'
-import { validExperiment } from '../host/experiments/experiment-text.ts'
+import { runnableExperiment } from '../host/experiments/experiment-text.ts'
 
 export async function experimentResult(file: object): Promise<ExperimentResult> {
-  const experiment = validExperiment(
+  const experiment = runnableExperiment(
     isObject(file) && !Array.isArray(file) ? { driver: 'simulated', ...file } : file,
   )
   if (!driverAbilities[experiment.driver].isDeterministic)

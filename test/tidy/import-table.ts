@@ -120,7 +120,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   'core/protocol': { zones: ['core/base', 'core/model', 'core/trace', 'core/detect', 'core/code'] },
   'core/node': { zones: ['core/base', 'core/model'], types: ['core/fault'] },
   'core/check': { zones: ['core/base', 'core/model', 'core/trace', 'core/history'] },
-  'core/measure': { zones: ['core/base', 'core/model', 'core/trace', 'core/detect'] },
+  'core/measure': { zones: ['core/fault', 'core/base', 'core/model', 'core/trace', 'core/detect'] },
   'core/theory': {
     zones: ['core/base', 'core/model', 'core/trace', 'core/detect', 'core/measure'],
     types: ['core/protocol', 'core/experiment'],

@@ -23,6 +23,7 @@ import {
   text,
   wholeNumber,
 } from './field.ts'
+import { interventionActionGuard } from './intervention-guard.ts'
 
 const count = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 const amount = numberWithin(0, Number.MAX_VALUE)
@@ -103,6 +104,9 @@ export const measuresGuard = record({
       firstStaleReadUs: v.nullable(amount),
       services: list(choice(maelstromServices), maelstromServices.length),
     }),
+  ),
+  interventions: v.exactOptional(
+    v.array(record({ atUs: amount, action: interventionActionGuard, matches: v.nullable(count) })),
   ),
   processorWaitMs: v.exactOptional(amount),
   messagesPerOperation: v.nullable(amount),

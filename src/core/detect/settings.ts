@@ -76,3 +76,6 @@ export function detectorProblem(settings: DetectorSettings): Sentence | null {
     return sentence('detector.problem.probe', { probe, interval, least: 3 * probe })
   return null
 }
+
+/** The timers of all kinds of detector, in the notation of `Card.timers`. */
+export const detectorTimers: readonly string[] = ['beat', 'check', 'period', 'direct', 'suspect NODE']

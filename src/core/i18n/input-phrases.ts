@@ -34,4 +34,8 @@ export const inputPhrases = {
   'found a Markdown code fence, expected only the JSON inside it':
     '遇到 Markdown 代码围栏，应只保留其中的 JSON',
   'a finite number': '有限的数',
+  'omitted weights keep their defaults ({0}); set a weight to 0 to leave its operation out':
+    '省略的权重保持默认值（{0}）；要排除某种操作，请把它的权重设为 0',
+  '"{0}" is not a timer of {1}, expected one of {2}': '“{0}”不是 {1} 的定时器，应为 {2} 之一',
+  '"{0}" is not a message type of {1}, expected one of {2}': '“{0}”不是 {1} 的消息类型，应为 {2} 之一',
 }

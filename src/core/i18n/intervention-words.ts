@@ -1,5 +1,6 @@
 /** User-facing text for interventions. */
 import { unreachable } from '../base/unreachable.ts'
+import type { InterventionReport } from '../measure/intervention-log.ts'
 import type { InterventionAction, MessagePattern } from '../model/intervention.ts'
 import { operationText } from '../model/operation-text.ts'
 import { sentence, type Sentence, type Words } from '../model/sentence.ts'
@@ -12,6 +13,17 @@ export function interventionSentences(
   return isVain
     ? [interventionSentence(intervention), sentence('deed.vain')]
     : [interventionSentence(intervention)]
+}
+
+/** "Intervention on future messages: 1 Commit *>n3 is dropped (3 matches)" */
+export function interventionResult({ action, matches }: InterventionReport): Sentence {
+  const result =
+    matches === null
+      ? sentence('deed.uncounted')
+      : matches === 0
+        ? sentence('deed.vain')
+        : sentence('deed.matches', { count: matches })
+  return sentence('deed.result', { intervention: interventionSentence(action), result })
 }
 
 function interventionSentence(intervention: InterventionAction): Sentence {
@@ -71,6 +83,10 @@ export const interventionWords: Words = {
     'deed.how.double': 'is duplicated',
     'deed.how.edit': 'is modified',
     'deed.vain': 'no effect: nothing matched',
+    'deed.matches': '{count} {count:match|matches}',
+    'deed.uncounted': 'counting its matches needs a full recording',
+    'deed.result': '{intervention} ({result})',
+    'deed.timed': '{seconds} s: {text}',
   },
   'zh-CN': {
     'deed.administer': '干预：{node} 收到命令 {command}',
@@ -88,5 +104,9 @@ export const interventionWords: Words = {
     'deed.how.double': '被重复发送',
     'deed.how.edit': '被修改',
     'deed.vain': '没有效果：没有匹配的目标',
+    'deed.matches': '匹配 {count} 次',
+    'deed.uncounted': '统计匹配次数需要完整记录',
+    'deed.result': '{intervention}（{result}）',
+    'deed.timed': '{seconds} 秒：{text}',
   },
 }

@@ -6,6 +6,7 @@ import type { NotMeasurable } from './availability/service-log.ts'
 import type { Consistency, ConsistencySeries } from './consistency/consistency.ts'
 import type { CommandRefusal } from './command-log.ts'
 import type { DamageCount } from './damage-count.ts'
+import type { InterventionReport } from './intervention-log.ts'
 import type { LatencyBin } from './latency-bins.ts'
 import type { MaelstromTraffic } from './maelstrom-traffic.ts'
 import { createMeter, type MeterOptions } from './meter.ts'
@@ -48,6 +49,8 @@ export interface Measures {
   readonly leaders: readonly Leadership[]
   readonly leaderChanges: number
   readonly faults: readonly FaultReport[]
+  /** Absent: there were none, or an earlier release measured the run. */
+  readonly interventions?: readonly InterventionReport[]
   /** The longest that a node waited for a processor, when the machine was busy; absent: it was not. */
   readonly processorWaitMs?: number
   /** Absent: no node has read a damaged disk. */

@@ -1,5 +1,6 @@
 import type { Fault } from '../model/fault.ts'
 import { isClient } from '../model/identity.ts'
+import type { Intervention } from '../model/intervention.ts'
 import { linkConditions } from '../model/link-condition.ts'
 import type { MaelstromWorkload } from '../model/maelstrom-settings.ts'
 import { isRefusalNote, isRoleNote } from '../model/note.ts'
@@ -11,6 +12,7 @@ import { ConsistencyMeter, type ConsistencyOptions } from './consistency/consist
 import { DamageCounter } from './damage-count.ts'
 import { FaultLog } from './fault-log.ts'
 import { Histogram } from './histogram.ts'
+import { InterventionLog } from './intervention-log.ts'
 import { TrafficCounter } from './maelstrom-traffic.ts'
 import type { Latency, Leadership, Measures } from './measures.ts'
 import { Windows } from './windows.ts'
@@ -32,6 +34,8 @@ export interface MeterOptions extends Partial<Baseline> {
   readonly workUntilUs?: number
   /** How many of the injected faults are link conditions. */
   readonly linkConditionCount?: number
+  /** The scheduled interventions, some of which may leave no event. */
+  readonly interventions?: readonly Intervention[]
   /** The trace lacks the messages between nodes, so they are not counted. */
   readonly hidesNodeMessages?: boolean
   /** Absent: consistency is not measured. */
@@ -42,13 +46,18 @@ export interface MeterOptions extends Partial<Baseline> {
 
 /** The options for a run of that experiment. */
 export function meterOptions(
-  experiment: { readonly durationSeconds: number; readonly faults: readonly Fault[] },
+  experiment: {
+    readonly durationSeconds: number
+    readonly faults: readonly Fault[]
+    readonly deeds?: readonly Intervention[]
+  },
   baseline: Baseline,
 ): MeterOptions {
   return {
     ...baseline,
     workUntilUs: Math.round(experiment.durationSeconds * 1_000_000),
     linkConditionCount: linkConditions(experiment).length,
+    interventions: experiment.deeds ?? [],
   }
 }
 
@@ -75,6 +84,7 @@ class RunMeter implements Meter {
   readonly #windows: Windows
   readonly #service: ServiceLog
   readonly #faults: FaultLog
+  readonly #interventions: InterventionLog
   readonly #consistency: ConsistencyMeter
   readonly #latency = new Histogram()
   /** Invocation times of the operations in flight. */
@@ -105,6 +115,7 @@ class RunMeter implements Meter {
     this.#deadlineMs = deadlineMs
     this.#hidesNodeMessages = options.hidesNodeMessages ?? false
     this.#faults = new FaultLog(linkConditionCount)
+    this.#interventions = new InterventionLog(options.interventions ?? [])
     this.#service = new ServiceLog({
       deadlineUs: deadlineMs * 1000,
       startupUsMax: startupMsMax === null ? null : startupMsMax * 1000,
@@ -121,6 +132,7 @@ class RunMeter implements Meter {
     // An operation that completes at the last instant is within the workload phase; one that begins then is not.
     if (timeUs > this.#workUntilUs || (timeUs === this.#workUntilUs && kind !== 'completed'))
       this.#isWorkOver = true
+    this.#interventions.see(event, this.#isWorkOver)
     switch (kind) {
       case 'invoked':
         if (this.#isWorkOver) return
@@ -172,6 +184,7 @@ class RunMeter implements Meter {
   snapshot(): Measures {
     const { ok, fail, info } = this.#operations
     const damage = this.#damage.count
+    const interventions = this.#interventions.reports(this.#workUntilUs)
     const ended = ok + fail + info
     const overdue = [...this.#open.values()].filter(
       (sentUs) => this.#nowUs - sentUs > this.#deadlineMs * 1000,
@@ -197,6 +210,7 @@ class RunMeter implements Meter {
       leaders: [...this.#leaders],
       leaderChanges: Math.max(0, this.#leaders.length - 1),
       faults: this.#faults.reports(),
+      ...(interventions.length > 0 && { interventions }),
       ...(this.#processorWaitMs > 0 && { processorWaitMs: this.#processorWaitMs }),
       ...(damage !== null && { damage }),
       ...(this.#traffic !== null && { maelstrom: this.#traffic.traffic }),

@@ -43,8 +43,7 @@ export type Operation =
   | { readonly f: 'send'; readonly key: string; readonly value: Json }
   | { readonly f: 'poll'; readonly offsets: Offsets }
   /** The client consumes these logs from now on. */
-  /** With `rewind` the consumer goes back to offset 0, and does not ask for the committed offsets. */
-  | { readonly f: 'assign'; readonly keys: readonly string[]; readonly rewind?: true }
+  | { readonly f: 'assign'; readonly keys: readonly string[] }
 
 /** A position in each of some logs, by key. */
 export type Offsets = { readonly [key: string]: number }

@@ -231,6 +231,11 @@ export interface Card {
    * them in this order.
    */
   readonly messages: MessagePurposes
+  /**
+   * The names of its timers. An upper-case word stands for any text, as in `votes TXID`. Absent: its timers and message
+   * types are unknown, as for a user's protocol, so interventions may name any.
+   */
+  readonly timers?: readonly string[]
   /** Absent: the wire names of its messages and fields are the paper's. */
   readonly paperNames?: PaperNames
   readonly tables: TableSpec

@@ -22,6 +22,7 @@ import { text } from './svg.ts'
 import {
   faultColumns,
   faultsTable,
+  interventionLines,
   label,
   labelLines,
   overheadTable,
@@ -199,7 +200,10 @@ function details(document: ReportDocument, { incidents }: Account, language: Lan
       `<p>${text(reportedBudget(document, language).text)}</p>` +
         (faults.length === 0
           ? `<p>${text(label('noFaults', language))}</p>`
-          : table(columns, faults, 'faults')),
+          : table(columns, faults, 'faults')) +
+        interventionLines(document, language)
+          .map((line) => `<p>${text(line)}</p>`)
+          .join(''),
       language,
     ),
     section('everyCheck', verdictList(document, language), language),

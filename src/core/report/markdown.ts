@@ -9,6 +9,7 @@ import { aboutFields } from './run-about.ts'
 import {
   faultColumns,
   faultsTable,
+  interventionLines,
   label,
   labelLines,
   numbersTable,
@@ -51,6 +52,7 @@ export function renderMarkdown(document: ReportDocument, language: Language): st
     heading('faults'),
     `${markdownLine(reportedBudget(document, language).text)}\n\n`,
     faults.length === 0 ? `${label('noFaults', language)}\n` : table(headers(faultColumns), faults),
+    ...interventionLines(document, language).map((line) => `\n${markdownLine(line)}\n`),
     heading('everyCheck'),
     table(headers(['check', 'answer', 'finding']), verdictsTable(document, language)),
     heading('setup'),

@@ -2,6 +2,7 @@ import { injectedBugOf } from '../model/intervention.ts'
 import { targetText } from '../fault/target-text.ts'
 import { unreachedFaults } from '../fault/unreached-faults.ts'
 import { struckText } from '../trace/injection.ts'
+import { interventionResult } from '../i18n/intervention-words.ts'
 import { refusalSentences } from '../i18n/refusal-text.ts'
 import { speak, wordOf } from '../i18n/speak.ts'
 import { targetWords } from '../i18n/target-words.ts'
@@ -136,6 +137,25 @@ export function faultsTable(
     ]
   })
   return [...withoutRepetition(injected), ...unreached]
+}
+
+/** A shrunk run may script every operation. Beyond this many interventions, those are not listed. */
+const listedOperationsMax = 20
+
+/** One line for each intervention, with its number of matches. */
+export function interventionLines(
+  { measures }: Pick<ReportDocument, 'measures'>,
+  language: Language,
+): string[] {
+  const { interventions = [] } = measures
+  return interventions
+    .filter(({ action }) => action.kind !== 'ask' || interventions.length <= listedOperationsMax)
+    .map((one) =>
+      speak(
+        sentence('deed.timed', { seconds: secondsText(one.atUs), text: interventionResult(one) }),
+        language,
+      ),
+    )
 }
 
 /** So many faults in a row that differ in their times only are one line, from the first of them to the last. */

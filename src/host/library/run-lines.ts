@@ -8,7 +8,7 @@ import { cardOf } from '../../core/protocol/card-of.ts'
 import type { ProtocolChoice } from '../../core/protocol/contract.ts'
 import { maelstromRows } from '../../core/report/maelstrom-figures.ts'
 import { metricFigures, type Figure } from '../../core/report/metric-figures.ts'
-import { labelLines } from '../../core/report/table.ts'
+import { interventionLines, labelLines } from '../../core/report/table.ts'
 import { reportedBudget } from '../../core/report/budget-text.ts'
 import { verdictsBySeverity, verdictSentences } from '../../core/report/verdict-summary.ts'
 import { struckText } from '../../core/trace/injection.ts'
@@ -49,6 +49,7 @@ export function runLines(
       ([figure, text]) => `${figure.replace(/^./, (first) => first.toLowerCase())}: ${text}`,
     ),
     ...faultLines(run, language),
+    ...interventionLines(run, language),
     `budget: ${reportedBudget(run, language).text}`,
     `fingerprint: ${run.fingerprint}`,
   ]

@@ -65,6 +65,11 @@ export function runResult(checked: CheckedRun, language: Language) {
       target: targetText(fault),
       atMs: fault.atMs,
     })),
+    interventions: (measures.interventions ?? []).map(({ atUs, action, matches }) => ({
+      ...action,
+      atMs: atUs / 1000,
+      matches,
+    })),
     verdicts: run.verdicts.map((verdict) => verdictResult(verdict, card, language)),
     liveness: verdictResult(livenessOf(run), card, language),
   }

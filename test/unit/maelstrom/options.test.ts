@@ -73,7 +73,7 @@ test('a nemesis alternates, with the interval as the mean of both periods', () =
     nemeses: ['partition'],
     intervalMs: 100,
     durationMs: 400_000,
-    nodes: ['n0', 'n1', 'n2', 'n3', 'n4'],
+    nodes: 5,
     seed: 1,
   })
   const times = faults.flatMap(({ atMs, untilMs }) => [atMs, untilMs ?? 400_000])
@@ -103,9 +103,11 @@ test.each([
   ['--test-count 3', '--test-count: Faultline does not support this flag'],
   ['--nodes=n1,n2', '--nodes: Faultline does not support this flag'],
   ['--no-ssh', '--no-ssh: Faultline does not support this flag'],
+  ['--nemesis loss --node-count 1 --language zh', '至少需要 2 个节点'],
   ['--nonsense', "unknown option '--nonsense'"],
   ['-w broadcats', 'did you mean broadcast?'],
   ['--nemesis partition,clock', '--nemesis: "clock" does not exist'],
+  ['--nemesis partition --node-count 1', '--nemesis: partition needs at least 2 nodes'],
   ['--concurrency n2', '--concurrency: "n2" is not a valid value'],
   ['--concurrency 100n', '--concurrency: 500 is out of range'],
   ['--node-count 2.5', '--node-count: 2.5 is not a whole number'],

@@ -6,7 +6,7 @@ import type { FaultKind } from '../../model/fault.ts'
 import { phrase, type Sentence } from '../../model/sentence.ts'
 import { namedOn, type Card } from '../../protocol/contract.ts'
 import { configProblem, hint, mutantProblem } from './config-problem.ts'
-import { interventionProblem } from './intervention-problem.ts'
+import { storedInterventionProblem } from './intervention-problem.ts'
 import { detectorProblem } from './detector-problem.ts'
 import { protectionProblem } from './disk-problem.ts'
 import { driverAbilities, type Experiment } from '../experiment.ts'
@@ -80,7 +80,7 @@ function workloadProblem({ workload, unsafe }: Experiment, protocol: Card): Sent
 
 function interventionsProblem(experiment: Experiment, protocol: Card): Sentence | null {
   for (const [index, intervention] of (experiment.deeds ?? []).entries()) {
-    const problem = interventionProblem(intervention, experiment, protocol)
+    const problem = storedInterventionProblem(intervention, experiment, protocol)
     if (problem !== null) return phrase`deeds[${index}].${problem}`
   }
   return null

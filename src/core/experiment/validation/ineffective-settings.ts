@@ -44,7 +44,10 @@ export function ineffectiveSettings(
             phrase`${path}: has no effect when ${cause} is ${JSON.stringify(valueAt(experiment, cause))}`,
         ),
     )
-  return varied.includes('durationSeconds') ? unused : [...unused, ...lateFaults(experiment, varied)]
+  const late = varied.includes('durationSeconds')
+    ? []
+    : (['faults', 'deeds'] as const).flatMap((list) => lateEntries(list, experiment, varied))
+  return [...unused, ...unusedPartitionFields(experiment, varied), ...late]
 }
 
 function unusedSettings({ workload, detector, supervisor }: Experiment): Unused[] {
@@ -87,17 +90,61 @@ function unusedSettings({ workload, detector, supervisor }: Experiment): Unused[
 }
 
 /** One warning for all of them: shortening a run may cut off hundreds. */
-function lateFaults({ faults, durationSeconds }: Experiment, varied: readonly string[]): Sentence[] {
-  const late = faults.flatMap(({ atMs }, index) =>
-    atMs > durationSeconds * 1000 && !varied.includes(`faults[${index}].atMs`) ? index : [],
+function lateEntries(
+  list: 'faults' | 'deeds',
+  experiment: Experiment,
+  varied: readonly string[],
+): Sentence[] {
+  const { durationSeconds } = experiment
+  const late = (experiment[list] ?? []).flatMap(({ atMs }, index) =>
+    atMs > durationSeconds * 1000 && !varied.includes(`${list}[${index}].atMs`) ? index : [],
   )
   if (late.length === 0) return []
-  const place = `faults[${late[0]!}]`
+  const place = `${list}[${late[0]!}]`
   return [
     late.length === 1
       ? phrase`${place}: has no effect, because it starts after the run ends at ${durationSeconds} s`
       : phrase`${place} and ${late.length - 1} more have no effect, because they start after the run ends at ${durationSeconds} s`,
   ]
+}
+
+/** Fields that the shape of their partition does not read. */
+function unusedPartitionFields({ faults }: Experiment, varied: readonly string[]): Sentence[] {
+  return faults.flatMap((fault, index) => {
+    const cause = `faults[${index}].shape`
+    if (fault.kind !== 'partition' || varied.includes(cause)) return []
+    const { shape, groups, target, clients } = fault
+    const fields = [
+      groups !== undefined && shape !== 'groups' && 'groups',
+      target !== undefined && shape !== 'isolate' && shape !== 'one-way' && 'target',
+      clients === 'home' && (shape === 'ring' || shape === 'one-way') && 'clients',
+    ]
+    return fields
+      .filter((field) => field !== false)
+      .map(
+        (field) =>
+          phrase`${`faults[${index}].${field}`}: has no effect when ${cause} is ${JSON.stringify(shape)}`,
+      )
+  })
+}
+
+/** A file that gives only some weights, such as `{"read": 100}`, still gets the default of the others. */
+export function partialMixWarning(
+  given: Partial<Experiment['workload']['mix']> | undefined,
+  experiment: Experiment,
+): Sentence | null {
+  // Setting weights to 0 only removes operations, and says nothing about the others.
+  if (given === undefined || Object.values(given).every((weight) => weight === 0)) return null
+  const unused = unusedSettings(experiment).flatMap(({ paths }) => paths)
+  const kept = Object.entries(experiment.workload.mix).filter(
+    ([name, weight]) =>
+      !(name in given) &&
+      weight === valueAt(defaults, `workload.mix.${name}`) &&
+      !unused.includes(`workload.mix.${name}`),
+  )
+  if (kept.length === 0) return null
+  const weights = kept.map(([name, weight]) => `${name} ${weight}`).join(', ')
+  return phrase`workload.mix: omitted weights keep their defaults (${weights}); set a weight to 0 to leave its operation out`
 }
 
 function valueAt(root: unknown, path: string): unknown {

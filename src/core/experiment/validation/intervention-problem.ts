@@ -1,7 +1,7 @@
 /** Validates an intervention against its experiment. */
 import { unreachable } from '../../base/unreachable.ts'
 import type { InterventionAction, MessagePattern } from '../../model/intervention.ts'
-import { clientIds, nodeIdsOf, type Address } from '../../model/identity.ts'
+import { clientIds, nodeIds, type Address } from '../../model/identity.ts'
 import type { Operation, WorkloadId } from '../../model/operation.ts'
 import { phrase, type Sentence } from '../../model/sentence.ts'
 import type { Card } from '../../protocol/contract.ts'
@@ -9,6 +9,7 @@ import { configProblem, mutantProblem } from './config-problem.ts'
 import { driverAbilities, type Experiment } from '../experiment.ts'
 import { externalInterventionProblem } from './external-problem.ts'
 import { nodeNames } from './fault-problem.ts'
+import { nameProblem } from './name-problem.ts'
 
 /** The operations of each workload. */
 const asked: { readonly [workload in WorkloadId]: readonly Operation['f'][] } = {
@@ -36,9 +37,21 @@ export function interventionProblem(
   experiment: Experiment,
   protocol: Card,
 ): Sentence | null {
+  return (
+    storedInterventionProblem(intervention, experiment, protocol) ??
+    nameProblem(intervention, experiment, protocol)
+  )
+}
+
+/** The same without the names of message types and timers, which a stored experiment may have misspelled. */
+export function storedInterventionProblem(
+  intervention: InterventionAction,
+  experiment: Experiment,
+  protocol: Card,
+): Sentence | null {
   const unavailable = externalInterventionProblem(intervention, protocol)
   if (unavailable !== null) return unavailable
-  const nodes = nodeIdsOf(experiment)
+  const nodes = nodeIds(experiment.nodes)
   const clients = clientIds(experiment.workload.clients)
   const ends = [...nodes, ...clients]
   switch (intervention.kind) {

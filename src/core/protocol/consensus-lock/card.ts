@@ -69,6 +69,7 @@ export const consensusLockCard: Card = {
   promises: () => ['counter'],
   words,
   messages: { ...messages, ...purposesWithin('Raft', raftCard.messages) },
+  timers: ['keep', 'retry', 'tick', ...raftCard.timers!.map((timer) => `lock.${timer}`)],
   paperNames: paperNamesWithin('Raft', raftCard.paperNames),
   // `cells`: value and highest token of each key, at the resource. `worker`: the number of its last session.
   tables: { ...tablesWithin([lockGroupName], raftCard.tables), cells: 'name', worker: 'name' },

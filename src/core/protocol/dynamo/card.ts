@@ -82,6 +82,7 @@ export const dynamoCard: Card = {
   promises,
   words,
   messages,
+  timers: ['handoff', 'antiEntropy', 'search', 'work REQUEST', 'forward REQUEST'],
   tables,
   log: { holds: 'keys', tables: ['versions'] },
   configProblem(config, nodes) {

@@ -82,6 +82,7 @@ export const leaseLockCard: Card = {
     config['variant'] === 'fencing' && config['replicatedStore'] !== true ? ['counter'] : [],
   words,
   messages,
+  timers: ['poll', 'work', 'lease LOCK'],
   tables: { leases: 'name', cells: 'name', lives: 'name' },
   log: { holds: 'keys', epoch: '#', tables: ['leases', 'cells'] },
   hasLocks: true,

@@ -4,6 +4,7 @@ import type { Card, ConfigField } from '../contract.ts'
 import { settingsOf } from './state.ts'
 import type { MembershipMessage } from './messages.ts'
 import { explain, words } from './words.ts'
+import { detectorTimers } from '../../detect/settings.ts'
 
 /** The quiet period after the last fault, in which opinions must become accurate (MEM-9). */
 const restMs = 2_500
@@ -67,6 +68,7 @@ export const membershipCard: Card = {
   restMs: () => restMs,
   words,
   messages,
+  timers: detectorTimers,
   tables: { detector: 'name' },
   // Only SWIM has something to remember: its incarnation.
   isDiskless: (config) => config['detector'] !== 'swim',

@@ -60,6 +60,7 @@ export const multiPaxosCard: Card = {
   administers: ['snapshot'],
   words,
   messages,
+  timers: ['suspect', 'heartbeat'],
   paperNames: { 'Promise.votes': 'accepted', 'RepairResponse.votes': 'accepted' },
   tables,
   log: { holds: 'entries', tables: ['slots'] },

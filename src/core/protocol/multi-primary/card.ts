@@ -44,6 +44,7 @@ export const multiPrimaryCard: Card = {
   promises,
   words,
   messages,
+  timers: ['gossip'],
   tables,
   log: { holds: 'keys', tables: ['copies'] },
   // Every combination of settings is valid.

@@ -63,6 +63,7 @@ export const paxosCard: Card = {
   leadsBriefly: true,
   words,
   messages,
+  timers: ['catch up', 'retry KEY'],
   paperNames: { 'Promise.vote': 'accepted' },
   tables,
   log: { holds: 'entries', tables: ['acceptor'], isKeptWhileOpen: true },

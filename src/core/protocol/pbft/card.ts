@@ -55,6 +55,7 @@ export const pbftCard: Card = {
   sessions: true,
   words,
   messages,
+  timers: ['request', 'newView', 'status'],
   paperNames,
   tables,
   log: { holds: 'entries', epoch: 'v', tables: ['log'] },

@@ -77,6 +77,7 @@ export const primaryBackupCard: Card = {
   administers: ['promote'],
   words,
   messages,
+  timers: ['ping', 'beat', 'check', 'fetch'],
   tables,
   log: { holds: 'entries', epoch: 'v', tables: ['records'] },
   promises: (config, workload) => {

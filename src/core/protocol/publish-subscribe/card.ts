@@ -49,6 +49,7 @@ export const publishSubscribeCard: Card = {
   promises: (config) => (config['delivery'] === 'log' ? ['log', 'converged'] : []),
   words,
   messages,
+  timers: ['renew', 'resend'],
   tables: { entries: 'name' },
   log: { holds: 'entries' },
   formation({ nodes, config }) {

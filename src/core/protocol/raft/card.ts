@@ -94,6 +94,7 @@ export const raftCard: Card = {
   administers: ['transferLeadership', 'addMember', 'addLearner', 'removeMember', 'snapshot'],
   words,
   messages,
+  timers: ['election', 'heartbeat', 'quorum', 'transfer', 'repair'],
   paperNames,
   tables: { hardState: 'name', log: 'index', snapshot: 'name' },
   log: { holds: 'entries', epoch: 't', tables: ['log'] },

@@ -66,6 +66,7 @@ export const shardedCommitCard: Card = {
   sessions: true,
   words,
   messages: { ...messages, ...purposesWithin('Raft', raftCard.messages) },
+  timers: ['retry', 'votes TXID', 'again CLIENT SEQ', ...raftCard.timers!.map((timer) => `GROUP.${timer}`)],
   paperNames: {
     'Prepare.floor': 'lowWatermark',
     'Prepare.reading': 'readOnly',

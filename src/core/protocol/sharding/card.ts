@@ -46,6 +46,7 @@ export const shardingCard: Card = {
   administers: ['addMember', 'removeMember'],
   words,
   messages,
+  timers: ['tick'],
   tables,
   log: { holds: 'keys', tables: ['keys'] },
   configProblem,

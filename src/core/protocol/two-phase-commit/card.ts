@@ -77,6 +77,7 @@ export const twoPhaseCommitCard: Card = {
   sessions: false,
   words,
   messages,
+  timers: ['votes TXID', 'acks TXID', 'locks TXID', 'reading TXID', 'inquire TXID'],
   paperNames: commitmentPaperNames('Prepare'),
   tables,
   log: { holds: 'transactions', tables: ['prepared'], isKeptWhileOpen: true },

@@ -1,0 +1,118 @@
+/** Counts the targets that each intervention of a run found. */
+import { jsonDifference } from '../base/json-difference.ts'
+import { meantOf, MessageRules } from '../fault/message-rules.ts'
+import type { Handling, Intervention, InterventionAction } from '../model/intervention.ts'
+import type { EventOf, TraceEvent } from '../trace/event.ts'
+import { MessagesInFlight } from '../trace/messages-in-flight.ts'
+
+export interface InterventionReport {
+  readonly atUs: number
+  readonly action: InterventionAction
+  /** The messages that it applied to; for the other kinds 1, or 0 without effect. Null: that needs a full recording. */
+  readonly matches: number | null
+}
+
+interface Entry {
+  readonly atUs: number
+  readonly action: InterventionAction
+  matches: number
+  /** Its matches show only in events that a light recording omits. */
+  readonly needsFullRecording: boolean
+}
+
+export class InterventionLog {
+  readonly #scheduled: readonly Intervention[]
+  readonly #entries: Entry[] = []
+  /** Scheduled operator commands, whose only trace event is their delivery. */
+  readonly #commands: readonly Entry[]
+  readonly #rules = new MessageRules()
+  readonly #entryOfRule = new Map<Handling, Entry>()
+  /** Kept only if an intervention may select several of them. */
+  readonly #inFlight: MessagesInFlight | null
+  /** The last event, if it sent a message that a fault may still drop before any rule sees it. */
+  #sent: EventOf<'sent'> | null = null
+  #isFullRecording = false
+
+  constructor(scheduled: readonly Intervention[]) {
+    this.#scheduled = scheduled
+    this.#commands = scheduled
+      .filter(({ kind }) => kind === 'administer')
+      .map((command) => ({ ...timedAction(command), matches: 0, needsFullRecording: true }))
+    this.#inFlight = scheduled.some(selectsSeveral) ? new MessagesInFlight({ recordsEveryDrop: true }) : null
+  }
+
+  see(event: TraceEvent, isWorkOver: boolean): void {
+    if (this.#sent !== null) this.#applyRules(this.#sent, event)
+    if (event.kind === 'sent') {
+      this.#isFullRecording = true
+      if (this.#rules.left.length > 0 && !isWorkOver) this.#sent = event
+    } else if (event.kind === 'intervened') this.#onIntervened(event)
+    else if (event.kind === 'administered') this.#onAdministered(event)
+    this.#inFlight?.see(event)
+  }
+
+  /** In order of time. Those scheduled after `workUntilUs` never happen, and have no matches. */
+  reports(workUntilUs: number): InterventionReport[] {
+    const late = this.#scheduled.map(timedAction).filter(({ atUs }) => atUs > workUntilUs)
+    const made = [...this.#entries, ...this.#commands.filter(({ atUs }) => atUs <= workUntilUs)]
+    return [
+      ...made.map(({ atUs, action, matches, needsFullRecording }) => ({
+        atUs,
+        action,
+        matches: needsFullRecording && !this.#isFullRecording ? null : matches,
+      })),
+      ...late.map((one) => ({ ...one, matches: 0 })),
+    ].sort((a, b) => a.atUs - b.atUs)
+  }
+
+  #onIntervened({ deed: action, isVain, timeUs: atUs }: EventOf<'intervened'>): void {
+    if (action.kind === 'administer') return
+    const needsFullRecording = isVain !== true && (action.kind === 'intercept' || selectsSeveral(action))
+    const entry = {
+      atUs,
+      action,
+      matches: isVain === true ? 0 : this.#matchesNow(action),
+      needsFullRecording,
+    }
+    this.#entries.push(entry)
+    if (action.kind !== 'intercept' || isVain === true) return
+    // A copy, because its identity tells which rule has matched.
+    const how = { ...action.how }
+    this.#entryOfRule.set(how, entry)
+    this.#rules.add({ next: action.next, how })
+  }
+
+  #matchesNow(action: InterventionAction): number {
+    if (action.kind === 'intercept') return 0
+    if (action.kind !== 'handle' || this.#inFlight === null) return 1
+    const meant = meantOf(action.message, action.how, this.#inFlight.certain)
+    return typeof meant === 'string' ? 1 : meant.length
+  }
+
+  #onAdministered({ node, command, timeUs }: EventOf<'administered'>): void {
+    const given = { kind: 'administer', node, command }
+    const entry = this.#commands.findLast(
+      ({ atUs, action, matches }) =>
+        matches === 0 && atUs <= timeUs && jsonDifference(action, given) === null,
+    )
+    if (entry !== undefined) entry.matches = 1
+  }
+
+  #applyRules(sent: EventOf<'sent'>, next: TraceEvent): void {
+    this.#sent = null
+    const isDroppedAtOnce = next.kind === 'dropped' && next.id === sent.id && next.timeUs === sent.timeUs
+    if (isDroppedAtOnce && next.reason !== 'hand') return
+    const how = this.#rules.rulingOn(sent)
+    if (how !== null) this.#entryOfRule.get(how)!.matches++
+  }
+}
+
+function timedAction({ atMs, ...action }: Intervention): Pick<Entry, 'atUs' | 'action'> {
+  return { atUs: Math.round(atMs * 1000), action }
+}
+
+function selectsSeveral(action: InterventionAction): boolean {
+  if (action.kind !== 'handle' || typeof action.message === 'number') return false
+  const { count = 1 } = action.message
+  return count !== 1
+}

@@ -1,0 +1,106 @@
+import { describe, expect, test } from 'vitest'
+import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
+import { repeatable } from '../../../src/host/debug/replay-setup.ts'
+import {
+  ineffectiveSettings,
+  partialMixWarning,
+  runnableExperiment,
+} from '../../../src/host/experiments/experiment-text.ts'
+import { traceOf } from '../replay/replayed-run.ts'
+import { experimentFile } from './finding-file.ts'
+
+const raft = (change: object) => experimentFile('misspelt-message', { deeds: [], ...change })
+const drop = { kind: 'drop' }
+const intercept = (next: object, atMs = 0) => ({ kind: 'intercept', next, how: drop, atMs })
+const matchesOf = (change: object) =>
+  checkExperiment(raft(change)).measures.interventions!.map(({ matches }) => matches)
+
+describe('names in interventions', () => {
+  test.each([
+    ['p7-misspelled-interventions', /deeds\[0\]\.timer: "elction" .* election, heartbeat/],
+    ['misspelt-message', /deeds\[0\]\.next\.type: "AppendEntry" .* AppendEntries/],
+  ])('%s opens and replays, but a new run is refused with the valid names', (name, message) => {
+    const experiment = experimentFile(name)
+    expect(repeatable({ experiment })).toBe(experiment)
+    expect(() => runnableExperiment(experiment)).toThrow(message)
+  })
+
+  test("a detector's names exist only with a detector", () => {
+    const deeds = [
+      intercept({ type: 'Detector' }),
+      { kind: 'fire', node: 'n1', timer: 'detector beat', atMs: 0 },
+    ]
+    expect(runnableExperiment(raft({ deeds, detector: { kind: 'heartbeat' } })).deeds).toHaveLength(2)
+    expect(() => runnableExperiment(raft({ deeds }))).toThrow('"Detector" is not a message type')
+  })
+})
+
+describe('the matches of an intervention', () => {
+  test('equal the messages that its rule dropped, without those that a fault dropped first', () => {
+    const change = {
+      faults: [{ kind: 'loss', links: 'all', probability: 0.3, atMs: 0 }],
+      deeds: [intercept({ to: 'n2', skip: 2, count: null }), intercept({ to: 'n3', count: 2 })],
+    }
+    const dropped = (node: string) =>
+      traceOf(raft(change)).filter(
+        (one) => one.kind === 'dropped' && one.reason === 'hand' && one.to === node,
+      )
+    expect(dropped('n2').length).toBeGreaterThan(2)
+    expect(matchesOf(change)).toEqual([dropped('n2').length, 2])
+  })
+
+  test('count all messages in flight that a pattern selects', () => {
+    const deeds = [
+      { kind: 'intercept', next: { type: 'PreVote', count: 2 }, how: { kind: 'hold' }, atMs: 0 },
+      { kind: 'fire', node: 'n1', timer: 'election', atMs: 10 },
+      { kind: 'handle', message: { type: 'PreVote', count: null }, how: drop, atMs: 20 },
+    ]
+    expect(matchesOf({ deeds })).toEqual([2, 1, 2])
+  })
+
+  test('are 0 for an unknown field, an idle timer, a node that is down and a time after the run', () => {
+    const command = { kind: 'administer', command: { kind: 'snapshot' }, atMs: 500 }
+    const deeds = [
+      intercept({ members: { trem: 1 } }),
+      { kind: 'fire', node: 'n1', timer: 'transfer', atMs: 10 },
+      { ...command, node: 'n3' },
+      { ...command, node: 'n2' },
+      intercept({}, 9000),
+    ]
+    expect(matchesOf({ deeds, faults: [{ kind: 'crash', target: 'n3', atMs: 100 }] })).toEqual([
+      0, 0, 0, 1, 0,
+    ])
+  })
+
+  test('are null for messages in a light recording', () => {
+    expect(matchesOf({ recording: 'light', deeds: [intercept({})] })).toEqual([null])
+  })
+})
+
+describe('fields without effect', () => {
+  test('groups beside another shape get a warning', () => {
+    expect(ineffectiveSettings(experimentFile('halves-with-groups')).map((one) => speak(one, 'en'))).toEqual([
+      'faults[0].groups: has no effect when faults[0].shape is "halves"',
+    ])
+  })
+
+  test.each([
+    [{ read: 100 }, 'register', 'write 40, cas 10'],
+    [{ read: 100 }, 'set', 'write 40'],
+    [{ read: 100, write: 0, cas: 0 }, 'register', null],
+    [{ cas: 0 }, 'register', null],
+  ])('the mix %j of a %s keeps %s', (mix, kind, kept) => {
+    const warning = partialMixWarning(mix, raft({ workload: { kind, mix } }))
+    expect(warning && /\((.*)\)/.exec(speak(warning, 'en'))![1]).toBe(kept)
+  })
+})
+
+test('a violation says so if a wiped coordinator has reused the transaction id', () => {
+  const { verdicts } = checkExperiment(
+    experimentFile('p9-coordinator-loses-its-log', { durationSeconds: 3.5 }),
+  )
+  expect(speak(verdicts.find(({ check }) => check === 'AC1')!.sentence, 'en')).toMatch(
+    /The id T1-\d+ names two transactions: n1 lost its log/,
+  )
+})
