@@ -7,6 +7,7 @@
 import { announce } from './bootstrap/announcement.mjs'
 import { commands } from './bootstrap/commands.mjs'
 import { ensureInstalled } from './bootstrap/installation.mjs'
+import { requireWritable } from './bootstrap/write-access.mjs'
 
 const [name = 'start', ...args] = process.argv.slice(2)
 const command = commands[name]
@@ -17,9 +18,11 @@ if (command === undefined) {
 } else {
   try {
     await ensureInstalled()
+    // These two can run in a read-only clone that its owner has installed.
+    if (name !== 'start' && name !== 'faultline') requireWritable()
     process.exitCode = await command(args)
   } catch (error) {
     announce(error instanceof Error ? error.message : String(error))
-    process.exitCode = 1
+    process.exitCode = error?.exitCode ?? 1
   }
 }

@@ -9,7 +9,6 @@ if (process.env.npm_package_resolved !== undefined) {
   // A nested `npm ci` must neither build again nor inherit the mode of the outer command.
   for (const name of ['package_resolved', 'config_dry_run', 'config_global', 'config_location'])
     delete process.env[`npm_${name}`]
-  process.env.npm_config_include = 'dev\n\noptional'
   await ensureInstalled()
   process.exitCode = (await ensureBuilt()) ? 0 : 1
 }

@@ -48,7 +48,7 @@ jobs:
       - name: Chinese font, a screen, Redis and etcd
         if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-noto-cjk xvfb redis-server etcd-server
-      - run: npm ci
+      - run: npm ci --ignore-scripts
       - run: npm test
       - if: runner.os == 'Linux'
         run: npm run test:long
@@ -168,7 +168,7 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - run: npm ci && npm pack
+      - run: npm ci --ignore-scripts && npm pack
         env:
           FAULTLINE_WEB_URL: ${{ env.PAGES_URL }}
       - uses: actions/upload-artifact@v4

@@ -1,6 +1,11 @@
 /** A short line about what the bootstrap is doing, on stderr, because stdout belongs to the program it starts. */
-export function announce(text) {
-  process.stderr.write(`faultline: ${text}\n`)
+export function announce(english, chinese = english) {
+  process.stderr.write(`faultline: ${inLanguage(english, chinese)}\n`)
+}
+
+/** The text in the language of the system's locale. */
+export function inLanguage(english, chinese) {
+  return Intl.DateTimeFormat().resolvedOptions().locale.startsWith('zh') ? chinese : english
 }
 
 /** "0.4 s", "12.3 s", "2 min 5 s" since a `Date.now()` instant. */

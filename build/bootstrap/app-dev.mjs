@@ -14,7 +14,7 @@ export async function dev(args) {
     const sandbox = isSandboxRefused() ? ['--noSandbox'] : []
     return (await runTool('electron-vite', ['dev', '-w', ...sandbox, ...args])).code
   }
-  announce(`${electron.reason}: the browser-mode server takes its place`)
+  announce(`${electron.reason}. The server takes its place.`, `${electron.reason}。改为启动服务器。`)
   const entry = ['--entry', 'out/main/server.js']
   const env = { ELECTRON_EXEC_PATH: nodeProgram() }
   return (await runTool('electron-vite', ['dev', '-w', ...entry, ...args], { env })).code

@@ -1,60 +1,82 @@
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { announce } from './announcement.mjs'
+import { announce, inLanguage } from './announcement.mjs'
+import { stopIfInterrupted } from './child.mjs'
+import { electronTimeoutSeconds } from './electron-timeout.mjs'
 import { fromRoot, inScratch } from './repository.mjs'
 import { runNode } from './tool.mjs'
+import { isWritable } from './write-access.mjs'
 
 const packagePath = fromRoot('node_modules', 'electron')
-const failurePath = inScratch('electron-unavailable.json')
+const failurePath = inScratch('electron-unavailable')
 const failureKeptMs = 12 * 60 * 60 * 1000
-/** Some 115 MB: at one megabit a second it would be this long. */
+/** A download that fails faster than this, as it does offline, is simply tried again at the next start. */
+const slowFailureMs = (electronTimeoutSeconds * 1000) / 4
+/** About 115 MB take this long at one megabit per second. */
 const downloadMsMax = 15 * 60 * 1000
 
 /**
- * The Electron program, fetched on the first start. A failed fetch is remembered for half a day, because a
- * machine that cannot reach the download must not pay for the attempt at every start; `triesAgain` forgets it.
- * Answers `{ path }`, or `{ reason }` in words.
+ * The Electron program, downloaded on the first start, as `{ path }` or else `{ reason }`. A slow failure is remembered
+ * for half a day, so that not every start waits for it; `triesAgain`, or another mirror or proxy, ignores that.
  */
 export async function electronBinary({ triesAgain = false } = {}) {
-  const present = presentBinary()
-  if (present !== undefined) return { path: present }
+  if (existsSync(binaryPath())) return { path: binaryPath() }
+  if (process.env.ELECTRON_OVERRIDE_DIST_PATH)
+    return unavailable(`there is no ${binaryPath()}`, `${binaryPath()} 不存在`)
+  if (!isWritable(packagePath))
+    return unavailable('Electron cannot be installed in a read-only clone', '无法在只读的仓库中安装 Electron')
   if (!triesAgain && failedLately())
-    return { reason: 'no Electron runtime on this machine (npm start -- --window tries again)' }
-  announce('fetching the Electron runtime, some 115 MB (once) ...')
+    return unavailable(
+      'the last download of Electron failed (npm start -- --window tries again)',
+      '上次下载 Electron 失败（npm start -- --window 可重试）',
+    )
+  announce(
+    'downloading Electron, about 115 MB (once; npm start -- --browser needs no download) ...',
+    '正在下载 Electron，约 115 MB（仅一次；npm start -- --browser 无需下载）...',
+  )
+  const startedAtMs = Date.now()
   const download = fromRoot('build', 'bootstrap', 'electron-download.mjs')
   const { code, timedOut } = await runNode([download], { stdio: ['ignore', 2, 2], timeoutMs: downloadMsMax })
-  const path = presentBinary()
-  if (code === 0 && path !== undefined) {
-    rmSync(failurePath, { force: true })
-    return { path }
-  }
-  rememberFailure()
-  return {
-    reason: timedOut ? 'the Electron runtime took too long to fetch' : 'no Electron runtime could be fetched',
-  }
+  stopIfInterrupted()
+  if (code === 0 && existsSync(binaryPath())) return { path: binaryPath() }
+  if (Date.now() - startedAtMs > slowFailureMs) rememberFailure()
+  if (timedOut) announce('the download took more than 15 minutes', '下载超过了 15 分钟')
+  return unavailable(
+    'Electron could not be downloaded (to use a mirror or a proxy, see docs/install.md)',
+    '无法下载 Electron（镜像和代理的设置见 docs/install.md）',
+  )
 }
 
-/** Where the package's installer leaves the program; the package writes the relative path beside it. */
-function presentBinary() {
+function unavailable(english, chinese) {
+  return { reason: inLanguage(english, chinese) }
+}
+
+/** The package's installer writes path.txt last. Without it, what is in dist/ may be half unpacked. */
+function binaryPath() {
   const pathFile = join(packagePath, 'path.txt')
   const override = process.env.ELECTRON_OVERRIDE_DIST_PATH
-  const name = existsSync(pathFile) ? readFileSync(pathFile, 'utf8') : undefined
-  if (override === undefined && name === undefined) return undefined
-  const path = join(override ?? join(packagePath, 'dist'), name ?? 'electron')
-  return existsSync(path) ? path : undefined
+  if (!existsSync(pathFile)) return override ? join(override, 'electron') : pathFile
+  return join(override || join(packagePath, 'dist'), readFileSync(pathFile, 'utf8'))
 }
 
-function electronVersion() {
-  return JSON.parse(readFileSync(join(packagePath, 'package.json'), 'utf8')).version
+/** A hash, because the address of a proxy may contain a password. */
+function downloadSettings() {
+  const { version } = JSON.parse(readFileSync(join(packagePath, 'package.json'), 'utf8'))
+  const variables = Object.entries(process.env).filter(([name]) =>
+    /electron_(mirror|custom)|_proxy$/i.test(name),
+  )
+  return createHash('sha256')
+    .update(JSON.stringify([version, variables.sort()]))
+    .digest('hex')
 }
 
 function failedLately() {
-  if (!existsSync(failurePath)) return false
-  const { atMs, version } = JSON.parse(readFileSync(failurePath, 'utf8'))
-  return version === electronVersion() && Date.now() - atMs < failureKeptMs
+  if (!existsSync(failurePath) || Date.now() - statSync(failurePath).mtimeMs > failureKeptMs) return false
+  return readFileSync(failurePath, 'utf8') === downloadSettings()
 }
 
 function rememberFailure() {
   mkdirSync(dirname(failurePath), { recursive: true })
-  writeFileSync(failurePath, JSON.stringify({ atMs: Date.now(), version: electronVersion() }))
+  writeFileSync(failurePath, downloadSettings())
 }

@@ -1,23 +1,45 @@
 /**
- * Fetches the Electron program into the cache from which its package then unpacks it. The package would fetch it too, but without a
- * word for half a minute, and without any where nobody sits at a terminal.
+ * Downloads Electron into the cache from which its package then unpacks it. The package's own download shows no
+ * progress at first, waits for ever on a stalled connection, and ignores a proxy unless told otherwise.
  */
 import { createRequire } from 'node:module'
-import { downloadArtifact } from '@electron/get'
-import { announce } from './announcement.mjs'
+import { downloadArtifact, initializeProxy } from '@electron/get'
+import { announce, inLanguage } from './announcement.mjs'
+import { electronTimeoutSeconds } from './electron-timeout.mjs'
 
 const require = createRequire(import.meta.url)
 const { version } = require('electron/package.json')
-let toldPercent = 0
 
-async function tell({ percent: part }) {
+const stalled = new AbortController()
+const stallTimer = setTimeout(() => {
+  const seconds = electronTimeoutSeconds
+  stalled.abort(new Error(inLanguage(`no data for ${seconds} s`, `${seconds} 秒内未收到数据`)))
+}, electronTimeoutSeconds * 1000).unref()
+let shownPercent = 0
+
+async function onProgress({ percent: part }) {
+  stallTimer.refresh()
   const percent = Math.floor(part * 10) * 10
-  if (percent <= toldPercent) return
-  toldPercent = percent
+  if (percent <= shownPercent) return
+  shownPercent = percent
   announce(`${percent} %`)
 }
 
+/** The usual variables, or else the proxy that npm is configured with. */
+function useProxy() {
+  const { env } = process
+  const proxy = env.https_proxy || env.HTTPS_PROXY || env.npm_config_https_proxy || env.npm_config_proxy
+  if (!proxy && !env.http_proxy && !env.HTTP_PROXY) return
+  if (proxy) env.https_proxy = proxy
+  if (env.npm_config_noproxy) env.NO_PROXY ??= env.npm_config_noproxy
+  initializeProxy()
+}
+
 try {
+  useProxy()
+  // The mirror's address is used as a prefix, and its final slash is easily forgotten.
+  if (process.env.ELECTRON_MIRROR?.endsWith('/v') === false)
+    process.env.ELECTRON_MIRROR = process.env.ELECTRON_MIRROR.replace(/[^/]$/, '$&/')
   await downloadArtifact({
     version,
     artifactName: 'electron',
@@ -25,7 +47,7 @@ try {
     arch: process.arch,
     checksums: require('electron/checksums.json'),
     cacheRoot: process.env.electron_config_cache,
-    downloadOptions: { quiet: true, getProgressCallback: tell },
+    downloadOptions: { quiet: true, getProgressCallback: onProgress, signal: stalled.signal },
   })
   require('electron/install.js')
 } catch (error) {

@@ -1,56 +1,113 @@
-import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { dirname } from 'node:path'
-import { announce, timeSince } from './announcement.mjs'
-import { runChild } from './child.mjs'
-import { fromRoot, inScratch } from './repository.mjs'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { isNodeSufficient } from '../launcher/node-requirement.mjs'
+import { announce, inLanguage, timeSince } from './announcement.mjs'
+import { runChild, stopIfInterrupted } from './child.mjs'
+import { packagedNode } from './node-program.mjs'
+import { fromRoot, root } from './repository.mjs'
+import { requireWritable } from './write-access.mjs'
 
-const lockPath = fromRoot('package-lock.json')
+/** npm writes this file last, so an installation that was cut short has none. */
 const installedPath = fromRoot('node_modules', '.package-lock.json')
-const stampPath = inScratch('installed-lock.sha256')
 
-/** Installs the packages of the lock file when they are absent or belong to another lock file. */
+const npmOptions = [
+  // No package needs its script, and most versions of npm would compile the prebuilt SQLite library.
+  '--ignore-scripts',
+  // NODE_ENV or the user's configuration may omit them.
+  '--include=dev',
+  '--include=optional',
+  // By default npm is silent for 70 s before it gives up without a network.
+  '--fetch-retry-mintimeout=2000',
+  '--fetch-retry-maxtimeout=10000',
+  '--loglevel=error',
+  '--no-audit',
+  '--no-fund',
+]
+
+/** Installs the packages of the lock file unless every one is there in its version. */
 export async function ensureInstalled() {
-  if (isInstalled()) return
+  if (missingPackages().length === 0) return
+  requireWritable()
   const startedAtMs = Date.now()
-  announce('installing packages (once, about a minute) ...')
-  const { code } = await npm([...installCommand(), '--loglevel=error', '--no-audit', '--no-fund'])
-  if (code !== 0) throw new Error(`npm could not install the packages (exit code ${code})`)
-  writeStamp()
-  announce(`packages installed in ${timeSince(startedAtMs)}`)
+  announce('installing packages (once, about a minute) ...', '正在安装依赖包（仅一次，约一分钟）...')
+  await install(process.env.npm_node_execpath ?? process.execPath)
+  // An npm that runs on an early Node.js 20 or 22 skips the bundler's native library because of its `engines` field.
+  if (missingPackages().length > 0 && !isNodeSufficient && packagedNode() !== undefined)
+    await install(packagedNode())
+  // npm also reports success when an optional package could not be downloaded.
+  const missing = missingPackages()
+  if (missing.length > 0) {
+    const names = missing
+      .slice(0, 3)
+      .map(({ name }) => name)
+      .join(', ')
+    const error = failure(`npm left out ${names}`, `npm 未安装 ${names}`)
+    if (missing.some(({ optional }) => !optional)) throw error
+    // This command may not need them.
+    return announce(error.message)
+  }
+  const time = timeSince(startedAtMs)
+  announce(`packages installed in ${time}`, `依赖包已安装，用时 ${time}`)
 }
 
-/** A newer date alone proves nothing (a checkout touches files), so the lock file's bytes decide then. */
-function isInstalled() {
-  if (!existsSync(installedPath)) return false
-  if (existsSync(stampPath)) return readFileSync(stampPath, 'utf8') === lockHash()
-  if (statSync(installedPath).mtimeMs < statSync(lockPath).mtimeMs) return false
-  writeStamp()
-  return true
+async function install(node) {
+  // `npm ci` empties node_modules first: that loses Electron, and Windows refuses to delete the running Node.js.
+  const isRunningInside = process.platform === 'win32' && process.execPath.startsWith(root)
+  const command = existsSync(installedPath) || isRunningInside ? ['install', '--no-save'] : ['ci']
+  // Without this file npm looks at what is really there.
+  rmSync(installedPath, { force: true })
+  const args = [...command, ...npmOptions]
+  // After Ctrl+C npm would first finish its downloads, which takes minutes on a stalled connection.
+  const options = { stdio: ['ignore', 2, 2], killsOnStop: true }
+  const script = process.env.npm_execpath ?? ''
+  const { code } = /npm-cli\.js$/.test(script)
+    ? await runChild(node, [script, ...args], options)
+    : await runChild('npm', args, { ...options, shell: process.platform === 'win32' })
+  stopIfInterrupted()
+  if (code !== 0) throw failure(`npm ended with exit code ${code}`, `npm 的退出码为 ${code}`)
 }
 
-/**
- * `npm ci` empties node_modules first. Windows refuses to delete the Node program in it while that program
- * runs this script, so there an existing folder is brought up to date in place.
- */
-function installCommand() {
-  const inPlace = process.platform === 'win32' && existsSync(installedPath)
-  return inPlace ? ['install', '--no-save'] : ['ci']
+function failure(english, chinese) {
+  return new Error(
+    inLanguage(
+      `the packages could not be installed (${english}). Check the network connection, free disk space and write access, ` +
+        'and run the command again. To use a proxy or a mirror, see docs/install.md.',
+      `依赖包安装失败（${chinese}）。请检查网络连接、磁盘空间和写入权限，然后重新运行该命令。代理和镜像的设置见 docs/install.md。`,
+    ),
+  )
 }
 
-/** The npm that started us if there is one: it is then the same npm, run by the Node that npm itself runs on. */
-function npm(args) {
-  const stdio = ['ignore', 2, 2]
-  const { npm_execpath: script, npm_node_execpath: node = process.execPath } = process.env
-  if (script !== undefined && /\.c?js$/.test(script)) return runChild(node, [script, ...args], { stdio })
-  return runChild('npm', args, { stdio, shell: process.platform === 'win32' })
+/** The packages that this machine needs and lacks, or has in another version. */
+function missingPackages() {
+  const installed = installedPackages()
+  const isThere = (path, version) =>
+    installed[path]?.version === version && existsSync(fromRoot(path, 'package.json'))
+  return Object.entries(packagesOf(fromRoot('package-lock.json')))
+    .filter(
+      ([path, entry]) => path.startsWith('node_modules/') && isNeeded(entry) && !isThere(path, entry.version),
+    )
+    .map(([path, { optional }]) => ({ name: path.split('node_modules/').at(-1), optional }))
 }
 
-function writeStamp() {
-  mkdirSync(dirname(stampPath), { recursive: true })
-  writeFileSync(stampPath, lockHash())
+/** The optional packages that matter are this platform's native libraries. Those for musl are left to npm. */
+function isNeeded({ optional, os, cpu, libc }) {
+  if (!optional) return true
+  if (os === undefined || !os.includes(process.platform) || cpu?.includes(process.arch) === false)
+    return false
+  return libc === undefined || (libc.includes('glibc') && hasGlibc())
 }
 
-function lockHash() {
-  return createHash('sha256').update(readFileSync(lockPath)).digest('hex')
+function hasGlibc() {
+  return !['x86_64', 'aarch64'].some((cpu) => existsSync(`/lib/ld-musl-${cpu}.so.1`))
+}
+
+function installedPackages() {
+  try {
+    return packagesOf(installedPath)
+  } catch {
+    return {}
+  }
+}
+
+function packagesOf(lockPath) {
+  return JSON.parse(readFileSync(lockPath, 'utf8')).packages
 }

@@ -31,7 +31,8 @@ export function toolEnvironment(additions = {}) {
   return { ...compiled, ...process.env, [pathKey]: path.join(delimiter), ...additions }
 }
 
-function packagedNode() {
+/** The Node.js that came with the packages, if it is installed. */
+export function packagedNode() {
   for (const name of nodePackageNames) {
     const manifestPath = fromRoot('node_modules', name, 'package.json')
     if (!existsSync(manifestPath)) continue

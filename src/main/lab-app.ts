@@ -13,6 +13,7 @@ import { outsideAddress } from './page-guard.ts'
 import { pageResponse } from './page-response.ts'
 import { printPageOptions, reportPdf } from './report-pdf.ts'
 import { isRunFile } from './run-files.ts'
+import { WindowStart } from './start-report.ts'
 
 export interface LabApp {
   /** Brings the window to the front. */
@@ -38,16 +39,19 @@ export async function openLab(): Promise<LabApp> {
   const openFile = (path: string): void => void openIn(window, host, path)
   const showMenu = labMenu(window, openFile)
   showMenu(language)
+  const start = new WindowStart()
   const unbind = bindLab(host, window, page, (channel, value) => {
+    start.reach('answered')
     if (channel === 'settings.set') showMenu(({ language } = value as Settings).language)
   })
   closeBeforeQuit(async () => {
+    start.end()
     unbind()
     // Hide the window first, because ending threads and releasing the data folder may take a moment.
     if (!window.isDestroyed()) window.hide()
     await host.close()
   })
-  await showPage(window, page.url, () => language)
+  await showPage(window, page.url, () => language, start)
   return {
     openFile,
     show() {

@@ -1,8 +1,9 @@
-import { BrowserWindow, dialog, nativeTheme, session } from 'electron'
+import { app, BrowserWindow, dialog, nativeTheme, session } from 'electron'
 import { fileURLToPath } from 'node:url'
 import type { Settings } from '../contract/api.ts'
 import type { PageAddress } from './page-address.ts'
 import { guardContents, refusePermissions } from './page-guard.ts'
+import type { WindowStart } from './start-report.ts'
 import { windowOptions } from './window-options.ts'
 import { words } from './words.ts'
 
@@ -26,10 +27,15 @@ export async function showPage(
   window: BrowserWindow,
   url: string,
   language: () => Settings['language'],
+  start: WindowStart,
 ): Promise<void> {
-  window.once('ready-to-show', () => window.show())
+  window.once('ready-to-show', () => {
+    window.show()
+    start.reach('shown')
+  })
   window.webContents.on('render-process-gone', (_event, { reason }) => {
     if (reason === 'clean-exit' || window.isDestroyed()) return
+    if (start.handOver(`render-process-gone: ${reason}`)) return app.quit()
     const { pageGone, openAgain } = words[language()]
     // The user triggers the reload, because a page that crashes at once would otherwise loop forever.
     void dialog
@@ -40,8 +46,9 @@ export async function showPage(
     await window.loadURL(url)
   } catch (error) {
     if (window.isDestroyed()) return
-    window.show()
     const { message: detail } = error as Error
+    if (start.handOver(detail)) return app.quit()
+    window.show()
     await dialog.showMessageBox(window, { type: 'error', message: words[language()].pageFailed, detail })
   }
 }

@@ -6,6 +6,7 @@ import { keepHeapsSmall } from '../platform/node/memory.ts'
 import { openLab } from './lab-app.ts'
 import { pageScheme } from './page-address.ts'
 import { runFilesOf } from './run-files.ts'
+import { reportStart } from './start-report.ts'
 
 /** Opens the app in a window. Must be called before Electron is ready. */
 export function startWindow(dataFolder: string | null): void {
@@ -14,7 +15,10 @@ export function startWindow(dataFolder: string | null): void {
   } catch (error) {
     return fail(error)
   }
-  if (!app.requestSingleInstanceLock()) return app.quit()
+  if (!app.requestSingleInstanceLock()) {
+    reportStart('done')
+    return app.quit()
+  }
   keepHeapsSmall()
   // On Windows and macOS, Electron's folder is also the data folder, so Chromium's caches get a subfolder.
   const corner = join(app.getPath('userData'), 'window')
@@ -50,6 +54,7 @@ function useDataFolder(path: string): void {
 }
 
 function fail(error: unknown): void {
-  dialog.showErrorBox('Faultline', error instanceof Error ? error.message : String(error))
+  const message = error instanceof Error ? error.message : String(error)
+  if (!reportStart(`failed ${message}`)) dialog.showErrorBox('Faultline', message)
   app.exit(1)
 }

@@ -1,0 +1,65 @@
+/** Runs Electron and decides whether it has failed. The app reports its state in a file: see src/main/start-report.ts. */
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { inLanguage } from './announcement.mjs'
+import { callerFolder } from './caller-folder.mjs'
+import { isInterrupted, runChild } from './child.mjs'
+import { electronTimeoutSeconds } from './electron-timeout.mjs'
+import { toolEnvironment } from './node-program.mjs'
+import { root } from './repository.mjs'
+import { isSandboxRefused } from './sandbox.mjs'
+
+/** The exit codes of the loaders of Linux and Windows (STATUS_DLL_NOT_FOUND). */
+const missingLibraryCodes = [127, 0xc0000135]
+const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP']
+
+/** Returns `{ code }` if the app did its work or was stopped, and `{ reason }` if it failed. */
+export async function runWindow(program, args) {
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-start-'))
+  const reportPath = join(folder, 'report')
+  const lastReport = () =>
+    (existsSync(reportPath) ? readFileSync(reportPath, 'utf8') : '').split('\n').at(-2) ?? ''
+  const giveUp = new AbortController()
+  const timer = setTimeout(() => {
+    if (!/^(ready|done)$/.test(lastReport())) giveUp.abort()
+  }, electronTimeoutSeconds * 1000)
+  try {
+    const sandbox = isSandboxRefused() ? ['--no-sandbox'] : []
+    const ending = await runChild(program, [...sandbox, root, ...args], {
+      cwd: callerFolder(),
+      // The terminal of another Electron app may pass ELECTRON_RUN_AS_NODE on, and then there is no window at all.
+      env: toolEnvironment({ ELECTRON_RUN_AS_NODE: undefined, FAULTLINE_START_REPORT: reportPath }),
+      killSignal: giveUp.signal,
+      // Node throws some errors of `spawn`, such as that for a file which is no program, instead of emitting them.
+    }).catch((error) => ({ error }))
+    return { code: ending.code, reason: failureOf(ending, lastReport(), giveUp.signal.aborted) }
+  } finally {
+    clearTimeout(timer)
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+function failureOf({ code, signal, error }, report, isLate) {
+  if (isInterrupted() || stopSignals.includes(signal) || report === 'done') return undefined
+  if (report.startsWith('failed ')) {
+    const detail = report.slice('failed '.length).replace(/[.。]$/, '')
+    return inLanguage(`the window failed to open: ${detail}`, `窗口未能打开：${detail}`)
+  }
+  if (isLate)
+    return inLanguage(
+      `the window was not ready within ${electronTimeoutSeconds} s`,
+      `窗口未在 ${electronTimeoutSeconds} 秒内就绪`,
+    )
+  if (error !== undefined)
+    return inLanguage(`Electron cannot be started (${error.code})`, `无法启动 Electron（${error.code}）`)
+  const how = signal ?? inLanguage(`exit code ${code}`, `退出码 ${code}`)
+  if (report === 'ready')
+    return code === 0 ? undefined : inLanguage(`Electron crashed (${how})`, `Electron 已崩溃（${how}）`)
+  if (missingLibraryCodes.includes(code))
+    return inLanguage(`Electron lacks a system library (${how})`, `Electron 缺少系统库（${how}）`)
+  return inLanguage(
+    `Electron ended before its window was ready (${how})`,
+    `Electron 在窗口就绪前退出（${how}）`,
+  )
+}

@@ -1,0 +1,39 @@
+/** Tells `npm start` how the start went, so that it can open the browser if the window fails. */
+import { appendFileSync } from 'node:fs'
+
+/** `ready`: the window is shown and its page has made a request. `done`: whatever follows, no browser is wanted. */
+type StartReport = 'ready' | 'done' | `failed ${string}`
+
+const path = process.env.FAULTLINE_START_REPORT
+// The programs that this process starts must not report in its name.
+delete process.env.FAULTLINE_START_REPORT
+
+/** Returns false if nobody listens, as in an installed app. */
+export function reportStart(report: StartReport): boolean {
+  if (path === undefined) return false
+  try {
+    appendFileSync(path, `${report.replaceAll('\n', ' ')}\n`)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** Follows a window until it is usable. */
+export class WindowStart {
+  readonly #awaited = new Set(['shown', 'answered'])
+
+  reach(step: 'shown' | 'answered'): void {
+    if (this.#awaited.delete(step) && this.#awaited.size === 0) reportStart('ready')
+  }
+
+  /** Returns whether `npm start` takes over, which it does only for a window that was never usable. */
+  handOver(reason: string): boolean {
+    return this.#awaited.size > 0 && reportStart(`failed ${reason}`)
+  }
+
+  /** The user quits. A crash from here on is no reason to open the browser, but closing an empty window is. */
+  end(): void {
+    if (this.#awaited.size === 0) reportStart('done')
+  }
+}
