@@ -9,7 +9,6 @@ import {
 } from '../../../src/cli/option-values.ts'
 import { seedRange } from '../../../src/contract/seed-range.ts'
 import { axisOf } from '../../../src/host/campaigns/setting-text.ts'
-import { faultline, faultlineJson } from './printed-command.ts'
 
 describe('quantities', () => {
   test.each([
@@ -62,20 +61,4 @@ describe('seeds', () => {
     expect(seedCount('1..20')).toBe(20)
     expect(() => seedCount('5..20')).toThrow('starts at seed 1')
   })
-
-  test('a range means the same to storms as a count with --from', async () => {
-    const ranged = await faultlineJson('storms', 'PAXOS', '--seeds', '4..5', '--json')
-    expect(ranged).toMatchObject([{ protocol: 'paxos', storms: 2 }])
-    expect(ranged).toEqual(await faultlineJson('storms', 'paxos', '--seeds', '2', '--from', '4', '--json'))
-  })
-})
-
-test.each([
-  ['run leader-die', '"leader-die" is neither a file nor a preset; did you mean leader-dies?'],
-  ['run my-experiment.json', '"my-experiment.json" is neither a file nor a preset; see `faultline presets`'],
-  ['run leader-dies --driver simulate', '--driver: "simulate" does not exist, did you mean simulated?'],
-  ['storm rafft 1', 'protocol: "rafft" does not exist, did you mean raft?'],
-  ['storms --seeds 1..3 --from 2', '--from: cannot be combined with a range in --seeds'],
-])('%s', async (command, message) => {
-  expect(await faultline(...command.split(' '))).toEqual({ code: 1, out: '', err: `faultline: ${message}\n` })
 })

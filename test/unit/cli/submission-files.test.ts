@@ -3,7 +3,6 @@ import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { findSubmissions } from '../../../src/cli/submission-files.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
-import { faultline } from './printed-command.ts'
 
 test('every file of a class is graded once or named as skipped', async () => {
   const folder = scratchFolder()
@@ -20,10 +19,4 @@ test('every file of a class is graded once or named as skipped', async () => {
     files: Object.keys(files).map((name) => join(folder, name)),
     skipped: Object.keys(others).map((name) => join(folder, name)),
   })
-})
-
-test('folders without submissions do not count as passed', async () => {
-  const { code, err } = await faultline('labs', 'check', scratchFolder(), scratchFolder())
-  expect(err).toContain('No submissions were found')
-  expect(code).toBe(1)
 })

@@ -17,6 +17,6 @@ const fail = (problem: string): never => {
 const labs = readLabs(fail).map(({ id, hash }) => [id, hash] as const)
 const presets = readPresets(fail).map(({ id, experiment, formerName = experiment.name }) => {
   const pinned = { ...experiment, name: formerName }
-  return [id, hashOf(canonicalJson(pinned as Json))] as const
+  return [id, hashOf(canonicalJson(pinned as unknown as Json))] as const
 })
 console.log(JSON.stringify({ labs: Object.fromEntries(labs), presets: Object.fromEntries(presets) }, null, 2))

@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process'
 import {
   chmodSync,
   copyFileSync,
-  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -11,8 +10,6 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { runCommandLine } from '../../../src/cli/command-line.ts'
-import { PartialRun } from '../../../src/cli/partial-run.ts'
 import { firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
 import { writeWhole } from '../../../src/platform/node/files.ts'
 import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
@@ -23,10 +20,9 @@ import { Library } from '../../../src/host/library/library.ts'
 import { RunIndex } from '../../../src/host/library/run-index.ts'
 import { convertJournal } from '../../../src/host/recording/first-journal.ts'
 import { leftRuns } from '../../../src/host/recording/unfinished-runs.ts'
-import { openRunFile, readRunFile, RunFileWriter } from '../../../src/host/recording/run-file.ts'
+import { openRunFile, RunFileWriter } from '../../../src/host/recording/run-file.ts'
 import { SettingsStore } from '../../../src/host/settings.ts'
 import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { faultline } from '../cli/printed-command.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { releasedCopy } from '../released-fixtures.ts'
 
@@ -114,16 +110,6 @@ describe('a migration that was killed', () => {
   })
 })
 
-test('a clock fault in a run of format 1 still breaks the lease when it is run again', async () => {
-  const folder = releasedCopy(firstRelease, 'runs')
-  const { experiment } = readRunFile(join(folder, 'clock-jump.faultline'))
-  writeFileSync(join(folder, 'x.json'), JSON.stringify(experiment))
-  expect(experiment.faults).toMatchObject(Array(4).fill({ offsetMs: 0, leapMs: 1000 }))
-  const { code, err } = await faultline('run', join(folder, 'x.json'))
-  expect(code).toBe(2)
-  expect(err).not.toContain('leapMs')
-})
-
 test('an old run is summarized once across starts, until it changes or its secret is revealed', () => {
   const path = join(releasedCopy(secondRelease, 'runs'), 'raft-simulated.faultline')
   const [original, cache] = [readFileSync(path), scratchFolder()]
@@ -162,36 +148,5 @@ describe('an interrupted command', () => {
     const copy = CampaignFile.resume(join(folder, 'copy'))
     expect(copy.count().done).toBe(3)
     for (const file of [finished, running, copy]) file.close()
-  })
-
-  test('leaves a live trace that recover turns into a run file, once its writer is gone', async () => {
-    const { experiment, events } = readRunFile(
-      join(releasedCopy(secondRelease, 'runs'), 'raft-live.faultline'),
-    )
-    const folder = scratchFolder()
-    const partial = new PartialRun(join(folder, 'out.faultline'), experiment)
-    partial.append(events.slice(0, 500))
-    const written = join(folder, readdirSync(folder)[0]!)
-    const leftBy = (owner: number): string => join(folder, `a.${owner}.partial`)
-    for (const owner of [process.ppid, deadProcess]) copyFileSync(written, leftBy(owner))
-    partial.discard()
-    expect(await faultline('recover', leftBy(process.ppid))).toMatchObject({ code: 1 })
-    const { out } = await faultline('recover', leftBy(deadProcess))
-    expect(readRunFile(out.trim()).events).toEqual(events.slice(0, 500))
-  })
-
-  test('keeps a live run up to Ctrl+C, beside the output file', async () => {
-    const out = join(scratchFolder(), 'out.faultline')
-    const stop = new AbortController()
-    let told = ''
-    const tell = (text: string): void => {
-      told += text
-      if (/, [1-9]\d* events/.test(text)) stop.abort()
-    }
-    const command = ['run', 'leader-dies', '--driver', 'live', '--set', 'nodes=3', '--out', out]
-    expect(await runCommandLine(command, { out: tell, tell, isInteractive: true }, stop.signal)).toBe(130)
-    expect(readRunFile(/so far is saved in (.*)/.exec(told)![1]!).fingerprint).toBe('interrupted')
-    expect(existsSync(out)).toBe(false)
-    expect(readdirSync(join(out, '..'))).toHaveLength(1)
   })
 })

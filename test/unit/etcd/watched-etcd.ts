@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { expect, onTestFinished, vi } from 'vitest'
-import { runCommandLine } from '../../../src/cli/command-line.ts'
+import { runCommandLine } from '../../bundle.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 
 export interface WatchedEtcd {

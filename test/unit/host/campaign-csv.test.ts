@@ -1,41 +1,6 @@
-import { join } from 'node:path'
-import { parse } from 'csv-parse/sync'
 import { expect, test } from 'vitest'
-import { campaignMeasures, type GridAxis, type SeedResult } from '../../../src/contract/campaign.ts'
-import { writeWhole } from '../../../src/platform/node/files.ts'
 import { cellsCsv, runsCsv } from '../../../src/host/campaigns/campaign-csv.ts'
-import { CampaignService } from '../../../src/host/campaigns/campaign-service.ts'
-import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
-import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { faultline } from '../cli/printed-command.ts'
-import { scratchFolder } from './scratch-folder.ts'
-
-const loss: GridAxis = { path: 'loss', values: [0, 5] }
-const rowsOf = (csv: string): Record<string, string>[] => parse(csv, { columns: true })
-
-/** Three seeds in each of two cells. The first cell's median latencies are 10, 20 and 30 ms; the second has none and fails once. */
-function campaign(path: string | null, axis = loss): CampaignFile {
-  const experiment = validExperiment({ name: 'My sweep', protocol: 'raft' })
-  const plan = { experiment, source: 'x', grid: [axis], seeds: { from: 1, upTo: 3 }, swarm: false }
-  const file = CampaignFile.begin(path, plan, 'test')
-  const none = Object.fromEntries(campaignMeasures.map((name) => [name, null])) as SeedResult['measures']
-  const passed: SeedResult = { answer: 'ok', violations: [], neverRecovered: false, measures: none }
-  const violation = { rule: '', sentence: { key: 'x', values: {} } }
-  const violations = [
-    { ...violation, check: 'R4', promised: true },
-    { ...violation, check: 'liveness', promised: false },
-  ]
-  file.saveDeadline(250)
-  for (const seed of [1, 2, 3]) {
-    file.add(0, seed, { ...passed, measures: { ...none, latencyP50Ms: 10 * seed } })
-    file.add(
-      1,
-      seed,
-      seed === 2 ? { ...passed, answer: 'illegal', violations, neverRecovered: true } : passed,
-    )
-  }
-  return file
-}
+import { campaign, rowsOf } from './small-campaign.ts'
 
 test("a cell's row has its mean and Student's interval, and leaves a missing measure empty", () => {
   const [first, second] = rowsOf(cellsCsv(campaign(null)))
@@ -61,22 +26,3 @@ test.each([cellsCsv, runsCsv])(
     expect([rows[0]!.name, rows.at(-1)!.name]).toEqual([`'=SUM(1,"2")`, '-5'])
   },
 )
-
-test('the command line prints the same CSV from the file that the app saves', async () => {
-  const folder = scratchFolder()
-  const [stored, saved] = [join(folder, 'last.campaign'), join(folder, 'saved.campaign')]
-  const desk = new CampaignService(stored, () => undefined)
-  await expect(desk.export('cells')).rejects.toThrow('No campaign has been started')
-  campaign(stored).close()
-  const file = await desk.export('file')
-  expect(file.name).toBe('my-sweep.campaign')
-  writeWhole(saved, Buffer.from(file.content, 'base64'))
-  const [cells, runs] = [await desk.export('cells'), await desk.export('runs')]
-  expect([rowsOf(cells.content).length, rowsOf(runs.content).length]).toEqual([2, 6])
-  expect(await faultline('campaign', '--resume', saved, '--csv')).toMatchObject({
-    code: 2,
-    out: cells.content,
-  })
-  expect((await faultline('campaign', '--resume', saved, '--csv-runs')).out).toBe(runs.content)
-  expect((await faultline('campaign', '--resume', saved, '--csv', '--json')).code).toBe(1)
-})

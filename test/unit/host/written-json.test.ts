@@ -1,13 +1,9 @@
-import { truncateSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { Refusal } from '../../../src/contract/refusal.ts'
 import { decodeText } from '../../../src/contract/written-text.ts'
 import { openSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { parseJson, TruncatedJson } from '../../../src/host/written-json.ts'
-import { faultline } from '../cli/printed-command.ts'
-import { scratchFolder } from '../host/scratch-folder.ts'
 
 const seeded = { seed: 1, numRuns: 300 }
 
@@ -105,18 +101,4 @@ describe('decodeText', () => {
 
 test('a damaged submission is not called truncated', () => {
   expect(() => openSubmission('{"kind": "faultline-hand-in", "student": Ada}')).toThrow('line 1, column 42: ')
-})
-
-test.each([
-  [['run'], 5],
-  [['labs', 'check-file'], 5],
-  [['labs', 'check'], 256],
-  [['branch', 'no.faultline', '--at', '1', '--out', 'no-branch.faultline', '--with'], 5],
-])('%j refuses a file above %i MB', async (command, megabytes) => {
-  const path = join(scratchFolder(), 'large.json')
-  writeFileSync(path, '{')
-  truncateSync(path, megabytes * 1e6 + 1)
-  const { code, err } = await faultline(...command, path)
-  expect(err).toContain(`${path}: the file is larger than the limit of ${megabytes} MB`)
-  expect(code).toBe(1)
 })

@@ -1,12 +1,11 @@
 import { mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import type { FileContent } from '../../../src/contract/api.ts'
 import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
 import { hashOf } from '../../../src/core/base/hash.ts'
 import type { Json } from '../../../src/core/base/json.ts'
 import { evaluateChecks } from '../../../src/core/lab/evaluate.ts'
-import type { Submission, SubmissionGrade } from '../../../src/core/lab/submission.ts'
+import type { Submission } from '../../../src/core/lab/submission.ts'
 import type { Lab } from '../../../src/core/lab/lab.ts'
 import { findRevision, firstRelease, releases, secondRelease } from '../../../src/core/lab/revision.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
@@ -19,15 +18,13 @@ import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.
 import { readPresets } from '../../../src/host/presets/presets.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { releasedFixtures } from '../released-files.ts'
-import { releasedCopy, serve } from '../released-fixtures.ts'
+import { releasedCopy } from '../released-fixtures.ts'
 
 const fixture = (...names: string[]): string => readFileSync(join(releasedFixtures, ...names), 'utf8')
-const asFile = (content: string): FileContent => ({ name: 'file', mediaType: '', encoding: 'utf8', content })
 const fail = (sentence: string): never => expect.fail(sentence)
 const emptyData = temporaryFolder()
 const labs = [...readLabs(fail), ...earlierRevisions(emptyData.path)]
 emptyData.remove()
-const earlierRemark = expect.arrayContaining([{ key: 'lab.hand-in.earlier-revision', values: {} }]) as unknown
 
 describe.each(releases)('release %s', (release) => {
   const hashes = JSON.parse(fixture(release, 'revisions.json')) as Record<'labs' | 'presets', object>
@@ -56,41 +53,6 @@ describe.each(releases)('release %s', (release) => {
       expect(hashOf(canonicalJson(experiment as Json)), advice(`presets/${id}.json`)).toBe(hash)
     }
   })
-})
-
-test('work of the first release passes for learner and teacher, until the learner starts over', async () => {
-  const data = releasedCopy(firstRelease, 'data')
-  const original = readFileSync(join(data, 'labs.json'), 'utf8')
-  const ask = await serve(data)
-  const id = 'two-phase-commit-blocks'
-  expect(await ask('labs.check', id, 'block', '20261225-101055-982d3f')).toMatchObject({ passed: true })
-  expect(readFileSync(join(data, 'labs.json.format-1'), 'utf8')).toBe(original)
-  const file = await ask<FileContent>('labs.handIn', id, 'student')
-  expect(await ask('labs.grade', file)).toMatchObject({ passed: true, remarks: earlierRemark })
-
-  // The second release submitted the same run under its own revision.
-  const handed = JSON.parse(file.content) as Submission
-  const { hash } = findRevision(labs, handed.lab.id, secondRelease)!
-  const grade = await ask<SubmissionGrade>(
-    'labs.grade',
-    asFile(JSON.stringify({ ...handed, lab: { id, hash } })),
-  )
-  expect(grade.steps.find(({ step }) => step === 'block')).toMatchObject({ passed: true })
-
-  await ask('labs.reset', id)
-  expect(await ask('labs.open', id)).toMatchObject({ hash: findLab(labs, id).hash })
-})
-
-test('a teacher who edits a lab does not fail work for its former revision', async () => {
-  const ask = await serve(releasedCopy(secondRelease, 'data'))
-  await ask('labs.answer', 'four-nodes', 'how-many', 'one')
-  const harder = fixture(secondRelease, 'labs/four-nodes/lab.json').replace('"min": 2000', '"min": 900000')
-  await ask('labs.openFile', asFile(harder))
-  const handed = fixture(secondRelease, 'hand-ins/four-nodes.handin')
-  expect(await ask('labs.grade', asFile(handed))).toMatchObject({ passed: true, remarks: earlierRemark })
-  expect(await ask('labs.open', 'four-nodes')).toMatchObject((JSON.parse(handed) as Submission).lab)
-  // Only its wording has changed, so the learner sees the corrected text.
-  expect(await ask('labs.open', 'leader-dies')).not.toHaveProperty('earlier')
 })
 
 test("a teacher's lab keeps the preset of the release that it was taken in", () => {

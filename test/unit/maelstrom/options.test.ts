@@ -5,7 +5,6 @@ import { durationSecondsMax } from '../../../src/core/model/run-length.ts'
 import { thinkingTime } from '../../../src/core/workload/client-timing.ts'
 import { maelstromSources } from '../../../src/core/workload/maelstrom-sources.ts'
 import { maelstromExperiment } from '../../../src/host/experiments/maelstrom-experiment.ts'
-import { faultline } from '../cli/printed-command.ts'
 
 test("the defaults are Maelstrom's", () => {
   expect(maelstromExperiment({ workload: 'broadcast' })).toMatchObject({
@@ -37,17 +36,6 @@ test("Elle's other names of isolation levels are accepted", () => {
     'strict-serializable',
     'ok-fraction',
   ])
-})
-
-test.each([
-  ['-w lin-kv --consistency-models linearizable', false],
-  ['-w txn-rw-register --consistency-models read-committed', false],
-  ['-w lin-kv --consistency-models sequential', true],
-  ['-w broadcast --consistency-models linearizable', true],
-])('%s warns of an unused model: %s', async (flags, warns) => {
-  const { err } = await faultline('maelstrom', 'test', '--bin', './absent', ...flags.split(' '))
-  expect(err).toContain('no such program')
-  expect(err.includes('--consistency-models: has no effect')).toBe(warns)
 })
 
 test('with rate 0, no client sends a request in the longest run', () => {
@@ -96,27 +84,4 @@ test('transactions keep to their length, and keys to their number of distinct wr
   const writes = txns.flat().filter(([f]) => f === 'append')
   expect(new Set(writes.map((step) => JSON.stringify(step))).size).toBe(writes.length)
   expect(new Set(writes.map(([, , value]) => value))).toEqual(new Set([1, 2, 3, 4, 5]))
-})
-
-test.each([
-  ['--log-net-send', '--log-net-send: Faultline does not support this flag'],
-  ['--test-count 3', '--test-count: Faultline does not support this flag'],
-  ['--nodes=n1,n2', '--nodes: Faultline does not support this flag'],
-  ['--no-ssh', '--no-ssh: Faultline does not support this flag'],
-  ['--nemesis loss --node-count 1 --language zh', '至少需要 2 个节点'],
-  ['--nonsense', "unknown option '--nonsense'"],
-  ['-w broadcats', 'did you mean broadcast?'],
-  ['--nemesis partition,clock', '--nemesis: "clock" does not exist'],
-  ['--nemesis partition --node-count 1', '--nemesis: partition needs at least 2 nodes'],
-  ['--concurrency n2', '--concurrency: "n2" is not a valid value'],
-  ['--concurrency 100n', '--concurrency: 500 is out of range'],
-  ['--node-count 2.5', '--node-count: 2.5 is not a whole number'],
-  ['--availability 99', '--availability: 99 is out of range, expected 0 to 1'],
-  ['--consistency-models serialisable', 'did you mean serializable?'],
-  ['-w txn-list-append --consistency-models linearizable', 'linearizable is a model of single objects'],
-  ['--experiment a.json --rate 3', "cannot be used with option '--rate"],
-])('%s is refused', async (flags, message) => {
-  const { code, err } = await faultline('maelstrom', 'test', '--bin', 'never-started', ...flags.split(' '))
-  expect(err).toContain(message)
-  expect(code).toBe(1)
 })

@@ -1,0 +1,145 @@
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import type { RunParent } from '../../../src/core/debug/branch/branch.ts'
+import { runExperiment } from '../../unit/host/traced-run.ts'
+import type { BranchNote } from '../../../src/host/debug/branch-notes.ts'
+import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
+import { runCommandLine } from '../../bundle.ts'
+import { figure8 } from '../../unit/simulator/figure-8.ts'
+
+let folder: string
+let printed = { out: '', err: '' }
+const at = (name: string): string => join(folder, name)
+
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'faultline-branch-'))
+  writeRunFile(at('run.faultline'), await runExperiment(figure8))
+})
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+beforeEach(() => void (printed = { out: '', err: '' }))
+
+function branch(seconds: number, change: unknown, out = 'branch.faultline', run = 'run'): Promise<number> {
+  writeFileSync(at('change.json'), typeof change === 'string' ? change : JSON.stringify(change))
+  const place = ['--at', String(seconds), '--with', at('change.json'), '--out', at(out)]
+  return runCommandLine(['branch', at(`${run}.faultline`), ...place, '--json'], terminal)
+}
+
+const terminal = {
+  out: (text: string) => void (printed.out += text),
+  tell: (text: string) => void (printed.err += text),
+  isInteractive: false,
+}
+
+async function branches(run: string): Promise<BranchNote[]> {
+  printed.out = ''
+  await runCommandLine(['branches', at(run), '--json'], terminal)
+  return (JSON.parse(printed.out) as { branches: BranchNote[] }).branches
+}
+
+interface Printed {
+  readonly fingerprint: string
+  readonly parent: RunParent
+  readonly verdicts: readonly { readonly check: string; readonly answer: string }[]
+}
+
+const violated = ({ verdicts }: Pick<Printed, 'verdicts'>): string[] =>
+  verdicts.filter(({ answer }) => answer !== 'ok').map(({ check }) => check)
+
+test('the file of a run remembers its branches and theirs, and its hash is as it was', async () => {
+  const library = join(folder, 'data', 'runs')
+  mkdirSync(library, { recursive: true })
+  vi.stubEnv('FAULTLINE_DATA', join(folder, 'data'))
+  const root = readRunFile(at('run.faultline'))
+  const rootPath = join(library, `${root.id}.faultline`)
+  cpSync(at('run.faultline'), rootPath)
+  expect(await branch(1.4, { mutant: null }, 'first.faultline')).toBe(0)
+  const first = readRunFile(at('first.faultline'))
+  await branch(2, { faults: [] }, 'second.faultline', 'first')
+  vi.unstubAllEnvs()
+  const second = readRunFile(at('second.faultline'))
+
+  expect(await branches('first.faultline')).toMatchObject([
+    { id: second.id, of: first.id, atUs: 2_000_000, change: { faults: [] }, answer: 'ok' },
+  ])
+  // The parent lies outside of the library; what was branched off its branch hangs in the file that the library has.
+  expect(await branches('run.faultline')).toMatchObject([{ id: first.id, of: root.id }])
+  expect(await branches(join('data', 'runs', `${root.id}.faultline`))).toMatchObject([{ id: second.id }])
+  expect(readRunFile(rootPath).fingerprint).toBe(root.fingerprint)
+})
+
+test('Figure 8 breaks with its mistake, and holds when the mistake is switched off before it counts', async () => {
+  const parent = readRunFile(at('run.faultline'))
+  expect(violated(parent)).toEqual(expect.arrayContaining(['R4', 'R9']))
+  expect(await branch(1.4, { mutant: null })).toBe(0)
+  const result = JSON.parse(printed.out) as Printed
+  expect(violated(result)).toEqual([])
+  const { id, fingerprint } = parent
+  expect(result.parent).toEqual({ id, fingerprint, liveUs: 0, atUs: 1_400_000, change: { mutant: null } })
+
+  const file = readRunFile(at('branch.faultline'))
+  expect(file).toMatchObject({ fingerprint: result.fingerprint, parent: result.parent })
+  const before = <T extends { readonly timeUs: number }>(events: readonly T[]): T[] =>
+    events.filter(({ timeUs }) => timeUs < 1_400_000)
+  expect(before(file.events)).toEqual(before(parent.events))
+  // A branch is a run like any other: it can be repeated from its own file, and branched again.
+  expect((await runExperiment(file.experiment)).fingerprint).toBe(file.fingerprint)
+  expect(await branch(2, { faults: [] }, 'second.faultline', 'branch')).toBe(0)
+  const second = readRunFile(at('second.faultline'))
+  expect(second.events.some((event) => event.kind === 'injected' && event.timeUs >= 2_000_000)).toBe(false)
+})
+
+test('operations and messages are changed at their own times', async () => {
+  const operation = { f: 'write', key: 'x', value: 'from a branch' }
+  const next = { type: 'AppendEntries', to: 'n2', count: null }
+  const change = {
+    operations: [{ client: 'c1', operation }],
+    messages: [{ atMs: 900, next, how: { kind: 'drop' } }],
+  }
+  await branch(0.5, change)
+  const { events } = readRunFile(at('branch.faultline'))
+  const asked = events.find((event) => event.kind === 'invoked' && event.timeUs >= 500_000)
+  expect(asked).toMatchObject({ client: 'c1', operation })
+  const taken = events.filter((event) => event.kind === 'dropped' && event.reason === 'hand')
+  expect(taken.length).toBeGreaterThan(10)
+  expect(taken.every((event) => event.timeUs >= 900_000)).toBe(true)
+})
+
+test.each([
+  [7, {}, /^faultline: Cannot branch at 7 s, expected a time from 0 s to before 6 s/],
+  [1, '{"mutant": ', /change\.json: .*JSON/],
+  [1, { mutants: null }, /change\.json: mutants: unknown key/],
+  [1, { mutant: 'none' }, /^faultline: mutant: "none" does not exist in raft/],
+  [1, { config: { heartbeatMs: 'fast' } }, /^faultline: config\.heartbeatMs: "fast" is not a number/],
+  [
+    1,
+    { faults: [{ kind: 'crash', target: 'n2', atMs: 500 }] },
+    /faults\[0\]\.atMs: 500 is before the branch point/,
+  ],
+  [1, { messages: [{ how: { kind: 'drop' } }] }, /messages\[0\]: expected exactly one of message/],
+  [1, { messages: [{ message: 9_999_999, how: { kind: 'drop' } }] }, /At 1 s the intervention has no target/],
+  [1, { config: { initialVoters: 3 } }, /At 1 s the intervention has no target/],
+])('a branch at %s s with %j is refused in one sentence', async (seconds, change, sentence) => {
+  expect(await branch(seconds, change, 'refused.faultline')).toBe(1)
+  expect(printed.err.split('\n').find((line) => line.startsWith('faultline:'))).toMatch(sentence)
+  expect(() => readFileSync(at('refused.faultline'))).toThrow('ENOENT')
+})
+
+test('a change that is not there is named', async () => {
+  rmSync(at('change.json'), { force: true })
+  const place = ['--at', '1', '--with', at('change.json'), '--out', at('refused.faultline')]
+  const tell = (text: string): void => void (printed.err += text)
+  const code = await runCommandLine(['branch', at('run.faultline'), ...place], {
+    out: tell,
+    tell,
+    isInteractive: false,
+  })
+  expect(code).toBe(1)
+  expect(printed.err).toBe(`faultline: ${at('change.json')}: there is no such file.\n`)
+})
+
+test('a branch never takes the place of its parent', async () => {
+  expect(await branch(1, {}, 'run.faultline')).toBe(1)
+  expect(printed.err).toContain('this is the input run')
+})

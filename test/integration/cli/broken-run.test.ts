@@ -1,0 +1,70 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import type { CampaignReport } from '../../../src/host/campaigns/campaign-text.ts'
+import type { ShownExploration } from '../../../src/host/debug/explore.ts'
+import { turningPointsOf } from '../../../src/host/debug/turning-point.ts'
+import { readRunFile } from '../../../src/host/recording/run-file.ts'
+import { runCommandLine } from '../../bundle.ts'
+import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+
+const quiet = { out: () => undefined, tell: () => undefined, isInteractive: false }
+
+/** What `docs/broken-runs.md` does, command by command. */
+test('Figure 8: many runs find the rule broken, the lost entry is foreseen, and the report of the smallest run tells why', async () => {
+  const folder = scratchFolder()
+  const at = (name: string): string => join(folder, name)
+  const faultline = async <T>(...words: string[]): Promise<{ code: number; said: T }> => {
+    let out = ''
+    const terminal = {
+      out: (text: string) => void (out += text),
+      tell: () => undefined,
+      isInteractive: false,
+    }
+    const code = await runCommandLine([...words, '--json'], terminal)
+    return { code, said: JSON.parse(out) as T }
+  }
+  const many = await faultline<CampaignReport>('campaign', 'overwritten-entry', '--seeds', '21..28')
+  const seedsOf = (check: string) => many.said.groups.find((group) => group.check === check)?.seeds
+  expect(seedsOf('R9')!.length).toBeGreaterThan(1)
+  expect(seedsOf('R4')).toEqual([27])
+
+  const run = ['overwritten-entry', '--seed', '27', '--out', at('broken.faultline')]
+  expect((await faultline('run', ...run)).code).toBe(2)
+  const moment = [at('broken.faultline'), '--at', '2.44', '--steps', '8', '--out', at('found.faultline')]
+  const ahead = await faultline<ShownExploration>('explore', ...moment)
+  expect(ahead.code).toBe(2)
+  expect(ahead.said.violation!.sentence).toContain('without the committed entry at index 23')
+
+  const shrunk = await faultline<{
+    readonly check: string
+    readonly rule: string
+    readonly after: { readonly faults: number }
+    readonly before: { readonly faults: number }
+    readonly story: readonly { readonly text: string }[]
+  }>('shrink', at('found.faultline'), '--out', at('smallest.faultline'))
+  const { check, rule, before, after, story } = shrunk.said
+  expect(rule).toBe('R9')
+  expect(['R4', 'R5', 'R6']).toContain(check)
+  expect(after.faults).toBeLessThan(before.faults)
+
+  // On a busy machine the report would not wait for its curve.
+  const patience = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(new AbortController().signal)
+  onTestFinished(() => patience.mockRestore())
+  const report = ['report', at('smallest.faultline'), '--out', at('why.html')]
+  expect(await runCommandLine(report, quiet)).toBe(0)
+  const html = readFileSync(at('why.html'), 'utf8')
+  for (const { text } of story) expect(html).toContain(text)
+  expect(html).toContain(`This run was shrunk and still violates ${check}`)
+  expect(html).toContain('Point of no return')
+  expect(html).toContain('Point of no return: from here every sampled schedule fails')
+})
+
+test('a live run is found again in virtual time and shrunk, and only that one has a moment of no return', async () => {
+  const folder = scratchFolder()
+  const [live, small] = [join(folder, 'live.faultline'), join(folder, 'small.faultline')]
+  expect(await runCommandLine(['run', 'lost-write', '--duration', '6', '--out', live], quiet)).toBe(2)
+  await expect(turningPointsOf(readRunFile(live))).rejects.toThrow('Shrink it first')
+  expect(await runCommandLine(['shrink', live, '--out', small], quiet)).toBe(0)
+  expect((await turningPointsOf(readRunFile(small))).curve).not.toEqual([])
+})

@@ -1,0 +1,216 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer, type AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import type { RawTerminal } from '../../../src/cli/terminal.ts'
+import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
+import type { CampaignReport } from '../../../src/host/campaigns/campaign-text.ts'
+import { cliProgram, runCommandLine } from '../../bundle.ts'
+
+let folder = ''
+let out = ''
+let told = ''
+const terminal: RawTerminal = {
+  out: (text) => void (out += text),
+  tell: (text) => void (told += text),
+  isInteractive: false,
+}
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'faultline-test-'))
+  out = ''
+  told = ''
+})
+afterEach(() => rmSync(folder, { recursive: true }))
+
+function experimentFile(): string {
+  const path = join(folder, 'short one.json')
+  const experiment = {
+    name: 'A short one',
+    protocol: 'raft',
+    nodes: 3,
+    durationSeconds: 1,
+    workload: { kind: 'kv', clients: 4, ratePerSecond: 100 },
+    faults: [{ kind: 'crash', target: 'leader', atMs: 400, untilMs: 600 }],
+  }
+  writeFileSync(path, JSON.stringify(experiment))
+  return path
+}
+
+function faultline(...parameters: string[]): Promise<number> {
+  out = ''
+  told = ''
+  return runCommandLine(parameters, terminal)
+}
+
+async function report(...parameters: string[]): Promise<CampaignReport & { seconds: number }> {
+  await faultline('campaign', ...parameters, '--json')
+  return JSON.parse(out) as CampaignReport & { seconds: number }
+}
+
+test('every seed runs in every cell of the grid, and each cell has its measures', async () => {
+  const path = experimentFile()
+  const grid = ['--grid', 'loss=0,30', '--grid', 'nodes=3,5']
+  const { cells, seeds, runs, of, passed, measures: points } = await report(path, '--seeds', '4..6', ...grid)
+  expect([seeds, runs, of, passed]).toEqual([12, 12, 12, 12])
+  expect(points).toContainEqual({
+    measure: 'latencyP99Ms',
+    settings: { loss: 30, nodes: 3 },
+    ...cells[2]!.measures.latencyP99Ms,
+  })
+  expect(cells.map(({ settings, runs: own }) => [settings, own])).toEqual([
+    [{ loss: 0, nodes: 3 }, 3],
+    [{ loss: 0, nodes: 5 }, 3],
+    [{ loss: 30, nodes: 3 }, 3],
+    [{ loss: 30, nodes: 5 }, 3],
+  ])
+  const [calm, large, lossy] = cells.map(({ measures }) => measures)
+  expect(large!.messagesPerOperation!.mean).toBeGreaterThan(1.5 * calm!.messagesPerOperation!.mean)
+  expect(large!.bytesPerOperation!.mean).toBeGreaterThan(10 * large!.messagesPerOperation!.mean)
+  expect(lossy!.latencyP99Ms!.mean).toBeGreaterThan(calm!.latencyP99Ms!.mean)
+  expect(calm!.recoveryMs!.low).toBeLessThan(calm!.recoveryMs!.mean)
+  // Who passed leaves nothing behind.
+  expect(readdirSync(folder)).toEqual(['short one.json'])
+})
+
+test('a measure is drawn over the settings, with its interval', async () => {
+  const plot = ['--grid', 'nodes=3,7', '--plot', 'messagesPerOperation', '--workers', '1']
+  await faultline('campaign', experimentFile(), '--seeds', '1..4', ...plot)
+  expect(out).toMatch(/\nmessages\/op\nnodes +[\d.]+ +[\d.]+\n +3 {2}\|-*o-* +\|\n +7 {2}\| +-+o-+\|\n/)
+})
+
+test('a grid of ten million cells is told how long it would take', async () => {
+  const paths = [
+    'loss',
+    'delay',
+    'nodes',
+    'durationSeconds',
+    'workload.clients',
+    'workload.ratePerSecond',
+    'faults[0].atMs',
+  ]
+  const grid = paths.flatMap((path) => ['--grid', `${path}=1,2,3,4,5,6,7,8,9,10`])
+  expect(await faultline('campaign', experimentFile(), '--seeds', '1..1', ...grid)).toBe(1)
+  expect(told).toMatch(/10000000 runs would take about \d+ \w+ on this machine\. Reduce the grid to at most/)
+})
+
+test('failures are grouped by check and rule, and the command of each group shows the very run', async () => {
+  const path = experimentFile()
+  const grid = ['--grid', 'mutant=null,answers-reads-locally', '--grid', 'loss=10']
+  const { groups, cells, failed } = await report(path, '--seeds', '1..8', '--swarm', ...grid)
+  expect(cells.map((cell) => cell.failed)).toEqual([0, failed])
+  expect(failed).toBeGreaterThan(0)
+  const stale = groups.find(({ check }) => check === 'R13')!
+  expect(stale).toMatchObject({ rule: 'RAFT-16', promised: true })
+  expect(stale.open).toContain(`run '${path}' --driver simulated --seed ${stale.seeds[0]} `)
+  const words = stale.open.replace(/^faultline /, '').match(/'[^']*'|\S+/g)!
+  expect(await faultline(...words.map((word) => word.replaceAll("'", '')), '--json')).toBe(2)
+  const { verdicts } = JSON.parse(out) as { verdicts: { check: string; sentence: string }[] }
+  expect(verdicts.find(({ check }) => check === 'R13')!.sentence).toBe(stale.sentence)
+})
+
+test('the same clients and faults against several systems', async () => {
+  const short = ['--grid', 'durationSeconds=2']
+  const { cells, failed } = await report('--systems', 'raft,multi-paxos', '--seeds', '1..2', ...short)
+  expect(cells.map(({ settings }) => settings.protocol)).toEqual(['raft', 'multi-paxos'])
+  expect(failed).toBe(0)
+})
+
+describe('a campaign that was ended in the middle', () => {
+  const seeds = ['--seeds', '1..20', '--grid', 'durationSeconds=3']
+  const oneThread = ['--workers', '1']
+
+  function doneIn(kept: string): number {
+    const file = CampaignFile.resume(kept)
+    const { done } = file.count()
+    file.close()
+    return done
+  }
+
+  test('by a kill goes on and counts every seed once', async () => {
+    const path = experimentFile()
+    const kept = join(folder, 'kept')
+    const command = ['campaign', path, ...seeds, ...oneThread, '--out', kept]
+    // It kills itself at its first progress line. A kill from here could come after its last run.
+    const hook = "data:text/javascript,process.stderr.write = () => process.kill(process.pid, 'SIGKILL')"
+    await once(spawn(process.execPath, ['--import', hook, ...cliProgram, ...command]), 'close')
+    expect(doneIn(kept)).toBeGreaterThan(0)
+    expect(doneIn(kept)).toBeLessThan(20)
+    const { seconds: _, ...resumed } = await report('--resume', kept, ...oneThread)
+    expect(resumed).toMatchObject({ runs: 20, of: 20, passed: 20 })
+    const { seconds: __, ...whole } = await report(path, ...seeds, ...oneThread)
+    expect(resumed).toEqual(whole)
+  })
+
+  test('by Ctrl+C keeps what is done and says how it goes on', async () => {
+    const kept = join(folder, 'kept')
+    const stopping = new AbortController()
+    const tell = (text: string): void => {
+      told += text
+      stopping.abort()
+    }
+    const command = ['campaign', experimentFile(), ...seeds, ...oneThread, '--out', kept]
+    expect(await runCommandLine(command, { ...terminal, tell }, stopping.signal)).toBe(130)
+    const done = doneIn(kept)
+    expect(told).toContain(`stopped after ${done} of 20 runs. Resume with: `)
+    expect(await faultline(...told.split('with: faultline ')[1]!.trim().split(' '), ...oneThread)).toBe(0)
+    expect(out).toContain('20 runs: 20 passed')
+  })
+
+  test('of another version of its system is refused, with both versions', async () => {
+    const path = join(folder, 'kept')
+    const experiment = { name: 'x', protocol: 'raft' } as never
+    const plan = { experiment, source: 'x', grid: [], seeds: { from: 1, upTo: 2 }, swarm: false }
+    CampaignFile.begin(path, plan, 'raft 00000000').close()
+    expect(await faultline('campaign', '--resume', path)).toBe(1)
+    expect(told).toMatch(/was begun with raft 00000000, this program has [0-9a-f]{16}; /)
+  })
+})
+
+test.each([
+  [['leader-dies'], '--seeds: missing'],
+  [['leader-dies', '--seeds', '5..1'], '--seeds: "5..1" is not a number of seeds or a range'],
+  [['leader-dies', '--seeds', '1..2', '--grid', 'nods=3'], 'nods: unknown key, did you mean nodes?'],
+  [
+    ['leader-dies', '--seeds', '1..2', '--grid', 'nodes=3,99', '--grid', 'loss=5'],
+    'nodes: 99 is out of range, expected 1 to 9 (with nodes=99, loss=5)',
+  ],
+  [
+    ['leader-dies', '--seeds', '1..2', '--grid', 'loss=101'],
+    'loss: 101 is out of range, expected 0 to 100 percent',
+  ],
+  [
+    ['leader-dies', '--seeds', '1..2', '--grid', 'faults[7].atMs=1'],
+    'faults[7]: does not exist, the experiment has 2 of them',
+  ],
+  [['leader-dies', '--seeds', '1..2', '--grid', 'seed=1'], 'seed: cannot be varied'],
+  [
+    ['leader-dies', '--seeds', '1..2', '--grid', 'nodes=3', '--grid', 'nodes=5'],
+    'nodes: appears twice in the grid',
+  ],
+  [['leader-dies', '--seeds', '1..90000000'], '90000000 runs would take about '],
+  [['--resume', 'package.json'], 'package.json: is not a campaign'],
+  [['leader-dies', '--seeds', '1..2', '--out', 'package.json'], 'package.json: this file exists'],
+  [['leader-dies', '--queue', 'http://:secret@host'], 'is not a Redis address, expected one like redis:'],
+  [['--resume', 'x', '--seeds', '1..2'], 'the experiment, seeds and settings come from the file'],
+])('campaign %j is refused', async (parameters, sentence) => {
+  expect(await faultline('campaign', ...parameters)).toBe(1)
+  expect(told).toContain(sentence)
+  expect(told).not.toContain('secret')
+})
+
+test('a queue that refuses connections is named without its password, and cannot be combined with --workers', async () => {
+  const server = createServer().listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const host = `127.0.0.1:${(server.address() as AddressInfo).port}`
+  await once(server.close(), 'close')
+  const command = ['campaign', 'leader-dies', '--seeds', '1..2', '--queue', `redis://:secret@${host}`]
+  expect(await faultline(...command)).toBe(1)
+  expect(told).toContain(`redis://${host}/0: cannot be used (connect ECONNREFUSED ${host})`)
+  expect(told).not.toContain('secret')
+  expect(await faultline(...command, '--workers', '2')).toBe(1)
+  expect(told).toContain('--workers: cannot be combined with --queue')
+})

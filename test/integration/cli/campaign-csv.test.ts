@@ -1,0 +1,26 @@
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { CampaignService } from '../../../src/host/campaigns/campaign-service.ts'
+import { writeWhole } from '../../../src/platform/node/files.ts'
+import { faultline } from '../../bundle.ts'
+import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+import { campaign, rowsOf } from '../../unit/host/small-campaign.ts'
+
+test('the command line prints the same CSV from the file that the app saves', async () => {
+  const folder = scratchFolder()
+  const [stored, saved] = [join(folder, 'last.campaign'), join(folder, 'saved.campaign')]
+  const desk = new CampaignService(stored, () => undefined)
+  await expect(desk.export('cells')).rejects.toThrow('No campaign has been started')
+  campaign(stored).close()
+  const file = await desk.export('file')
+  expect(file.name).toBe('my-sweep.campaign')
+  writeWhole(saved, Buffer.from(file.content, 'base64'))
+  const [cells, runs] = [await desk.export('cells'), await desk.export('runs')]
+  expect([rowsOf(cells.content).length, rowsOf(runs.content).length]).toEqual([2, 6])
+  expect(await faultline('campaign', '--resume', saved, '--csv')).toMatchObject({
+    code: 2,
+    out: cells.content,
+  })
+  expect((await faultline('campaign', '--resume', saved, '--csv-runs')).out).toBe(runs.content)
+  expect((await faultline('campaign', '--resume', saved, '--csv', '--json')).code).toBe(1)
+})

@@ -1,0 +1,70 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { runExperiment } from '../../unit/host/traced-run.ts'
+import type { ShownExploration } from '../../../src/host/debug/explore.ts'
+import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
+import { runCommandLine } from '../../bundle.ts'
+import { figure8 } from '../../unit/simulator/figure-8.ts'
+
+let folder: string
+let printed = { out: '', err: '' }
+const file = (name: string): string => join(folder, `${name}.faultline`)
+const terminal = {
+  out: (text: string) => void (printed.out += text),
+  tell: (text: string) => void (printed.err += text),
+  isInteractive: false,
+}
+const explore = (name: string, ...words: string[]): Promise<number> =>
+  runCommandLine(['explore', file(name), ...words], terminal)
+
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'faultline-explore-'))
+  const run = await runExperiment(figure8)
+  writeRunFile(file('run'), run)
+  writeRunFile(file('live'), { ...run, experiment: { ...run.experiment, driver: 'live' } })
+  const traitor = { kind: 'byzantine', target: 'n4', behaviour: 'lie', atMs: 1000, untilMs: 1500 } as const
+  writeRunFile(file('betrayed'), { ...run, experiment: { ...run.experiment, faults: [traitor] } })
+})
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+beforeEach(() => void (printed = { out: '', err: '' }))
+
+test('what can go wrong is told event by event, and the exit code says so', async () => {
+  expect(await explore('run', '--at', '2.44', '--steps', '8', '--json')).toBe(2)
+  const { states, depth, violation } = JSON.parse(printed.out) as ShownExploration
+  expect(states).toBeGreaterThan(100)
+  expect(depth).toBeLessThanOrEqual(8)
+  expect(violation).toMatchObject({ check: 'R4', rule: 'RAFT-9' })
+  expect(violation!.steps.length).toBeLessThanOrEqual(8)
+  expect(violation!.steps.at(-1)!.then).toEqual(['n2 is elected leader for term 7'])
+})
+
+test('the way is kept as a run that breaks the same rule', async () => {
+  expect(await explore('run', '--at', '2.44', '--steps', '8', '--out', file('found'))).toBe(2)
+  const { verdicts, parent, experiment } = readRunFile(file('found'))
+  const broken = verdicts.filter(({ answer }) => answer === 'illegal').map(({ check }) => check)
+  expect(broken).toEqual(expect.arrayContaining(['R4', 'R6']))
+  expect(verdicts.find(({ check }) => check === 'R4')!.atUs).toBeLessThan(2_460_000)
+  expect(parent).toMatchObject({ atUs: 2_440_000 })
+  expect((await runExperiment(experiment)).fingerprint).toBe(readRunFile(file('found')).fingerprint)
+})
+
+test('nothing can go wrong, or nobody knows because time was up', async () => {
+  expect(await explore('run', '--at', '2.44', '--steps', '3', '--json')).toBe(0)
+  expect(JSON.parse(printed.out)).toMatchObject({ depth: 3, violation: null })
+  expect(await explore('run', '--at', '2.44', '--steps', '12', '--seconds', '0')).toBe(3)
+})
+
+test('what nobody could foresee is refused in a sentence', async () => {
+  const refused = async (sentence: string, name: string, at: string, steps = '3'): Promise<void> => {
+    printed.err = ''
+    expect(await explore(name, '--at', at, '--steps', steps)).toBe(1)
+    expect(printed.err).toContain(sentence)
+  }
+  await refused('expected a simulated run', 'live', '1')
+  await refused('99 s is outside this run', 'run', '99')
+  await refused('steps: 0 is out of range, expected a whole number from 1 to 30', 'run', '1', '0')
+  await refused('steps: 1000000 is out of range', 'run', '1', '1000000')
+  await refused('At 1.2 s a node is Byzantine', 'betrayed', '1.2')
+})

@@ -1,0 +1,98 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { strToU8, zipSync } from 'fflate'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { faultline } from '../../bundle.ts'
+import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+import { csvRows, labFolder, perfect, take } from '../../unit/grading/generated-class.ts'
+
+let folder = ''
+beforeEach(() => {
+  folder = scratchFolder()
+  vi.stubEnv('FAULTLINE_DATA', scratchFolder())
+  onTestFinished(() => void vi.unstubAllEnvs())
+})
+
+const check = (...parameters: string[]) => faultline('labs', 'check', '--labs', labFolder, ...parameters)
+
+test('every entry of a zip archive is graded, refused with a reason or named as skipped', async () => {
+  const hostile = { ...perfect, student: '=1+1', studentId: '+2', text: '@SUM(A1)\n"x"', clicks: ['one'] }
+  const [good, formula] = [strToU8((await take(perfect)).content), strToU8((await take(hostile)).content)]
+  const archive = zipSync({
+    'a_1_assignsubmission_file/graded.handin': good,
+    'a_1_assignsubmission_file/copy.txt': good,
+    'b_2_assignsubmission_file/work.zip': zipSync({ 'graded.handin': formula }),
+    'c_3_assignsubmission_file/graded.handin': good.slice(0, 300),
+    'd_4_assignsubmission_file/work.zip': zipSync({ 'graded.handin': good }).slice(0, 100),
+    'e_5_assignsubmission_file/essay.pdf': strToU8('%PDF'),
+    '__MACOSX/._graded.handin': strToU8('x'),
+  })
+  writeFileSync(join(folder, 'class.zip'), archive)
+  const { code, out, err } = await check(folder, '--csv')
+  expect(csvRows(out)).toMatchObject([
+    { 'student id': 'S001', points: '8', remarks: expect.stringMatching(/submitted again: .*copy\.txt/) },
+    {
+      'points possible': '13',
+      'points pending': '5',
+      'Graded lab: step 5 (why), points': 'pending',
+      remarks: '',
+    },
+    {
+      student: "'=1+1",
+      'student id': "'+2",
+      'Graded lab: “Why must two quorums overlap?” (why)': '\'@SUM(A1)\n"x"',
+      'reason for failing': 'The last answer to step 4 (quorum) is wrong.',
+    },
+    { passed: 'no', 'reason for failing': expect.stringContaining('this file is truncated') },
+    { passed: 'no', 'reason for failing': 'this zip archive is truncated, damaged or encrypted' },
+  ])
+  expect(err).toContain('e_5_assignsubmission_file/essay.pdf: skipped')
+  expect(code).toBe(1)
+})
+
+test('a student who is missing from the gradebook is an error, and the others are still entered', async () => {
+  mkdirSync(join(folder, 'class'))
+  writeFileSync(join(folder, 'class/a.handin'), (await take(perfect)).content)
+  writeFileSync(
+    join(folder, 'class/b.handin'),
+    (await take({ ...perfect, student: 'Student 002', studentId: 'S002' })).content,
+  )
+  writeFileSync(join(folder, 'book.csv'), 'First name,Last name,ID number\nStudent,001,S001\n')
+  const { code, out, err } = await check(join(folder, 'class'), '--gradebook', join(folder, 'book.csv'))
+  expect(out).toBe('First name,Last name,ID number,Graded lab\nStudent,001,S001,8\n')
+  expect(err).toMatch(/Student 002 \[S002\] .*not entered \(8 of 13 points\)/)
+  expect(code).toBe(1)
+})
+
+test.each([
+  ['graded', ['whole'], 8, '8 of 13 points, 5 pending'],
+  ['graded', ['whole', 'whole'], 0, 'Found 2 valid submissions'],
+  ['graded', ['half'], 0, 'this file is truncated'],
+  ['graded', [], 0, 'Found 0 valid submissions'],
+  ['leader-dies', ['whole'], 0, 'this submission is for another lab'],
+])('Gradescope gets a result for the lab %s and the files %j', async (id, files, score, output) => {
+  const { content } = await take(perfect)
+  for (const [index, kind] of files.entries())
+    writeFileSync(join(folder, `${index}.handin`), kind === 'half' ? content.slice(0, 300) : content)
+  const { code, out } = await check(folder, '--gradescope', '--lab', id)
+  expect(JSON.parse(out)).toMatchObject({ score, output: expect.stringContaining(output) })
+  expect(code).toBe(0)
+})
+
+test.each([
+  [['--gradescope'], 'needs --lab'],
+  [['--gradescope', '--lab', 'graded', '--labs', 'nowhere'], 'nowhere: there is no such folder'],
+  [['--gradebook', 'book.csv', '--json'], 'cannot be combined with --json'],
+])('%j is refused', async (flags, message) => {
+  expect(await check(folder, ...flags)).toMatchObject({
+    code: 1,
+    out: '',
+    err: expect.stringContaining(message),
+  })
+})
+
+test('folders without submissions do not count as passed', async () => {
+  const { code, err } = await faultline('labs', 'check', scratchFolder(), scratchFolder())
+  expect(err).toContain('No submissions were found')
+  expect(code).toBe(1)
+})

@@ -1,0 +1,223 @@
+import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { RunCauses } from '../../../src/contract/run.ts'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import type { ShownMoment } from '../../../src/core/debug/replay/shown-moment.ts'
+import { inFirstNotation } from '../../../src/core/trace/injection.ts'
+import type { Replay } from '../../../src/host/debug/replay.ts'
+import type { RunComparison } from '../../../src/host/debug/run-comparison.ts'
+import { runExperiment } from '../../unit/host/traced-run.ts'
+import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
+import * as bundle from '../../bundle.ts'
+import { writeForgedRun } from '../../unit/host/forged-run.ts'
+import { preset } from '../../unit/replay/replayed-run.ts'
+
+let folder: string
+let printed: bundle.Printed
+const file = (name: string): string => join(folder, `${name}.faultline`)
+
+async function record(name: string, change: Partial<Experiment> = {}): Promise<void> {
+  const faults = [{ kind: 'crash', target: 'n1', atMs: 500, untilMs: 1_200 }] as const
+  writeRunFile(
+    file(name),
+    await runExperiment(preset('leader-dies', { durationSeconds: 1.5, faults, ...change })),
+  )
+}
+
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'faultline-recorded-'))
+  process.env['FAULTLINE_DATA'] = folder
+  await record('run')
+  await record('other-seed', { seed: 8 })
+  await record('light', { recording: 'light' })
+})
+afterAll(() => {
+  delete process.env['FAULTLINE_DATA']
+  rmSync(folder, { recursive: true, force: true })
+})
+
+/** Returns the exit code, and leaves the output in `printed`. */
+async function faultline(...parameters: string[]): Promise<number> {
+  printed = await bundle.faultline(...parameters)
+  return printed.code
+}
+
+const json = <T>(): T => JSON.parse(printed.out) as T
+
+describe('replay', () => {
+  test('carries a simulated run out again, and it comes out the same', async () => {
+    expect(await faultline('replay', file('run'), '--times', '2', '--json')).toBe(0)
+    const { fingerprint } = readRunFile(file('run'))
+    expect(json<Replay>()).toEqual({ equal: true, fingerprint, times: 2, firstDifference: null })
+    expect(await faultline('replay', file('light'))).toBe(0)
+  })
+
+  test('takes a fault that an earlier lab told of in its own notation for the same', async () => {
+    const run = readRunFile(file('run'))
+    writeRunFile(file('first'), { ...run, events: run.events.map(inFirstNotation) })
+    expect(readRunFile(file('first')).events.find(({ kind }) => kind === 'injected')).toMatchObject({
+      targets: ['n1'],
+      text: 'n1',
+    })
+    expect(await faultline('replay', file('first'))).toBe(0)
+    expect(await faultline('compare', file('run'), file('first'))).toBe(0)
+    expect(printed.out).toContain('The two runs are identical.')
+  })
+
+  test('names the first event that somebody changed', async () => {
+    const run = readRunFile(file('run'))
+    const changed = run.events.find((event) => event.kind === 'noted' && event.timeUs > 300_000)!
+    const events = run.events.map((event) =>
+      event === changed
+        ? ({ ...event, note: { kind: 'role', role: 'king', leads: true, epoch: 9 } } as never)
+        : event,
+    )
+    writeRunFile(file('forged'), { ...run, events })
+    expect(await faultline('replay', file('forged'), '--json')).toBe(2)
+    const { firstDifference } = json<Replay>()
+    expect(firstDifference).toMatchObject({ event: changed.seq, atUs: changed.timeUs, kind: 'noted' })
+    expect(firstDifference?.sentence).toContain(`Event ${changed.seq}`)
+  })
+
+  test('names both builds for a run of another one, and refuses it only if the replay differs', async () => {
+    const older = { ...readRunFile(file('run')), protocolVersion: '0000abcd', appVersion: '0.0.1' }
+    const builds = /Faultline 0\.0\.1 \(build 0000abcd\); this is Faultline \S+ \(build [0-9a-f]{16}\)/
+    writeRunFile(file('older'), older)
+    expect(await faultline('replay', file('older'))).toBe(0)
+    expect(printed.err).toMatch(builds)
+    writeRunFile(file('older'), { ...older, experiment: { ...older.experiment, seed: 4711 } })
+    expect(await faultline('replay', file('older'))).toBe(1)
+    expect(printed.err).toMatch(builds)
+    expect(await faultline('replay', file('older'), '--anyway')).toBe(2)
+  })
+})
+
+describe('moment', () => {
+  test('shows what every node held', async () => {
+    expect(await faultline('moment', file('run'), '--at', '0.9', '--json')).toBe(0)
+    const { atUs, nodes, timers } = json<ShownMoment>()
+    expect(atUs).toBe(900_000)
+    expect(nodes[0]).toMatchObject({ node: 'n1', up: false, role: null, state: null })
+    expect(nodes[1]).toMatchObject({ node: 'n2', up: true, state: { self: 'n2', term: expect.any(Number) } })
+    expect(Object.keys(nodes[0]!.tables['log']!).length).toBeGreaterThan(3)
+    expect(nodes[1]!.log.length).toBeGreaterThan(3)
+    expect(timers.every(({ dueUs }) => dueUs >= atUs)).toBe(true)
+    expect(await faultline('moment', file('run'), '--at', '0.9', '--language', 'zh-CN')).toBe(0)
+  })
+
+  test.each([
+    ['beyond the end', 'run', '99', '99 s is outside this run, expected 0 to'],
+    ['before the start', 'run', '-1', '-1 s is outside this run'],
+    ['of a light recording', 'light', '1', 'has a light recording'],
+    ['of a run that is not there', 'nowhere', '1', 'neither a run file nor the id'],
+  ])('refuses one %s in a sentence', async (_, name, at, sentence) => {
+    expect(await faultline('moment', file(name), `--at=${at}`)).toBe(1)
+    expect(printed.err).toContain(sentence)
+  })
+
+  test('refuses a file that was cut short, or is none', async () => {
+    writeRunFile(file('cut'), readRunFile(file('run')))
+    truncateSync(file('cut'), 20_000)
+    writeFileSync(file('text'), 'nothing of ours')
+    for (const name of ['cut', 'text']) {
+      expect(await faultline('moment', file(name), '--at', '1')).toBe(1)
+      expect(printed.err).toContain(name)
+    }
+  })
+})
+
+describe('causes', () => {
+  test('tells why a node leads, and what came of it', async () => {
+    expect(await faultline('causes', file('run'), '--at', '0.4', '--json')).toBe(0)
+    const { event, causes, consequences } = json<RunCauses>()
+    expect(event).toMatchObject({ kind: 'noted', note: { kind: 'role', leads: true } })
+    expect(causes.isCut).toBe(false)
+    expect(causes.events[0]).toMatchObject({ kind: 'fired', timer: 'election' })
+    expect(causes.direct).toEqual([causes.events.at(-1)!.seq])
+    expect(
+      consequences.events.some((one) => one.kind === 'sent' && one.message.type === 'AppendEntries'),
+    ).toBe(true)
+    expect(await faultline('causes', file('run'), String(event.seq))).toBe(0)
+    const vote = causes.events.find((one) => one.kind === 'sent' && one.message.type === 'VoteResponse')!
+    expect(printed.out).toMatch(/Causes:\n +\d+ +\d\.\d+ s +The election timer of n\d fires\n/)
+    expect(printed.out).toMatch(new RegExp(` ${vote.seq} .*VoteResponse`))
+    expect(printed.out).not.toMatch(/trace\.|restep\./)
+    expect(await faultline('causes', file('run'), String(event.seq), '--language', 'zh-CN')).toBe(0)
+    expect(printed.out).toContain('原因：')
+  })
+
+  test('tells what a fault did', async () => {
+    const crash = readRunFile(file('run')).events.find(({ kind }) => kind === 'injected')!
+    expect(await faultline('causes', file('run'), String(crash.seq))).toBe(0)
+    expect(printed.out).toMatch(/Crash injected on n1\n.*\nEffects:\n.* n1 is down\n/)
+    expect(printed.out).toMatch(/ [A-Z]\w+ from \w+ to n1 is dropped: the receiver is down/)
+    expect(printed.out).not.toContain('Message')
+  })
+
+  test('of the messages under way `moment` names the events', async () => {
+    const sent = readRunFile(file('run')).events.find(({ kind }) => kind === 'sent')!
+    expect(await faultline('moment', file('run'), '--at', String(sent.timeUs / 1_000_000), '--json')).toBe(0)
+    const { id, seq } = json<ShownMoment>().underWay[0]!
+    expect(seq).toBe(sent.seq)
+    expect(await faultline('causes', file('run'), String(seq), '--json')).toBe(0)
+    expect(json<RunCauses>().event).toMatchObject({ kind: 'sent', id })
+  })
+
+  test.each([
+    ['neither an event nor a moment', 'run', [], 'Expected either an event number or --at'],
+    ['both', 'run', ['5', '--at', '1'], 'Expected either an event number or --at'],
+    ['an event beyond the end', 'run', ['99999999'], 'There is no event 99999999 in this run, expected 1 to'],
+    ['half an event', 'run', ['1.5'], 'There is no event 1.5'],
+    [
+      'a moment before any decision',
+      'run',
+      ['--at', '0', '--node', 'n1'],
+      'n1 has decided nothing up to 0 s',
+    ],
+    ['a moment before any node’s decision', 'run', ['--at', '0'], 'No node has decided anything up to 0 s'],
+    ['a light recording', 'light', ['5'], 'has a light recording'],
+  ])('refuses %s in a sentence', async (_, name, parameters, sentence) => {
+    expect(await faultline('causes', file(name), ...parameters)).toBe(1)
+    expect(printed.err).toContain(sentence)
+  })
+})
+
+test('compare names the first event in which two runs differ, and sets their measures side by side', async () => {
+  expect(await faultline('compare', file('run'), file('other-seed'), '--json')).toBe(0)
+  const { equal, firstDifference, runs } = json<RunComparison>()
+  expect(equal).toBe(false)
+  expect(firstDifference?.event).toBeGreaterThan(1)
+  expect(runs.map(({ operations }) => operations.ok > 5)).toEqual([true, true])
+  expect(await faultline('compare', file('run'), file('run'))).toBe(0)
+  expect(printed.out).toContain('The two runs are identical.')
+  expect(printed.out).toMatch(/operations ok +\d+ +\d+/)
+})
+
+test.each([
+  [
+    'a setting that would never let it end',
+    { config: { electionTimeoutMs: -5 } },
+    'experiment.config.electionTimeoutMs',
+  ],
+  ['a mistake that does not exist', { mutant: 'dreams' }, 'experiment.mutant: "dreams"'],
+  [
+    'a timer of a node that does not exist',
+    { deeds: [{ kind: 'fire', node: 'n9', timer: 'election', atMs: 5 }] as const },
+    'experiment.deeds[0].node: "n9"',
+  ],
+])('A run whose file names %s is looked at, but not carried out again.', async (_what, change, said) => {
+  const run = readRunFile(file('run'))
+  writeForgedRun(file('invented'), { ...run, experiment: { ...run.experiment, ...change } }, run.experiment)
+  writeFileSync(join(folder, 'nothing.json'), '{}')
+  expect(await faultline('report', file('invented'), '--format', 'md')).toBe(0)
+  for (const command of [
+    ['replay', '--anyway'],
+    ['moment', '--at', '0.9'],
+    ['branch', '--at', '0.9', '--with', join(folder, 'nothing.json'), '--out', file('none')],
+  ]) {
+    expect(await faultline(command[0]!, file('invented'), ...command.slice(1))).toBe(1)
+    expect(printed.err).toContain(`This version of Faultline cannot replay this run: ${said}`)
+  }
+})

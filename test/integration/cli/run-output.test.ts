@@ -1,0 +1,98 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
+import type { runResult } from '../../../src/host/library/run-result.ts'
+import { faultline } from '../../bundle.ts'
+import { planned, stalling } from '../../unit/experiment/budget-trial.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'faultline-output-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+function run(file: Partial<ExperimentFile>, ...flags: string[]): ReturnType<typeof faultline> {
+  const path = join(folder, 'experiment.json')
+  writeFileSync(path, JSON.stringify(planned({ durationSeconds: 2, ...file })))
+  return faultline('run', path, ...flags)
+}
+
+const resultOf = ({ out }: { out: string }): ReturnType<typeof runResult> =>
+  JSON.parse(out) as ReturnType<typeof runResult>
+
+/** Every request takes at least two one-way delays of 20 ms. */
+const slowLinks: Partial<ExperimentFile> = {
+  faults: [{ kind: 'delay', links: 'all', meanMs: 20, jitterMs: 0, atMs: 0, untilMs: null }],
+}
+
+test('violations come first, the earliest at the top, and what held is one line unless --verbose', async () => {
+  const buggy = { mutant: 'keeps-log-in-memory' }
+  const lines = (await run(buggy)).out.match(/^(illegal|ok) .*/gm)!
+  expect(lines.map((line) => line.split(' ')[0]).join(' ')).toMatch(/^(illegal )+ok ok$/)
+  expect(lines[0]).toContain('Write-ahead rule violated')
+  expect(lines.at(-2)).toMatch(/\d+ checks held: Linearizability, /)
+  expect(lines.at(-1)).toContain('Liveness held')
+  const { out } = await run(buggy, '--verbose')
+  expect(out).toContain('ok      Election Safety (R1) held: at most one leader per term.\n')
+  expect(out.match(/^(illegal|ok) /gm)).toHaveLength(resultOf(await run(buggy, '--json')).verdicts.length + 1)
+})
+
+test('a healthy run has the same summary and figures in text and JSON', async () => {
+  const { out } = await run({}, '--deadline', '250')
+  const result = resultOf(await run({}, '--deadline', '250', '--json'))
+  expect(out).toContain(result.summary.headline)
+  expect(out).toContain('availability 100.0 %; deadline 250 ms; outages 0')
+  expect(out).toContain('stale reads 0; lost writes 0')
+  expect(result).toMatchObject({
+    availability: 1,
+    deadlineMs: 250,
+    successRate: 1,
+    outages: [],
+    longestOutageMs: 0,
+    recoveryMs: null,
+    recovered: true,
+    consistency: { staleReads: 0, lostWrites: 0 },
+    liveness: { answer: 'ok' },
+    measures: { availability: 1, damage: null },
+  })
+})
+
+test('a run without requests is not measurable, with the reason', async () => {
+  const idle = { workload: { ratePerSecond: 0.1 } }
+  expect((await run(idle)).out).toMatch(/availability.* not measurable \(no request was sent\)/)
+  expect(resultOf(await run(idle, '--json'))).toMatchObject({
+    availability: null,
+    notMeasurable: 'no-requests',
+    outages: null,
+  })
+})
+
+test('a liveness violation is a warning, and exit code 2 with a budget', async () => {
+  const reported = await run(stalling)
+  expect(reported.code).toBe(0)
+  expect(reported.out).toMatch(/^warning Liveness violated.*not enforced/m)
+  const enforced = await run(stalling, '--budget', 'must-survive', '--json')
+  expect(enforced.code).toBe(2)
+  expect(resultOf(enforced)).toMatchObject({
+    recovered: false,
+    liveness: { answer: 'illegal', promised: true },
+  })
+})
+
+test('report --deadline measures a stored run again', async () => {
+  const path = join(folder, 'slow.faultline')
+  await run(slowLinks, '--out', path)
+  const report = (...flags: string[]): ReturnType<typeof faultline> =>
+    faultline('report', path, '--format', 'json', ...flags)
+  expect(resultOf(await report()).measures.availability).toBe(1)
+  const { availability } = resultOf(await report('--deadline', '10')).measures
+  expect(availability).toBe(0)
+  expect(availability).toBe(resultOf(await run(slowLinks, '--deadline', '10', '--json')).availability)
+})
+
+test.each(['0', '-5', 'soon', ''])('--deadline "%s" is refused', async (text) => {
+  for (const command of ['run', 'report']) {
+    const { code, err } = await faultline(command, 'leader-dies', '--deadline', text)
+    expect(code).toBe(1)
+    expect(err).toMatch(/--deadline.*(out of range|not a valid value)/)
+  }
+})

@@ -1,0 +1,55 @@
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { runCommandLine } from '../../bundle.ts'
+
+let folder: string
+let printed = { out: '', err: '' }
+const at = (name: string): string => join(folder, name)
+const terminal = {
+  out: (text: string) => void (printed.out += text),
+  tell: (text: string) => void (printed.err += text),
+  isInteractive: false,
+}
+const faultline = (...words: string[]): Promise<number> => runCommandLine(words, terminal)
+
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'faultline-shrink-'))
+  await faultline('run', 'lost-write', '--driver', 'simulated', '--out', at('lost.faultline'))
+  await faultline('run', 'leader-dies', '--driver', 'simulated', '--out', at('kept.faultline'))
+})
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+beforeEach(() => void (printed = { out: '', err: '' }))
+
+test('the smallest run is written, breaks the same, and is told in a few moments', async () => {
+  expect(await faultline('shrink', at('lost.faultline'), '--out', at('small.faultline'), '--json')).toBe(0)
+  const found = JSON.parse(printed.out) as { before: object; story: { text: string }[] }
+  expect(found).toMatchObject({
+    check: 'linearizable',
+    rule: 'durable-before-send',
+    after: { faults: 1, operations: 1 },
+  })
+  expect(found.before).toMatchObject({ faults: 1, nodes: 3 })
+  expect(found.story.length).toBeLessThanOrEqual(8)
+  expect(found.story.map(({ text }) => text)).toContain('All nodes crash and lose their volatile state.')
+  printed.out = ''
+  expect(await faultline('replay', at('small.faultline'), '--json')).toBe(0)
+  printed.out = ''
+  await faultline('report', at('small.faultline'), '--format', 'md')
+  expect(printed.out).toMatch(
+    /was shrunk and still violates linearizable: 1 of 1 fault and 1 of \d+ operations remain/,
+  )
+})
+
+test('a report that is stopped while it finds out when the break was decided is not written', async () => {
+  const words = ['report', at('lost.faultline'), '--out', at('lost.html')]
+  expect(await runCommandLine(words, terminal, AbortSignal.abort())).not.toBe(0)
+  expect(printed.err).toContain('interrupted')
+  expect(existsSync(at('lost.html'))).toBe(false)
+})
+
+test('a run that kept every promise has nothing to shrink', async () => {
+  expect(await faultline('shrink', at('kept.faultline'), '--out', at('none.faultline'))).toBe(1)
+  expect(printed.err).toContain('This run violates no guarantee')
+})

@@ -1,0 +1,330 @@
+import { execFile } from 'node:child_process'
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { codeExperiment } from '../../../src/core/experiment/code-experiment.ts'
+import { readRunFile } from '../../../src/host/recording/run-file.ts'
+import { rootFolder } from '../../../src/platform/node/shipped.ts'
+import * as bundle from '../../bundle.ts'
+import { codeOf, examplePath, register } from '../../unit/code/sources.ts'
+
+let folder: string
+
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'faultline-test-'))
+  vi.stubEnv('FAULTLINE_DATA', join(folder, 'data'))
+})
+afterAll(() => {
+  vi.unstubAllEnvs()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+async function faultline(...parameters: string[]) {
+  const printed = await bundle.faultline(...parameters)
+  return { ...printed, json: (): unknown => JSON.parse(printed.out) }
+}
+
+function saved(name: string, text: string): string {
+  writeFileSync(join(folder, name), text)
+  return join(folder, name)
+}
+
+test('init with a folder writes protocol.ts into it', async () => {
+  expect((await faultline('init', `${join(folder, 'sub')}/`)).code).toBe(0)
+  expect(readFileSync(join(folder, 'sub', 'protocol.ts'), 'utf8')).toContain('defineProtocol')
+})
+
+test('test says what is wrong with a path that is no file, and names it once', async () => {
+  const below = join(saved('plain.ts', ''), 'below.ts')
+  for (const [path, problem] of [
+    [folder, 'this is a folder, expected a file.'],
+    [join(folder, 'missing.ts'), 'there is no such file;'],
+    [below, 'there is no such file;'],
+  ] as const) {
+    const { code, err } = await faultline('test', path)
+    expect([code, err]).toEqual([1, expect.stringContaining(`${path}: ${problem}`)])
+    expect(err.split(path)).toHaveLength(2)
+  }
+})
+
+test('test saves no run for a class instance in the state, which a plain run does not show', async () => {
+  const file = saved('boxed.ts', register({ handler: 'state.box = new (class Box {})()' }))
+  expect(
+    await faultline('test', file, '--seeds', '1', '--out', join(folder, 'boxed.faultline')),
+  ).toMatchObject({
+    code: 2,
+    out: expect.stringContaining('boxed.ts:6: TypeError: state.box is an instance of Box') as string,
+    err: expect.stringContaining('no single run shows this failure') as string,
+  })
+})
+
+test('test says that --out was not written if the verdict is unknown', async () => {
+  const file = join(folder, 'silent.ts')
+  const members = 'nodes: [1], recoveryMs: null, init: () => ({}), onRequest() {}'
+  writeFileSync(file, `export default { name: 'silent', workload: 'register', ${members} }`)
+  expect(
+    await faultline('test', file, '--seeds', '1', '--out', join(folder, 'silent.faultline')),
+  ).toMatchObject({
+    code: 3,
+    err: expect.stringContaining('was not written') as string,
+  })
+})
+
+test('init writes a starter that type-checks and passes, and never overwrites', async () => {
+  const file = join(folder, 'new folder', 'My Register.ts')
+  expect((await faultline('init', file)).code).toBe(0)
+  await promisify(execFile)(process.execPath, [
+    join(rootFolder, 'node_modules/typescript/bin/tsc'),
+    '-p',
+    join(folder, 'new folder'),
+  ])
+  expect((await faultline('test', file, '--seeds', '3', '--json')).json()).toEqual({
+    verdict: 'ok',
+    seeds: 3,
+    passed: 3,
+    failed: 0,
+    unknown: 0,
+    first: null,
+  })
+  writeFileSync(file, 'mine')
+  expect(await faultline('init', file)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('not overwritten') as string,
+  })
+  expect(readFileSync(file, 'utf8')).toBe('mine')
+})
+
+test('A failure prints its counterexample, and the commands that open and repeat it', async () => {
+  const { code, out } = await faultline('test', examplePath('starter'), '--mutant', 'forgets')
+  expect(code).toBe(2)
+  // The smallest lost write: a write, a restart of the server, and a read.
+  expect(out).toMatch(
+    /violates Linearizability[^]*faults 1, operations [12],[^]*invokes write[^]*n1 is down[^]*invokes read/,
+  )
+  expect(out).toMatch(
+    /Open it: faultline serve --open --run \S+starter\.faultline\nRepeat it: faultline test \S+ --seeds (\d+)\.\.\1 --mutant forgets\n$/,
+  )
+})
+
+test('A seed has the same result in any range and in the sandbox; --keep-going counts every seed', async () => {
+  const run = async (...more: string[]) =>
+    (await faultline('test', examplePath('abd'), '--mutant', 'no-write-back', '--json', ...more)).json() as {
+      first: { seed: number }
+    }
+  const { first } = await run()
+  expect(await run('--seeds', `${first.seed}..${first.seed}`, '--sandbox')).toMatchObject({ seeds: 1, first })
+  expect(await run('--seeds', String(first.seed + 2), '--keep-going')).toMatchObject({
+    seeds: first.seed + 2,
+    first,
+  })
+})
+
+test.each([
+  [['--mutant', 'nope'], 'mutant: "nope" does not exist'],
+  [['--set', 'config.nope=1'], 'config.nope: unknown key, expected one of electionMs, heartbeatMs'],
+  [['--set', 'nodes=3'], 'expected config.NAME=NUMBER'],
+  [['--out', examplePath('abd')], 'is not a run file'],
+])('test refuses %j', async (options, message) => {
+  expect(await faultline('test', examplePath('raft'), ...options)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining(message) as string,
+  })
+})
+
+describe('A runaway protocol ends with a message', () => {
+  const firstOf = async (source: string) => {
+    const { code, json } = await faultline('test', saved('runaway.ts', source), '--seeds', '1', '--json')
+    return { code, ...(json() as { first: object }).first }
+  }
+
+  test.concurrent('an endless loop, which the native engine only hangs in', async () => {
+    const { code, out } = await faultline(
+      'test',
+      saved('loop.ts', register({ handler: 'while (ctx.now > 3100) Math.abs(1)' })),
+    )
+    expect([code, out]).toEqual([
+      2,
+      expect.stringMatching(/loop\.ts:8: the handler does not return[^]*Open it/),
+    ])
+  })
+
+  test.concurrent('a loop around a slow built-in, which only the watchdog stops', async () => {
+    const source = register({
+      top: 'const big = new Float64Array(1e6)',
+      handler: 'while (ctx.now > 3100) big.indexOf(1)',
+    })
+    const { code, out } = await faultline('test', saved('slow.ts', source), '--sandbox')
+    expect([code, out]).toEqual([
+      2,
+      expect.stringContaining('slow.ts: a handler of the protocol did not return'),
+    ])
+  })
+
+  test.concurrent('the same in a campaign, where it fails only its own seed', async () => {
+    const source = register({
+      top: 'const big = new Float64Array(1e6)',
+      members: 'config: { stuck: 0 },',
+      handler: 'while (ctx.config.stuck === 1) big.indexOf(1)',
+    })
+    const grid = ['--grid', 'config.stuck=0,1,2,3', '--grid', 'durationSeconds=1']
+    const file = saved('stuck.ts', source)
+    const { code, out, json } = await faultline(
+      'campaign',
+      file,
+      '--seeds',
+      '1',
+      '--workers',
+      '1',
+      ...grid,
+      '--json',
+    )
+    expect([code, out]).toEqual([
+      2,
+      expect.stringContaining('stuck.ts: a handler of the protocol did not return'),
+    ])
+    expect(json()).toMatchObject({ cells: [0, 1, 0, 0].map((failed) => ({ runs: 1, failed })) })
+  })
+
+  test.concurrent('the same in an experiment file, which runs on the main thread', async () => {
+    const code = await codeOf(register())
+    const source = register({ top: 'const big = new Float64Array(1e6)', handler: 'for (;;) big.indexOf(1)' })
+    const file = saved('slow.json', JSON.stringify(codeExperiment({ ...code, source })))
+    await expect(
+      promisify(execFile)(process.execPath, [...bundle.cliProgram, 'run', file]),
+    ).rejects.toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('did not return') as string,
+    })
+  })
+
+  test('memory', async () => {
+    const { code, out } = await faultline(
+      'test',
+      saved('memory.ts', register({ handler: 'for (const all = []; ; ) all.push(new Float64Array(2e6))' })),
+      '--sandbox',
+    )
+    expect([code, out]).toEqual([2, expect.stringContaining('memory.ts:8: out of memory')])
+  })
+
+  test('messages that are answered forever', async () => {
+    const members = "onMessage: (ctx, _, message) => ctx.send('n1', message),"
+    expect(
+      await firstOf(register({ members, handler: "if (request.seq < 3) ctx.send('n1', { type: 'Ping' })" })),
+    ).toMatchObject({ code: 3, check: 'steps' })
+  })
+
+  test('messages that multiply', async () => {
+    const members = "onMessage: (ctx, _, message) => ctx.send(['n1', 'n1'], message),"
+    expect(await firstOf(register({ members, handler: "ctx.send('n1', { type: 'Ping' })" }))).toMatchObject({
+      code: 2,
+      message: expect.stringMatching(/^runaway\.ts:5: .*more than 50000 messages/) as string,
+    })
+  })
+})
+
+test('--watch tests again after each save, and outlives a syntax error', async () => {
+  const file = saved('watched.ts', register())
+  const saves = [register({ handler: '(;' }), register({ handler: "throw new Error('boom')" })]
+  const stop = new AbortController()
+  let text = ''
+  const print = (line: string): void => {
+    text += line
+    if (!line.startsWith('watching')) return
+    const next = saves.shift()
+    if (next === undefined) stop.abort()
+    else renameSync(saved('watched.tmp', next), file)
+  }
+  expect(
+    await bundle.runCommandLine(
+      ['test', file, '--watch', '--seeds', '1'],
+      { out: print, tell: print, isInteractive: false },
+      stop.signal,
+    ),
+  ).toBe(130)
+  expect(text).toMatch(/passed 1[^]*watched\.ts:8: SyntaxError[^]*watched\.ts:8: Error: boom/)
+})
+
+describe('A protocol file gets what built-in protocols get', () => {
+  test('its shrunk failure can be replayed, inspected, reported and shrunk again', async () => {
+    const run = join(folder, 'chain.faultline')
+    expect((await faultline('test', examplePath('chain'), '--mutant', 'no-persist', '--out', run)).code).toBe(
+      2,
+    )
+    expect((await faultline('replay', run, '--json')).json()).toMatchObject({ equal: true })
+    const { nodes } = (await faultline('moment', run, '--at', '0', '--json')).json() as {
+      nodes: { state: unknown }[]
+    }
+    expect(nodes[0]?.state).toEqual({ copy: { version: 0, value: null } })
+    const report = await faultline('report', run, '--format', 'md')
+    expect(report.out).toContain('The copy is kept in memory only')
+    expect(report.out).not.toContain('literal:')
+    expect((await faultline('shrink', run, '--out', join(folder, 'again.faultline'))).code).toBe(0)
+  })
+
+  test('a live run can be replayed and branched', async () => {
+    const run = join(folder, 'live.faultline')
+    const live = await faultline(
+      'run',
+      examplePath('abd'),
+      '--driver',
+      'live',
+      '--duration',
+      '1',
+      // If slow nodes let the few updates time out, the verdict would be unknown.
+      '--set',
+      'workload.policy.timeoutMs=60000',
+      '--set',
+      'workload.policy.giveUpMs=60000',
+      '--out',
+      run,
+      '--json',
+    )
+    expect(live.json()).toMatchObject({ protocol: 'custom-abd', driver: 'live', answer: 'ok' })
+    expect((await faultline('replay', run, '--json')).json()).toMatchObject({ equal: true })
+    const branch = await faultline(
+      'branch',
+      run,
+      '--at',
+      '0.5',
+      '--with',
+      saved('change.json', '{ "mutant": "no-tie-break" }'),
+      '--out',
+      join(folder, 'branch.faultline'),
+    )
+    expect(branch.err).toContain('saved')
+    // Whether the bug shows depends on the state that the live run reached.
+    const { experiment, verdicts } = readRunFile(join(folder, 'branch.faultline'))
+    expect(experiment.deeds).toMatchObject([{ kind: 'configure', mutant: 'no-tie-break' }])
+    expect(branch.code).toBe(verdicts.some(({ answer }) => answer === 'illegal') ? 2 : 0)
+  })
+
+  test('explore finds a violation of ctx.agree that needs two steps, each harmless alone', async () => {
+    const source = `export default { name: 'race', workload: 'register', nodes: [2], onRequest() {},
+      init(ctx) { ctx.setTimer('claim', 100, 5000); return { isTaken: false } },
+      onTimer(ctx, state) { if (state.isTaken) return; ctx.agree('owner', ctx.id); ctx.send(ctx.peers, { type: 'Taken' }) },
+      onMessage(_, state) { state.isTaken = true } }`
+    const run = join(folder, 'race.faultline')
+    await faultline('run', saved('race.ts', source), '--duration', '0.1', '--out', run)
+    const { code, out } = await faultline('explore', run, '--at', '0.01', '--steps', '3', '--json')
+    expect([code, out]).toEqual([2, expect.stringContaining('"agree"')])
+  })
+
+  test('a campaign varies its settings', async () => {
+    const { json } = await faultline(
+      'campaign',
+      examplePath('raft'),
+      '--grid',
+      'config.electionMs=100,200',
+      '--grid',
+      'durationSeconds=1',
+      '--seeds',
+      '2',
+      '--workers',
+      '1',
+      '--json',
+    )
+    expect((json() as { cells: unknown[] }).cells).toHaveLength(2)
+  })
+})

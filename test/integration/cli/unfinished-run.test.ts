@@ -1,0 +1,115 @@
+import { copyFileSync, existsSync, readdirSync, readFileSync, renameSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import { afterEach, expect, test, vi } from 'vitest'
+import { runCommandLine as runSources } from '../../../src/cli/command-line.ts'
+import { PartialRun } from '../../../src/cli/partial-run.ts'
+import { secondRelease } from '../../../src/core/lab/revision.ts'
+import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
+import { readRunFile, RunFileWriter } from '../../../src/host/recording/run-file.ts'
+import { faultline, runCommandLine } from '../../bundle.ts'
+import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+import { releasedCopy } from '../../unit/released-fixtures.ts'
+
+const deadProcess = 2 ** 30
+const command = ['run', 'leader-dies', '--driver', 'simulated', '--set', 'nodes=3', '--duration', '9']
+
+afterEach(() => vi.restoreAllMocks())
+
+/** An output file that already holds the complete run. */
+async function earlierRun(): Promise<{ out: string; bytes: Buffer; whole: RecordedRun }> {
+  const out = join(scratchFolder(), 'a.faultline')
+  expect((await faultline(...command, '--out', out)).code).toBe(0)
+  expect(readdirSync(dirname(out))).toEqual(['a.faultline'])
+  return { out, bytes: readFileSync(out), whole: readRunFile(out) }
+}
+
+function expectPrefix(path: string, whole: RecordedRun): void {
+  const { events, fingerprint } = readRunFile(path)
+  expect(fingerprint).toBe('interrupted')
+  expect(events.length).toBeGreaterThan(0)
+  expect(events.length).toBeLessThan(whole.events.length)
+  expect(events).toEqual(whole.events.slice(0, events.length))
+}
+
+test('Ctrl+C keeps a simulated run so far, and the earlier file', async () => {
+  const { out, bytes, whole } = await earlierRun()
+  const stop = new AbortController()
+  let told = ''
+  const tell = (text: string): void => {
+    told += text
+    if (/, [1-9]\d* events/.test(text)) stop.abort()
+  }
+  const terminal = { out: tell, tell, isInteractive: true }
+  expect(await runCommandLine([...command, '--out', out], terminal, stop.signal)).toBe(130)
+  expectPrefix(/so far is saved in (.*)/.exec(told)![1]!, whole)
+  expect(readFileSync(out).equals(bytes)).toBe(true)
+  expect(readdirSync(dirname(out))).toHaveLength(2)
+})
+
+test('a full disk leaves the earlier file, and a trace that can be recovered', async () => {
+  const { out, bytes, whole } = await earlierRun()
+  const begin = RunFileWriter.begin.bind(RunFileWriter)
+  const halfOfThePages = Math.floor(bytes.length / 4096 / 2)
+  vi.spyOn(RunFileWriter, 'begin').mockImplementation((path, head) => begin(path, head, halfOfThePages))
+  // The limit on pages can be injected only into the sources.
+  let err = ''
+  const tell = (text: string): void => void (err += text)
+  expect(await runSources([...command, '--out', out], { out: tell, tell, isInteractive: false })).toBe(1)
+  expect(err).toContain(`${out}: the disk is full`)
+  expect(readFileSync(out).equals(bytes)).toBe(true)
+  const recovered = await faultline('recover', /faultline recover (.*)/.exec(err)![1]!)
+  expectPrefix(recovered.out.trim(), whole)
+  expect(readdirSync(dirname(out))).toHaveLength(2)
+})
+
+test('the next run recovers what a killed live run left, removes what a simulated one left, and spares the rest', async () => {
+  const { out, whole } = await earlierRun()
+  const leave = (target: string, driver: 'live' | 'simulated', owner: number): string => {
+    const partial = new PartialRun(target, { ...whole.experiment, driver })
+    partial.append(whole.events.slice(0, 500))
+    partial.abandon()
+    const left = partial.path.replace(/\d+\.partial$/, `${owner}.partial`)
+    renameSync(partial.path, left)
+    return left
+  }
+  const recovered = leave(out, 'live', deadProcess).replace(/\d+\.partial$/, 'faultline')
+  const removed = leave(out, 'simulated', deadProcess)
+  const running = leave(out, 'simulated', process.ppid)
+  const ofAnotherFile = leave(join(dirname(out), 'a.b.faultline'), 'simulated', deadProcess)
+  const { err } = await faultline(...command, '--out', out)
+  expect(err).toContain(`removed ${removed}`)
+  expect(err).toContain(`saved in ${recovered}`)
+  expectPrefix(recovered, whole)
+  expect(readdirSync(dirname(out)).sort()).toEqual(
+    [out, recovered, running, ofAnotherFile].map((path) => basename(path)).sort(),
+  )
+})
+
+test('recover turns a live trace into a run file, once its writer is gone', async () => {
+  const { experiment, events } = readRunFile(join(releasedCopy(secondRelease, 'runs'), 'raft-live.faultline'))
+  const folder = scratchFolder()
+  const partial = new PartialRun(join(folder, 'out.faultline'), experiment)
+  partial.append(events.slice(0, 500))
+  const written = join(folder, readdirSync(folder)[0]!)
+  const leftBy = (owner: number): string => join(folder, `a.${owner}.partial`)
+  for (const owner of [process.ppid, deadProcess]) copyFileSync(written, leftBy(owner))
+  partial.discard()
+  expect(await faultline('recover', leftBy(process.ppid))).toMatchObject({ code: 1 })
+  const { out } = await faultline('recover', leftBy(deadProcess))
+  expect(readRunFile(out.trim()).events).toEqual(events.slice(0, 500))
+})
+
+test('Ctrl+C keeps a live run so far, beside the output file', async () => {
+  const out = join(scratchFolder(), 'out.faultline')
+  const stop = new AbortController()
+  let told = ''
+  const tell = (text: string): void => {
+    told += text
+    if (/, [1-9]\d* events/.test(text)) stop.abort()
+  }
+  const command = ['run', 'leader-dies', '--driver', 'live', '--set', 'nodes=3', '--out', out]
+  expect(await runCommandLine(command, { out: tell, tell, isInteractive: true }, stop.signal)).toBe(130)
+  expect(readRunFile(/so far is saved in (.*)/.exec(told)![1]!).fingerprint).toBe('interrupted')
+  expect(existsSync(out)).toBe(false)
+  expect(readdirSync(join(out, '..'))).toHaveLength(1)
+})

@@ -1,0 +1,161 @@
+/**
+ * Observes the public interface of a checkout: this one in the test, a released one when its `interface.json` is recorded.
+ * It imports nothing from `src/` statically, so that the same calls run against both.
+ */
+import { copyFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { runCommandLine } from '../../../src/cli/command-line.ts'
+
+type Ask = (route: string, ...parameters: readonly unknown[]) => Promise<unknown>
+
+export interface Checkout {
+  readonly runCommandLine: typeof runCommandLine
+  /** Starts the app on a data folder. The caller of `observe` ends it. */
+  readonly start: (dataFolder: string) => Promise<Ask>
+  readonly channels: readonly string[]
+}
+
+/** For each subject, the words that a program may rely on: flags, ids, JSON paths or an exit code. */
+export type Observations = Record<string, string[]>
+
+/** A word that starts with `@` is a file in the scratch folder. */
+const commands = [
+  'presets --json',
+  'protocols --json',
+  'labs --json',
+  'models --json',
+  'run @experiments/raft-simulated.json --out @ok.faultline --json',
+  'run @experiments/raft-lost-write.json --out @illegal.faultline --json',
+  'run no-such-preset',
+  'run --no-such-flag',
+  'report @ok.faultline --format json',
+  'report @illegal.faultline --format json',
+  'replay @ok.faultline --json',
+  'moment @ok.faultline --at 2.5 --json',
+  'causes @ok.faultline --at 2.5 --json',
+  'branch @ok.faultline --at 2.5 --with @change.json --out @branch.faultline --json',
+  'branches @ok.faultline --json',
+  'compare @ok.faultline @illegal.faultline --json',
+  'check @model/history.jsonl --model @model/bounded-counter.mjs --json',
+  'check @pending.edn --model register --json',
+  'labs check @hand-ins/two-phase-commit-blocks --json',
+  'labs check @hand-ins/leader-dies.handin --json',
+  'campaign --resume @campaigns/finished.campaign --json',
+  'storm raft 1 --json',
+  'campaign --resume @28ac5f2d/campaigns/finished.campaign --json',
+  'labs check @28ac5f2d/hand-ins/write-a-counter.handin --json',
+  'labs check @28ac5f2d/hand-ins/leader-dies.handin @6c409736/hand-ins/leader-dies.handin --json',
+  'report @28ac5f2d/external/etcd.faultline --format json',
+  'test @28ac5f2d/protocols/one-primary.ts --seeds 1 --json',
+  'test @28ac5f2d/protocols/one-primary.ts --seeds 20 --mutant forgets --json',
+]
+
+/** Below these keys, the names are a run's data or a protocol's internals. */
+const opaque = new Set(['values', 'memory', 'tables', 'message', 'note', 'event', 'events', 'byKind'])
+
+/** `folder` was filled by `unpackReleases`. */
+export async function observe(checkout: Checkout, folder: string): Promise<Observations> {
+  const seen: Observations = { routes: [...checkout.channels] }
+  await observeHelp(checkout, [], seen)
+  writeFileSync(join(folder, 'pending.edn'), '{:type :invoke, :process 0, :f :write, :value 1}\n')
+  for (const command of commands) {
+    const words = command
+      .split(' ')
+      .map((word) => (word.startsWith('@') ? join(folder, word.slice(1)) : word))
+    const { code, out } = await execute(checkout, words)
+    // An earlier release lacks some of the commands.
+    if (out === '' && !command.includes('no-such')) continue
+    const value: unknown = out === '' ? null : JSON.parse(out)
+    seen[command] = [`exit=${code}`, ...new Set(pathsOf(value))]
+    if (words.length === 2 && out !== '') seen[`ids of ${words[0]!}`] = idsOf(value)
+  }
+  await observeRoutes(await checkout.start(join(folder, 'new-data')), folder, seen)
+  return seen
+}
+
+async function execute(checkout: Checkout, words: readonly string[]): Promise<{ code: number; out: string }> {
+  let out = ''
+  const terminal = { out: (text: string) => void (out += text), tell: () => undefined, isInteractive: false }
+  const code = await checkout.runCommandLine(words, terminal)
+  return { code, out }
+}
+
+async function observeHelp(
+  checkout: Checkout,
+  command: readonly string[],
+  seen: Observations,
+): Promise<void> {
+  const { out } = await execute(checkout, [...command, '--help'])
+  const [options = '', ...groups] = out.split(/\nCommands\b/)
+  const subcommands = groups.join('\n')
+  seen[['flags of faultline', ...command].join(' ')] = options
+    .split(/^ {2}(?=-)/m)
+    .slice(1)
+    .flatMap((option) => {
+      const names = /^(-\w, )?--[\w-]+/.exec(option)![0].split(', ')
+      const choices = /\(choices:[^)]*/.exec(option)?.[0].match(/(?<=")[\w-]+(?=")/g) ?? []
+      return [...names, ...new Set(choices.map((choice) => `${names.at(-1)!}=${choice}`))]
+    })
+  for (const [name] of subcommands.matchAll(/(?<=^ {2})[a-z][\w-]*/gm))
+    if (name !== 'help') await observeHelp(checkout, [...command, name], seen)
+}
+
+async function observeRoutes(ask: Ask, folder: string, seen: Observations): Promise<void> {
+  copyFileSync(join(folder, 'ok.faultline'), join(folder, 'new-data', 'runs', 'ok.faultline'))
+  const calls: readonly (readonly [string, ...unknown[]])[] = [
+    ['about.get'],
+    ['settings.set', { theme: 'dark' }],
+    ['presets.list'],
+    ['experiments.parse', '{"name": "x", "protocol": "raft"}'],
+    ['histories.samples'],
+    ['histories.models'],
+    ['labs.list'],
+    ['labs.open', 'two-phase-commit-blocks'],
+    ['labs.open', 'leader-dies'],
+    ['labs.answer', 'leader-dies', 'prediction', 'pause'],
+    ['runs.list'],
+    ['runs.open', 'ok'],
+    ['runs.events', 'ok', 0, 1],
+    ['runs.family', 'ok'],
+    ['runs.witness', 'ok', 'linearizable'],
+    ['runs.file', 'ok'],
+    ['runs.report', 'ok', 'csv', 'en'],
+    ['runs.reportFile', 'ok', 'csv', 'en'],
+    ['runs.setNotes', 'ok', 'note'],
+    ['runs.delete', 'ok'],
+    ['runs.restore', 'ok'],
+    ['runs.unreadable'],
+    ['draft.get'],
+    ['code.getDraft'],
+    ['campaigns.get'],
+    ['session.get'],
+    ['labs.teacherPoints'],
+    ['labs.exportProgress'],
+  ]
+  for (const [route, ...parameters] of calls)
+    await ask(route, ...parameters).then(
+      (answer) => (seen[`${route} ${JSON.stringify(parameters)}`] = ['answers', ...new Set(pathsOf(answer))]),
+      // A refused call is absent from the observations.
+      () => undefined,
+    )
+}
+
+/** The path of every key, as `measures.operations.ok`; the items of a list share its path. */
+function pathsOf(value: unknown, prefix = ''): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => pathsOf(item, prefix))
+  if (typeof value !== 'object' || value === null) return []
+  return Object.entries(value).flatMap(([key, member]) => [
+    prefix + key,
+    ...(opaque.has(key) ? [] : pathsOf(member, `${prefix}${key}.`)),
+  ])
+}
+
+/** The id or name of every listed object, qualified by its parents: `raft/forgets-vote-on-restart`. */
+function idsOf(value: unknown, prefix = ''): string[] {
+  if (!Array.isArray(value)) return []
+  return value.flatMap((item: string | { id?: string; name?: string }) => {
+    const id = typeof item === 'string' ? item : (item.id ?? item.name)
+    if (typeof id !== 'string' || !/^[\w.-]+$/.test(id)) return []
+    return [prefix + id, ...Object.values(item).flatMap((member) => idsOf(member, `${prefix}${id}/`))]
+  })
+}

@@ -1,0 +1,52 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import type { FileContent } from '../../../src/contract/api.ts'
+import { findRevision, firstRelease, secondRelease } from '../../../src/core/lab/revision.ts'
+import type { Submission, SubmissionGrade } from '../../../src/core/lab/submission.ts'
+import { earlierRevisions } from '../../../src/host/labs/lab-revisions.ts'
+import { findLab, readLabs } from '../../../src/host/labs/labs.ts'
+import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+import { releasedFixtures } from '../../unit/released-files.ts'
+import { releasedCopy } from '../../unit/released-fixtures.ts'
+import { startServer } from '../server-process.ts'
+
+const fixture = (...names: string[]): string => readFileSync(join(releasedFixtures, ...names), 'utf8')
+const asFile = (content: string): FileContent => ({ name: 'file', mediaType: '', encoding: 'utf8', content })
+const earlierRemark = expect.arrayContaining([{ key: 'lab.hand-in.earlier-revision', values: {} }]) as unknown
+
+test('work of the first release passes for learner and teacher, until the learner starts over', async () => {
+  const data = releasedCopy(firstRelease, 'data')
+  const original = readFileSync(join(data, 'labs.json'), 'utf8')
+  const { ask } = await startServer(data)
+  const labs = [...readLabs((problem) => expect.fail(problem)), ...earlierRevisions(scratchFolder())]
+  const id = 'two-phase-commit-blocks'
+  expect(await ask('labs.check', id, 'block', '20261225-101055-982d3f')).toMatchObject({ passed: true })
+  expect(readFileSync(join(data, 'labs.json.format-1'), 'utf8')).toBe(original)
+  const file = await ask<FileContent>('labs.handIn', id, 'student')
+  expect(await ask('labs.grade', file)).toMatchObject({ passed: true, remarks: earlierRemark })
+
+  // The second release submitted the same run under its own revision.
+  const handed = JSON.parse(file.content) as Submission
+  const { hash } = findRevision(labs, handed.lab.id, secondRelease)!
+  const grade = await ask<SubmissionGrade>(
+    'labs.grade',
+    asFile(JSON.stringify({ ...handed, lab: { id, hash } })),
+  )
+  expect(grade.steps.find(({ step }) => step === 'block')).toMatchObject({ passed: true })
+
+  await ask('labs.reset', id)
+  expect(await ask('labs.open', id)).toMatchObject({ hash: findLab(labs, id).hash })
+})
+
+test('a teacher who edits a lab does not fail work for its former revision', async () => {
+  const { ask } = await startServer(releasedCopy(secondRelease, 'data'))
+  await ask('labs.answer', 'four-nodes', 'how-many', 'one')
+  const harder = fixture(secondRelease, 'labs/four-nodes/lab.json').replace('"min": 2000', '"min": 900000')
+  await ask('labs.openFile', asFile(harder))
+  const handed = fixture(secondRelease, 'hand-ins/four-nodes.handin')
+  expect(await ask('labs.grade', asFile(handed))).toMatchObject({ passed: true, remarks: earlierRemark })
+  expect(await ask('labs.open', 'four-nodes')).toMatchObject((JSON.parse(handed) as Submission).lab)
+  // Only its wording has changed, so the learner sees the corrected text.
+  expect(await ask('labs.open', 'leader-dies')).not.toHaveProperty('earlier')
+})

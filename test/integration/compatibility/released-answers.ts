@@ -1,0 +1,94 @@
+/** The answers that a release gave for its own data, and the same answers from the current bundle. */
+import { createHash } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, vi } from 'vitest'
+import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
+import type { Json } from '../../../src/core/base/json.ts'
+import type { ShownMoment } from '../../../src/core/debug/replay/shown-moment.ts'
+import type { ReportDocument } from '../../../src/core/report/document.ts'
+import { temporaryFolder } from '../../../src/platform/node/folders.ts'
+import { faultlineJson } from '../../bundle.ts'
+import { unpack } from '../../unit/released-files.ts'
+
+/** Optional keys are absent from the releases that lacked the feature. */
+export interface Expected {
+  readonly runs: Record<
+    string,
+    { readonly report: object; readonly moment?: object; readonly branches?: object[] }
+  >
+  readonly experiments: Record<string, 'ok' | 'illegal'>
+  readonly handIns: readonly string[]
+  readonly labs: readonly string[]
+  readonly data: {
+    readonly settings: object
+    readonly runs: Record<string, object>
+    readonly progress: object
+    readonly campaign?: object
+    readonly draft?: object
+    readonly code?: object
+    readonly teacherPoints?: object
+  }
+  readonly campaign?: object
+  readonly link?: object
+  readonly reports?: Record<string, object>
+  readonly interrupted?: Record<string, object>
+  readonly protocols?: readonly { file: string; options: string[]; code: number; result: object }[]
+  readonly grades?: Record<string, object>
+  readonly backup?: { readonly result: object; readonly progress: Record<string, object> }
+  readonly library?: object
+  readonly linkWithCode?: object
+}
+
+export function expectedIn(released: string): Expected {
+  return JSON.parse(readFileSync(join(released, 'expected.json'), 'utf8')) as Expected
+}
+
+/** Unpacks a release's folder for the current suite, with its `data` as the data folder. Returns a resolver of paths in it. */
+export function unpackedForSuite(released: string): (...names: string[]) => string {
+  let copy: ReturnType<typeof temporaryFolder>
+  beforeAll(() => {
+    copy = temporaryFolder()
+    unpack(released, copy.path)
+    vi.stubEnv('FAULTLINE_DATA', join(copy.path, 'data'))
+  })
+  afterAll(() => {
+    vi.unstubAllEnvs()
+    copy.remove()
+  })
+  return (...names) => join(copy.path, ...names)
+}
+
+/** The keys are in the order of a JavaScript object: integers ascending, then the others sorted. */
+export function digestOf(value: unknown): string {
+  const text = JSON.stringify(JSON.parse(canonicalJson(value as Json)))
+  return createHash('sha256').update(text).digest('hex').slice(0, 16)
+}
+
+export async function reportOf(run: string): Promise<object> {
+  const { name, fingerprint, durationUs, measures, verdicts, history } = await faultlineJson<ReportDocument>(
+    'report',
+    run,
+    '--format',
+    'json',
+  )
+  return {
+    name,
+    fingerprint,
+    durationUs,
+    operations: measures.operations,
+    verdicts: Object.fromEntries(verdicts.map(({ check, answer }) => [check, answer])),
+    history: digestOf(
+      history.map((one) => [one.client, one.operation, one.callUs, one.returnUs, one.outcome, one.value]),
+    ),
+  }
+}
+
+export async function momentOf(run: string): Promise<object> {
+  const { nodes } = await faultlineJson<ShownMoment>('moment', run, '--at', '2.5', '--json')
+  const digests = (tables: object): object =>
+    Object.fromEntries(Object.entries(tables).map(([table, rows]) => [table, digestOf(rows)]))
+  return Object.fromEntries(
+    nodes.map(({ node, up, role, tables }) => [node, { up, role, tables: digests(tables) }]),
+  )
+}

@@ -1,0 +1,45 @@
+import { once } from 'node:events'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import type { RunSummary } from '../../../src/contract/run.ts'
+import { frameWith, startServer } from '../server-process.ts'
+
+let folder: string
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'faultline-crash-'))
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+const experiment = {
+  name: 'Interrupted',
+  protocol: 'raft',
+  nodes: 3,
+  driver: 'simulated',
+  durationSeconds: 600,
+}
+
+test('a run that a crash of the lab interrupts is in the library at the next start, up to its last second', async () => {
+  const first = await startServer(folder)
+  await first.ask('session.start', experiment)
+  await frameWith(first, (frame) => frame.state.phase === 'running')
+  const fault = { kind: 'crash', target: 'n2', atMs: 0, untilMs: null }
+  await first.ask('session.inject', fault)
+  const { judgedUs } = await frameWith(first, (frame) => frame.judgedUs > 2_000_000)
+  // From one judgement to the next what was written comes safely to the disk, however slow the machine is.
+  const last = await frameWith(first, (frame) => frame.judgedUs > judgedUs)
+  first.child.kill('SIGKILL')
+  await once(first.child, 'exit')
+  // SQLite may have been writing, and then left a journal of its own beside it.
+  expect(readdirSync(join(folder, 'journals'))).toContain(`${last.state.runId}.faultline`)
+
+  const second = await startServer(folder)
+  const runs = (await second.ask('runs.list')) as RunSummary[]
+  expect(runs).toMatchObject([{ id: last.state.runId, name: 'Interrupted (recovered)' }])
+  expect(runs[0]!.durationUs).toBeGreaterThanOrEqual(judgedUs)
+  const detail = await second.ask('runs.open', runs[0]!.id)
+  expect(detail).toMatchObject({ experiment: { faults: [{ kind: 'crash', target: 'n2' }] } })
+  expect(readdirSync(join(folder, 'journals'))).toEqual([])
+})

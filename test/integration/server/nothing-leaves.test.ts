@@ -1,0 +1,68 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import { createServer, type AddressInfo } from 'node:net'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import type { RunSummary } from '../../../src/contract/run.ts'
+import { patient } from '../../patience.ts'
+import { scratchFolder } from '../../unit/host/scratch-folder.ts'
+import { startServer } from '../server-process.ts'
+
+/** The environment of a process that cannot reach anything, and what it tried. */
+function confinement() {
+  const file = join(scratchFolder(), 'attempts')
+  const guard = fileURLToPath(new URL('../../no-way-out.ts', import.meta.url))
+  const lines = (): string[] => readFileSync(file, 'utf8').trim().split('\n')
+  return {
+    env: { ...process.env, NODE_OPTIONS: `--require ${JSON.stringify(guard)}`, FAULTLINE_ATTEMPTS: file },
+    threads: () => lines().filter((line) => line.startsWith('thread ')).length,
+    attempts: () => lines().filter((line) => !line.startsWith('thread ')),
+  }
+}
+
+test('Nothing leaves the machine while a live cluster runs, is judged, reported and read again', async () => {
+  const { env, threads, attempts } = confinement()
+  const lab = await startServer(scratchFolder(), env)
+  const experiment = { name: 'Here', protocol: 'raft', nodes: 3, driver: 'live', durationSeconds: 1 }
+  await lab.ask('session.start', experiment)
+  const isDone = async () => expect(await lab.ask('session.get')).toMatchObject({ state: { phase: 'done' } })
+  await vi.waitFor(isDone, { timeout: patient(30_000), interval: 200 })
+  const [run] = (await lab.ask('runs.list')) as RunSummary[]
+  expect(await lab.ask('runs.report', run!.id, 'html', 'en')).toMatchObject({ mediaType: 'text/html' })
+  await lab.ask('histories.open', { kind: 'run', id: run!.id }, 'auto')
+  await lab.ask('histories.judge', { model: 'auto', checks: null, level: null, budgetSeconds: 10 })
+  expect(attempts()).toEqual([])
+  // The lab itself, its library, the judge, the cluster and its nodes: the guard was there in each of them.
+  expect(threads()).toBeGreaterThan(7)
+  expect(lab.errors).toBe('')
+})
+
+test.each([
+  ['fetch', `await fetch('http://127.0.0.1:PORT/')`],
+  ['a request', `(await import('node:http')).get('http://127.0.0.1:PORT/')`],
+  ['a secure connection', `(await import('node:tls')).connect(PORT, '127.0.0.1')`],
+  ['a WebSocket', `new WebSocket('ws://127.0.0.1:PORT/')`],
+  ['a name', `await (await import('node:dns/promises')).lookup('localhost')`],
+  ['a datagram', `(await import('node:dgram')).createSocket('udp4').send('x', PORT, '127.0.0.1')`],
+  [
+    'another program',
+    `(await import('node:child_process')).execFileSync('curl', ['http://127.0.0.1:PORT/'])`,
+  ],
+  [
+    'a thread with options of its own',
+    `const { Worker } = await import('node:worker_threads')
+    new Worker('fetch("http://127.0.0.1:PORT/")', { eval: true, execArgv: [] }).on('error', () => {})`,
+  ],
+])('%s would be seen', async (_, planted) => {
+  const { env, attempts } = confinement()
+  // The target is the test's own server, so that even a broken guard sends nothing to another host.
+  const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1')
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  const program = planted.replace('PORT', String((server.address() as AddressInfo).port))
+  const child = spawn(process.execPath, ['--input-type=module', '--eval', program], { env })
+  await once(child, 'exit')
+  expect(attempts().join()).toMatch(/127\.0\.0\.1|localhost/)
+})

@@ -1,0 +1,95 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer, type AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { serverProgram } from '../../bundle.ts'
+import { patient } from '../../patience.ts'
+
+let folder: string
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'faultline-program-'))
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+/** The program, what it has printed so far, and its end. */
+function program(...parameters: string[]) {
+  return programWith({}, ...parameters)
+}
+
+function programWith(environment: NodeJS.ProcessEnv, ...parameters: string[]) {
+  const env = { ...process.env, ...environment }
+  const child = spawn(process.execPath, [...serverProgram, '--data', folder, ...parameters], { env })
+  const printed = { out: '', err: '' }
+  child.stdout.on('data', (part: Buffer) => (printed.out += String(part)))
+  child.stderr.on('data', (part: Buffer) => (printed.err += String(part)))
+  const ended = once(child, 'close').then(([code]) => code as number)
+  return { child, printed, ended }
+}
+
+test('it prints one line with its address, and ends well when it is asked to', async () => {
+  const { child, printed, ended } = program()
+  await once(child.stdout, 'data')
+  expect(printed.out).toMatch(/^Faultline is at http:\/\/127\.0\.0\.1:\d+\/\?token=[\w-]{43}\n$/)
+  child.kill('SIGTERM')
+  expect(await ended).toBe(0)
+  expect(printed.out.split('\n')).toHaveLength(2)
+})
+
+test.runIf(process.platform === 'linux')(
+  'the browser that it opens is told nothing that lets others in as well',
+  async () => {
+    // A browser that only says with which parameters it was started.
+    writeFileSync(join(folder, 'chromium'), '#!/bin/sh\necho "$@" > "$0.told"\n', { mode: 0o755 })
+    const { child, printed } = programWith({ DISPLAY: ':0', PATH: folder }, '--open')
+    await once(child.stdout, 'data')
+    const told = await vi.waitFor(
+      () => /--app=(\S+)\n/.exec(readFileSync(join(folder, 'chromium.told'), 'utf8'))![1]!,
+      patient(10_000),
+    )
+    expect(told).not.toContain(new URL(/http\S+/.exec(printed.out)![0]).searchParams.get('token'))
+    expect((await fetch(told)).status).not.toBe(403)
+    expect((await fetch(told)).status).toBe(403)
+    child.kill('SIGTERM')
+  },
+)
+
+test('a second one on the same data folder says so in one sentence and fails', async () => {
+  const first = program()
+  await once(first.child.stdout, 'data')
+  const second = program()
+  expect(await second.ended).toBe(1)
+  expect(second.printed).toEqual({
+    out: '',
+    err: `faultline: ${folder}: another Faultline process is using this data folder. Close it, or choose another folder with --data.\n`,
+  })
+  first.child.kill('SIGTERM')
+  await first.ended
+})
+
+test('a port in use is told in one sentence, and the data folder is free again', async () => {
+  const blocker = createServer()
+  blocker.listen(0, '127.0.0.1')
+  await once(blocker, 'listening')
+  const { port } = blocker.address() as AddressInfo
+  const { printed, ended } = program('--port', String(port))
+  expect(await ended).toBe(1)
+  expect(printed.err).toBe(
+    `faultline: Port ${port} is in use: choose another with --port, or omit --port to use any free port.\n`,
+  )
+  blocker.close()
+})
+
+test.each([
+  ['--port', 'many', /--port: "many" is not a port, expected a whole number from 0 to 65535/],
+  ['--port', '70000', /--port: "70000" is not a port/],
+  ['--paint', 'red', /Unknown option '--paint'/],
+])('%s %s is refused', async (name, value, sentence) => {
+  const { printed, ended } = program(name, value)
+  expect(await ended).toBe(1)
+  expect(printed.err).toMatch(sentence)
+  expect(printed.err.trim().split('\n')).toHaveLength(1)
+})

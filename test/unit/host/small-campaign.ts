@@ -1,0 +1,31 @@
+import { parse } from 'csv-parse/sync'
+import { campaignMeasures, type GridAxis, type SeedResult } from '../../../src/contract/campaign.ts'
+import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+
+const loss: GridAxis = { path: 'loss', values: [0, 5] }
+export const rowsOf = (csv: string): Record<string, string>[] => parse(csv, { columns: true })
+
+/** Three seeds in each of two cells. The first cell's median latencies are 10, 20 and 30 ms; the second has none and fails once. */
+export function campaign(path: string | null, axis = loss): CampaignFile {
+  const experiment = validExperiment({ name: 'My sweep', protocol: 'raft' })
+  const plan = { experiment, source: 'x', grid: [axis], seeds: { from: 1, upTo: 3 }, swarm: false }
+  const file = CampaignFile.begin(path, plan, 'test')
+  const none = Object.fromEntries(campaignMeasures.map((name) => [name, null])) as SeedResult['measures']
+  const passed: SeedResult = { answer: 'ok', violations: [], neverRecovered: false, measures: none }
+  const violation = { rule: '', sentence: { key: 'x', values: {} } }
+  const violations = [
+    { ...violation, check: 'R4', promised: true },
+    { ...violation, check: 'liveness', promised: false },
+  ]
+  file.saveDeadline(250)
+  for (const seed of [1, 2, 3]) {
+    file.add(0, seed, { ...passed, measures: { ...none, latencyP50Ms: 10 * seed } })
+    file.add(
+      1,
+      seed,
+      seed === 2 ? { ...passed, answer: 'illegal', violations, neverRecovered: true } : passed,
+    )
+  }
+  return file
+}
