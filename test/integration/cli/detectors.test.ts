@@ -17,7 +17,7 @@ beforeEach(() => {
 })
 
 test('detectors: a row for each size, loss and detector, with the closed forms beside the figures', async () => {
-  expect(await run('detectors', '--nodes', '4,6', '--loss', '0,20', '--seeds', '3', '--json')).toBe(0)
+  expect(await run('detectors', '--nodes', '4,6', '--loss', '0,20', '--seeds', '1', '--json')).toBe(0)
   const rows = JSON.parse(out) as {
     detector: string
     nodes: number

@@ -110,7 +110,7 @@ test('A failure prints its counterexample, and the commands that open and repeat
 
 test('A seed has the same result in any range and in the sandbox; --keep-going counts every seed', async () => {
   const run = async (...more: string[]) =>
-    (await faultline('test', examplePath('abd'), '--mutant', 'no-write-back', '--json', ...more)).json() as {
+    (await faultline('test', examplePath('abd'), '--mutant', 'no-persist', '--json', ...more)).json() as {
       first: { seed: number }
     }
   const { first } = await run()

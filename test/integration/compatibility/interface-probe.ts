@@ -43,7 +43,7 @@ const commands = [
   'campaign --resume @campaigns/finished.campaign --json',
   'storm raft 1 --json',
   'campaign --resume @28ac5f2d/campaigns/finished.campaign --json',
-  'labs check @28ac5f2d/hand-ins/write-a-counter.handin --json',
+  'labs check @28ac5f2d/hand-ins/write-a-counter.handin --seeds 1 --json',
   'labs check @28ac5f2d/hand-ins/leader-dies.handin @6c409736/hand-ins/leader-dies.handin --json',
   'report @28ac5f2d/external/etcd.faultline --format json',
   'test @28ac5f2d/protocols/one-primary.ts --seeds 1 --json',

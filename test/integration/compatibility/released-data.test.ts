@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { firstRelease, releases, secondRelease } from '../../../src/core/lab/revision.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
 import { faultline, faultlineJson } from '../../bundle.ts'
+import { isSoak } from '../../soak.ts'
 import { releasedFixtures } from '../../unit/released-files.ts'
 import { releasedCopy } from '../../unit/released-fixtures.ts'
 import { startServer } from '../server-process.ts'
@@ -17,7 +18,7 @@ const fullSet = fileURLToPath(new URL('../../../../shared/released', import.meta
 describe.each(releases)('the fixtures of release %s', (release) =>
   releasedDataTests(releasedFixtures, release),
 )
-if (existsSync(fullSet))
+if (isSoak && existsSync(fullSet))
   describe.each([secondRelease, firstRelease])('all data of release %s', (release) =>
     releasedDataTests(fullSet, release),
   )

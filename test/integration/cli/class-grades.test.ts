@@ -5,6 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { gradeClass } from '../../../src/host/labs/class-grading.ts'
 import { gradescopeResults } from '../../../src/host/labs/gradescope.ts'
 import { faultline } from '../../bundle.ts'
+import { isSoak } from '../../soak.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 import { csvRows, lab, labFolder, take, type Plan } from '../../unit/grading/generated-class.ts'
 
@@ -17,8 +18,11 @@ const questions = [
   [['one'], 0],
 ] as const
 
-/** 40 combinations of right and wrong. Students 91 to 100 have the names of students 1 to 10. */
-const students = Array.from({ length: 100 }, (_, index) => {
+const size = isSoak ? 100 : 20
+const nameCount = size * 0.9
+
+/** Up to 40 combinations of right and wrong. The last tenth of the class has the names of the first. */
+const students = Array.from({ length: size }, (_, index) => {
   const digits = (n: number): string => String(n + 1).padStart(3, '0')
   const [predicts, isClose, crashes] = [1, 2, 4].map((bit) => (index & bit) === 0) as [
     boolean,
@@ -27,7 +31,7 @@ const students = Array.from({ length: 100 }, (_, index) => {
   ]
   const [clicks, questionPoints] = questions[index % 5]!
   const plan: Plan = {
-    student: `Student ${digits(index % 90)}`,
+    student: `Student ${digits(index % nameCount)}`,
     studentId: `S${digits(index)}`,
     prediction: predicts ? 'yes' : 'no',
     guess: isClose ? 2 : 3,
@@ -37,10 +41,10 @@ const students = Array.from({ length: 100 }, (_, index) => {
   }
   // Without the crash, there is no measurement for the estimate.
   const points = Number(predicts) + Number(isClose && crashes) + 4 * Number(crashes) + questionPoints
-  return { ...plan, number: digits(index % 90), points, pending: plan.text === null ? 0 : 5 }
+  return { ...plan, number: digits(index % nameCount), points, pending: plan.text === null ? 0 : 5 }
 })
 
-test('a class of 100 gets the same, independently computed points in every format', async () => {
+test('a class gets the same, independently computed points in every format', async () => {
   const folder = scratchFolder()
   vi.stubEnv('FAULTLINE_DATA', join(folder, 'data'))
   onTestFinished(() => void vi.unstubAllEnvs())
