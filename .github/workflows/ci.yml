@@ -52,16 +52,14 @@ jobs:
       - run: npm test
       - if: runner.os == 'Linux'
         run: npm run test:long
-      # Its package fetches it only when it is started; without it the stories of the window are skipped.
+      # Its package fetches it only when it is started; without it there is no `electron` project.
       - name: Fetch Electron
         run: node build/bootstrap/electron-download.mjs
       # The fixtures open a browser page even for Electron, and `npm test` installs no browser where Chrome or Edge exists.
       - run: npx playwright install chromium
       - name: Every story in the real window
         run: |
-          for tests in quick long; do
-            FAULTLINE_TESTS=$tests $WITH_SCREEN npx playwright test --config test/playwright.config.ts --project=electron
-          done
+          FAULTLINE_TESTS=long FAULTLINE_SOAK=1 $WITH_SCREEN npx playwright test --config test/playwright.config.ts --project=electron
       - name: Keep what the failed tests saw
         if: failure()
         uses: actions/upload-artifact@v4

@@ -78,58 +78,60 @@ async function beside(page: Page, bench: Workbench, file: string): Promise<void>
 }
 
 for (const theme of ['dark', 'light'] as const) {
-  test(`In the ${theme} theme every text stands out, every control has a name, and focus is seen.`, async ({
-    app: page,
-    dataFolder,
-  }) => {
-    const bench = new Workbench(page)
-    await bench.button('app.settings').click()
-    await page.getByRole('radio', { name: t(`settings.${theme}`), exact: true }).check()
-    await expect(page.locator('html')).toHaveAttribute('data-theme', theme)
-    const file = await recordedFile('lost-write', 1, dataFolder)
-    await bench.button('app.runs').click()
-    const chooser = page.waitForEvent('filechooser')
-    await bench.button('runs.import').click()
-    await (await chooser).setFiles(file)
-    await expect(page.locator('tr[data-run]')).toHaveCount(1)
+  test(
+    `In the ${theme} theme every text stands out, every control has a name, and focus is seen.`,
+    { tag: theme === 'light' ? '@soak' : [] },
+    async ({ app: page, dataFolder }) => {
+      const bench = new Workbench(page)
+      await bench.button('app.settings').click()
+      await page.getByRole('radio', { name: t(`settings.${theme}`), exact: true }).check()
+      await expect(page.locator('html')).toHaveAttribute('data-theme', theme)
+      const file = await recordedFile('lost-write', 1, dataFolder)
+      await bench.button('app.runs').click()
+      const chooser = page.waitForEvent('filechooser')
+      await bench.button('runs.import').click()
+      await (await chooser).setFiles(file)
+      await expect(page.locator('tr[data-run]')).toHaveCount(1)
 
-    const look = async (view: string): Promise<void> => {
-      expect(await page.evaluate(untranslatedKeys), `${view}: no word is missing`).toEqual([])
-      expect(await page.evaluate(clippedTexts), `${view}: every text has room`).toEqual([])
-      expect(await axeOffences(page), `${view}: axe has nothing to say`).toEqual([])
-    }
-    await eachView(page, t, look)
-    await bench.button('app.labs').click()
-    await bench.button('labs.grade').click()
-    await look('the table of a class')
-    await bench.button('app.labs').click()
-    await page.locator('[data-lab=leader-dies]').click()
-    for (const step of ['story', 'prediction', 'estimate', 'experiment', 'explanation']) {
-      await page.locator(`[data-step=${step}]`).click()
-      if (step === 'prediction') await page.locator('[data-option]').first().click()
-      await expect(page.getByRole('group', { name: t(`step.${step}`), exact: true })).toBeVisible()
-      await look(`a lab, ${step}`)
-      if (step !== 'estimate') continue
-      await page.getByTestId('keep-guess').click()
-      await expect(page.locator('[data-step=experiment]')).toHaveAttribute('aria-current', 'step')
-    }
-    await beside(page, bench, await recordedFile('leader-dies', 2, dataFolder))
-    await look('two runs side by side')
+      const look = async (view: string): Promise<void> => {
+        expect(await page.evaluate(untranslatedKeys), `${view}: no word is missing`).toEqual([])
+        expect(await page.evaluate(clippedTexts), `${view}: every text has room`).toEqual([])
+        expect(await axeOffences(page), `${view}: axe has nothing to say`).toEqual([])
+      }
+      await eachView(page, t, look)
+      await bench.button('app.labs').click()
+      await bench.button('labs.grade').click()
+      await expect(page.getByRole('heading', { name: t('labs.grade') })).toBeVisible()
+      await look('the table of a class')
+      await bench.button('app.labs').click()
+      await page.locator('[data-lab=leader-dies]').click()
+      for (const step of ['story', 'prediction', 'estimate', 'experiment', 'explanation']) {
+        await page.locator(`[data-step=${step}]`).click()
+        if (step === 'prediction') await page.locator('[data-option]').first().click()
+        await expect(page.getByRole('group', { name: t(`step.${step}`), exact: true })).toBeVisible()
+        await look(`a lab, ${step}`)
+        if (step !== 'estimate') continue
+        await page.getByTestId('keep-guess').click()
+        await expect(page.locator('[data-step=experiment]')).toHaveAttribute('aria-current', 'step')
+      }
+      await beside(page, bench, await recordedFile('leader-dies', 2, dataFolder))
+      await look('two runs side by side')
 
-    await bench.button('app.runs').click()
-    await page.locator('tr[data-run]').last().getByRole('button').first().click()
-    await expect(bench.phase).toHaveText(t('bench.recorded'))
-    await bench.node('n1').click()
-    await page.keyboard.press('Escape')
-    await bench.verdict.click()
-    await expect(bench.evidence).toBeVisible()
-    await look('a recorded run with its evidence')
-    await page.reload()
-    await expect(bench.phase).toHaveText(t('bench.recorded'))
-    for (let i = 0; i < 12; i++) {
-      await page.keyboard.press('Tab')
-      const focused = await page.evaluate(focusedThing)
-      expect(focused.isSeen, `focus is seen on ${focused.name}`).toBe(true)
-    }
-  })
+      await bench.button('app.runs').click()
+      await page.locator('tr[data-run]').last().getByRole('button').first().click()
+      await expect(bench.phase).toHaveText(t('bench.recorded'))
+      await bench.node('n1').click()
+      await page.keyboard.press('Escape')
+      await bench.verdict.click()
+      await expect(bench.evidence).toBeVisible()
+      await look('a recorded run with its evidence')
+      await page.reload()
+      await expect(bench.phase).toHaveText(t('bench.recorded'))
+      for (let i = 0; i < 12; i++) {
+        await page.keyboard.press('Tab')
+        const focused = await page.evaluate(focusedThing)
+        expect(focused.isSeen, `focus is seen on ${focused.name}`).toBe(true)
+      }
+    },
+  )
 }

@@ -7,9 +7,8 @@ test('A run and the one that went on from it otherwise stand side by side, and e
 }) => {
   const bench = new Workbench(page)
   await bench.setUp('simulated', 6)
-  await bench.button('bench.run').click()
-  await page.getByRole('combobox', { name: t('bench.speed') }).selectOption('10')
-  await bench.untilKept()
+  await bench.run()
+  await bench.runToEnd()
 
   // Back in time one node dies, and the run goes on from there as another one.
   await page.getByRole('slider', { name: t('tracks.moment') }).fill('3000000')

@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test'
 import { codeExperiment } from '../../src/core/experiment/code-experiment.ts'
 import { linkOf } from '../../src/host/experiments/experiment-link.ts'
-import { isSoak } from '../soak.ts'
 import { codeOf, register } from '../unit/code/sources.ts'
 import { expect, test } from './app.fixture.ts'
 import { t } from './screen-words.ts'
@@ -10,12 +9,9 @@ import { Workbench } from './workbench.ts'
 async function open(page: Page, handler: string): Promise<void> {
   const members = "view: () => ({ role: '<i>head</i>', '<u>label</u>': 1 }),"
   const code = { ...(await codeOf(register({ members }))), source: register({ members, handler }) }
-  await page.keyboard.press('Control+k')
-  await expect(page.getByRole('dialog')).toBeVisible()
-  await page.keyboard.insertText(
+  await new Workbench(page).openLink(
     `https://page.example/#x=${linkOf({ ...codeExperiment(code), durationSeconds: 1 })}`,
   )
-  await page.getByRole('option', { name: t('link.open') }).click()
   await expect(page.getByText(t('code.linkHasCode')).first()).toBeVisible()
   await page.getByRole('button', { name: t('code.runLink'), exact: true }).click()
 }
@@ -31,10 +27,13 @@ test('A link carries a protocol, whose views and output are shown as text', asyn
   await expect(bench.inspector.getByText('<u>label</u>')).toBeVisible()
 })
 
-test('The watchdog ends a linked protocol that hangs in a built-in, and the app goes on', async ({ app }) => {
-  test.skip(!isSoak, 'it waits for the watchdog')
-  await open(app, 'for (const big = new Float64Array(1e6); ; ) big.indexOf(1)')
-  await expect(app.getByText('did not return').first()).toBeVisible()
-  await open(app, '')
-  await new Workbench(app).untilKept()
-})
+test(
+  'The watchdog ends a linked protocol that hangs in a built-in, and the app goes on',
+  { tag: '@soak' },
+  async ({ app }) => {
+    await open(app, 'for (const big = new Float64Array(1e6); ; ) big.indexOf(1)')
+    await expect(app.getByText('did not return').first()).toBeVisible()
+    await open(app, '')
+    await new Workbench(app).untilKept()
+  },
+)

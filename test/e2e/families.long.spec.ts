@@ -1,9 +1,10 @@
+import { isSoak } from '../soak.ts'
 import { expect, test } from './app.fixture.ts'
 import { untranslatedKeys } from './screen-offences.ts'
 import { t } from './screen-words.ts'
 import { Workbench } from './workbench.ts'
 
-test('Every question opens on the start view, and its first situation runs without a stray word', async ({
+test('Every question opens on the start view, and a preset of it runs, without an untranslated key', async ({
   app,
 }) => {
   const bench = new Workbench(app)
@@ -15,6 +16,10 @@ test('Every question opens on the start view, and its first situation runs witho
     await app.locator(`[data-question=${question}]`).press('Enter')
     await expect(bench.button('start.back')).toBeVisible()
     expect(await app.evaluate(untranslatedKeys), `the start view with ${question} open`).toEqual([])
+    if (!isSoak && question !== ids[0]) {
+      await bench.button('start.back').click()
+      continue
+    }
     const preset = app.locator('[data-preset]').first()
     const id = await preset.getAttribute('data-preset')
     await preset.press('Enter')

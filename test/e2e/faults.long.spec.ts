@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from './app.fixture.ts'
+import { linkTo } from './preset-link.ts'
 import { t } from './screen-words.ts'
 import { Workbench } from './workbench.ts'
 
@@ -33,45 +35,41 @@ test('What was done by hand is in the schedule of the saved experiment', async (
   await bench.choose(leader, 'faults.isolate')
   await expect(app.locator('.lasting').filter({ hasText: 'Partition' })).toBeVisible()
   await bench.side('editor.title')
-  await expect
-    .poll(async () => {
-      const saved = app.waitForEvent('download')
-      await bench.button('editor.save').click()
-      const stream = await (await saved).createReadStream()
-      let text = ''
-      for await (const chunk of stream) text += String(chunk)
-      const { faults } = JSON.parse(text) as { faults: { kind: string; target?: string }[] }
-      return faults.filter((fault) => fault.kind === 'partition').map((fault) => fault.target)
-    })
-    .toEqual([leader])
+  const saved = app.waitForEvent('download')
+  await bench.button('editor.save').click()
+  const { faults } = JSON.parse(readFileSync(await (await saved).path(), 'utf8')) as { faults: unknown }
+  expect(faults).toMatchObject([{ kind: 'partition', target: leader }])
 })
 
-test('A node shows its state, its log, the tables on its disk and its messages', async ({ app, shell }) => {
-  test.skip(shell === 'page', 'a page has no live nodes')
-  const bench = new Workbench(app)
-  await bench.setUp('live')
-  await bench.button('bench.run').click()
-  await bench.choose(await bench.leaderId(), 'faults.inspect')
-  const { inspector } = bench
-  await expect(inspector).toContainText('Commit index')
-  await inspector.getByRole('tab', { name: t('inspector.log') }).click()
-  await expect(inspector.getByRole('cell', { name: t('entry.applied') }).first()).toBeVisible()
-  await inspector.getByRole('tab', { name: t('inspector.database') }).click()
-  await expect(inspector.locator('tbody tr').first()).toContainText('votedFor')
-  await inspector.getByRole('button', { name: /^log/ }).click()
-  // The header and at least one row of the log's table.
-  await expect.poll(() => inspector.getByRole('row').count()).toBeGreaterThan(1)
-  await inspector.getByRole('tab', { name: t('inspector.messages') }).click()
-  await expect(inspector.getByRole('cell', { name: t('fate.delivered') }).first()).toBeVisible()
-})
+test(
+  'A node shows its state, its log, the tables on its disk and its messages',
+  { tag: '@node' },
+  async ({ app }) => {
+    const bench = new Workbench(app)
+    await bench.setUp('live')
+    await bench.button('bench.run').click()
+    await bench.choose(await bench.leaderId(), 'faults.inspect')
+    const { inspector } = bench
+    await expect(inspector).toContainText('Commit index')
+    await inspector.getByRole('tab', { name: t('inspector.log') }).click()
+    await expect(inspector.getByRole('cell', { name: t('entry.applied') }).first()).toBeVisible()
+    await inspector.getByRole('tab', { name: t('inspector.database') }).click()
+    await expect(inspector.locator('tbody tr').first()).toContainText('votedFor')
+    await inspector.getByRole('button', { name: /^log/ }).click()
+    // The header and at least one row of the log's table.
+    await expect.poll(() => inspector.getByRole('row').count()).toBeGreaterThan(1)
+    await inspector.getByRole('tab', { name: t('inspector.messages') }).click()
+    await expect(inspector.getByRole('cell', { name: t('fate.delivered') }).first()).toBeVisible()
+  },
+)
 
 test('A planted bug is convicted, and the evidence opens with the sentence, the proof and the node', async ({
   app,
 }) => {
   const bench = new Workbench(app)
-  await bench.runPreset('lost-write')
+  await bench.openLink(linkTo('lost-write'))
+  await bench.runToEnd()
   await expect(bench.verdict).toHaveAttribute('data-answer', 'illegal')
-  await bench.untilKept()
   await expect(bench.verdict).toHaveText(/ violated$/)
   await bench.verdict.click()
   await expect(bench.evidence.getByTestId('liveness')).toContainText('Liveness not required')
@@ -94,8 +92,8 @@ test('A schedule is labelled before it runs, and the run is held against the lab
   await bench.button('faults.schedule').click()
   const label = app.getByTestId('budget')
   await expect(label).toContainText('Must survive')
-  await bench.button('bench.run').click()
-  await bench.untilKept()
+  await bench.run()
+  await bench.runToEnd()
   await bench.side('faults.title')
   await expect(label).toContainText('Passed: no guarantee was violated')
   await expect(app.locator('.schedule')).toContainText('0.4 s of node downtime')

@@ -1,6 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
+import type { CommitmentMessage } from '../../src/core/protocol/atomic-commitment/messages.ts'
+import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { printed } from './recorded-file.ts'
 import { t } from './screen-words.ts'
@@ -25,15 +27,14 @@ async function open(app: Page, lab: string, prediction: string, estimate?: strin
 
 /** Starts the step's run and waits until its own clients work: the run before it is still in the picture until then. */
 async function run(bench: Workbench): Promise<void> {
-  await bench.button('bench.run').click()
+  await bench.run()
   await expect(bench.phase).toHaveAttribute('data-phase', 'running')
 }
 
-/** Runs the step as it stands there and hands in what came of it, ten times as fast. */
+/** Runs the step as it stands there and hands in what came of it. */
 async function letItEnd(bench: Workbench, passes: boolean): Promise<void> {
-  await run(bench)
-  await bench.page.getByRole('combobox', { name: t('bench.speed') }).selectOption('10')
-  await bench.untilKept()
+  await bench.run()
+  await bench.runToEnd()
   await judge(bench, passes)
 }
 
@@ -45,6 +46,21 @@ async function handIn(bench: Workbench, passes: boolean): Promise<void> {
 async function judge(bench: Workbench, passes: boolean): Promise<void> {
   await bench.button('labs.handIn').click()
   await expect(bench.page.getByTestId('lab-result')).toHaveAttribute('data-passed', String(passes))
+}
+
+/** Pauses the run where all participants of a transfer have voted yes, and no vote has reached the coordinator. */
+async function pauseWithVotesInFlight(app: Page): Promise<void> {
+  await request(app, 'session.pause')
+  for (;;) {
+    const { messages } = await request(app, 'session.underWay')
+    const txids = messages.flatMap(({ message }) => {
+      const sent = message as CommitmentMessage
+      return sent.type === 'Vote' && sent.vote === 'yes' ? [sent.txid] : []
+    })
+    // A transfer has at most two participants.
+    if (new Set(txids).size < txids.length) return
+    await request(app, 'session.step')
+  }
 }
 
 test('The leader dies: a run without a crash fails, one with a fail-over passes, explains itself and stays passed', async ({
@@ -85,21 +101,23 @@ test('The leader dies: a run without a crash fails, one with a fail-over passes,
   await expect(app.locator('[data-step=story]')).toHaveAttribute('aria-current', 'step')
 })
 
-test('The leader in the minority: a run without a cut fails, one that leaves the leader alone passes', async ({
-  app,
-}) => {
-  const bench = await open(app, 'minority-cut-off', 'larger')
-  await run(bench)
-  await bench.leaderId()
-  await handIn(bench, false)
+test(
+  'The leader in the minority: a run without a cut fails, one that leaves the leader alone passes',
+  { tag: '@soak' },
+  async ({ app }) => {
+    const bench = await open(app, 'minority-cut-off', 'larger')
+    await run(bench)
+    await bench.leaderId()
+    await handIn(bench, false)
 
-  await run(bench)
-  const leader = await bench.leaderId()
-  await bench.command('command.isolateLeader')
-  await bench.anotherLeaderThan(leader)
-  await bench.runFor(2)
-  await handIn(bench, true)
-})
+    await run(bench)
+    const leader = await bench.leaderId()
+    await bench.command('command.isolateLeader')
+    await bench.anotherLeaderThan(leader)
+    await bench.runFor(2)
+    await handIn(bench, true)
+  },
+)
 
 test('The bank without its coordinator: only a run whose participant is left in doubt passes', async ({
   app,
@@ -112,14 +130,11 @@ test('The bank without its coordinator: only a run whose participant is left in 
   await run(bench)
   await expect(bench.node('n1')).toHaveAccessibleName(/coordinator/)
   const inDoubt = app.locator('.node[data-look=blocked]')
-  await expect(async () => {
-    await bench.runFor(1)
-    await bench.choose('n1', 'faults.crash')
-    await bench.runFor(2)
-    const count = await inDoubt.count()
-    if (count === 0) await bench.choose('n1', 'faults.restart')
-    expect(count).toBeGreaterThan(0)
-  }).toPass()
+  await pauseWithVotesInFlight(app)
+  await bench.choose('n1', 'faults.crash')
+  await request(app, 'session.setSpeed', 2)
+  await bench.button('bench.resume').click()
+  await expect(inDoubt.nth(1)).toBeVisible()
   await bench.runFor(1)
   await bench.choose('n1', 'faults.restart')
   await expect(inDoubt).toHaveCount(0)
@@ -134,11 +149,13 @@ test('Find the injected bug: finishing before the power cut fails; after it the 
   await expect(app.getByRole('main')).toContainText(t('labs.explanationLocked', { steps: '3, 4' }))
   await expect(app.getByRole('main')).not.toContainText('fsync')
   await app.locator('[data-step=experiment]').click()
-  // Nothing is waited for: on a busy machine the power cut would come first.
-  await bench.button('bench.run').click()
-  await handIn(bench, false)
+  await bench.run()
+  await request(app, 'session.finish')
+  await bench.untilKept()
+  await judge(bench, false)
 
   await run(bench)
+  await request(app, 'session.setSpeed', 4)
   // The power cut comes after four seconds and lasts for one; then clients need a moment to read.
   await bench.runFor(7)
   await expect(bench.verdict).toHaveAttribute('data-answer', 'illegal')
@@ -152,25 +169,27 @@ test('Find the injected bug: finishing before the power cut fails; after it the 
   await expect(app.getByRole('main')).toContainText(/The injected bug: Acknowledged entries/)
 })
 
-test('Two proposers: the same settings fail again, a random wait passes, and both runs are told', async ({
-  app,
-}) => {
-  const bench = await open(app, 'two-proposers', 'soon')
-  await letItEnd(bench, true)
-  await bench.button('labs.next').click()
-  await letItEnd(bench, false)
-  await expect(app.getByTestId('lab-result')).toContainText(
-    'What should a proposer do after it is preempted?',
-  )
+test(
+  'Two proposers: the same settings fail again, a random wait passes, and both runs are told',
+  { tag: '@soak' },
+  async ({ app }) => {
+    const bench = await open(app, 'two-proposers', 'soon')
+    await letItEnd(bench, true)
+    await bench.button('labs.next').click()
+    await letItEnd(bench, false)
+    await expect(app.getByTestId('lab-result')).toContainText(
+      'What should a proposer do after it is preempted?',
+    )
 
-  await app
-    .getByRole('combobox', { name: 'Backoff after preemption' })
-    .selectOption({ label: 'randomized backoff' })
-  await letItEnd(bench, true)
-  await bench.button('labs.next').click()
-  await expect(app.getByRole('main')).toContainText(/That happened \d+ times in your first run/)
-  await expect(app.getByRole('main')).toContainText(/preempted \d+ times and .* it was \d+ times/)
-})
+    await app
+      .getByRole('combobox', { name: 'Backoff after preemption' })
+      .selectOption({ label: 'randomized backoff' })
+    await letItEnd(bench, true)
+    await bench.button('labs.next').click()
+    await expect(app.getByRole('main')).toContainText(/That happened \d+ times in your first run/)
+    await expect(app.getByRole('main')).toContainText(/preempted \d+ times and .* it was \d+ times/)
+  },
+)
 
 test('The end of a lab: what to keep, the next one, and a file that the teacher can grade', async ({
   app,
@@ -305,9 +324,7 @@ test('Which came first: the diagram keeps its timestamps for the question, and t
   app,
 }) => {
   const bench = await open(app, 'happens-before', 'not-after')
-  await bench.button('bench.run').click()
-  await bench.untilKept()
-  await judge(bench, true)
+  await letItEnd(bench, true)
   await app.getByText('n1 commits T1-1.').click()
   await expect(app.getByRole('button', { name: t('bench.play'), exact: true })).toBeVisible()
   await app.getByRole('radio', { name: t('stage.space-time') }).click()

@@ -3,36 +3,38 @@ import { axeOffences } from './axe.ts'
 import { t } from './screen-words.ts'
 import { Workbench } from './workbench.ts'
 
-test('A Maelstrom sample is killed and restarted by mouse, and a broken program is explained', async ({
-  app,
-}) => {
-  const bench = new Workbench(app)
-  const dialog = app.getByRole('dialog')
-  const field = (key: string) => dialog.getByLabel(t(key), { exact: true })
-  const start = dialog.getByRole('button', { name: t('bench.run'), exact: true })
+test(
+  'A Maelstrom sample is killed and restarted by mouse, and a broken program is explained',
+  { tag: '@node' },
+  async ({ app }) => {
+    const bench = new Workbench(app)
+    const dialog = app.getByRole('dialog')
+    const field = (key: string) => dialog.getByLabel(t(key), { exact: true })
+    const start = dialog.getByRole('button', { name: t('bench.run'), exact: true })
 
-  await bench.button('processes.title').click()
-  await field('processes.sample').selectOption('lin-kv (JavaScript)')
-  await field('processes.program').fill(process.execPath)
-  await field('processes.nodeCount').fill('2')
-  await field('processes.timeLimit').fill('600')
-  expect(await axeOffences(app)).toEqual([])
-  await start.click()
-  await expect(bench.topology.locator('[data-service]')).toContainText('lin-kv')
+    await bench.button('processes.title').click()
+    await field('processes.sample').selectOption('lin-kv (JavaScript)')
+    await field('processes.program').fill(process.execPath)
+    await field('processes.nodeCount').fill('2')
+    await field('processes.timeLimit').fill('600')
+    expect(await axeOffences(app)).toEqual([])
+    await start.click()
+    await expect(bench.topology.locator('[data-service]')).toContainText('lin-kv')
 
-  await bench.choose('n2', 'faults.crash')
-  await expect(bench.nodesThatAre(t('topology.crashed'))).toHaveCount(1)
-  await bench.choose('n2', 'faults.restart')
-  await bench.node('n2').click()
-  await expect(app.getByTestId('stderr').getByText('n0 is ready')).toHaveCount(2)
-  await bench.inspector.getByRole('button', { name: t('app.close') }).click()
-  await bench.button('bench.finish').click()
-  await expect(bench.phase).toHaveAttribute('data-phase', 'done')
-  await expect(bench.evidence).toContainText('between servers')
+    await bench.choose('n2', 'faults.crash')
+    await expect(bench.nodesThatAre(t('topology.crashed'))).toHaveCount(1)
+    await bench.choose('n2', 'faults.restart')
+    await bench.node('n2').click()
+    await expect(app.getByTestId('stderr').getByText('n0 is ready')).toHaveCount(2)
+    await bench.inspector.getByRole('button', { name: t('app.close') }).click()
+    await bench.button('bench.finish').click()
+    await expect(bench.phase).toHaveAttribute('data-phase', 'done')
+    await expect(bench.evidence).toContainText('between servers')
 
-  await bench.button('bench.run').click()
-  await expect(dialog.getByTestId('launched')).toContainText('lin-kv.mjs')
-  await field('processes.arguments').fill('-e\nconsole.error("no" + " luck"); process.exitCode = 3')
-  await start.click()
-  await expect(bench.evidence.getByRole('alert')).toContainText(/exited with code 3.*no luck/s)
-})
+    await bench.button('bench.run').click()
+    await expect(dialog.getByTestId('launched')).toContainText('lin-kv.mjs')
+    await field('processes.arguments').fill('-e\nconsole.error("no" + " luck"); process.exitCode = 3')
+    await start.click()
+    await expect(bench.evidence.getByRole('alert')).toContainText(/exited with code 3.*no luck/s)
+  },
+)

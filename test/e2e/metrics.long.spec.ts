@@ -16,7 +16,7 @@ test('The Metrics view charts a partition, moves the playhead, and exports the f
   await bench.runPreset('dynamo-weak-quorums')
   await app.getByRole('radio', { name: t('stage.metrics') }).click()
   await expect(app.locator('[data-metric] canvas')).toHaveCount(4)
-  await bench.untilKept()
+  await bench.runToEnd()
 
   // The partition lasts from 2 s to 6 s, and the workload has one key.
   const consistency = app.locator('[data-metric=consistency]')

@@ -4,28 +4,27 @@ import { runSetup } from '../../src/core/experiment/run-setup.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { Simulation } from '../../src/core/simulator/simulation.ts'
 import { createFingerprint } from '../../src/core/trace/fingerprint.ts'
-import type { LabBridge } from '../../src/contract/bridge.ts'
 import { pagePolicy } from '../../src/contract/page-policy.ts'
-import { readPresets } from '../../src/host/presets/presets.ts'
+import { isSoak } from '../soak.ts'
+import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { axeOffences } from './axe.ts'
 import { servePage } from './page-server.ts'
+import { presets } from './preset-link.ts'
 import { printed } from './recorded-file.ts'
 import { t } from './screen-words.ts'
 import { Workbench } from './workbench.ts'
 
-test.beforeEach(({ shell }) => test.skip(shell !== 'page', 'this is about the lab in a page'))
-
-test('The page is as strict as that of the app', async ({ app }) => {
+test('The web edition has the content security policy of the app, and the licences of what it bundles', async ({
+  app,
+}) => {
   const said = await app.locator('meta[http-equiv=Content-Security-Policy]').getAttribute('content')
   // Who may frame it, only a server can say.
   const own = pagePolicy()
     .split('; ')
     .filter((rule) => !rule.startsWith('frame-ancestors'))
   expect(said!.split('; ')).toEqual(own)
-})
 
-test('The web edition has the licences of what it bundles', async ({ app }) => {
   const textOf = (name: string): Promise<string> =>
     app.evaluate(async (url) => (await fetch(url)).text(), name)
   const notices = await textOf('licenses.md')
@@ -44,21 +43,13 @@ function fingerprintHere(experiment: Experiment): string {
   return fingerprint.digest()
 }
 
-test('Every situation runs in the browser as it does in Node, to the last event', async ({ app }) => {
-  const presets = readPresets((sentence) => {
-    throw new Error(sentence)
-  })
-  for (const { id, experiment } of presets) {
-    if (experiment.driver === 'external') continue
+test('Every protocol has the same fingerprint in the browser as in Node', async ({ app }) => {
+  const simulable = presets.filter(({ experiment }) => experiment.driver !== 'external')
+  const onePerProtocol = new Map(simulable.map((preset) => [preset.experiment.protocol, preset])).values()
+  for (const { id, experiment } of isSoak ? simulable : onePerProtocol) {
     const simulated = { ...experiment, driver: 'simulated' } as const
-    const inPage = await app.evaluate(async (text) => {
-      const { lab } = globalThis as unknown as { readonly lab: LabBridge }
-      const ask = async <T>(channel: string, ...parameters: unknown[]): Promise<T> =>
-        (JSON.parse(await lab.request(channel, JSON.stringify(parameters))) as { readonly value: T }).value
-      const run = await ask<string>('runs.carryOut', JSON.parse(text), null)
-      return (await ask<{ readonly fingerprint: string }>('runs.open', run)).fingerprint
-    }, JSON.stringify(simulated))
-    expect(inPage, id).toBe(fingerprintHere(simulated))
+    const run = await request(app, 'runs.carryOut', simulated, null)
+    expect((await request(app, 'runs.open', run)).fingerprint, id).toBe(fingerprintHere(simulated))
   }
 })
 
@@ -70,7 +61,7 @@ test('After the first visit the page comes without a network, and what was kept 
   const first = await context.newPage()
   await first.goto(`${server.address}#preset=leader-dies`)
   await first.evaluate(() => caches.open('of another page').then(() => null))
-  await new Workbench(first).untilKept()
+  await new Workbench(first).runToEnd()
   await expect
     .poll(() => first.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state))
     .toBe('activated')
@@ -128,7 +119,7 @@ test('A request for the program of a thread that breaks off costs no run', async
   )
   const page = await context.newPage()
   await page.goto(`${server.address}#preset=leader-dies`)
-  await new Workbench(page).untilKept()
+  await new Workbench(page).runToEnd()
   expect(requests).toBe(2)
   await context.close()
   await server.close()
@@ -148,7 +139,7 @@ test('A phone has room for the first picture, the run, its story and space-time'
   await bench.button('start.seeLeaderDie').click()
   await bench.leaderId()
   await look('the run')
-  await bench.untilKept()
+  await bench.runToEnd()
   await look('its story')
   await app.getByRole('radio', { name: t('stage.space-time') }).click()
   await look('space-time')
@@ -159,7 +150,7 @@ test('A live run of the app opens in the page, and its nodes can be looked into'
   dataFolder,
 }) => {
   const file = join(dataFolder, 'live.faultline')
-  await printed(['run', 'leader-dies', '--duration', '3', '--out', file])
+  await printed(['run', 'leader-dies', '--duration', '1', '--out', file])
   const bench = new Workbench(app)
   await bench.button('app.runs').click()
   const chooser = app.waitForEvent('filechooser')

@@ -1,16 +1,12 @@
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { exitCodes } from '../../src/cli/exit-code.ts'
-
-const commandLine = fileURLToPath(new URL('../../src/cli/index.ts', import.meta.url))
-const ownNode = fileURLToPath(new URL('../../node_modules/.bin/node', import.meta.url))
-const nodeProgram = Number(process.versions.napi) >= 10 ? process.execPath : ownNode
+import { cliProgram } from '../bundle.ts'
 
 /** What the command line prints; it must have succeeded. */
 export async function printed(parameters: readonly string[]): Promise<string> {
-  return (await promisify(execFile)(nodeProgram, [commandLine, ...parameters])).stdout
+  return (await promisify(execFile)(process.execPath, [...cliProgram, ...parameters])).stdout
 }
 
 /** Records a short simulated run of a preset on the command line: a run file as a friend would send one. */

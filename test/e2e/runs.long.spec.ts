@@ -148,16 +148,17 @@ const wrongFiles = [
   { what: 'an unknown key', file: { ...experiment, nodez: 3 }, said: /nodez/ },
   { what: 'ten thousand nodes', file: { ...experiment, nodes: 10_000 }, said: /nodes.*10000|nodes.*10,000/ },
 ]
-for (const { what, file, said } of wrongFiles) {
-  test(`An experiment file with ${what} is refused where it was opened, and the experiment stays.`, async ({
-    app: page,
-    dataFolder,
-  }) => {
-    const bench = new Workbench(page)
-    await bench.button('editor.new').click()
-    await page.getByLabel(t('editor.name'), { exact: true }).fill('Kept')
-    await page.getByLabel(t('editor.name'), { exact: true }).press('Tab')
-    const path = join(dataFolder, 'wrong.json')
+
+test('An invalid experiment file is refused where it was opened, and the experiment stays.', async ({
+  app: page,
+  dataFolder,
+}) => {
+  const bench = new Workbench(page)
+  await bench.button('editor.new').click()
+  await page.getByLabel(t('editor.name'), { exact: true }).fill('Kept')
+  await page.getByLabel(t('editor.name'), { exact: true }).press('Tab')
+  for (const { what, file, said } of wrongFiles) {
+    const path = join(dataFolder, `${what}.json`)
     writeFileSync(path, JSON.stringify(file))
     const chooser = page.waitForEvent('filechooser')
     await bench.button('editor.open').click()
@@ -165,5 +166,5 @@ for (const { what, file, said } of wrongFiles) {
     await expect(page.getByRole('alert')).toHaveText(said)
     await expect(page.getByLabel(t('editor.name'), { exact: true })).toHaveValue('Kept')
     await expect(page.getByLabel(t('editor.nodes'), { exact: true })).toHaveValue('5')
-  })
-}
+  }
+})

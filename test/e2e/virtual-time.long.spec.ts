@@ -1,3 +1,4 @@
+import { request } from './app-request.ts'
 import { expect, test } from './app.fixture.ts'
 import { t } from './screen-words.ts'
 import { Workbench } from './workbench.ts'
@@ -18,9 +19,11 @@ function picturesAsked(): Promise<number> {
   })
 }
 
-test('Virtual time stops, goes on one event at a time, and runs again to the end', async ({ app }) => {
+test.use({ reducedMotion: 'no-preference' })
+
+test('Virtual time stops, goes on one event at a time, and resumes at a higher speed', async ({ app }) => {
   const bench = new Workbench(app)
-  await bench.setUp('simulated', 20)
+  await bench.setUp()
   await bench.button('bench.run').click()
   await bench.leaderId()
 
@@ -35,14 +38,15 @@ test('Virtual time stops, goes on one event at a time, and runs again to the end
 
   await app.getByRole('combobox', { name: t('bench.speed') }).selectOption('10')
   await bench.button('bench.resume').click()
-  await bench.untilKept()
-  expect(await bench.seconds()).toBeGreaterThanOrEqual(20)
+  await bench.runFor(5)
+  expect((await request(app, 'session.get'))!.state.speed).toBe(10)
+  await bench.finish()
   await expect(bench.verdict).toHaveText('Linearizability held')
 })
 
 test('While time stands still a message is taken in the hand, held and let go', async ({ app }) => {
   const bench = new Workbench(app)
-  await bench.setUp('simulated', 20)
+  await bench.setUp()
   await bench.button('bench.run').click()
   const leader = await bench.leaderId()
   await bench.button('bench.pause').click()

@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { wordOf } from '../../src/core/i18n/speak.ts'
+import { request } from './app-request.ts'
 import { t } from './screen-words.ts'
 
 /**
@@ -15,6 +16,14 @@ export class Workbench {
 
   button(key: string): Locator {
     return this.page.getByRole('button', { name: t(key), exact: true })
+  }
+
+  /** Presses Run, and waits until the new run has replaced the one before it. */
+  async run(): Promise<void> {
+    const before = (await this.phase.getAttribute('data-bench-run')) ?? 'none'
+    await this.button('bench.run').click()
+    const isOther = `[data-testid=phase][data-bench-run]:not([data-bench-run="${before}"])`
+    await this.page.locator(isOther).waitFor({ state: 'attached' })
   }
 
   /** Finds a situation on the start view and runs it. */
@@ -86,6 +95,15 @@ export class Workbench {
     await this.page.getByRole('option', { name: t(key) }).click()
   }
 
+  /** Opens a link through the palette. Without one, it pastes the clipboard. */
+  async openLink(link?: string): Promise<void> {
+    const { keyboard } = this.page
+    await keyboard.press('Control+k')
+    await expect(this.page.getByRole('dialog')).toBeVisible()
+    await (link === undefined ? keyboard.press('ControlOrMeta+v') : keyboard.insertText(link))
+    await this.page.getByRole('option', { name: t('link.open') }).click()
+  }
+
   /** Crashes whoever leads when the fault begins: between looking and pressing that may have changed. */
   async crashLeader(): Promise<string> {
     await this.command('command.crashLeader')
@@ -106,10 +124,22 @@ export class Workbench {
     return Number(minutes) * 60 + Number(seconds)
   }
 
-  /** Lets the run go on for some seconds of its own clock. */
+  /** Lets the run go on for at least some seconds of its own clock. */
   async runFor(seconds: number): Promise<void> {
     const from = await this.seconds()
-    await expect.poll(() => this.seconds()).toBeGreaterThanOrEqual(from + seconds)
+    await expect.poll(() => this.seconds(), { intervals: [100] }).toBeGreaterThanOrEqual(from + seconds)
+  }
+
+  /** Waits until the run is checked and saved. A simulated one goes at full speed. */
+  async runToEnd(): Promise<void> {
+    await expect(this.phase).toHaveAttribute('data-bench-run')
+    const { state } = (await request(this.page, 'session.get'))!
+    if (state.experiment.driver === 'simulated')
+      await request(this.page, 'session.setSpeed', 100).catch(async (error: unknown) => {
+        // Only a run that has just ended has no speed.
+        expect((await request(this.page, 'session.get'))!.state.phase, String(error)).toMatch(/judging|done/)
+      })
+    await this.untilKept()
   }
 
   /** Until the run is judged and kept. */
@@ -141,10 +171,7 @@ export class Workbench {
     await this.setUp('simulated', 1)
     await this.page.getByLabel(t('editor.name'), { exact: true }).fill(name)
     await this.page.getByLabel(t('editor.name'), { exact: true }).press('Tab')
-    // The run before it may still stand there as kept.
-    const before = (await this.phase.getAttribute('data-bench-run')) ?? 'none'
-    await this.button('bench.run').click()
-    await expect(this.phase).not.toHaveAttribute('data-bench-run', before)
+    await this.run()
     await this.untilKept()
   }
 

@@ -6,9 +6,7 @@ import { expect, test } from './app.fixture.ts'
 test('The page reaches nothing but its own lab, in every tab, and shows no key in its address', async ({
   app,
   browser,
-  shell,
 }) => {
-  test.skip(shell !== 'browser', "the window's page has an address and a policy of its own")
   let askedCount = 0
   const elsewhere = createServer((_, response) => {
     askedCount++

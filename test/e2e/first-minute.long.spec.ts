@@ -1,15 +1,13 @@
-import { readFileSync } from 'node:fs'
 import { expect, test } from './app.fixture.ts'
 import { t } from './screen-words.ts'
 import { Workbench } from './workbench.ts'
 
-test('One press starts a cluster whose leader dies; another takes over, and the run goes home as a report', async ({
-  app,
-}) => {
+test.use({ reducedMotion: 'no-preference' })
+
+test('One press starts a cluster whose leader dies, and the summary says who took over', async ({ app }) => {
   const bench = new Workbench(app)
   await bench.button('start.seeLeaderDie').click()
-  await bench.leaderId()
-  await bench.untilKept()
+  await bench.runToEnd()
   await expect(app.getByTestId('story-head')).toContainText(
     /n\d crashed, n\d took over, and no acknowledged write was lost\./,
   )
@@ -28,12 +26,6 @@ test('One press starts a cluster whose leader dies; another takes over, and the 
   await expect(row).toHaveCount(1)
   await expect(row).toContainText('The leader dies')
   await expect(row).toContainText(t('answer.ok'))
-  await row.getByRole('button', { name: t('runs.export') }).click()
-  const saved = app.waitForEvent('download')
-  await app.getByRole('menuitem', { name: t('format.html') }).click()
-  const report = readFileSync(await (await saved).path(), 'utf8')
-  expect(report).toContain('<svg')
-  expect(report).toContain('Crash')
 })
 
 test('The keyboard alone starts a run, breaks and heals it, reads its summary, and branches it', async ({

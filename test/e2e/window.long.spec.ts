@@ -1,8 +1,9 @@
 /** What only the window has: its menu bar, a PDF without a dialog, a page that cannot leave, and an end that gives everything back. */
 import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { expect, test as base } from '@playwright/test'
 import { words } from '../../src/main/words.ts'
+import { expect, test as base } from './app.fixture.ts'
 import { menuPaths } from './stand-in/menu-paths.ts'
 import { Screen } from './stand-in/screen.ts'
 import { Workbench } from './workbench.ts'
@@ -11,8 +12,8 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 const sample = fileURLToPath(new URL('../../resources/histories/stale-read.edn', import.meta.url))
 
 const test = base.extend<{ window: Screen }>({
-  window: async ({ page }, use, testInfo) => {
-    const window = new Screen(page, root, { ...process.env, FAULTLINE_DATA: testInfo.outputPath('data') })
+  window: async ({ page, dataFolder }, use) => {
+    const window = new Screen(page, root, { ...process.env, FAULTLINE_DATA: dataFolder })
     await window.shown
     await use(window)
     expect(await window.ended(), 'exit code of the app').toBe(0)
@@ -39,7 +40,8 @@ test('The menu bar speaks the language of the screen, opens a history past the p
 test('A report becomes a PDF without a question, a run file opens on the screen, and the page cannot leave', async ({
   page,
   window,
-}, testInfo) => {
+  dataFolder,
+}) => {
   const bench = new Workbench(page)
   await bench.runShortly('A short one')
   await page.getByRole('button', { name: 'Runs', exact: true }).click()
@@ -49,7 +51,7 @@ test('A report becomes a PDF without a question, a run file opens on the screen,
   const pdf = readFileSync(await (await saved).path())
   expect(pdf.subarray(0, 4).toString()).toBe('%PDF')
 
-  const runs = testInfo.outputPath('data', 'runs')
+  const runs = join(dataFolder, 'runs')
   await window.ask('tellApp', 'second-instance', ['faultline', ...readdirSync(runs)], runs)
   await expect(page.getByRole('button', { name: 'Close the run' })).toBeVisible()
 
