@@ -6,7 +6,11 @@ import { maelstromKinds } from '../core/model/maelstrom-settings.ts'
 import { isTransactional } from '../core/model/operation.ts'
 import { isStderrNote } from '../core/model/process-note.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { maelstromExperiment, type MaelstromOptions } from '../host/experiments/maelstrom-experiment.ts'
+import {
+  idleNemeses,
+  maelstromExperiment,
+  type MaelstromOptions,
+} from '../host/experiments/maelstrom-experiment.ts'
 import { programLaunch } from '../host/run/program-launch.ts'
 import { namedExperiment, type Experiment } from './experiment-source.ts'
 import { warn } from './notice.ts'
@@ -35,15 +39,20 @@ export async function maelstromTest(
       phrase`--consistency-models: has no effect on ${flags.workload}; as in Maelstrom, only the transactional workloads use it.`,
       language,
     )
+  for (const nemesis of idleNemeses(flags))
+    warn(
+      terminal,
+      phrase`--nemesis: ${nemesis} is left out: a single node has no links to other nodes.`,
+      language,
+    )
   const { experiment, launch } = programLaunch(settings, {
     bin: isFile(bin) && !/[\\/]/.test(bin) ? `.${sep}${bin}` : bin,
     args,
   })
   const logStderr: Parameters<typeof runAndPrint>[1]['onEvent'] = (event) => {
     if (event.kind !== 'noted' || !isStderrNote(event.note)) return
-    const name = event.node === `n${experiment.nodes}` ? 'n0' : event.node
     terminal.err(
-      `${terminal.isInteractive ? '\n' : ''}${name}: ${event.note.line}${terminal.isInteractive ? '' : '\n'}`,
+      `${terminal.isInteractive ? '\n' : ''}${event.node}: ${event.note.line}${terminal.isInteractive ? '' : '\n'}`,
     )
   }
   const logging = flags.logStderr === true && { onEvent: logStderr }

@@ -138,6 +138,7 @@ export const experimentGuard = record({
   nodes: v.exactOptional(
     v.number((issue) => problem`${shown(issue.input)} is not a number, expected a whole number`),
   ),
+  nodeNames: v.exactOptional(list(text(40, 1), 100)),
   workload: v.exactOptional(workload),
   faults: v.exactOptional(list(faultGuard, 10_000)),
   deeds: v.exactOptional(list(interventionGuard, 10_000)),

@@ -39,7 +39,7 @@ const operations = {
   generate: {},
   send: { key, value: json },
   poll: { offsets: mapOf(v.number()) },
-  assign: { keys: v.array(key) },
+  assign: { keys: v.array(key), rewind: v.exactOptional(v.literal(true)) },
 } satisfies { readonly [F in Operation['f']]: v.ObjectEntries }
 /** A client operation. Whether the workload supports it depends on the experiment. */
 export const operationGuard = v.variant(

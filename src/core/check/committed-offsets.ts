@@ -3,16 +3,13 @@
  * consumer must not start beyond the first message that nobody has committed. It allows any lower offset, or none.
  */
 import { countWhile } from '../base/count-while.ts'
-import type { Json } from '../base/json.ts'
+import { polledIn, sentOffsetIn } from '../model/kafka-result.ts'
 import type { Offsets } from '../model/operation.ts'
 import { sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import type { Budget } from './budget.ts'
 import { verdictOfFindings, type Finding } from './findings.ts'
-
-type Polled = [['poll', { readonly [key: string]: readonly [offset: number, message: Json][] }]]
-type Sent = [['send', string, [offset: number, message: Json]]]
 
 interface Mark {
   readonly offset: number
@@ -67,9 +64,9 @@ function logsOf(history: readonly HistoryOperation[]): Map<string, Log> {
   for (const by of history) {
     const { operation, outcome, value } = by
     if (operation.f === 'send' && outcome === 'ok')
-      logOf(operation.key).sent.push({ offset: (value as unknown as Sent)[0][2][0], by })
+      logOf(operation.key).sent.push({ offset: sentOffsetIn(value), by })
     if (operation.f !== 'poll') continue
-    const polled = outcome === 'ok' ? (value as unknown as Polled)[0][1] : null
+    const polled = outcome === 'ok' ? polledIn(value) : null
     for (const key of Object.keys(operation.offsets)) {
       const { commits } = logOf(key)
       const offset =

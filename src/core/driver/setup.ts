@@ -18,6 +18,7 @@ export interface RunSetup {
   readonly config: Config
   readonly mutant: string | null
   readonly nodes: number
+  readonly nodeNames?: readonly NodeId[] | undefined
   readonly workload: WorkloadSettings
   readonly faults: readonly Fault[]
   /** Faults end and clients finish at this time, in whole microseconds. */

@@ -1,6 +1,6 @@
 import { clientChecks } from '../check/check-names.ts'
 import type { CheckSetup } from '../check/check-setup.ts'
-import { nodeIds } from '../model/identity.ts'
+import { nodeIdsOf } from '../model/identity.ts'
 import { maelstromSettings } from '../model/maelstrom-settings.ts'
 import { cardOf } from '../protocol/card-of.ts'
 import { completeConfig, type Card } from '../protocol/contract.ts'
@@ -13,7 +13,7 @@ export function clientCheckSetup(experiment: Experiment, card: Card = cardOf(exp
   const copies = card.restMs !== undefined
   const maelstrom = maelstromChecks(experiment)
   return {
-    nodes: nodeIds(experiment.nodes),
+    nodes: nodeIdsOf(experiment),
     config,
     workload,
     accounts: experiment.workload.accounts,

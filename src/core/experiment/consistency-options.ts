@@ -1,5 +1,5 @@
 import type { ConsistencyOptions } from '../measure/consistency/consistency-meter.ts'
-import { nodeIds } from '../model/identity.ts'
+import { nodeIdsOf } from '../model/identity.ts'
 import { completeConfig, type Protocol } from '../protocol/contract.ts'
 import type { Experiment } from './experiment.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
@@ -9,10 +9,10 @@ export function consistencyOptions(
   experiment: Experiment,
   protocol: Protocol = protocolOf(experiment),
 ): ConsistencyOptions {
-  const { nodes, config, workload, recording } = experiment
+  const { config, workload, recording } = experiment
   const { replicas, configFields, notes } = protocol
   const setup = {
-    nodes: nodeIds(nodes),
+    nodes: nodeIdsOf(experiment),
     config: completeConfig(configFields, config),
     accounts: workload.accounts,
   }

@@ -87,6 +87,8 @@ export interface Experiment {
   /** The name of an injected bug, or null for the correct protocol. */
   readonly mutant: string | null
   readonly nodes: number
+  /** A Maelstrom program's names for its nodes, see `nodeIdsOf`. Absent: n1, n2 … */
+  readonly nodeNames?: readonly string[]
   readonly workload: WorkloadSettings
   readonly faults: readonly Fault[]
   /** The interventions, manual or scheduled; absent: none. */

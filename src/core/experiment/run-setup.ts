@@ -19,6 +19,7 @@ export function runSetup(experiment: Experiment, protocol: Protocol = protocolOf
     config: experiment.config,
     mutant: experiment.mutant,
     nodes: experiment.nodes,
+    nodeNames: experiment.nodeNames,
     workload: experiment.workload,
     faults: allFaults(experiment, protocol),
     deeds: experiment.deeds ?? [],

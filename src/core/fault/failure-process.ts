@@ -1,13 +1,12 @@
 /** Expands `random-failures` into crashes: one alternating renewal process with exponential times per node. */
 import { prng, type Prng } from '../base/prng.ts'
 import type { Fault } from '../model/fault.ts'
-import { nodeIds, type NodeId } from '../model/identity.ts'
-import { resolveTarget } from './selector.ts'
+import { nodeIdsOf, type NamedNodes, type NodeId } from '../model/identity.ts'
+import { isSelector, resolveTarget } from './selector.ts'
 
 export type RandomFailures = Fault & { readonly kind: 'random-failures' }
 
-export interface FailureSetting {
-  readonly nodes: number
+export interface FailureSetting extends NamedNodes {
   readonly seed: number
   readonly durationSeconds: number
 }
@@ -23,7 +22,7 @@ export function expandRandomFailures(faults: readonly Fault[], setting: FailureS
     // Streams are named by start time, so that adding or removing another fault does not change these crashes.
     streams.set(fault.atMs, (streams.get(fault.atMs) ?? 0) + 1)
     const stream = `random-failures ${fault.atMs} ${streams.get(fault.atMs)}`
-    const cluster = nodeIds(setting.nodes).map((node) => ({ node, up: true, leads: false, epoch: 0 }))
+    const cluster = nodeIdsOf(setting).map((node) => ({ node, up: true, leads: false, epoch: 0 }))
     return resolveTarget(fault.target, cluster, prng(setting.seed, stream)).flatMap((node) =>
       crashesOf(node, fault, setting.durationSeconds * 1000, prng(setting.seed, `${stream} ${node}`)),
     )
@@ -36,7 +35,7 @@ export function expectedCrashes(
   { nodes, durationSeconds }: Omit<FailureSetting, 'seed'>,
 ): number {
   const lengthMs = Math.max(0, Math.min(untilMs ?? Infinity, durationSeconds * 1000) - atMs)
-  return ((nodeIds(nodes).includes(target) ? 1 : nodes) * lengthMs) / (mttfMs + mttrMs)
+  return ((isSelector(target) ? nodes : 1) * lengthMs) / (mttfMs + mttrMs)
 }
 
 function crashesOf(target: NodeId, fault: RandomFailures, durationMs: number, random: Prng): Fault[] {

@@ -1,8 +1,8 @@
 /** Fault schedules in the manner of Jepsen's nemeses: each kind of fault alternates with a period without it. */
 import { prng, type Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
-import type { Fault, FaultAction } from '../model/fault.ts'
-import { nodeIds, type NodeId } from '../model/identity.ts'
+import type { Fault, FaultAction, Target } from '../model/fault.ts'
+import type { NodeId } from '../model/identity.ts'
 import type { Nemesis } from '../model/maelstrom-settings.ts'
 
 export interface NemesisPlan {
@@ -10,7 +10,7 @@ export interface NemesisPlan {
   /** The mean time between the start of a fault and its end, and between its end and the next start. */
   readonly intervalMs: number
   readonly durationMs: number
-  readonly nodes: number
+  readonly nodes: readonly NodeId[]
   readonly seed: number
 }
 
@@ -22,7 +22,7 @@ export function nemesisSchedule({ nemeses, intervalMs, durationMs, nodes, seed }
     const waitMs = (max = 2 * intervalMs): number => random.integer(1, Math.max(1, Math.floor(max)))
     for (let atMs = waitMs(Math.min(2 * intervalMs, durationMs / 2)); atMs < durationMs;) {
       const untilMs = atMs + waitMs()
-      const action = actionOf(nemesis, nodeIds(nodes), random)
+      const action = actionOf(nemesis, nodes, random)
       faults.push({ ...action, atMs, untilMs: untilMs < durationMs ? untilMs : null })
       atMs = untilMs + waitMs()
     }
@@ -37,15 +37,22 @@ function actionOf(nemesis: Nemesis, nodes: readonly NodeId[], random: Prng): Fau
     case 'one-way':
       return { kind: 'partition', shape: 'one-way', target: random.pick(nodes) }
     case 'kill':
-      return { kind: 'crash', target: random.pick(nodes) }
+      return { kind: 'crash', target: processTarget(nodes, random) }
     case 'pause':
-      return { kind: 'pause', target: random.pick(nodes) }
+      return { kind: 'pause', target: processTarget(nodes, random) }
     case 'loss':
     case 'duplicate':
       return { kind: nemesis, links: 'all', probability: 0.3 }
     default:
       return unreachable(nemesis)
   }
+}
+
+/** Jepsen's targets for kills and pauses. Fewer than three nodes have no minority, and their majority is all. */
+function processTarget(nodes: readonly NodeId[], random: Prng): Target {
+  const one = random.pick(nodes)
+  if (nodes.length === 1) return one
+  return random.pick(nodes.length < 3 ? [one, 'all'] : [one, 'minority', 'majority', 'all'])
 }
 
 /** Jepsen's targets: one node, a majority and a minority, or the majorities ring. */

@@ -32,8 +32,8 @@ export const externalPhrases: { readonly [english: string]: string } = {
   'did not answer {0} within {1} s. A reply needs in_reply_to and a line break, and must be flushed':
     '未在 {1} 秒内回复 {0}。回复需要包含 in_reply_to、以换行结尾，并刷新输出缓冲',
   'answered {0} with {1}, expected {2}': '对 {0} 的回复是 {1}，应为 {2}',
-  'sent a message to {0}, expected a node (n0 to {1}), a client or one of {2}':
-    '向 {0} 发送了消息，目标应为节点（n0 至 {1}）、客户端或 {2} 之一',
+  'sent a message to {0}, expected a node ({1}), a client or one of {2}':
+    '向 {0} 发送了消息，目标应为节点（{1}）、客户端或 {2} 之一',
   'Faultline does not support this flag of Maelstrom; see `faultline maelstrom test --help`.':
     'Faultline 不支持 Maelstrom 的这个选项；参见 `faultline maelstrom test --help`。',
   '{0} is a model of single objects, expected an isolation level such as strict-serializable':
@@ -42,7 +42,10 @@ export const externalPhrases: { readonly [english: string]: string } = {
     '对 {0} 不起作用；与 Maelstrom 一样，只有事务负载使用它。',
   'is empty, expected a program': '为空，应为一个程序',
   'the protocol is "{0}", expected "maelstrom"': '协议为 "{0}"，应为 "maelstrom"',
-  '{0} needs at least 2 nodes': '{0} 至少需要 2 个节点',
+  '{0} is left out: a single node has no links to other nodes.':
+    '已略去 {0}：单个节点与其他节点之间没有链路。',
+  'only a Maelstrom test can name its nodes': '只有 Maelstrom 测试可以为节点命名',
+  '{0} is named twice': '{0} 出现了两次',
   '{0} s is too short for a run of {1} s': '对于 {1} 秒的运行，{0} 秒太短',
   '"{0}" does not fit the Maelstrom workload {1}, expected "{2}"':
     '"{0}" 与 Maelstrom 负载 {1} 不符，应为 "{2}"',

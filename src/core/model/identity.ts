@@ -10,6 +10,23 @@ export function nodeIds(count: number): NodeId[] {
   return Array.from({ length: count }, (_, i) => interned(`n${i + 1}`))
 }
 
+/** The number of nodes, and the names of the first ones if they are not n1, n2 … */
+export interface NamedNodes {
+  readonly nodes: number
+  readonly nodeNames?: readonly NodeId[] | undefined
+}
+
+/** The nodes of an experiment. Those without a given name are numbered on from the highest one. */
+export function nodeIdsOf({ nodes, nodeNames = [] }: NamedNodes): NodeId[] {
+  const highest = Math.max(0, ...nodeNames.map((name) => Number(name.slice(1))))
+  return Array.from({ length: nodes }, (_, i) =>
+    interned(nodeNames[i] ?? `n${highest + 1 + i - nodeNames.length}`),
+  )
+}
+
+/** The form of a node's name. */
+export const nodeNamePattern = /^n(0|[1-9]\d{0,5})$/
+
 /** `c1` to `cCount`. */
 export function clientIds(count: number): ClientId[] {
   return Array.from({ length: count }, (_, i) => interned(`c${i + 1}`))

@@ -23,7 +23,7 @@ export type Topology = (typeof topologies)[number]
 
 export const latencyDistributions = ['constant', 'uniform', 'exponential'] as const
 
-/** Faults that can alternate with quiet periods. Maelstrom itself has only `partition`. */
+/** Faults that can alternate with quiet periods. Maelstrom has `partition`, `kill` and `pause`. */
 export const nemeses = ['partition', 'one-way', 'kill', 'pause', 'loss', 'duplicate'] as const
 export type Nemesis = (typeof nemeses)[number]
 

@@ -43,7 +43,8 @@ export type Operation =
   | { readonly f: 'send'; readonly key: string; readonly value: Json }
   | { readonly f: 'poll'; readonly offsets: Offsets }
   /** The client consumes these logs from now on. */
-  | { readonly f: 'assign'; readonly keys: readonly string[] }
+  /** With `rewind` the consumer goes back to offset 0, and does not ask for the committed offsets. */
+  | { readonly f: 'assign'; readonly keys: readonly string[]; readonly rewind?: true }
 
 /** A position in each of some logs, by key. */
 export type Offsets = { readonly [key: string]: number }

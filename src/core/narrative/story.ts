@@ -1,6 +1,6 @@
 /** Assembles the summary of a run. */
 import { injectedBugOf } from '../model/intervention.ts'
-import { nodeIds } from '../model/identity.ts'
+import { nodeIdsOf } from '../model/identity.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import { cardOf } from '../protocol/card-of.ts'
 import { completeConfig, mutantKey, namedOn, type Card } from '../protocol/contract.ts'
@@ -44,7 +44,7 @@ export interface Story {
 export function storyOf(given: NarratedRun): Story {
   const { experiment, measures, verdicts } = given
   const card = cardOf(experiment)
-  const nodes = nodeIds(experiment.nodes)
+  const nodes = nodeIdsOf(experiment)
   const story = withoutLinkConditions(given.story, experiment)
   const incidents = withoutMisses(incidentsOf(story, nodes))
   const config = completeConfig(card.configFields, experiment.config)

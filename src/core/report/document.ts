@@ -3,7 +3,7 @@ import type { TurningPoints } from '../debug/turning-point/turning-point.ts'
 import type { ShrunkFrom } from '../debug/shrink/shrink.ts'
 import { runLabels, type RunLabel } from '../experiment/run-label.ts'
 import type { Measures } from '../measure/measures.ts'
-import { nodeIds, type NodeId } from '../model/identity.ts'
+import { nodeIdsOf, type NodeId } from '../model/identity.ts'
 import type { Language, Sentence } from '../model/sentence.ts'
 import { toneOf, type Verdict } from '../model/verdict.ts'
 import { findCard } from '../protocol/card-of.ts'
@@ -51,7 +51,7 @@ export interface ReportedPreset {
 }
 
 export function nodesOf({ experiment }: Pick<ReportDocument, 'experiment'>): readonly NodeId[] {
-  return nodeIds(experiment.nodes)
+  return nodeIdsOf(experiment)
 }
 
 /** The end of the workload phase. The final reads after it are not measured. */

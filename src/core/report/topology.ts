@@ -1,10 +1,10 @@
-import { nodeIds } from '../model/identity.ts'
+import { nodeIdsOf } from '../model/identity.ts'
 import type { ReportDocument } from './document.ts'
 import { text } from './svg.ts'
 
 /** The cluster as a ring of nodes with all its links, marking the targets of faults. */
 export function renderTopology(document: ReportDocument): string {
-  const nodes = nodeIds(document.experiment.nodes)
+  const nodes = nodeIdsOf(document.experiment)
   const hit = new Set(document.measures.faults.flatMap((fault) => fault.targets))
   const place = nodes.map((_, i) => {
     const angle = (2 * Math.PI * i) / nodes.length - Math.PI / 2

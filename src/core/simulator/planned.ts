@@ -27,6 +27,8 @@ export type Planned =
   /** Resetting a timer changes its token, which makes this event a no-op. */
   | { readonly kind: 'fire'; readonly node: NodeId; readonly timer: string; readonly token: number }
   | { readonly kind: 'wake'; readonly client: ClientId; readonly token: number }
+  /** The next request of a schedule that the clients share. */
+  | { readonly kind: 'request' }
   | { readonly kind: 'sync'; readonly node: NodeId; readonly incarnation: number }
   | { readonly kind: 'scrub'; readonly node: NodeId }
   | { readonly kind: 'inject'; readonly fault: Fault }

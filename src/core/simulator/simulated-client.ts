@@ -6,6 +6,7 @@ import type { Response } from '../model/envelope.ts'
 import type { ClientId, NodeId } from '../model/identity.ts'
 import {
   createClient,
+  isResting,
   stepClient,
   type Client,
   type ClientEffect,
@@ -35,6 +36,8 @@ type Untimed = ClientInput extends infer I ? (I extends ClientInput ? Omit<I, 'n
 /** A simulated client. */
 export class SimulatedClient {
   readonly client: Client
+  /** If set, it is called instead of pausing before the next operation, which must then be started from outside. */
+  onIdle: (() => void) | null = null
   readonly #source: OperationSource
   readonly #world: SimulatedEnvironment
   readonly #timers: Prng
@@ -95,6 +98,14 @@ export class SimulatedClient {
 
   #step(input: ClientInput): void {
     for (const effect of stepClient(this.client, input)) this.#execute(effect)
+    if (this.#source.again !== undefined && isResting(this.client)) this.#repeatFinal()
+  }
+
+  #repeatFinal(): void {
+    const again = this.#source.again!(this.#world.agenda.nowUs - this.client.restUntilUs)
+    if (again === null) return
+    this.client.remaining!.push(again.operation)
+    this.#execute({ kind: 'setTimer', fromUs: again.afterUs, toUs: again.afterUs })
   }
 
   /** Its timer is due, unless it was set again. */
@@ -118,6 +129,8 @@ export class SimulatedClient {
         return this.#world.transmit(id, effect.to, requestOf(effect), null)
       case 'setTimer': {
         const token = ++this.#timer
+        const { pending, remaining } = this.client
+        if (this.onIdle !== null && pending === null && remaining === null) return this.onIdle()
         const delayUs = this.#timers.integer(effect.fromUs, effect.toUs)
         return this.#world.agenda.after(delayUs, { kind: 'wake', client: id, token })
       }

@@ -8,7 +8,14 @@ import { unreachable } from '../base/unreachable.ts'
 import { protectionOf } from '../disk/protection.ts'
 import type { NodeStatusView } from '../driver/node-status.ts'
 import type { RunSetup } from '../driver/setup.ts'
-import { clientIds, isClient, nodeIds, type Address, type ClientId, type NodeId } from '../model/identity.ts'
+import {
+  clientIds,
+  isClient,
+  nodeIdsOf,
+  type Address,
+  type ClientId,
+  type NodeId,
+} from '../model/identity.ts'
 import type { Request, Response } from '../model/envelope.ts'
 import type { Message } from '../model/message.ts'
 import type { DiskImage } from '../model/durable.ts'
@@ -28,6 +35,7 @@ import { Agenda } from './agenda.ts'
 import { Interventions } from './interventions.ts'
 import { defaultEnvironment, type Environment } from './environment.ts'
 import { LivenessMonitor, monitoredSettleUs } from './liveness-monitor.ts'
+import { RequestSchedule } from './request-schedule.ts'
 import { SimulatedClient } from './simulated-client.ts'
 import type { MessageMoment, Moment } from '../driver/moment.ts'
 import { deliveryOf, type InFlightMessage, type Planned, type Unplaced } from './planned.ts'
@@ -39,6 +47,8 @@ export interface SimulationSetup extends RunSetup {
   readonly environment?: Environment
   /** Replaces the workload's generator for the client with that index. */
   readonly operations?: (client: number) => OperationSource
+  /** The clients share one `RequestSchedule`, instead of each pausing between its own operations. */
+  readonly sharesSchedule?: boolean
   /** Draws a message's latency, which is added to the environment's. */
   readonly latencyUs?: (from: Address, to: Address) => number
   /** Answers a message to a service: an address that is neither a node nor a client. Null: no answer. */
@@ -55,6 +65,7 @@ export class Simulation {
   #networkPrng: Prng
   readonly #nodes: Map<NodeId, SimulatedNode>
   readonly #clients: Map<ClientId, SimulatedClient>
+  readonly #schedule: RequestSchedule | null
   readonly #director: FaultDirector
   readonly #interventions: Interventions
   /** The current settings and injected bug. */
@@ -79,7 +90,7 @@ export class Simulation {
     this.#monitor = setup.liveness === undefined ? null : new LivenessMonitor(setup)
     const { seed, protocol } = setup
     this.#networkPrng = prng(seed, 'network')
-    const nodes = nodeIds(setup.nodes)
+    const nodes = nodeIdsOf(setup)
     const config = completeConfig(protocol.configFields, setup.config)
     this.#given = { config, mutant: setup.mutant }
     const deceive = (): void => void (this.#isDeceived = true)
@@ -121,6 +132,11 @@ export class Simulation {
         return [id, client]
       }),
     )
+    const rate = setup.sharesSchedule === true ? setup.workload.ratePerSecond : null
+    this.#schedule =
+      rate === null
+        ? null
+        : new RequestSchedule([...this.#clients.values()], rate, this.#agenda, prng(seed, 'schedule'))
     const reset = (node: NodeId): void => this.#reset(node)
     this.#director = new FaultDirector(
       {
@@ -416,6 +432,8 @@ export class Simulation {
         return
       case 'wake':
         return this.#clients.get(what.client)!.wake(what.token)
+      case 'request':
+        return this.#schedule?.request()
       case 'start':
         return this.#nodes.get(what.node)!.start()
       case 'begin':

@@ -3,7 +3,9 @@ import type { Json } from '../base/json.ts'
 import { prng, type Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
 import type { MaelstromSettings } from '../model/maelstrom-settings.ts'
-import type { Offsets, Operation, Step } from '../model/operation.ts'
+import type { Operation, Step } from '../model/operation.ts'
+import { kafkaSources } from './kafka-sources.ts'
+import { KeyPool } from './key-pool.ts'
 import type { OperationSource } from './workload.ts'
 
 export interface SourceSetup extends MaelstromSettings {
@@ -49,10 +51,8 @@ export function maelstromSources(setup: SourceSetup): (client: number) => Operat
       return counter(-5)
     case 'lin-kv':
       return registerSources(setup.nodes, random)
-    case 'kafka': {
-      const keys = new KeyPool(setup, random)
-      return () => kafkaSource(keys, random)
-    }
+    case 'kafka':
+      return kafkaSources(new KeyPool(setup, random), random)
     case 'txn-list-append':
     case 'txn-rw-register': {
       const keys = new KeyPool(setup, random)
@@ -108,76 +108,5 @@ function registerSources(nodes: number, random: Prng): (client: number) => Opera
         else if (operation.f === 'cas' && value === true) register.seen = operation.to
       },
     }
-  }
-}
-
-/** The keys in use. As in Elle's generator, each is twice as likely as the one before, and a full one is replaced. */
-class KeyPool {
-  readonly #active: { key: number; writes: number }[]
-  readonly #writesMax: number
-  readonly #random: Prng
-  #keyCount: number
-
-  constructor({ keyCount, maxWritesPerKey }: SourceSetup, random: Prng) {
-    this.#active = Array.from({ length: keyCount }, (_, key) => ({ key, writes: 0 }))
-    this.#writesMax = maxWritesPerKey
-    this.#random = random
-    this.#keyCount = keyCount
-  }
-
-  /** Every key so far. */
-  get all(): string[] {
-    return Array.from({ length: this.#keyCount }, (_, key) => String(key))
-  }
-
-  pick(): string {
-    return String(this.#slot().key)
-  }
-
-  /** A key, and a value that is new for it. */
-  write(): [key: string, value: number] {
-    const slot = this.#slot()
-    if (slot.writes >= this.#writesMax) Object.assign(slot, { key: this.#keyCount++, writes: 0 })
-    return [String(slot.key), ++slot.writes]
-  }
-
-  #slot(): { key: number; writes: number } {
-    let index = this.#active.length - 1
-    while (index > 0 && this.#random.chance(0.5)) index--
-    return this.#active[index]!
-  }
-}
-
-/** A producer and consumer. It starts a newly assigned key at offset 0, and ends by reading every key to its end. */
-function kafkaSource(keys: KeyPool, random: Prng): OperationSource {
-  let offsets: Offsets = {}
-  let lastAssign: Operation | null = null
-  let isDraining = false
-  return {
-    next() {
-      if (Object.keys(offsets).length === 0 || random.chance(1 / 8))
-        return { f: 'assign', keys: [...new Set(Array.from({ length: 4 }, () => keys.pick()))] }
-      if (random.chance(0.5)) return { f: 'poll', offsets }
-      const [key, value] = keys.write()
-      return { f: 'send', key, value }
-    },
-    last: () => [(lastAssign = { f: 'assign', keys: keys.all })],
-    learn(operation, value) {
-      if (operation.f === 'assign') {
-        isDraining = operation === lastAssign
-        offsets = Object.fromEntries(operation.keys.map((key) => [key, isDraining ? 0 : (offsets[key] ?? 0)]))
-        return isDraining ? { f: 'poll', offsets } : undefined
-      }
-      if (operation.f !== 'poll') return undefined
-      const [[, polled]] = value as unknown as [
-        ['poll', { readonly [key: string]: readonly [number, Json][] }],
-      ]
-      const before = offsets
-      const next = (key: string, from: number): number =>
-        (polled[key] ?? []).reduce((offset, [seen]) => Math.max(offset, seen + 1), from)
-      offsets = Object.fromEntries(Object.entries(before).map(([key, from]) => [key, next(key, from)]))
-      const hasAdvanced = Object.keys(before).some((key) => offsets[key] !== before[key])
-      return isDraining && hasAdvanced ? { f: 'poll', offsets } : undefined
-    },
   }
 }

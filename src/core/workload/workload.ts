@@ -50,6 +50,8 @@ export interface OperationSource {
    * the final reads.
    */
   learn?(operation: Operation, value: Json): Operation | void
+  /** Called when no final read is left, that long after the quiet period: one more to make after a pause, or null. */
+  again?(elapsedUs: number): { readonly operation: Operation; readonly afterUs: number } | null
 }
 
 /** `clientIndex` counts from 0. */

@@ -8,7 +8,7 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { settleSeconds, type Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
-import { nodeIds, type NodeId } from '../../core/model/identity.ts'
+import { nodeIdsOf, type NodeId } from '../../core/model/identity.ts'
 import type { AbortNote } from '../../core/model/process-note.ts'
 import type { Sentence } from '../../core/model/sentence.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
@@ -51,7 +51,7 @@ export class ExternalRun {
   })
 
   constructor(experiment: Experiment, create: SystemFactory) {
-    const ids = nodeIds(experiment.nodes)
+    const ids = nodeIdsOf(experiment)
     this.#system = create({
       experiment,
       nodes: ids,

@@ -29,7 +29,7 @@ export interface ExternalSystem {
   /** Called once, however the run ends and even while `start` is pending, before the processes are killed. */
   close?(): Promise<void>
   /** Replaces the usual workload generators and network latency, and adds services. */
-  readonly setup?: Pick<SimulationSetup, 'operations' | 'latencyUs' | 'serve'>
+  readonly setup?: Pick<SimulationSetup, 'operations' | 'sharesSchedule' | 'latencyUs' | 'serve'>
 }
 
 export interface SystemContext {

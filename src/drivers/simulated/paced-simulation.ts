@@ -8,7 +8,7 @@ import { cardOf } from '../../core/protocol/card-of.ts'
 import { faultProblem, nodeNames } from '../../core/experiment/validation/fault-problem.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
 import type { Fault } from '../../core/model/fault.ts'
-import { nodeIds, type NodeId } from '../../core/model/identity.ts'
+import { nodeIdsOf, type NodeId } from '../../core/model/identity.ts'
 import type { InterventionAction } from '../../core/model/intervention.ts'
 import { phrase, type Sentence } from '../../core/model/sentence.ts'
 import { Simulation, type SimulationSetup } from '../../core/simulator/simulation.ts'
@@ -46,7 +46,7 @@ export class PacedSimulation {
     setup: SimulationSetup = runSetup(experiment),
   ) {
     this.#experiment = experiment
-    this.#nodes = nodeIds(experiment.nodes)
+    this.#nodes = nodeIdsOf(experiment)
     this.#schedule = new ManualSchedule(experiment)
     this.#simulation = new Simulation({ ...setup, fingerprinted: false }, (event) => {
       this.#sampler.add(event)

@@ -1,6 +1,6 @@
 /** Adds logical timestamps to the messages of a recorded run. */
 import type { MessageMark } from '../../contract/session.ts'
-import { nodeIds } from '../../core/model/identity.ts'
+import { nodeIdsOf } from '../../core/model/identity.ts'
 import { LogicalClocks, type LogicalTimestamp } from '../../core/trace/logical-clocks.ts'
 import type { WrittenRun } from './replayed-run.ts'
 
@@ -12,7 +12,7 @@ export function withTimestamps(file: WrittenRun, marks: readonly MessageMark[]):
   const reachable = marks.filter(({ seq }) => seq <= eventsMax)
   const wanted = new Set(reachable.map(({ id }) => id))
   const untilUs = reachable.reduce((last, { sentUs, endUs }) => Math.max(last, endUs ?? sentUs), -1)
-  const clocks = new LogicalClocks(nodeIds(file.record.experiment.nodes))
+  const clocks = new LogicalClocks(nodeIdsOf(file.record.experiment))
   const found = new Map<number, { sent: LogicalTimestamp; received: LogicalTimestamp | null }>()
   for (const event of file.after(0)) {
     if (event.timeUs > untilUs || event.seq > eventsMax) break

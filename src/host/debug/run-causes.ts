@@ -2,7 +2,7 @@
 import { Refusal } from '../../contract/refusal.ts'
 import type { RunCauses } from '../../contract/run.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
-import { nodeIds, type NodeId } from '../../core/model/identity.ts'
+import { nodeIdsOf, type NodeId } from '../../core/model/identity.ts'
 import { type Language, phrase } from '../../core/model/sentence.ts'
 import { Causality, type Followed } from '../../core/debug/replay/causality.ts'
 import { divergenceNotice, divergenceOf } from '../../core/debug/replay/divergence.ts'
@@ -29,7 +29,7 @@ export async function runCauses(
     throw new Refusal(phrase`There is no event ${seq} in this run, expected 1 to ${length}.`)
   const eventAt = (place: number): TraceEvent => file.events(place - 1, 1)[0]!
   const last = Math.min(length, seq + reach)
-  const causality = new Causality(nodeIds(file.record.experiment.nodes))
+  const causality = new Causality(nodeIdsOf(file.record.experiment))
   const beside: SteppingOptions['beside'] = {
     fromUs: eventAt(Math.max(1, seq - reach)).timeUs,
     see: (event, current) => causality.see(event, current.causesOf(event)),

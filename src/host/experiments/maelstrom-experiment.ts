@@ -3,6 +3,7 @@ import { Refusal } from '../../contract/refusal.ts'
 import { isolationLevel } from '../../core/check/transactions/isolation-level.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { nemesisSchedule } from '../../core/fault/nemesis-schedule.ts'
+import { nodeIdsOf, type NamedNodes } from '../../core/model/identity.ts'
 import {
   maelstromKinds,
   nemesisIntervalMin,
@@ -20,6 +21,8 @@ import { validExperiment } from './experiment-text.ts'
 export interface MaelstromOptions {
   readonly workload: MaelstromSettings['workload']
   readonly nodeCount?: number
+  /** The nodes' names. `nodeCount` overrides them. */
+  readonly nodes?: readonly string[]
   readonly timeLimit?: number
   readonly rate?: number
   /** `10`, or `2n` for two clients per node. */
@@ -42,24 +45,20 @@ export interface MaelstromOptions {
 const clientsMax = 256
 
 export function maelstromExperiment(options: MaelstromOptions): Experiment {
-  const { workload, nodeCount: nodes = 5, timeLimit = 60, concurrency = '1n', recoveryTime } = options
-  const {
-    nemesis: nemeses = [],
-    nemesisInterval = 10,
-    seed = 1 + Math.floor(Math.random() * 999_999),
-  } = options
+  const { workload, timeLimit = 60, concurrency = '1n', recoveryTime } = options
+  const cluster = clusterOf(options)
+  const { nodes } = cluster
+  const nemeses = (options.nemesis ?? []).filter((one) => !idleNemeses(options).includes(one))
+  const { nemesisInterval = 10, seed = 1 + Math.floor(Math.random() * 999_999) } = options
   const clients = Number.parseInt(concurrency, 10) * (concurrency.endsWith('n') ? nodes : 1)
   if (clients > clientsMax)
     throw new Refusal(phrase`--concurrency: ${clients} is out of range, expected ${1} to ${clientsMax}`)
-  const betweenNodes = nemesisOnLinks(nemeses)
-  if (nodes === 1 && betweenNodes !== undefined)
-    throw new Refusal(phrase`--nemesis: ${betweenNodes} needs at least 2 nodes`)
   if (nemesisInterval < nemesisIntervalMin(nemeses, timeLimit))
     throw new Refusal(
       phrase`--nemesis-interval: ${nemesisInterval} s is too short for a run of ${timeLimit} s`,
     )
   const ratePerSecond = options.rate === 0 ? idleRatePerSecond : options.rate
-  const plan = { nemeses, intervalMs: nemesisInterval * 1000, durationMs: timeLimit * 1000, nodes, seed }
+  const plan = { nemeses, intervalMs: nemesisInterval * 1000, durationMs: timeLimit * 1000, seed }
   return validExperiment({
     name: workload,
     protocol: 'maelstrom',
@@ -73,13 +72,25 @@ export function maelstromExperiment(options: MaelstromOptions): Experiment {
       availability: options.availability,
       recoveryMs: recoveryTime === undefined ? undefined : Math.round(recoveryTime * 1000),
     }),
-    nodes,
+    ...cluster,
     workload: given({ clients, ratePerSecond, keys: options.keyCount }),
-    faults: nemesisSchedule(plan),
+    faults: nemesisSchedule({ ...plan, nodes: nodeIdsOf(cluster) }),
     durationSeconds: timeLimit,
     checks: checksOf(options),
     seed,
   })
+}
+
+/** The chosen nemeses that are left out because a single node has no links. */
+export function idleNemeses(options: MaelstromOptions): Nemesis[] {
+  const { nemesis = [] } = options
+  return clusterOf(options).nodes > 1 ? [] : nemesis.filter((one) => nemesisOnLinks([one]) !== undefined)
+}
+
+function clusterOf({ nodeCount, nodes }: MaelstromOptions): NamedNodes {
+  return nodeCount === undefined && nodes !== undefined
+    ? { nodes: nodes.length, nodeNames: nodes }
+    : { nodes: nodeCount ?? 5, nodeNames: ['n0'] }
 }
 
 /** As in Maelstrom, only the transactional workloads use the consistency models. */

@@ -5,7 +5,7 @@ import { canonicalJson } from '../../core/base/canonical-json.ts'
 import type { Json } from '../../core/base/json.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
-import { nodeIds, type NodeId } from '../../core/model/identity.ts'
+import { nodeIdsOf, type NodeId } from '../../core/model/identity.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { aboutFields, nothingAbout, type RunAbout } from '../../core/report/run-about.ts'
@@ -55,7 +55,7 @@ export class RunDraft {
 
   constructor(database: Database, { experiment }: RunHead) {
     this.#database = database
-    this.#nodes = nodeIds(experiment.nodes)
+    this.#nodes = nodeIdsOf(experiment)
     const card = cardOf(experiment)
     const explain: Explain = (note, node) => card.explain(note, node)
     this.trace = new TraceWriter(database, this.#nodes, (event) => isNarrated(event, explain))
@@ -132,7 +132,7 @@ export function openRun(database: Database): RunContent {
   const store = (): TraceStore => {
     if (opened !== null) return opened
     if (contentHash(database) !== meta('contentHash')) throw changedContent()
-    opened = new TraceStore(database, nodeIds(record.experiment.nodes))
+    opened = new TraceStore(database, nodeIdsOf(record.experiment))
     checkLength(opened.trace.length, eventCount)
     return opened
   }

@@ -1,14 +1,16 @@
 /** Prepares the launch of a user's program as the nodes of a run. */
 import { launchText, type MaelstromLaunch, type Program } from '../../contract/launch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { withProgramNames } from '../../core/experiment/program-names.ts'
 
 /** The launch of a program that the user has named, and the experiment with that command in place of any earlier one. */
 export function programLaunch(
   experiment: Experiment,
   { bin, args }: Program,
 ): { readonly experiment: Experiment; readonly launch: MaelstromLaunch } {
+  const named = experiment.protocol === 'maelstrom' ? withProgramNames(experiment) : experiment
   return {
-    experiment: { ...experiment, launched: launchText([bin, ...args]) },
+    experiment: { ...named, launched: launchText([bin, ...args]) },
     launch: { system: 'maelstrom', bin, args },
   }
 }

@@ -3,7 +3,7 @@ import { useElementSize } from '@vueuse/core'
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { EventWindow } from '../../contract/run.ts'
-import { nodeIds } from '../../core/model/identity.ts'
+import { nodeIdsOf } from '../../core/model/identity.ts'
 import { clusterAfter } from '../../core/trace/playback.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import MiniCluster from '../workbench/story/MiniCluster.vue'
@@ -35,7 +35,7 @@ const { width, height } = useElementSize(frame)
 const wordPx = 20
 /** On a large screen the nodes and their words grow with their room. */
 const scale = computed(() => Math.max(1, Math.min(1.2, height.value / 280)))
-const ids = computed(() => nodeIds(run.experiment.nodes))
+const ids = computed(() => nodeIdsOf(run.experiment))
 const about = computed(() => {
   const known = family.tree === null ? null : origin(family.tree, run.runId!)
   const { nodes, driver, seed } = run.experiment

@@ -19,7 +19,7 @@ export function blankDraft(): Draft {
  * always kept: the editor flags those that no longer fit.
  */
 export function withProtocol(experiment: Experiment, card: Card): Experiment {
-  const { secret: _secret, code: _code, ...kept } = experiment
+  const { secret: _secret, code: _code, nodeNames: _names, ...kept } = experiment
   const { workload } = experiment
   const { min, max, default: nodesDefault } = card.nodeCount
   const fitsNodes =

@@ -3,7 +3,7 @@ import type { Experiment } from '../../core/experiment/experiment.ts'
 import { isBaseLatency } from '../../core/fault/base-latency.ts'
 import { isAfterEnd } from '../../core/fault/unreached-faults.ts'
 import type { Fault } from '../../core/model/fault.ts'
-import { nodeIds } from '../../core/model/identity.ts'
+import { nodeIdsOf } from '../../core/model/identity.ts'
 import { sentence } from '../../core/model/sentence.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import { useSpeech } from '../shell/use-speech.ts'
@@ -48,9 +48,9 @@ export function useFaultSummary(): (fault: Fault, experiment: Experiment) => Fau
   }
 
   function warnings(fault: Fault, experiment: Experiment): string[] {
-    const { nodes, durationSeconds } = experiment
+    const { durationSeconds } = experiment
     const card = cardOf(experiment)
-    const unlisted = unlistedNodes(fault, nodeIds(nodes))
+    const unlisted = unlistedNodes(fault, nodeIdsOf(experiment))
     const aimsAtLeader = isLeaderSelector(targetOf(fault))
     return [
       isAfterEnd(fault, durationSeconds) && say(sentence('fault.afterEnd', { seconds: durationSeconds })),

@@ -14,12 +14,14 @@ export function useServices(): ComputedRef<readonly MaelstromService[]> {
   })
 }
 
-/** Programs count their nodes from n0, which is Faultline's last node. Null for every other node. */
+/** In a run that was saved without `nodeNames`, the program's n0 is the last node. Null for every other node. */
 export function useNodeAlias(): (node: NodeId) => { readonly label: string; readonly hint: string } | null {
   const { t } = useI18n()
   const workbench = useWorkbench()
   return (node) =>
-    workbench.experiment.protocol === 'maelstrom' && node === workbench.ids.at(-1)
+    workbench.experiment.protocol === 'maelstrom' &&
+    workbench.experiment.nodeNames === undefined &&
+    node === workbench.ids.at(-1)
       ? { label: t('processes.alias'), hint: t('processes.aliasHint', { node }) }
       : null
 }

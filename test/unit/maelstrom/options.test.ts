@@ -61,7 +61,7 @@ test('a nemesis alternates, with the interval as the mean of both periods', () =
     nemeses: ['partition'],
     intervalMs: 100,
     durationMs: 400_000,
-    nodes: 5,
+    nodes: ['n0', 'n1', 'n2', 'n3', 'n4'],
     seed: 1,
   })
   const times = faults.flatMap(({ atMs, untilMs }) => [atMs, untilMs ?? 400_000])

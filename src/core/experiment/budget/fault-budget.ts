@@ -5,7 +5,7 @@ import { isSelector } from '../../fault/selector.ts'
 import { isAfterEnd } from '../../fault/unreached-faults.ts'
 import type { Budget } from '../../model/budget.ts'
 import type { Target } from '../../model/fault.ts'
-import { nodeIds } from '../../model/identity.ts'
+import { nodeIdsOf } from '../../model/identity.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import { completeConfig, type Card, type Cluster } from '../../protocol/contract.ts'
 import { reasonsOutsideModel } from './outside-model.ts'
@@ -59,7 +59,7 @@ function bearerOf(planned: Experiment, card: Card): Bearer {
   return {
     card,
     planned,
-    nodes: nodeIds(planned.nodes),
+    nodes: nodeIdsOf(planned),
     config: completeConfig(card.configFields, planned.config),
   }
 }

@@ -2,7 +2,7 @@
 import { diskChecks, protectionOf } from '../../disk/protection.ts'
 import { untoleratedFaults } from '../../fault/untolerated-faults.ts'
 import { kindOfFault } from '../../fault/kinds/index.ts'
-import { nodeIds } from '../../model/identity.ts'
+import { nodeIdsOf } from '../../model/identity.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import { completeConfig, type Card } from '../../protocol/contract.ts'
 import type { Experiment } from '../experiment.ts'
@@ -31,7 +31,7 @@ function foreignKinds({ faults }: Experiment, card: Card): Sentence[] {
 
 function tooManyByzantine(planned: Experiment, { faultModel, configFields, title }: Card): Sentence[] {
   if (faultModel.processes !== 'byzantine') return []
-  const cluster = { nodes: nodeIds(planned.nodes), config: completeConfig(configFields, planned.config) }
+  const cluster = { nodes: nodeIdsOf(planned), config: completeConfig(configFields, planned.config) }
   const byzantine = cluster.nodes.slice(0, goneIn(impactsOfKind(planned, 'byzantine')).length)
   const isBorne =
     faultModel.servesWithout?.(byzantine, cluster) ??
@@ -74,6 +74,8 @@ function unguardedDamage(planned: Experiment, { faultModel, title }: Card): Sent
   return [...reasons.values()]
 }
 
-function impactsOfKind({ faults, nodes }: Experiment, kind: string): FaultImpact[] {
-  return faults.flatMap((fault) => (fault.kind === kind ? impactsOf(fault, nodeIds(nodes)) : []))
+function impactsOfKind(experiment: Experiment, kind: string): FaultImpact[] {
+  return experiment.faults.flatMap((fault) =>
+    fault.kind === kind ? impactsOf(fault, nodeIdsOf(experiment)) : [],
+  )
 }

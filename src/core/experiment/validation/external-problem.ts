@@ -1,5 +1,6 @@
 /** Refuses what cannot be done to a system that runs as real processes. */
 import type { FaultKind } from '../../model/fault.ts'
+import { nodeNamePattern } from '../../model/identity.ts'
 import type { InterventionAction } from '../../model/intervention.ts'
 import { maelstromKinds, maelstromSettings } from '../../model/maelstrom-settings.ts'
 import { phrase, type Sentence } from '../../model/sentence.ts'
@@ -31,8 +32,20 @@ export function externalProblem(experiment: Experiment, card: Card): Sentence | 
 export function maelstromProblem(experiment: Experiment): Sentence | null {
   const workload = maelstromSettings(experiment)?.workload
   const { kind } = experiment.workload
+  if (experiment.nodeNames !== undefined) {
+    if (workload === undefined) return phrase`nodeNames: only a Maelstrom test can name its nodes`
+    const problem = nodeNamesProblem(experiment.nodeNames)
+    if (problem !== null) return phrase`nodeNames: ${problem}`
+  }
   if (workload === undefined || maelstromKinds[workload] === kind) return null
   return phrase`workload.kind: "${kind}" does not fit the Maelstrom workload ${workload}, expected "${maelstromKinds[workload]}"`
+}
+
+export function nodeNamesProblem(names: readonly string[]): Sentence | null {
+  const wrong = names.find((name) => !nodeNamePattern.test(name))
+  if (wrong !== undefined) return phrase`"${wrong}" is not a valid value, expected for example ${'n0, n1'}`
+  const repeated = names.find((name, index) => names.indexOf(name) < index)
+  return repeated === undefined ? null : phrase`${repeated} is named twice`
 }
 
 export function externalFaultProblem(kind: FaultKind, { id, external }: Card): Sentence | null {

@@ -1,7 +1,7 @@
 /** Validates a fault against its experiment. */
 import { expectedCrashes, expectedCrashesMax, type RandomFailures } from '../../fault/failure-process.ts'
 import { selectors, type Fault, type FaultAction, type PartitionShape } from '../../model/fault.ts'
-import { nodeIds, type Address, type NodeId } from '../../model/identity.ts'
+import { nodeIdsOf, type Address, type NodeId } from '../../model/identity.ts'
 import { phrase, type Sentence } from '../../model/sentence.ts'
 import type { Card } from '../../protocol/contract.ts'
 import { diskFaultProblem } from './disk-problem.ts'
@@ -10,10 +10,12 @@ import type { Experiment } from '../experiment.ts'
 /** The first problem, such as `target: "n9" does not exist, …`, or null. Assumes the right shape. */
 export function faultProblem(
   fault: Fault,
-  experiment: Pick<Experiment, 'nodes' | 'config' | 'unsafe'> & { readonly durationSeconds?: number },
+  experiment: Pick<Experiment, 'nodes' | 'nodeNames' | 'config' | 'unsafe'> & {
+    readonly durationSeconds?: number
+  },
   card: Card,
 ): Sentence | null {
-  const nodes = nodeIds(experiment.nodes)
+  const nodes = nodeIdsOf(experiment)
   if (fault.untilMs !== null && fault.untilMs <= fault.atMs)
     return phrase`untilMs: ${fault.untilMs} is not after atMs ${fault.atMs}`
   if (fault.kind === 'partition') return partitionProblem(fault, nodes, experiment.unsafe === true)
@@ -95,6 +97,7 @@ function linksProblem(links: string, nodes: readonly NodeId[]): Sentence | null 
 }
 
 /** `n1 to n5`. */
-export function nodeNames([first, ...others]: readonly Address[]): Sentence | string {
+export function nodeNames(names: readonly Address[]): Sentence | string {
+  const [first, ...others] = names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
   return others.length === 0 ? first! : phrase`${first!} to ${others.at(-1)!}`
 }

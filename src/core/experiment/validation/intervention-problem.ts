@@ -1,7 +1,7 @@
 /** Validates an intervention against its experiment. */
 import { unreachable } from '../../base/unreachable.ts'
 import type { InterventionAction, MessagePattern } from '../../model/intervention.ts'
-import { clientIds, nodeIds, type Address } from '../../model/identity.ts'
+import { clientIds, nodeIdsOf, type Address } from '../../model/identity.ts'
 import type { Operation, WorkloadId } from '../../model/operation.ts'
 import { phrase, type Sentence } from '../../model/sentence.ts'
 import type { Card } from '../../protocol/contract.ts'
@@ -51,7 +51,7 @@ export function storedInterventionProblem(
 ): Sentence | null {
   const unavailable = externalInterventionProblem(intervention, protocol)
   if (unavailable !== null) return unavailable
-  const nodes = nodeIds(experiment.nodes)
+  const nodes = nodeIdsOf(experiment)
   const clients = clientIds(experiment.workload.clients)
   const ends = [...nodes, ...clients]
   switch (intervention.kind) {

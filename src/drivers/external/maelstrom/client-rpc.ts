@@ -2,6 +2,7 @@
 import { assert } from '../../../core/base/assert.ts'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import type { Json } from '../../../core/base/json.ts'
+import { polledIn } from '../../../core/model/kafka-result.ts'
 import type { MaelstromWorkload } from '../../../core/model/maelstrom-settings.ts'
 import {
   isReadOnly,
@@ -113,7 +114,8 @@ export function replyOf(
   { request, result, errorResults }: Rpc,
   reply: Body,
 ): Reply | null {
-  const { type, code, text } = reply
+  // Maelstrom's Go library omits the code 0, a timeout.
+  const { type, code = 0, text } = reply
   if (type === `${request.type}_ok`) {
     const value = result === undefined ? null : result(reply)
     return value === undefined ? null : { kind: 'done', value }
@@ -175,10 +177,7 @@ function polled(messages: Json): Json | undefined {
 
 /** A consumer commits the highest offset that it received of each key that it asked for. */
 function commitOf(result: Json, asked: Offsets): Rpc | null {
-  const [[, messages]] = result as unknown as [
-    ['poll', { readonly [key: string]: readonly [number, Json][] }],
-  ]
-  const highest = Object.entries(messages)
+  const highest = Object.entries(polledIn(result))
     .filter(([key]) => Object.hasOwn(asked, key))
     .map(([key, pairs]) => [key, pairs.reduce((max, [offset]) => Math.max(max, offset), -Infinity)])
   if (highest.length === 0) return null

@@ -1,12 +1,8 @@
-/**
- * Hosts a program that speaks Maelstrom's node protocol, one process per node.
- *
- * Programs count nodes from n0 and Faultline from n1, and names also occur inside message bodies. So n1, n2 … keep their
- * names, and only Faultline's last node has another one inside the program: n0.
- */
+/** Hosts a program that speaks Maelstrom's node protocol, one process per node. */
 import type { MaelstromLaunch } from '../../../contract/launch.ts'
 import { required } from '../../../core/base/assert.ts'
 import { prng } from '../../../core/base/prng.ts'
+import { nodeNames } from '../../../core/experiment/validation/fault-problem.ts'
 import { isClient, type Address, type ClientId, type NodeId } from '../../../core/model/identity.ts'
 import type { Input } from '../../../core/model/input.ts'
 import { maelstromSettings, type MaelstromSettings } from '../../../core/model/maelstrom-settings.ts'
@@ -24,8 +20,6 @@ import { isBody, shown, type WireMessage } from './wire-message.ts'
 
 interface Member {
   readonly id: NodeId
-  /** Its name inside the program. */
-  readonly name: string
   program: NodeProgram
   push: Push
 }
@@ -47,7 +41,6 @@ export class MaelstromSystem implements ExternalSystem {
   readonly #services: ReadonlyMap<string, Service>
   readonly #names: readonly string[]
   readonly #byId = new Map<NodeId, Member>()
-  readonly #byName = new Map<string, Member>()
   readonly #calls = new Map<ClientId, Call>()
   /** Until every node has been ready once, the run's clock and network do not exist. */
   #isStarting = true
@@ -59,15 +52,11 @@ export class MaelstromSystem implements ExternalSystem {
     this.#context = context
     this.#settings = required(maelstromSettings(experiment), 'This is no Maelstrom test.')
     this.#services = createServices(prng(seed, 'services'))
-    this.#names = nodes.map((_, index) => `n${index}`)
-    for (const id of nodes) {
-      const name = id === nodes.at(-1) ? 'n0' : id
-      const member: Member = { id, name, program: this.#newProgram(id, name), push() {} }
-      this.#byId.set(id, member)
-      this.#byName.set(name, member)
-    }
+    this.#names = nodes.toSorted((a, b) => Number(a.slice(1)) - Number(b.slice(1)))
+    for (const id of nodes) this.#byId.set(id, { id, program: this.#newProgram(id), push() {} })
     this.setup = {
       operations: maelstromSources({ ...this.#settings, nodes: nodes.length, keyCount: workload.keys, seed }),
+      sharesSchedule: true,
       latencyUs: latencyOf(this.#settings, seed),
       serve: (service, from, message) => {
         const answer = this.#serve(service, this.#byId.get(from)!, payloadOf(message))
@@ -81,7 +70,7 @@ export class MaelstromSystem implements ExternalSystem {
     const { workload, topology } = this.#settings
     member.push = push
     const requests = [
-      { type: 'init', node_id: member.name, node_ids: this.#names },
+      { type: 'init', node_id: member.id, node_ids: this.#names },
       ...(workload === 'broadcast'
         ? [{ type: 'topology', topology: neighbours(topology, this.#names) }]
         : []),
@@ -92,10 +81,11 @@ export class MaelstromSystem implements ExternalSystem {
 
   input(node: NodeId, input: Input): void {
     const member = this.#byId.get(node)!
-    if (input.kind === 'received')
-      this.#deliver(member, this.#byId.get(input.from)?.name ?? input.from, payloadOf(input.message))
+    if (input.kind === 'received') this.#deliver(member, input.from, payloadOf(input.message))
     if (input.kind !== 'requested') return
     const { client, seq, operation } = input
+    if (operation.f === 'assign' && operation.rewind === true)
+      return member.push([{ kind: 'reply', client, seq, reply: { kind: 'done', value: {} } }])
     const rpc = rpcOf(operation, this.#settings.workload)
     // A poll makes two requests.
     const messageId = this.#settings.workload === 'kafka' ? 2 * seq - 1 : seq
@@ -105,7 +95,7 @@ export class MaelstromSystem implements ExternalSystem {
   async signal(node: NodeId, what: 'kill' | 'pause' | 'resume'): Promise<void> {
     const member = this.#byId.get(node)!
     const { program } = member
-    if (what === 'kill') member.program = this.#newProgram(node, member.name)
+    if (what === 'kill') member.program = this.#newProgram(node)
     await program.signal(what)
   }
 
@@ -113,9 +103,9 @@ export class MaelstromSystem implements ExternalSystem {
     await Promise.all([...this.#byId.values()].map(({ program }) => program.signal('kill')))
   }
 
-  #newProgram(id: NodeId, name: string): NodeProgram {
+  #newProgram(id: NodeId): NodeProgram {
     const member = (): Member => this.#byId.get(id)!
-    return new NodeProgram(name, {
+    return new NodeProgram(id, {
       onMessage: (message) => this.#route(member(), message),
       onStderr: (line) => member().push([stderrNote(line)]),
       onFailure: (reason) => this.#context.abort(id, reason),
@@ -125,34 +115,34 @@ export class MaelstromSystem implements ExternalSystem {
   /** A message takes the link from the process that wrote it, whatever source it names. */
   #route(from: Member, { src, dest, body }: WireMessage): void {
     if (/^c\d+$/.test(dest)) return this.#onReply(from, dest, body)
-    const peer = this.#byName.get(dest)
+    const peer = this.#byId.get(dest)
     if (peer === undefined && !this.#services.has(dest)) {
       const known = [...this.#services.keys()].join(', ')
       return from.program.fail(
-        phrase`sent a message to ${shown(dest)}, expected a node (n0 to ${this.#names.at(-1)!}), a client or one of ${known}`,
+        phrase`sent a message to ${shown(dest)}, expected a node (${nodeNames(this.#names)}), a client or one of ${known}`,
       )
     }
-    const payload = { body, src: src === from.name ? undefined : src }
+    const payload = { body, src: src === from.id ? undefined : src }
     // A node may need a service or a peer to answer `init`.
-    if (peer !== undefined && this.#isStarting) return this.#deliver(peer, from.name, payload)
+    if (peer !== undefined && this.#isStarting) return this.#deliver(peer, from.id, payload)
     if (peer === undefined && (this.#isStarting || !from.program.isReady)) {
       const answer = this.#serve(dest, from, payload)
       if (answer !== null) this.#deliver(from, dest, answer)
-    } else from.push([{ kind: 'send', to: peer?.id ?? dest, message: traceMessage(payload) }])
+    } else from.push([{ kind: 'send', to: dest, message: traceMessage(payload) }])
   }
 
-  #deliver(to: Member, from: string, { body, src = from, dest = to.name, stale }: Payload): void {
+  #deliver(to: Member, from: string, { body, src = from, dest = to.id, stale }: Payload): void {
     if (stale !== undefined) {
       const note: StaleReadNote = { kind: 'staleRead', ...stale }
       to.push([{ kind: 'note', note }])
     }
     if (isClient(dest)) this.#onReply(to, dest, body)
-    else to.program.send({ src, dest: to.name, body })
+    else to.program.send({ src, dest: to.id, body })
   }
 
   #serve(service: Address, from: Member, { body: request, src }: Payload): Payload | null {
     if (!isBody(request)) return null
-    const { body, stale } = this.#services.get(service)!(request, src ?? from.name)
+    const { body, stale } = this.#services.get(service)!(request, src ?? from.id)
     const id = request['msg_id']
     return { body: id === undefined ? body : { ...body, in_reply_to: id }, dest: src, stale }
   }
@@ -161,7 +151,7 @@ export class MaelstromSystem implements ExternalSystem {
     if (call.seq >= (this.#calls.get(client)?.seq ?? 0)) this.#calls.set(client, call)
     call.to.program.send({
       src: client,
-      dest: call.to.name,
+      dest: call.to.id,
       body: { ...call.rpc.request, msg_id: call.messageId },
     })
   }

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import type { Experiment } from '../../../core/experiment/experiment.ts'
 import { baseLatencyFaultIds } from '../../../core/fault/base-latency.ts'
 import { linkFaults, type RecordedFault } from '../../../core/fault/link-faults.ts'
-import { nodeIds } from '../../../core/model/identity.ts'
+import { nodeIdsOf } from '../../../core/model/identity.ts'
 import { findCard } from '../../../core/protocol/card-of.ts'
 import type { Card } from '../../../core/protocol/contract.ts'
 import { narrate, type Explain } from '../../../core/narrative/narration.ts'
@@ -44,7 +44,7 @@ export const useWorkbench = defineStore('bench', () => {
   const protocol = computed<Card | null>(() => findCard(experiment.value))
   const explain = computed<Explain>(() => (note, node) => protocol.value?.explain(note, node) ?? null)
   /** The nodes of the shown run or, before a run, of the draft. */
-  const ids = computed(() => nodeIds(experiment.value.nodes))
+  const ids = computed(() => nodeIdsOf(experiment.value))
   /** How far the run has progressed. */
   const ranUs = computed(() =>
     mode.value === 'replay' ? replay.detail!.summary.durationUs : (session.state?.nowUs ?? 0),

@@ -24,7 +24,7 @@ export function useBusyLinks({ messages, standing }: ShownMessages, { light, pla
       if (workbench.ids.length > nodesMax) return
       const sinceUs = workbench.nowUs - (of > sample.length ? freshUs.sample : freshUs.all)
       recent = [...recent, ...sample].filter(({ sentUs }) => sentUs >= sinceUs && sentUs <= workbench.nowUs)
-      const links = new Set((still ?? recent).flatMap(({ from, to }) => linkBetween(from, to)))
+      const links = new Set((still ?? recent).flatMap(({ from, to }) => linkBetween(from, to, workbench.ids)))
       const key = [...links].sort().join()
       if (key === shown) return
       shown = key
@@ -34,8 +34,8 @@ export function useBusyLinks({ messages, standing }: ShownMessages, { light, pla
   )
 }
 
-/** The link's id in the graph, with the lower node first. */
-function linkBetween(a: string, b: string): readonly string[] {
+/** The link's id in the graph, with the earlier node first. */
+function linkBetween(a: string, b: string, ids: readonly string[]): readonly string[] {
   if ([a, b].some((end) => isClient(end) || isService(end))) return []
-  return [Number(a.slice(1)) < Number(b.slice(1)) ? `${a}-${b}` : `${b}-${a}`]
+  return [ids.indexOf(a) < ids.indexOf(b) ? `${a}-${b}` : `${b}-${a}`]
 }

@@ -1,0 +1,35 @@
+import { nodeIds } from '../model/identity.ts'
+import type { Experiment } from './experiment.ts'
+
+/** The members of faults and interventions that hold names of nodes. */
+const naming = new Set(['target', 'links', 'groups', 'node', 'from', 'to'])
+/** These hold a program's own data. */
+const opaque = new Set(['members', 'operation'])
+
+/**
+ * A Maelstrom experiment in its program's names. One without `nodeNames` counts from n1, and its last node is the
+ * program's n0.
+ */
+export function withProgramNames(experiment: Experiment): Experiment {
+  if (experiment.nodeNames !== undefined) return experiment
+  const names = nodeIds(experiment.nodes)
+  const last = new RegExp(`\\b${names.pop()!}\\b`, 'g')
+  const renamed = <T>(value: T, isNaming = false): T => {
+    if (typeof value === 'string') return (isNaming ? value.replace(last, 'n0') : value) as T
+    if (Array.isArray(value)) return value.map((one: unknown) => renamed(one, isNaming)) as T
+    if (typeof value !== 'object' || value === null) return value
+    return Object.fromEntries(
+      Object.entries(value).map(([name, one]) => [
+        name,
+        opaque.has(name) ? one : renamed(one, naming.has(name)),
+      ]),
+    ) as T
+  }
+  const { faults, deeds } = experiment
+  return {
+    ...experiment,
+    nodeNames: [...names, 'n0'],
+    faults: renamed(faults),
+    ...(deeds !== undefined && { deeds: renamed(deeds) }),
+  }
+}
