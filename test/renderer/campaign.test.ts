@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import {
   campaignMeasures,
   type CampaignCell,
@@ -15,8 +15,6 @@ import { useReplay } from '../../src/renderer/workbench/stores/replay.ts'
 import { fakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { experiment, runDetail, verdict } from './samples.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 const settings = [{ path: 'loss', value: 5 }]
 const group: ViolationGroup = {

@@ -1,5 +1,5 @@
 import { flushPromises, type VueWrapper } from '@vue/test-utils'
-import { afterEach, expect, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import type { LabApi } from '../../src/contract/api.ts'
 import type { Lab } from '../../src/core/lab/lab.ts'
 import type { SubmissionGrade } from '../../src/core/lab/submission.ts'
@@ -9,8 +9,6 @@ import ClassView from '../../src/renderer/labs/ClassView.vue'
 import { useNotices } from '../../src/renderer/shell/notices.ts'
 import { fakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 const both = (text: string) => ({ en: text, 'zh-CN': text })
 const texts = { title: both('Lab'), belief: both(''), summary: both(''), keep: both('') }

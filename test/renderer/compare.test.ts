@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { RunDetail, RunFamily } from '../../src/contract/run.ts'
 import { clusterAtStart } from '../../src/core/trace/playback.ts'
 import { measure, type Measures } from '../../src/core/measure/measures.ts'
@@ -12,8 +12,6 @@ import { useReplay } from '../../src/renderer/workbench/stores/replay.ts'
 import { fakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { experiment, runDetail, summary, trace } from './samples.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 const empty = measure([])
 

@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { nextTick } from 'vue'
 import { phrase } from '../../src/core/model/sentence.ts'
 import RunTitle from '../../src/renderer/workbench/RunTitle.vue'
@@ -30,8 +30,6 @@ import { fakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { experiment, frame, state, summary, trace, verdict } from './samples.ts'
 import { injected } from '../injected.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 const both = (text: string) => ({ en: text, 'zh-CN': text })
 const handIn = {

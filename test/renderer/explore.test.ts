@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
 import type { ExploreResult } from '../../src/contract/run.ts'
 import { measure } from '../../src/core/measure/measures.ts'
 import { sentence } from '../../src/core/model/sentence.ts'
@@ -52,8 +52,7 @@ function labThatForesees(found: ExploreResult, driver: 'simulated' | 'live' = 's
   )
 }
 
-beforeEach(() => void (Element.prototype.scrollIntoView = vi.fn()))
-afterEach(() => document.body.replaceChildren())
+beforeEach(() => void vi.spyOn(Element.prototype, 'scrollIntoView').mockReturnValue())
 
 async function courses() {
   await useReplay().open('run-1')

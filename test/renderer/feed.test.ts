@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test, vi } from 'vitest'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
 import EventFeed from '../../src/renderer/workbench/events/EventFeed.vue'
 import { feedItems, foldFeed } from '../../src/renderer/workbench/events/fold-feed.ts'
@@ -8,12 +8,10 @@ import { useSession } from '../../src/renderer/workbench/stores/session.ts'
 import { mounted, onLab } from './mounted.ts'
 import { experiment, frame, state, trace } from './samples.ts'
 
-afterEach(() => document.body.replaceChildren())
-
 // The test's page has no layout, and a list without height shows nothing.
 beforeAll(() => {
   for (const side of ['clientHeight', 'clientWidth'] as const)
-    Object.defineProperty(HTMLElement.prototype, side, { configurable: true, value: 400 })
+    vi.spyOn(HTMLElement.prototype, side, 'get').mockReturnValue(400)
 })
 
 const refusal = (node: string) =>

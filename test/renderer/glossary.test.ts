@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { flushPromises, type VueWrapper } from '@vue/test-utils'
-import { afterEach, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { Language } from '../../src/core/model/sentence.ts'
 import { measureTerms } from '../../src/renderer/campaigns/measure-terms.ts'
 import { usePresets } from '../../src/renderer/experiment/presets.ts'
@@ -11,8 +11,6 @@ import { fakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { state } from './samples.ts'
 import { shippedPresets } from './shipped-presets.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 const { terms = {}, glossary = {} } = screenWords('en')
 

@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { ref } from 'vue'
 import type { NodeFrame } from '../../src/contract/session.ts'
 import HashRing from '../../src/renderer/workbench/topology/HashRing.vue'
@@ -8,8 +8,6 @@ import { arcPath, ringArcs, type Stand } from '../../src/renderer/workbench/topo
 import { useHashRing } from '../../src/renderer/workbench/topology/use-hash-ring.ts'
 import { mounted, onLab } from './mounted.ts'
 import { nodeFrame } from './samples.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 const stand = (node: string, points: readonly number[], share: number, colour = 1): Stand => ({
   node,

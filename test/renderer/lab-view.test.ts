@@ -1,5 +1,5 @@
-import { flushPromises, type VueWrapper } from '@vue/test-utils'
-import { afterEach, expect, test, vi } from 'vitest'
+import { config, flushPromises, type VueWrapper } from '@vue/test-utils'
+import { expect, test } from 'vitest'
 import type { LabProgress } from '../../src/contract/lab.ts'
 import type { Lab, LabStep } from '../../src/core/lab/lab.ts'
 import LabView from '../../src/renderer/labs/LabView.vue'
@@ -10,10 +10,11 @@ import { fakeLab, type FakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { experiment, state } from './samples.ts'
 
-vi.mock('../../src/renderer/labs/LabBench.vue', () => ({ default: { render: () => null } }))
-vi.mock('../../src/renderer/labs/LabProgramStage.vue', () => ({ default: { render: () => 'The skeleton.' } }))
-
-afterEach(() => document.body.replaceChildren())
+config.global.stubs = {
+  ...config.global.stubs,
+  LabBench: { render: () => null },
+  LabProgramStage: { render: () => 'The skeleton.' },
+}
 
 const both = (text: string) => ({ en: text, 'zh-CN': text })
 const prediction: LabStep = {

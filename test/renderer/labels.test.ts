@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import RunTitle from '../../src/renderer/workbench/RunTitle.vue'
 import ExperimentEditor from '../../src/renderer/experiment/ExperimentEditor.vue'
 import FaultPalette from '../../src/renderer/workbench/faults/FaultPalette.vue'
@@ -13,8 +13,6 @@ import RunsView from '../../src/renderer/runs/RunsView.vue'
 import { fakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { frame, state, summary, verdict } from './samples.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 const unsafe = { electionTimeoutMs: 60, heartbeatMs: 50 }
 

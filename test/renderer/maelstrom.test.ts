@@ -1,5 +1,5 @@
-import { DOMWrapper, enableAutoUnmount, flushPromises } from '@vue/test-utils'
-import { afterEach, describe, expect, test } from 'vitest'
+import { DOMWrapper, flushPromises } from '@vue/test-utils'
+import { describe, expect, test } from 'vitest'
 import { defineComponent } from 'vue'
 import { TrafficCounter } from '../../src/core/measure/maelstrom-traffic.ts'
 import { purposeOf } from '../../src/core/model/purpose.ts'
@@ -18,8 +18,6 @@ import { useRunControl } from '../../src/renderer/workbench/timeline/use-run-con
 import { fakeLab, type FakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { aboutApp, experiment, frame, state, trace } from './samples.ts'
-
-enableAutoUnmount(afterEach)
 
 const stored = experiment({
   protocol: 'maelstrom',

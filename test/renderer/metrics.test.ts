@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { SessionState } from '../../src/contract/session.ts'
 import { measure, type Measures } from '../../src/core/measure/measures.ts'
 import type { Verdict } from '../../src/core/model/verdict.ts'
@@ -19,8 +19,6 @@ import { useRequests } from '../../src/renderer/workbench/timeline/use-requests.
 import { fakeLab, type FakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { frame, runDetail, state, trace, verdict } from './samples.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 const second = 1_000_000
 const empty = measure([])

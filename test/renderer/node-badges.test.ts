@@ -1,4 +1,4 @@
-import { afterEach, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { NodeFrame } from '../../src/contract/session.ts'
 import { kindNamed } from '../../src/core/fault/kinds/index.ts'
 import * as kinds from '../../src/core/fault/kinds/list.ts'
@@ -8,8 +8,6 @@ import { useSession } from '../../src/renderer/workbench/stores/session.ts'
 import TopologyNode from '../../src/renderer/workbench/topology/TopologyNode.vue'
 import { mounted, onLab } from './mounted.ts'
 import { frame as sessionFrame, nodeFrame, state, trace } from './samples.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 const on = (...faults: string[]): BadgeContext => ({
   atUs: 5_000_000,

@@ -1,12 +1,10 @@
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import RunNotes from '../../src/renderer/runs/RunNotes.vue'
 import { useReplay } from '../../src/renderer/workbench/stores/replay.ts'
 import { fakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { runDetail } from './samples.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 test('What is written about a run is kept, and still there after another tab was looked at', async () => {
   const lab = onLab(

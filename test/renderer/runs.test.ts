@@ -1,12 +1,10 @@
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import RunsView from '../../src/renderer/runs/RunsView.vue'
 import type { RunSummary } from '../../src/contract/run.ts'
 import { fakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
 import { summary } from './samples.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 const runs: readonly RunSummary[] = [
   summary({ id: 'a', name: 'Old and long', durationUs: 20e6, recordedAt: '2026-01-01T00:00:00.000Z' }),

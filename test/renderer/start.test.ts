@@ -1,5 +1,5 @@
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { About } from '../../src/contract/api.ts'
 import type { Preset } from '../../src/contract/preset.ts'
 import PresetQuestions from '../../src/renderer/experiment/PresetQuestions.vue'
@@ -11,8 +11,6 @@ import { mounted, onLab } from './mounted.ts'
 import { presetQueries } from './preset-queries.ts'
 import { experiment, state } from './samples.ts'
 import { shippedPresets } from './shipped-presets.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 function preset(id: string, protocol: string): Preset {
   const title = { en: `The ${id}`, 'zh-CN': `场景 ${id}` }

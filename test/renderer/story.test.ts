@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { flushPromises } from '@vue/test-utils'
-import { afterEach, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { branchProblem } from '../../src/core/debug/branch/branch.ts'
 import type { WindowQuestion } from '../../src/contract/run.ts'
 import { experimentDefaults, type Experiment } from '../../src/core/experiment/experiment.ts'
@@ -43,8 +43,6 @@ test('a run in which a node stopped by itself has not broken off', () => {
   useSession().see(frame({ state: state({ phase: 'running', problem: 'The disk of n2 is full.' }) }))
   expect(mounted(CaptionLines).text()).not.toContain('broke off')
 })
-
-afterEach(() => document.body.replaceChildren())
 
 const leads = (epoch: number) => ({ kind: 'role', role: 'raft.role.leader', leads: true, epoch }) as const
 const events = trace(

@@ -1,6 +1,6 @@
 import { flushPromises } from '@vue/test-utils'
 import katex from 'katex'
-import { afterEach, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { TheoryBatch } from '../../src/contract/theory.ts'
 import { theoryPages } from '../../src/core/theory/pages.ts'
 import { useNavigation } from '../../src/renderer/shell/navigation.ts'
@@ -8,8 +8,6 @@ import { useTheory } from '../../src/renderer/theory/theory.ts'
 import TheoryView from '../../src/renderer/theory/TheoryView.vue'
 import { fakeLab } from './fake-lab.ts'
 import { mounted, onLab } from './mounted.ts'
-
-afterEach(() => document.body.replaceChildren())
 
 /** The page on a host whose measurement reports four runs of its first point and then waits to be stopped. */
 function opened(id: string) {

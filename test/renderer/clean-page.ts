@@ -1,0 +1,19 @@
+/** The renderer's test files share a worker and its page. Each test leaves an empty page, and each file no stubs. */
+import { config, disableAutoUnmount, enableAutoUnmount } from '@vue/test-utils'
+import { afterAll, afterEach, vi } from 'vitest'
+
+const stubs = { ...config.global.stubs }
+
+afterAll(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+  vi.restoreAllMocks()
+  config.global.stubs = stubs
+  localStorage.clear()
+  history.replaceState(null, '', '/')
+})
+
+// Hooks run in reverse order, so components are unmounted before the page is emptied.
+afterEach(() => document.body.replaceChildren())
+disableAutoUnmount()
+enableAutoUnmount(afterEach)
