@@ -26,7 +26,6 @@ export function conformance(protocol: Protocol, folder: string = protocol.id): v
   describe(`${protocol.id} keeps the protocol contract`, () => {
     describe('as data', () => dataTests(protocol, folder))
     describe('in words', () => wordTests(protocol))
-    describe('in a storm', () => stormTests(protocol, [1, 2]))
     describe('in a quiet cluster', () => quietTests(protocol))
   })
 }

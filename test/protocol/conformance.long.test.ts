@@ -1,9 +1,12 @@
 import { describe } from 'vitest'
+import { template } from '../../src/core/protocol/_template/machine.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { stormTests } from './conformance-suite.ts'
+import { breadth } from '../soak.ts'
 
-describe.each(protocols)('$id keeps the protocol contract in more storms', (protocol) =>
-  stormTests(protocol, [3, 4, 5, 6, 7, 8]),
+describe.each([...protocols, template])(
+  '$id keeps the protocol contract under random fault schedules',
+  (protocol) => stormTests(protocol, breadth([1, 2], [1, 2, 3, 4, 5, 6, 7, 8])),
 )
 
 describe.each(protocols.filter(({ faultModel }) => faultModel.repairs))(

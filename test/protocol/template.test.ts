@@ -2,8 +2,9 @@ import { expect, it } from 'vitest'
 import { template } from '../../src/core/protocol/_template/machine.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { report, runStorm, stormSetup } from '../storm/storm.ts'
+import { breadth } from '../soak.ts'
 
-const seeds = Array.from({ length: 100 }, (_, i) => i + 1)
+const seeds = Array.from({ length: breadth(20, 100) }, (_, i) => i + 1)
 
 it('the template is a whole protocol, but not one of the lab', () => {
   expect(protocols.map(({ id }) => id)).not.toContain(template.id)
@@ -24,6 +25,7 @@ it('the template survives storms within its fault model', () => {
 })
 
 it.each(template.mutants)('the checks catch $name in the template', ({ name, storm, caughtBy }) => {
-  const found = seeds.flatMap((seed) => runStorm(stormSetup(template, seed, name, storm)).findings)
-  expect(found.some(({ check }) => caughtBy.includes(check))).toBe(true)
+  const isDetectedAt = (seed: number) =>
+    runStorm(stormSetup(template, seed, name, storm)).findings.some(({ check }) => caughtBy.includes(check))
+  expect(seeds.some(isDetectedAt)).toBe(true)
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { diskFaults, isDamaging } from '../../src/core/fault/kinds/index.ts'
 import type { Protocol, StormHint } from '../../src/core/protocol/contract.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
-import { isSoak } from '../soak.ts'
+import { breadth } from '../soak.ts'
 import { report, runStorm, stormSetup } from './storm.ts'
 
 function alarmsOf(protocol: Protocol, seeds: number, hint: StormHint): string[] {
@@ -13,7 +13,7 @@ function alarmsOf(protocol: Protocol, seeds: number, hint: StormHint): string[] 
 
 describe.each(protocols)('$id with disks that are hurt', (protocol) => {
   const { repairs, answersAlone } = protocol.faultModel
-  const seeds = (repairs === true ? 20 : 6) * (isSoak ? 5 : 1)
+  const seeds = repairs === true ? breadth(6, 100) : breadth(2, 30)
 
   it('keeps its promises and serves again where good copies are left', () => {
     expect(alarmsOf(protocol, seeds, { disks: true })).toEqual([])

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { shrink, type RunSize } from '../../src/core/debug/shrink/shrink.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { firstCaught } from './first-caught.ts'
+import { breadth } from '../soak.ts'
 
 /** People look at so many things at once, and no more. */
 const sizeMax = 12
@@ -9,7 +10,7 @@ const sizeMax = 12
 test(`half of the planted mistakes show in runs with at most ${sizeMax} faults and operations`, async () => {
   const sizes: number[] = []
   for (const protocol of protocols)
-    for (const mutant of protocol.mutants.slice(0, 2)) {
+    for (const mutant of protocol.mutants.slice(0, breadth(1, 2))) {
       const found = firstCaught(protocol, mutant)
       if (found === null) continue
       let size: RunSize | null = null
@@ -17,6 +18,6 @@ test(`half of the planted mistakes show in runs with at most ${sizeMax} faults a
       const { faults, operations, messages } = size!
       sizes.push(faults + operations + messages)
     }
-  expect(sizes.length).toBeGreaterThan(protocols.length)
+  expect(sizes.length).toBeGreaterThan(protocols.length * breadth(0.5, 1))
   expect(sizes.sort((a, b) => a - b)[Math.floor(sizes.length / 2)]).toBeLessThanOrEqual(sizeMax)
 })

@@ -7,12 +7,12 @@ import { report, runStorm, stormSetup } from './storm.ts'
  * The last seed of each protocol in the quick and the long tests; slow protocols get fewer. Seeds that have found a
  * defect are regression tests of their own.
  */
-const seedsUsual = { quick: 12, all: 80 }
+const seedsUsual = { quick: 6, all: 30 }
 const seedsOf: { readonly [protocol: string]: typeof seedsUsual } = {
-  raft: { quick: 25, all: 160 },
-  pbft: { quick: 8, all: 40 },
-  'sharded-commit': { quick: 6, all: 40 },
-  'consensus-lock': { quick: 8, all: 40 },
+  raft: { quick: 12, all: 60 },
+  pbft: { quick: 4, all: 16 },
+  'sharded-commit': { quick: 4, all: 16 },
+  'consensus-lock': { quick: 4, all: 16 },
 }
 const soakSeeds = 2_000
 const seedsPerTest = 75

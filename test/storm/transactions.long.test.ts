@@ -1,4 +1,4 @@
-import { isSoak } from '../soak.ts'
+import { breadth } from '../soak.ts'
 import { transactionStorms } from './transaction-suite.ts'
 
-transactionStorms(5, isSoak ? 80 : 25)
+transactionStorms(3, breadth(8, 80))

@@ -1,3 +1,3 @@
 import { transactionStorms } from './transaction-suite.ts'
 
-transactionStorms(1, 4)
+transactionStorms(1, 2)

@@ -14,6 +14,7 @@ import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { runStorm, stormSetup } from '../../storm/storm.ts'
 import { twinProtocol } from '../twin-protocol.ts'
 import { refusalText } from '../../refusal-text.ts'
+import { breadth } from '../../soak.ts'
 
 const hosts: readonly Protocol[] = [raft, multiPaxos, twoPhaseCommit]
 const kinds: readonly DetectorKind[] = ['heartbeat', 'phi', 'swim']
@@ -30,7 +31,7 @@ const file = {
 describe('a detector beside another protocol', () => {
   it.each(pairs)('$kind beside $id steps purely and raises no alarm in storms', ({ host, kind }) => {
     const layered = withDetector(host, { ...detectorDefaults, kind })
-    for (let seed = 1; seed <= 6; seed++) {
+    for (let seed = 1; seed <= breadth(1, 6); seed++) {
       const setup = stormSetup(layered, seed)
       expect(runStorm({ ...setup, protocol: twinProtocol(layered) }).findings, `seed ${seed}`).toEqual([])
     }

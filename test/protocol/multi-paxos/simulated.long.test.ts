@@ -6,6 +6,7 @@ import { Simulation, type SimulationSetup } from '../../../src/core/simulator/si
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
 import { report, runStorm, stormSetup } from '../../storm/storm.ts'
+import { breadth } from '../../soak.ts'
 
 const protocol = protocols.find(({ id }) => id === multiPaxos.id)!
 
@@ -34,7 +35,7 @@ function noteCount(trace: readonly TraceEvent[], kind: string): number {
 
 describe('Multi-Paxos in simulated time', () => {
   it.each([1, 3, 5])('MPX-002 agrees in every slot under random faults, with %i nodes', (nodes) => {
-    for (let seed = 1; seed <= 25; seed++) {
+    for (let seed = 1; seed <= breadth(5, 25); seed++) {
       const setup = stormSetup(protocol, seed, null, { nodes, workload: 'kv' })
       for (const finding of runStorm(setup).findings) expect.fail(report(setup, finding))
     }
@@ -64,7 +65,7 @@ describe('Multi-Paxos in simulated time', () => {
       return { kind: 'partition', shape: 'groups', groups, atMs: 1000 + i * 1000, untilMs: 2000 + i * 1000 }
     })
     const config = { heartbeatMs: 100, suspectMs: 200 }
-    for (let seed = 1; seed <= 10; seed++) {
+    for (let seed = 1; seed <= breadth(2, 10); seed++) {
       const calls = new Map<string, number>()
       let waitUsMax = 0
       for (const event of traceOf({ ...base, config, faults, seed })) {
@@ -94,8 +95,8 @@ describe('Multi-Paxos in simulated time', () => {
     expect(noteCount(calm, 'preempted')).toBeLessThan(5)
   })
 
-  it('serves again within 400 ms after the proposer dies, in the median of 20 runs', () => {
-    const gaps = Array.from({ length: 20 }, (_, i) => {
+  it('serves again within 400 ms after the proposer dies, in the median run', () => {
+    const gaps = Array.from({ length: breadth(5, 21) }, (_, i) => {
       const faults: Fault[] = [{ kind: 'crash', target: 'leader', atMs: 2000, untilMs: null }]
       const workload = { ...base.workload, clients: 8, ratePerSecond: null }
       const trace = traceOf({ ...base, nodes: 3, workload, faults, durationUs: 4_000_000, seed: i + 1 })
@@ -105,6 +106,6 @@ describe('Multi-Paxos in simulated time', () => {
       )
       return served!.timeUs - crashUs
     }).sort((a, b) => a - b)
-    expect(gaps[10]).toBeLessThan(400_000)
+    expect(gaps[(gaps.length - 1) / 2]).toBeLessThan(400_000)
   })
 })

@@ -7,6 +7,7 @@ import { Simulation, type SimulationSetup } from '../../../src/core/simulator/si
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
 import { report, runStorm, stormSetup } from '../../storm/storm.ts'
+import { breadth } from '../../soak.ts'
 
 const protocol = paxos as unknown as Protocol
 
@@ -89,14 +90,18 @@ describe('Paxos in simulated time', () => {
     { nodes: 9, config: { proposers: 1, acceptors: 3, learners: 9 } },
   ]
 
-  it.each(splits)('PAXOS-1: roles $config on $nodes nodes survive 40 storms', ({ nodes, config }) => {
-    let succeeded = 0
-    for (let seed = 1; seed <= 40; seed++) {
-      const setup = stormSetup(protocol, seed, null, { nodes, config })
-      const { findings, operations } = runStorm(setup)
-      for (const finding of findings) expect.fail(report(setup, finding))
-      succeeded += operations.ok
-    }
-    expect(succeeded / 40).toBeGreaterThan(20)
-  })
+  it.each(splits)(
+    'PAXOS-1: roles $config on $nodes nodes survive random fault schedules',
+    ({ nodes, config }) => {
+      const seeds = breadth(6, 40)
+      let succeeded = 0
+      for (let seed = 1; seed <= seeds; seed++) {
+        const setup = stormSetup(protocol, seed, null, { nodes, config })
+        const { findings, operations } = runStorm(setup)
+        for (const finding of findings) expect.fail(report(setup, finding))
+        succeeded += operations.ok
+      }
+      expect(succeeded / seeds).toBeGreaterThan(20)
+    },
+  )
 })

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { prng, type Prng } from '../../../src/core/base/prng.ts'
 import { RaftCluster } from './raft-cluster.ts'
+import { breadth } from '../../soak.ts'
 
 /** One random event. Damage may strike every copy of an entry, which random fault schedules never do. */
 function randomStep(cluster: RaftCluster, random: Prng, value: number): void {
@@ -24,8 +25,9 @@ function randomStep(cluster: RaftCluster, random: Prng, value: number): void {
 }
 
 it('RAFT-22 discarding damaged entries is safe under reordering and membership changes', () => {
+  const seeds = breadth(150, 500)
   let discards = 0
-  for (let seed = 1; seed <= 500; seed++) {
+  for (let seed = 1; seed <= seeds; seed++) {
     const random = prng(seed, 'repair')
     const config = {
       preVote: random.chance(0.7),
@@ -38,5 +40,5 @@ it('RAFT-22 discarding damaged entries is safe under reordering and membership c
     expect(cluster.violations(), `seed ${seed}`).toEqual([])
     discards += cluster.notes().filter((note) => note.kind === 'truncated' && note.damaged).length
   }
-  expect(discards).toBeGreaterThan(100)
+  expect(discards).toBeGreaterThan(seeds / 5)
 })

@@ -13,6 +13,7 @@ import { twoPhaseCommit } from '../../../src/core/protocol/two-phase-commit/mach
 import { Simulation } from '../../../src/core/simulator/simulation.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { workloadDefaults } from '../../../src/core/workload/workload.ts'
+import { breadth } from '../../soak.ts'
 
 interface Run {
   readonly trace: readonly TraceEvent[]
@@ -91,9 +92,10 @@ function deaths(seed: number): Fault[] {
 }
 
 describe('3PC-017: no partition, accurate failure detection', () => {
-  it('3PC-017: 200 seeds with up to two crashes: nobody disagrees, and every live participant decides (AC1 to AC5)', () => {
+  it('3PC-017: with up to two crashes: nobody disagrees, and every live participant decides (AC1 to AC5)', () => {
+    const seeds = breadth(40, 200)
     let terminated = 0
-    for (let seed = 1; seed <= 200; seed++) {
+    for (let seed = 1; seed <= seeds; seed++) {
       const result = run(threePhaseCommit, {
         seed,
         faults: deaths(seed),
@@ -103,7 +105,7 @@ describe('3PC-017: no partition, accurate failure detection', () => {
       expect(undecided(result), `seed ${seed}`).toEqual([])
       terminated += count(result, 'terminating')
     }
-    expect(terminated, 'the termination protocol had work to do').toBeGreaterThan(50)
+    expect(terminated, 'the termination protocol had work to do').toBeGreaterThan(seeds / 4)
   })
 })
 
@@ -139,7 +141,7 @@ describe('three-phase commit: found once, and never again', () => {
 })
 
 describe('the same partitions under two-phase and three-phase commit', () => {
-  const seeds = Array.from({ length: 20 }, (_, i) => i + 1)
+  const seeds = Array.from({ length: breadth(7, 20) }, (_, i) => i + 1)
   const of = (protocol: Protocol, config: Config = {}): Run[] =>
     seeds.map((seed) => run(protocol, { seed, faults: slowThenCut, config, durationMs: 6500 }))
 

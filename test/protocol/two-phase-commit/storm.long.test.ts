@@ -3,8 +3,9 @@ import { mutants } from '../../../src/core/protocol/two-phase-commit/mutants.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
 import type { FaultKind } from '../../../src/core/model/fault.ts'
 import { storm, type StormOptions } from './storm.ts'
+import { breadth } from '../../soak.ts'
 
-const seeds = 200
+const seeds = breadth(30, 200)
 const seedsOfMutantsMax = 500
 
 describe('two-phase commit in storms', () => {

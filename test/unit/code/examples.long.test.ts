@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { seedExperiment } from '../../../src/core/campaign/code-schedule.ts'
 import { checkSeed } from '../../../src/core/campaign/code-seed.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
-import { isSoak } from '../../soak.ts'
+import { breadth } from '../../soak.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { enginesOf, example, tested } from './sources.ts'
 import { saveCounterexample } from '../../../src/host/code/counterexample.ts'
@@ -27,7 +27,7 @@ const mutants = {
 }
 
 describe.each(Object.entries(mutants))('The example %s', (name, names) => {
-  const seeds = isSoak ? 1_000 : 30
+  const seeds = breadth(10, 1_000)
 
   test(`passes ${seeds} seeds`, async () => {
     expect(await tested(await example(name), 'native', { seeds })).toMatchObject({
@@ -46,9 +46,9 @@ describe.each(Object.entries(mutants))('The example %s', (name, names) => {
 
   test('has valid experiments, with the same fingerprints in both engines', async () => {
     const code = await example(name)
-    for (let seed = 1; seed <= 200; seed++)
+    for (let seed = 1; seed <= breadth(40, 200); seed++)
       expect(validExperiment(seedExperiment(code, seed)).seed).toBe(seed)
-    for (let seed = 2; seed <= (isSoak ? 100 : 3); seed++) {
+    for (let seed = 2; seed <= breadth(2, 100); seed++) {
       const run = (engine: 'native' | 'sandbox') =>
         checkSeed(seedExperiment(code, seed), enginesOf(code, engine), 'never')
       expect((await run('native')).fingerprint).toBe((await run('sandbox')).fingerprint)

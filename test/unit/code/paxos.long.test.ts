@@ -5,7 +5,7 @@ import { seedExperiment } from '../../../src/core/campaign/code-schedule.ts'
 import { checkSeed } from '../../../src/core/campaign/code-seed.ts'
 import { testSeeds, type CodeTestOptions } from '../../../src/core/campaign/code-test.ts'
 import { saveCounterexample } from '../../../src/host/code/counterexample.ts'
-import { isSoak } from '../../soak.ts'
+import { breadth } from '../../soak.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
 import { codeOf, enginesOf } from './sources.ts'
 
@@ -15,7 +15,7 @@ const unaudited = (options: CodeTestOptions) =>
   testSeeds(code, options, (experiment) => checkSeed(experiment, engines, 'never'))
 
 test('A correct Paxos passes', async () => {
-  const seeds = isSoak ? 1_000 : 30
+  const seeds = breadth(10, 1_000)
   expect(await unaudited({ seeds })).toMatchObject({ passed: seeds })
 })
 

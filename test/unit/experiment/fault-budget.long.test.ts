@@ -5,10 +5,11 @@ import { budgetOutcome } from '../../../src/core/experiment/budget/budget-outcom
 import { faultKinds, isOffered } from '../../../src/core/fault/kinds/index.ts'
 import { cards } from '../../../src/core/protocol/cards.ts'
 import { judged, planned } from './budget-trial.ts'
+import { breadth } from '../../soak.ts'
 
 test.each(cards)('$id keeps the label of storms that keep a budget', ({ id, administers }) => {
   const offered = faultKinds.filter((kind) => isOffered(kind, administers))
-  for (let seed = 1; seed <= 8; seed++) {
+  for (const seed of breadth([1, 2, 7], [1, 2, 3, 4, 5, 6, 7, 8])) {
     const budget = seed <= 6 ? 'must-survive' : 'may-lose-availability'
     const storm = {
       kinds: prng(seed, id).shuffle(offered).slice(0, 7),

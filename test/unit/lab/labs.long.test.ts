@@ -3,11 +3,12 @@ import { expect, test } from 'vitest'
 import { speak } from '../../../src/core/i18n/speak.ts'
 import { checkLabFile } from '../../../src/host/labs/lab-check.ts'
 import { hasFixedSeed } from '../../../src/host/labs/lab-verification.ts'
+import { breadth } from '../../soak.ts'
 
 test.each(readdirSync('resources/labs'))(
-  '%s: model solutions pass with ten seeds, and wrong attempts get the expected feedback',
+  '%s: model solutions pass with other seeds, and wrong attempts get the expected feedback',
   async (id) => {
-    const counts = { solution: 10, wrongAttempt: 2 }
+    const counts = { solution: breadth(2, 10), wrongAttempt: breadth(1, 2) }
     const { experiments, programs, problems, warnings } = await checkLabFile(
       `resources/labs/${id}/lab.json`,
       counts,
@@ -16,6 +17,6 @@ test.each(readdirSync('resources/labs'))(
     // The skeleton, the model solution and at least one wrong attempt.
     for (const { step, results } of programs) expect(results.length, step.id).toBeGreaterThanOrEqual(3)
     for (const { step, seeds } of experiments)
-      expect(new Set(seeds).size, step.id).toBe(hasFixedSeed(step) ? 1 : 10)
+      expect(new Set(seeds).size, step.id).toBe(hasFixedSeed(step) ? 1 : counts.solution)
   },
 )

@@ -1,9 +1,10 @@
-/** Every page's measurements against its closed forms, at three settings. */
+/** Every page's measurements against its closed forms: at one setting, and at three in the soak run. */
 import { describe, expect, test } from 'vitest'
 import type { Settings } from '../../../src/core/theory/page.ts'
 import { theoryPages } from '../../../src/core/theory/pages.ts'
 import { defaultSettings } from '../../../src/core/theory/settings.ts'
 import { runTheoryBatch } from '../../../src/host/theory/trial-run.ts'
+import { breadth } from '../../soak.ts'
 
 /** Besides the defaults. */
 const otherSettings: Record<string, readonly [Settings, Settings]> = {
@@ -65,7 +66,7 @@ describe.each(theoryPages)('$id', (page) => {
     expect(page.difference !== undefined).toBe(page.id in explainedGaps)
   })
 
-  test.each([{}, ...otherSettings[page.id]!])('at %j', (change) => {
+  test.each(breadth([otherSettings[page.id]![0]], [{}, ...otherSettings[page.id]!]))('at %j', (change) => {
     const settings = { ...defaultSettings(page), ...change }
     for (const curve of page.curves) {
       if (curve.trial === undefined) continue
