@@ -1,4 +1,6 @@
 import * as v from 'valibot'
+import { affectedClasses, causes, quorumStates } from '../../core/model/disruption.ts'
+import { needRoles } from '../../core/model/need.ts'
 import { maelstromServices } from '../../core/model/maelstrom-settings.ts'
 import type { Json } from '../../core/base/json.ts'
 import type { ShrunkFrom } from '../../core/debug/shrink/shrink.ts'
@@ -76,6 +78,35 @@ const series = v.array(v.nullable(amount), (issue) => problem`${shown(issue.inpu
 
 const downtimes = v.array(record({ fromUs: amount, untilUs: amount, isOpen: flag() }))
 
+const span = { fromUs: amount, untilUs: amount }
+const names = v.array(text(1_000))
+
+const disruptionGuard = record({
+  ...span,
+  isOpen: flag(),
+  affects: choice(affectedClasses),
+  subjects: names,
+  cause: choice(causes),
+  faults: names,
+  evidence: record({
+    nodes: names,
+    role: v.exactOptional(choice(needRoles)),
+    isCutOff: v.exactOptional(v.literal(true)),
+    groups: v.exactOptional(v.array(count)),
+    needed: v.exactOptional(count),
+    challenger: v.exactOptional(text(40)),
+    successor: v.exactOptional(text(40)),
+    leaderlessUs: v.exactOptional(amount),
+  }),
+  missed: count,
+  timely: count,
+  ending: v.variant('kind', [
+    record({ kind: v.literal('healed'), fault: text(40) }),
+    record({ kind: v.picklist(['leader', 'restarted']), node: text(40) }),
+    record({ kind: v.picklist(['served', 'open']) }),
+  ]),
+})
+
 export const measuresGuard = record({
   operations: record({ ok: count, fail: count, info: count }),
   throughputPerSecond: amount,
@@ -84,11 +115,18 @@ export const measuresGuard = record({
   notMeasurable: v.nullable(choice(['no-requests', 'too-short'])),
   deadlineMs: amount,
   startupMs: v.nullable(amount),
+  rejections: count,
   served: v.nullable(share),
   uptime: v.nullable(share),
   downtimes,
   longestOutageMs: amount,
   stalls: downtimes,
+  disruptions: v.array(disruptionGuard),
+  readAvailability: v.nullable(share),
+  writeAvailability: v.nullable(share),
+  quorum: v.nullable(
+    v.array(record({ ...span, state: choice(quorumStates), connected: count, needed: count })),
+  ),
   recoveries: v.array(
     record({ ...fault, injectedUs: amount, interrupted: flag(), recoveryMs: v.nullable(amount) }),
   ),

@@ -20,6 +20,7 @@ import type { Trace } from '../trace/trace.ts'
 import { consistencyOptions } from './consistency-options.ts'
 import { baselineOf } from './deadline.ts'
 import { LivenessWatch } from './liveness-watch.ts'
+import { systemModelOf } from './system-model-of.ts'
 
 export interface RunAssessment {
   readonly verdicts: readonly Verdict[]
@@ -36,6 +37,7 @@ export function runMeterOptions(
   return {
     ...meterOptions(experiment, baseline),
     consistency: consistencyOptions(experiment, protocol),
+    system: systemModelOf(experiment, protocol),
     hidesNodeMessages: protocol.external?.carriesMessages === false,
     ...(maelstrom !== undefined && { maelstrom }),
   }

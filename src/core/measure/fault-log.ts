@@ -3,7 +3,8 @@ import type { EventOf } from '../trace/event.ts'
 import { isInert } from '../trace/fault-effect.ts'
 import { firstNotation, injectionOf } from '../trace/injection.ts'
 import { CommandLog } from './command-log.ts'
-import type { Downtime, FaultBand, FaultReport, Recovery } from './measures.ts'
+import type { Disruption } from '../model/disruption.ts'
+import type { FaultBand, FaultReport, Recovery } from './measures.ts'
 
 /** The faults of a run in order of injection. */
 export class FaultLog {
@@ -12,9 +13,11 @@ export class FaultLog {
   readonly #placeOf = new Map<string, number>()
   readonly #linkConditions = new Set<string>()
   readonly #linkConditionCount: number
+  readonly #timeoutUs: number
 
   /** Link conditions begin at time 0, so they are the first `linkConditionCount` injections of their kinds. */
-  constructor(linkConditionCount: number) {
+  constructor(linkConditionCount: number, timeoutUs: number) {
+    this.#timeoutUs = timeoutUs
     this.#linkConditionCount = linkConditionCount
   }
 
@@ -68,33 +71,26 @@ export class FaultLog {
     }))
   }
 
-  /**
-   * An outage is attributed to the faults injected during it. If there are none, it goes to the latest earlier fault that
-   * was still active. Link conditions cause no outages.
-   */
-  recoveries(outages: readonly Downtime[]): Recovery[] {
-    const candidates = this.#faults.filter(({ fault }) => !this.isLinkCondition(fault))
-    const outageOf = new Map<string, Downtime>()
-    for (const outage of outages) {
-      const during = candidates.filter(({ fromUs }) => fromUs >= outage.fromUs && fromUs < outage.untilUs)
-      const active = candidates.filter(
-        ({ fromUs, untilUs }) => fromUs < outage.fromUs && (untilUs ?? Infinity) > outage.fromUs,
+  /** The faults that can cause a disruption. A link condition can only if a round trip outlasts the protocol's timeout. */
+  suspects(): FaultReport[] {
+    return this.reports().filter((report) => {
+      if (!this.isLinkCondition(report.fault)) return true
+      return (
+        'action' in report && report.action.kind === 'delay' && 2000 * report.action.meanMs >= this.#timeoutUs
       )
-      for (const { fault } of during.length > 0 ? during : active.slice(-1))
-        if (!outageOf.has(fault)) outageOf.set(fault, outage)
-    }
-    return this.#faults.map(({ fault, kind, fromUs: injectedUs }) => {
-      const outage = outageOf.get(fault)
-      const recoveryMs = outage === undefined ? null : recoveryMsOf(injectedUs, outage)
-      return { fault, kind, injectedUs, interrupted: outage !== undefined, recoveryMs }
     })
   }
-}
 
-/** Clients notice a fault with their next request. A later outage means that the cluster kept serving at first. */
-const noticedWithinUs = 1_000_000
-
-function recoveryMsOf(injectedUs: number, { fromUs, untilUs, isOpen }: Downtime): number | null {
-  if (isOpen) return null
-  return (untilUs - (fromUs - injectedUs <= noticedWithinUs ? injectedUs : fromUs)) / 1000
+  /** From each fault's injection to the end of the last disruption that it caused. Nobody recovers from a link condition. */
+  recoveries(disruptions: readonly Disruption[]): Recovery[] {
+    const endsUs = new Map<string, number>()
+    for (const { faults, untilUs, isOpen } of disruptions)
+      for (const fault of faults)
+        endsUs.set(fault, Math.max(endsUs.get(fault) ?? 0, isOpen ? Infinity : untilUs))
+    return this.#faults.map(({ fault, kind, fromUs: injectedUs }) => {
+      const endUs = this.isLinkCondition(fault) ? undefined : endsUs.get(fault)
+      const recoveryMs = endUs === undefined || endUs === Infinity ? null : (endUs - injectedUs) / 1000
+      return { fault, kind, injectedUs, interrupted: endUs !== undefined, recoveryMs }
+    })
+  }
 }

@@ -7,6 +7,7 @@ import type { Consistency, ConsistencySeries } from './consistency/consistency.t
 import type { CommandRefusal } from './command-log.ts'
 import type { DamageCount } from './damage-count.ts'
 import type { InterventionReport } from './intervention-log.ts'
+import type { Disruption, QuorumSpan } from '../model/disruption.ts'
 import type { LatencyBin } from './latency-bins.ts'
 import type { MaelstromTraffic } from './maelstrom-traffic.ts'
 import { createMeter, type MeterOptions } from './meter.ts'
@@ -29,6 +30,8 @@ export interface Measures {
   readonly startupMs: number | null
   /** Request success rate: the share of requests that were answered, however late; null when none has an outcome. */
   readonly served: number | null
+  /** The failed operations that count as answered: the application or concurrency control rejected them. */
+  readonly rejections: number
   /** The share of the measured time outside of outages; null with `availability`. */
   readonly uptime: number | null
   /** Outages: no client was served within the deadline. */
@@ -36,6 +39,13 @@ export interface Measures {
   readonly longestOutageMs: number
   /** The parts of outages in which no client got even a late answer. Liveness is checked against these. */
   readonly stalls: readonly Downtime[]
+  /** In order of start. Empty if `availability` is null. */
+  readonly disruptions: readonly Disruption[]
+  /** The chance that a read sent at a random time meets the deadline; null without reads or `availability`. */
+  readonly readAvailability: number | null
+  readonly writeAvailability: number | null
+  /** Null if the nodes that the protocol needs are unknown. */
+  readonly quorum: readonly QuorumSpan[] | null
   /** One for each fault, in order of injection. */
   readonly recoveries: readonly Recovery[]
   /** Messages between nodes for each operation that ended; null in a light recording or without operations. */
@@ -82,9 +92,9 @@ export interface Recovery {
   readonly fault: string
   readonly kind: string
   readonly injectedUs: number
-  /** Whether service was interrupted by it. */
+  /** Whether it is among the faults of a disruption. */
   readonly interrupted: boolean
-  /** From the injection to the end of the outage; null: there was none, or it never ended. */
+  /** From the injection to the end of its last disruption; null: there was none, or it never ended. */
   readonly recoveryMs: number | null
 }
 

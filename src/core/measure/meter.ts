@@ -10,6 +10,8 @@ import { availabilityFigures, availabilitySeries } from './availability/availabi
 import { ServiceLog } from './availability/service-log.ts'
 import { ConsistencyMeter, type ConsistencyOptions } from './consistency/consistency-meter.ts'
 import { DamageCounter } from './damage-count.ts'
+import { DisruptionLog } from './disruption/disruption-log.ts'
+import { unknownSystem, type SystemModel } from './disruption/system-model.ts'
 import { FaultLog } from './fault-log.ts'
 import { Histogram } from './histogram.ts'
 import { InterventionLog } from './intervention-log.ts'
@@ -40,6 +42,8 @@ export interface MeterOptions extends Partial<Baseline> {
   readonly hidesNodeMessages?: boolean
   /** Absent: consistency is not measured. */
   readonly consistency?: ConsistencyOptions
+  /** Absent: disruptions get only the causes that hold for any protocol. */
+  readonly system?: SystemModel
   /** Present: messages are also counted as Maelstrom counts them. */
   readonly maelstrom?: MaelstromWorkload
 }
@@ -85,6 +89,7 @@ class RunMeter implements Meter {
   readonly #service: ServiceLog
   readonly #faults: FaultLog
   readonly #interventions: InterventionLog
+  readonly #disruptions: DisruptionLog
   readonly #consistency: ConsistencyMeter
   readonly #latency = new Histogram()
   /** Invocation times of the operations in flight. */
@@ -114,8 +119,10 @@ class RunMeter implements Meter {
     this.#workUntilUs = workUntilUs
     this.#deadlineMs = deadlineMs
     this.#hidesNodeMessages = options.hidesNodeMessages ?? false
-    this.#faults = new FaultLog(linkConditionCount)
     this.#interventions = new InterventionLog(options.interventions ?? [])
+    const system = options.system ?? unknownSystem
+    this.#faults = new FaultLog(linkConditionCount, system.timeoutUs)
+    this.#disruptions = new DisruptionLog(system, deadlineMs * 1000)
     this.#service = new ServiceLog({
       deadlineUs: deadlineMs * 1000,
       startupUsMax: startupMsMax === null ? null : startupMsMax * 1000,
@@ -125,7 +132,8 @@ class RunMeter implements Meter {
   see(event: TraceEvent): void {
     this.#traffic?.see(event)
     const { kind, timeUs } = event
-    if (kind === 'sent' || kind === 'delivered' || kind === 'fired') this.#consistency.advance(timeUs)
+    const isTraffic = kind === 'sent' || kind === 'delivered' || kind === 'fired'
+    if (isTraffic) this.#consistency.advance(timeUs)
     else this.#consistency.see(event)
     this.#nowUs = Math.min(timeUs, this.#workUntilUs)
     this.#windows.advance(this.#nowUs)
@@ -133,6 +141,7 @@ class RunMeter implements Meter {
     if (timeUs > this.#workUntilUs || (timeUs === this.#workUntilUs && kind !== 'completed'))
       this.#isWorkOver = true
     this.#interventions.see(event, this.#isWorkOver)
+    if (!isTraffic && !this.#isWorkOver) this.#disruptions.see(event)
     switch (kind) {
       case 'invoked':
         if (this.#isWorkOver) return
@@ -193,6 +202,7 @@ class RunMeter implements Meter {
     const series = this.#windows.series(this.#nowUs)
     const service = this.#service.service(this.#nowUs, this.#isWorkOver)
     const figures = availabilityFigures(service)
+    const disruptions = this.#disruptions.figures(service, this.#faults.suspects(), this.#nowUs)
     const consistency = this.#consistency.snapshot(this.#finalReadsUs ?? this.#workUntilUs)
     const isWorking = this.#isWorkOver || this.#open.size > 0
     const workedUs = (isWorking ? this.#nowUs : this.#lastCompletedUs) - (this.#firstInvokedUs ?? 0)
@@ -201,9 +211,11 @@ class RunMeter implements Meter {
       throughputPerSecond: workedUs > 0 ? (this.#okInTime * 1_000_000) / workedUs : 0,
       latencyMs: this.#latencyMs(),
       ...figures,
+      ...disruptions,
       deadlineMs: this.#deadlineMs,
+      rejections: this.#servedCount - ok,
       served: decided === 0 ? null : this.#servedCount / decided,
-      recoveries: this.#faults.recoveries(figures.downtimes),
+      recoveries: this.#faults.recoveries(disruptions.disruptions),
       messagesPerOperation:
         this.#messages === null || this.#hidesNodeMessages || ended === 0 ? null : this.#messages / ended,
       attemptsPerOperation: this.#messages === null || ended === 0 ? null : this.#attempts / ended,

@@ -10,6 +10,7 @@ import type { NodeId } from '../model/identity.ts'
 import type { AdminCommand, Input } from '../model/input.ts'
 import type { Message } from '../model/message.ts'
 import type { PaperNames } from '../model/message-names.ts'
+import type { NeedsOf } from '../model/need.ts'
 import type { NoteTable } from '../model/note.ts'
 import type { MessagePurposes } from '../model/purpose.ts'
 import type { LogKind, NodeView } from '../model/node-view.ts'
@@ -87,6 +88,8 @@ export interface FaultModel {
    * only copy.
    */
   readonly answersAlone?: true
+  /** The nodes that each operation needs. Absent: disruptions get only causes that hold for any protocol. */
+  needs?(cluster: Cluster): NeedsOf
   /** `majority of n`, `every participant` … */
   readonly quorum: string
   /** The fault kinds under which its guarantees do not hold. A schedule with one is *beyond the fault model*. */

@@ -22,9 +22,10 @@ const applicationId = 0x464c5443
  * SQLite's `user_version`, which format 1 left at 0. Raise it when a column changes its meaning. A new measure needs no new
  * format: columns are read by name, and a missing one reads as null.
  */
-const format = 2
+const format = 3
 const checkpointMs = 250
 const redefinedInFormat2: readonly CampaignMeasure[] = ['availability', 'recoveryMs']
+const redefinedInFormat3: readonly CampaignMeasure[] = ['recoveryMs']
 const numberColumns = ['neverRecovered', ...campaignMeasures]
 
 export interface KeptSeed extends SeedResult {
@@ -66,7 +67,7 @@ export class CampaignFile {
 
   /** The measures that this file holds under an earlier definition. */
   get earlierDefinition(): readonly CampaignMeasure[] {
-    return this.format === 1 ? redefinedInFormat2 : []
+    return this.format === 1 ? redefinedInFormat2 : this.format === 2 ? redefinedInFormat3 : []
   }
 
   /** The availability deadline that all cells share, if there is one. */

@@ -84,6 +84,8 @@ function figuresOf(measures: Measures) {
     throughputPerSecond: measures.throughputPerSecond,
     latencyMs: latencyMs === null ? null : { p50: latencyMs.p50, p95: latencyMs.p95, p99: latencyMs.p99 },
     availability,
+    readAvailability: measures.readAvailability,
+    writeAvailability: measures.writeAvailability,
     notMeasurable: measures.notMeasurable,
     deadlineMs: measures.deadlineMs,
     successRate: measures.served,
@@ -92,6 +94,7 @@ function figuresOf(measures: Measures) {
     recoveryMs: recoveryMs === Infinity ? null : recoveryMs,
     recovered: isMeasured ? recoveryMs !== Infinity : null,
     recoveries: measures.recoveries,
+    disruptions: isMeasured ? measures.disruptions : null,
     consistency: measures.consistency,
     measures: { availability, damage: measures.damage ?? null },
   }

@@ -30,16 +30,19 @@ interface OpenFile {
  */
 export function storedMeasures({ path, version, database, content }: OpenFile): RunAssessment {
   const meta = metaOf(database)
-  if (version >= currentSinceFormat)
-    return {
-      verdicts: content.record.verdicts,
-      measures: guarded(measuresGuard, JSON.parse(meta('measures')), 'measures'),
-    }
+  const stored: unknown = version >= currentSinceFormat ? JSON.parse(meta('measures')) : null
+  if (version >= currentSinceFormat && !lacksDisruptions(stored))
+    return { verdicts: content.record.verdicts, measures: guarded(measuresGuard, stored, 'measures') }
   const key = `${meta('contentHash')} ${path}`
   const assessment = recomputed.get(key) ?? remeasured(content, version === 1 ? recordedCounts(database) : {})
   if (recomputed.size >= cachedMax) recomputed.clear()
   recomputed.set(key, assessment)
   return assessment
+}
+
+/** Measures without disruptions also define recovery time differently. */
+function lacksDisruptions(stored: unknown): boolean {
+  return typeof stored === 'object' && stored !== null && 'recoveries' in stored && !('disruptions' in stored)
 }
 
 /** Format 1 counted every operation of the history, including those after the workload's end. Its counts stand. */

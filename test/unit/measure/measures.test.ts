@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createMeter } from '../../../src/core/measure/meter.ts'
 import { measure } from '../../../src/core/measure/measures.ts'
+import { injected } from '../../injected.ts'
 import { TraceScript } from './trace-script.ts'
 
 describe('operations and latency', () => {
@@ -126,7 +127,7 @@ describe('downtime and recovery', () => {
     expect(measures.recoveries[0]).toMatchObject({ interrupted: true, recoveryMs: null })
   })
 
-  it('takes a downtime that begins later for the work of the last fault that still lasts', () => {
+  it('blames an outage on the fault that is active, not on one that ended before it', () => {
     const trace = new TraceScript()
       .steady('c1', 0, 1_200, 5)
       .fault('f1', 100, 200)
@@ -138,15 +139,16 @@ describe('downtime and recovery', () => {
     expect(measure(trace).recoveries[1]!.recoveryMs).toBe(600)
   })
 
-  it('does not count the seconds of service between a fault and a much later outage', () => {
+  it('counts recovery time from the injection even if the disruption began much later', () => {
     const script = new TraceScript().steady('c1', 0, 5_000, 10).fault('f1', 1_000, null)
     script.operation('c1', 5_000, 5_150).steady('c1', 5_150, 6_000, 10)
-    expect(measure(script.trace()).recoveries[0]!.recoveryMs).toBe(150)
+    expect(measure(script.trace()).recoveries[0]!.recoveryMs).toBe(5_150 - 1_000)
   })
 
-  it('does not lay what a crash did to a delay that was there all the time', () => {
+  it('blames an outage on the crash, not on a slight delay that was there all the time', () => {
+    const delay = injected({ kind: 'delay', links: 'all', meanMs: 1, jitterMs: 0 }, [])
     const trace = new TraceScript()
-      .fault('delay', 10, 3_000)
+      .at(10, { ...delay, fault: 'delay' })
       .steady('c1', 0, 1_000, 5)
       .operation('c1', 1_000, 1_500)
       .fault('crash', 1_001, 2_000)

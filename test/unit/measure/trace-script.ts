@@ -30,8 +30,15 @@ export class TraceScript {
 
   fault(fault: string, fromMs: number, untilMs: number | null, effect: Partial<FaultEffect> = {}): this {
     this.at(fromMs, { ...injected({ kind: 'crash', target: 'n1' }, ['n1']), fault })
+    this.at(fromMs, { kind: 'crashed', node: 'n1', incarnation: 1, lost: [] })
     if (untilMs === null) return this
-    return this.at(untilMs, { kind: 'healed', fault, faultKind: 'crash', effect: { ...noEffect, ...effect } })
+    this.at(untilMs, { kind: 'started', node: 'n1', incarnation: 2 })
+    return this.at(untilMs, {
+      kind: 'healed',
+      fault,
+      faultKind: 'crash',
+      effect: { ...noEffect, nodeDownUs: 1000 * (untilMs - fromMs), ...effect },
+    })
   }
 
   leads(node: string, atMs: number, epoch: number): this {

@@ -5,7 +5,8 @@
 import { assert, required } from '../../base/assert.ts'
 import { accountIndex, accountNames } from '../../model/bank.ts'
 import type { NodeId } from '../../model/identity.ts'
-import type { NodeContext } from '../contract.ts'
+import { anyOf, keysOf, type NeedsOf } from '../../model/need.ts'
+import type { Cluster, NodeContext } from '../contract.ts'
 import type { MessageOf } from './messages.ts'
 import type { AnyCoordinator, AnyParticipant } from './state.ts'
 
@@ -35,6 +36,19 @@ export function accountsOf(
   { nodes, accounts }: Pick<NodeContext, 'nodes' | 'accounts'>,
 ): readonly string[] {
   return accountNames(accounts).filter((account) => ownerOf(account, nodes) === node)
+}
+
+/** A transfer needs the coordinator and the owners of its accounts; any other operation needs every participant. */
+export function commitNeeds({ nodes, config }: Cluster): NeedsOf {
+  return (operation) => {
+    const accounts = config['enlist'] === 'all' ? [] : keysOf(operation)
+    const owners = accounts.filter((one) => accountIndex(one) >= 0).map((one) => ownerOf(one, nodes))
+    const enlisted = participantsOf(nodes).filter((node) => owners.length === 0 || owners.includes(node))
+    return [
+      anyOf('coordinator', [coordinatorOf(nodes)]),
+      ...enlisted.map((one) => anyOf('participant', [one])),
+    ]
+  }
 }
 
 /** A participant's last known incarnation; 0 if it was never heard from. */

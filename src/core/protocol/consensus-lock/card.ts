@@ -1,3 +1,5 @@
+import { anyOf, majorityNeed } from '../../model/need.ts'
+import { isReadOnly } from '../../model/operation.ts'
 import { tablesWithin } from '../../model/durable.ts'
 import { without } from '../../model/identity.ts'
 import { sentence } from '../../model/sentence.ts'
@@ -56,6 +58,13 @@ export const consensusLockCard: Card = {
     },
     recoveryMs,
     toleratesOneWayPartition: () => true,
+    needs:
+      ({ nodes, config }) =>
+      (operation) => {
+        const service = lockGroupOf(nodes, config)
+        const always = [anyOf('worker', workersOf(nodes, service)), anyOf('resource', [resourceOf(nodes)])]
+        return isReadOnly(operation) ? always : [...always, majorityNeed(service.members, true)]
+      },
     quorum: 'a majority of the lock service',
     beyond: ['wipe'],
   },

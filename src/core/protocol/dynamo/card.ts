@@ -1,3 +1,6 @@
+import { distinctOwners, placeOf, ringOf } from '../../model/hash-ring.ts'
+import { anyOf, keysOf } from '../../model/need.ts'
+import { isReadOnly } from '../../model/operation.ts'
 import { sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import { completeConfig, type Card, type Config, type ConfigField } from '../contract.ts'
@@ -65,6 +68,17 @@ export const dynamoCard: Card = {
     waits: ['dynamo.trouble.lost'],
     repairs: true,
     toleratesOneWayPartition: () => true,
+    needs({ nodes, config }) {
+      const ring = ringOf(nodes, Number(config['virtualNodes']))
+      const [read, write] = [Number(config['R']), Number(config['W'])]
+      return (operation) => {
+        const copies = distinctOwners(ring, placeOf(keysOf(operation)[0] ?? ''), Number(config['N']))
+        // A write without a context reads one first.
+        const count = isReadOnly(operation) ? read : operation.f === 'put' ? write : Math.max(read, write)
+        const members = config['sloppy'] === true ? nodes : copies.toSorted()
+        return [anyOf('node', nodes), { role: 'quorum', members, count }, anyOf('owner', copies.toSorted())]
+      }
+    },
     quorum: 'R and W of the N copies of a key, or of their substitutes',
     beyond: ['wipe'],
   },

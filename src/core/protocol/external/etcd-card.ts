@@ -1,4 +1,5 @@
 /** The card of etcd. Its settings have the names of our Raft's, so that runs of the two can be compared. */
+import { majorityNeed } from '../../model/need.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { isRoleNote } from '../../model/note.ts'
@@ -21,6 +22,9 @@ export const etcdCard: Card = externalCard({
     toleratesOneWayPartition: (config) => config['preVote'] === true,
     // Two elections of at most twice the timeout each, and a second to reconnect.
     recoveryMs: (config) => 1_000 + 4 * Number(config['electionTimeoutMs']),
+    needs:
+      ({ nodes }) =>
+      () => [majorityNeed(nodes, true)],
     quorum: 'majority of n',
     beyond: [],
   },

@@ -1,3 +1,5 @@
+import { anyOf } from '../../model/need.ts'
+import { isReadOnly } from '../../model/operation.ts'
 import { sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, ConfigField } from '../contract.ts'
@@ -69,6 +71,17 @@ export const leaseLockCard: Card = {
           Number(config['failoverMs']) +
           Number(config['workMs']) +
           3 * Number(config['pollMs']),
+    needs:
+      ({ nodes, config }) =>
+      (operation) => {
+        const { store, resource, replica, workers } = layoutOf(nodes, config['replicatedStore'] === true)
+        const stores = anyOf('lockStore', replica === null ? [store] : [store, replica])
+        return [
+          anyOf('worker', workers),
+          anyOf('resource', [resource]),
+          ...(isReadOnly(operation) ? [] : [stores]),
+        ]
+      },
     quorum: 'the lock store and the resource',
     beyond: ['wipe'],
   },

@@ -1,3 +1,4 @@
+import { anyOf } from '../../model/need.ts'
 import { detectorBounds, detectorDefaults, detectorProblem } from '../../detect/settings.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, ConfigField } from '../contract.ts'
@@ -57,6 +58,9 @@ export const membershipCard: Card = {
     toleratedFailures: (nodes) => nodes - 1,
     // Every node answers by itself.
     recoveryMs: () => 500,
+    needs:
+      ({ nodes }) =>
+      () => [anyOf('node', nodes)],
     quorum: 'none: every node decides for itself',
     beyond: ['wipe', 'byzantine', 'clock'],
   },

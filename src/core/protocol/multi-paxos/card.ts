@@ -1,3 +1,4 @@
+import { majorityNeed } from '../../model/need.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
@@ -48,6 +49,9 @@ export const multiPaxosCard: Card = {
     recoveryMs: (config) => Math.max(600 + 6 * Number(config['suspectMs']), 10 * Number(config['suspectMs'])),
     // Without back-off there is no pre-vote (MPAXOS-19).
     toleratesOneWayPartition: (config) => config['backOff'] === true,
+    needs:
+      ({ nodes }) =>
+      () => [majorityNeed(nodes, true)],
     quorum: 'majority of n',
     repairs: true,
     beyond: ['wipe'],

@@ -1,3 +1,4 @@
+import { anyOf } from '../../model/need.ts'
 import type { WorkloadId } from '../../model/operation.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
@@ -32,6 +33,9 @@ export const multiPrimaryCard: Card = {
     recoveryMs: () => 500,
     answersAlone: true,
     toleratesOneWayPartition: () => true,
+    needs:
+      ({ nodes }) =>
+      () => [anyOf('node', nodes)],
     quorum: 'any one node',
     beyond: ['wipe'],
   },

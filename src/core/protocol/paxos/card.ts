@@ -1,3 +1,4 @@
+import { anyOf, majorityNeed } from '../../model/need.ts'
 import { without } from '../../model/identity.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
@@ -52,6 +53,13 @@ export const paxosCard: Card = {
     },
     recoveryMs,
     toleratesOneWayPartition: () => true,
+    needs:
+      ({ nodes, config }) =>
+      () => {
+        const { proposers, acceptors, learners } = rolesOf(nodes, config)
+        const told = config['learning'] === 'distinguished' ? learners.slice(0, 1) : learners
+        return [anyOf('proposer', proposers), majorityNeed(acceptors), anyOf('learner', told)]
+      },
     quorum: 'majority of the acceptors',
     beyond: ['wipe'],
   },

@@ -1,7 +1,8 @@
+import { majorityNeed } from '../../model/need.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
-import { faultsOf, settingsOf, tables } from './state.ts'
+import { faultsOf, quorumOf, settingsOf, tables } from './state.ts'
 import type { PbftMessage } from './messages.ts'
 import { explain, paperNames, words } from './words.ts'
 
@@ -44,6 +45,12 @@ export const pbftCard: Card = {
       dead.length <= faultsOf(nodes.length, settingsOf(config).tolerated),
     recoveryMs,
     toleratesOneWayPartition: () => true,
+    needs:
+      ({ nodes, config }) =>
+      () => {
+        const count = quorumOf(nodes.length, faultsOf(nodes.length, settingsOf(config).tolerated))
+        return [{ ...majorityNeed(nodes, true), count }]
+      },
     quorum: '⌈(n + f + 1) / 2⌉ of n',
     repairs: true,
     beyond: ['wipe'],

@@ -1,5 +1,6 @@
+import { anyOf } from '../../model/need.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
-import { isTransactional } from '../../model/operation.ts'
+import { isReadOnly, isTransactional } from '../../model/operation.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, Config, ConfigField } from '../contract.ts'
 import { viewServiceOf } from './membership.ts'
@@ -65,6 +66,20 @@ export const primaryBackupCard: Card = {
     recoveryMs: (config) =>
       500 + 4 * Number(config['checkMs']) + 2 * (Number(config['retryMs']) + Number(config['heartbeatMs'])),
     toleratesOneWayPartition: () => true,
+    needs:
+      ({ nodes, config }) =>
+      (operation) => {
+        const servers = anyOf(
+          'server',
+          nodes.filter((node) => node !== viewServiceOf(nodes)),
+        )
+        const waits =
+          config['mode'] === 'semi-synchronous' && config['degrade'] !== true && !isReadOnly(operation)
+        const count = 1 + Number(config['acknowledgements'])
+        // A synchronous primary goes on without its backups only once the view service has dropped them.
+        const witnesses = config['mode'] === 'synchronous' && { witnesses: nodes }
+        return [{ ...servers, leader: true, ...witnesses, ...(waits && { role: 'quorum', count }) }]
+      },
     quorum: 'the primary and the backups of its view that the mode asks for',
     // The view service is one node: without its disk views would begin anew.
     beyond: ['wipe'],

@@ -1,7 +1,8 @@
+import { anyOf } from '../../model/need.ts'
 import { sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import type { Card, ConfigField } from '../contract.ts'
-import { publishersOf } from './membership.ts'
+import { publisherOf, publishersOf } from './membership.ts'
 import type { PubSubMessage } from './messages.ts'
 import { explain, words } from './words.ts'
 
@@ -36,6 +37,14 @@ export const publishSubscribeCard: Card = {
     toleratedFailures: () => 0,
     // A subscriber renews its subscription, and missing entries are resent.
     recoveryMs: (config) => 500 + Number(config['renewMs']) + 4 * Number(config['resendMs']),
+    needs:
+      ({ nodes, config }) =>
+      (operation) => {
+        if (operation.f !== 'append') return [anyOf('node', nodes)]
+        const publisher = publisherOf(operation.key, publishersOf(nodes, Number(config['publishers'])))
+        const count = 1 + (config['delivery'] === 'log' ? Number(config['acknowledgements']) : 0)
+        return [anyOf('publisher', [publisher]), { role: 'quorum', members: nodes, count }]
+      },
     quorum: 'the publisher of the topic, and as many subscribers as are to acknowledge',
     beyond: ['wipe'],
   },

@@ -1,3 +1,4 @@
+import { majorityNeed, membersAfter } from '../../model/need.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { PaperNames } from '../../model/message-names.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
@@ -83,6 +84,12 @@ export const raftCard: Card = {
     isLevelAtRest: true,
     repairs: true,
     toleratesOneWayPartition: (config) => config['preVote'] === true && config['checkQuorum'] === true,
+    needs:
+      ({ nodes, config }) =>
+      (_, changes) => {
+        const voters = nodes.slice(0, Number(config['initialVoters']) || nodes.length)
+        return [majorityNeed(membersAfter(voters, changes), true)]
+      },
     quorum: 'majority of n',
     // Unbounded clock error breaks lease reads, which allow only for `clockDriftPercent`.
     beyond: ['wipe', 'clock'],

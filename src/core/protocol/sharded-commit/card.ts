@@ -1,3 +1,5 @@
+import { accountIndex } from '../../model/bank.ts'
+import { keysOf, majorityNeed } from '../../model/need.ts'
 import { tablesWithin } from '../../model/durable.ts'
 import { without } from '../../model/identity.ts'
 import { sentence } from '../../model/sentence.ts'
@@ -5,7 +7,7 @@ import { paperNamesWithin } from '../../model/message-names.ts'
 import { purposesWithin, type MessagePurposes } from '../../model/purpose.ts'
 import type { Card, ConfigField } from '../contract.ts'
 import { raftCard } from '../raft/card.ts'
-import { groupsOf } from './membership.ts'
+import { groupsOf, shardOf } from './membership.ts'
 import type { BetweenGroups } from './messages.ts'
 import { explain, words } from './words.ts'
 
@@ -56,6 +58,23 @@ export const shardedCommitCard: Card = {
       Number(config['inquiryTimeoutMs']) +
       Number(config['groupSize']) * Number(config['retryMs']),
     toleratesOneWayPartition: () => true,
+    needs:
+      ({ nodes, config }) =>
+      (operation) => {
+        const groups = groupsOf(nodes, config)
+        const [coordinator, ...shards] = groups
+        const accounts = keysOf(operation).filter((account) => accountIndex(account) >= 0)
+        const touched = accounts.map((account) => shardOf(account, shards.length))
+        // A node in several groups notes only its most significant role.
+        const isDisjoint = groups.length * coordinator!.members.length <= nodes.length
+        const leader = isDisjoint ? 'sharded-commit.role.shardLeader' : undefined
+        return [
+          majorityNeed(coordinator!.members, true),
+          ...shards
+            .filter(({ name }) => touched.length === 0 || touched.includes(name))
+            .map(({ members }) => majorityNeed(members, leader)),
+        ]
+      },
     quorum: 'a majority of every group that takes part',
     beyond: ['wipe'],
   },

@@ -1,7 +1,8 @@
+import { anyOf, keysOf, membersAfter, type NeedsOf } from '../../model/need.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
-import type { Card, Config, ConfigField } from '../contract.ts'
-import { methods } from './placement.ts'
+import type { Card, Cluster, Config, ConfigField } from '../contract.ts'
+import { methods, ownerIn, placementOf, rebalanced, type Method, type Placement } from './placement.ts'
 import type { ShardingMessage } from './messages.ts'
 import { tables } from './state.ts'
 import { explain, words } from './words.ts'
@@ -34,6 +35,7 @@ export const shardingCard: Card = {
     toleratedFailures: () => 0,
     // Lost migration messages are resent, at both ends.
     recoveryMs: (config) => 500 + 6 * Number(config['retryMs']),
+    needs,
     quorum: 'the owner of the key',
     // Nothing is replicated, so a wiped disk loses keys and configurations permanently.
     beyond: ['wipe'],
@@ -51,6 +53,30 @@ export const shardingCard: Card = {
   log: { holds: 'keys', tables: ['keys'] },
   configProblem,
   explain,
+}
+
+function needs({ nodes, config }: Cluster): NeedsOf {
+  const settings = { method: config['placement'] as Method, virtualNodes: Number(config['virtualNodes']) }
+  const placements = new Map<string, Placement>()
+  return (operation, changes) => {
+    const name = JSON.stringify(changes)
+    if (!placements.has(name)) {
+      let owners: readonly string[] = nodes.slice(1, 1 + (Number(config['initialOwners']) || nodes.length))
+      let slots = rebalanced(
+        Array.from({ length: Number(config['slots']) }, () => null),
+        owners,
+      )
+      for (const change of changes) {
+        const next = membersAfter(owners, [change])
+        if (next.length > 0) [owners, slots] = [next, rebalanced(slots, next)]
+      }
+      placements.set(
+        name,
+        placementOf({ number: changes.length + 1, owners, slots, changed: null }, settings),
+      )
+    }
+    return [anyOf('owner', [ownerIn(placements.get(name)!, keysOf(operation)[0] ?? '')!])]
+  }
 }
 
 function configProblem(config: Config, nodes: number): Sentence | null {

@@ -1,6 +1,6 @@
 import type { TableSpec } from '../../model/durable.ts'
 import { sentence } from '../../model/sentence.ts'
-import { coordinatorOf, ownerOf } from '../atomic-commitment/membership.ts'
+import { commitNeeds, coordinatorOf, ownerOf } from '../atomic-commitment/membership.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import { commitmentPaperNames } from '../atomic-commitment/words.ts'
 import type { Card, ConfigField } from '../contract.ts'
@@ -79,6 +79,7 @@ export const threePhaseCommitCard: Card = {
       2 * Number(config['responseTimeoutMs']),
     // After a total failure all sites must recover (NBC-10), and until then the locks stay held.
     waits: ['three-phase-commit.trouble.recovering'],
+    needs: commitNeeds,
     quorum: 'every site that operates',
     beyond: ['partition', 'pause', 'loss', 'delay', 'reorder', 'wipe', 'clock', 'byzantine'],
   },

@@ -1,6 +1,6 @@
 import type { TableSpec } from '../../model/durable.ts'
 import { sentence } from '../../model/sentence.ts'
-import { coordinatorOf } from '../atomic-commitment/membership.ts'
+import { commitNeeds, coordinatorOf } from '../atomic-commitment/membership.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
 import { commitmentPaperNames } from '../atomic-commitment/words.ts'
 import type { Card, ConfigField } from '../contract.ts'
@@ -67,6 +67,7 @@ export const twoPhaseCommitCard: Card = {
           Number(config['lockTimeoutMs']) +
           Number(config['ackTimeoutMs']),
       ),
+    needs: commitNeeds,
     quorum: 'every participant of the transaction',
     beyond: ['wipe'],
   },

@@ -1,0 +1,22 @@
+import { unknownSystem, type SystemModel } from '../measure/disruption/system-model.ts'
+import { nodeIdsOf } from '../model/identity.ts'
+import type { Card } from '../protocol/contract.ts'
+import { clusterOf } from '../protocol/tolerance.ts'
+import type { Experiment } from './experiment.ts'
+
+/** What the disruption analysis needs to know about an experiment's cluster and clients. */
+export function systemModelOf(experiment: Experiment, card: Card): SystemModel {
+  const { faultModel, leaderless, leadsBriefly } = card
+  const { nodes, config, workload } = experiment
+  const cluster = { ...clusterOf(card, nodes, config), nodes: nodeIdsOf(experiment) }
+  const recoveryMs = faultModel.recoveryMs(cluster.config)
+  return {
+    nodes: cluster.nodes,
+    needs: faultModel.needs?.(cluster) ?? null,
+    hasLeader: leaderless !== true && leadsBriefly !== true,
+    isPinned: workload.targeting === 'home',
+    recoveryUs: recoveryMs === null ? unknownSystem.recoveryUs : recoveryMs * 1000,
+    retryUs: workload.policy.timeoutMs * 1000,
+    timeoutUs: 1000 * Math.min(...(faultModel.timeouts ?? []).map((name) => Number(cluster.config[name]))),
+  }
+}

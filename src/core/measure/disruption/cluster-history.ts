@@ -1,0 +1,80 @@
+/** Queries over the states of a run. Each supply is computed once. */
+import type { NodeId } from '../../model/identity.ts'
+import type { Need } from '../../model/need.ts'
+import type { Operation } from '../../model/operation.ts'
+import { countBefore, type Span } from '../availability/spans.ts'
+import type { ClusterState } from './cluster-states.ts'
+import { Connectivity, type Impairment } from './impairment.ts'
+import { leaderOf, supplyOf, type Supply } from './needs-met.ts'
+import { NeedsTable, type SystemModel } from './system-model.ts'
+
+export class ClusterHistory {
+  readonly states: readonly ClusterState[]
+  readonly model: SystemModel
+  readonly #startsUs: readonly number[]
+  readonly #needs: NeedsTable
+  readonly #sample: readonly Operation[]
+  readonly #sampleNeeds = new Map<number, readonly (readonly Need[])[]>()
+  readonly #connectivity = new Map<readonly Impairment[], Connectivity>()
+  readonly #quorums = new Map<readonly Impairment[], Map<readonly Need[], Supply>>()
+
+  /** `sample` stands for the operations of the workload. */
+  constructor(states: readonly ClusterState[], model: SystemModel, sample: readonly Operation[]) {
+    this.states = states
+    this.model = model
+    this.#startsUs = states.map(({ fromUs }) => fromUs)
+    this.#needs = new NeedsTable(model.needs)
+    this.#sample = sample
+  }
+
+  indexAt(timeUs: number): number {
+    return Math.max(0, countBefore(this.#startsUs, timeUs + 1) - 1)
+  }
+
+  /** At least one state. */
+  during({ fromUs, untilUs }: Span): readonly ClusterState[] {
+    return this.states.slice(this.indexAt(fromUs), this.indexAt(Math.max(fromUs, untilUs - 1)) + 1)
+  }
+
+  needsOf(operation: Operation, { changes }: ClusterState): readonly Need[] {
+    return this.#needs.of(operation, changes)
+  }
+
+  /** The different needs of the workload's operations. */
+  workloadNeeds(state: ClusterState): readonly (readonly Need[])[] {
+    return cached(this.#sampleNeeds, state.changes.length, () => [
+      ...new Set(this.#sample.map((operation) => this.needsOf(operation, state))),
+    ])
+  }
+
+  /** Degraded nodes and links count as working. */
+  connectivity({ impairments }: ClusterState): Connectivity {
+    return cached(
+      this.#connectivity,
+      impairments,
+      () => new Connectivity(impairments.filter(({ isTotal }) => isTotal)),
+    )
+  }
+
+  /** Whether enough nodes are connected, whoever leads. */
+  quorum(needs: readonly Need[], state: ClusterState): Supply {
+    const known = cached(this.#quorums, state.impairments, () => new Map<readonly Need[], Supply>())
+    return cached(known, needs, () => supplyOf(needs, this.connectivity(state), null))
+  }
+
+  /** The node that believes that it leads in the highest epoch. */
+  leader({ roles }: ClusterState): NodeId | null {
+    return leaderOf({ role: 'node', members: this.model.nodes, count: 1, leader: true }, roles)
+  }
+
+  /** Whether the current leaders can serve. */
+  service(needs: readonly Need[], state: ClusterState): Supply {
+    if (needs.every(({ leader }) => leader === undefined)) return this.quorum(needs, state)
+    return supplyOf(needs, this.connectivity(state), state.roles)
+  }
+}
+
+export function cached<K, V>(map: Map<K, V>, key: K, compute: () => V): V {
+  if (!map.has(key)) map.set(key, compute())
+  return map.get(key) as V
+}

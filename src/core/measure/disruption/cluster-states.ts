@@ -1,0 +1,184 @@
+/** Divides a run into intervals in which the same nodes run, reach each other and lead. */
+import { kindNamed } from '../../fault/kinds/index.ts'
+import type { NodeId } from '../../model/identity.ts'
+import type { MemberChange } from '../../model/need.ts'
+import { isBlockedNote, isRepairNote, isRoleNote, type RoleNote } from '../../model/note.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+import type { Span } from '../availability/spans.ts'
+import type { FaultReport } from '../measures.ts'
+import type { Ending } from '../../model/disruption.ts'
+import { impairmentOf, noLinks, type Impairment } from './impairment.ts'
+
+export interface ClusterState extends Span {
+  /** The same array while only roles change. Empty if there are too many to tell their effects apart. */
+  readonly impairments: readonly Impairment[]
+  /** The latest role of each node that has not crashed since. */
+  readonly roles: ReadonlyMap<NodeId, RoleNote>
+  /** The nodes that are blocked on a transaction. */
+  readonly blocked: readonly NodeId[]
+  readonly changes: readonly MemberChange[]
+  /** The repairs with which the interval began. */
+  readonly repairs: readonly Ending[]
+}
+
+const impairmentsMax = 100
+
+/** Whether the event can change a `ClusterState`. Light recordings have all of these. */
+export function changesState(event: TraceEvent, hasLeader: boolean): boolean {
+  switch (event.kind) {
+    case 'noted':
+      return (hasLeader && isRoleNote(event.note)) || isBlockedNote(event.note) || isRepairNote(event.note)
+    case 'started':
+    case 'crashed':
+    case 'paused':
+    case 'resumed':
+    case 'injected':
+    case 'healed':
+      return true
+    default:
+      return false
+  }
+}
+
+export interface StateSources {
+  readonly events: readonly TraceEvent[]
+  /** The faults that may be blamed. */
+  readonly faults: readonly FaultReport[]
+  readonly nodes: readonly NodeId[]
+  readonly deadlineUs: number
+  readonly endUs: number
+}
+
+/** Consecutive intervals from time 0 to `endUs`. */
+export function clusterStates(sources: StateSources): ClusterState[] {
+  const { events, endUs } = sources
+  const fold = new StateFold(sources)
+  const states: ClusterState[] = []
+  let fromUs = 0
+  for (const event of events) {
+    if (event.timeUs >= endUs) break
+    if (event.timeUs > fromUs) states.push(fold.state(fromUs, event.timeUs))
+    fromUs = event.timeUs
+    fold.see(event)
+  }
+  states.push(fold.state(fromUs, endUs))
+  return states
+}
+
+class StateFold {
+  readonly #sources: StateSources
+  readonly #reports: ReadonlyMap<string, FaultReport>
+  readonly #active = new Map<string, Impairment>()
+  /** The active faults that stop nodes. */
+  readonly #stopping = new Set<FaultReport>()
+  /** By node, the latest fault that damaged its disk or stopped it. */
+  readonly #lastHarm = new Map<NodeId, string>()
+  readonly #down = new Set<NodeId>()
+  readonly #paused = new Set<NodeId>()
+  readonly #repairing = new Set<NodeId>()
+  readonly #blocked = new Map<string, NodeId>()
+  #roles: ReadonlyMap<NodeId, RoleNote> = new Map()
+  #changes: readonly MemberChange[] = []
+  #repairs: Ending[] = []
+  #impairments: readonly Impairment[] | null = null
+
+  constructor(sources: StateSources) {
+    this.#sources = sources
+    this.#reports = new Map(sources.faults.map((report) => [report.fault, report]))
+  }
+
+  see(event: TraceEvent): void {
+    if (event.kind === 'noted') return this.#onNoted(event.node, event.note)
+    this.#impairments = null
+    if (event.kind === 'injected') this.#onInjected(event.fault)
+    else if (event.kind === 'healed') this.#onHealed(event.fault)
+    else if (event.kind === 'paused') this.#paused.add(event.node)
+    else if (event.kind === 'resumed') this.#paused.delete(event.node)
+    else if (event.kind === 'crashed') this.#onCrashed(event.node)
+    else if (event.kind === 'started' && this.#down.delete(event.node))
+      this.#repairs.push({ kind: 'restarted', node: event.node })
+  }
+
+  state(fromUs: number, untilUs: number): ClusterState {
+    const repairs = this.#repairs
+    this.#repairs = []
+    this.#impairments ??= this.#currentImpairments()
+    const blocked = [...new Set(this.#blocked.values())]
+    return {
+      fromUs,
+      untilUs,
+      impairments: this.#impairments,
+      roles: this.#roles,
+      blocked,
+      changes: this.#changes,
+      repairs,
+    }
+  }
+
+  #onInjected(fault: string): void {
+    const report = this.#reports.get(fault)
+    if (report === undefined || report.inert === true) return
+    const impairment = impairmentOf(report, this.#sources.nodes, this.#sources.deadlineUs)
+    if (impairment !== null) this.#active.set(fault, impairment)
+    const absence = kindNamed(report.kind)?.absence
+    if (absence === 'while it lasts') this.#stopping.add(report)
+    if (absence !== undefined || report.kind === 'byzantine')
+      for (const node of report.targets) this.#lastHarm.set(node, fault)
+    if (report.kind !== 'add-member' && report.kind !== 'remove-member') return
+    const kind = report.kind === 'add-member' ? 'add' : 'remove'
+    const accepted = report.targets.filter((node) => !report.refusals?.some((one) => one.node === node))
+    this.#changes = [...this.#changes, ...accepted.map((node): MemberChange => ({ kind, node }))]
+  }
+
+  #onHealed(fault: string): void {
+    this.#active.delete(fault)
+    this.#stopping.delete(this.#reports.get(fault)!)
+    this.#repairs.push({ kind: 'healed', fault })
+  }
+
+  #onCrashed(node: NodeId): void {
+    this.#down.add(node)
+    this.#paused.delete(node)
+    this.#repairing.delete(node)
+    this.#roles = new Map([...this.#roles].filter(([other]) => other !== node))
+    for (const [subject, other] of this.#blocked) if (other === node) this.#blocked.delete(subject)
+  }
+
+  #onNoted(node: NodeId, note: Extract<TraceEvent, { kind: 'noted' }>['note']): void {
+    if (isRoleNote(note)) this.#roles = new Map(this.#roles).set(node, note)
+    else if (isBlockedNote(note)) {
+      if (note.kind === 'blocked') this.#blocked.set(`${node} ${note.about}`, node)
+      else this.#blocked.delete(`${node} ${note.about}`)
+    } else {
+      if (note.kind === 'repairing') this.#repairing.add(node)
+      else this.#repairing.delete(node)
+      this.#impairments = null
+    }
+  }
+
+  #currentImpairments(): readonly Impairment[] {
+    if (this.#active.size + this.#stopping.size > impairmentsMax) return []
+    const stopped = new Map<string | null, NodeId[]>()
+    for (const node of new Set([...this.#down, ...this.#paused])) {
+      const faults = [...this.#stopping].filter(
+        ({ kind, targets }) =>
+          targets.includes(node) && (kind === 'pause' ? this.#paused : this.#down).has(node),
+      )
+      const ids = faults.length > 0 ? faults.map(({ fault }) => fault) : [this.#lastHarm.get(node) ?? null]
+      for (const id of ids) stopped.set(id, [...(stopped.get(id) ?? []), node])
+    }
+    const onNodes = (fault: string | null, nodes: NodeId[], isTotal: boolean): Impairment => ({
+      fault,
+      cause: isTotal ? 'node-down' : 'damaged-disk',
+      isTotal,
+      severity: isTotal ? 100 : 10,
+      nodes,
+      links: noLinks,
+    })
+    return [
+      ...[...stopped].map(([fault, nodes]) => onNodes(fault, nodes, true)),
+      ...[...this.#repairing].map((node) => onNodes(this.#lastHarm.get(node) ?? null, [node], false)),
+      ...this.#active.values(),
+    ]
+  }
+}

@@ -1,0 +1,104 @@
+/** Completes the faults of episodes with those that the first obstacle of each request hides. */
+import type { Need } from '../../model/need.ts'
+import { lengthUs } from '../availability/spans.ts'
+import { cached, type ClusterHistory } from './cluster-history.ts'
+import type { ClusterState } from './cluster-states.ts'
+import type { Episode } from './episodes.ts'
+import { culprits, type Connectivity, type Impairment } from './impairment.ts'
+import { supplyOf } from './needs-met.ts'
+import { faultsOf, significantIn } from './obstacles.ts'
+import { homeOf } from './system-model.ts'
+
+/** Other faults count if they would have disrupted this share of an episode by themselves. */
+const preemptedShareMin = 1 / 3
+
+/** A degradation that was harmless until another disruption set it off, as in a metastable failure, has both as its faults. */
+export function addTriggers(
+  episodes: readonly Episode[],
+  injectedUs: (fault: string) => number,
+  retryUs: number,
+): void {
+  const seen = new Set<string>()
+  for (const [i, episode] of episodes.entries()) {
+    const { explanation, fromUs, clearedUs } = episode
+    const isNew = explanation.faults.some((fault) => !seen.has(fault))
+    for (const fault of explanation.faults) seen.add(fault)
+    const trigger = episodes[i - 1]
+    if (clearedUs !== null || !isNew || trigger === undefined || trigger.untilUs + retryUs < fromUs) continue
+    if (explanation.faults.every((fault) => injectedUs(fault) + 2 * retryUs < trigger.fromUs))
+      addFaults(episode, trigger.explanation.faults)
+  }
+}
+
+/** Where two faults each suffice to disrupt the same requests, removing one changes little, so both are blamed. */
+export function addPreempted(
+  episodes: readonly Episode[],
+  history: ClusterHistory,
+  injectedUs: (fault: string) => number,
+): void {
+  const harmful = new Set<string>()
+  for (const episode of episodes) {
+    for (const fault of episode.explanation.faults) harmful.add(fault)
+    if (episode.explanation.faults.length === 0) continue
+    // A degradation that the cluster had borne for some time would not have disrupted it.
+    const isBorne = ({ fault, isTotal }: Impairment): boolean =>
+      !isTotal && !harmful.has(fault!) && injectedUs(fault!) + 2 * history.model.retryUs < episode.fromUs
+    const isOther = (one: Impairment): boolean =>
+      one.fault !== null && !episode.explanation.faults.includes(one.fault) && !isBorne(one)
+    const before = history.states[history.indexAt(episode.fromUs - 1)]!
+    const known = new Map<readonly Impairment[], readonly string[]>()
+    const faults = new Set<string>()
+    let coveredUs = 0
+    for (const state of history.during(episode)) {
+      const others = cached(known, state.impairments, () =>
+        sufficientIn(significantIn(state).filter(isOther), [before, state], episode, history),
+      )
+      if (others.length === 0) continue
+      coveredUs += Math.min(state.untilUs, episode.untilUs) - Math.max(state.fromUs, episode.fromUs)
+      for (const fault of others) faults.add(fault)
+    }
+    if (coveredUs >= preemptedShareMin * lengthUs(episode)) addFaults(episode, [...faults])
+  }
+}
+
+/** Those of the other impairments of a state that would have held up the episode's requests, with the leaders from before it or those of then. */
+function sufficientIn(
+  others: readonly Impairment[],
+  [before, state]: readonly [ClusterState, ClusterState],
+  episode: Episode,
+  history: ClusterHistory,
+): string[] {
+  const { model } = history
+  if (others.length === 0) return []
+  const misses = [...episode.misses]
+  // A blocked client sends nothing else, so the missed requests are only a sample of those that were affected.
+  const all = new Set<readonly Need[]>(
+    episode.scope === 'keys'
+      ? misses.map(({ operation }) => history.needsOf(operation, state))
+      : history.workloadNeeds(state),
+  )
+  const homes = [...new Set(misses.map(({ client }) => homeOf(client, model.nodes)))]
+  // A leader that is down is replaced soon, and one that is merely slow is not.
+  const isBrief = lengthUs(episode) <= 2 * model.retryUs
+  const breaks = (some: Connectivity, roles: ClusterState['roles'] | null): boolean =>
+    [...all].some((needs) => {
+      const supply = supplyOf(needs, some, roles)
+      if (supply.unmet !== null) return true
+      return (
+        needs.length > 0 && homes.every((home) => !supply.entries.some((node) => some.reaches(home, node)))
+      )
+    })
+  const degraded = others.filter(({ isTotal }) => isBrief || !isTotal)
+  const led = [before, state].filter((one) =>
+    [...all].every((needs) => history.service(needs, one).unmet === null),
+  )
+  return faultsOf([
+    ...culprits(others, (some) => breaks(some, null)),
+    ...led.flatMap(({ roles }) => culprits(degraded, (some) => breaks(some, roles))),
+  ])
+}
+
+function addFaults(episode: Episode, faults: readonly string[]): void {
+  const { explanation } = episode
+  episode.explanation = { ...explanation, faults: [...new Set([...explanation.faults, ...faults])] }
+}

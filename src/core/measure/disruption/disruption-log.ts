@@ -1,0 +1,240 @@
+/**
+ * Finds a run's disruptions and their causes. The requests show when something was wrong and for whom; the cluster's
+ * states show why. It reads only events that a light recording has.
+ */
+import type { ClientId } from '../../model/identity.ts'
+import { isReadOnly, type Operation } from '../../model/operation.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+import { isAnswer } from '../availability/answer.ts'
+import { shortestOutageUs } from '../availability/outages.ts'
+import type { NotMeasurable, Service } from '../availability/service-log.ts'
+import { countBefore, lengthUs, type Span } from '../availability/spans.ts'
+import type { FaultReport, Measures } from '../measures.ts'
+import { affectedClass } from './affected-class.ts'
+import { ClusterHistory } from './cluster-history.ts'
+import { changesState, clusterStates } from './cluster-states.ts'
+import type { Disruption, Ending } from '../../model/disruption.ts'
+import { addPreempted, addTriggers } from './contributing-faults.ts'
+import { episodesOf, type Episode, type Request } from './episodes.ts'
+import { quorumTrack } from './quorum-track.ts'
+import { unexplained } from './strain.ts'
+import type { SystemModel } from './system-model.ts'
+
+type Figures = Pick<Measures, 'disruptions' | 'readAvailability' | 'writeAvailability' | 'quorum'>
+
+/** The first operations stand for the workload. */
+const sampleSize = 100
+
+export class DisruptionLog {
+  readonly #model: SystemModel
+  readonly #deadlineUs: number
+  readonly #events: TraceEvent[] = []
+  readonly #pending = new Map<ClientId, { readonly fromUs: number; readonly operation: Operation }>()
+  readonly #sample: Operation[] = []
+  readonly #misses: Request[] = []
+  /** In order of completion. */
+  readonly #timely: Request[] = []
+  readonly #timelyUntilUs: number[] = []
+
+  constructor(model: SystemModel, deadlineUs: number) {
+    this.#model = model
+    this.#deadlineUs = deadlineUs
+  }
+
+  /** Takes the events of the workload phase. */
+  see(event: TraceEvent): void {
+    if (event.kind === 'invoked') {
+      this.#pending.set(event.client, { fromUs: event.timeUs, operation: event.operation })
+      if (this.#sample.length < sampleSize) this.#sample.push(event.operation)
+    } else if (event.kind === 'completed') {
+      const { client, timeUs: untilUs } = event
+      const pending = this.#pending.get(client)
+      if (pending === undefined) return
+      this.#pending.delete(client)
+      const { fromUs, operation } = pending
+      const request = { fromUs, untilUs, client, operation, isAnswered: isAnswer(event) }
+      if (!request.isAnswered || untilUs - fromUs > this.#deadlineUs) this.#misses.push(request)
+      else this.#timelyUntilUs[this.#timely.push(request) - 1] = untilUs
+    } else if (changesState(event, this.#model.hasLeader)) this.#events.push(event)
+  }
+
+  /** `faults` are those that may be blamed. */
+  figures(service: Service | NotMeasurable, faults: readonly FaultReport[], endUs: number): Figures {
+    const events = this.#events
+    const started = (): string[] => [
+      ...new Set(events.flatMap((one) => (one.kind === 'started' ? one.node : []))),
+    ]
+    const nodes = this.#model.nodes.length > 0 ? this.#model.nodes : started()
+    const states = clusterStates({ events, faults, nodes, deadlineUs: this.#deadlineUs, endUs })
+    const history = new ClusterHistory(states, { ...this.#model, nodes }, this.#sample)
+    const quorum = quorumTrack(history)
+    if (typeof service === 'string')
+      return { disruptions: [], readAvailability: null, writeAvailability: null, quorum }
+    const { period, outages } = service
+    const misses = this.#missesIn(period)
+    const reports = new Map(faults.map((report, place) => [report.fault, { ...report, place }]))
+    const injectedUs = (fault: string): number => reports.get(fault)!.fromUs
+    const found = episodesOf(misses, history)
+    for (const episode of found) episode.fromUs = Math.max(episode.fromUs, period.fromUs)
+    this.#discountBackground(found, misses, period, injectedUs)
+    addTriggers(found, injectedUs, this.#model.retryUs)
+    addPreempted(found, history, injectedUs)
+    coverOutages(found, outages)
+    const episodes = found.filter((episode) => lengthUs(episode) > shortestOutageUs)
+    const disruptions = episodes.map((episode): Disruption => {
+      const { fromUs, explanation } = episode
+      const isOpen = this.#isOpen(episode, history, period)
+      const timely = this.#timelyIn(episode)
+      return {
+        fromUs,
+        untilUs: isOpen ? period.untilUs : episode.untilUs,
+        isOpen,
+        ...affectedClass(episode, timely),
+        ...explanation,
+        faults: explanation.faults.toSorted((a, b) => reports.get(a)!.place - reports.get(b)!.place),
+        missed: episode.misses.size,
+        timely: timely.length,
+        ending: isOpen ? { kind: 'open' } : endingOf(episode, history),
+      }
+    })
+    const availabilityOf = (isRead: boolean): number | null => {
+      const isOfClass = ({ operation }: Request): boolean => isReadOnly(operation) === isRead
+      if (!this.#timely.some(isOfClass) && !misses.some(isOfClass)) return null
+      const shares = disruptions.map((one, i) => ({
+        ...one,
+        share: missedShare(
+          one,
+          [...episodes[i]!.misses].filter(isOfClass),
+          this.#timelyIn(episodes[i]!).filter(isOfClass),
+        ),
+      }))
+      return 1 - weightedUs(shares) / lengthUs(period)
+    }
+    return {
+      disruptions,
+      readAvailability: availabilityOf(true),
+      writeAvailability: availabilityOf(false),
+      quorum,
+    }
+  }
+
+  /** Those that ended after start-up or are overdue, in order of invocation. Start-up does not count as waiting. */
+  #missesIn(period: Span): Request[] {
+    const open = [...this.#pending].map(([client, one]) => ({
+      ...one,
+      client,
+      untilUs: period.untilUs,
+      isAnswered: false,
+    }))
+    const isLate = ({ fromUs, untilUs }: Span): boolean =>
+      untilUs - Math.max(fromUs, period.fromUs) > this.#deadlineUs
+    return [
+      ...this.#misses.filter((one) => one.untilUs > period.fromUs && (!one.isAnswered || isLate(one))),
+      ...open.filter(isLate),
+    ]
+      .map((one) => (one.fromUs < period.fromUs ? { ...one, fromUs: period.fromUs } : one))
+      .sort((a, b) => a.fromUs - b.fromUs)
+  }
+
+  /** The timely requests that lie within the episode, up to the end of its obstacle. */
+  #timelyIn({ fromUs, untilUs, clearedUs }: Pick<Episode, 'fromUs' | 'untilUs' | 'clearedUs'>): Request[] {
+    const [first, end] = [fromUs, clearedUs ?? untilUs].map((timeUs) =>
+      countBefore(this.#timelyUntilUs, timeUs),
+    )
+    return this.#timely.slice(first, end).filter((request) => request.fromUs >= fromUs)
+  }
+
+  /** A fault that merely coincides with failures is not their cause if they were as frequent before any fault. */
+  #discountBackground(
+    episodes: readonly Episode[],
+    misses: readonly Request[],
+    period: Span,
+    injectedUs: (fault: string) => number,
+  ): void {
+    const untilUs = episodes.reduce(
+      (first, { explanation }) => Math.min(first, ...explanation.faults.map(injectedUs)),
+      period.untilUs,
+    )
+    const missed = misses.filter((miss) => miss.untilUs < untilUs).length
+    if (missed < 3) return
+    const usual =
+      missed / (missed + this.#timelyIn({ fromUs: period.fromUs, untilUs, clearedUs: null }).length)
+    for (const episode of episodes) {
+      const share = episode.misses.size / (episode.misses.size + this.#timelyIn(episode).length)
+      if (episode.clearedUs === null && share <= 1.5 * usual) episode.explanation = unexplained
+    }
+  }
+
+  /** Its obstacle or one of its requests lasted to the end, or requests were still failing as often as before. */
+  #isOpen(episode: Episode, history: ClusterHistory, period: Span): boolean {
+    const { untilUs, clearedUs, misses, explanation } = episode
+    if (untilUs >= period.untilUs) return true
+    if (clearedUs !== null) return false
+    const { impairments } = history.states.at(-1)!
+    const persists = explanation.faults.every((fault) => impairments.some((one) => one.fault === fault))
+    const timelyAfter = this.#timely.length - countBefore(this.#timelyUntilUs, untilUs + 1)
+    if (timelyAfter === 0)
+      return (
+        persists && ![...misses].some((one) => one.isAnswered && one.untilUs === untilUs && misses.size === 1)
+      )
+    return persists && misses.size > 2 && timelyAfter <= (3 * this.#timelyIn(episode).length) / misses.size
+  }
+}
+
+/** No outage outlasts the disruptions that it overlaps. */
+function coverOutages(episodes: readonly Episode[], outages: readonly Span[]): void {
+  let next = 0
+  let last: Episode | undefined
+  for (const { fromUs, untilUs } of outages) {
+    for (; next < episodes.length && episodes[next]!.fromUs < untilUs; next++)
+      if (last === undefined || episodes[next]!.untilUs > last.untilUs) last = episodes[next]
+    if (last !== undefined && last.untilUs >= fromUs) last.untilUs = Math.max(last.untilUs, untilUs)
+  }
+}
+
+function endingOf({ fromUs, untilUs, clearedUs, explanation }: Episode, history: ClusterHistory): Ending {
+  const { cause, faults, evidence } = explanation
+  if (cause === 'recovery') return { kind: 'served' }
+  if (evidence.successor !== undefined && cause === 'failover')
+    return { kind: 'leader', node: evidence.successor }
+  const { recoveryUs, retryUs } = history.model
+  const endUs = clearedUs ?? untilUs
+  // A degradation may heal shortly after the last request that it delayed.
+  const near = { fromUs: endUs - recoveryUs, untilUs: endUs + (clearedUs === null ? retryUs : 1) }
+  const repairs = history.during(near).flatMap((state) => (state.fromUs >= near.fromUs ? state.repairs : []))
+  const healed = repairs.findLast((one) => one.kind === 'healed' && faults.includes(one.fault))
+  const restarted = repairs.findLast((one) => one.kind === 'restarted' && evidence.nodes.includes(one.node))
+  const leaderAt = (timeUs: number): string | null => history.leader(history.states[history.indexAt(timeUs)]!)
+  const node =
+    evidence.successor ??
+    (leaderAt(endUs) === leaderAt(fromUs) || cause === 'unexplained' ? null : leaderAt(endUs))
+  const elected = node === null ? undefined : ({ kind: 'leader', node } as const)
+  return healed ?? restarted ?? elected ?? { kind: 'served' }
+}
+
+/** The chance that a request of one class missed during the disruption. */
+function missedShare(
+  { affects }: Disruption,
+  missed: readonly Request[],
+  timely: readonly Request[],
+): number {
+  if (missed.length + timely.length === 0) return affects === 'all' ? 1 : 0
+  // A blocked client sends fewer requests than the others.
+  const count = (requests: readonly Request[]): number =>
+    affects === 'clients' ? new Set(requests.map(({ client }) => client)).size : requests.length
+  return count(missed) / count([...missed, ...timely])
+}
+
+/** The integral of the spans' shares over time, where shares that overlap add up to at most 1. */
+function weightedUs(spans: readonly (Span & { readonly share: number })[]): number {
+  const edges = spans.flatMap(({ fromUs, untilUs, share }) => [
+    [fromUs, share] as const,
+    [untilUs, -share] as const,
+  ])
+  let [totalUs, level, lastUs] = [0, 0, 0]
+  for (const [timeUs, step] of edges.sort(([a], [b]) => a - b)) {
+    totalUs += Math.min(1, Math.max(0, level)) * (timeUs - lastUs)
+    ;[level, lastUs] = [level + step, timeUs]
+  }
+  return totalUs
+}

@@ -1,0 +1,210 @@
+/** Attributes each missed request to a cause, and joins those with the same cause into episodes. */
+import type { ClientId } from '../../model/identity.ts'
+import type { Operation } from '../../model/operation.ts'
+import { shortestOutageUs } from '../availability/outages.ts'
+import { lengthUs, type Span } from '../availability/spans.ts'
+import type { ClusterHistory } from './cluster-history.ts'
+import type { Explanation } from '../../model/disruption.ts'
+import { Obstacles, type Obstacle } from './obstacles.ts'
+import { Strain } from './strain.ts'
+import { homeOf } from './system-model.ts'
+
+/** A request from its invocation to its outcome, or to the end of the workload. */
+export interface Request extends Span {
+  readonly client: ClientId
+  readonly operation: Operation
+  readonly isAnswered: boolean
+}
+
+/** Missed requests with one explanation. */
+export interface Episode {
+  fromUs: number
+  untilUs: number
+  explanation: Explanation
+  /** When the obstacle was gone; null if the requests met none. */
+  clearedUs: number | null
+  scope: Obstacle['scope']
+  misses: Set<Request>
+}
+
+/** Missed requests that are further apart belong together only while the same faults degrade the cluster. */
+const gapUsMax = 1_000_000
+
+/** `misses` are in order of invocation. The result is in order of start. */
+export function episodesOf(misses: readonly Request[], history: ClusterHistory): Episode[] {
+  const obstacles = new Obstacles(history)
+  const strain = new Strain(history)
+  const { recoveryUs, retryUs } = history.model
+  const obstructed = new Map<Obstacle, Episode>()
+  const explained: Episode[] = []
+  const rest: Episode[] = []
+  for (const miss of misses) {
+    const met = obstaclesTo(miss, history, obstacles)
+    for (const obstacle of met) {
+      if (!obstructed.has(obstacle)) obstructed.set(obstacle, episodeAt(obstacle))
+      obstructed.get(obstacle)!.misses.add(miss)
+    }
+    // After an obstacle a client needs one more attempt. A request that takes longer still has another problem.
+    const fromUs = met.length === 0 ? miss.fromUs : met.at(-1)!.untilUs
+    if (met.length > 0 && miss.untilUs - fromUs <= 2 * retryUs) continue
+    const span = { fromUs, untilUs: miss.untilUs }
+    const explanation = strain.during(span, miss.operation)
+    const episode = {
+      ...span,
+      explanation: explanation ?? strain.near(span),
+      clearedUs: null,
+      scope: null,
+      misses: new Set([miss]),
+    }
+    ;(explanation === null ? rest : explained).push(episode)
+  }
+  for (const episode of obstructed.values()) episode.untilUs = firstAnswerUs(episode, 2 * retryUs)
+  const episodes = joined([...obstructed.values(), ...explained])
+  return joined([...episodes, ...withoutAftermath(rest, episodes, recoveryUs)])
+}
+
+function episodeAt({ fromUs, untilUs, scope, cause, faults, evidence }: Obstacle): Episode {
+  return {
+    fromUs,
+    untilUs,
+    explanation: { cause, faults, evidence },
+    clearedUs: untilUs,
+    scope,
+    misses: new Set(),
+  }
+}
+
+/** In order of time. An obstacle that the request met only briefly, beside a longer one, is left out. */
+function obstaclesTo(miss: Request, history: ClusterHistory, obstacles: Obstacles): Obstacle[] {
+  const { states, model } = history
+  const home = homeOf(miss.client, model.nodes)
+  const met: Obstacle[] = []
+  let index = history.indexAt(miss.fromUs)
+  do {
+    const obstacle = obstacles.at(index, history.needsOf(miss.operation, states[index]!), home)
+    if (obstacle !== null && obstacle !== met.at(-1)) met.push(obstacle)
+  } while (++index < states.length && states[index]!.fromUs < miss.untilUs)
+  const longestUs = met.reduce((max, one) => Math.max(max, lengthUs(one)), 0)
+  return met.filter((one) => lengthUs(one) > shortestOutageUs || lengthUs(one) === longestUs)
+}
+
+/** An obstacle's episode lasts until the first of its requests is answered, so that it does not measure the clients' timeouts. */
+function firstAnswerUs({ untilUs, misses }: Episode, withinUs: number): number {
+  let firstUs = Infinity
+  for (const miss of misses)
+    if (miss.isAnswered && miss.untilUs >= untilUs) firstUs = Math.min(firstUs, miss.untilUs)
+  return firstUs - untilUs <= withinUs ? firstUs : untilUs
+}
+
+/** Adds the requests that were missed while the protocol recovered from an episode to that episode, and returns the others. */
+function withoutAftermath(
+  misses: readonly Episode[],
+  episodes: readonly Episode[],
+  recoveryUs: number,
+): Episode[] {
+  const byEnd = episodes
+    .filter(({ explanation }) => explanation.faults.length > 0)
+    .map((episode) => ({ episode, endUs: episode.untilUs }))
+  let recent: typeof byEnd = []
+  let next = 0
+  return misses
+    .toSorted((a, b) => a.fromUs - b.fromUs)
+    .filter((miss) => {
+      while (next < byEnd.length && byEnd[next]!.episode.fromUs <= miss.fromUs) recent.push(byEnd[next++]!)
+      // A backlog can keep an episode going for longer, but then without a pause.
+      recent = recent.filter(
+        ({ episode, endUs }) => miss.fromUs <= Math.max(endUs + recoveryUs, episode.untilUs),
+      )
+      const latest = recent.reduce<Episode | null>(
+        (best, { episode }) => (best === null || episode.untilUs > best.untilUs ? episode : best),
+        null,
+      )
+      if (latest === null || miss.fromUs > latest.untilUs + gapUsMax / 2) return true
+      latest.untilUs = Math.max(latest.untilUs, miss.untilUs)
+      for (const one of miss.misses) latest.misses.add(one)
+      return false
+    })
+}
+
+/** Joins episodes that continue each other. The longer one keeps its explanation. */
+function joined(episodes: readonly Episode[]): Episode[] {
+  const all: Episode[] = []
+  const lastOf = new Map<string, Episode>()
+  let open: Episode[] = []
+  for (const next of episodes.toSorted((a, b) => a.fromUs - b.fromUs)) {
+    open = open.filter(({ untilUs }) => untilUs + gapUsMax >= next.fromUs)
+    const { cause, faults } = next.explanation
+    const name = isDegradation(next) ? `${cause} ${faults.toSorted().join()}` : null
+    const host =
+      open.findLast((one) => continues(one, next)) ?? (name === null ? undefined : lastOf.get(name))
+    if (host === undefined) all.push(next)
+    else absorb(host, next)
+    if (!open.includes(host ?? next)) open.push(host ?? next)
+    if (name !== null) lastOf.set(name, host ?? next)
+  }
+  return all
+}
+
+function isDegradation({ explanation: { cause, faults }, clearedUs }: Episode): boolean {
+  return (
+    clearedUs === null &&
+    faults.length > 0 &&
+    ['message-loss', 'slow-network', 'slow-disk', 'overload'].includes(cause)
+  )
+}
+
+function continues(earlier: Episode, next: Episode): boolean {
+  const [a, b] = [earlier.explanation, next.explanation]
+  const isSubset = (some: Explanation, all: Explanation): boolean =>
+    some.faults.every((fault) => all.faults.includes(fault)) &&
+    (some.faults.length > 0 || some.cause === all.cause)
+  const isSame = isSubset(a, b) && isSubset(b, a)
+  const isNested = isSubset(a, b) || isSubset(b, a)
+  const overlapUs = Math.min(earlier.untilUs, next.untilUs) - next.fromUs
+  const [short, long] = lengthUs(earlier) < lengthUs(next) ? [earlier, next] : [next, earlier]
+  const isFaultless = a.faults.length === 0 || b.faults.length === 0
+  // While no request can be served, nothing else disrupts any.
+  if (!isFaultless && long.clearedUs !== null && long.scope === null && overlapUs >= 0.8 * lengthUs(short))
+    return true
+  if (earlier.clearedUs !== null && next.clearedUs !== null) {
+    // The same faults that first depose a leader and then strand its clients make two disruptions.
+    if (overlapUs < 0 || short.scope !== long.scope) return false
+    return isSame || (isNested && (a.cause === b.cause || lengthUs(short) <= 2 * shortestOutageUs))
+  }
+  if (earlier.clearedUs === null && next.clearedUs === null) return isSame || (isNested && overlapUs >= 0)
+  // Clients that are slow to find the new leader belong to the failover.
+  const [loose, firm] = earlier.clearedUs === null ? [earlier, next] : [next, earlier]
+  if (firm.scope !== null && lengthUs(loose) > lengthUs(firm)) return isSame && overlapUs >= 0
+  if (isDegradation(loose) && isSame) return true
+  return (
+    overlapUs >= 0 &&
+    (isSubset(loose.explanation, firm.explanation) ||
+      (isNested && loose === long && overlapUs >= lengthUs(firm) / 2))
+  )
+}
+
+function absorb(host: Episode, other: Episode): void {
+  // A single request is weaker evidence than an obstacle.
+  const weight = (one: Episode): number => lengthUs(one) * (one.clearedUs === null ? 1 : 5)
+  const main = weight(other) > weight(host) ? other : host
+  const faults = [...new Set([...host.explanation.faults, ...other.explanation.faults])]
+  const isSameKind = main.clearedUs !== null && (main === host ? other : host).clearedUs !== null
+  // An obstacle begins at a known time, and the request that met it may have been sent before.
+  host.fromUs =
+    main.clearedUs === null || isSameKind || main.fromUs - host.fromUs > shortestOutageUs
+      ? host.fromUs
+      : main.fromUs
+  host.clearedUs = isSameKind ? Math.max(host.clearedUs!, other.clearedUs!) : main.clearedUs
+  const { cause, evidence } = main.explanation
+  const alike = [host, other].filter(
+    ({ explanation }) => explanation.cause === cause && explanation.evidence.role === evidence.role,
+  )
+  const nodes =
+    evidence.role === undefined
+      ? evidence.nodes
+      : [...new Set(alike.flatMap((one) => one.explanation.evidence.nodes))].sort()
+  host.explanation = { cause, faults, evidence: { ...evidence, nodes } }
+  host.scope = main.scope
+  host.untilUs = Math.max(host.untilUs, other.untilUs)
+  for (const miss of other.misses) host.misses.add(miss)
+}

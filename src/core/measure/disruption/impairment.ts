@@ -1,0 +1,135 @@
+/** What each fault does to nodes and links, and who can still talk to whom. */
+import { kindNamed } from '../../fault/kinds/index.ts'
+import { touchedLinks } from '../../fault/link-faults.ts'
+import { link, type Link } from '../../fault/partition.ts'
+import type { NodeId } from '../../model/identity.ts'
+import { shapeOf } from '../../trace/injection.ts'
+import type { FaultReport } from '../measures.ts'
+import type { Cause } from '../../model/disruption.ts'
+
+export interface Impairment {
+  /** Null: no fault accounts for it, as when a node stops by itself. */
+  readonly fault: string | null
+  /** The cause of a disruption that this impairment alone explains. */
+  readonly cause: Cause
+  /** The nodes or links do not work at all. Otherwise they are degraded. */
+  readonly isTotal: boolean
+  /** Roughly, the delay that it adds to a request, in deadlines. Below 1 it rarely makes a request late. */
+  readonly severity: number
+  readonly nodes: readonly NodeId[]
+  readonly links: ReadonlySet<Link>
+  /** For a partition that takes clients along with their home nodes: its sides. */
+  readonly clientSides?: readonly (readonly NodeId[])[]
+}
+
+export const noLinks: ReadonlySet<Link> = new Set()
+
+/** A request takes up to this many message delays, disk writes or processing steps. */
+const stepsPerRequest = 8
+
+/** Null: the fault is harmless, or it acts only by stopping nodes, which their own events show. */
+export function impairmentOf(
+  report: FaultReport,
+  nodes: readonly NodeId[],
+  deadlineUs: number,
+): Impairment | null {
+  const kind = kindNamed(report.kind)
+  if (kind === undefined || kind === null || report.inert === true) return null
+  const action = 'action' in report ? report.action : null
+  const degraded = (cause: Cause, severity: number): Impairment => ({
+    fault: report.fault,
+    cause,
+    isTotal: false,
+    severity,
+    nodes: kind.strikes === 'nodes' ? report.targets : [],
+    links: kind.strikes === 'nodes' ? noLinks : new Set(touchedLinks(report, nodes)),
+  })
+  // Earlier releases did not record a fault's parameters.
+  const { lostShare, lateMs } = action === null ? {} : (kind.strain?.(action) ?? {})
+  const lateness = (ms = Infinity): number => Math.min(100, (stepsPerRequest * ms * 1000) / deadlineUs)
+  if (kind.strikes === 'sides') {
+    const takesClients = action?.kind === 'partition' && action.clients === 'home'
+    const sides = takesClients && 'sides' in report ? report.sides : []
+    const shape = shapeOf(report)
+    const clientSides =
+      shape === 'ring' || shape === 'one-way' ? [] : shape === 'bridge' ? sides.toSpliced(1, 1) : sides
+    return { ...degraded('partition', 100), isTotal: true, clientSides }
+  }
+  if (report.kind === 'clog' || (report.kind === 'loss' && lostShare === 1))
+    return { ...degraded('partition', 100), isTotal: true }
+  if (report.kind === 'loss' || report.kind === 'corrupt')
+    return degraded('message-loss', 1 + 20 * (lostShare ?? 0))
+  if (report.kind === 'duplicate') return null
+  if (kind.strikes === 'links') return degraded('slow-network', lateness(lateMs))
+  // A slow node also queues: even a short step can overload it.
+  if (report.kind === 'slow-node')
+    return degraded('overload', 1 + 2 * lateness(action?.kind === 'slow-node' ? action.stepMs : undefined))
+  if (report.kind === 'slow-disk') return degraded('slow-disk', lateness(lateMs))
+  if (report.kind === 'byzantine') return degraded('byzantine', 10)
+  if (kind.group === 'clock') return degraded('clock', 0.1)
+  return kind.group === 'order' ? degraded('reconfiguration', 0.2) : null
+}
+
+export function touches({ nodes, links }: Impairment, node: NodeId, cluster: readonly NodeId[]): boolean {
+  return (
+    nodes.includes(node) || cluster.some((peer) => links.has(link(node, peer)) || links.has(link(peer, node)))
+  )
+}
+
+/** The cluster without the nodes and links that some impairments touch. */
+export class Connectivity {
+  readonly #impairments: readonly Impairment[]
+  readonly #down: ReadonlySet<NodeId>
+
+  constructor(impairments: readonly Impairment[]) {
+    this.#impairments = impairments.filter(({ links }) => links.size > 0)
+    this.#down = new Set(impairments.flatMap(({ nodes }) => nodes))
+  }
+
+  isUp(node: NodeId): boolean {
+    return !this.#down.has(node)
+  }
+
+  /** In both directions. */
+  areLinked(a: NodeId, b: NodeId): boolean {
+    return a === b || !this.#impairments.some(({ links }) => links.has(link(a, b)) || links.has(link(b, a)))
+  }
+
+  /** Whether a client with that home node can talk to the node. */
+  reaches(home: NodeId, node: NodeId): boolean {
+    return !this.#impairments.some(({ clientSides = [] }) => {
+      const [own, other] = [home, node].map((one) => clientSides.findIndex((side) => side.includes(one)))
+      return own !== other && own !== -1 && other !== -1
+    })
+  }
+}
+
+/** Beyond this many impairments, subsets are not enumerated. */
+const enumeratedMax = 6
+
+/**
+ * The impairments that belong to a minimal set that `breaks` something. Two faults that break it together are both
+ * returned, and so are two that each break it alone.
+ */
+export function culprits(
+  impairments: readonly Impairment[],
+  breaks: (connectivity: Connectivity) => boolean,
+): Impairment[] {
+  const holds = (some: readonly Impairment[]): boolean => !breaks(new Connectivity(some))
+  if (impairments.length > enumeratedMax) {
+    const alone = impairments.filter((one) => !holds([one]))
+    let together = impairments.filter((one) => !alone.includes(one))
+    if (holds(together)) return alone
+    for (const one of together) {
+      const rest = together.filter((other) => other !== one)
+      if (!holds(rest)) together = rest
+    }
+    return [...alone, ...together]
+  }
+  const subset = (mask: number): Impairment[] => impairments.filter((_, i) => mask & (1 << i))
+  const minimal: number[] = []
+  // A subset's mask is smaller than that of any superset.
+  for (let mask = 0; mask < 1 << impairments.length; mask++)
+    if (!minimal.some((known) => (known & mask) === known) && !holds(subset(mask))) minimal.push(mask)
+  return subset(minimal.reduce((all, mask) => all | mask, 0))
+}

@@ -1,0 +1,70 @@
+/** Compares what a request needs with the nodes that run, reach each other and lead. */
+import type { NodeId } from '../../model/identity.ts'
+import type { Need } from '../../model/need.ts'
+import type { ClusterState } from './cluster-states.ts'
+import type { Connectivity } from './impairment.ts'
+
+type Roles = ClusterState['roles']
+
+/** The nodes at which a request can be served, or else the first need that is not met. */
+export type Supply =
+  | { readonly unmet: null; readonly entries: readonly NodeId[] }
+  /** `isCutOff`: its members could serve, but not the nodes that clients talk to. */
+  | { readonly unmet: Need; readonly isCutOff: boolean }
+
+/** With `roles`, a need that has a leader must be met by its current leader; without, by any member. */
+export function supplyOf(needs: readonly Need[], connectivity: Connectivity, roles: Roles | null): Supply {
+  let entries: readonly NodeId[] | null = null
+  for (const need of needs) {
+    const hubs = hubsOf(need, connectivity, roles)
+    if (hubs.length === 0) return { unmet: need, isCutOff: false }
+    const reachesHub = (entry: NodeId): boolean => hubs.some((hub) => connectivity.areLinked(entry, hub))
+    entries = entries === null ? hubs : entries.filter(reachesHub)
+    if (entries.length === 0) return { unmet: need, isCutOff: true }
+  }
+  return { unmet: null, entries: entries ?? [] }
+}
+
+/** The members that reach enough others. */
+export function hubsOf(need: Need, connectivity: Connectivity, roles: Roles | null): NodeId[] {
+  const leader = roles === null || need.leader === undefined ? undefined : leaderOf(need, roles)
+  const isWitnessed = (node: NodeId): boolean =>
+    need.witnesses?.some(
+      (one) => one !== node && connectivity.isUp(one) && connectivity.areLinked(node, one),
+    ) ?? true
+  return need.members.filter(
+    (node) =>
+      (leader === undefined || (node === leader && isWitnessed(node))) &&
+      connectivity.isUp(node) &&
+      (need.count === 1 || peersOf(node, need, connectivity).length >= need.count),
+  )
+}
+
+/** The member that believes that it leads in the highest epoch. */
+export function leaderOf({ members, leader }: Need, roles: Roles): NodeId | null {
+  let [found, epoch]: [NodeId | null, number] = [null, -Infinity]
+  for (const node of members) {
+    const role = roles.get(node)
+    if (role !== undefined && role.epoch > epoch && (leader === true ? role.leads : role.role === leader))
+      [found, epoch] = [node, role.epoch]
+  }
+  return found
+}
+
+/** The sizes of the connected groups of running members, largest first. Overlapping groups count each node once. */
+export function groupSizes(need: Need, connectivity: Connectivity): number[] {
+  const sizes: number[] = []
+  let members = need.members.filter((node) => connectivity.isUp(node))
+  while (members.length > 0) {
+    const rest = { ...need, members }
+    const groups = members.map((node) => peersOf(node, rest, connectivity))
+    const largest = groups.reduce((best, group) => (group.length > best.length ? group : best))
+    sizes.push(largest.length)
+    members = members.filter((node) => !largest.includes(node))
+  }
+  return sizes
+}
+
+function peersOf(node: NodeId, { members }: Need, connectivity: Connectivity): NodeId[] {
+  return members.filter((peer) => connectivity.isUp(peer) && connectivity.areLinked(node, peer))
+}

@@ -1,0 +1,261 @@
+/** Finds the periods in which a request could not have been served: a need was not met, or the client was cut off. */
+import type { NodeId } from '../../model/identity.ts'
+import type { Need } from '../../model/need.ts'
+import { lengthUs, type Span } from '../availability/spans.ts'
+import { cached, type ClusterHistory } from './cluster-history.ts'
+import type { ClusterState } from './cluster-states.ts'
+import type { Cause, Explanation } from '../../model/disruption.ts'
+import { culprits, touches, type Connectivity, type Impairment } from './impairment.ts'
+import { groupSizes, hubsOf, leaderOf, supplyOf } from './needs-met.ts'
+
+/** A whole period in which one condition kept requests from being served. */
+export interface Obstacle extends Span, Explanation {
+  /** Set if it spared the other clients, or operations with other needs. */
+  readonly scope: 'clients' | 'keys' | null
+}
+
+type Found = Omit<Obstacle, keyof Span>
+
+export function faultsOf(impairments: readonly Impairment[]): string[] {
+  return [...new Set(impairments.flatMap(({ fault }) => fault ?? []))]
+}
+
+export class Obstacles {
+  readonly #history: ClusterHistory
+  /** By needs and home node, then by state. */
+  readonly #known = new Map<readonly Need[], Map<NodeId | null, Map<number, Obstacle | null>>>()
+
+  constructor(history: ClusterHistory) {
+    this.#history = history
+  }
+
+  /** The obstacle in that state to a request with these needs from a client with that home node. */
+  at(index: number, needs: readonly Need[], home: NodeId): Obstacle | null {
+    return (
+      (this.#history.model.isPinned ? this.#pinning(index, needs, home) : null) ??
+      this.#shortage(index, needs) ??
+      this.#leaderless(index, needs) ??
+      this.#stranding(index, needs, home)
+    )
+  }
+
+  /** Extends what `find` says about one state to all neighbouring states of which it says the same. */
+  #period(
+    index: number,
+    needs: readonly Need[],
+    name: string,
+    find: (state: ClusterState) => Found | null,
+  ): Obstacle | null {
+    const known = this.#cache(needs, name)
+    if (known.has(index)) return known.get(index)!
+    const { states } = this.#history
+    const found = find(states[index]!)
+    if (found === null) return known.set(index, null) && null
+    const isSame = (other: Found | null): boolean =>
+      other?.cause === found.cause && String(other.faults) === String(found.faults)
+    const [first, last] = this.#run(index, (state) => isSame(find(state)))
+    const obstacle = { ...found, fromUs: states[first]!.fromUs, untilUs: states[last]!.untilUs }
+    for (let i = first; i <= last; i++) known.set(i, obstacle)
+    return obstacle
+  }
+
+  #cache(needs: readonly Need[], name: string): Map<number, Obstacle | null> {
+    const byName = cached(this.#known, needs, () => new Map<string | null, Map<number, Obstacle | null>>())
+    return cached(byName, name, () => new Map<number, Obstacle | null>())
+  }
+
+  /** The first and last index of the consecutive states around `index` that pass the test. */
+  #run(index: number, passes: (state: ClusterState) => boolean): [number, number] {
+    const { states } = this.#history
+    const continues = (i: number): boolean =>
+      states[i]?.changes === states[index]!.changes && passes(states[i])
+    let [first, last] = [index, index]
+    while (continues(first - 1)) first--
+    while (continues(last + 1)) last++
+    return [first, last]
+  }
+
+  /** Too few nodes are running or connected. */
+  #shortage(index: number, needs: readonly Need[]): Obstacle | null {
+    const history = this.#history
+    if (history.quorum(needs, history.states[index]!).unmet === null) return null
+    const found = new Map<readonly Impairment[], Found | null>()
+    return this.#period(index, needs, 'shortage', (state) =>
+      cached(found, state.impairments, () => {
+        const supply = history.quorum(needs, state)
+        if (supply.unmet === null) return null
+        const { role, members, count } = supply.unmet
+        const connectivity = history.connectivity(state)
+        const blamed = culprits(totalIn(state), (some) => supplyOf(needs, some, null).unmet !== null)
+        const isPartial = history
+          .workloadNeeds(state)
+          .some((other) => history.quorum(other, state).unmet === null)
+        const common = { faults: faultsOf(blamed), scope: isPartial ? ('keys' as const) : null }
+        if (role === 'quorum' && !supply.isCutOff) {
+          const nodes = members.filter((node) => !connectivity.isUp(node))
+          const groups = groupSizes(supply.unmet, connectivity)
+          return { ...common, cause: 'no-quorum', evidence: { nodes, groups, needed: count } }
+        }
+        const isOwner = role === 'owner' || role === 'participant' || role === 'publisher'
+        const cause = supply.isCutOff ? 'partition' : isOwner ? 'owner-down' : 'node-down'
+        return {
+          ...common,
+          cause,
+          evidence: { nodes: members, role, ...(supply.isCutOff && { isCutOff: true }) },
+        }
+      }),
+    )
+  }
+
+  /** A quorum exists, but no leader can use it. */
+  #leaderless(index: number, needs: readonly Need[]): Obstacle | null {
+    const history = this.#history
+    const { states, model } = history
+    const known = this.#cache(needs, 'leaderless')
+    if (known.has(index)) return known.get(index)!
+    const { unmet } = history.service(needs, states[index]!)
+    const need = unmet?.leader === undefined ? needs.find(({ leader }) => leader !== undefined) : unmet
+    if (unmet === null || need === undefined) return known.set(index, null) && null
+    const [first, last] = this.#run(
+      index,
+      (state) => history.quorum(needs, state).unmet === null && history.service(needs, state).unmet !== null,
+    )
+    const span = { fromUs: states[first]!.fromUs, untilUs: states[last]!.untilUs }
+    const shortage = first === 0 ? null : this.#shortage(first - 1, needs)
+    // Once a quorum is back, the election that follows belongs to its loss.
+    const obstacle =
+      shortage !== null && lengthUs(span) <= model.recoveryUs
+        ? { ...shortage, untilUs: span.untilUs }
+        : { ...span, ...this.#leaderChange(needs, need, first, last, shortage) }
+    for (let i = first; i <= last; i++) known.set(i, obstacle)
+    return obstacle
+  }
+
+  #leaderChange(
+    needs: readonly Need[],
+    need: Need,
+    first: number,
+    last: number,
+    shortage: Obstacle | null,
+  ): Found {
+    const history = this.#history
+    const { states, model } = history
+    const [before, start, after] = [states[first - 1], states[first]!, states[last + 1]]
+    const led = shortage === null ? before : states[history.indexAt(shortage.fromUs - 1)]
+    const old = leaderOf(need, start.roles) ?? (led === undefined ? null : leaderOf(need, led.roles))
+    const isResolved = after !== undefined && history.service(needs, after).unmet === null
+    const successor = isResolved ? leaderOf(need, after.roles) : null
+    const leaderlessUs = states[last]!.untilUs - start.fromUs
+    const period = states.slice(first, last + 1)
+    const isSameLeader =
+      old !== null && successor === old && after!.roles.get(old)?.epoch === before?.roles.get(old)?.epoch
+    // In a long election the candidates keep changing their roles.
+    const middle = states[history.indexAt(start.fromUs + leaderlessUs / 2)]!
+    const isContested = period.some(
+      ({ fromUs, roles }) =>
+        fromUs > middle.fromUs &&
+        need.members.some((node) => node !== old && roles.get(node) !== middle.roles.get(node)),
+    )
+    const isStuck =
+      isSameLeader ||
+      (!isContested && (leaderlessUs > model.recoveryUs || (old !== null && successor === old)))
+    const epochOf = (node: NodeId): number => before?.roles.get(node)?.epoch ?? 0
+    const hasSteppedDown = old !== null && start.roles.has(old) && leaderOf(need, start.roles) === null
+    const challenger = hasSteppedDown ? need.members.find((node) => epochOf(node) > epochOf(old)) : undefined
+    const blamed = [
+      ...(before === undefined || old === null ? [] : this.#deposers(needs, old, before, start)),
+      ...[...new Map(period.map((state) => [state.impairments, state])).values()].flatMap((state) => [
+        // An election needs no particular node, but a failover that does not happen may be waiting for any.
+        ...(isStuck && need.role === 'server' && leaderlessUs > model.recoveryUs ? totalIn(state) : []),
+        ...culprits(totalIn(state), (some) => old !== null && !hubsOf(need, some, null).includes(old)),
+        ...culprits(significantIn(state), (some) => supplyOf(needs, some, null).unmet !== null),
+      ]),
+    ]
+    return {
+      cause: isStuck ? 'stuck-leader' : 'failover',
+      faults: [...new Set([...(shortage?.faults ?? []), ...faultsOf(blamed)])],
+      evidence: {
+        nodes: old === null ? [] : [old],
+        ...(old !== null && history.connectivity(start).isUp(old) && { isCutOff: true }),
+        ...(challenger !== undefined && { challenger }),
+        ...(successor !== null && !isSameLeader && { successor, leaderlessUs }),
+      },
+      scope: null,
+    }
+  }
+
+  /** The impairments that cost a leader its quorum or, failing that, those that touched it. */
+  #deposers(
+    needs: readonly Need[],
+    old: NodeId,
+    before: ClusterState,
+    start: ClusterState,
+  ): readonly Impairment[] {
+    const history = this.#history
+    const fails = (some: Connectivity): boolean => supplyOf(needs, some, before.roles).unmet !== null
+    const recent = history.during({ fromUs: start.fromUs - history.model.recoveryUs, untilUs: start.untilUs })
+    const touching = (all: readonly Impairment[]): Impairment[] =>
+      all.filter((one) => one.cause === 'reconfiguration' || touches(one, old, history.model.nodes))
+    const earlier = recent.flatMap(({ impairments }) => impairments)
+    const suspects = [
+      () => culprits(totalIn(start), fails),
+      () => culprits(significantIn(start), fails),
+      () => touching(start.impairments),
+      () => touching(earlier),
+      () => earlier,
+    ]
+    for (const find of suspects) {
+      const found = find()
+      if (found.length > 0) return found
+    }
+    return []
+  }
+
+  /** The client asks only its home node, which is down or would redirect it even without faults. */
+  #pinning(index: number, needs: readonly Need[], home: NodeId): Obstacle | null {
+    const history = this.#history
+    return this.#period(index, needs, `pinned ${home}`, (state) => {
+      const [entry] = needs
+      const leader = entry?.leader === undefined ? home : leaderOf(entry, state.roles)
+      const found = (cause: Cause, blamed: readonly Impairment[]): Found => ({
+        cause,
+        faults: faultsOf(blamed),
+        evidence: { nodes: cause === 'node-down' ? [home] : [] },
+        scope: 'clients',
+      })
+      if (entry !== undefined && (!entry.members.includes(home) || (leader !== null && leader !== home)))
+        return found('pinned-clients', [])
+      if (history.connectivity(state).isUp(home) || history.service(needs, state).unmet !== null) return null
+      return found(
+        'node-down',
+        totalIn(state).filter(({ nodes }) => nodes.includes(home)),
+      )
+    })
+  }
+
+  /** The cluster serves, but on the other side of a partition. */
+  #stranding(index: number, needs: readonly Need[], home: NodeId): Obstacle | null {
+    const history = this.#history
+    return this.#period(index, needs, `stranded ${home}`, (state) => {
+      const isStranded = (some: Connectivity): boolean => {
+        const supply = supplyOf(needs, some, state.roles)
+        return supply.unmet === null && !supply.entries.some((node) => some.reaches(home, node))
+      }
+      const mayStrand = needs.length > 0 && state.impairments.some(({ clientSides }) => clientSides?.length)
+      if (!mayStrand || !isStranded(history.connectivity(state))) return null
+      const connectivity = history.connectivity(state)
+      const nodes = history.model.nodes.filter((node) => connectivity.reaches(home, node))
+      const faults = faultsOf(culprits(totalIn(state), isStranded))
+      return { cause: 'partition', faults, evidence: { nodes }, scope: 'clients' }
+    })
+  }
+}
+
+export function totalIn({ impairments }: ClusterState): Impairment[] {
+  return impairments.filter(({ isTotal }) => isTotal)
+}
+
+/** The impairments that are severe enough to make a request late. */
+export function significantIn({ impairments }: ClusterState): Impairment[] {
+  return impairments.filter(({ severity }) => severity >= 1)
+}

@@ -1,0 +1,41 @@
+/** The Quorum track: whether the workload's operations had the nodes that they need, whether or not a client asked. */
+import type { Need } from '../../model/need.ts'
+import { cached, type ClusterHistory } from './cluster-history.ts'
+import type { ClusterState } from './cluster-states.ts'
+import type { QuorumSpan } from '../../model/disruption.ts'
+import { groupSizes } from './needs-met.ts'
+
+type Margin = Pick<QuorumSpan, 'connected' | 'needed'>
+
+/** Null if the protocol's needs are unknown, or no request was sent. */
+export function quorumTrack(history: ClusterHistory): QuorumSpan[] | null {
+  if (history.model.needs === null || history.workloadNeeds(history.states[0]!).length === 0) return null
+  const margins = new Map<ClusterState['impairments'], Margin>()
+  const spans: QuorumSpan[] = []
+  for (const one of history.states) {
+    const all = history.workloadNeeds(one)
+    const lostCount = all.filter((needs) => history.quorum(needs, one).unmet !== null).length
+    const isLed = (): boolean => all.every((needs) => history.service(needs, one).unmet === null)
+    const state =
+      lostCount === all.length ? 'lost' : lostCount > 0 ? 'partial' : isLed() ? 'available' : 'no-leader'
+    const { connected, needed } = cached(margins, one.impairments, () => marginOf(history, one, all))
+    const last = spans.at(-1)
+    if (last?.state === state && last.connected === connected && last.needed === needed)
+      spans[spans.length - 1] = { ...last, untilUs: one.untilUs }
+    else spans.push({ fromUs: one.fromUs, untilUs: one.untilUs, state, connected, needed })
+  }
+  return spans
+}
+
+function marginOf(history: ClusterHistory, state: ClusterState, all: readonly (readonly Need[])[]): Margin {
+  const margins = all.flatMap((needs) => {
+    const supply = history.quorum(needs, state)
+    if (supply.unmet !== null && supply.isCutOff) return [{ connected: 0, needed: supply.unmet.count }]
+    return needs.map((need) => ({
+      connected: groupSizes(need, history.connectivity(state))[0] ?? 0,
+      needed: need.count,
+    }))
+  })
+  const spare = ({ connected, needed }: Margin): number => connected - needed
+  return margins.reduce((least, one) => (spare(one) < spare(least) ? one : least))
+}

@@ -1,0 +1,61 @@
+/** What the disruption analysis knows about the system besides its trace. */
+import type { ClientId, NodeId } from '../../model/identity.ts'
+import { keysOf, type MemberChange, type Need, type NeedsOf } from '../../model/need.ts'
+import type { Operation } from '../../model/operation.ts'
+
+export interface SystemModel {
+  readonly nodes: readonly NodeId[]
+  /** Null for a user's protocol or program. */
+  readonly needs: NeedsOf | null
+  /** Whether one node may lead for long. */
+  readonly hasLeader: boolean
+  /** Each client asks only its home node. */
+  readonly isPinned: boolean
+  /** How long the protocol may take to serve again after a fault. */
+  readonly recoveryUs: number
+  /** How long a client waits for an answer before it tries again. */
+  readonly retryUs: number
+  /** The shortest timeout between nodes; Infinity if there is none. */
+  readonly timeoutUs: number
+}
+
+/** For a trace without its experiment. */
+export const unknownSystem: SystemModel = {
+  nodes: [],
+  needs: null,
+  hasLeader: true,
+  isPinned: false,
+  recoveryUs: 2_000_000,
+  retryUs: 500_000,
+  timeoutUs: Infinity,
+}
+
+/** Clients are assigned to the nodes in turn. */
+export function homeOf(client: ClientId, nodes: readonly NodeId[]): NodeId {
+  return nodes[(Number(client.slice(1)) - 1) % nodes.length]!
+}
+
+/** Gives equal needs the same array, so that results can be cached by identity. */
+export class NeedsTable {
+  readonly #needs: NeedsOf | null
+  readonly #byOperation = new Map<string, readonly Need[]>()
+  readonly #distinct = new Map<string, readonly Need[]>()
+
+  constructor(needs: NeedsOf | null) {
+    this.#needs = needs
+  }
+
+  /** Empty if they are unknown. Within a run, the number of `changes` identifies them. */
+  of(operation: Operation, changes: readonly MemberChange[]): readonly Need[] {
+    const steps = operation.f === 'txn' ? operation.steps.map(([f]) => f).join() : ''
+    const name = `${changes.length} ${operation.f} ${steps} ${keysOf(operation).join(' ')}`
+    const known = this.#byOperation.get(name)
+    if (known !== undefined) return known
+    const found = this.#needs?.(operation, changes) ?? []
+    const text = JSON.stringify(found)
+    const needs = this.#distinct.get(text) ?? found
+    this.#distinct.set(text, needs)
+    this.#byOperation.set(name, needs)
+    return needs
+  }
+}

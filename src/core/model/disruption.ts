@@ -1,0 +1,89 @@
+/** The results of the disruption analysis. docs/metrics.md has the definitions. */
+import type { NodeId } from './identity.ts'
+import type { NeedRole } from './need.ts'
+
+interface Span {
+  readonly fromUs: number
+  readonly untilUs: number
+}
+
+export const affectedClasses = ['all', 'reads', 'writes', 'keys', 'clients'] as const
+export type AffectedClass = (typeof affectedClasses)[number]
+
+export const causes = [
+  'no-quorum',
+  'failover',
+  'stuck-leader',
+  'in-doubt',
+  'owner-down',
+  'node-down',
+  'partition',
+  'pinned-clients',
+  'overload',
+  'slow-disk',
+  'slow-network',
+  'message-loss',
+  'damaged-disk',
+  'byzantine',
+  'clock',
+  'reconfiguration',
+  'recovery',
+  'unexplained',
+] as const
+export type Cause = (typeof causes)[number]
+
+/** The facts behind a cause. */
+export interface Evidence {
+  /** The nodes that were missing or impaired; for `failover` and `stuck-leader`, the old leader. */
+  readonly nodes: readonly NodeId[]
+  /** What the request needed them for. */
+  readonly role?: NeedRole
+  /** They were running, but could not be reached. */
+  readonly isCutOff?: true
+  /** `no-quorum`: the sizes of the connected groups of running members, largest first, and the size needed. */
+  readonly groups?: readonly number[]
+  readonly needed?: number
+  /** `failover`: the node whose higher epoch made the leader step down. */
+  readonly challenger?: NodeId
+  /** `failover`: the next leader, and the time without a working one. */
+  readonly successor?: NodeId
+  readonly leaderlessUs?: number
+}
+
+export interface Explanation {
+  readonly cause: Cause
+  /** The ids of the faults that brought it about, in order of injection. */
+  readonly faults: readonly string[]
+  readonly evidence: Evidence
+}
+
+/** `served`: requests were served again, and the trace shows no event that made it so. */
+export type Ending =
+  | { readonly kind: 'healed'; readonly fault: string }
+  | { readonly kind: 'leader' | 'restarted'; readonly node: NodeId }
+  | { readonly kind: 'served' | 'open' }
+
+/** A period in which some class of requests kept failing or missing the deadline. */
+export interface Disruption extends Span, Explanation {
+  /** The workload ended first. */
+  readonly isOpen: boolean
+  readonly affects: AffectedClass
+  /** For `keys` and `clients`, those that had a request fail. */
+  readonly subjects: readonly string[]
+  /** Requests that failed or were late. */
+  readonly missed: number
+  /** Requests of any class that met the deadline meanwhile. */
+  readonly timely: number
+  readonly ending: Ending
+}
+
+/** `partial`: only some operations have the nodes that they need. `no-leader`: a quorum exists, without a working leader. */
+export const quorumStates = ['available', 'no-leader', 'partial', 'lost'] as const
+
+/** A period of the Quorum track. */
+export interface QuorumSpan extends Span {
+  readonly state: (typeof quorumStates)[number]
+  /** Of the quorum with the fewest nodes to spare: its largest connected group, and the size that it needs. */
+  readonly connected: number
+  readonly needed: number
+}

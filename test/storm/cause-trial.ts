@@ -1,0 +1,156 @@
+/**
+ * Tests the causes of disruptions by experiment. Without the faults that a disruption blames it must be gone or much
+ * shorter; without any other fault it must stay. Its length is taken from the clients' requests, not from the analysis.
+ */
+import { prng } from '../../src/core/base/prng.ts'
+import { createMeter } from '../../src/core/measure/meter.ts'
+import { completedExperiment } from '../../src/core/experiment/experiment-of.ts'
+import type { Experiment } from '../../src/core/experiment/experiment.ts'
+import { runMeterOptions } from '../../src/core/experiment/run-checker.ts'
+import { runSetup } from '../../src/core/experiment/run-setup.ts'
+import { isAnswer } from '../../src/core/measure/availability/answer.ts'
+import { totalUs, union, type Span } from '../../src/core/measure/availability/spans.ts'
+import type { Disruption } from '../../src/core/model/disruption.ts'
+import type { Fault } from '../../src/core/model/fault.ts'
+import { nodeIds } from '../../src/core/model/identity.ts'
+import { isReadOnly, type Operation } from '../../src/core/model/operation.ts'
+import { cards } from '../../src/core/protocol/cards.ts'
+import { protocolOf } from '../../src/core/protocol/protocol-of.ts'
+import { Simulation } from '../../src/core/simulator/simulation.ts'
+
+export interface Finding {
+  readonly disruption: Disruption
+  readonly outcome: 'agrees' | 'unexplained' | 'stays without its faults' | 'needs another fault'
+  /** The time with a missed request in flight: in the run, without the blamed faults, and without each other fault. */
+  readonly missedMs: readonly number[]
+}
+
+interface Miss extends Span {
+  readonly client: string
+  readonly operation: Operation
+}
+
+const durationSeconds = 5
+/** A disruption that keeps less than this share of its length is much shorter. */
+const shorterShare = 0.5
+
+/** Two or three faults that are all active at 2 s. The protocols take turns. */
+export function overlappingFaults(seed: number): Experiment {
+  const random = prng(seed, 'overlapping faults')
+  const card = cards[seed % cards.length]!
+  const nodes = nodeIds(card.nodeCount.default)
+  const isLed = card.leaderless !== true && card.leadsBriefly !== true
+  const target = (): string => (isLed && random.chance(0.35) ? 'leader' : random.pick(nodes))
+  const links = (): string => (random.chance(0.4) ? 'all' : target())
+  const clients = (): string => random.pick(['home', 'everywhere'])
+  const halves = (): string[][] => {
+    const [shuffled, size] = [random.shuffle(nodes), random.integer(1, nodes.length - 1)]
+    return [shuffled.slice(0, size), shuffled.slice(size)]
+  }
+  const crash = (): object => ({ kind: 'crash', target: target() })
+  const actions = [
+    crash,
+    crash,
+    crash,
+    () => ({ kind: 'pause', target: target() }),
+    () => ({ kind: 'partition', shape: 'groups', groups: halves(), clients: clients() }),
+    () => ({ kind: 'partition', shape: 'isolate', target: target(), clients: clients() }),
+    () => ({
+      kind: 'partition',
+      shape: random.pick(['one-way', 'one-way', 'bridge', 'ring']),
+      target: target(),
+    }),
+    () => ({ kind: 'loss', links: links(), probability: random.integer(5, 60) / 100 }),
+    () => ({ kind: 'delay', links: links(), meanMs: random.integer(2, 150), jitterMs: 2 }),
+    () => ({ kind: 'slow-node', target: target(), stepMs: random.integer(1, 30) }),
+    () => ({ kind: 'slow-disk', target: target(), delayMs: random.integer(5, 150) }),
+    () => ({ kind: 'clog', links: target() }),
+    () => ({ kind: 'duplicate', links: links(), probability: 0.2 }),
+  ]
+  const faults = Array.from({ length: random.integer(2, 3) }, () => ({
+    ...random.pick(actions)(),
+    atMs: random.integer(900, 1_990),
+    untilMs: random.integer(2_300, 3_600),
+  })).sort((a, b) => a.atMs - b.atMs) as Fault[]
+  const workload = {
+    kind: random.pick(card.workloads),
+    ratePerSecond: 40,
+    mix: { cas: card.id === 'dynamo' ? 0 : 10 },
+  }
+  const file = { name: `seed ${seed}`, protocol: card.id, seed, durationSeconds, workload, faults }
+  return completedExperiment({ ...file, driver: 'simulated', recording: 'light' }, card)
+}
+
+/** One finding for each disruption of the run. */
+export function tryCauses(experiment: Experiment): Finding[] {
+  const { disruptions, misses, targets } = simulate(experiment)
+  const ids = experiment.faults.map((_, i) => `f${i + 1}`)
+  const branches = new Map<string, readonly Miss[]>()
+  const without = (left: readonly string[]): readonly Miss[] => {
+    // A fault on the leader that found none did not happen, so it must not happen in a branch either.
+    const isVoid = (fault: Fault, i: number): boolean =>
+      Object.values(fault).includes('leader') && targets[i]!.length === 0
+    const faults = experiment.faults.filter((fault, i) => !left.includes(ids[i]!) && !isVoid(fault, i))
+    if (!branches.has(String(left))) branches.set(String(left), simulate({ ...experiment, faults }).misses)
+    return branches.get(String(left))!
+  }
+  return disruptions.map((disruption): Finding => {
+    if (disruption.cause === 'unexplained') return { disruption, outcome: 'unexplained', missedMs: [] }
+    const others = ids.filter((id) => !disruption.faults.includes(id))
+    const runs = [misses, without(disruption.faults), ...others.map((id) => without([id]))]
+    // Clients that another disruption accounts for say nothing about this one.
+    const elsewhere = disruptions.flatMap((other) => {
+      const isConcurrent = other.fromUs < disruption.untilUs && other.untilUs > disruption.fromUs
+      return isConcurrent && other.affects === 'clients' && disruption.affects !== 'clients'
+        ? other.subjects
+        : []
+    })
+    const isOwn = ({ client }: Miss): boolean => !elsewhere.includes(client)
+    const missedMs = runs.map((run) => missedUs(run.filter(isOwn), disruption) / 1000)
+    const [, isGone, ...areGone] = missedMs.map((ms) => ms < shorterShare * missedMs[0]!)
+    const outcome = !isGone
+      ? 'stays without its faults'
+      : areGone.includes(true)
+        ? 'needs another fault'
+        : 'agrees'
+    return { disruption, outcome, missedMs }
+  })
+}
+
+function simulate(experiment: Experiment): {
+  disruptions: readonly Disruption[]
+  misses: readonly Miss[]
+  targets: (readonly string[])[]
+} {
+  const protocol = protocolOf(experiment)
+  const options = runMeterOptions(experiment, protocol)
+  const meter = createMeter({ ...options, consistency: {} })
+  const pending = new Map<string, Omit<Miss, 'untilUs'>>()
+  const misses: Miss[] = []
+  const setup = { ...runSetup(experiment, protocol), settleUs: 0, fingerprinted: false }
+  new Simulation(setup, (event) => {
+    meter.see(event)
+    if (event.kind === 'invoked') pending.set(event.client, { ...event, fromUs: event.timeUs })
+    if (event.kind !== 'completed') return
+    const request = { ...pending.get(event.client)!, untilUs: event.timeUs }
+    pending.delete(event.client)
+    // A request that fails at once costs its client at least a deadline.
+    const dueUs = request.fromUs + options.deadlineMs! * 1000
+    if (!isAnswer(event) || event.timeUs > dueUs)
+      misses.push({ ...request, untilUs: Math.max(dueUs, event.timeUs) })
+  }).run()
+  for (const request of pending.values()) misses.push({ ...request, untilUs: durationSeconds * 1_000_000 })
+  const { disruptions, faults } = meter.snapshot()
+  return { disruptions, misses, targets: faults.map(({ targets }) => targets) }
+}
+
+function missedUs(misses: readonly Miss[], { fromUs, untilUs, affects, subjects }: Disruption): number {
+  const isAffected = ({ client, operation }: Miss): boolean =>
+    affects === 'clients'
+      ? subjects.includes(client)
+      : affects !== (isReadOnly(operation) ? 'writes' : 'reads')
+  const clipped = misses
+    .filter(isAffected)
+    .map((miss) => ({ fromUs: Math.max(miss.fromUs, fromUs), untilUs: Math.min(miss.untilUs, untilUs) }))
+  return totalUs(union(clipped))
+}
