@@ -183,7 +183,7 @@ describe('faults, leaders and messages', () => {
   it('reports what each fault did and flags an inert one', () => {
     const trace = new TraceScript()
       .fault('f1', 10, 20, { messagesCut: 3 })
-      .fault('f2', 30, 40)
+      .fault('f2', 30, 40, { nodeDownUs: 0 })
       .fault('f3', 50, null)
       .trace()
     const { faults, series } = measure(trace)
