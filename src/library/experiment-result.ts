@@ -23,10 +23,11 @@ export async function experimentResult(file: object): Promise<ExperimentResult> 
   return {
     answer: overallAnswer(verdicts),
     fingerprint,
-    verdicts: verdicts.map(({ check, answer, sentence, promised }) => ({
+    verdicts: verdicts.map(({ check, answer, sentence, promised, applies }) => ({
       check,
       answer,
       promised: promised !== false,
+      ...(applies === false && { applies }),
       sentence: speak(sentence, 'en'),
     })),
     operations: measures.operations,

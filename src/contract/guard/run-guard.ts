@@ -68,6 +68,7 @@ const verdict = record({
     ),
   }),
   promised: v.exactOptional(v.literal(false)),
+  applies: v.exactOptional(v.literal(false)),
   atUs: v.exactOptional(count),
 }) satisfies v.GenericSchema<unknown, Verdict>
 

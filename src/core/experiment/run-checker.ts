@@ -17,6 +17,7 @@ import { protocolOf } from '../protocol/protocol-of.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import type { Trace } from '../trace/trace.ts'
+import { withApplicability } from './applicability.ts'
 import { consistencyOptions } from './consistency-options.ts'
 import { baselineOf } from './deadline.ts'
 import { LivenessWatch } from './liveness-watch.ts'
@@ -53,11 +54,19 @@ export function checkRun(experiment: Experiment, events: Trace, options: CheckOp
     abort ??= abortIn(event)
     liveness.see(event)
   }
-  return assessmentOf(experiment, checkTrace(checkSetup(experiment), events, options), meter, abort, liveness)
+  return assessmentOf(
+    experiment,
+    protocolOf(experiment),
+    checkTrace(checkSetup(experiment), events, options),
+    meter,
+    abort,
+    liveness,
+  )
 }
 
 function assessmentOf(
   experiment: Experiment,
+  protocol: Protocol,
   safety: readonly Verdict[],
   meter: Meter,
   abort: AbortNote | null,
@@ -74,7 +83,7 @@ function assessmentOf(
     experiment.liveness === undefined || watch === null
       ? enforcedLiveness(experiment, measures)
       : watch.verdicts
-  return { verdicts: [...verdicts, ...liveness], measures }
+  return { verdicts: [...withApplicability(verdicts, experiment, protocol), ...liveness], measures }
 }
 
 /** The same as a fold: each event is seen once, and only the history is kept. */
@@ -146,6 +155,7 @@ export class RunChecker {
   assessment(options: CheckOptions = {}): RunAssessment {
     return assessmentOf(
       this.#experiment,
+      this.#protocol,
       checkTrace(checkSetup(this.#experiment, this.#protocol), this.#watch, options),
       this.#meter,
       this.#abort,

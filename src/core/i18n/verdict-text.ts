@@ -54,14 +54,19 @@ export function isNotRequired({ sentence: { key } }: Verdict): boolean {
   return key.startsWith('liveness.unbounded.')
 }
 
+/** The last part of the catalogue keys that word a verdict's outcome. */
+export function outcomeName(verdict: Verdict): Verdict['answer'] | 'notRequired' | 'inapplicable' {
+  if (verdict.applies === false) return 'inapplicable'
+  return isNotRequired(verdict) ? 'notRequired' : verdict.answer
+}
+
 function outcomeOf(verdict: Verdict, card: Owner): Sentence {
-  const outcome = isNotRequired(verdict) ? 'notRequired' : verdict.answer
-  return sentence(`result.${outcome}`, { name: checkName(verdict.check, card) })
+  return sentence(`result.${outcomeName(verdict)}`, { name: checkName(verdict.check, card) })
 }
 
 function clauseOf(verdict: Verdict, card: Owner): Sentence | null {
   const property = propertyOf(verdict.check, card)
-  if (property === null || verdict.answer === 'unknown') return null
+  if (property === null || verdict.answer === 'unknown' || verdict.applies === false) return null
   return verdict.answer === 'ok' ? property.holds : (lossOf(verdict) ?? property.fails)
 }
 

@@ -21,6 +21,8 @@ export interface Verdict {
   readonly witness: Witness
   /** False if the protocol does not guarantee this property with these settings, so that a violation is not a bug. */
   readonly promised?: false
+  /** False if the settings switch this check off. Its answer then says nothing about the run. */
+  readonly applies?: false
   /** Of an illegal one: the run's time at which it could be known, in microseconds. */
   readonly atUs?: number
 }
@@ -60,4 +62,9 @@ export const noWitness: Witness = { events: [], operations: [], reasons: [], dat
 /** A verdict's tone: its answer, or `unpromised` for a violated check that is not guaranteed. */
 export function toneOf({ answer, promised }: Pick<Verdict, 'answer' | 'promised'>): Answer | 'unpromised' {
   return answer === 'illegal' && promised === false ? 'unpromised' : answer
+}
+
+/** How a list of checks shows a verdict: by its tone, unless the check does not apply. */
+export function listedToneOf(verdict: Verdict): ReturnType<typeof toneOf> | 'inapplicable' {
+  return verdict.applies === false ? 'inapplicable' : toneOf(verdict)
 }

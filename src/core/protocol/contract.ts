@@ -8,6 +8,7 @@ import type { FaultKind } from '../model/fault.ts'
 import type { Formation } from '../model/formation.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { AdminCommand, Input } from '../model/input.ts'
+import type { InterventionAction } from '../model/intervention.ts'
 import type { Message } from '../model/message.ts'
 import type { PaperNames } from '../model/message-names.ts'
 import type { NeedsOf } from '../model/need.ts'
@@ -48,6 +49,15 @@ export interface Cluster {
   readonly nodes: readonly NodeId[]
   readonly config: Config
 }
+
+/** The complete settings at the start of a run, and the interventions that may change them. */
+export interface CheckedSettings {
+  readonly config: Config
+  readonly workload: WorkloadId
+  readonly interventions: readonly InterventionAction[]
+}
+
+export type SwitchedOff = { readonly [invariant: string]: string | false }
 
 export interface ReplicaSetup extends Cluster {
   /** Size of the bank; undefined: the default. */
@@ -213,6 +223,11 @@ export interface Card {
    * model; absent: all. The other checks run too, and their verdicts are marked as not guaranteed.
    */
   promises?(config: Config, workload: WorkloadId): readonly string[]
+  /**
+   * The invariants that check nothing with these settings: for each id, the settings that switch it off, such as
+   * `mode = asynchronous`, or false if it applies. Absent: all apply.
+   */
+  switchedOff?(setup: CheckedSettings): SwitchedOff
   /** Its names for the nodes that the fault targets `leader` and `follower` select; absent: leader and follower. */
   readonly roleNames?: { readonly leader: RoleName; readonly follower: RoleName }
   /** True if no node ever leads, so that a fault on `leader` has no target. */
@@ -319,6 +334,11 @@ export function mutantKey({ id, code }: Card, name: string): string {
 /** The configuration with every field: given values over defaults. */
 export function completeConfig(fields: readonly ConfigField[], given: Config): Config {
   return { ...Object.fromEntries(fields.map((field) => [field.name, field.default])), ...given }
+}
+
+/** `R = 1, W = 1`: some settings with their values. */
+export function settingsText(config: Config, ...names: readonly string[]): string {
+  return names.map((name) => `${name} = ${config[name]}`).join(', ')
 }
 
 /** The protocol's properties that the clients of such a run depend on. */

@@ -10,7 +10,14 @@ import type { Language } from '../model/sentence.ts'
 import type { DurabilityRule } from '../trace/durability-rule.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import type { ClusterContext, Invariant } from '../trace/invariant.ts'
-import type { Card, Config, NodeContext, Protocol } from './contract.ts'
+import {
+  completeConfig,
+  type Card,
+  type Config,
+  type NodeContext,
+  type Protocol,
+  type SwitchedOff,
+} from './contract.ts'
 
 /**
  * Embeds one protocol in another's step: groups of nodes each run the inner protocol among themselves. This file
@@ -303,4 +310,10 @@ export function raftConfig(defaults: Config, config: { readonly [name: string]: 
     electionTimeoutMs: Number(config['electionTimeoutMs']),
     snapshotEvery: Number(config['snapshotEvery']),
   }
+}
+
+/** The invariants of the groups' Raft that do not apply under the outer protocol's settings. */
+export function innerSwitchedOff(raft: Card, outer: Config): SwitchedOff {
+  const config = raftConfig(completeConfig(raft.configFields, {}), outer)
+  return raft.switchedOff?.({ config, workload: 'kv', interventions: [] }) ?? {}
 }

@@ -3,6 +3,7 @@ import type { Verdict } from '../model/verdict.ts'
 import { cardOf } from '../protocol/card-of.ts'
 import { speak } from '../i18n/speak.ts'
 import { checkMeaning, verdictStatement } from '../i18n/verdict-text.ts'
+import { together } from './account.ts'
 import type { ReportDocument } from './document.ts'
 
 /** A plain-language summary of the checks. */
@@ -11,7 +12,7 @@ export interface Checked {
   readonly title: string
   /** The descriptions of the first few checks that hold. The rest are counted. */
   readonly held: readonly string[]
-  /** One line for each check that is undecided or not guaranteed. Violations have their own section. */
+  /** One line for each check that is undecided, not guaranteed or switched off. Violations have their own section. */
   readonly rest: readonly string[]
   /** The protocol's guarantees. */
   readonly promised: string
@@ -24,7 +25,7 @@ const reportedMax = 3
 
 export function checkedOf(document: ReportDocument, language: Language): Checked {
   const { verdicts, experiment } = document
-  const promised = verdicts.filter((verdict) => verdict.promised !== false)
+  const promised = verdicts.filter((verdict) => verdict.promised !== false && verdict.applies !== false)
   const held = promised.filter(({ answer }) => answer === 'ok')
   const rest = verdicts.filter((verdict) => verdict.answer !== 'illegal' && !held.includes(verdict))
   const say = (key: string, values: Sentence['values'] = {}): string =>
@@ -37,7 +38,11 @@ export function checkedOf(document: ReportDocument, language: Language): Checked
       ...held.slice(0, reportedMax).map(stated),
       ...(more > 0 ? [say('moreHold', { count: more })] : []),
     ],
-    rest: rest.map(stated),
+    rest: rest.map((verdict) =>
+      verdict.applies === false
+        ? together([stated(verdict), speak(verdict.sentence, language)], language)
+        : stated(verdict),
+    ),
     promised: toleranceText(document, language),
     limits: [say('limit.one'), say(`limit.${experiment.driver}`)],
   }

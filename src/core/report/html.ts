@@ -1,6 +1,6 @@
 import { sentence, type Language } from '../model/sentence.ts'
 import { speak } from '../i18n/speak.ts'
-import { toneOf } from '../model/verdict.ts'
+import { listedToneOf } from '../model/verdict.ts'
 import { accountOf, together, type Account } from './account.ts'
 import { percentAxis } from './chart-axis.ts'
 import { renderChart } from './chart.ts'
@@ -242,7 +242,7 @@ function verdictList(document: ReportDocument, language: Language): string {
     if (verdict.sentence.key === 'invariant.ok') held.push(`<li>${text(finding)}</li>`)
     else
       rows.push(
-        `<tr><td class="mono">${text(check)}</td><td class="word ${toneOf(verdict)}">${text(answer)}</td><td>${text(finding)}</td></tr>`,
+        `<tr><td class="mono">${text(check)}</td><td class="word ${listedToneOf(verdict)}">${text(answer)}</td><td>${text(finding)}</td></tr>`,
       )
   }
   return (

@@ -1,20 +1,26 @@
 import { livenessOf, reportedVerdicts } from '../experiment/budget/liveness.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
-import { toneOf, type Verdict } from '../model/verdict.ts'
+import { listedToneOf, type Verdict } from '../model/verdict.ts'
 import { cardOf } from '../protocol/card-of.ts'
 import { shortTimes, speak, wordOf } from '../i18n/speak.ts'
-import { isNotRequired, verdictLabel, verdictStatement } from '../i18n/verdict-text.ts'
+import { outcomeName, verdictLabel, verdictStatement } from '../i18n/verdict-text.ts'
 import type { ProtocolChoice } from '../protocol/contract.ts'
 import { together } from './account.ts'
 import type { ReportDocument } from './document.ts'
 
 type CheckedRun = Pick<ReportDocument, 'experiment' | 'measures' | 'verdicts'>
 
-const tonesBySeverity: readonly ReturnType<typeof toneOf>[] = ['illegal', 'unpromised', 'unknown', 'ok']
+const tonesBySeverity: readonly ReturnType<typeof listedToneOf>[] = [
+  'illegal',
+  'unpromised',
+  'unknown',
+  'ok',
+  'inapplicable',
+]
 
-/** Every verdict of a run, liveness included: violations in order of time, then undecided checks, then those that held. */
+/** Every verdict of a run, liveness included: violations in order of time, then the undecided, held and inapplicable checks. */
 export function verdictsBySeverity(run: CheckedRun): Verdict[] {
-  const rank = (verdict: Verdict): number => tonesBySeverity.indexOf(toneOf(verdict))
+  const rank = (verdict: Verdict): number => tonesBySeverity.indexOf(listedToneOf(verdict))
   const timeUs = ({ atUs }: Verdict): number => atUs ?? Number.MAX_SAFE_INTEGER
   return reportedVerdicts(run).sort((a, b) => rank(a) - rank(b) || timeUs(a) - timeUs(b))
 }
@@ -24,14 +30,15 @@ export function verdictSummary(run: CheckedRun, language: Language): string {
   const card = cardOf(run.experiment)
   const liveness = livenessOf(run)
   const all = verdictsBySeverity(run)
-  const counted = (answer: 'ok' | 'unknown'): Sentence[] => {
-    const count = all.filter((one) => one.answer === answer && one.check !== 'liveness').length
-    return count === 0 ? [] : [sentence(`result.count.${answer}`, { count })]
+  const counted = (tone: 'ok' | 'unknown' | 'inapplicable'): Sentence[] => {
+    const count = all.filter((one) => listedToneOf(one) === tone && one.check !== 'liveness').length
+    return count === 0 ? [] : [sentence(`result.count.${tone}`, { count })]
   }
   const parts = [
     ...all.filter(({ answer }) => answer === 'illegal').map((one) => verdictLabel(one, card)),
     ...counted('unknown'),
     ...counted('ok'),
+    ...counted('inapplicable'),
     ...(liveness.answer === 'illegal' ? [] : [verdictLabel(liveness, card)]),
   ]
   const text = parts.map((part) => speak(part, language)).join(wordOf('result.separator', language))
@@ -45,7 +52,7 @@ export function verdictsTable(
 ): [check: string, answer: string, finding: string][] {
   return verdictsBySeverity(run).map((verdict) => {
     const texts = verdictSentences(verdict, run.experiment).map((one) => speak(one, language))
-    const answer = wordOf(`report.short.${isNotRequired(verdict) ? 'notRequired' : verdict.answer}`, language)
+    const answer = wordOf(`report.short.${outcomeName(verdict)}`, language)
     return [verdict.check, answer, shortTimes(together(texts, language))]
   })
 }

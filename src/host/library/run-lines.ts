@@ -3,7 +3,7 @@ import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { injectedBugOf } from '../../core/model/intervention.ts'
 import { sentence, type Language } from '../../core/model/sentence.ts'
-import type { Verdict } from '../../core/model/verdict.ts'
+import { listedToneOf, type Verdict } from '../../core/model/verdict.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import type { ProtocolChoice } from '../../core/protocol/contract.ts'
 import { maelstromRows } from '../../core/report/maelstrom-figures.ts'
@@ -55,32 +55,35 @@ export function runLines(
   ]
 }
 
-/** Violations in full; one line for the checks that held, and one for each reason why checks are undecided. */
+/** Violations in full; one line for the checks that held, one for those that do not apply, and one for each reason why checks are undecided. */
 function foldedLines(run: RunRecord, language: Language): string[] {
   const card = cardOf(run.experiment)
   const groups = new Map<string, Verdict[]>()
   for (const verdict of verdictsBySeverity(run)) {
     const { check, answer } = verdict
+    const tone = listedToneOf(verdict)
     const key =
       answer === 'illegal' || check === 'liveness'
         ? check
-        : answer === 'ok'
-          ? answer
-          : speak(verdict.sentence, 'en')
+        : tone === 'unknown'
+          ? speak(verdict.sentence, 'en')
+          : tone
     groups.set(key, [...(groups.get(key) ?? []), verdict])
   }
   return [...groups.values()].flatMap((group) => {
     const first = group[0]!
+    const tone = listedToneOf(first)
     const finding = speak(first.sentence, language)
     if (first.check === 'liveness' && first.answer !== 'illegal')
       return `${statusOf(first)}${speak(sentence('result.sentence', { text: verdictLabel(first, card) }), language)} ${finding}`
-    if (group.length === 1 && first.answer !== 'ok') return verdictLines(first, run.experiment, language)
+    if (group.length === 1 && tone !== 'ok' && tone !== 'inapplicable')
+      return verdictLines(first, run.experiment, language)
     const names = group.slice(0, namedMax).map(({ check }) => speak(checkName(check, card), language))
     const folded = sentence('result.folded', {
-      count: sentence(`result.count.${first.answer}`, { count: group.length }),
+      count: sentence(`result.count.${tone}`, { count: group.length }),
       names: [...names, ...(group.length > namedMax ? ['…'] : [])].join(wordOf('metric.comma', language)),
     })
-    return [statusOf(first) + speak(folded, language), ...(first.answer === 'ok' ? [] : [indent + finding])]
+    return [statusOf(first) + speak(folded, language), ...(tone === 'unknown' ? [indent + finding] : [])]
   })
 }
 
@@ -94,6 +97,7 @@ function verdictLines(verdict: Verdict, experiment: ProtocolChoice, language: La
 /** `illegal` and `unknown` always determine the exit code, so an advisory liveness verdict is marked differently. */
 function statusOf(verdict: Verdict): string {
   const { check, answer, promised } = verdict
+  if (verdict.applies === false) return 'n/a'.padEnd(8)
   const isAdvisory = check === 'liveness' && promised === false && answer !== 'ok'
   return (isAdvisory ? (answer === 'illegal' ? 'warning' : 'note') : answer).padEnd(8)
 }

@@ -101,12 +101,13 @@ function figuresOf(measures: Measures) {
 }
 
 function verdictResult(verdict: Verdict, card: Card, language: Language) {
-  const { check, answer, sentence, witness, promised } = verdict
+  const { check, answer, sentence, witness, promised, applies } = verdict
   return {
     check,
     name: speak(checkName(check, card), language),
     answer,
     promised: promised !== false,
+    ...(applies === false && { applies }),
     statement: speak(verdictStatement(verdict, card), language),
     sentence: speak(sentence, language),
     witness: { ...witness, reasons: witness.reasons.map((reason: Sentence) => speak(reason, language)) },

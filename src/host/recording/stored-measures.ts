@@ -8,6 +8,7 @@ import { createMeter } from '../../core/measure/meter.ts'
 import type { Database } from '../../platform/database.ts'
 import { runMeterOptions, type RunAssessment } from '../../core/experiment/run-checker.ts'
 import { metaOf, type RunContent } from './run-content.ts'
+import { withApplicability } from '../../core/experiment/applicability.ts'
 
 /** Earlier run file formats define availability differently and have no consistency measures. */
 const currentSinceFormat = 3
@@ -56,7 +57,10 @@ function remeasured(content: RunContent, recorded: Partial<Measures>): RunAssess
   const meter = createMeter(runMeterOptions(experiment))
   for (const event of content.store().trace) meter.see(event)
   return {
-    verdicts: verdicts.map((verdict) => withLostWrite(verdict, () => meter.lostWrites())),
+    verdicts: withApplicability(
+      verdicts.map((verdict) => withLostWrite(verdict, () => meter.lostWrites())),
+      experiment,
+    ),
     measures: { ...meter.snapshot(), ...recorded },
   }
 }

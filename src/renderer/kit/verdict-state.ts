@@ -1,6 +1,6 @@
 import { clientChecks } from '../../core/check/check-names.ts'
 import { workloadIds } from '../../core/model/operation.ts'
-import { toneOf, type Verdict } from '../../core/model/verdict.ts'
+import { listedToneOf, toneOf, type Verdict } from '../../core/model/verdict.ts'
 import type { SessionState } from '../../contract/session.ts'
 
 /** The state of the verdict chip, in which the worst result wins. */
@@ -36,13 +36,13 @@ export function verdictState(
       : { tone: 'waiting', check: null, isFinal }
   const mainVerdict =
     verdicts.find((verdict) => workloadCheckers.includes(verdict.check)) ??
-    verdicts.find((verdict) => verdict.check !== 'durable-before-send') ??
+    verdicts.find((verdict) => verdict.check !== 'durable-before-send' && verdict.applies !== false) ??
     verdicts[0]
   return { tone: 'ok', check: mainVerdict?.check ?? null, isFinal }
 }
 
-/** Violated first, then unknown, then ok; each in the order of the checkers. */
+/** Violated first, then unknown, ok and those that do not apply; each in the order of the checkers. */
 export function byAnswer(verdicts: readonly Verdict[]): readonly Verdict[] {
-  const order = ['illegal', 'unpromised', 'unknown', 'ok']
-  return [...verdicts].sort((a, b) => order.indexOf(toneOf(a)) - order.indexOf(toneOf(b)))
+  const order = ['illegal', 'unpromised', 'unknown', 'ok', 'inapplicable']
+  return [...verdicts].sort((a, b) => order.indexOf(listedToneOf(a)) - order.indexOf(listedToneOf(b)))
 }

@@ -5,11 +5,12 @@ import { without } from '../../model/identity.ts'
 import { sentence } from '../../model/sentence.ts'
 import { paperNamesWithin } from '../../model/message-names.ts'
 import { purposesWithin, type MessagePurposes } from '../../model/purpose.ts'
-import type { Card, Config, ConfigField } from '../contract.ts'
+import { settingsText, type Card, type Config, type ConfigField } from '../contract.ts'
 import { raftCard } from '../raft/card.ts'
 import { lockGroupOf, resourceOf, workersOf, lockGroupName } from './membership.ts'
 import type { LockMessage } from './messages.ts'
 import { explain, words } from './words.ts'
+import { innerSwitchedOff } from '../nested.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'lockNodes', default: 3, min: 1, max: 7 },
@@ -78,6 +79,10 @@ export const consensusLockCard: Card = {
   promises: () => ['counter'],
   words,
   messages: { ...messages, ...purposesWithin('Raft', raftCard.messages) },
+  switchedOff: ({ config }) => ({
+    ...innerSwitchedOff(raftCard, config),
+    L5: config['watchesLease'] !== true && settingsText(config, 'watchesLease'),
+  }),
   timers: ['keep', 'retry', 'tick', ...raftCard.timers!.map((timer) => `lock.${timer}`)],
   paperNames: paperNamesWithin('Raft', raftCard.paperNames),
   // `cells`: value and highest token of each key, at the resource. `worker`: the number of its last session.

@@ -3,7 +3,7 @@ import { anyOf, keysOf } from '../../model/need.ts'
 import { isReadOnly } from '../../model/operation.ts'
 import { sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
-import { completeConfig, type Card, type Config, type ConfigField } from '../contract.ts'
+import { settingsText, completeConfig, type Card, type Config, type ConfigField } from '../contract.ts'
 import { phasesOfForward, tables } from './state.ts'
 import type { DynamoMessage } from './messages.ts'
 import { explain, words } from './words.ts'
@@ -96,6 +96,15 @@ export const dynamoCard: Card = {
   promises,
   words,
   messages,
+  switchedOff: ({ config }) => ({
+    D1:
+      config['sloppy'] === true
+        ? settingsText(config, 'sloppy')
+        : Number(config['R']) + Number(config['W']) <= Number(config['N']) &&
+          settingsText(config, 'R', 'W', 'N'),
+    D3: config['sloppy'] !== true && settingsText(config, 'sloppy'),
+    D4: config['antiEntropy'] !== true && settingsText(config, 'antiEntropy'),
+  }),
   timers: ['handoff', 'antiEntropy', 'search', 'work REQUEST', 'forward REQUEST'],
   tables,
   log: { holds: 'keys', tables: ['versions'] },

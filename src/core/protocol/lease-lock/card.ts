@@ -2,7 +2,7 @@ import { anyOf } from '../../model/need.ts'
 import { isReadOnly } from '../../model/operation.ts'
 import { sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
-import type { Card, ConfigField } from '../contract.ts'
+import { settingsText, type Card, type ConfigField } from '../contract.ts'
 import { layoutOf } from './membership.ts'
 import type { LeaseLockMessage } from './messages.ts'
 import { explain, words } from './words.ts'
@@ -95,6 +95,11 @@ export const leaseLockCard: Card = {
     config['variant'] === 'fencing' && config['replicatedStore'] !== true ? ['counter'] : [],
   words,
   messages,
+  switchedOff: ({ config }) => ({
+    L2: config['variant'] === 'setnx' && settingsText(config, 'variant'),
+    L3: config['variant'] !== 'fencing' && settingsText(config, 'variant'),
+    L5: config['checksLease'] !== true && settingsText(config, 'checksLease'),
+  }),
   timers: ['poll', 'work', 'lease LOCK'],
   tables: { leases: 'name', cells: 'name', lives: 'name' },
   log: { holds: 'keys', epoch: '#', tables: ['leases', 'cells'] },

@@ -1,7 +1,7 @@
 import { anyOf } from '../../model/need.ts'
 import { detectorBounds, detectorDefaults, detectorProblem } from '../../detect/settings.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
-import type { Card, ConfigField } from '../contract.ts'
+import { settingsText, type Card, type ConfigField } from '../contract.ts'
 import { settingsOf } from './state.ts'
 import type { MembershipMessage } from './messages.ts'
 import { explain, words } from './words.ts'
@@ -72,6 +72,10 @@ export const membershipCard: Card = {
   restMs: () => restMs,
   words,
   messages,
+  switchedOff: ({ config }) => ({
+    F3: config['detector'] !== 'phi' && settingsText(config, 'detector'),
+    F4: config['detector'] !== 'swim' && settingsText(config, 'detector'),
+  }),
   timers: detectorTimers,
   tables: { detector: 'name' },
   // Only SWIM has something to remember: its incarnation.

@@ -48,6 +48,10 @@ export const multiPrimaryCard: Card = {
   promises,
   words,
   messages,
+  switchedOff: ({ workload }) => ({
+    // A counter has no versions that could replace each other.
+    C2: workload === 'counter' && 'workload.kind = counter',
+  }),
   timers: ['gossip'],
   tables,
   log: { holds: 'keys', tables: ['copies'] },

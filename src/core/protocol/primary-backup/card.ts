@@ -2,7 +2,7 @@ import { anyOf } from '../../model/need.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import { isReadOnly, isTransactional } from '../../model/operation.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
-import type { Card, Config, ConfigField } from '../contract.ts'
+import { settingsText, type Card, type Config, type ConfigField } from '../contract.ts'
 import { viewServiceOf } from './membership.ts'
 import { modes, tables } from './state.ts'
 import type { PrimaryBackupMessage } from './messages.ts'
@@ -92,6 +92,13 @@ export const primaryBackupCard: Card = {
   administers: ['promote'],
   words,
   messages,
+  switchedOff: ({ config }) => ({
+    PB1: config['mode'] !== 'synchronous' && settingsText(config, 'mode'),
+    PB2:
+      config['mode'] === 'asynchronous'
+        ? settingsText(config, 'mode')
+        : config['degrade'] === true && settingsText(config, 'degrade'),
+  }),
   timers: ['ping', 'beat', 'check', 'fetch'],
   tables,
   log: { holds: 'entries', epoch: 'v', tables: ['records'] },

@@ -1,7 +1,7 @@
 import { anyOf } from '../../model/need.ts'
 import { sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
-import type { Card, ConfigField } from '../contract.ts'
+import { settingsText, type Card, type ConfigField } from '../contract.ts'
 import { publisherOf, publishersOf } from './membership.ts'
 import type { PubSubMessage } from './messages.ts'
 import { explain, words } from './words.ts'
@@ -58,6 +58,13 @@ export const publishSubscribeCard: Card = {
   promises: (config) => (config['delivery'] === 'log' ? ['log', 'converged'] : []),
   words,
   messages,
+  switchedOff: ({ config }) => ({
+    S3: config['delivery'] !== 'log' && settingsText(config, 'delivery'),
+    S4:
+      config['delivery'] === 'log'
+        ? config['acknowledgements'] === 0 && settingsText(config, 'acknowledgements')
+        : settingsText(config, 'delivery'),
+  }),
   timers: ['renew', 'resend'],
   tables: { entries: 'name' },
   log: { holds: 'entries' },

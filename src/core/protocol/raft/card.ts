@@ -2,7 +2,14 @@ import { majorityNeed, membersAfter } from '../../model/need.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { PaperNames } from '../../model/message-names.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
-import type { Card, Config, ConfigField } from '../contract.ts'
+import {
+  settingsText,
+  type Card,
+  type CheckedSettings,
+  type Config,
+  type ConfigField,
+  type SwitchedOff,
+} from '../contract.ts'
 import type { RaftMessage } from './messages.ts'
 import { explain, words } from './words.ts'
 
@@ -101,6 +108,7 @@ export const raftCard: Card = {
   administers: ['transferLeadership', 'addMember', 'addLearner', 'removeMember', 'snapshot'],
   words,
   messages,
+  switchedOff,
   timers: ['election', 'heartbeat', 'quorum', 'transfer', 'repair'],
   paperNames,
   tables: { hardState: 'name', log: 'index', snapshot: 'name' },
@@ -118,4 +126,20 @@ function configProblem(config: Config, nodes: number): Sentence | null {
   if (config['read'] === 'lease' && config['checkQuorum'] !== true)
     return sentence('raft.problem.leaseNeedsCheckQuorum')
   return null
+}
+
+/** These invariants watch for events that need a setting, so they apply once an intervention changes it. */
+function switchedOff({ config, interventions }: CheckedSettings): SwitchedOff {
+  const fixed = (name: string): string | false =>
+    !interventions.some((one) => one.kind === 'configure' && one.config?.[name] !== undefined) &&
+    settingsText(config, name)
+  const isSnapshotOrdered = interventions.some(
+    (one) => one.kind === 'administer' && one.command.kind === 'snapshot',
+  )
+  return {
+    R13: config['read'] === 'log' && fixed('read'),
+    R14: config['read'] !== 'lease' && fixed('read'),
+    R15: config['preVote'] !== true && fixed('preVote'),
+    R16: config['snapshotEvery'] === 0 && !isSnapshotOrdered && fixed('snapshotEvery'),
+  }
 }

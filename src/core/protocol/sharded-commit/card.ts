@@ -10,6 +10,7 @@ import { raftCard } from '../raft/card.ts'
 import { groupsOf, shardOf } from './membership.ts'
 import type { BetweenGroups } from './messages.ts'
 import { explain, words } from './words.ts'
+import { innerSwitchedOff } from '../nested.ts'
 
 const nodesMax = 9
 
@@ -85,6 +86,7 @@ export const shardedCommitCard: Card = {
   sessions: true,
   words,
   messages: { ...messages, ...purposesWithin('Raft', raftCard.messages) },
+  switchedOff: ({ config }) => innerSwitchedOff(raftCard, config),
   timers: ['retry', 'votes TXID', 'again CLIENT SEQ', ...raftCard.timers!.map((timer) => `GROUP.${timer}`)],
   paperNames: {
     'Prepare.floor': 'lowWatermark',

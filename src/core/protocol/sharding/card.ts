@@ -1,7 +1,7 @@
 import { anyOf, keysOf, membersAfter, type NeedsOf } from '../../model/need.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
 import type { MessagePurposes } from '../../model/purpose.ts'
-import type { Card, Cluster, Config, ConfigField } from '../contract.ts'
+import { settingsText, type Card, type Cluster, type Config, type ConfigField } from '../contract.ts'
 import { methods, ownerIn, placementOf, rebalanced, type Method, type Placement } from './placement.ts'
 import type { ShardingMessage } from './messages.ts'
 import { tables } from './state.ts'
@@ -48,6 +48,9 @@ export const shardingCard: Card = {
   administers: ['addMember', 'removeMember'],
   words,
   messages,
+  switchedOff: ({ config }) => ({
+    H4: config['placement'] !== 'range' && settingsText(config, 'placement'),
+  }),
   timers: ['tick'],
   tables,
   log: { holds: 'keys', tables: ['keys'] },

@@ -2,7 +2,7 @@
 /** One verdict with its counterexample. */
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { toneOf, type Verdict } from '../../../core/model/verdict.ts'
+import { listedToneOf, type Verdict } from '../../../core/model/verdict.ts'
 import { answeredSentence, endUs } from '../../../core/narrative/story-proof.ts'
 import { narrate } from '../../../core/narrative/narration.ts'
 import { witnessChart } from '../../../core/report/witness-chart.ts'
@@ -38,13 +38,13 @@ const proof = computed(() =>
 )
 /** The statement of a check that held is its definition already. */
 const definition = computed(() =>
-  verdict.answer === 'ok' ? null : checkDefinition(verdict.check, workbench.protocol),
+  listedToneOf(verdict) === 'ok' ? null : checkDefinition(verdict.check, workbench.protocol),
 )
 </script>
 
 <template>
-  <section class="shown" :class="toneOf(verdict)">
-    <h3 class="answer" :class="toneOf(verdict)">
+  <section class="shown" :class="listedToneOf(verdict)">
+    <h3 class="answer" :class="listedToneOf(verdict)">
       <TermText :text="speech.say(verdictStatement(verdict, workbench.protocol))" />
     </h3>
     <ul v-if="sorted.length > 0" class="plain-list">
@@ -56,7 +56,7 @@ const definition = computed(() =>
       </li>
     </ul>
     <p v-if="definition" class="soft">{{ speech.say(definition) }}</p>
-    <details :open="sorted.length === 0 && verdict.answer !== 'ok'">
+    <details :open="sorted.length === 0 && listedToneOf(verdict) !== 'ok'">
       <summary class="soft">{{ t('story.argument') }}</summary>
       <p>{{ shortTimes(speech.say(verdict.sentence)) }}</p>
       <ol v-if="verdict.witness.reasons.length > 0" class="reasons">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useI18n } from 'vue-i18n'
-import { toneOf, type Verdict } from '../../../core/model/verdict.ts'
+import { listedToneOf, toneOf, type Verdict } from '../../../core/model/verdict.ts'
 import { verdictLabel } from '../../../core/i18n/verdict-text.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useCheckTitle } from '../../kit/use-check-title.ts'
@@ -36,7 +36,13 @@ const goTo = usePlayhead()
 const abortReason = useAbortReason()
 
 const top = ref<HTMLElement | null>(null)
-const icons = { ok: 'check', illegal: 'cross', unpromised: 'cross', unknown: 'question' } as const
+const icons = {
+  ok: 'check',
+  illegal: 'cross',
+  unpromised: 'cross',
+  unknown: 'question',
+  inapplicable: 'minus',
+} as const
 const verdicts = computed(() => byAnswer(workbench.verdicts ?? []))
 /** The selected check, or else the one that decides the run. */
 const shown = computed(() => {
@@ -56,6 +62,7 @@ const broken = computed(() => {
 /** One violation causes others, which would look like separate bugs. */
 const restIsShown = ref(false)
 const allHold = computed(() => verdicts.value.every(({ answer }) => answer === 'ok'))
+const applying = computed(() => verdicts.value.filter(({ applies }) => applies !== false))
 const isOnWorkbench = computed(() => navigation.place.view === 'workbench')
 /** The check's details appear above the list. */
 function show({ check }: Verdict): void {
@@ -120,7 +127,7 @@ async function note(): Promise<void> {
         <summary class="part">
           {{
             allHold
-              ? t('story.moreHold', { count: verdicts.length - 1 })
+              ? t('story.moreHold', { count: applying.length - 1 })
               : t('story.checks', { count: verdicts.length })
           }}
         </summary>
@@ -132,8 +139,8 @@ async function note(): Promise<void> {
               :aria-pressed="verdict.check === shown?.check"
               @click="show(verdict)"
             >
-              <span class="answer" :class="toneOf(verdict)">
-                <Icon :name="icons[toneOf(verdict)]" />{{ t(`answer.${toneOf(verdict)}`) }}
+              <span class="answer" :class="listedToneOf(verdict)">
+                <Icon :name="icons[listedToneOf(verdict)]" />{{ t(`answer.${listedToneOf(verdict)}`) }}
               </span>
               <span class="name">{{ checkTitle(verdict.check, workbench.protocol) }}</span>
             </button>

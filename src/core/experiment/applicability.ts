@@ -1,0 +1,31 @@
+import { literal, sentence } from '../model/sentence.ts'
+import type { Verdict } from '../model/verdict.ts'
+import { cardOf } from '../protocol/card-of.ts'
+import { completeConfig, type Card } from '../protocol/contract.ts'
+import type { Experiment } from './experiment.ts'
+
+/**
+ * Marks the verdicts of invariants that the experiment's settings switch off, since they hold vacuously. A violation
+ * stands: an injected bug may do what a setting forbids.
+ */
+export function withApplicability(
+  verdicts: readonly Verdict[],
+  experiment: Experiment,
+  card: Card = cardOf(experiment),
+): Verdict[] {
+  const switchedOff =
+    card.switchedOff?.({
+      config: completeConfig(card.configFields, experiment.config),
+      workload: experiment.workload.kind,
+      interventions: experiment.deeds ?? [],
+    }) ?? {}
+  return verdicts.map((verdict) => {
+    const settings = switchedOff[verdict.check]
+    if (typeof settings !== 'string' || verdict.answer === 'illegal') return verdict
+    return {
+      ...verdict,
+      applies: false,
+      sentence: sentence('result.switchedOff', { settings: literal(settings) }),
+    }
+  })
+}

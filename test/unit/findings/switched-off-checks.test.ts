@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest'
+import { withApplicability } from '../../../src/core/experiment/applicability.ts'
+import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
+import { noWitness } from '../../../src/core/model/verdict.ts'
+import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
+import { verdictsTable, verdictSummary } from '../../../src/core/report/verdict-summary.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { experimentFile } from './finding-file.ts'
+
+function switchedOff(fields: object, answer: 'ok' | 'illegal' = 'ok'): string {
+  const experiment = validExperiment({ name: 'Settings', driver: 'simulated', ...fields })
+  const sentence = { key: 'invariant.ok', values: {} }
+  const verdicts = protocolOf(experiment).invariants.map(({ id }) => ({
+    check: id,
+    answer,
+    sentence,
+    witness: noWitness,
+  }))
+  return withApplicability(verdicts, experiment)
+    .flatMap(({ check, applies }) => (applies === false ? [check] : []))
+    .join(' ')
+}
+
+test.each([
+  ['raft', { read: 'lease' }, ''],
+  ['raft', { read: 'log', preVote: false, snapshotEvery: 0 }, 'R13 R14 R15 R16'],
+  ['sharded-commit', { snapshotEvery: 0 }, 'R14 R16'],
+  ['consensus-lock', {}, 'L5 R14'],
+  ['primary-backup', {}, ''],
+  ['primary-backup', { mode: 'semi-synchronous' }, 'PB1'],
+  ['primary-backup', { mode: 'semi-synchronous', degrade: true }, 'PB1 PB2'],
+  ['dynamo', {}, 'D1'],
+  ['dynamo', { sloppy: false }, 'D3'],
+  ['dynamo', { sloppy: false, R: 1, antiEntropy: false }, 'D1 D3 D4'],
+  ['publish-subscribe', { acknowledgements: 1 }, ''],
+  ['publish-subscribe', {}, 'S4'],
+  ['publish-subscribe', { delivery: 'fire-and-forget' }, 'S3 S4'],
+  ['lease-lock', {}, 'L2 L3 L5'],
+  ['lease-lock', { variant: 'fencing', checksLease: true }, ''],
+  ['sharding', {}, 'H4'],
+  ['membership', { detector: 'phi' }, 'F4'],
+  ['membership', { detector: 'swim' }, 'F3'],
+])('%s with %j switches off "%s"', (protocol, config, checks) => {
+  expect(switchedOff({ protocol, config })).toBe(checks)
+})
+
+test('a check applies if it was violated, or if an intervention changes its setting', () => {
+  expect(switchedOff({ protocol: 'raft' }, 'illegal')).toBe('')
+  expect(
+    switchedOff({ protocol: 'raft', deeds: [{ kind: 'configure', config: { read: 'lease' }, atMs: 9 }] }),
+  ).toBe('')
+})
+
+test.each([
+  ['cross-region-failover', 'PB2', 'mode = asynchronous', 2],
+  ['sloppy-quorum', 'D1', 'sloppy = true', 1],
+])('%s: %s keeps its answer, names "%s" and is not counted as held', (name, check, setting, count) => {
+  const experiment = experimentFile(name, { durationSeconds: 0.5 })
+  const run = { experiment, ...checkExperiment(experiment) }
+  expect(run.verdicts.find((one) => one.check === check)).toMatchObject({ answer: 'ok', applies: false })
+  expect(verdictsTable(run, 'en')).toContainEqual([check, 'does not apply', expect.stringContaining(setting)])
+  expect(verdictSummary(run, 'en')).toContain(`${run.verdicts.length - count} checks held; ${count} check`)
+})
