@@ -1,6 +1,7 @@
 import {
   measureTables,
-  shareMeasures,
+  measureTitle,
+  unitOf,
   type CampaignCell,
   type CampaignMeasure,
   type MeasureTable,
@@ -11,27 +12,6 @@ import type { CampaignReport } from '../host/campaigns/campaign-text.ts'
 import { textTable } from './text-table.ts'
 
 type Interval = NonNullable<CampaignCell['measures'][CampaignMeasure]>
-
-const titles: { readonly [name in CampaignMeasure]: { readonly title: Sentence; readonly digits: number } } =
-  {
-    availability: { title: phrase`availability %`, digits: 1 },
-    latencyP50Ms: { title: phrase`p50 ms`, digits: 1 },
-    latencyP99Ms: { title: phrase`p99 ms`, digits: 1 },
-    messagesPerOperation: { title: phrase`messages/op`, digits: 1 },
-    bytesPerOperation: { title: phrase`bytes/op`, digits: 0 },
-    recoveryMs: { title: phrase`recovery ms`, digits: 0 },
-    successRate: { title: phrase`success rate %`, digits: 1 },
-    outages: { title: phrase`outages`, digits: 1 },
-    longestOutageMs: { title: phrase`longest outage ms`, digits: 0 },
-    staleReads: { title: phrase`stale reads`, digits: 1 },
-    staleReadAgeMsMax: { title: phrase`max staleness ms`, digits: 0 },
-    lostWrites: { title: phrase`lost writes`, digits: 1 },
-    divergentKeysMax: { title: phrase`max divergent keys`, digits: 1 },
-    divergentKeysAtEnd: { title: phrase`divergent at end`, digits: 1 },
-    convergenceMs: { title: phrase`convergence ms`, digits: 0 },
-    inDoubtMax: { title: phrase`max in doubt`, digits: 1 },
-    inDoubtAtEnd: { title: phrase`in doubt at end`, digits: 1 },
-  }
 
 /** Tables with a row per cell, a plot of one measure, then each kind of violation with the command that shows it. */
 export function campaignLines(
@@ -97,7 +77,7 @@ function tableLines(report: CampaignReport, { topic, measures }: MeasureTable, l
 }
 
 function titleOf(name: CampaignMeasure, { earlierDefinition }: CampaignReport, language: Language): string {
-  return speak(titles[name].title, language) + (earlierDefinition.includes(name) ? ' *' : '')
+  return speak(measureTitle(name), language).toLowerCase() + (earlierDefinition.includes(name) ? ' *' : '')
 }
 
 function notes({ deadlineMs, earlierDefinition, otherBuild }: CampaignReport): Sentence[] {
@@ -118,7 +98,13 @@ const plotWidth = 48
 function plotLines(report: CampaignReport, name: CampaignMeasure, language: Language): string[] {
   const points = report.measures.filter(({ measure }) => measure === name)
   if (points.length === 0)
-    return ['', speak(phrase`${titles[name].title}: not measured in any run, so there is no plot.`, language)]
+    return [
+      '',
+      speak(
+        phrase`${titleOf(name, report, language)}: not measured in any run, so there is no plot.`,
+        language,
+      ),
+    ]
   if (points.length < 2) return []
   const min = Math.min(...points.map(({ mean, low }) => low ?? mean))
   const max = Math.max(...points.map(({ mean, high }) => high ?? mean))
@@ -146,5 +132,7 @@ function intervalText(interval: Interval | null, name: CampaignMeasure, runs: nu
 }
 
 function valueText(value: number, name: CampaignMeasure): string {
-  return (shareMeasures.includes(name) ? 100 * value : value).toFixed(titles[name].digits)
+  const unit = unitOf(name)
+  const shown = unit === 'share' ? 100 * value : value
+  return shown.toFixed(unit !== 'share' && shown >= 100 ? 0 : 1)
 }

@@ -85,6 +85,7 @@ const descriptions: { readonly [key: string]: string } = {
   campaign: '用每个种子和每种设置组合模拟一个实验，并报告均值及 95 % 置信区间。',
   'campaign --grid': '一项设置及其取值，例如 nodes=3,5,7（可重复）',
   'campaign --systems': '对这些协议分别运行相同的负载和故障',
+  'compare --deadline': '按此时限测量两次运行（默认：两者各自时限中较长的一个）',
   'campaign --deadline': '所有单元格的可用性时限；默认取实验的时限，否则取各单元格默认值中的最大者',
   'campaign --out': '随时将结果保存到此文件，供 --resume 使用',
   'campaign --resume': '完成此文件中的批量实验并输出结果',

@@ -25,11 +25,12 @@ export function budgetOption(): Option {
   ).choices(budgets)
 }
 
-export function deadlineOption(): Option {
-  return new Option(
-    '--deadline <ms>',
-    'slower requests count as unavailable (default: derived from the fault-free latency)',
-  ).argParser((text) => guarded(deadlineGuard, milliseconds(text)))
+export function deadlineOption(
+  description = 'slower requests count as unavailable (default: derived from the fault-free latency)',
+): Option {
+  return new Option('--deadline <ms>', description).argParser((text) =>
+    guarded(deadlineGuard, milliseconds(text)),
+  )
 }
 
 export function verboseOption(): Option {

@@ -139,9 +139,10 @@ export function addRecorded({ program, terminal, signal, end }: Bar): void {
     .description('Show the first event in which two runs differ, and their metrics side by side.')
     .argument('<run>', runArgument)
     .argument('<other>', 'the run to compare it with')
+    .addOption(deadlineOption('measure both runs with this deadline (default: the longer of their own)'))
     .option('--json', 'print JSON: equal, firstDifference, runs')
     .addOption(languageOption())
-    .action(async (run: string, other: string, options: ListFlags) => {
+    .action(async (run: string, other: string, options: ListFlags & { readonly deadline?: number }) => {
       const { compareCommand } = await import('./recorded-commands.ts')
       end(await compareCommand({ runs: [run, other], ...options, signal }, terminal))
     })

@@ -1,6 +1,6 @@
 import type { Settings } from '../contract/api.ts'
 import { Refusal } from '../contract/refusal.ts'
-import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
+import { phrase } from '../core/model/sentence.ts'
 import { speak } from '../core/i18n/speak.ts'
 import { usualDataFolder } from '../platform/node/folders.ts'
 import { branchesOf, type BranchNote } from '../host/debug/branch-notes.ts'
@@ -105,6 +105,8 @@ function treeLines(branches: readonly BranchNote[], of: string, indent: string):
 
 export interface CompareCommand extends Recorded {
   readonly runs: readonly [string, string]
+  /** In milliseconds. Absent: the longer of the runs' own deadlines. */
+  readonly deadline?: number | undefined
 }
 
 /** The first event in which two runs differ, and their metrics side by side. */
@@ -113,51 +115,34 @@ export async function compareCommand(command: CompareCommand, terminal: Terminal
   const options = {
     onProgress: eventProgress(terminal, phrase`comparing`, command.language),
     signal: command.signal,
+    deadlineMs: command.deadline,
   }
-  const result = await withRun(first, (left) =>
+  const { result, note, rows } = await withRun(first, (left) =>
     withRun(second, (right) => compareRuns(left, right, command.language, options)),
   )
   if (command.json === true) printJson(terminal, result)
   else {
     const { firstDifference, runs } = result
     const same = speak(phrase`The two runs are identical.`, command.language)
-    const [left, right] = runs.map((run) => rowsOf(run, command.language))
-    const rows = left!.map(([title, value], i) =>
-      [speak(title, command.language), value, right![i]![1]].map(visibleLine),
-    )
-    terminal.out(
-      `${[visibleLine(firstDifference?.sentence ?? same), ...textTable(rows, 'left')].join('\n')}\n`,
-    )
+    const violated = ({ answers }: ComparedRun): string =>
+      Object.keys(answers)
+        .filter((check) => answers[check] === 'illegal')
+        .join(' ') || '-'
+    const table = [
+      [speak(phrase`run`, command.language), ...runs.map(({ name }) => name)],
+      ...rows,
+      [speak(phrase`checks violated`, command.language), ...runs.map(violated)],
+    ].map((row) => row.map(visibleLine))
+    const lines = [
+      visibleLine(firstDifference?.sentence ?? same),
+      ...textTable(table, 'left'),
+      ...(note === null
+        ? []
+        : [speak(note, command.language), speak(phrase`--deadline sets another one.`, command.language)]),
+    ]
+    terminal.out(`${lines.join('\n')}\n`)
   }
   return exitCodes.ok
-}
-
-function rowsOf(run: ComparedRun, language: Language): (readonly [Sentence, string])[] {
-  const { operations, latencyMs } = run
-  return [
-    [phrase`run`, run.name],
-    [phrase`operations ok`, String(operations.ok)],
-    [phrase`operations failed`, String(operations.fail)],
-    [phrase`operations unknown`, String(operations.info)],
-    [phrase`throughput`, `${run.throughputPerSecond.toFixed(1)}/s`],
-    [
-      phrase`availability`,
-      run.availability === null
-        ? speak(phrase`not measurable`, language)
-        : `${(run.availability * 100).toFixed(1)} %`,
-    ],
-    [phrase`deadline`, `${run.deadlineMs} ms`],
-    [phrase`latency p50`, latencyMs === null ? '-' : `${latencyMs.p50.toFixed(2)} ms`],
-    [phrase`latency p99`, latencyMs === null ? '-' : `${latencyMs.p99.toFixed(2)} ms`],
-    [phrase`messages per operation`, run.messagesPerOperation?.toFixed(1) ?? '-'],
-    [phrase`leader changes`, String(run.leaderChanges)],
-    [
-      phrase`checks violated`,
-      Object.keys(run.answers)
-        .filter((check) => run.answers[check] === 'illegal')
-        .join(' ') || '-',
-    ],
-  ]
 }
 
 async function withRun<T>(run: string, work: (file: RunFile) => Promise<T>): Promise<T> {

@@ -2,7 +2,8 @@ import type { Experiment } from '../core/experiment/experiment.ts'
 import type { SettingValue } from '../core/experiment/setting-value.ts'
 import type { Interval } from '../core/measure/interval.ts'
 import type { Baseline } from '../core/measure/meter.ts'
-import type { Sentence } from '../core/model/sentence.ts'
+import { metrics, type MetricName, type Unit } from '../core/measure/metrics.ts'
+import { sentence, type Sentence } from '../core/model/sentence.ts'
 import type { Answer } from '../core/model/verdict.ts'
 
 /**
@@ -129,8 +130,47 @@ export const campaignMeasures = [
 ] as const
 export type CampaignMeasure = (typeof campaignMeasures)[number]
 
+/** The metric behind each measure. Only campaigns weigh messages, so their bytes are not in the table of metrics. */
+export const campaignMetrics = {
+  availability: 'availability',
+  latencyP50Ms: 'p50',
+  latencyP99Ms: 'p99',
+  messagesPerOperation: 'messages',
+  bytesPerOperation: 'bytes',
+  recoveryMs: 'recovery',
+  successRate: 'successRate',
+  outages: 'outages',
+  longestOutageMs: 'longestOutage',
+  staleReads: 'staleReads',
+  staleReadAgeMsMax: 'staleReadAge',
+  lostWrites: 'lostWrites',
+  divergentKeysMax: 'divergentKeys',
+  divergentKeysAtEnd: 'divergentKeysAtEnd',
+  convergenceMs: 'convergence',
+  inDoubtMax: 'inDoubt',
+  inDoubtAtEnd: 'stillInDoubt',
+} as const satisfies { readonly [measure in CampaignMeasure]: MetricName | 'bytes' }
+
+export function unitOf(measure: CampaignMeasure): Unit {
+  const id = campaignMetrics[measure]
+  return id === 'bytes' ? 'count' : metrics[id].unit
+}
+
+/** A measure's name with its unit, as the title of a column or plot. */
+export function measureTitle(measure: CampaignMeasure): Sentence {
+  const name = sentence(`metric.name.${campaignMetrics[measure]}`)
+  const unit = unitOf(measure)
+  if (unit === 'count' || unit === 'ratio') return name
+  return sentence('metric.titled', {
+    name,
+    unit: sentence(`metric.unit.${unit === 'share' ? 'percent' : unit}`),
+  })
+}
+
 /** The measures that range from 0 to 1 and are displayed as percentages. */
-export const shareMeasures: readonly CampaignMeasure[] = ['availability', 'successRate']
+export const shareMeasures: readonly CampaignMeasure[] = campaignMeasures.filter(
+  (one) => unitOf(one) === 'share',
+)
 
 export interface MeasureTable {
   readonly topic: 'availability' | 'consistency' | 'performance'

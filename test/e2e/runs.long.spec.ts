@@ -72,7 +72,7 @@ test('Runs are imported, compared, replayed, exported, deleted and brought back.
   for (const box of await page.getByRole('checkbox').all()) await box.check()
   await bench.button('runs.compare').click()
   await expect(page.getByRole('heading', { name: t('compare.title') })).toBeVisible()
-  const served = page.getByRole('row').filter({ hasText: t('compare.served') })
+  const served = page.locator('tr[data-figure=ok]')
   await expect(served.getByRole('cell').filter({ hasText: /^[1-9]\d+$/ })).toHaveCount(2)
   await bench.button('app.runs').click()
 

@@ -3,7 +3,9 @@ import { expect, test } from 'vitest'
 import type { RunDetail, RunFamily } from '../../src/contract/run.ts'
 import { clusterAtStart } from '../../src/core/trace/playback.ts'
 import { measure, type Measures } from '../../src/core/measure/measures.ts'
-import { comparedMeasures } from '../../src/renderer/compare/compared-measures.ts'
+import { speak } from '../../src/core/i18n/speak.ts'
+import { comparedFigures } from '../../src/core/report/compared-figures.ts'
+import { figureText } from '../../src/core/report/metric-figures.ts'
 import CompareView from '../../src/renderer/compare/CompareView.vue'
 import { differingSpans } from '../../src/renderer/compare/differing-spans.ts'
 import { useNavigation } from '../../src/renderer/shell/navigation.ts'
@@ -24,17 +26,15 @@ test('Two runs stand side by side with what the second has more or less of.', ()
   const latencyMs = { mean: 1, p50: 1, p95: 2, p99: 3, max: 3 }
   const first = run({ operations: { ok: 10, fail: 4, info: 0 }, availability: 0.5, latencyMs })
   const second = run({ operations: { ok: 13, fail: 1, info: 0 }, availability: 0.49999, latencyMs: null })
-  const rows = new Map(comparedMeasures([first, second], String, String).map((row) => [row.label, row]))
-  expect(rows.get('compare.served')).toMatchObject({ values: ['10', '13'], difference: '+3' })
-  expect(rows.get('compare.failed')?.difference).toBe('-3')
-  expect(rows.get('metric.name.availability'), 'no sign before a nought').toMatchObject({
-    difference: '0.0',
-    isSame: true,
-  })
-  expect(rows.get('compare.latency'), 'not measured in one of them').toMatchObject({
-    values: ['3.0', '–'],
-    difference: '',
-  })
+  const rows = new Map(
+    comparedFigures(first.measures, second.measures).map(({ id, figures, difference }) => [
+      id,
+      [...figures.map(figureText), difference].map((one) => one && speak(one, 'en')),
+    ]),
+  )
+  expect(rows.get('ok')).toEqual(['10', '13', '+3'])
+  expect(rows.get('fail')).toEqual(['4', '1', '−3'])
+  expect(rows.get('p99')).toEqual(['3 ms', 'not measurable (no operation was acknowledged)', null])
 })
 
 const alive = { fromUs: 0, untilUs: Infinity, look: 'follower' } as const

@@ -2,7 +2,6 @@ import { globSync, readFileSync } from 'node:fs'
 import { flushPromises, type VueWrapper } from '@vue/test-utils'
 import { expect, test } from 'vitest'
 import type { Language } from '../../src/core/model/sentence.ts'
-import { measureTerms } from '../../src/renderer/campaigns/measure-terms.ts'
 import { usePresets } from '../../src/renderer/experiment/presets.ts'
 import GlossaryView from '../../src/renderer/glossary/GlossaryView.vue'
 import { relatedPresets } from '../../src/renderer/glossary/related-presets.ts'
@@ -33,7 +32,7 @@ test('every tooltip term is in the glossary', () => {
     [...readFileSync(path, 'utf8').matchAll(/<Term\s[^>]*?(?<!:)name="(\w+)"/g)].map((match) => match[1]!),
   )
   expect(names).toContain('mutant')
-  expect(Object.keys(terms)).toEqual(expect.arrayContaining([...names, ...Object.values(measureTerms)]))
+  expect(Object.keys(terms)).toEqual(expect.arrayContaining(names))
 })
 
 test.each([

@@ -118,7 +118,7 @@ describe('The deadline', () => {
       () => expect.unreachable(),
     )
     await flushPromises()
-    expect(shared.value.map((run) => [run.measures.deadlineMs, run.measures.availability])).toEqual([
+    expect(shared.details.value.map((run) => [run.measures.deadlineMs, run.measures.availability])).toEqual([
       [800, 1],
       [800, 0.9],
     ])
@@ -135,7 +135,7 @@ describe('The Consistency track', () => {
     expect(states(held)).toBe('0 consistent, 1 anomaly, 2 consistent, 3 anomaly')
     onBench('running')
     expect(mounted(TimeTracks).get('.track-row[role=group]').attributes('aria-label')).toBe(
-      'Consistency: 2 lost writes · 1 divergent key at peak (whole run)',
+      'Consistency: 2 lost writes (whole run)',
     )
   })
 

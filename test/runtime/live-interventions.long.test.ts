@@ -210,7 +210,7 @@ test('a schedule does the same to a live run, and says what it did in vain', asy
     deeds: [
       { kind: 'ask', atMs: 600, client: 'c1', operation: { f: 'write', key: 'x', value: 'by hand' } },
       { kind: 'handle', atMs: 610, message: { type: 'Nonsense' }, how },
-      { kind: 'fire', atMs: 620, node: 'n1', timer: 'lunch' },
+      { kind: 'fire', atMs: 620, node: 'n1', timer: 'repair' },
       { kind: 'intercept', atMs: 630, next: { type: 'Heartbeat' }, how },
     ],
   })
@@ -229,8 +229,8 @@ test('what cannot be done is refused with what is there', async () => {
   trial = await LiveTrial.start({ protocol: raft, config: calm })
   const [node] = await followers()
   const { cluster } = trial
-  await expect(cluster.act({ kind: 'fire', node, timer: 'lunch' })).rejects.toThrow(
-    `The intervention had no effect: ${node} has no pending timer "lunch"; pending timers: election.`,
+  await expect(cluster.act({ kind: 'fire', node, timer: 'repair' })).rejects.toThrow(
+    `The intervention had no effect: ${node} has no pending timer "repair"; pending timers: election.`,
   )
   await cluster.inject({ kind: 'crash', target: node, atMs: 0, untilMs: null })
   await expect(cluster.act({ kind: 'administer', node, command: { kind: 'snapshot' } })).rejects.toThrow(

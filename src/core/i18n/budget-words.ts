@@ -8,12 +8,13 @@ export const budgetWords: Words = {
     'budget.may-lose-availability': 'May lose availability',
     'budget.beyond-fault-model': 'Beyond the fault model',
     'budget.said': '{label}. {reason}',
+    'budget.explained': '{meaning} Fault budget: {text}',
     'budget.whole':
       'No node fails, and the other faults fit within the timeouts: an outage may last at most {seconds} s.',
     'budget.borne':
       '{count} of {nodes} nodes may be unavailable, which {protocol} tolerates: an outage may last at most {seconds} s after a fault.',
     'budget.gone':
-      'At {seconds} s up to {count} of {nodes} nodes may be unavailable, and {protocol} may need {count:it|them}.',
+      'At {seconds} s up to {count} of {nodes} nodes may be unavailable, and {protocol} may be unable to serve requests without {count:it|them}.',
     'budget.home': 'At {seconds} s some clients may reach only nodes that cannot serve them.',
     'budget.supervisor': 'At {seconds} s the supervisor may stop other nodes along with the failed one.',
     'budget.early': 'At {seconds} s a node fails, possibly before another is ready to take over.',
@@ -73,10 +74,12 @@ export const budgetWords: Words = {
     'budget.may-lose-availability': '可能失去可用性',
     'budget.beyond-fault-model': '超出故障模型',
     'budget.said': '{label}。{reason}',
+    'budget.explained': '{meaning}故障预算：{text}',
     'budget.whole': '没有节点失效，其余故障都在超时的余量之内：服务最多可以中断 {seconds} 秒。',
     'budget.borne':
       '{nodes} 个节点中可能有 {count} 个不可用，{protocol} 能够容忍：每次故障后服务最多可以中断 {seconds} 秒。',
-    'budget.gone': '第 {seconds} 秒时 {nodes} 个节点中最多有 {count} 个不可用，而 {protocol} 可能需要它们。',
+    'budget.gone':
+      '第 {seconds} 秒时 {nodes} 个节点中最多有 {count} 个不可用，没有它们，{protocol} 可能无法处理请求。',
     'budget.home': '第 {seconds} 秒时，有些客户端可能只连得上无法为它们服务的节点。',
     'budget.supervisor': '第 {seconds} 秒时，监督者可能连同失效的节点一起停止其他节点。',
     'budget.early': '第 {seconds} 秒时有节点失效，而接替者可能尚未就绪。',

@@ -51,17 +51,6 @@ export const cliPhrases = {
   comparing: '正在比较',
   'The two runs are identical.': '两次运行完全相同。',
   run: '运行',
-  'operations ok': '成功的操作',
-  'operations failed': '失败的操作',
-  'operations unknown': '结果未知的操作',
-  throughput: '吞吐量',
-  availability: '可用性',
-  'not measurable': '无法测量',
-  deadline: '时限',
-  'latency p50': '延迟 p50',
-  'latency p99': '延迟 p99',
-  'messages per operation': '每个操作的消息数',
-  'leader changes': '领导者变更',
   'checks violated': '违反的检查',
   'searching for the point of no return, {0} %': '正在查找不可逆点，{0} %',
   'the command line cannot write PDF. Write an .html report and print it from a browser, or export the PDF in the app.':
@@ -97,4 +86,5 @@ export const cliPhrases = {
   'the run was ended after {0} of {1} s because its history fills the memory; the result covers that part. Use a lower request rate or a larger --max-old-space-size in NODE_OPTIONS.':
     '历史占满了内存，运行在 {1} 秒中的第 {0} 秒提前结束；结果只涵盖这一部分。请降低请求速率，或在 NODE_OPTIONS 中加大 --max-old-space-size。',
   'there is no such file or folder.': '没有这个文件或文件夹。',
+  '--deadline sets another one.': '可用 --deadline 指定其他时限。',
 }

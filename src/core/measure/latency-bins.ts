@@ -11,24 +11,37 @@ export interface LatencyBin {
 const operationsPerBin = 20
 const windowsPerBinMax = 20
 
+/** Windows whose slowest operations differ by this factor and this much are not pooled, or a spike would seem to last. */
+const shift = { factor: 4, us: 100_000 }
+
+/** Consecutive windows and the latencies of their operations. */
+interface Pool {
+  readonly first: number
+  readonly end: number
+  maxUs: number
+  readonly latenciesUs: number[]
+}
+
 /** Pools consecutive windows until their percentiles are meaningful; percentiles cannot be merged afterwards. */
 export class LatencyBins {
   readonly #closed: LatencyBin[] = []
-  #latenciesUs: number[] = []
-  #first = 0
-  #end = 0
+  /** The finished windows of the current bin. */
+  #pool: Pool | null = null
+  /** The latest window, which may still get operations. */
+  #window: Pool | null = null
   #isCut = false
 
   /** Windows come in order. */
   add(window: number, latencyUs: number): void {
-    const isFull = this.#latenciesUs.length >= operationsPerBin || window - this.#first >= windowsPerBinMax
-    if (window >= this.#end && (isFull || this.#isCut)) {
-      this.#closed.push(...this.#current())
-      this.#latenciesUs = []
+    if (this.#window?.first !== window) {
+      const pools = this.#pools()
+      this.#pool = this.#isCut ? null : (pools.pop() ?? null)
+      this.#closed.push(...pools.map(binOf))
+      this.#window = { first: window, end: window + 1, maxUs: 0, latenciesUs: [] }
       this.#isCut = false
     }
-    if (this.#latenciesUs.push(latencyUs) === 1) this.#first = window
-    this.#end = window + 1
+    this.#window.latenciesUs.push(latencyUs)
+    this.#window.maxUs = Math.max(this.#window.maxUs, latencyUs)
   }
 
   /** Ends the current bin with its last window, so that latencies before and after a fault stay apart. */
@@ -37,13 +50,26 @@ export class LatencyBins {
   }
 
   bins(): LatencyBin[] {
-    return [...this.#closed, ...this.#current()]
+    return [...this.#closed, ...this.#pools().map(binOf)]
   }
 
-  #current(): LatencyBin[] {
-    const sorted = new Float64Array(this.#latenciesUs).sort()
-    if (sorted.length === 0) return []
-    const ms = (share: number): number => sorted[Math.ceil(share * sorted.length) - 1]! / 1000
-    return [{ first: this.#first, end: this.#end, p50: ms(0.5), p95: ms(0.95), p99: ms(0.99) }]
+  /** The current bin and the latest window: as one pool if that window belongs to the bin. */
+  #pools(): Pool[] {
+    const [pool, window] = [this.#pool, this.#window]
+    if (window === null) return []
+    if (pool === null) return [window]
+    const [lowUs, highUs] = [Math.min(pool.maxUs, window.maxUs), Math.max(pool.maxUs, window.maxUs)]
+    const isFull =
+      pool.latenciesUs.length >= operationsPerBin || window.first - pool.first >= windowsPerBinMax
+    if (isFull || (highUs >= shift.factor * lowUs && highUs - lowUs >= shift.us)) return [pool, window]
+    return [
+      { ...pool, end: window.end, maxUs: highUs, latenciesUs: pool.latenciesUs.concat(window.latenciesUs) },
+    ]
   }
+}
+
+function binOf({ first, end, latenciesUs }: Pool): LatencyBin {
+  const sorted = new Float64Array(latenciesUs).sort()
+  const ms = (share: number): number => sorted[Math.ceil(share * sorted.length) - 1]! / 1000
+  return { first, end, p50: ms(0.5), p95: ms(0.95), p99: ms(0.99) }
 }

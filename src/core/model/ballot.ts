@@ -15,6 +15,11 @@ export function ballotText(ballot: Ballot | null): string {
   return ballot === null ? '–' : `${ballot.round}.${ballot.node}`
 }
 
+/** The inverse of `ballotNumber`, for a number above 0. */
+export function ballotOfNumber(number: number, nodes: readonly NodeId[]): Ballot {
+  return { round: Math.floor(number / nodes.length), node: nodes[number % nodes.length]! }
+}
+
 /** Ballots as numbers that rise, different for different nodes of a round. */
 export function ballotNumber(ballot: Ballot | null, nodes: readonly NodeId[]): number {
   return ballot === null ? 0 : ballot.round * nodes.length + nodes.indexOf(ballot.node)

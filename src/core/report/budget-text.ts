@@ -4,7 +4,7 @@ import { budgetOf } from '../experiment/all-faults.ts'
 import { budgetOutcome } from '../experiment/budget/budget-outcome.ts'
 import type { FaultBudget } from '../experiment/budget/fault-budget.ts'
 import type { Budget } from '../model/budget.ts'
-import { sentence, type Language } from '../model/sentence.ts'
+import { literal, sentence, type Language } from '../model/sentence.ts'
 import { speak } from '../i18n/speak.ts'
 import { together } from './account.ts'
 import type { ReportDocument } from './document.ts'
@@ -34,6 +34,14 @@ export function reportedBudget(
   const outcome = budgetOutcome(budget, measures, verdicts)
   const text = together([budgetText(budget, language), speak(outcome.sentence, language)], language)
   return { label: budget.kind, pauseMsMax: budget.pauseMsMax ?? null, kept: outcome.isKept, text }
+}
+
+/** The same text for a report, whose reader may not know the labels. */
+export function explainedBudget(run: Parameters<typeof reportedBudget>[0], language: Language): string {
+  const { label, text } = reportedBudget(run, language)
+  if (cardOf(run.experiment).external?.hasUnknownFaultModel === true) return text
+  const meaning = speak(sentence(`report.budget.${label}`), language)
+  return speak(sentence('budget.explained', { meaning: literal(meaning), text: literal(text) }), language)
 }
 
 export function budgetText({ kind, reason }: FaultBudget, language: Language): string {

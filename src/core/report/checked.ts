@@ -12,7 +12,7 @@ export interface Checked {
   readonly title: string
   /** The descriptions of the first few checks that hold. The rest are counted. */
   readonly held: readonly string[]
-  /** One line for each check that is undecided, not guaranteed or switched off. Violations have their own section. */
+  /** One line for each check that is undecided or not guaranteed, and one for those that do not apply. Violations have their own section. */
   readonly rest: readonly string[]
   /** The protocol's guarantees. */
   readonly promised: string
@@ -27,10 +27,15 @@ export function checkedOf(document: ReportDocument, language: Language): Checked
   const { verdicts, experiment } = document
   const promised = verdicts.filter((verdict) => verdict.promised !== false && verdict.applies !== false)
   const held = promised.filter(({ answer }) => answer === 'ok')
-  const rest = verdicts.filter((verdict) => verdict.answer !== 'illegal' && !held.includes(verdict))
+  const rest = verdicts.filter(
+    (verdict) => verdict.answer !== 'illegal' && verdict.applies !== false && !held.includes(verdict),
+  )
   const say = (key: string, values: Sentence['values'] = {}): string =>
     speak(sentence(`report.${key}`, values), language)
   const stated = (verdict: Verdict): string => speak(verdictStatement(verdict, cardOf(experiment)), language)
+  const switchedOff = verdicts
+    .filter(({ applies }) => applies === false)
+    .flatMap((one) => [stated(one), speak(one.sentence, language)])
   const more = held.length - reportedMax
   return {
     title: say('checked', { held: held.length, count: promised.length }),
@@ -38,11 +43,7 @@ export function checkedOf(document: ReportDocument, language: Language): Checked
       ...held.slice(0, reportedMax).map(stated),
       ...(more > 0 ? [say('moreHold', { count: more })] : []),
     ],
-    rest: rest.map((verdict) =>
-      verdict.applies === false
-        ? together([stated(verdict), speak(verdict.sentence, language)], language)
-        : stated(verdict),
-    ),
+    rest: [...rest.map(stated), ...(switchedOff.length === 0 ? [] : [together(switchedOff, language)])],
     promised: toleranceText(document, language),
     limits: [say('limit.one'), say(`limit.${experiment.driver}`)],
   }

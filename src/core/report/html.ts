@@ -1,4 +1,5 @@
 import { sentence, type Language } from '../model/sentence.ts'
+import { isBlockedNote } from '../model/note.ts'
 import { speak } from '../i18n/speak.ts'
 import { listedToneOf } from '../model/verdict.ts'
 import { accountOf, together, type Account } from './account.ts'
@@ -20,7 +21,9 @@ import { aboutFields } from './run-about.ts'
 import { pageFooterStyle, reportStyle } from './style.ts'
 import { text } from './svg.ts'
 import {
+  definitionsTable,
   faultColumns,
+  finalReadsNote,
   faultsTable,
   interventionLines,
   label,
@@ -32,7 +35,7 @@ import {
   type Table,
 } from './table.ts'
 import { longWaitUs, renderTimeline } from './timeline.ts'
-import { reportedBudget } from './budget-text.ts'
+import { explainedBudget } from './budget-text.ts'
 import { renderTopology } from './topology.ts'
 import { verdictsBySeverity, verdictsTable, verdictSummary } from './verdict-summary.ts'
 
@@ -82,7 +85,13 @@ function asked({ about }: ReportDocument, language: Language): string {
 
 function happened(document: ReportDocument, account: Account, language: Language): string {
   const { course, moments, incidents, change } = account
-  const key = speak(sentence('report.hatched', { seconds: longWaitUs(document) / 1_000_000 }), language)
+  const isInDoubt = document.story.some((event) => event.kind === 'noted' && isBlockedNote(event.note))
+  const key = speak(
+    sentence(isInDoubt ? 'report.hatched' : 'report.hatchedRequests', {
+      seconds: longWaitUs(document) / 1_000_000,
+    }),
+    language,
+  )
   const described = moments.map(({ atUs, text: said, tag }) => {
     const mark = tag === null ? '' : ` <b class="tag">${text(label(`tag.${tag}`, language))}</b>`
     return moment(atUs, text(said) + mark)
@@ -197,7 +206,7 @@ function details(document: ReportDocument, { incidents }: Account, language: Lan
     ),
     section(
       'faults',
-      `<p>${text(reportedBudget(document, language).text)}</p>` +
+      `<p>${text(explainedBudget(document, language))}</p>` +
         (faults.length === 0
           ? `<p>${text(label('noFaults', language))}</p>`
           : table(columns, faults, 'faults')) +
@@ -219,6 +228,7 @@ function details(document: ReportDocument, { incidents }: Account, language: Lan
         `<details><summary>${text(label('experiment', language))}</summary><pre class="data">${text(experiment)}</pre></details>`,
       language,
     ),
+    section('definitions', table([], definitionsTable(document, language), 'facts'), language),
   ].join('')
 }
 
@@ -245,7 +255,9 @@ function verdictList(document: ReportDocument, language: Language): string {
         `<tr><td class="mono">${text(check)}</td><td class="word ${listedToneOf(verdict)}">${text(answer)}</td><td>${text(finding)}</td></tr>`,
       )
   }
+  const note = finalReadsNote(document, language)
   return (
+    (note === null ? '' : `<p>${text(note)}</p>`) +
     `<table class="checks"><tbody>${rows.join('')}</tbody></table>` +
     (held.length === 0
       ? ''

@@ -7,7 +7,9 @@ import { evidenceOf, type Evidence } from './evidence.ts'
 import { markdownLine, markdownParagraphs } from './markdown-text.ts'
 import { aboutFields } from './run-about.ts'
 import {
+  definitionsTable,
   faultColumns,
+  finalReadsNote,
   faultsTable,
   interventionLines,
   label,
@@ -19,7 +21,7 @@ import {
   setupTable,
   type Table,
 } from './table.ts'
-import { reportedBudget } from './budget-text.ts'
+import { explainedBudget } from './budget-text.ts'
 import { verdictsTable, verdictSummary } from './verdict-summary.ts'
 
 /** The report as Markdown (CommonMark with tables): the HTML's content, in the same order, without pictures. */
@@ -30,6 +32,7 @@ export function renderMarkdown(document: ReportDocument, language: Language): st
   const { experiment, notes } = document
   const { title, lead, course, moments, change, incidents } = accountOf(document, language)
   const faults = faultsTable(document, incidents, language)
+  const finalReads = finalReadsNote(document, language)
   const isNeeded = document.situation?.isUnchanged !== true
   return [
     `# ${markdownLine(title)}\n\n**${markdownLine(lead)}**\n`,
@@ -50,13 +53,16 @@ export function renderMarkdown(document: ReportDocument, language: Language): st
     heading('numbers'),
     table(['', ''], numbersTable(document, language)),
     heading('faults'),
-    `${markdownLine(reportedBudget(document, language).text)}\n\n`,
+    `${markdownLine(explainedBudget(document, language))}\n\n`,
     faults.length === 0 ? `${label('noFaults', language)}\n` : table(headers(faultColumns), faults),
     ...interventionLines(document, language).map((line) => `\n${markdownLine(line)}\n`),
     heading('everyCheck'),
+    finalReads === null ? '' : `${markdownLine(finalReads)}\n\n`,
     table(headers(['check', 'answer', 'finding']), verdictsTable(document, language)),
     heading('setup'),
     table(['', ''], setupTable(document, language)),
+    heading('definitions'),
+    table(['', ''], definitionsTable(document, language)),
     heading('reproduce'),
     `${label(isNeeded ? reproduceLabel(document) : 'reproduceSituation', language)}\n\n    ${reproduceCommand(document)}\n\n`,
     `\`\`\`json\n${JSON.stringify(experiment, null, 2)}\n\`\`\`\n`,

@@ -41,7 +41,7 @@ export const lineStyles = {
   staleReads: { colour: 'series-2', dash: [], mark: 'line' },
   lostWrites: { colour: 'violation', dash: [6, 3], mark: 'line' },
   lostIncrements: { colour: 'violation', dash: [6, 3], mark: 'line' },
-  divergentKeys: { colour: 'series-3', dash: [], mark: 'area' },
+  divergentKeys: { colour: 'text-soft', dash: [], mark: 'area' },
   inDoubt: { colour: 'series-1', dash: [2, 2], mark: 'area' },
   staleReadAge: { colour: 'text-soft', dash: [], mark: 'dots' },
   p50: { colour: 'series-1', dash: [], mark: 'line' },

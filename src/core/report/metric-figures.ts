@@ -1,13 +1,21 @@
+import { unreachable } from '../base/unreachable.ts'
 import type { Consistency } from '../measure/consistency/consistency.ts'
 import type { Measures } from '../measure/measures.ts'
+import {
+  metricNames,
+  metrics,
+  type Metric,
+  type MetricName,
+  type Topic,
+  type Unit,
+} from '../measure/metrics.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import { speak, wordOf } from '../i18n/speak.ts'
-import type { MetricId, MetricUnit } from './metric-charts.ts'
 
-/** A total beside a chart, worded once for the screen and for reports. */
+/** A metric's value in one run, worded once for screens, reports and the terminal. */
 export interface Figure {
   /** Its name is the word `metric.name.<id>`, its definition `metric.about.<id>`. */
-  readonly id: string
+  readonly id: MetricName
   readonly isMeasured: boolean
   /** The value with its unit, or the reason why it is not measurable. */
   readonly value: Sentence
@@ -17,24 +25,73 @@ export interface Figure {
 /** In a running run, an event that has not happened may still happen. */
 type Progress = 'running' | 'ended'
 
+/** The figures of one topic that are relevant to the run. */
 export function metricFigures(
-  id: MetricId,
+  topic: Topic,
   measures: Measures,
   progress: Progress = 'ended',
 ): readonly Figure[] {
-  return { availability, consistency, latency, throughput }[id](measures, progress)
+  return metricNames
+    .filter((id) => metrics[id].topic === topic && isRelevant(id, measures))
+    .map((id) => figureOf(id, measures, progress))
 }
 
-export function quantity(value: number, unit: MetricUnit): Sentence {
-  if (unit === 'percent') return sentence('report.percent', { value: percentText(value) })
-  if (unit === 'perSecond')
-    return sentence('report.perSecond', { value: value.toFixed(value < 1000 ? 1 : 0) })
-  if (unit === 'count') return sentence('metric.count', { value })
+/** The figures of all topics that are relevant to the run. */
+export function allFigures(measures: Measures): readonly Figure[] {
+  return metricNames.filter((id) => isRelevant(id, measures)).map((id) => figureOf(id, measures))
+}
+
+export function isRelevant(id: MetricName, measures: Measures): boolean {
+  return metrics[id].isRelevant?.(measures) ?? true
+}
+
+export function figureOf(id: MetricName, measures: Measures, progress: Progress = 'ended'): Figure {
+  const metric = metrics[id]
+  const reading = metric.read(measures)
+  if (typeof reading === 'object' && reading !== null)
+    return { id, isMeasured: false, value: sentence(`metric.reason.${reading.reason}`) }
+  // A deadline is a setting, which is shown as it was typed.
+  const value =
+    id === 'deadline'
+      ? sentence('metric.ms', { value: measures.deadlineMs })
+      : valueText(reading, metric, progress)
+  return {
+    id,
+    isMeasured: true,
+    value: metric.isLowerBound?.(measures) === true ? sentence('metric.atLeast', { value }) : value,
+    ...(metric.isAnomaly === true && { isAnomaly: (reading ?? 0) > 0 }),
+  }
+}
+
+/** The figure's value, or that it is not measurable and why. */
+export function figureText({ isMeasured, value }: Figure): Sentence {
+  return isMeasured ? value : sentence('metric.notMeasurable', { reason: value })
+}
+
+/** A value with its unit. */
+export function quantity(value: number, unit: Unit | 'percent'): Sentence {
   const short = (number: number): number =>
     number < 100 ? Number(number.toPrecision(3)) : Math.round(number)
-  return value < 999.5
-    ? sentence('report.ms', { value: short(value) })
-    : sentence('report.seconds', { value: short(value / 1000) })
+  switch (unit) {
+    case 'share':
+      return quantity(value * 100, 'percent')
+    case 'percent':
+      return sentence('report.percent', { value: percentText(value) })
+    case 'perSecond':
+      return sentence('report.perSecond', { value: value.toFixed(value < 1000 ? 1 : 0) })
+    case 'count':
+      return sentence('metric.count', { value })
+    case 'keys':
+      return sentence('metric.keys', { value })
+    case 'ratio':
+      return sentence('metric.count', { value: value.toFixed(value < 10 ? 2 : 1) })
+    case 'ms':
+      return value < 999.5
+        ? sentence('metric.ms', { value: short(value) })
+        : sentence('metric.seconds', { value: short(value / 1000) })
+    default:
+      return unreachable(unit)
+  }
 }
 
 /** One decimal. Only a full 100 reads 100.0: rounding must not hide an outage. */
@@ -68,7 +125,7 @@ export function figuresText(figures: readonly Figure[], language: Language): str
 
 /** A short phrase for each kind of anomaly that was counted. */
 export function anomalyPhrases(totals: Consistency): Sentence[] {
-  const kinds = ['lostWrites', 'staleReads', 'inDoubtMax', 'divergentKeysMax'] as const
+  const kinds = ['lostWrites', 'staleReads', 'inDoubtMax'] as const
   return kinds.flatMap((kind) =>
     totals[kind]
       ? sentence(`metric.anomaly.${kind}`, {
@@ -78,106 +135,12 @@ export function anomalyPhrases(totals: Consistency): Sentence[] {
   )
 }
 
-/** Of the faults that caused an outage, the slowest. Null: there are none. Infinity: service did not return. */
-export function recoveryMsMax({ recoveries, downtimes }: Measures): number | null {
-  if (downtimes.at(-1)?.isOpen === true) return Infinity
-  const times = recoveries
-    .filter(({ interrupted }) => interrupted)
-    .map(({ recoveryMs }) => recoveryMs ?? Infinity)
-  return times.length === 0 ? null : Math.max(...times)
-}
-
-function availability(measures: Measures, progress: Progress): Figure[] {
-  const { availability: share, notMeasurable, downtimes, longestOutageMs, deadlineMs } = measures
-  const deadline = measured('deadline', sentence('report.ms', { value: deadlineMs }))
-  if (share === null)
-    return [
-      deadline,
-      ...['availability', 'outages', 'longestOutage', 'recovery'].map((id) => unmeasured(id, notMeasurable!)),
-    ]
-  const recoveryMs = recoveryMsMax(measures)
-  return [
-    measured('availability', quantity(share * 100, 'percent')),
-    deadline,
-    measured('outages', quantity(downtimes.length, 'count')),
-    measured('longestOutage', duration(downtimes.length === 0 ? null : longestOutageMs, progress)),
-    measured('recovery', duration(recoveryMs, progress)),
-  ]
-}
-
-function consistency({ consistency: totals }: Measures, progress: Progress): Figure[] {
-  const {
-    staleReads,
-    staleReadAgeMsMax,
-    lostWrites,
-    divergentKeysMax,
-    convergenceMs,
-    inDoubtMax,
-    inDoubtAtEnd,
-  } = totals
-  const reasons = totals.notMeasurable
-  const count = (id: string, value: number | null, reason: string | null): Figure =>
-    value === null
-      ? unmeasured(id, reason!)
-      : { ...measured(id, quantity(value, 'count')), isAnomaly: value > 0 }
-  return [
-    count('staleReads', staleReads, reasons.staleReads),
-    ...(staleReads ? [measured('staleReadAge', duration(staleReadAgeMsMax, progress))] : []),
-    ...(totals.lostAmount
-      ? [
-          {
-            ...measured('lostWrites', sentence('metric.count', { value: lostCount(totals) })),
-            isAnomaly: true,
-          },
-          count('lostAmount', totals.lostAmount, null),
-        ]
-      : [count('lostWrites', lostWrites, reasons.lostWrites)]),
-    count('divergentKeys', divergentKeysMax, reasons.divergentKeys),
-    ...(divergentKeysMax
-      ? [measured('convergence', duration(totals.divergentKeysAtEnd ? Infinity : convergenceMs, progress))]
-      : []),
-    count('inDoubt', inDoubtMax, 'no-commit'),
-    ...(inDoubtMax
-      ? [
-          measured('inDoubtTime', duration(totals.inDoubtMsMax, progress)),
-          count('stillInDoubt', inDoubtAtEnd, null),
-        ]
-      : []),
-  ]
-}
-
-function latency({ latencyMs }: Measures): Figure[] {
-  if (latencyMs === null) return [unmeasured('latency', 'no-success')]
-  return (['p50', 'p95', 'p99', 'max'] as const).map((id) => measured(id, quantity(latencyMs[id], 'ms')))
-}
-
-function throughput({ throughputPerSecond, served, operations }: Measures): Figure[] {
-  if (operations.ok + operations.fail + operations.info === 0)
-    return ['throughput', 'successRate'].map((id) => unmeasured(id, 'no-requests'))
-  return [
-    measured('meanRate', quantity(throughputPerSecond, 'perSecond')),
-    served === null
-      ? unmeasured('successRate', 'no-outcome')
-      : measured('successRate', quantity(served * 100, 'percent')),
-    ...(['ok', 'fail', 'info'] as const).map((id) => measured(id, quantity(operations[id], 'count'))),
-  ]
-}
-
 /** A counter shows how much is missing, which only bounds the number of lost increments. */
 function lostCount({ lostWrites, lostAmount }: Consistency): number | string {
   return lostAmount ? `≥ ${lostWrites}` : (lostWrites ?? 0)
 }
 
-/** Null: there was nothing to time. Infinity: it has not ended. */
-function duration(ms: number | null, progress: Progress): Sentence {
-  if (ms === null) return sentence('metric.none')
-  return ms === Infinity ? sentence(`metric.unfinished.${progress}`) : quantity(ms, 'ms')
-}
-
-function measured(id: string, value: Sentence): Figure {
-  return { id, isMeasured: true, value }
-}
-
-function unmeasured(id: string, reason: string): Figure {
-  return { id, isMeasured: false, value: sentence(`metric.reason.${reason}`) }
+function valueText(value: number | null, { unit }: Metric, progress: Progress): Sentence {
+  if (value === null) return sentence('metric.none')
+  return value === Infinity ? sentence(`metric.unfinished.${progress}`) : quantity(value, unit)
 }

@@ -29,8 +29,8 @@ export function seriesColumns(series: Series): readonly SeriesColumn[] {
     { key: 'stale_reads', name: 'metric.name.staleReads', unit: 'count', values: series.staleReads },
     { key: 'stale_read_age_ms', name: 'metric.name.staleReadAge', unit: 'ms', values: series.staleReadAgeMs },
     { key: 'lost_writes', name: 'metric.name.lostWrites', unit: 'count', values: series.lostWrites },
-    { key: 'divergent_keys', name: 'metric.name.divergentKeys', unit: 'count', values: series.divergentKeys },
-    { key: 'in_doubt', name: 'metric.name.inDoubt', unit: 'count', values: series.inDoubt },
+    { key: 'divergent_keys', name: 'metric.line.divergentKeys', unit: 'count', values: series.divergentKeys },
+    { key: 'in_doubt', name: 'metric.line.inDoubt', unit: 'count', values: series.inDoubt },
   ]
 }
 

@@ -9,6 +9,10 @@ import { targetWords } from '../i18n/target-words.ts'
 import { operationText } from '../model/operation-text.ts'
 import { effectSentences, struckAlike } from '../narrative/narration.ts'
 import { sentence, type Language } from '../model/sentence.ts'
+import { metrics } from '../measure/metrics.ts'
+import { linkConditions } from '../model/link-condition.ts'
+import { faultSettingTexts } from '../i18n/fault-settings-text.ts'
+import { completeConfig } from '../protocol/contract.ts'
 import { cardOf } from '../protocol/card-of.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import { protectionOf } from '../disk/protection.ts'
@@ -16,7 +20,7 @@ import { protectionSentences } from '../i18n/disk-words.ts'
 import { documentLabels, type ReportDocument } from './document.ts'
 import { maelstromRows } from './maelstrom-figures.ts'
 import { metricIds } from './metric-charts.ts'
-import { metricFigures } from './metric-figures.ts'
+import { allFigures, figureText, metricFigures, type Figure } from './metric-figures.ts'
 import type { NamedIncident } from './named-incidents.ts'
 
 /** Rows of text, ready for Markdown or HTML. */
@@ -25,6 +29,7 @@ export type Table = readonly (readonly string[])[]
 export function setupTable(document: ReportDocument, language: Language): Table {
   const { experiment } = document
   const { workload } = experiment
+  const { timeoutMs, giveUpMs } = workload.policy
   const rate = workload.ratePerSecond === null ? '' : `, ${perSecond(workload.ratePerSecond, language)}`
   const guards = protectionSentences(protectionOf(experiment)).map((one) => speak(one, language))
   return [
@@ -35,6 +40,11 @@ export function setupTable(document: ReportDocument, language: Language): Table 
       label('workload', language),
       `${wordOf(`workload.${workload.kind}`, language)}, ${say('clients', workload.clients, language)}${rate}`,
     ],
+    [
+      label('clientTimeouts', language),
+      speak(sentence('report.timeouts', { timeoutMs, giveUpMs }), language),
+    ],
+    ...settingRows(document, language),
     ...(experiment.disk === undefined && document.measures.damage === undefined
       ? []
       : [[wordOf('disk.title', language), guards.join(' · ')]]),
@@ -49,6 +59,33 @@ export function setupTable(document: ReportDocument, language: Language): Table 
   ]
 }
 
+/** More faults with distinct settings than this are left to the experiment file. */
+const faultSettingsMax = 12
+
+/** The protocol's settings, and the amounts of the scheduled faults. */
+function settingRows({ experiment }: ReportDocument, language: Language): Table {
+  const { id, configFields, words } = cardOf(experiment)
+  const named = (key: string, otherwise: string): string =>
+    words[language][`${id}.config.${key}`] ?? otherwise
+  const settings = Object.entries(completeConfig(configFields, experiment.config)).map(([name, value]) => {
+    const text =
+      typeof value === 'boolean'
+        ? label(value ? 'on' : 'off', language)
+        : named(`${name}.${value}`, String(value))
+    return `${named(name, name)}: ${text}${name.endsWith('Ms') ? '\u00a0ms' : name.endsWith('Percent') ? '\u00a0%' : ''}`
+  })
+  const faults = new Map<string, string[]>()
+  for (const fault of experiment.faults) {
+    const amounts = faultSettingTexts(fault, language).join(' · ')
+    const title = `${wordOf(`fault.kind.${fault.kind}`, language)} (${targetWords(targetText(fault), language)})`
+    if (amounts !== '') faults.set(`${title} ${amounts}`, [title, amounts])
+  }
+  return [
+    ...(settings.length === 0 ? [] : [[label('settings', language), settings.join(' · ')]]),
+    ...(faults.size > faultSettingsMax ? [] : faults.values()),
+  ]
+}
+
 /** The same in one line, including the conditions that held for the whole run. */
 export function setupLine(
   { experiment }: ReportDocument,
@@ -56,11 +93,23 @@ export function setupLine(
   language: Language,
 ): string {
   const { nodes, workload, driver, seed } = experiment
+  const delaysMs = [
+    ...new Set(linkConditions(experiment).flatMap((one) => (one.kind === 'delay' ? [one.meanMs] : []))),
+  ]
   const lasting = incidents.filter(({ letter }) => letter === null)
   return [
     wordOf(cardOf(experiment).title, language),
     speak(sentence('report.size', { nodes, clients: workload.clients }), language),
-    ...lasting.map(({ kind }) => speak(sentence('report.lasting', { kind: `fault.kind.${kind}` }), language)),
+    ...new Set(
+      lasting.map(({ kind }) =>
+        speak(
+          kind === 'delay' && delaysMs.length > 0
+            ? sentence('report.linkDelay', { ms: delaysMs.join('/') })
+            : sentence('report.lasting', { kind: `fault.kind.${kind}` }),
+          language,
+        ),
+      ),
+    ),
     label(`driver.${driver}`, language),
     speak(sentence('report.seedOf', { seed }), language),
   ].join(' · ')
@@ -68,22 +117,37 @@ export function setupLine(
 
 /** The totals of the four charts, for reports without pictures. */
 export function numbersTable(document: ReportDocument, language: Language): Table {
-  const totals = metricIds.flatMap((metric) =>
-    metricFigures(metric, document.measures).map(({ id, isMeasured, value }) => [
-      [...new Set([metric, id])].map((name) => wordOf(`metric.name.${name}`, language)).join(' · '),
-      speak(isMeasured ? value : sentence('metric.notMeasurable', { reason: value }), language),
-    ]),
-  )
-  return [...totals, ...overheadTable(document, language)]
+  const totals = metricIds.flatMap((topic) => metricFigures(topic, document.measures))
+  return [...figureRows(totals, language), ...overheadTable(document, language)]
 }
 
 export function overheadTable(document: ReportDocument, language: Language): Table {
-  const { messagesPerOperation, attemptsPerOperation, maelstrom } = document.measures
-  if (maelstrom !== undefined) return maelstromRows(document, language)
-  return [
-    [label('messages', language), messagesPerOperation?.toFixed(1) ?? '–'],
-    [label('attempts', language), attemptsPerOperation?.toFixed(2) ?? '–'],
-  ]
+  if (document.measures.maelstrom !== undefined) return maelstromRows(document, language)
+  return figureRows(metricFigures('cost', document.measures), language)
+}
+
+/** The name and definition of each figure that the report has a value for. */
+export function definitionsTable({ measures }: ReportDocument, language: Language): Table {
+  return allFigures(measures)
+    .filter(
+      ({ id, isMeasured }) =>
+        isMeasured && (measures.maelstrom === undefined || metrics[id].topic !== 'cost'),
+    )
+    .map(({ id }) => [wordOf(`metric.name.${id}`, language), wordOf(`metric.about.${id}`, language)])
+}
+
+function figureRows(figures: readonly Figure[], language: Language): Table {
+  return figures.map((figure) => [
+    wordOf(`metric.name.${figure.id}`, language),
+    speak(figureText(figure), language),
+  ])
+}
+
+/** Why the checkers count more operations than the metrics; null if they do not. */
+export function finalReadsNote({ history, measures }: ReportDocument, language: Language): string | null {
+  const { ok, fail, info } = measures.operations
+  const [measured, count] = [ok + fail + info, history.length - ok - fail - info]
+  return count > 0 ? speak(sentence('report.finalReads', { measured, count }), language) : null
 }
 
 /** One line for each label of the run. */

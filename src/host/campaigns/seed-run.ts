@@ -1,11 +1,12 @@
 /** A campaign's unit of work: one simulated run, reduced to its verdicts and metrics. */
-import type { SeedResult, SeedViolation } from '../../contract/campaign.ts'
+import { campaignMetrics, type SeedResult, type SeedViolation } from '../../contract/campaign.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { reportedVerdicts } from '../../core/experiment/budget/liveness.ts'
 import { checkExperiment } from '../../core/experiment/check-experiment.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { MessageWeight } from '../../core/measure/message-weight.ts'
 import type { Baseline } from '../../core/measure/meter.ts'
+import { finiteValue } from '../../core/measure/metrics.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 
@@ -37,30 +38,12 @@ function violationOf({ check, answer, sentence: said, witness, promised }: Verdi
 }
 
 function measuresOf(measures: Measures, messageBytes: number | null): SeedResult['measures'] {
-  const { messagesPerOperation, consistency } = measures
-  const isMeasurable = measures.availability !== null
-  const recoveries = measures.recoveries.flatMap(({ interrupted, recoveryMs }) =>
-    interrupted && recoveryMs !== null ? [recoveryMs] : [],
-  )
-  const sum = recoveries.reduce((whole, one) => whole + one, 0)
-  return {
-    availability: measures.availability,
-    latencyP50Ms: measures.latencyMs?.p50 ?? null,
-    latencyP99Ms: measures.latencyMs?.p99 ?? null,
-    messagesPerOperation,
-    bytesPerOperation:
-      messagesPerOperation === null || messageBytes === null ? null : messagesPerOperation * messageBytes,
-    recoveryMs: recoveries.length === 0 ? null : sum / recoveries.length,
-    successRate: measures.served,
-    outages: isMeasurable ? measures.downtimes.length : null,
-    longestOutageMs: isMeasurable ? measures.longestOutageMs : null,
-    staleReads: consistency.staleReads,
-    staleReadAgeMsMax: consistency.staleReadAgeMsMax,
-    lostWrites: consistency.lostWrites,
-    divergentKeysMax: consistency.divergentKeysMax,
-    divergentKeysAtEnd: consistency.divergentKeysAtEnd,
-    convergenceMs: consistency.convergenceMs,
-    inDoubtMax: consistency.inDoubtMax,
-    inDoubtAtEnd: consistency.inDoubtAtEnd,
-  }
+  const messages = finiteValue('messages', measures)
+  const bytes = messages === null || messageBytes === null ? null : messages * messageBytes
+  return Object.fromEntries(
+    Object.entries(campaignMetrics).map(([name, id]) => [
+      name,
+      id === 'bytes' ? bytes : finiteValue(id, measures),
+    ]),
+  ) as SeedResult['measures']
 }

@@ -1,33 +1,30 @@
 /** Compares the traces and metrics of two runs. */
 import type { RunDivergence } from '../../contract/run.ts'
-import type { Language } from '../../core/model/sentence.ts'
+import type { Language, Sentence } from '../../core/model/sentence.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { Difference } from '../../core/debug/replay/difference.ts'
 import { TraceComparison } from '../../core/debug/replay/trace-comparison.ts'
+import { speak, wordOf } from '../../core/i18n/speak.ts'
+import { comparedFigures, sharedDeadlineNote } from '../../core/report/compared-figures.ts'
+import { figureText } from '../../core/report/metric-figures.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { yieldOrAbort } from '../../platform/event-loop.ts'
 import { shownDifference, type ShownDifference } from './replay.ts'
+import { figuresOf } from '../library/run-result.ts'
 import { withDeadline } from '../recording/remeasure.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import type { SteppingOptions } from './replayed-run.ts'
 
-/** The metrics that are comparable between runs. */
-export type ComparedMeasures = Pick<
-  Measures,
-  | 'operations'
-  | 'throughputPerSecond'
-  | 'latencyMs'
-  | 'availability'
-  | 'deadlineMs'
-  | 'uptime'
-  | 'messagesPerOperation'
-  | 'leaderChanges'
->
+/** The figures of `run`, with the mean and maximum latency and a few more. */
+type ComparedMeasures = Omit<ReturnType<typeof figuresOf>, 'latencyMs'> &
+  Pick<Measures, 'latencyMs' | 'uptime' | 'messagesPerOperation' | 'attemptsPerOperation' | 'leaderChanges'>
 
 export interface ComparedRun extends ComparedMeasures {
   readonly id: string
   readonly name: string
   readonly fingerprint: string
+  /** The run's own deadline; `deadlineMs` is the one that both are measured with. */
+  readonly ownDeadlineMs: number
   readonly answers: { readonly [check: string]: string }
 }
 
@@ -42,20 +39,29 @@ const yieldEvery = 20_000
 
 type Options = Pick<SteppingOptions, 'onProgress' | 'signal'>
 
-/** The first event in which two runs differ, and their measures. */
+/** The first event in which two runs differ, and their figures: as data, and as a note and rows of text. */
 export async function compareRuns(
   first: RunFile,
   second: RunFile,
   language: Language,
-  options: Options = {},
-): Promise<RunComparison> {
+  options: Options & { readonly deadlineMs?: number | undefined } = {},
+): Promise<{ readonly result: RunComparison; readonly note: Sentence | null; readonly rows: string[][] }> {
   const difference = await firstDifference(first, second, options)
+  const ownMs = [first.record.measures.deadlineMs, second.record.measures.deadlineMs] as const
   // The longer deadline is the one that both clusters meet when they are healthy.
-  const deadlineMs = Math.max(first.record.measures.deadlineMs, second.record.measures.deadlineMs)
+  const { deadlineMs = Math.max(...ownMs) } = options
+  const [a, b] = [withDeadline(first, deadlineMs), withDeadline(second, deadlineMs)]
   return {
-    equal: difference === null,
-    firstDifference: difference === null ? null : shownDifference(difference, language),
-    runs: [comparedRun(withDeadline(first, deadlineMs)), comparedRun(withDeadline(second, deadlineMs))],
+    result: {
+      equal: difference === null,
+      firstDifference: difference === null ? null : shownDifference(difference, language),
+      runs: [comparedRun(a, ownMs[0]), comparedRun(b, ownMs[1])],
+    },
+    note: sharedDeadlineNote(deadlineMs, ownMs),
+    rows: comparedFigures(a.record.measures, b.record.measures).map(({ id, figures }) => [
+      wordOf(`metric.name.${id}`, language).toLowerCase(),
+      ...figures.map((figure) => speak(figureText(figure), language)),
+    ]),
   }
 }
 
@@ -85,22 +91,20 @@ async function firstDifference(
   return comparison.end()
 }
 
-function comparedRun({ record }: RunFile): ComparedRun {
+function comparedRun({ record }: RunFile, ownDeadlineMs: number): ComparedRun {
   const { id, experiment, fingerprint, verdicts, measures } = record
-  const { operations, throughputPerSecond, latencyMs, availability } = measures
-  const { deadlineMs, uptime, messagesPerOperation, leaderChanges } = measures
+  const { latencyMs, uptime, messagesPerOperation, attemptsPerOperation, leaderChanges } = measures
   return {
     id,
     name: experiment.name,
     fingerprint,
     answers: Object.fromEntries(verdicts.map(({ check, answer }) => [check, answer])),
-    operations,
-    throughputPerSecond,
+    ...figuresOf(measures),
     latencyMs,
-    availability,
-    deadlineMs,
+    ownDeadlineMs,
     uptime,
     messagesPerOperation,
+    attemptsPerOperation,
     leaderChanges,
   }
 }

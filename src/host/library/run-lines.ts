@@ -1,13 +1,14 @@
 import { targetText } from '../../core/fault/target-text.ts'
 import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import type { Measures } from '../../core/measure/measures.ts'
+import type { Topic } from '../../core/measure/metrics.ts'
 import { injectedBugOf } from '../../core/model/intervention.ts'
 import { sentence, type Language } from '../../core/model/sentence.ts'
 import { listedToneOf, type Verdict } from '../../core/model/verdict.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import type { ProtocolChoice } from '../../core/protocol/contract.ts'
 import { maelstromRows } from '../../core/report/maelstrom-figures.ts'
-import { metricFigures, type Figure } from '../../core/report/metric-figures.ts'
+import { figureText, metricFigures, type Figure } from '../../core/report/metric-figures.ts'
 import { interventionLines, labelLines } from '../../core/report/table.ts'
 import { reportedBudget } from '../../core/report/budget-text.ts'
 import { verdictsBySeverity, verdictSentences } from '../../core/report/verdict-summary.ts'
@@ -103,25 +104,25 @@ function statusOf(verdict: Verdict): string {
 }
 
 function figureLines(measures: Measures, language: Language): string[] {
-  const { operations, throughputPerSecond, latencyMs } = measures
-  const successRate = metricFigures('throughput', measures).filter(({ id }) => id === 'successRate')
-  const latency =
-    latencyMs === null
-      ? '-'
-      : `p50 ${latencyMs.p50.toFixed(2)} ms, p95 ${latencyMs.p95.toFixed(2)} ms, p99 ${latencyMs.p99.toFixed(2)} ms`
+  const list = (...topics: Topic[]): string =>
+    figureList(
+      topics.flatMap((topic) => metricFigures(topic, measures)),
+      language,
+    )
   return [
-    `service: ${figureList(metricFigures('availability', measures), language)}`,
-    `consistency: ${figureList(metricFigures('consistency', measures), language)}`,
-    `operations: ${operations.ok} ok, ${operations.fail} fail, ${operations.info} info; ${throughputPerSecond.toFixed(1)}/s; ${figureList(successRate, language)}`,
-    `latency: ${latency}`,
+    `service: ${list('availability')}`,
+    `consistency: ${list('consistency')}`,
+    `operations: ${list('throughput')}`,
+    `performance: ${list('latency', ...(measures.maelstrom === undefined ? ['cost' as const] : []))}`,
   ]
 }
 
 /** Figures that are not measurable for the same reason share one item. */
 function figureList(figures: readonly Figure[], language: Language): string {
   const items = new Map<string, { readonly names: string[]; readonly text: string }>()
-  for (const { id, isMeasured, value } of figures) {
-    const text = speak(isMeasured ? value : sentence('metric.notMeasurable', { reason: value }), language)
+  for (const figure of figures) {
+    const { id, isMeasured } = figure
+    const text = speak(figureText(figure), language)
     const key = isMeasured ? id : text
     const name = wordOf(`metric.name.${id}`, language).toLowerCase()
     items.set(key, { names: [...(items.get(key)?.names ?? []), name], text })

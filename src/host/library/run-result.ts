@@ -1,6 +1,7 @@
 import { budgetOf } from '../../core/experiment/all-faults.ts'
 import { livenessOf } from '../../core/experiment/budget/liveness.ts'
 import type { Measures } from '../../core/measure/measures.ts'
+import { finiteValue, recoveryMsMax } from '../../core/measure/metrics.ts'
 import { injectedBugOf } from '../../core/model/intervention.ts'
 import { targetText } from '../../core/fault/target-text.ts'
 import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
@@ -10,7 +11,6 @@ import { cardOf } from '../../core/protocol/card-of.ts'
 import type { Card } from '../../core/protocol/contract.ts'
 import { documentLabels, overallAnswer } from '../../core/report/document.ts'
 import { maelstromFigures } from '../../core/report/maelstrom-figures.ts'
-import { recoveryMsMax } from '../../core/report/metric-figures.ts'
 import { labelLines } from '../../core/report/table.ts'
 import { budgetText, reportedBudget } from '../../core/report/budget-text.ts'
 import { struckText } from '../../core/trace/injection.ts'
@@ -75,10 +75,10 @@ export function runResult(checked: CheckedRun, language: Language) {
   }
 }
 
-function figuresOf(measures: Measures) {
+/** The figures of a run in the JSON of `run` and `compare`. */
+export function figuresOf(measures: Measures) {
   const { latencyMs, availability } = measures
   const isMeasured = availability !== null
-  const recoveryMs = measures.downtimes.at(-1)?.isOpen === true ? Infinity : recoveryMsMax(measures)
   return {
     operations: measures.operations,
     throughputPerSecond: measures.throughputPerSecond,
@@ -90,9 +90,9 @@ function figuresOf(measures: Measures) {
     deadlineMs: measures.deadlineMs,
     successRate: measures.served,
     outages: isMeasured ? measures.downtimes : null,
-    longestOutageMs: isMeasured ? measures.longestOutageMs : null,
-    recoveryMs: recoveryMs === Infinity ? null : recoveryMs,
-    recovered: isMeasured ? recoveryMs !== Infinity : null,
+    longestOutageMs: finiteValue('longestOutage', measures),
+    recoveryMs: finiteValue('recovery', measures),
+    recovered: isMeasured ? recoveryMsMax(measures) !== Infinity : null,
     recoveries: measures.recoveries,
     disruptions: isMeasured ? measures.disruptions : null,
     consistency: measures.consistency,

@@ -2,16 +2,18 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import {
+  campaignMetrics,
   measureTables,
+  measureTitle,
   shareMeasures,
   type CampaignCell,
   type CampaignMeasure,
   type CampaignState,
 } from '../../contract/campaign.ts'
 import { shareRange, type Interval } from '../../core/measure/interval.ts'
-import Term from '../kit/Term.vue'
+import Hint from '../kit/Hint.vue'
+import { useSpeech } from '../shell/use-speech.ts'
 import CampaignPlot from './CampaignPlot.vue'
-import { measureTerms } from './measure-terms.ts'
 import { seriesLook } from './series-look.ts'
 import { useCellLabel } from './use-cell-label.ts'
 import { useSettingTitle } from './use-setting-title.ts'
@@ -22,12 +24,13 @@ import { useSettingTitle } from './use-setting-title.ts'
  */
 const { state } = defineProps<{ state: CampaignState }>()
 const { t } = useI18n()
+const { say, word } = useSpeech()
 const labelOf = useCellLabel()
 const settingTitle = useSettingTitle()
 
-/** The glossary does not describe a measure that was stored under an earlier definition. */
-const termOf = (name: CampaignMeasure): string | undefined =>
-  state.result.earlierDefinition.includes(name) ? undefined : measureTerms[name]
+/** The current definition does not describe a measure that was stored under an earlier definition. */
+const definitionOf = (name: CampaignMeasure): string | undefined =>
+  state.result.earlierDefinition.includes(name) ? undefined : word(`metric.about.${campaignMetrics[name]}`)
 const titles = computed(() =>
   state.plan.grid.map(({ path }) => settingTitle(state.plan.experiment.protocol, path)),
 )
@@ -53,13 +56,13 @@ const plots = computed(() =>
   ),
 )
 
-function plotOf(name: string, intervalOf: (cell: CampaignCell) => Interval | null) {
+function plotOf(name: CampaignMeasure | 'failedShare', intervalOf: (cell: CampaignCell) => Interval | null) {
   return { name, intervals: series.value.map(({ cells }) => cells.map(intervalOf)) }
 }
 
 /** The mark is part of the title, so that an exported plot carries it. */
-function measureTitle(name: string): string {
-  const title = t(`campaign.${name}`)
+function titleOf(name: CampaignMeasure | 'failedShare'): string {
+  const title = name === 'failedShare' ? t('campaign.failedShare') : say(measureTitle(name))
   return state.result.earlierDefinition.some((one) => one === name)
     ? t('campaign.earlierTitle', { title })
     : title
@@ -110,7 +113,7 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
         <CampaignPlot
           v-for="{ name, intervals } in plots"
           :key="name"
-          :title="measureTitle(name)"
+          :title="titleOf(name)"
           :setting="titles[0]!"
           :labels="labels"
           :series="intervals"
@@ -136,8 +139,10 @@ function rangeText(cell: CampaignCell, name: CampaignMeasure): string {
             <th v-if="topic === 'availability'" scope="col">{{ t('campaign.runs') }}</th>
             <th v-if="topic === 'availability'" scope="col">{{ t('campaign.failed') }}</th>
             <th v-for="name in measures" :key="name" scope="col">
-              <Term v-if="termOf(name)" :name="termOf(name)!">{{ measureTitle(name) }}</Term>
-              <template v-else>{{ measureTitle(name) }}</template>
+              <Hint v-if="definitionOf(name)" :text="definitionOf(name)!">
+                <span class="term" tabindex="0">{{ titleOf(name) }}</span>
+              </Hint>
+              <template v-else>{{ titleOf(name) }}</template>
             </th>
             <th v-if="topic === 'availability'" scope="col">{{ t('campaign.neverRecovered') }}</th>
           </tr>

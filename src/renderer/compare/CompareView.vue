@@ -43,7 +43,10 @@ const hasRequests = computed(() => height.value >= 840)
 const isHere = computed(
   () => replay.detail?.summary.id === left && beside.detail?.summary.id === right && !beside.isLoading,
 )
-const details = useSharedDeadline(() => (isHere.value ? [replay.detail!, beside.detail!] : []), leave)
+const { details, ownMs, chosenMs } = useSharedDeadline(
+  () => (isHere.value ? [replay.detail!, beside.detail!] : []),
+  leave,
+)
 const pair = computed(() =>
   details.value.map((detail, i) => {
     const { story, faultEvents } = i === 0 ? replay : beside
@@ -139,7 +142,12 @@ async function showEvidence(id: string, atUs: number, check: string): Promise<vo
       </section>
     </div>
     <aside class="side" :aria-label="t('compare.differs')">
-      <DifferenceTable v-if="pair.length > 0" :runs="[pair[0]!.detail, pair[1]!.detail]" />
+      <DifferenceTable
+        v-if="pair.length > 0"
+        :runs="[pair[0]!.detail, pair[1]!.detail]"
+        :own-deadlines-ms="[ownMs[0]!, ownMs[1]!]"
+        @deadline="chosenMs = $event"
+      />
       <BranchTree :left="left" :right="right" />
     </aside>
   </div>

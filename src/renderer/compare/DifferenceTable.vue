@@ -2,20 +2,43 @@
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
 import type { RunDetail } from '../../contract/run.ts'
+import { comparedFigures, sharedDeadlineNote } from '../../core/report/compared-figures.ts'
+import { figureText } from '../../core/report/metric-figures.ts'
+import DeadlineField from '../experiment/DeadlineField.vue'
 import Answer from '../kit/Answer.vue'
+import Hint from '../kit/Hint.vue'
 import { useSpeech } from '../shell/use-speech.ts'
-import { comparedMeasures } from './compared-measures.ts'
 
-/** The measures of two runs side by side. Equal ones are dimmed. */
-const { runs } = defineProps<{ runs: readonly [RunDetail, RunDetail] }>()
+/** The figures of two runs side by side, measured with one deadline. Equal ones are dimmed. */
+const { runs, ownDeadlinesMs } = defineProps<{
+  runs: readonly [RunDetail, RunDetail]
+  ownDeadlinesMs: readonly [number, number]
+}>()
+/** Null: the longer of the runs' own deadlines. */
+const emit = defineEmits<{ deadline: [deadlineMs: number | null] }>()
 const { t } = useI18n()
-const { word } = useSpeech()
-const rows = computed(() => comparedMeasures(runs, t, word))
+const { say, word } = useSpeech()
+const deadlineMs = computed(() => runs[0].measures.deadlineMs)
+const note = computed(() => sharedDeadlineNote(deadlineMs.value, ownDeadlinesMs))
+const rows = computed(() =>
+  comparedFigures(runs[0].measures, runs[1].measures)
+    .filter(({ id, figures }) => id !== 'deadline' && figures.some(({ isMeasured }) => isMeasured))
+    .map(({ id, figures, difference }) => {
+      const cells = figures.map((figure) => ({
+        text: figure.isMeasured ? say(figure.value) : '–',
+        title: figure.isMeasured ? undefined : say(figureText(figure)),
+      }))
+      const isSame = cells[0]!.text === cells[1]!.text
+      return { id, cells, isSame, difference: isSame ? '=' : difference === null ? '' : say(difference) }
+    }),
+)
 </script>
 
 <template>
   <section class="part">
     <h2>{{ t('compare.differs') }}</h2>
+    <DeadlineField :value="deadlineMs" :disabled="false" @change="emit('deadline', $event)" />
+    <p v-if="note !== null" class="small soft note">{{ say(note) }}</p>
     <table>
       <thead>
         <tr>
@@ -34,10 +57,19 @@ const rows = computed(() => comparedMeasures(runs, t, word))
           </td>
           <td />
         </tr>
-        <tr v-for="row in rows" :key="row.label + row.unit" :class="{ same: row.isSame }">
-          <th scope="row">{{ row.label }} <span class="small soft">{{ row.unit }}</span></th>
-          <td v-for="(value, i) in row.values" :key="i" class="mono">{{ value }}</td>
-          <td class="mono more">{{ row.isSame ? '=' : row.difference }}</td>
+        <tr
+          v-for="{ id, cells, isSame, difference } in rows"
+          :key="id"
+          :class="{ same: isSame }"
+          :data-figure="id"
+        >
+          <th scope="row">
+            <Hint :text="word(`metric.about.${id}`)" side="left">
+              <span class="term" tabindex="0">{{ word(`metric.name.${id}`) }}</span>
+            </Hint>
+          </th>
+          <td v-for="({ text, title }, i) in cells" :key="i" class="mono" :title="title">{{ text }}</td>
+          <td class="mono more">{{ difference }}</td>
         </tr>
       </tbody>
     </table>
@@ -72,5 +104,13 @@ th:first-child {
 .same > * {
   color: var(--text-soft);
   font-weight: 400;
+}
+
+td {
+  white-space: nowrap;
+}
+
+.note {
+  margin-top: 6px;
 }
 </style>

@@ -1,33 +1,50 @@
-import { computed, shallowRef, watch, type Ref } from 'vue'
+import { computed, ref, shallowRef, watch, type Ref } from 'vue'
 import type { RunDetail } from '../../contract/run.ts'
 import { lab } from '../api/lab.ts'
 import { useDeadlines } from '../runs/deadlines.ts'
 
-/** The runs, all measured with the longest of their deadlines; empty until they are. */
+export interface SharedDeadline {
+  /** The runs, all measured with one deadline; empty until they are. */
+  readonly details: Readonly<Ref<readonly RunDetail[]>>
+  /** The deadline that each run has outside the comparison. */
+  readonly ownMs: Readonly<Ref<readonly number[]>>
+  /** The user's choice, until other runs are compared. Null: the longest of their own. */
+  readonly chosenMs: Ref<number | null>
+}
+
 export function useSharedDeadline(
   runs: () => readonly RunDetail[],
   onError: (problem: unknown) => void,
-): Readonly<Ref<readonly RunDetail[]>> {
+): SharedDeadline {
   const deadlines = useDeadlines()
-  const shared = shallowRef<readonly RunDetail[]>([])
+  const details = shallowRef<readonly RunDetail[]>([])
+  const chosenMs = ref<number | null>(null)
   const given = computed(() =>
     runs().map((run) => ({ ...run, measures: deadlines.measuresOf(run.summary.id) ?? run.measures })),
   )
+  const ownMs = computed(() => given.value.map(({ measures }) => measures.deadlineMs))
   watch(
     given,
-    async (asked) => {
-      shared.value = []
-      const deadlineMs = Math.max(...asked.map(({ measures }) => measures.deadlineMs))
+    () => {
+      details.value = []
+      chosenMs.value = null
+    },
+    { flush: 'sync' },
+  )
+  watch(
+    [given, chosenMs],
+    async ([asked, askedMs]) => {
+      const deadlineMs = askedMs ?? Math.max(...ownMs.value)
       try {
         const measured = await Promise.all(asked.map((run) => withDeadline(run, deadlineMs)))
-        if (given.value === asked) shared.value = measured
+        if (given.value === asked && chosenMs.value === askedMs) details.value = measured
       } catch (problem) {
         onError(problem)
       }
     },
     { immediate: true },
   )
-  return shared
+  return { details, ownMs, chosenMs }
 }
 
 async function withDeadline(run: RunDetail, deadlineMs: number): Promise<RunDetail> {

@@ -11,7 +11,8 @@ import { useFaultText } from '../workbench/faults/use-fault-text.ts'
 import DraftChoiceField from './DraftChoiceField.vue'
 import DraftNumberField from './DraftNumberField.vue'
 import PartitionGroups from './PartitionGroups.vue'
-import { linkEnds, settingsOf, shownNumber, targetOf, withSetting, withShape } from './fault-edits.ts'
+import { settingsOf, shownNumber } from '../../core/fault/fault-settings.ts'
+import { linkEnds, targetOf, withSetting, withShape } from './fault-edits.ts'
 import { offeredSelectors } from './fault-targets.ts'
 
 /** The targets and settings of a fault of any kind. With a `path`, the fault is part of the draft. */

@@ -25,17 +25,6 @@ export function defaultAction(kind: FaultKind, target: string): FaultAction {
   return { kind, ...aim, ...Object.fromEntries(settings) } as FaultAction
 }
 
-/** The settings that apply to the fault, with their effective values. */
-export function settingsOf(action: FaultAction): { readonly field: FaultField; readonly value: Value }[] {
-  const given: Partial<Record<string, unknown>> = { ...action }
-  const all = (kindOfFault(action.kind).fields ?? [])
-    .filter(({ name, isForFiles }) => isForFiles !== true || name in given)
-    .map((field) => ({ field, value: (given[field.name] ?? field.otherwise ?? field.usual) as Value }))
-  return all.filter(
-    ({ field }) => field.onlyFor === undefined || all.some(({ value }) => value === field.onlyFor),
-  )
-}
-
 /** An empty value removes the setting. */
 export function withSetting<A extends FaultAction>(action: A, name: string, value: Value): A {
   const entries = Object.entries({ ...action, [name]: value })
@@ -91,9 +80,4 @@ export function targetOf(action: FaultAction): string | null {
 export function linkEnds(links: string): { from: NodeId; arrow: string; to: NodeId } | null {
   const [, from, arrow, to] = /^(\w+)([->])(\w+)$/.exec(links) ?? []
   return from === undefined ? null : { from, arrow: arrow!, to: to! }
-}
-
-/** A number as a form shows it: a probability in percent. */
-export function shownNumber(field: FaultField & { readonly kind: 'number' }, value: number): number {
-  return field.unit === 'share' ? Number((value * 100).toPrecision(12)) : value
 }

@@ -2,13 +2,14 @@ import { useI18n } from 'vue-i18n'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { isBaseLatency } from '../../core/fault/base-latency.ts'
 import { isAfterEnd } from '../../core/fault/unreached-faults.ts'
+import { faultSettingTexts } from '../../core/i18n/fault-settings-text.ts'
 import type { Fault } from '../../core/model/fault.ts'
 import { nodeIdsOf } from '../../core/model/identity.ts'
 import { sentence } from '../../core/model/sentence.ts'
 import { cardOf } from '../../core/protocol/card-of.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useFaultText } from '../workbench/faults/use-fault-text.ts'
-import { hasTarget, linkEnds, settingsOf, shownNumber, targetOf, unlistedNodes } from './fault-edits.ts'
+import { hasTarget, linkEnds, targetOf, unlistedNodes } from './fault-edits.ts'
 import { isLeaderSelector } from './fault-targets.ts'
 
 export interface FaultSummary {
@@ -23,7 +24,7 @@ export interface FaultSummary {
 /** Describes a scheduled fault with all of its values. */
 export function useFaultSummary(): (fault: Fault, experiment: Experiment) => FaultSummary {
   const { t } = useI18n()
-  const { word, say } = useSpeech()
+  const { word, say, language } = useSpeech()
   const textOf = useFaultText()
 
   function target(fault: Fault): string {
@@ -39,12 +40,7 @@ export function useFaultSummary(): (fault: Fault, experiment: Experiment) => Fau
 
   function settings(fault: Fault): string[] {
     if (fault.kind === 'partition') return fault.clients === 'home' ? [t('faults.clientsHomeSummary')] : []
-    return settingsOf(fault).map(({ field, value }) => {
-      const name = word(`fault.field.${field.name}`)
-      if (field.kind === 'choice') return `${name} ${word(`${field.words}.${value}`)}`
-      if (field.kind === 'table') return `${name} ${value || word('fault.anyTable')}`
-      return `${name} ${shownNumber(field, Number(value))}\u00a0${field.unit === 'share' ? '%' : field.unit}`
-    })
+    return faultSettingTexts(fault, language.value)
   }
 
   function warnings(fault: Fault, experiment: Experiment): string[] {

@@ -192,7 +192,7 @@ test('compare names the first event in which two runs differ, and sets their mea
   expect(runs.map(({ operations }) => operations.ok > 5)).toEqual([true, true])
   expect(await faultline('compare', file('run'), file('run'))).toBe(0)
   expect(printed.out).toContain('The two runs are identical.')
-  expect(printed.out).toMatch(/operations ok +\d+ +\d+/)
+  expect(printed.out).toMatch(/succeeded +\d+ +\d+/)
 })
 
 test.each([

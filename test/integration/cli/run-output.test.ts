@@ -33,14 +33,16 @@ test('violations come first, the earliest at the top, and what held is one line 
   expect(lines.at(-1)).toContain('Liveness held')
   const { out } = await run(buggy, '--verbose')
   expect(out).toContain('ok      Election Safety (R1) held: at most one leader per term.\n')
-  expect(out.match(/^(illegal|ok) /gm)).toHaveLength(resultOf(await run(buggy, '--json')).verdicts.length + 1)
+  expect(out.match(/^(illegal|ok|n\/a) /gm)).toHaveLength(
+    resultOf(await run(buggy, '--json')).verdicts.length + 1,
+  )
 })
 
 test('a healthy run has the same summary and figures in text and JSON', async () => {
   const { out } = await run({}, '--deadline', '250')
   const result = resultOf(await run({}, '--deadline', '250', '--json'))
   expect(out).toContain(result.summary.headline)
-  expect(out).toContain('availability 100.0 %; deadline 250 ms; outages 0')
+  expect(out).toMatch(/service: availability 100.0 %; .*deadline 250 ms; outages 0/)
   expect(out).toContain('stale reads 0; lost writes 0')
   expect(result).toMatchObject({
     availability: 1,

@@ -87,7 +87,7 @@ function releasedDataTests(set: string, release: string): void {
     })
     const { code, out } = await faultline(...command)
     expect(code).toBe(0)
-    expect(out.includes('availability % *')).toBe(earlierDefinition.length > 0)
+    expect(out.includes('availability, % *')).toBe(earlierDefinition.length > 0)
   })
 
   test('the link runs', async () => {

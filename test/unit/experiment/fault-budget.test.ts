@@ -109,7 +109,7 @@ describe('a budget', () => {
   test('that the schedule cannot keep is refused', () => {
     const experiment = planned({ nodes: 3, budget: 'must-survive', faults: timed(crash('majority')) })
     expect(refusalText(experimentOf(experiment))).toBe(
-      'budget: the fault schedule exceeds the budget "must-survive": At 2.0 s up to 2 of 3 nodes may be unavailable, and Raft may need them.',
+      'budget: the fault schedule exceeds the budget "must-survive": At 2.0 s up to 2 of 3 nodes may be unavailable, and Raft may be unable to serve requests without them.',
     )
   })
 

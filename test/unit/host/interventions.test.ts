@@ -204,7 +204,10 @@ test('what cannot be done is refused with what is there, and leaves no trace', (
     'The intervention had no effect: message 999999 is not in flight.',
   )
   expect(refusal({ kind: 'fire', node: 'n1', timer: 'lunch' })).toMatch(
-    /^The intervention had no effect: n1 has no pending timer "lunch"; pending timers: \w+/,
+    /^deed\.timer: "lunch" is not a timer of raft, expected one of election, /,
+  )
+  expect(refusal({ kind: 'fire', node: 'n1', timer: 'repair' })).toMatch(
+    /^The intervention had no effect: n1 has no pending timer "repair"; pending timers: \w+/,
   )
   expect(refusal({ kind: 'fire', node: 'n9', timer: 'election' })).toBe(
     'deed.node: "n9" does not exist, expected n1 to n3',

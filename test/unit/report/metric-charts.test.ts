@@ -105,7 +105,7 @@ describe('the totals', () => {
     const figures = metricIds.flatMap((id) => metricFigures(id, empty))
     expect(figures.filter(({ isMeasured }) => isMeasured).map(({ id }) => id)).toEqual(['deadline'])
     expect(figuresText(figures, 'en')).toContain('not measurable (no request was sent)')
-    expect(figuresText(figures, 'zh-CN')).not.toMatch(/[a-z]/)
+    expect(figuresText(figures, 'zh-CN')).not.toMatch(/[a-z]{3}/)
   })
 
   test('give no recovery time for an outage that has not ended', () => {

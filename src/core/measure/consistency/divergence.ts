@@ -22,6 +22,11 @@ export class Divergence implements ReplicaListener {
   readonly #unsettled = new Set<KeyState>()
   /** Keys that have yet to converge, with the time since which they are known to differ. */
   readonly #divergent = new Map<KeyState, number>()
+  /** Keys whose differing replica has left the group but still runs, so it may rejoin: since when, and who remained. */
+  readonly #departed = new Map<
+    KeyState,
+    { readonly sinceUs: number; readonly remaining: readonly NodeId[] }
+  >()
   readonly #running = new Set<NodeId>()
   readonly #byzantine = new ByzantineNodes()
   readonly #activeFaults = new Set<string>()
@@ -60,7 +65,8 @@ export class Divergence implements ReplicaListener {
       this.#byzantine.see(event)
       if (kind === 'crashed') this.#running.delete(event.node)
       else this.#activeFaults.add(event.fault)
-      this.membersChanged()
+      this.#departed.clear()
+      this.#endDivergences()
     }
   }
 
@@ -71,20 +77,22 @@ export class Divergence implements ReplicaListener {
     if (held === undefined) state.held.set(node, [null, version])
     else held.push(version)
     this.#unsettled.add(state)
-    const sinceUs = this.#divergent.get(state)
+    const departed = this.#departed.get(state)
+    const isRejoining = departed !== undefined && !departed.remaining.includes(node)
+    const sinceUs = this.#divergent.get(state) ?? (isRejoining ? departed.sinceUs : undefined)
     if (sinceUs === undefined || !this.#heldByReplicas(state).every((other) => other.includes(version)))
       return
     this.#divergent.delete(state)
-    // It converged before the fault healed, or, in a live run, just before the heal was recorded.
-    if (this.#repairedUs < sinceUs && this.#activeFaults.size > 0) return
-    this.#convergenceUs = Math.max(this.#convergenceUs, this.#nowUs - Math.max(sinceUs, this.#repairedUs))
+    this.#departed.delete(state)
+    this.#timeConvergence(sinceUs)
   }
 
+  /** A deposed replica converges when it has rejoined with the others' version, or when it leaves if it never does. */
   membersChanged(): void {
-    for (const state of this.#keys.values()) this.#unsettled.add(state)
-    // The departure of the replica that differed ends a divergence, but is no convergence to be timed.
-    for (const state of this.#divergent.keys())
-      if (haveCommon(this.#heldByReplicas(state))) this.#divergent.delete(state)
+    for (const [state, sinceUs] of this.#endDivergences()) {
+      this.#departed.set(state, { sinceUs, remaining: this.model.replicasOf(state.key) })
+      if (this.#repairedUs >= sinceUs) this.#timeConvergence(sinceUs)
+    }
   }
 
   /** Ends the window that began at `fromUs` and returns its peak. */
@@ -109,13 +117,33 @@ export class Divergence implements ReplicaListener {
 
   /** A replica that restarts behind the others is divergent at once, so that even a quick catch-up is timed. */
   #onStarted(node: NodeId): void {
-    const agreed = [...this.#keys.values()].filter((state) => haveCommon(this.#heldByReplicas(state)))
+    const before = [...this.#keys.values()].map((state) => [state, this.#heldByReplicas(state)] as const)
     this.#running.add(node)
     this.#repairedUs = this.#nowUs
-    this.membersChanged()
-    for (const state of agreed)
-      if (!haveCommon(this.#heldByReplicas(state))) this.#divergent.set(state, this.#nowUs)
+    this.#endDivergences()
+    for (const [state, others] of before) {
+      if (this.#divergent.has(state) || haveCommon(this.#heldByReplicas(state))) continue
+      // While a write is still spreading, the others have no common version either.
+      const own = state.held.get(node) ?? absent
+      const isBehindAll =
+        this.model.replicasOf(state.key).includes(node) && others.every((other) => !haveCommon([own, other]))
+      if (haveCommon(others) || isBehindAll) this.#divergent.set(state, this.#nowUs)
+    }
     this.#peak = Math.max(this.#peak, this.count)
+  }
+
+  /** Ends the divergences whose differing replica is gone, and returns them. */
+  #endDivergences(): [KeyState, number][] {
+    for (const state of this.#keys.values()) this.#unsettled.add(state)
+    const ended = [...this.#divergent].filter(([state]) => haveCommon(this.#heldByReplicas(state)))
+    for (const [state] of ended) this.#divergent.delete(state)
+    return ended
+  }
+
+  #timeConvergence(sinceUs: number): void {
+    // It converged before the fault healed, or, in a live run, just before the heal was recorded.
+    if (this.#repairedUs < sinceUs && this.#activeFaults.size > 0) return
+    this.#convergenceUs = Math.max(this.#convergenceUs, this.#nowUs - Math.max(sinceUs, this.#repairedUs))
   }
 
   #heldByReplicas({ key, held }: KeyState): (readonly ReplicaVersion[])[] {

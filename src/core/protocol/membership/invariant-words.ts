@@ -32,7 +32,7 @@ export const invariantWords: PropertyTable = {
       'updates are ordered by incarnation numbers, which only the node itself raises',
       'an update broke the order of incarnation numbers',
     ],
-    'zh-CN': ['化身号顺序', '更新按化身号排序，且只有节点自己能提高化身号', '更新违反了化身号的顺序'],
+    'zh-CN': ['代次号顺序', '更新按代次号排序，且只有节点自己能提高代次号', '更新违反了代次号的顺序'],
   },
   F5: {
     en: [

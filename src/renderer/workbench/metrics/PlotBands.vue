@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useElementSize } from '@vueuse/core'
 import { computed, ref } from 'vue'
+import { withoutLinkConditions } from '../../../core/narrative/incidents.ts'
 import { widthOf } from '../../../core/report/svg.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
@@ -20,7 +21,15 @@ const { width } = useElementSize(root)
 const rowPx = 14
 const rowsMax = 2
 
-const injected = computed(() => together(faultBands(workbench.faultEvents, workbench.measures?.faults)))
+/** A delay that lasts the whole run describes the links, and would shade every chart. */
+const injected = computed(() =>
+  together(
+    faultBands(
+      withoutLinkConditions(workbench.faultEvents, workbench.experiment),
+      workbench.measures?.faults,
+    ),
+  ),
+)
 /** A label takes the first row with room for it. If there is none, it cuts short the label that started first. */
 const bands = computed(() => {
   const rows: { left: number; room: number }[] = []

@@ -10,6 +10,7 @@ import type { PlayedCluster, PlayedNode } from '../../../core/trace/playback.ts'
 import { wordsOf } from '../../../core/i18n/catalogue.ts'
 import type { NodeFrame } from '../../../contract/session.ts'
 import { nodeLook, type NodeLook } from '../topology/node-look.ts'
+import { ballotOfNumber, ballotText } from '../../../core/model/ballot.ts'
 
 const shapes: readonly RoleShape[] = ['leader', 'candidate', 'follower', 'learner', 'blocked', 'outside']
 
@@ -56,8 +57,9 @@ export function withPendingCrashes(
 export function playedFrames(nodes: readonly PlayedNode[], protocol = ''): NodeFrame[] {
   const latest = Math.max(...nodes.map(({ role }) => role?.epoch ?? 0))
   const isLed = nodes.some(({ role }) => role?.leads === true && role.epoch === latest)
+  const ids = nodes.map(({ node }) => node)
   return nodes.map((node) => {
-    const frame = playedFrame(node, protocol)
+    const frame = playedFrame(node, protocol, ids)
     const { view } = frame
     const isUnsure = view?.role.endsWith('.follower') === true && (view.epoch < latest || !isLed)
     return isUnsure ? { ...frame, view: { ...view, epochText: null } } : frame
@@ -68,7 +70,7 @@ export function playedFrames(nodes: readonly PlayedNode[], protocol = ''): NodeF
  * The trace gives a node's role and epoch, but not its state. If the protocol has followers, a node without a role
  * yet is one.
  */
-export function playedFrame(played: PlayedNode, protocol = ''): NodeFrame {
+export function playedFrame(played: PlayedNode, protocol = '', nodes: readonly NodeId[] = []): NodeFrame {
   const { node, up, paused, role } = played
   if (!up) return { node, up, paused, view: null, ...(played.incarnation === 0 && { isUnstarted: true }) }
   const first = `${protocol}.role.follower`
@@ -77,7 +79,7 @@ export function playedFrame(played: PlayedNode, protocol = ''): NodeFrame {
     shape: shapeOf(role?.role ?? '', role?.leads ?? false),
     leads: role?.leads ?? false,
     epoch: role?.epoch ?? 0,
-    epochText: role === null || role.epoch === 0 ? null : epochSentence(role.role, role.epoch),
+    epochText: role === null || role.epoch === 0 ? null : epochSentence(role.role, role.epoch, nodes),
     leader: null,
     progress: { decided: 0, length: 0 },
     facts: [],
@@ -93,8 +95,11 @@ export function playedLook(node: PlayedNode): NodeLook {
   return nodeLook(playedFrame(node))
 }
 
-/** A protocol with numeric epochs has a key for them next to its roles: `raft.role.leader`, `raft.epoch`. */
-function epochSentence(role: string, number: number): Sentence {
+/** A protocol with numeric epochs has a key for them next to its roles: `raft.role.leader`, `raft.epoch`. A ballot is recorded as a number too. */
+function epochSentence(role: string, number: number, nodes: readonly NodeId[]): Sentence {
+  const ballot = role.replace(/\.role\..*$/, '.ballot')
+  if (ballot in wordsOf('en') && nodes.length > 0)
+    return sentence(ballot, { ballot: ballotText(ballotOfNumber(number, nodes)) })
   const own = role.replace(/\.role\..*$/, '.epoch')
   return sentence(own in wordsOf('en') ? own : 'trace.epoch', { number })
 }

@@ -1,0 +1,15 @@
+import { settingsOf, shownNumber } from '../fault/fault-settings.ts'
+import type { FaultAction } from '../model/fault.ts'
+import type { Language } from '../model/sentence.ts'
+import { wordOf } from './speak.ts'
+
+/** Each setting of a fault with its name, value and unit. */
+export function faultSettingTexts(fault: FaultAction, language: Language): string[] {
+  const word = (key: string): string => wordOf(key, language)
+  return settingsOf(fault).map(({ field, value }) => {
+    const name = word(`fault.field.${field.name}`)
+    if (field.kind === 'choice') return `${name} ${word(`${field.words}.${value}`)}`
+    if (field.kind === 'table') return `${name} ${value || word('fault.anyTable')}`
+    return `${name} ${shownNumber(field, Number(value))}\u00a0${field.unit === 'share' ? '%' : field.unit}`
+  })
+}

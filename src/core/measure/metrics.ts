@@ -1,0 +1,187 @@
+/**
+ * The table of metrics: each quantity's unit and its value in a run's measures. The command line, campaigns, charts, Compare
+ * and reports all read it. A metric's name is the word `metric.name.<id>`, and its definition `metric.about.<id>`.
+ */
+import type { Consistency } from './consistency/consistency.ts'
+import type { Latency, Measures } from './measures.ts'
+
+/** A `share` ranges from 0 to 1. A `ratio` is a mean per operation. */
+export type Unit = 'share' | 'count' | 'keys' | 'ratio' | 'ms' | 'perSecond'
+
+/** The four charts, and the figures that belong to none of them. */
+export type Topic = 'availability' | 'consistency' | 'latency' | 'throughput' | 'cost'
+
+/**
+ * A metric's value in one run, or why the run cannot show it (the word `metric.reason.<reason>`). For a duration, null
+ * means that there was nothing to time, and Infinity that it had not ended.
+ */
+export type Reading = number | null | { readonly reason: string }
+
+export interface Metric {
+  readonly topic: Topic
+  readonly unit: Unit
+  readonly read: (measures: Measures) => Reading
+  /** A detail is listed only for the runs in which this holds. Absent: always. */
+  readonly isRelevant?: (measures: Measures) => boolean
+  /** A value above 0 is an anomaly. */
+  readonly isAnomaly?: true
+  /** Whether the true value may be higher. */
+  readonly isLowerBound?: (measures: Measures) => boolean
+}
+
+const hasLostAmount = ({ consistency }: Measures): boolean => Boolean(consistency.lostAmount)
+const hasLatency = ({ latencyMs }: Measures): boolean => latencyMs !== null
+const hasRequests = ({ operations: { ok, fail, info } }: Measures): boolean => ok + fail + info > 0
+const hasReadsAndWrites = (measures: Measures): boolean =>
+  measures.readAvailability !== null && measures.writeAvailability !== null
+const hasLag = ({ consistency }: Measures): boolean => Boolean(consistency.divergentKeysMax)
+const hasDoubt = ({ consistency }: Measures): boolean => Boolean(consistency.inDoubtMax)
+
+/** In display order. */
+const table = {
+  availability: service('share', ({ availability }) => availability),
+  readAvailability: {
+    ...service('share', ({ readAvailability }) => readAvailability),
+    isRelevant: hasReadsAndWrites,
+  },
+  writeAvailability: {
+    ...service('share', ({ writeAvailability }) => writeAvailability),
+    isRelevant: hasReadsAndWrites,
+  },
+  deadline: { topic: 'availability', unit: 'ms', read: ({ deadlineMs }) => deadlineMs },
+  outages: service('count', ({ downtimes }) => downtimes.length),
+  longestOutage: service('ms', ({ longestOutageMs }) => longestOutageMs),
+  disruptions: service('count', ({ disruptions }) => disruptions.length),
+  recovery: service('ms', recoveryMsMax),
+  staleReads: { ...consistency('count', 'staleReads', 'staleReads'), isAnomaly: true },
+  staleReadAge: {
+    ...consistency('ms', 'staleReads', 'staleReadAgeMsMax'),
+    isRelevant: (measures) => Boolean(measures.consistency.staleReads),
+  },
+  lostWrites: {
+    ...consistency('count', 'lostWrites', 'lostWrites'),
+    isAnomaly: true,
+    isLowerBound: hasLostAmount,
+  },
+  lostAmount: {
+    ...consistency('count', 'lostWrites', 'lostAmount'),
+    isAnomaly: true,
+    isRelevant: hasLostAmount,
+  },
+  divergentKeys: consistency('keys', 'divergentKeys', 'divergentKeysMax'),
+  convergence: {
+    ...consistency('ms', 'divergentKeys', (totals) =>
+      totals.divergentKeysAtEnd ? Infinity : totals.convergenceMs,
+    ),
+    isRelevant: hasLag,
+  },
+  divergentKeysAtEnd: {
+    ...consistency('count', 'divergentKeys', 'divergentKeysAtEnd'),
+    isRelevant: (measures) => Boolean(measures.consistency.divergentKeysAtEnd),
+  },
+  inDoubt: { ...consistency('count', 'inDoubt', 'inDoubtMax'), isAnomaly: true },
+  inDoubtTime: { ...consistency('ms', 'inDoubt', 'inDoubtMsMax'), isRelevant: hasDoubt },
+  stillInDoubt: { ...consistency('count', 'inDoubt', 'inDoubtAtEnd'), isAnomaly: true, isRelevant: hasDoubt },
+  p50: latency('p50'),
+  p95: { ...latency('p95'), isRelevant: hasLatency },
+  p99: { ...latency('p99'), isRelevant: hasLatency },
+  max: { ...latency('max'), isRelevant: hasLatency },
+  meanRate: load('perSecond', ({ throughputPerSecond }) => throughputPerSecond),
+  successRate: load('share', ({ served }) => served ?? { reason: 'no-outcome' }),
+  ok: outcomes('ok'),
+  fail: outcomes('fail'),
+  rejections: {
+    ...load('count', ({ rejections }) => rejections),
+    isRelevant: ({ rejections }) => rejections > 0,
+  },
+  info: outcomes('info'),
+  leaderChanges: {
+    topic: 'cost',
+    unit: 'count',
+    read: ({ leaderChanges }) => leaderChanges,
+    isRelevant: ({ leaders }) => leaders.length > 0,
+  },
+  messages: perOperation('messagesPerOperation'),
+  attempts: perOperation('attemptsPerOperation'),
+} as const satisfies { readonly [id: string]: Metric }
+
+export type MetricName = keyof typeof table
+
+export const metrics: { readonly [id in MetricName]: Metric } = table
+
+export const metricNames = Object.keys(table) as readonly MetricName[]
+
+/** The value for means and programs: null if it is not measurable, or is a duration without an end or without a start. */
+export function finiteValue(id: MetricName, measures: Measures): number | null {
+  const reading = metrics[id].read(measures)
+  return typeof reading === 'number' && Number.isFinite(reading) ? reading : null
+}
+
+/** Of the faults that caused a disruption, the slowest. Null: there are none. Infinity: service did not return. */
+export function recoveryMsMax({ recoveries, downtimes }: Measures): number | null {
+  if (downtimes.at(-1)?.isOpen === true) return Infinity
+  const times = recoveries
+    .filter(({ interrupted }) => interrupted)
+    .map(({ recoveryMs }) => recoveryMs ?? Infinity)
+  return times.length === 0 ? null : Math.max(...times)
+}
+
+function service(unit: Unit, read: Metric['read']): Metric {
+  return {
+    topic: 'availability',
+    unit,
+    read: (measures) =>
+      measures.availability === null ? { reason: measures.notMeasurable! } : read(measures),
+  }
+}
+
+function consistency(
+  unit: Unit,
+  quantity: keyof Consistency['notMeasurable'],
+  value: Exclude<keyof Consistency, 'notMeasurable'> | ((totals: Consistency) => number | null),
+): Metric {
+  return {
+    topic: 'consistency',
+    unit,
+    read({ consistency: totals }) {
+      const reason = totals.notMeasurable[quantity]
+      const reading = typeof value === 'string' ? totals[value] : value(totals)
+      if (reading !== null || reason === null) return reading
+      return { reason: quantity === 'inDoubt' ? 'no-commit' : reason }
+    },
+  }
+}
+
+function latency(statistic: keyof Latency): Metric {
+  return {
+    topic: 'latency',
+    unit: 'ms',
+    read: ({ latencyMs }) => latencyMs?.[statistic] ?? { reason: 'no-success' },
+  }
+}
+
+function load(unit: Unit, read: Metric['read']): Metric {
+  return {
+    topic: 'throughput',
+    unit,
+    read: (measures) => (hasRequests(measures) ? read(measures) : { reason: 'no-requests' }),
+  }
+}
+
+function outcomes(outcome: keyof Measures['operations']): Metric {
+  return {
+    topic: 'throughput',
+    unit: 'count',
+    read: ({ operations }) => operations[outcome],
+    isRelevant: hasRequests,
+  }
+}
+
+function perOperation(name: 'messagesPerOperation' | 'attemptsPerOperation'): Metric {
+  return {
+    topic: 'cost',
+    unit: 'ratio',
+    read: (measures) => measures[name],
+    isRelevant: (measures) => measures[name] !== null,
+  }
+}

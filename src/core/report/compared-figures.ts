@@ -1,0 +1,35 @@
+import type { Measures } from '../measure/measures.ts'
+import { finiteValue, metricNames, metrics, type MetricName, type Unit } from '../measure/metrics.ts'
+import { sentence, type Sentence } from '../model/sentence.ts'
+import { figureOf, isRelevant, quantity, type Figure } from './metric-figures.ts'
+
+export interface ComparedFigure {
+  readonly id: MetricName
+  readonly figures: readonly [Figure, Figure]
+  /** The second value minus the first; null unless both are numbers. */
+  readonly difference: Sentence | null
+}
+
+/** Every figure that either run shows on its own, for both runs. */
+export function comparedFigures(first: Measures, second: Measures): ComparedFigure[] {
+  return metricNames
+    .filter((id) => isRelevant(id, first) || isRelevant(id, second))
+    .map((id) => {
+      const [a, b] = [finiteValue(id, first), finiteValue(id, second)]
+      return {
+        id,
+        figures: [figureOf(id, first), figureOf(id, second)],
+        difference: a === null || b === null ? null : signed(b - a, metrics[id].unit),
+      }
+    })
+}
+
+/** Says so if the shared deadline is not both runs' own, because a longer one can hide an outage. */
+export function sharedDeadlineNote(ms: number, [first, second]: readonly [number, number]): Sentence | null {
+  return first === ms && second === ms ? null : sentence('metric.sharedDeadline', { ms, first, second })
+}
+
+function signed(difference: number, unit: Unit): Sentence {
+  const sign = difference > 0 ? '+' : difference < 0 ? '−' : ''
+  return sentence('metric.signed', { sign, value: quantity(Math.abs(difference), unit) })
+}

@@ -1,0 +1,43 @@
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect, test } from 'vitest'
+import { faultline, faultlineJson } from '../bundle.ts'
+import { scratchFolder } from '../unit/host/scratch-folder.ts'
+
+const file = (name: string) =>
+  fileURLToPath(new URL(`../unit/findings/experiments/${name}.json`, import.meta.url))
+
+async function saved(name: string, ...flags: string[]) {
+  const path = join(scratchFolder(), 'run.faultline')
+  const words = ['run', file(name), '--duration', '4', '--out', path, '--json', ...flags]
+  return { path, result: await faultlineJson<Record<string, unknown>>(...words) }
+}
+
+test('compare has the figures of run, and says when it replaces a deadline', async () => {
+  const [a, b] = [await saved('sloppy-quorum'), await saved('sloppy-quorum', '--deadline', '2000')]
+  const { deadlineMs, consistency, outages, recoveryMs, successRate, availability } = a.result
+  const own = ['--deadline', String(deadlineMs)]
+  expect(await faultlineJson('compare', a.path, b.path, '--json', ...own)).toMatchObject({
+    runs: [
+      { consistency, outages, recoveryMs, successRate, availability },
+      { deadlineMs, ownDeadlineMs: 2000 },
+    ],
+  })
+  const { out } = await faultline('compare', a.path, b.path)
+  expect(out).toMatch(/^stale reads +[1-9]/m)
+  expect(out).toMatch(/^recovery time /m)
+  expect(out).toContain('Both runs are measured with a deadline of 2000 ms')
+})
+
+test('a report states the setup, defines its figures and leaves out checks that do not apply', async () => {
+  const { path, result } = await saved('cross-region-failover')
+  expect(result['verdicts']).toContainEqual(
+    expect.objectContaining({ check: 'PB2', answer: 'ok', applies: false }),
+  )
+  const { out } = await faultline('report', path, '--format', 'md')
+  expect(out).toContain('Checks: 6 of 6 guarantees held')
+  expect(out).toContain('Failover Durability (PB2) does not apply')
+  expect(out).toMatch(/\| Delay .* 30\sms/)
+  expect(out).toMatch(/\| Protocol settings \|.*asynchronous/i)
+  expect(out).toMatch(/\| Availability \| The time in which a client was served/)
+})

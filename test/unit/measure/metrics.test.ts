@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest'
+import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
+import { wordsOf } from '../../../src/core/i18n/catalogue.ts'
+import { speak } from '../../../src/core/i18n/speak.ts'
+import { LatencyBins } from '../../../src/core/measure/latency-bins.ts'
+import { metricNames } from '../../../src/core/measure/metrics.ts'
+import { comparedFigures } from '../../../src/core/report/compared-figures.ts'
+import { allFigures, anomalyPhrases, figureOf } from '../../../src/core/report/metric-figures.ts'
+import { runSeed } from '../../../src/host/campaigns/seed-run.ts'
+import { figuresOf } from '../../../src/host/library/run-result.ts'
+import { experimentFile } from '../findings/finding-file.ts'
+
+const crash = (atMs: number, untilMs: number) => ({ kind: 'crash', target: 'all', atMs, untilMs })
+const raft = (...faults: object[]) => experimentFile('halves-with-groups', { durationSeconds: 5, faults })
+
+test.each(['en', 'zh-CN'] as const)(
+  'every metric has a definition and a name of its own in %s',
+  (language) => {
+    const words = wordsOf(language)
+    expect(
+      metricNames.filter((id) => !(`metric.about.${id}` in words && `metric.name.${id}` in words)),
+    ).toEqual([])
+    expect(new Set(metricNames.map((id) => words[`metric.name.${id}`])).size).toBe(metricNames.length)
+  },
+)
+
+test('a campaign and `run` give the slower of two recoveries, and Compare has every figure of both runs', () => {
+  const experiment = raft(crash(1000, 1100), crash(2500, 3700))
+  const { measures } = checkExperiment(experiment)
+  const { recoveryMs } = figuresOf(measures)
+  expect(recoveryMs).toBeGreaterThan(1200)
+  expect(runSeed(experiment).measures.recoveryMs).toBe(recoveryMs)
+  const healthy = checkExperiment(raft()).measures
+  const rows = comparedFigures(healthy, measures)
+  expect(rows.map(({ figures }) => figures[0])).toEqual(expect.arrayContaining([...allFigures(healthy)]))
+  expect(rows.map(({ figures }) => figures[1])).toEqual(expect.arrayContaining([...allFigures(measures)]))
+  expect(speak(rows.find(({ id }) => id === 'outages')!.difference!, 'en')).toBe('+2')
+})
+
+test('the lag of a restarted Raft node is measured, but is no anomaly', () => {
+  const { measures } = checkExperiment(raft({ ...crash(1000, 2000), target: 'follower' }))
+  const figure = figureOf('divergentKeys', measures)
+  expect([speak(figure.value, 'en'), figure.isAnomaly]).toEqual(['1 key', undefined])
+  expect(anomalyPhrases(measures.consistency)).toEqual([])
+})
+
+test('a deposed primary converges when it discards its records, 34 ms after the heal', () => {
+  const { consistency } = checkExperiment(
+    experimentFile('cross-region-failover', { durationSeconds: 8 }),
+  ).measures
+  expect(consistency.convergenceMs).toBeCloseTo(34, 0)
+})
+
+test('a latency spike is not pooled with the fast windows around it', () => {
+  const bins = new LatencyBins()
+  for (let window = 0; window < 9; window++)
+    bins.add(window, window === 3 ? 630_000 : 1000 + 4000 * (window % 2))
+  expect(bins.bins().map(({ first, end, p95 }) => [first, end, p95])).toEqual([
+    [0, 3, 5],
+    [3, 4, 630],
+    [4, 9, 5],
+  ])
+})
