@@ -1,5 +1,5 @@
 import { kindOfFault } from '../../core/fault/kinds/index.ts'
-import type { FaultField, FaultGroup } from '../../core/fault/kinds/kind-of-fault.ts'
+import type { FaultGroup } from '../../core/fault/kinds/kind-of-fault.ts'
 import type { FaultAction, FaultKind, PartitionShape } from '../../core/model/fault.ts'
 import type { NodeId } from '../../core/model/identity.ts'
 
