@@ -11,6 +11,7 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { announce, timeSince } from './announcement.mjs'
+import { stopIfInterrupted } from './child.mjs'
 import { fromRoot } from './repository.mjs'
 import { runTool } from './tool.mjs'
 
@@ -44,9 +45,16 @@ export async function build() {
 export async function ensureBuilt() {
   if (isBuilt()) return true
   const startedAtMs = Date.now()
-  announce('building (once a change) ...')
+  announce('building (once a change) ...', '正在构建（每次改动后一次）...')
   const code = await build()
-  announce(code === 0 ? `built in ${timeSince(startedAtMs)}` : 'the build failed; its message stands above')
+  stopIfInterrupted()
+  const time = timeSince(startedAtMs)
+  if (code === 0) announce(`built in ${time}`, `构建完成，用时 ${time}`)
+  else
+    announce(
+      'the build failed; its message stands above. If a package is damaged, delete node_modules and try again.',
+      '构建失败，错误信息见上。如果是依赖包损坏，请删除 node_modules 后重试。',
+    )
   return code === 0
 }
 

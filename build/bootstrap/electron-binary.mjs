@@ -67,7 +67,12 @@ function downloadSettings() {
     /electron_(mirror|custom)|_proxy$/i.test(name),
   )
   return createHash('sha256')
-    .update(JSON.stringify([version, variables.sort()]))
+    .update(
+      JSON.stringify([
+        version,
+        ...variables.map((entry) => entry.join('=')).sort((a, b) => a.localeCompare(b)),
+      ]),
+    )
     .digest('hex')
 }
 

@@ -5,6 +5,7 @@ import { isUnfinishedSimulation } from '../host/recording/recovered-run.ts'
 import type { OpenOutput } from '../host/recording/run-output.ts'
 import { reportSaved, warn } from './notice.ts'
 import { abandonedRuns, PartialRun, recoverPartialRun, removePartialRun } from './partial-run.ts'
+import { shellCommand } from './shell-command.ts'
 import type { Terminal } from './terminal.ts'
 
 interface Saving {
@@ -32,7 +33,11 @@ export async function runAndSave(
   } catch (error) {
     const [partial] = opened
     if (partial?.isRecoverable === true)
-      warn(terminal, phrase`the run so far can be saved with: faultline recover ${partial.path}`, language)
+      warn(
+        terminal,
+        phrase`the run so far can be saved with: ${shellCommand(['recover', partial.path])}`,
+        language,
+      )
     else if (partial !== undefined && signal?.aborted === true) {
       const kept = recoverPartialRun(partial.path)
       if (kept === null) throw error

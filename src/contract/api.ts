@@ -260,6 +260,8 @@ export interface LabApi {
   'code.stop'(): Promise<void>
   /** Returns a file's content, and reports later saves on the stream `codeFile`. It replaces the file watched before. */
   'code.watch'(path: string): Promise<WatchedCode>
+  /** Asks for a file to watch. Null if the user cancels, or if the shell has no dialog that gives a path. */
+  'code.chooseFile'(): Promise<string | null>
   'code.unwatch'(): Promise<void>
   'code.getDraft'(): Promise<StoredCodeDraft>
   'code.setDraft'(draft: CodeDraft): Promise<void>

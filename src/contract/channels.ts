@@ -71,6 +71,7 @@ const channelTable: { readonly [C in Channel]: true } = {
   'code.test': true,
   'code.stop': true,
   'code.watch': true,
+  'code.chooseFile': true,
   'code.unwatch': true,
   'code.getDraft': true,
   'code.setDraft': true,

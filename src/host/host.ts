@@ -90,7 +90,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
     const watcher = new CodeWatcher(notify('codeFile'))
     const api = {
       ...labApi(options, folder, settings, library, uploads, bench, histories, campaigns, theory, code),
-      ...codeApi(folder, code, watcher),
+      ...codeApi(folder, code, watcher, options.chooseFile),
     }
     const said = (error: unknown): never => {
       if (!(error instanceof Refusal)) throw error

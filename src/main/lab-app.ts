@@ -14,6 +14,7 @@ import { pageResponse } from './page-response.ts'
 import { printPageOptions, reportPdf } from './report-pdf.ts'
 import { isRunFile } from './run-files.ts'
 import { WindowStart } from './start-report.ts'
+import { words } from './words.ts'
 
 export interface LabApp {
   /** Brings the window to the front. */
@@ -32,10 +33,21 @@ export async function openLab(): Promise<LabApp> {
     chooseFile: async (): Promise<string | null> =>
       (await dialog.showOpenDialog(window, { properties: ['openFile'] })).filePaths[0] ?? null,
   })
-  protocol.handle(pageScheme, ({ url }) => pageResponse(rendererFolder, url, host))
   const settings = await host.api['settings.get']()
   let { language } = settings
   const window = labWindow(settings, page)
+  const downloads: Parameters<typeof pageResponse>[2] = {
+    runFile: (...run) => host.runFile(...run),
+    onFailure({ message: detail }) {
+      if (!window.isDestroyed())
+        void dialog.showMessageBox(window, {
+          type: 'warning',
+          message: words[language].downloadFailed,
+          detail,
+        })
+    },
+  }
+  protocol.handle(pageScheme, ({ url }) => pageResponse(rendererFolder, url, downloads))
   const openFile = (path: string): void => void openIn(window, host, path)
   const showMenu = labMenu(window, openFile)
   showMenu(language)

@@ -76,15 +76,13 @@ function editEntries(say: Say): MenuItemConstructorOptions[] {
 }
 
 function viewEntries(say: Say, isPackaged: boolean): MenuItemConstructorOptions[] {
-  const developer: MenuItemConstructorOptions[] = [
-    { label: say.reload, role: 'reload' },
-    { label: say.developer, role: 'toggleDevTools' },
-  ]
+  const developer: MenuItemConstructorOptions[] = [{ label: say.developer, role: 'toggleDevTools' }]
   return [
     { label: say.zoomIn, role: 'zoomIn' },
     { label: say.zoomOut, role: 'zoomOut' },
     { label: say.resetZoom, role: 'resetZoom' },
     { label: say.fullScreen, role: 'togglefullscreen' },
+    { label: say.reload, role: 'reload' },
     ...(isPackaged ? [] : developer),
   ]
 }

@@ -9,9 +9,10 @@ import { runFilesOf } from './run-files.ts'
 import { reportStart } from './start-report.ts'
 
 /** Opens the app in a window. Must be called before Electron is ready. */
-export function startWindow(dataFolder: string | null): void {
+export function startWindow(dataOption: string | null): void {
+  const dataFolder = dataOption ?? process.env.FAULTLINE_DATA ?? ''
   try {
-    if (dataFolder !== null) useDataFolder(resolve(dataFolder))
+    if (dataFolder !== '') useDataFolder(resolve(dataFolder))
   } catch (error) {
     return fail(error)
   }

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { writeRunFile } from '../../src/host/recording/run-file.ts'
 import { words } from '../../src/main/words.ts'
+import { holdFolder } from '../../src/platform/node/folders.ts'
 import { HiddenWindow } from '../e2e/stand-in/hidden-window.ts'
 import { menuPaths } from '../e2e/stand-in/menu-paths.ts'
 import { sampleRun } from '../unit/host/sample-run.ts'
@@ -65,13 +66,10 @@ test('Run files go into the library and to the page, whether the program was sta
   expect(window.events).toHaveLength(3)
 })
 
-test('A second lab on the same data says why it does not start', async () => {
-  const first = new HiddenWindow({ appPath, dataFolder })
-  await first.until(1)
-  const second = new HiddenWindow({ appPath, dataFolder })
-  expect(await second.until(1)).toEqual([
-    expect.stringContaining('another Faultline process is using this data folder'),
-  ])
-  expect(await second.exitCode).toBe(1)
-  expect(await first.close()).toBe(0)
+test('A window whose data folder is held by a server says why it does not start', async () => {
+  const release = holdFolder(dataFolder, [])
+  const window = new HiddenWindow({ appPath, dataFolder })
+  const said = await window.until(1).finally(release)
+  expect(said).toEqual([expect.stringContaining('another Faultline process is using this data folder')])
+  expect(await window.exitCode).toBe(1)
 })

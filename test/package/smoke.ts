@@ -4,17 +4,19 @@
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, dirname, join, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { expect } from '@playwright/test'
 import type { About, FileContent } from '../../src/contract/api.ts'
 import type { LabBridge } from '../../src/contract/bridge.ts'
 import type { RunSummary } from '../../src/contract/run.ts'
 import type { SessionFrame, SessionState } from '../../src/contract/session.ts'
 
-const [program = '', ...switches] = process.argv.slice(2)
+const [given = '', ...switches] = process.argv.slice(2)
+const program = resolve(given)
 const patience = { timeout: 60_000 }
 const folder = mkdtempSync(join(tmpdir(), 'faultline-smoke-'))
 
@@ -25,10 +27,10 @@ async function firstMinute() {
     const { value } = JSON.parse(await lab.request(channel, JSON.stringify(parameters))) as { value: never }
     return value
   }
-  const ended = new Promise<SessionState>((resolve) =>
+  const ended = new Promise<SessionState>((end) =>
     lab.listen('session', (frame) => {
       const { state } = JSON.parse(frame) as SessionFrame
-      if (state.phase === 'done' || state.phase === 'failed') resolve(state)
+      if (state.phase === 'done' || state.phase === 'failed') end(state)
     }),
   )
   document.querySelector<HTMLElement>('main .primary:enabled')!.click()
@@ -72,10 +74,63 @@ async function pageOn(port: number): Promise<(expression: string) => Promise<unk
   }
 }
 
-async function exitCodeOf(parameters: readonly string[]): Promise<number | null> {
-  const started = spawn(program, parameters, { env, stdio: 'inherit', timeout: 2 * patience.timeout })
+async function exitCodeOf(
+  parameters: readonly string[],
+  input = '',
+  variables = env,
+): Promise<number | null> {
+  const started = spawn(program, parameters, {
+    cwd: folder,
+    env: variables,
+    stdio: ['pipe', 'inherit', 'inherit'],
+    timeout: 2 * patience.timeout,
+  })
+  started.stdin.on('error', () => undefined).end(input)
   const [code] = (await once(started, 'exit')) as [number | null]
   return code
+}
+
+/** What the stand-in can only imitate: relative paths, `--`, the standard input, and an exit while a thread runs. */
+async function checkCommandLine(): Promise<void> {
+  const run = (line: string, input = '') => exitCodeOf([...switches, '--', ...line.split(' ')], input)
+  const isPortable = program.endsWith('-portable.exe')
+  const base = isPortable ? dirname(program) : folder
+  const [saved, history, model] = ['smoke.faultline', 'smoke.jsonl', 'smoke.js'].map((name) =>
+    join(base, name),
+  )
+  const read = ['invoke', 'ok']
+    .map((type) => `{"process":0,"type":"${type}","f":"read","value":1}\n`)
+    .join('')
+  try {
+    expect(await run('run leader-dies --driver simulated --out smoke.faultline'), 'exit code of run').toBe(0)
+    expect(existsSync(saved!), 'a file under a relative path outlives the program').toBe(true)
+    expect(await run('run faultline://open --help'), 'exit code with an argument after a URL').toBe(0)
+    writeFileSync(history!, read)
+    writeFileSync(model!, `export default { name: 'refuses-all', init: 0, step: () => undefined }`)
+    expect(await run('check smoke.jsonl --model smoke.js'), "exit code with a user's model").toBe(2)
+    // The portable launcher is not known to pass the standard streams on.
+    if (!isPortable) expect(await run('check - --model smoke.js', read), 'exit code of check -').toBe(2)
+  } finally {
+    for (const path of [saved, history, model]) rmSync(path!, { force: true })
+  }
+}
+
+/** With no Node.js on PATH, the app itself must run the sample, whose bug is then found. */
+async function checkOwnRuntime(): Promise<void> {
+  const sample = fileURLToPath(new URL('../../resources/maelstrom/js/echo.mjs', import.meta.url))
+  const test = '-- maelstrom test -w echo --node-count 1 --time-limit 2 --rate 100 --seed 4 --bin'.split(' ')
+  const [key = 'PATH', path = ''] = Object.entries(env).find(([name]) => name.toUpperCase() === 'PATH') ?? []
+  const hasNode = (entry: string): boolean =>
+    ['node', 'node.exe'].some((name) => existsSync(join(entry, name)))
+  const variables = {
+    ...env,
+    [key]: path
+      .split(delimiter)
+      .filter((entry) => !hasNode(entry))
+      .join(delimiter),
+  }
+  const code = await exitCodeOf([...switches, ...test, sample, '--', '--bug'], '', variables)
+  expect(code, 'exit code for a sample without Node.js').toBe(2)
 }
 
 /** Electron does not test the memory limits of worker threads, so exceed one: the verdict must be unknown, not a crash. */
@@ -110,6 +165,8 @@ try {
   const [code] = (await exited) as [number | null]
   expect(code, 'exit code after the window was closed').toBe(0)
   await checkOversizedHistory()
+  await checkCommandLine()
+  await checkOwnRuntime()
   console.log(`${program} holds`)
 } finally {
   child.kill()

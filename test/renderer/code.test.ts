@@ -12,6 +12,7 @@ import { useOwnCode } from '../../src/renderer/code/own-code.ts'
 import { withCode } from '../../src/renderer/code/with-code.ts'
 import { useDraft } from '../../src/renderer/experiment/draft.ts'
 import { useNavigation } from '../../src/renderer/shell/navigation.ts'
+import { useSettings } from '../../src/renderer/shell/settings.ts'
 import { useNotices } from '../../src/renderer/shell/notices.ts'
 import { useLinks, type Links } from '../../src/renderer/shell/use-links.ts'
 import { fakeLab } from './fake-lab.ts'
@@ -146,6 +147,20 @@ test('each save of the watched file is tested', async () => {
   expect(asked('code.read')).toEqual([[{ file: 'mine.ts', source: 'three' }]])
   expect(view.get('[role=textbox]').text()).toBe('three')
   expect(view.text()).toContain('All 100 seeds passed.')
+})
+
+test("the desktop app's dialog chooses the file to watch, and a path may be typed in quotes", async () => {
+  const path = '/my protocols/mine.ts'
+  const { view, click, asked } = await panel({
+    'code.chooseFile': async () => path,
+    'code.watch': async () => ({ path, problem: { key: 'literal:unreadable', values: {} } }),
+  })
+  useSettings().$patch({ about: { shell: 'window' } })
+  await click('Watch a file…')
+  await click('Choose…')
+  await view.get('form input').setValue(`"${path}"`)
+  await view.get('form').trigger('submit')
+  expect(asked('code.watch')).toEqual([[path], [path]])
 })
 
 test('a new version keeps the settings that still apply', () => {

@@ -213,7 +213,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   'platform/node': {
     zones: ['core/base', 'core/model', 'contract', 'platform'],
     node: true,
-    packages: ['better-sqlite3', 'chokidar'],
+    packages: ['better-sqlite3'],
   },
   'platform/web': {
     zones: ['core/base', 'core/model', 'contract', 'platform'],

@@ -13,6 +13,12 @@ test('the lock file names no download address', () => {
   expect(fileIfAny('package-lock.json').flatMap(({ text }) => lockFileOffences(text))).toEqual([])
 })
 
+test('the lock file keeps npm from compiling the prebuilt SQLite library', () => {
+  const { packages } = JSON.parse(fileIfAny('package-lock.json')[0]!.text)
+  const advice = 'npm drops "gypfile": false when it rewrites the entry of better-sqlite3; put it back'
+  expect(packages['node_modules/better-sqlite3'].gypfile, advice).toBe(false)
+})
+
 test('a range and an address are found', () => {
   expect(
     versionOffences({

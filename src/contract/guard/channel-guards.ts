@@ -222,6 +222,7 @@ const parameters: { readonly [C in Channel]: readonly Parameter[] } = {
   ],
   'code.stop': [],
   'code.watch': [['path', text(4_096, 1)]],
+  'code.chooseFile': [],
   'code.unwatch': [],
   'code.getDraft': [],
   'code.setDraft': [['draft', codeDraftGuard]],

@@ -56,8 +56,7 @@ export const cliPhrases = {
   'the command line cannot write PDF. Write an .html report and print it from a browser, or export the PDF in the app.':
     '命令行不能生成 PDF。请生成 .html 报告后在浏览器中打印，或在应用中导出 PDF。',
   'written as {0}, although its extension is {1}': '扩展名为 {1}，但按 {0} 格式写入',
-  'the run so far can be saved with: faultline recover {0}':
-    '已运行的部分可用此命令保存：faultline recover {0}',
+  'the run so far can be saved with: {0}': '已运行的部分可用此命令保存：{0}',
   'this file exists and is not a saved random fault schedule, so it is not overwritten.':
     '此文件已存在，且不是已保存的随机故障序列，因此不会被覆盖。',
   'removed {0}, left by an unfinished simulated run': '已删除未完成的模拟运行留下的 {0}',

@@ -12,7 +12,12 @@ import type { CodeWatcher } from './code-watcher.ts'
 
 export type CodeApi = Pick<LabApi, Extract<keyof LabApi, `code.${string}`>>
 
-export function codeApi(folder: DataFolder, service: CodeService, watcher: CodeWatcher): CodeApi {
+export function codeApi(
+  folder: DataFolder,
+  service: CodeService,
+  watcher: CodeWatcher,
+  chooseFile?: () => Promise<string | null>,
+): CodeApi {
   const drafts = new DraftStore<CodeDraft>(inside(folder.path, 'code.json'), (value) =>
     guarded(codeDraftGuard, value),
   )
@@ -25,6 +30,7 @@ export function codeApi(folder: DataFolder, service: CodeService, watcher: CodeW
     'code.test': (code, request) => service.test(code, request),
     'code.stop': () => service.stop(),
     'code.watch': (path) => watcher.watch(path),
+    'code.chooseFile': async () => chooseFile?.() ?? null,
     'code.unwatch': () => watcher.stop(),
     'code.getDraft': async () => drafts.get(),
     'code.setDraft': async (draft) => drafts.set(draft),

@@ -1,7 +1,13 @@
-/** Repeats work whenever a file is saved. */
+/**
+ * Repeats work whenever a file is saved. It polls the path: a watch of the operating system is tied to a folder, which
+ * `git switch` may replace, and to a spelling of the name, and it misses changes on network drives and across WSL.
+ */
 import { once } from 'node:events'
-import { dirname, resolve } from 'node:path'
-import { watch } from 'chokidar'
+import { stat } from 'node:fs/promises'
+import { setTimeout } from 'node:timers/promises'
+
+/** A change counts once it has lasted for this long, because an editor may save in several steps. */
+const pollMs = 40
 
 /** Runs `work` now and after every change, one at a time, until the signal aborts. A change aborts the work in progress. */
 export async function watchFile(
@@ -9,31 +15,39 @@ export async function watchFile(
   signal: AbortSignal | undefined,
   work: (outdated: AbortSignal) => Promise<void>,
 ): Promise<void> {
-  const file = resolve(path)
-  // The folder is watched, because many editors save by replacing the file.
-  const watcher = watch(dirname(file), {
-    depth: 0,
-    ignoreInitial: true,
-    ignored: (other) => ![file, dirname(file)].includes(resolve(other)),
-    awaitWriteFinish: { stabilityThreshold: 50, pollInterval: 10 },
-  })
+  const ended = new AbortController()
   let round = new AbortController()
-  let failure: Error | null = null
-  watcher.on('all', () => round.abort())
+  const polling = poll(path, await versionOf(path), ended.signal, () => round.abort())
   try {
-    await once(watcher, 'ready')
-    watcher.on('error', (error) => {
-      failure = error as Error
-      round.abort()
-    })
     while (signal?.aborted !== true) {
-      if (failure !== null) throw failure as Error
       round = new AbortController()
       const outdated = AbortSignal.any([round.signal, ...(signal === undefined ? [] : [signal])])
       await work(outdated)
       if (!outdated.aborted) await once(outdated, 'abort')
     }
   } finally {
-    await watcher.close()
+    ended.abort()
+    await polling
   }
+}
+
+async function poll(path: string, first: string, ended: AbortSignal, onChange: () => void): Promise<void> {
+  let [reported, previous] = [first, first]
+  while (!ended.aborted) {
+    await setTimeout(pollMs)
+    const current = await versionOf(path)
+    if (current === previous && current !== reported) {
+      reported = current
+      onChange()
+    }
+    previous = current
+  }
+}
+
+/** A file that cannot be read is a change too: the work reports why. */
+function versionOf(path: string): Promise<string> {
+  return stat(path, { bigint: true }).then(
+    ({ ino, size, mtimeNs, ctimeNs }) => [ino, size, mtimeNs, ctimeNs].join(),
+    (error: NodeJS.ErrnoException) => String(error.code),
+  )
 }

@@ -10,6 +10,7 @@ import {
 import { nextTick, ref, useTemplateRef } from 'vue'
 import { useI18n } from 'vue-i18n'
 import { codeExamples, type CodeDraft } from '../../contract/code.ts'
+import { lab } from '../api/lab.ts'
 import { useSettings } from '../shell/settings.ts'
 import { useOwnCode } from './own-code.ts'
 import { useCodeFiles } from './use-code-files.ts'
@@ -35,6 +36,13 @@ async function watchPath(): Promise<void> {
   // File managers copy a path with quotes.
   problem.value = await files.watch(path.value.trim().replace(/^(["'])(.*)\1$/, '$2'))
   asksPath.value = problem.value !== null
+}
+
+async function choosePath(): Promise<void> {
+  const chosen = await lab().request('code.chooseFile')
+  if (chosen === null) return
+  path.value = chosen
+  await watchPath()
 }
 </script>
 
@@ -86,6 +94,9 @@ async function watchPath(): Promise<void> {
     </div>
     <form v-if="asksPath" class="row" @submit.prevent="watchPath">
       <input ref="field" v-model="path" required :aria-label="t('code.path')" :placeholder="t('code.path')" />
+      <button v-if="settings.about?.shell === 'window'" class="button" type="button" @click="choosePath">
+        {{ t('code.choose') }}
+      </button>
       <button class="button" type="submit">{{ t('code.watch') }}</button>
     </form>
     <p v-if="draft.watched !== null" class="small soft">{{ t('code.watching', { path: draft.watched }) }}</p>

@@ -4,13 +4,14 @@
  * Sources: electron/docs/api (app, browser-window, ipc-main, protocol, session, menu) and electron/lib/browser.
  */
 import { EventEmitter, once } from 'node:events'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { answerCalls, caller } from '../../../src/platform/worker-call.ts'
 import { portOf } from './line.ts'
 import { checkTemplate, menuItemAt, type MenuItem } from './menu.ts'
 import type { ScreenCalls } from './program.ts'
+import { abort } from './system.ts'
 
 const port = portOf(process)
 /** What the app wants of the screen. */
@@ -27,8 +28,23 @@ function afterReady(what: string): void {
   if (!app.isReady()) throw new Error(`${what} before the app is ready`)
 }
 
+let threadCount = 0
+process.on('worker', (worker) => {
+  threadCount++
+  worker.once('exit', () => threadCount--)
+})
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0)
+  } catch {
+    return false
+  }
+}
+
 class App extends EventEmitter {
-  readonly #paths = new Map([['userData', join(process.env.FAULTLINE_DATA!, 'profile')]])
+  /** Electron's own `userData` folder is the same for every start, so a test must not get there. */
+  readonly #paths = new Map<string, string>()
   #isReady = false
   #isQuitting = false
   #path = ''
@@ -59,7 +75,14 @@ class App extends EventEmitter {
   async whenReady(): Promise<void> {
     if (!this.#isReady) await once(this, 'ready')
   }
-  requestSingleInstanceLock = (): boolean => true
+  /** One instance for each `userData` folder. The first is not notified: a test does that with `tellApp`. */
+  requestSingleInstanceLock(): boolean {
+    const lock = join(this.getPath('userData'), 'SingletonLock')
+    if (existsSync(lock) && isRunning(Number(readFileSync(lock, 'utf8')))) return false
+    writeFileSync(lock, String(process.pid))
+    process.once('exit', () => rmSync(lock, { force: true }))
+    return true
+  }
   /** Asks `before-quit`, closes the windows, asks `will-quit`: in this order, and each may say no. */
   quit(): void {
     if (this.#isQuitting || !tell(this, 'before-quit')) return
@@ -68,7 +91,9 @@ class App extends EventEmitter {
     this.#isQuitting = windows.size === 0 && tell(this, 'will-quit')
     if (this.#isQuitting) this.exit(0)
   }
+  /** Before `ready` this is C's exit(), whose destructors can abort under a running thread (shell/browser/browser.cc). */
   exit(code = 0): void {
+    if (!this.#isReady && threadCount > 0) abort(`exit() with ${threadCount} running threads`)
     this.emit('quit', {}, code)
     process.exit(code)
   }
@@ -239,6 +264,8 @@ const calls = {
   /** Whether the page may go there. */
   navigate: (id: number, url: string) => tell(windowOf(id).webContents, 'will-navigate', { url }, url),
   mayOpen: (id: number, url: string) => windowOf(id).webContents.decideOpen({ url }).action !== 'deny',
+  crashPage: (id: number, reason: string) =>
+    tell(windowOf(id).webContents, 'render-process-gone', {}, { reason }),
   minimize: (id: number) => windowOf(id).minimize(),
   close: (id: number) => windowOf(id).close(),
   /** Something that the system tells the app, such as `second-instance`. */

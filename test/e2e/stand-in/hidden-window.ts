@@ -6,6 +6,7 @@ interface HiddenOptions {
   readonly appPath: string
   readonly dataFolder: string
   readonly args?: readonly string[]
+  readonly env?: NodeJS.ProcessEnv
   /** What comes of opening the page. */
   readonly load?: () => Promise<void>
 }
@@ -18,7 +19,7 @@ export class HiddenWindow {
   readonly events: string[] = []
   #onEvent: () => void = () => undefined
 
-  constructor({ appPath, dataFolder, args = [], load = async () => undefined }: HiddenOptions) {
+  constructor({ appPath, dataFolder, args = [], env, load = async () => undefined }: HiddenOptions) {
     const nothing = (): undefined => undefined
     const screen: ScreenCalls = {
       schemes: nothing,
@@ -32,7 +33,11 @@ export class HiddenWindow {
       choose: () => ({ filePaths: [] }),
       outside: nothing,
     }
-    this.#program = startProgram(screen, appPath, args, { ...process.env, FAULTLINE_DATA: dataFolder })
+    this.#program = startProgram(screen, appPath, args, {
+      ...process.env,
+      FAULTLINE_DATA: dataFolder,
+      ...env,
+    })
   }
 
   get program(): Program['ask'] {
@@ -51,6 +56,13 @@ export class HiddenWindow {
     const { value, error } = JSON.parse(answer as string) as { value?: unknown; error?: string }
     if (error !== undefined) throw new Error(error)
     return value
+  }
+
+  /** Follows a link. Only a download or an empty response leaves the page in place; an error replaces it. */
+  async follow(address: string): Promise<'page stays' | 'page replaced'> {
+    const response = await this.program('fetch', `faultline://app${address}`).catch(() => null)
+    const isDownload = response?.headers['content-disposition']?.startsWith('attachment') === true
+    return isDownload || response?.status === 204 ? 'page stays' : 'page replaced'
   }
 
   /** The next frame of the stream that is like that. */

@@ -8,6 +8,10 @@ import { registerHooks } from 'node:module'
 import { basename, dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type * as electron from './electron.ts'
+import { imitateSystem } from './system.ts'
+
+imitateSystem(process.env.STAND_IN_SYSTEM, process.argv.slice(3))
+process.execPath = process.env.STAND_IN_EXECUTABLE ?? process.execPath
 
 const appPath = resolve(process.argv[2]!)
 const isPackaged = basename(appPath) === 'app.asar'

@@ -16,10 +16,10 @@ const command = ['run', 'leader-dies', '--driver', 'simulated', '--set', 'nodes=
 afterEach(() => vi.restoreAllMocks())
 
 /** An output file that already holds the complete run. */
-async function earlierRun(): Promise<{ out: string; bytes: Buffer; whole: RecordedRun }> {
-  const out = join(scratchFolder(), 'a.faultline')
+async function earlierRun(name = 'a.faultline'): Promise<{ out: string; bytes: Buffer; whole: RecordedRun }> {
+  const out = join(scratchFolder(), name)
   expect((await faultline(...command, '--out', out)).code).toBe(0)
-  expect(readdirSync(dirname(out))).toEqual(['a.faultline'])
+  expect(readdirSync(dirname(out))).toEqual([name])
   return { out, bytes: readFileSync(out), whole: readRunFile(out) }
 }
 
@@ -47,7 +47,7 @@ test('Ctrl+C keeps a simulated run so far, and the earlier file', async () => {
 })
 
 test('a full disk leaves the earlier file, and a trace that can be recovered', async () => {
-  const { out, bytes, whole } = await earlierRun()
+  const { out, bytes, whole } = await earlierRun('a b.faultline')
   const begin = RunFileWriter.begin.bind(RunFileWriter)
   const halfOfThePages = Math.floor(bytes.length / 4096 / 2)
   vi.spyOn(RunFileWriter, 'begin').mockImplementation((path, head) => begin(path, head, halfOfThePages))
@@ -57,7 +57,7 @@ test('a full disk leaves the earlier file, and a trace that can be recovered', a
   expect(await runSources([...command, '--out', out], { out: tell, tell, isInteractive: false })).toBe(1)
   expect(err).toContain(`${out}: the disk is full`)
   expect(readFileSync(out).equals(bytes)).toBe(true)
-  const recovered = await faultline('recover', /faultline recover (.*)/.exec(err)![1]!)
+  const recovered = await faultline('recover', /faultline recover ['"](.*)['"]/.exec(err)![1]!)
   expectPrefix(recovered.out.trim(), whole)
   expect(readdirSync(dirname(out))).toHaveLength(2)
 })

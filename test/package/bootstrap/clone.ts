@@ -54,7 +54,9 @@ export class Clone {
       if (child.exitCode === null && child.signalCode === null) process.kill(-child.pid!, 'SIGINT')
       return ended
     }
-    onTestFinished(async () => void (await interrupt()))
+    onTestFinished(async () => {
+      await interrupt()
+    })
     return {
       ended,
       /** Ctrl+C. */

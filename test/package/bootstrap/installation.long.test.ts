@@ -14,7 +14,13 @@ const npmVersion = '10.9.4'
 const npmFolder = join(rootFolder, 'node_modules', '.tmp', `npm-${npmVersion}`)
 const npmScript = join(npmFolder, 'node_modules/npm/bin/npm-cli.js')
 
-const readJson = (name: string) => JSON.parse(readFileSync(join(rootFolder, name), 'utf8'))
+type Packages = Record<string, Record<string, unknown>>
+
+const readJson = (name: string) =>
+  JSON.parse(readFileSync(join(rootFolder, name), 'utf8')) as {
+    packages: Packages
+    [member: string]: unknown
+  }
 
 /** The only folder on PATH. npm needs `sh` to run a script. */
 function barePath(clone: Clone, node: string): string {
@@ -33,13 +39,13 @@ describe.skipIf(process.platform === 'win32')(`npm ${npmVersion} without Python,
   })
 
   /** The real manifest and lock file, cut down to what the bundle needs. The soak run installs and builds everything. */
-  function realClone(editLock: (packages: Record<string, Record<string, unknown>>) => void) {
+  function realClone(editLock: (packages: Packages) => void) {
     const clone = new Clone()
     const [manifest, lock] = [readJson('package.json'), readJson('package-lock.json')]
     if (!isSoak) {
       const kept = /^$|^node_modules\/(better-sqlite3|node-addon-api)$/
       lock.packages = Object.fromEntries(Object.entries(lock.packages).filter(([path]) => kept.test(path)))
-      manifest.devDependencies = lock.packages[''].devDependencies = {}
+      manifest.devDependencies = lock.packages['']!.devDependencies = {}
     }
     editLock(lock.packages)
     clone.write('package.json', manifest)

@@ -102,7 +102,10 @@ describe('the page', () => {
     const folder = mkdtempSync(join(tmpdir(), 'faultline-page-'))
     const path = join(folder, 'a')
     writeFileSync(path, 'a run')
-    const host = { runFile: async (id: string) => ({ path, name: `${id}.faultline` }) }
+    const host = {
+      runFile: async (id: string) => ({ path, name: `${id}.faultline` }),
+      onFailure: () => undefined,
+    }
     const file = await pageResponse(folder, `faultline://app${runFileAddress('mine')}`, host)
     expect(file.headers.get('content-disposition')).toBe("attachment; filename*=UTF-8''mine.faultline")
     expect(await file.text()).toBe('a run')
@@ -125,6 +128,7 @@ describe('the menu', () => {
   })
 
   test('has developer tools only for developers, and no way to a documentation that is nowhere', () => {
+    expect(menu('en', true, false)).toContain('"role":"reload"')
     expect(menu('en', true, false)).not.toContain('toggleDevTools')
     expect(menu('en', false, false)).toContain('toggleDevTools')
     expect(menu('en', true, false, { ...acts, documentation: null })).not.toContain('Documentation')

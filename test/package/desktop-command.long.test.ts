@@ -1,0 +1,98 @@
+/** The desktop app's command line, under the behaviours of Electron and of the portable launcher that concern it. */
+import { spawnSync } from 'node:child_process'
+import { existsSync, readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeEach, describe, expect, test } from 'vitest'
+import { resourcesFolder, rootFolder } from '../../src/platform/node/shipped.ts'
+import { scratchFolder } from '../unit/host/scratch-folder.ts'
+
+const standIn = join(rootFolder, 'test/e2e/stand-in/main.ts')
+const staleRead = [
+  { process: 0, type: 'invoke', f: 'write', value: 1 },
+  { process: 0, type: 'ok', f: 'write', value: 1 },
+  { process: 0, type: 'invoke', f: 'write', value: 2 },
+  { process: 0, type: 'ok', f: 'write', value: 2 },
+  { process: 1, type: 'invoke', f: 'read', value: null },
+  { process: 1, type: 'ok', f: 'read', value: 1 },
+]
+  .map((operation) => `${JSON.stringify(operation)}\n`)
+  .join('')
+
+let cwd: string
+beforeEach(() => void (cwd = scratchFolder()))
+
+function desktop(args: readonly string[], env: NodeJS.ProcessEnv = {}, input = '') {
+  const variables = { ...process.env, FAULTLINE_DATA: scratchFolder(), ...env }
+  return spawnSync(process.execPath, [standIn, rootFolder, ...args], {
+    cwd,
+    env: variables,
+    input,
+    encoding: 'utf8',
+  })
+}
+
+test('the portable program resolves paths beside its file, not in the folder that its launcher deletes', () => {
+  const beside = scratchFolder()
+  writeFileSync(
+    join(beside, 'x.json'),
+    JSON.stringify({ name: 'Short', protocol: 'raft', durationSeconds: 1 }),
+  )
+  const env = { PORTABLE_EXECUTABLE_DIR: beside, STAND_IN_EXECUTABLE: join(cwd, 'Faultline.exe') }
+  const { status, stderr } = desktop(['run', 'x.json', '--driver', 'simulated', '--out', 'x.faultline'], env)
+  expect(status, stderr).toBe(0)
+  expect(stderr).toContain(`relative paths start from ${beside}`)
+  expect(existsSync(join(beside, 'x.faultline'))).toBe(true)
+  expect(readdirSync(cwd)).toEqual([])
+})
+
+test('an installed app ignores the variable of another portable program that has started it', () => {
+  writeFileSync(join(cwd, 'h.jsonl'), staleRead)
+  expect(desktop(['check', 'h.jsonl'], { PORTABLE_EXECUTABLE_DIR: scratchFolder() }).status).toBe(2)
+})
+
+test('on Windows, check - reads the standard input', () => {
+  expect(desktop(['check', '-'], { STAND_IN_SYSTEM: 'windows' }, staleRead).status).toBe(2)
+})
+
+test.each([
+  ['windows', '--', 'run faultline://open --help'],
+  ['linux-root', '--no-sandbox', 'run --help'],
+])('on %s, %s lets a command through that Electron refuses', (system, prefix, line) => {
+  const env = { STAND_IN_SYSTEM: system }
+  expect(desktop(line.split(' '), env)).toMatchObject({
+    stdout: '',
+    status: expect.toSatisfy((code) => code > 127),
+  })
+  expect(desktop([prefix, ...line.split(' ')], env)).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining('--out'),
+  })
+})
+
+test("the exit code is the verdict's after a user's model has started the watchdog thread", () => {
+  writeFileSync(join(cwd, 'h.jsonl'), staleRead)
+  writeFileSync(
+    join(cwd, 'model.js'),
+    `export default { name: 'register', init: null, step: (state, { f, input, output }) => (f === 'write' ? input : output === state ? state : undefined) }`,
+  )
+  const { status, stderr } = desktop(['check', 'h.jsonl', '--model', 'model.js'])
+  expect(status, stderr).toBe(2)
+})
+
+describe.skipIf(process.platform === 'win32')('without Node.js on PATH', () => {
+  test("a JavaScript sample runs on the app's own runtime, also with the empty standard input of Windows", () => {
+    const executable = join(cwd, 'Faultline')
+    writeFileSync(
+      executable,
+      `#!/bin/sh\necho >> "$0.starts"\nexec "${process.execPath}" "${standIn}" "$@"\n`,
+      { mode: 0o755 },
+    )
+    const env = { PATH: cwd, STAND_IN_EXECUTABLE: executable, STAND_IN_SYSTEM: 'windows' }
+    const test = 'maelstrom test -w echo --node-count 1 --time-limit 1 --rate 100 --seed 4'.split(' ')
+    const sample = join(resourcesFolder, 'maelstrom/js/echo.mjs')
+    // Only a program that gets its argument and its requests can show its bug.
+    const { status, stderr } = desktop([...test, '--bin', sample, '--', '--bug'], env)
+    expect(status, stderr).toBe(2)
+    expect(existsSync(`${executable}.starts`)).toBe(true)
+  })
+})

@@ -1,0 +1,60 @@
+import { EventEmitter, once } from 'node:events'
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { watchFile } from '../../../src/platform/node/file-watch.ts'
+import { scratchFolder } from '../host/scratch-folder.ts'
+
+/** Returns a function that makes a change and waits until the watcher has seen that content; null is no file. */
+async function watching(path: string) {
+  const seen = new EventEmitter()
+  const stop = new AbortController()
+  const ended = watchFile(path, stop.signal, async () => {
+    seen.emit(existsSync(path) ? readFileSync(path, 'utf8') : 'null')
+  })
+  onTestFinished(() => (stop.abort(), ended))
+  await once(seen, 'first')
+  return async (content: string | null, change: () => void) => {
+    change()
+    await expect(once(seen, String(content))).resolves.toEqual([])
+  }
+}
+
+test.each([
+  ['removed', (top: string) => rmSync(top, { recursive: true })],
+  ['moved away', (top: string) => renameSync(top, `${top}-old`)],
+])('saves are still reported after the folders above the file were %s and created again', async (_, take) => {
+  const top = join(scratchFolder(), 'src')
+  const folder = join(top, 'protocols')
+  const path = join(folder, 'raft.ts')
+  const save = (content: string) => () => {
+    mkdirSync(folder, { recursive: true })
+    writeFileSync(path, content)
+  }
+  save('first')()
+  const sees = await watching(path)
+  await sees(null, () => take(top))
+  await sees('again', save('again'))
+  await sees('third', save('third'))
+})
+
+// As on a file system that ignores case, the name that the user typed is not the one in the change notification.
+test.skipIf(process.platform === 'win32')(
+  'a file that is replaced under another name for it is reported',
+  async () => {
+    const folder = scratchFolder()
+    const [real, typed, draft] = ['raft.ts', 'Link.ts', 'draft'].map((name) => join(folder, name)) as [
+      string,
+      string,
+      string,
+    ]
+    writeFileSync(real, 'first')
+    symlinkSync(real, typed)
+    const sees = await watching(typed)
+    for (const content of ['again', 'third'])
+      await sees(content, () => {
+        writeFileSync(draft, content)
+        renameSync(draft, real)
+      })
+  },
+)
