@@ -46,10 +46,10 @@ test.each(served)('%s serves %s while its leader dies, and the recorded history 
 
 /** The mistake, and which anomaly it is in the field's terms: lost writes, reads of the past, and one retry that counts twice. */
 test.each([
-  ['keeps-log-in-memory', 'incompatible-order'],
+  ['keeps-log-in-memory', 'Incompatible order:'],
   ['answers-reads-locally', 'G-single-realtime'],
-  ['applies-retries-twice', 'duplicate-elements'],
-])('the planted mistake %s is caught as %s', (name, anomaly) => {
+  ['applies-retries-twice', 'Duplicate:'],
+])('the injected bug %s is reported as %s', (name, anomaly) => {
   const raft = protocols.find(({ id }) => id === 'raft')!
   const { storm } = raft.mutants.find((mutant) => mutant.name === name)!
   const found = [2, 3].flatMap(
