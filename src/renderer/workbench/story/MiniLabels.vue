@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { widthOf } from '../../../core/report/svg.ts'
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { MiniLayout } from './mini-places.ts'
 import { lookToken, nodeLook } from '../topology/node-look.ts'
@@ -28,7 +29,10 @@ const labels = computed(() =>
     const anchor = (['end', 'middle', 'start'] as const)[side + 1]
     return {
       id: frame.node,
-      role: roles[i],
+      lines: wrapped(
+        roles[i] ?? '',
+        isInner ? 2 * Math.min(x, width - x) : side < 0 ? place.x : width - place.x,
+      ),
       epoch: epochOf(frame),
       anchor,
       colour: `var(--${lookToken(look)})`,
@@ -36,12 +40,31 @@ const labels = computed(() =>
     }
   }),
 )
+
+/** The role as one line, or as two of about equal length if it is wider than its room. */
+function wrapped(role: string, roomPx: number): string[] {
+  if (widthOf(role, 12) <= roomPx) return [role]
+  const breaks = [...role.matchAll(/ /g)].map(({ index }) => index)
+  const middle = Math.ceil(role.length / 2)
+  const [at] = /\p{Script=Han}/u.test(role)
+    ? [middle]
+    : breaks.sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle))
+  return at === undefined ? [role] : [role.slice(0, at), role.slice(at).trim()]
+}
 </script>
 
 <template>
   <g>
-    <text v-for="{ id, role, epoch, anchor, colour, x, y } in labels" :key="id" :text-anchor="anchor">
-      <tspan class="role" :x="x" :y="y" :fill="colour">{{ role }}</tspan>
+    <text v-for="{ id, lines, epoch, anchor, colour, x, y } in labels" :key="id" :text-anchor="anchor">
+      <tspan
+        v-for="(line, i) in lines"
+        :key="i"
+        class="role"
+        :x="x"
+        :y="y - 13 * (lines.length - 1 - i)"
+        :fill="colour"
+        >{{ line }}</tspan
+      >
       <tspan class="epoch" :x="x" :y="y + 13">{{ epoch }}</tspan>
     </text>
   </g>

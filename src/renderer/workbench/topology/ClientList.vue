@@ -20,9 +20,14 @@ const operations = useOperations()
 /** A client that waits longer than this is shown as stalled. */
 const patienceUs = 100_000
 
+/** A longer result would be cut off in its row. */
+const resultLettersMax = 12
+
 interface Row {
   readonly client: ClientId
   readonly what: string
+  /** The complete result, if `what` only counts its values. */
+  readonly detail?: string
   readonly when: string
   readonly isHeldUp: boolean
 }
@@ -70,8 +75,15 @@ function rowOf(client: ClientId, one: Asked | undefined): Row {
     return { client, what: operationText(operation), when, isHeldUp }
   }
   const took = durationText(answer.timeUs - sinceUs)
-  if (answer.outcome === 'ok')
-    return { client, what: answeredText(operation, answer.value), when: took, isHeldUp: false }
+  if (answer.outcome === 'ok') {
+    const { value } = answer
+    const detail = answeredText(operation, value)
+    const count =
+      typeof value === 'object' && value !== null && operation.f !== 'txn' ? Object.keys(value).length : 0
+    const isLong = count > 0 && JSON.stringify(value).length > resultLettersMax
+    const what = isLong ? `${operationText(operation)} → ${t('clients.values', { count })}` : detail
+    return { client, what, ...(isLong && { detail }), when: took, isHeldUp: false }
+  }
   const when = t(answer.outcome === 'info' ? 'clients.unknown' : 'clients.refused')
   return { client, what: operationText(operation), when, isHeldUp: answer.outcome === 'info' }
 }
@@ -102,13 +114,13 @@ const exampleOf = (client: ClientId): string => {
     <template v-else>
       <h2 class="title">{{ t('clients.title') }}</h2>
       <AskField
-        v-for="{ client, what, when, isHeldUp } in rows"
+        v-for="{ client, what, detail, when, isHeldUp } in rows"
         :key="client"
         :client="client"
         :example="exampleOf(client)"
       >
         <b class="mono id">{{ client }}</b>
-        <span class="mono what" :class="{ held: isHeldUp }" :title="what">{{ what }}</span>
+        <span class="mono what" :class="{ held: isHeldUp }" :title="detail ?? what">{{ what }}</span>
         <span class="when small" :class="{ held: isHeldUp }">{{ when }}</span>
       </AskField>
     </template>
