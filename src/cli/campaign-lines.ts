@@ -1,12 +1,12 @@
 import {
   measureTables,
-  measureTitle,
-  unitOf,
+  campaignMetrics,
   type CampaignCell,
   type CampaignMeasure,
   type MeasureTable,
 } from '../contract/campaign.ts'
 import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
+import { metricTitle, unitOf } from '../core/i18n/metric-title.ts'
 import { speak } from '../core/i18n/speak.ts'
 import type { CampaignReport } from '../host/campaigns/campaign-text.ts'
 import { textTable } from './text-table.ts'
@@ -77,7 +77,10 @@ function tableLines(report: CampaignReport, { topic, measures }: MeasureTable, l
 }
 
 function titleOf(name: CampaignMeasure, { earlierDefinition }: CampaignReport, language: Language): string {
-  return speak(measureTitle(name), language).toLowerCase() + (earlierDefinition.includes(name) ? ' *' : '')
+  return (
+    speak(metricTitle(campaignMetrics[name]), language).toLowerCase() +
+    (earlierDefinition.includes(name) ? ' *' : '')
+  )
 }
 
 function notes({ deadlineMs, earlierDefinition, otherBuild }: CampaignReport): Sentence[] {
@@ -132,7 +135,7 @@ function intervalText(interval: Interval | null, name: CampaignMeasure, runs: nu
 }
 
 function valueText(value: number, name: CampaignMeasure): string {
-  const unit = unitOf(name)
+  const unit = unitOf(campaignMetrics[name])
   const shown = unit === 'share' ? 100 * value : value
   return shown.toFixed(unit !== 'share' && shown >= 100 ? 0 : 1)
 }

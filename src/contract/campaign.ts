@@ -2,8 +2,8 @@ import type { Experiment } from '../core/experiment/experiment.ts'
 import type { SettingValue } from '../core/experiment/setting-value.ts'
 import type { Interval } from '../core/measure/interval.ts'
 import type { Baseline } from '../core/measure/meter.ts'
-import { metrics, type MetricName, type Unit } from '../core/measure/metrics.ts'
-import { sentence, type Sentence } from '../core/model/sentence.ts'
+import type { MetricName } from '../core/measure/metrics.ts'
+import type { Sentence } from '../core/model/sentence.ts'
 import type { Answer } from '../core/model/verdict.ts'
 
 /**
@@ -150,27 +150,6 @@ export const campaignMetrics = {
   inDoubtMax: 'inDoubt',
   inDoubtAtEnd: 'stillInDoubt',
 } as const satisfies { readonly [measure in CampaignMeasure]: MetricName | 'bytes' }
-
-export function unitOf(measure: CampaignMeasure): Unit {
-  const id = campaignMetrics[measure]
-  return id === 'bytes' ? 'count' : metrics[id].unit
-}
-
-/** A measure's name with its unit, as the title of a column or plot. */
-export function measureTitle(measure: CampaignMeasure): Sentence {
-  const name = sentence(`metric.name.${campaignMetrics[measure]}`)
-  const unit = unitOf(measure)
-  if (unit === 'count' || unit === 'ratio') return name
-  return sentence('metric.titled', {
-    name,
-    unit: sentence(`metric.unit.${unit === 'share' ? 'percent' : unit}`),
-  })
-}
-
-/** The measures that range from 0 to 1 and are displayed as percentages. */
-export const shareMeasures: readonly CampaignMeasure[] = campaignMeasures.filter(
-  (one) => unitOf(one) === 'share',
-)
 
 export interface MeasureTable {
   readonly topic: 'availability' | 'consistency' | 'performance'

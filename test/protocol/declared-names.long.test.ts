@@ -3,13 +3,13 @@ import { stormExperiment } from '../../src/core/campaign/storm-run.ts'
 import { stormSetup } from '../../src/core/campaign/storm.ts'
 import { nameProblem } from '../../src/core/experiment/validation/name-problem.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
-import { isSoak } from '../soak.ts'
+import { breadth } from '../soak.ts'
 import { traceOf } from '../unit/replay/replayed-run.ts'
 
 test.each(protocols)('interventions may name every timer and message type that $id uses', (protocol) => {
   const timers = new Set<string>()
   const types = new Set<string>()
-  for (let seed = 1; seed <= (isSoak ? 60 : 2); seed++)
+  for (let seed = 1; seed <= breadth(2, 60); seed++)
     for (const event of traceOf(
       stormExperiment(stormSetup(protocol, seed, null, { disks: seed % 2 === 0 })),
     )) {

@@ -1,7 +1,7 @@
 /** Computes a campaign's statistics and groups its violations. */
 import {
   campaignMeasures,
-  shareMeasures,
+  campaignMetrics,
   type CampaignCell,
   type CampaignMeasure,
   type CampaignResult,
@@ -12,6 +12,7 @@ import {
 import { intervalOf } from '../../core/measure/interval.ts'
 import type { CampaignFile, KeptSeed } from './campaign-file.ts'
 import { cellSettingsOf, runCountOf } from './cells.ts'
+import { unitOf } from '../../core/i18n/metric-title.ts'
 
 /** So many seeds of a group are named. */
 const seedsNamed = 20
@@ -54,7 +55,7 @@ function measuresOf(runs: readonly KeptSeed[]): CampaignCell['measures'] {
   const interval = (name: CampaignMeasure) =>
     intervalOf(
       runs.flatMap(({ measures }) => measures[name] ?? []),
-      shareMeasures.includes(name) ? [0, 1] : undefined,
+      unitOf(campaignMetrics[name]) === 'share' ? [0, 1] : undefined,
     )
   return Object.fromEntries(
     campaignMeasures.map((name) => [name, interval(name)]),

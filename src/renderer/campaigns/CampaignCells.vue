@@ -4,12 +4,11 @@ import { useI18n } from 'vue-i18n'
 import {
   campaignMetrics,
   measureTables,
-  measureTitle,
-  shareMeasures,
   type CampaignCell,
   type CampaignMeasure,
   type CampaignState,
 } from '../../contract/campaign.ts'
+import { metricTitle, unitOf } from '../../core/i18n/metric-title.ts'
 import { shareRange, type Interval } from '../../core/measure/interval.ts'
 import Hint from '../kit/Hint.vue'
 import { useSpeech } from '../shell/use-speech.ts'
@@ -62,7 +61,7 @@ function plotOf(name: CampaignMeasure | 'failedShare', intervalOf: (cell: Campai
 
 /** The mark is part of the title, so that an exported plot carries it. */
 function titleOf(name: CampaignMeasure | 'failedShare'): string {
-  const title = name === 'failedShare' ? t('campaign.failedShare') : say(measureTitle(name))
+  const title = name === 'failedShare' ? t('campaign.failedShare') : say(metricTitle(campaignMetrics[name]))
   return state.result.earlierDefinition.some((one) => one === name)
     ? t('campaign.earlierTitle', { title })
     : title
@@ -77,7 +76,7 @@ function failedShare({ failed, runs }: CampaignCell): Interval | null {
 /** Shares are shown in percent. */
 function shownInterval({ measures }: CampaignCell, name: CampaignMeasure): Interval | null {
   const interval = measures[name]
-  if (interval === null || !shareMeasures.includes(name)) return interval
+  if (interval === null || unitOf(campaignMetrics[name]) !== 'share') return interval
   const percent = (share: number | null): number | null => (share === null ? null : 100 * share)
   return {
     ...interval,

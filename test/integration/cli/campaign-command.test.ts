@@ -79,7 +79,9 @@ test('every seed runs in every cell of the grid, and each cell has its measures'
 test('a measure is drawn over the settings, with its interval', async () => {
   const plot = ['--grid', 'nodes=3,7', '--plot', 'messagesPerOperation', '--workers', '1']
   await faultline('campaign', experimentFile(), '--seeds', '1..4', ...plot)
-  expect(out).toMatch(/\nmessages\/op\nnodes +[\d.]+ +[\d.]+\n +3 {2}\|-*o-* +\|\n +7 {2}\| +-+o-+\|\n/)
+  expect(out).toMatch(
+    /\nmessages per operation\nnodes +[\d.]+ +[\d.]+\n +3 {2}\|-*o-* +\|\n +7 {2}\| +-+o-+\|\n/,
+  )
 })
 
 test('a grid of ten million cells is told how long it would take', async () => {
