@@ -123,6 +123,10 @@ export const helpGroups: { readonly [heading: string]: { readonly [command: stri
         'maelstrom test -w broadcast --bin ./node --node-count 5 --time-limit 20 --rate 10 --nemesis partition  # needs a program',
       ],
     },
+    'maelstrom serve': {
+      summary: 'Open the latest test in a browser',
+      examples: ['maelstrom serve --open  # runs until stopped'],
+    },
   },
   'Commands to check histories:': {
     check: {

@@ -38,6 +38,10 @@ export function onEndpoints(
     prefix,
     credentials: credentialsOf(choices.user),
     certificates: endpoints.some((one) => one.startsWith('https:')) ? certificates() : undefined,
+    onStatusRefused: () =>
+      warnUser(
+        phrase`this etcd allows only root to read a member's status, so leaders and terms are not recorded`,
+      ),
     onKeysLeft: (problem) =>
       warnUser(
         phrase`the keys of this run could not be removed (${problem}); remove them with: etcdctl del --prefix ${prefix}`,
@@ -45,8 +49,9 @@ export function onEndpoints(
   }
   const { read, ...memberSettings } = given.config
   const hasFaults = given.faults.length > 0 || given.storm !== null
+  const { budget: _budget, ...unbudgeted } = given
   const experiment = validExperiment({
-    ...given,
+    ...unbudgeted,
     // A preset's name and description describe its faults.
     name: hasFaults ? 'etcd without faults' : given.name,
     nodes: endpoints.length,

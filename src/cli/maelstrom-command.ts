@@ -10,18 +10,13 @@ import {
   topologies,
 } from '../core/model/maelstrom-settings.ts'
 import { phrase } from '../core/model/sentence.ts'
-import { languageOption, verboseOption, type Bar } from './command-bar.ts'
+import { dataOption, languageOption, verboseOption, type Bar } from './command-bar.ts'
 import type { MaelstromFlags } from './maelstrom-test.ts'
+import { warn } from './notice.ts'
 import { choiceOf, listOf, milliseconds, numeric, seconds } from './option-values.ts'
 
 /** Flags of Maelstrom and Jepsen that have no counterpart here. */
 const unsupportedFlags = [
-  '--log-net-send',
-  '--log-net-recv',
-  '--test-count',
-  '--node',
-  '-n',
-  '--nodes',
   '--nodes-file',
   '--no-ssh',
   '--username',
@@ -32,11 +27,20 @@ const unsupportedFlags = [
   '--logging-json',
 ]
 
+/** Word processors and web pages put these in place of a hyphen. */
+const typographicDash = /^[\u2010-\u2015\u2212]+-?[a-z]/
+
 export function addMaelstrom({ program, terminal, signal, end }: Bar): void {
-  const test = program
+  /** The words before `--`. */
+  let own: readonly string[] = []
+  const maelstrom = program
     .command('maelstrom')
     .description("Test programs that speak Maelstrom's node protocol.")
-    .hook('preSubcommand', refuseUnsupported)
+    .hook('preSubcommand', ({ args }) => {
+      own = args.includes('--') ? args.slice(0, args.indexOf('--')) : [...args]
+      refuseUnsupported(own)
+    })
+  const test = maelstrom
     .command('test')
     .description('Run a program as a cluster of processes under a Maelstrom workload, and check the history.')
     .argument('[args...]', 'arguments for the program, after --')
@@ -50,6 +54,15 @@ export function addMaelstrom({ program, terminal, signal, end }: Bar): void {
         'take all settings, faults and interventions from this file',
       ).conflicts(settings.map((option) => option.attributeName())),
     )
+    .addOption(
+      new Option('--test-count <number>', 'repeat the test, until one does not pass')
+        .argParser(whole({ min: 1, max: 1_000_000 }))
+        .default(1),
+    )
+    .addOption(storeOption('save the run, its history, results and node logs in this folder'))
+    .option('--no-store', 'do not save them')
+    .option('--log-net-send', 'print each message when it is sent')
+    .option('--log-net-recv', 'print each message when it is received')
     .option('--log-stderr', 'print what the nodes write to their standard error')
     .addOption(verboseOption())
     .option('--out <file>', 'save the run to this file (.faultline)')
@@ -57,8 +70,36 @@ export function addMaelstrom({ program, terminal, signal, end }: Bar): void {
     .addOption(languageOption())
     .action(async (args: string[], _flags: MaelstromFlags, command: Command) => {
       const { maelstromTest } = await import('./maelstrom-test.ts')
-      end(await maelstromTest(command.optsWithGlobals<MaelstromFlags>(), args, terminal, signal))
+      const flags = command.optsWithGlobals<MaelstromFlags>()
+      for (const word of args.filter((one) => own.includes(one) && typographicDash.test(one)))
+        warn(
+          terminal,
+          phrase`${word} looks like a flag but begins with a typographic dash. As in Maelstrom, it is passed to the program and has no other effect; type two hyphens instead.`,
+          flags.language,
+        )
+      end(await maelstromTest(flags, args, terminal, signal))
     })
+  maelstrom
+    .command('serve')
+    .description('Serve the app to a browser on this machine, starting with the latest test in the store.')
+    .addOption(storeOption('the folder in which the tests were saved'))
+    .option('-p, --port <number>', 'the port (default: any free one)', numeric)
+    .addOption(dataOption())
+    .option('--open', 'open the address in the default browser')
+    .action(async ({ store, port, open }: { store: string; port?: number; open?: boolean }) => {
+      const runFile = (await import('./maelstrom-store.ts')).latestRunIn(store)
+      if (runFile === null)
+        throw new Refusal(
+          phrase`${store}: no test has been saved here; run \`faultline maelstrom test\` first.`,
+        )
+      const { serve } = await import('../server/serve.ts')
+      const args = [...(port === undefined ? [] : [`--port=${port}`]), ...(open === true ? ['--open'] : [])]
+      await serve(args, signal ?? new AbortController().signal, runFile)
+    })
+}
+
+function storeOption(description: string): Option {
+  return new Option('--store <folder>', description).env('FAULTLINE_STORE').default('store')
 }
 
 function settingOptions(): Option[] {
@@ -71,7 +112,11 @@ function settingOptions(): Option[] {
   const names = listOf((name) => name.trim())
   return [
     choice('-w, --workload <name>', 'the workload', maelstromWorkloads, usual.workload),
-    option('--node-count <number>', 'how many nodes to run', whole(ranges.nodeCount), 5),
+    option('--node-count <number>', 'how many nodes to run (default: 5)', whole(ranges.nodeCount)),
+    option('--nodes <names>', 'the names of the nodes, such as n1,n2; --node-count overrides them', names),
+    new Option('-n, --node <name>', 'the name of one node; may be repeated').argParser(
+      (name, before: string[] | undefined) => [...(before ?? []), name],
+    ),
     option(
       '--time-limit <seconds>',
       'how long the clients send requests',
@@ -150,8 +195,7 @@ function settingOptions(): Option[] {
 }
 
 /** Runs before the parser, which would suggest some other flag. */
-function refuseUnsupported({ args }: Command): void {
-  const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args
+function refuseUnsupported(own: readonly string[]): void {
   const flag = own.map((word) => word.split('=')[0]!).find((name) => unsupportedFlags.includes(name))
   if (flag !== undefined)
     throw new Refusal(

@@ -1,62 +1,127 @@
 /** Runs `faultline maelstrom test`. */
 import { statSync } from 'node:fs'
 import { sep } from 'node:path'
+import type { MaelstromLaunch } from '../contract/launch.ts'
 import { Refusal } from '../contract/refusal.ts'
-import { maelstromKinds } from '../core/model/maelstrom-settings.ts'
+import { speak } from '../core/i18n/speak.ts'
+import { maelstromKinds, maelstromSettings } from '../core/model/maelstrom-settings.ts'
 import { isTransactional } from '../core/model/operation.ts'
 import { isStderrNote } from '../core/model/process-note.ts'
-import { phrase } from '../core/model/sentence.ts'
+import { phrase, type Sentence } from '../core/model/sentence.ts'
 import {
   idleNemeses,
   maelstromExperiment,
   type MaelstromOptions,
 } from '../host/experiments/maelstrom-experiment.ts'
-import { programLaunch } from '../host/run/program-launch.ts'
+import { isProgramFound, programLaunch } from '../host/run/program-launch.ts'
+import { exitCodes } from './exit-code.ts'
 import { namedExperiment, type Experiment } from './experiment-source.ts'
+import { TestFolder, type RunEvent } from './maelstrom-store.ts'
 import { warn } from './notice.ts'
 import { runAndPrint, type RunOutputChoices } from './run-command.ts'
 import type { Terminal } from './terminal.ts'
+import { visibleLine } from './visible-text.ts'
 
 export interface MaelstromFlags extends MaelstromOptions, RunOutputChoices {
   readonly bin: string
   readonly experiment?: string
+  readonly node?: readonly string[]
+  readonly testCount: number
+  /** False: nothing is saved there. */
+  readonly store: string | false
   readonly logStderr?: boolean
+  readonly logNetSend?: boolean
+  readonly logNetRecv?: boolean
 }
 
+/** As in Maelstrom, repeated tests end with the first that does not pass. */
 export async function maelstromTest(
-  flags: MaelstromFlags,
+  given: MaelstromFlags,
   args: readonly string[],
   terminal: Terminal,
   signal?: AbortSignal,
 ): Promise<number> {
-  const { bin, out, json, verbose, language } = flags
+  const names = [...(given.node ?? []), ...(given.nodes ?? [])]
+  const flags = names.length === 0 ? given : { ...given, nodes: names }
+  const { bin, testCount, seed, language } = flags
   if (bin === '') throw new Refusal(phrase`--bin: is empty, expected a program`)
-  const settings =
-    flags.experiment === undefined ? maelstromExperiment(flags) : await savedExperiment(flags.experiment)
-  if (hasUnusedModel(flags))
-    warn(
-      terminal,
-      phrase`--consistency-models: has no effect on ${flags.workload}; as in Maelstrom, only the transactional workloads use it.`,
-      language,
-    )
-  for (const nemesis of idleNemeses(flags))
-    warn(
-      terminal,
-      phrase`--nemesis: ${nemesis} is left out: a single node has no links to other nodes.`,
-      language,
-    )
-  const { experiment, launch } = programLaunch(settings, {
-    bin: isFile(bin) && !/[\\/]/.test(bin) ? `.${sep}${bin}` : bin,
-    args,
-  })
-  const logStderr: Parameters<typeof runAndPrint>[1]['onEvent'] = (event) => {
-    if (event.kind !== 'noted' || !isStderrNote(event.note)) return
-    terminal.err(
-      `${terminal.isInteractive ? '\n' : ''}${event.node}: ${event.note.line}${terminal.isInteractive ? '' : '\n'}`,
-    )
+  if (flags.store === '') throw new Refusal(phrase`--store: is empty, expected a folder`)
+  const program = { bin: isFile(bin) && !/[\\/]/.test(bin) ? `.${sep}${bin}` : bin, args }
+  const saved = flags.experiment === undefined ? null : await savedExperiment(flags.experiment)
+  // With --json, the output is the one document of the last test.
+  let document = ''
+  const output =
+    flags.json === true ? { ...terminal, out: (text: string) => void (document = text) } : terminal
+  let code: number = exitCodes.ok
+  for (let index = 0; index < testCount && code === exitCodes.ok; index++) {
+    const settings =
+      saved ?? maelstromExperiment({ ...flags, ...(seed !== undefined && { seed: seed + index }) })
+    if (index === 0) for (const warning of warningsOf(flags)) warn(terminal, warning, language)
+    if (testCount > 1) terminal.err(`${speak(phrase`test ${index + 1} of ${testCount}`, language)}\n`)
+    document = ''
+    code = await runOnce(programLaunch(settings, program), flags, output, signal)
   }
-  const logging = flags.logStderr === true && { onEvent: logStderr }
-  return runAndPrint(experiment, { out, json, verbose, language, launch, ...logging }, terminal, signal)
+  if (document !== '') terminal.out(document)
+  return code
+}
+
+async function runOnce(
+  { experiment, launch }: ReturnType<typeof programLaunch>,
+  flags: MaelstromFlags,
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+): Promise<number> {
+  const { out, json, verbose, language, store } = flags
+  const log = (line: string): void =>
+    terminal.err(terminal.isInteractive ? `\n${visibleLine(line)}` : `${line}\n`)
+  const logged = { send: flags.logNetSend === true, recv: flags.logNetRecv === true }
+  const onWire: MaelstromLaunch['onWire'] = (direction, message) => {
+    if (logged[direction]) log(`${direction} ${JSON.stringify(message)}`)
+  }
+  const { workload } = maelstromSettings(experiment)!
+  // A mistyped name does not make a store or replace its latest test. The run says what is wrong.
+  const folder =
+    store === false || !(await isProgramFound(launch))
+      ? null
+      : TestFolder.create(store, workload, (problem) => warn(terminal, problem, language))
+  const onEvent = (event: RunEvent): void => {
+    folder?.see(event)
+    if (flags.logStderr === true && event.kind === 'noted' && isStderrNote(event.note))
+      log(`${event.node}: ${event.note.line}`)
+  }
+  try {
+    return await runAndPrint(
+      experiment,
+      {
+        out: out ?? folder?.runPath,
+        json,
+        verbose,
+        language,
+        launch: logged.send || logged.recv ? { ...launch, onWire } : launch,
+        onEvent,
+        onChecked: (run) => folder?.saveResults(run, out),
+      },
+      terminal,
+      signal,
+    )
+  } finally {
+    const path = folder?.close() ?? null
+    if (path !== null)
+      terminal.err(`${visibleLine(speak(phrase`node logs, history and results: ${path}`, language))}\n`)
+  }
+}
+
+function warningsOf(flags: MaelstromFlags): Sentence[] {
+  return [
+    ...(hasUnusedModel(flags)
+      ? [
+          phrase`--consistency-models: has no effect on ${flags.workload}; as in Maelstrom, only the transactional workloads use it.`,
+        ]
+      : []),
+    ...idleNemeses(flags).map(
+      (nemesis) => phrase`--nemesis: ${nemesis} is left out: a single node has no links to other nodes.`,
+    ),
+  ]
 }
 
 /** `lin-kv` is always checked for linearizability. */

@@ -5,6 +5,7 @@ import { speak } from '../core/i18n/speak.ts'
 import { phrase, type Language, type Sentence } from '../core/model/sentence.ts'
 import type { NodesStopped } from '../drivers/driver.ts'
 import { heapGuard } from '../platform/node/heap-guard.ts'
+import type { CheckedRun } from '../host/recording/recorded-run.ts'
 import { runExperiment, type RunOptions, type RunProgress } from '../host/run/run-experiment.ts'
 import { axisOf } from '../host/campaigns/setting-text.ts'
 import { runLines } from '../host/library/run-lines.ts'
@@ -52,7 +53,9 @@ export async function runCommand(
 /** Runs a valid experiment, saves it if asked and prints the result. Returns the exit code. */
 export async function runAndPrint(
   experiment: Experiment,
-  command: RunOutputChoices & Partial<RunCommand> & Pick<RunOptions, 'launch' | 'onEvent'>,
+  command: RunOutputChoices &
+    Partial<RunCommand> &
+    Pick<RunOptions, 'launch' | 'onEvent'> & { readonly onChecked?: (run: CheckedRun) => void },
   terminal: Terminal,
   signal?: AbortSignal,
 ): Promise<number> {
@@ -78,6 +81,7 @@ export async function runAndPrint(
     }),
   )
   if (run === null) return exitCodes.stopped
+  command.onChecked?.(run)
   if (aborted !== null) {
     // Not a `Refusal`, which is printed as one line: the process's last lines follow the reason.
     terminal.err(`faultline: ${speak(aborted, command.language)}\n`)

@@ -18,6 +18,8 @@ export interface MaelstromLaunch extends Program {
   readonly system: 'maelstrom'
   /** How long a node may take to answer `init`. The default is Maelstrom's 10 s. */
   readonly setupTimeoutMs?: number
+  /** Sees each message of the program's protocol when it is sent and when it is received. */
+  readonly onWire?: (direction: 'send' | 'recv', message: object) => void
 }
 
 /** A command as it would be typed in a POSIX shell, for `Experiment.launched`. */
@@ -45,6 +47,8 @@ export interface EtcdCluster {
   readonly certificates?: { readonly [part in 'ca' | 'cert' | 'key']?: string | undefined } | undefined
   /** The keys could not be removed at the end. */
   readonly onKeysLeft: (problem: string) => void
+  /** The user may not read the members' status, so no roles are recorded. */
+  readonly onStatusRefused?: () => void
 }
 
 /** The launch of an experiment that needs nothing from the user: a local etcd cluster. */

@@ -1,5 +1,5 @@
 /** The interface through which the host controls a run on any driver. */
-import type { Launch } from '../contract/launch.ts'
+import type { Launch, Program } from '../contract/launch.ts'
 import type { ActiveFault, NodeFrame, TablePage, InFlight } from '../contract/session.ts'
 import type { DriverKind, Experiment } from '../core/experiment/experiment.ts'
 import type { Fault } from '../core/model/fault.ts'
@@ -113,6 +113,8 @@ export interface RunSink {
 
 /** A driver. */
 export interface DriverEntry {
+  /** Whether a program and its interpreter exist. Only a driver of processes has it. */
+  isFound?(program: Program): Promise<boolean>
   /** Starts a run on the workbench, paced by the wall clock. */
   readonly start: (
     experiment: Experiment,

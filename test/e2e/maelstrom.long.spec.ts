@@ -21,10 +21,10 @@ test(
     await start.click()
     await expect(bench.topology.locator('[data-service]')).toContainText('lin-kv')
 
-    await bench.choose('n2', 'faults.crash')
+    await bench.choose('n0', 'faults.crash')
     await expect(bench.nodesThatAre(t('topology.crashed'))).toHaveCount(1)
-    await bench.choose('n2', 'faults.restart')
-    await bench.node('n2').click()
+    await bench.choose('n0', 'faults.restart')
+    await bench.node('n0').click()
     await expect(app.getByTestId('stderr').getByText('n0 is ready')).toHaveCount(2)
     await bench.inspector.getByRole('button', { name: t('app.close') }).click()
     await bench.button('bench.finish').click()

@@ -12,7 +12,7 @@ import { faultline } from '../unit/cli/printed-command.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 import { commandLine, expectNoOrphan, launchOf, misbehaving, trial } from './maelstrom-trial.ts'
 
-const echo = ['maelstrom', 'test', '-w', 'echo', '--node-count', '1', '--rate', '100']
+const echo = ['maelstrom', 'test', '--no-store', '-w', 'echo', '--node-count', '1', '--rate', '100']
 
 function scratch(): { folder: string; pids: string; out: string } {
   const folder = scratchFolder()
@@ -32,7 +32,7 @@ describe.skipIf(process.platform === 'win32')('a program that', () => {
     [
       'names a missing interpreter',
       { text: '#!/no/such/shell\n', mode: 0o755 },
-      'the interpreter in its first line',
+      'its first line names the interpreter /no/such/shell',
     ],
   ])('%s', async (_, file, message) => {
     const { folder, out } = scratch()
@@ -119,14 +119,16 @@ describe.skipIf(process.platform === 'win32')('a program that', () => {
   test('answers only with errors does not pass', async () => {
     const { pids } = scratch()
     const program = ['--time-limit', '0.2', '--bin', process.execPath, '--', misbehaving, 'unavailable', pids]
-    expect((await faultline(...echo, ...program)).code).toBe(3)
-    expect((await faultline(...echo, '--availability', 'total', ...program)).code).toBe(2)
+    const { code, out } = await faultline(...echo, ...program)
+    expect(code).toBe(2)
+    expect(out).toMatch(/^failed echo: \d+ on n0: error 11 \(temporarily-unavailable\)$/m)
   })
 
   test.each([
     ['needs-service', 'echo', 2],
     ['forwards', 'echo', 2],
     ['big-ids', 'unique-ids', 1],
+    ['envelope-ids', 'unique-ids', 2],
   ] as const)('%s passes', async (how, workload, nodeCount) => {
     const launch = launchOf(process.execPath, misbehaving, how, scratch().pids)
     const { answers } = await trial({ workload, nodeCount, availability: 1 }, launch, { operations: 20 })

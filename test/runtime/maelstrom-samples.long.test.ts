@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
+import { checkRun } from '../../src/core/experiment/run-checker.ts'
 import { speak } from '../../src/core/i18n/speak.ts'
 import type { MaelstromWorkload } from '../../src/core/model/maelstrom-settings.ts'
 import { isStaleReadNote } from '../../src/core/model/process-note.ts'
@@ -43,7 +44,7 @@ const cases: readonly Case[] = [
     workload: 'broadcast',
     programs: ['js/broadcast.mjs', 'python/broadcast.py'],
     check: 'converged',
-    explanation: /^The replicas of messages did not converge/,
+    explanation: /^The replicas did not converge: n\d lacks/,
     operations: 60,
     ...replicated,
   },
@@ -96,6 +97,12 @@ const cases: readonly Case[] = [
   },
 ]
 
+/** On an overloaded machine, a correct program may also be left undecided. */
+function expectPassed({ answers, record }: Awaited<ReturnType<typeof trial>>): void {
+  const allowed = record.measures.processorWaitMs === undefined ? ['ok'] : ['ok', 'unknown']
+  expect(Object.entries(answers).filter(([, answer]) => !allowed.includes(answer))).toEqual([])
+}
+
 const trials = cases.flatMap(({ programs, ...one }) => programs.map((program) => ({ ...one, program })))
 
 describe.concurrent.each(trials)(
@@ -108,10 +115,13 @@ describe.concurrent.each(trials)(
         trial({ workload, recoveryTime }, sample(program), change),
         trial({ workload, recoveryTime }, sample(program, '--bug'), change),
       ])
-      expect(right.answers).toMatchObject({ [check]: 'ok' })
-      expect(new Set(Object.values(right.answers))).toEqual(new Set(['ok']))
-      expect(wrong.answers).toMatchObject({ [check]: 'illegal', 'ok-fraction': 'ok' })
-      const { sentence, witness } = wrong.record.verdicts.find((verdict) => verdict.check === check)!
+      expectPassed(right)
+      expect(wrong.answers[check]).not.toBe('ok')
+      // The bug shows however much time the program has, so its verdict is checked without the overload of this machine.
+      const calm = wrong.events.filter(({ kind }) => kind !== 'starved')
+      const { verdicts } = checkRun(wrong.record.experiment, calm)
+      const { answer, sentence, witness } = verdicts.find((verdict) => verdict.check === check)!
+      expect(answer).toBe('illegal')
       expect(speak(sentence, 'en')).toMatch(explanation)
       expect(witness.events).not.toEqual([])
       if (culprit === undefined) return
@@ -122,7 +132,9 @@ describe.concurrent.each(trials)(
 )
 
 test('one committed offset for all logs skips messages, although every poll is right', async () => {
-  const { answers, record } = await trial({ workload: 'kafka' }, sample('js/kafka.mjs', '--commit-bug'))
+  const { answers, record } = await trial({ workload: 'kafka' }, sample('js/kafka.mjs', '--commit-bug'), {
+    operations: 1_200,
+  })
   expect(answers).toEqual({ log: 'ok', 'committed-offsets': 'illegal', 'ok-fraction': 'ok' })
   expect(speak(record.verdicts[1]!.sentence, 'en')).toMatch(
     /is committed up to offset \d+, but no client had/,
@@ -183,8 +195,9 @@ test.skipIf(process.platform === 'win32')(
       atMs: 0,
     }))
     const options = { workload: 'broadcast', recoveryTime: replicated.recoveryTime } as const
-    const { answers, events, record } = await trial(options, sample('js/broadcast.mjs'), { faults, deeds })
-    expect(answers).toEqual({ set: 'ok', converged: 'ok', 'ok-fraction': 'ok' })
+    const run = await trial(options, sample('js/broadcast.mjs'), { faults, deeds })
+    const { events, record } = run
+    expectPassed(run)
     const reasons = new Set(events.flatMap((event) => (event.kind === 'dropped' ? event.reason : [])))
     expect(reasons).toEqual(new Set(['cut', 'loss', 'hand']))
     expect(maelstromFigures(record)?.stableLatencyMs?.max).toBeGreaterThan(0)

@@ -31,7 +31,7 @@ test.skipIf(process.platform === 'win32')(
     const { bin, args } = sample('js/unique-ids.mjs')
     await host.request('session.launch', [experiment, { bin, args }])
     await answer()
-    const now = { target: 'n1', atMs: 0, untilMs: null }
+    const now = { target: 'n0', atMs: 0, untilMs: null }
     await expect(host.api['session.inject']({ kind: 'wipe', ...now })).rejects.toThrow(
       'cannot be injected into the real processes',
     )

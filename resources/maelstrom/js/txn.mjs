@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Workloads: txn-list-append and txn-rw-register. The whole database is one key of lin-kv, changed by compare-and-set.
-// Bug: a read-only transaction uses the last database that this node wrote. That is serializable, but not strictly.
+// Bug: a read-only transaction uses the database that this node last read. That is serializable, but not strictly.
 import { hasBug, on, update } from './node.mjs'
 
 let cached = {}
@@ -19,6 +19,6 @@ function apply(before, txn) {
 on('txn', async ({ txn }) => {
   if (hasBug && txn.every(([f]) => f === 'r')) return { txn: apply(cached, txn).completed }
   let result
-  cached = await update('lin-kv', 'database', {}, (database) => (result = apply(database, txn)).after)
+  await update('lin-kv', 'database', {}, (database) => (result = apply((cached = database), txn)).after)
   return { txn: result.completed }
 })

@@ -142,6 +142,19 @@ export const measuresGuard = record({
       staleReads: count,
       firstStaleReadUs: v.nullable(amount),
       services: list(choice(maelstromServices), maelstromServices.length),
+      failures: v.exactOptional(
+        list(
+          record({
+            f: text(40),
+            outcome: choice(['fail', 'info']),
+            reason: text(1_000),
+            count,
+            nodes: list(text(40), 100),
+          }),
+          100,
+        ),
+      ),
+      unmatched: v.exactOptional(record({ count, node: text(40), client: v.string(), body: text(1_000) })),
     }),
   ),
   interventions: v.exactOptional(

@@ -13,16 +13,18 @@ export function checkAgreement(history: readonly HistoryOperation[], budget: Bud
   return verdictOfFindings('agreement', history, budget, () => {
     const decrees = byKey(history)
     const findings = [...decrees].flatMap(([key, group]) => ofDecree(key, group))
-    const learned = history.filter((one) => one.outcome === 'ok').length
+    const learned = history.filter(isLearned).length
     const data = { decrees: decrees.size, learned, findings: findings.length }
     return { findings, ok: sentence('agreement.ok', { decrees: decrees.size, learned }), data }
   })
 }
 
+function isLearned({ outcome, operation, value }: HistoryOperation): boolean {
+  return outcome === 'ok' && !(operation.f === 'read' && value === null)
+}
+
 function ofDecree(key: string, group: readonly HistoryOperation[]): Finding[] {
-  const answers = group
-    .filter((one) => one.outcome === 'ok' && !(one.operation.f === 'read' && one.value === null))
-    .sort((a, b) => a.returnUs! - b.returnUs!)
+  const answers = group.filter(isLearned).sort((a, b) => a.returnUs! - b.returnUs!)
   const [first] = answers
   if (first === undefined) return []
   const other = answers.find((one) => canonicalJson(one.value) !== canonicalJson(first.value))

@@ -29,4 +29,7 @@ export interface MaelstromChecks {
   readonly okFractionMin: number
   /** When the quiet period ends and the final reads begin. */
   readonly finalReadsUs: number
+  readonly quietUs: number
+  /** How long a client waits for a reply. */
+  readonly timeoutUs: number
 }

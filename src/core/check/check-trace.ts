@@ -15,7 +15,8 @@ import { checkDurableBeforeSend } from './durable-before-send.ts'
 import { checkInvariants } from './invariant.ts'
 import { checkLinearizable } from './linearizable/linearizable.ts'
 import { checkLog } from './log.ts'
-import { checkMaelstrom } from './maelstrom-checks.ts'
+import { checkMaelstrom, withNodesNamed } from './maelstrom/maelstrom-checks.ts'
+import { ProcessWatch } from './maelstrom/process-watch.ts'
 import { withMissingWrite } from './missing-write.ts'
 import { unlessNothingSucceeded, unlessUnserved } from './nothing-succeeded.ts'
 import { checkOrSet } from './or-set.ts'
@@ -54,6 +55,7 @@ export function checkTrace(
   const isWatched = trace instanceof TraceWatch
   const history = isWatched ? trace.history : historyOf(trace)
   const events = isWatched ? [] : trace
+  const watch = isWatched ? trace.processes : watchedProcesses(setup, trace)
   const ofClients = setup.maelstrom === undefined ? clientChecks(setup) : names
   const isCancelled = (): boolean => options.cancelled?.() === true
   const verdicts: Verdict[] = []
@@ -75,7 +77,7 @@ export function checkTrace(
       folded.get(name) ??
       (isCancelled()
         ? cancelled(name)
-        : checkNamed(name, setup, { trace: events, history, budget, progress }))
+        : checkNamed(name, setup, { trace: events, history, watch, budget, progress }))
     const reported = ofClients.includes(name)
       ? timed(unlessVacuous(withMissingWrite(verdict, history), history, setup), history)
       : verdict
@@ -109,11 +111,19 @@ function cancelled(check: string): Verdict {
 interface Matter {
   readonly trace: Trace
   readonly history: readonly HistoryOperation[]
+  readonly watch: ProcessWatch | null
   readonly budget: Budget
   readonly progress: (part: number) => void
 }
 
-function checkNamed(name: string, setup: CheckSetup, { trace, history, budget, progress }: Matter): Verdict {
+function watchedProcesses({ maelstrom, workload }: CheckSetup, trace: Trace): ProcessWatch | null {
+  if (maelstrom === undefined) return null
+  const watch = new ProcessWatch(workload)
+  for (const event of trace) watch.see(event)
+  return watch
+}
+
+function checkNamed(name: string, setup: CheckSetup, matter: Matter): Verdict {
   if (!checkNames(setup).includes(name)) {
     return {
       check: name,
@@ -122,9 +132,15 @@ function checkNamed(name: string, setup: CheckSetup, { trace, history, budget, p
       witness: noWitness,
     }
   }
-  const { maelstrom, workload } = setup
-  const own = maelstrom && checkMaelstrom(name, { ...maelstrom, workload, history, budget, progress })
-  if (own) return own
+  const { maelstrom, workload, nodes } = setup
+  const { watch } = matter
+  if (maelstrom === undefined || watch === null) return checkUsual(name, setup, matter)
+  const input = { ...maelstrom, ...matter, workload, nodes, watch }
+  return withNodesNamed(checkMaelstrom(name, input) ?? checkUsual(name, setup, matter), input)
+}
+
+function checkUsual(name: string, setup: CheckSetup, { trace, history, budget, progress }: Matter): Verdict {
+  const { workload } = setup
   switch (name) {
     case 'set':
       return checkSet(history, budget, { mayBeStale: setup.consistency === 'eventual' })
@@ -143,7 +159,7 @@ function checkNamed(name: string, setup: CheckSetup, { trace, history, budget, p
     case 'strict-serializable':
       return checkIsolationLevel(name, workload, history, budget, progress)
     case 'converged':
-      return checkConverged(history, budget)
+      return checkConverged(history, budget, setup.nodes)
     case 'durable-before-send':
       return checkDurableBeforeSend(setup, trace, budget, progress)
     default: {

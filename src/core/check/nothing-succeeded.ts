@@ -3,15 +3,41 @@ import { sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 
-/** Turns `ok` into `unknown` if no operation succeeded, because such a history shows nothing. */
+/** By check: the counts in its data that must not be 0, and what is missing if one is. */
+const evidence: { readonly [check: string]: { readonly [count: string]: 'reads' | 'updates' | 'readBack' } } =
+  {
+    set: { reads: 'reads', stable: 'readBack' },
+    fresh: { reads: 'reads', stable: 'readBack' },
+    'or-set': { additions: 'updates' },
+    siblings: { acknowledged: 'updates' },
+    counter: { acknowledged: 'updates' },
+    log: { reads: 'reads', acknowledged: 'updates' },
+    bank: { readings: 'reads' },
+    'bank-order': { readings: 'reads' },
+    agreement: { learned: 'readBack' },
+    'long-fork': { reads: 'reads' },
+    'mutual-exclusion': { holds: 'updates', grants: 'updates' },
+    'total-queue': { dequeued: 'readBack' },
+    'exactly-once': { dequeued: 'readBack' },
+  }
+
+/** Turns `ok` into `unknown` if no operation succeeded, or none of those that the check looks at. */
 export function unlessNothingSucceeded(
   verdict: Verdict,
   operations: readonly { readonly outcome: Outcome }[],
 ): Verdict {
-  if (verdict.answer !== 'ok' || operations.some(({ outcome }) => outcome === 'ok')) return verdict
+  if (verdict.answer !== 'ok') return verdict
+  if (operations.some(({ outcome }) => outcome === 'ok')) return unlessWithoutEvidence(verdict)
   const count = operations.length
   const why = count === 0 ? sentence('check.nothing-asked') : sentence('check.nothing-succeeded', { count })
   return { ...verdict, answer: 'unknown', sentence: why }
+}
+
+function unlessWithoutEvidence(verdict: Verdict): Verdict {
+  const counts = (verdict.witness.data ?? {}) as { readonly [count: string]: unknown }
+  const [, missing] = Object.entries(evidence[verdict.check] ?? {}).find(([name]) => counts[name] === 0) ?? []
+  if (missing === undefined) return verdict
+  return { ...verdict, answer: 'unknown', sentence: sentence(`check.unserved.${missing}`) }
 }
 
 /**

@@ -4,6 +4,7 @@ import { HistoryFold, type HistoryOperation } from '../trace/history.ts'
 import type { CheckSetup } from './check-setup.ts'
 import { DurabilityFold } from './durable-before-send.ts'
 import { InvariantFolds } from './invariant.ts'
+import { ProcessWatch } from './maelstrom/process-watch.ts'
 import { isOfFullRecording, tooLight } from './recording.ts'
 
 /**
@@ -11,6 +12,8 @@ import { isOfFullRecording, tooLight } from './recording.ts'
  * caller has to hold the trace.
  */
 export class TraceWatch {
+  /** Null unless it is a Maelstrom test. */
+  readonly processes: ProcessWatch | null
   readonly #history = new HistoryFold()
   readonly #durability: DurabilityFold
   readonly #invariants: InvariantFolds
@@ -18,6 +21,7 @@ export class TraceWatch {
   #isLight = true
 
   constructor(setup: CheckSetup) {
+    this.processes = setup.maelstrom === undefined ? null : new ProcessWatch(setup.workload)
     this.#durability = new DurabilityFold(setup)
     this.#invariants = new InvariantFolds(setup, setup.invariants)
   }
@@ -30,6 +34,7 @@ export class TraceWatch {
     if (kind === 'invoked' || kind === 'completed') this.#history.see(event)
     else if (kind !== 'delivered' && kind !== 'noted' && kind !== 'fired') this.#durability.see(event)
     this.#invariants.see(event)
+    this.processes?.see(event)
   }
 
   /** Events seen. */

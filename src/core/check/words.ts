@@ -40,6 +40,7 @@ export const checkWords: Words = {
     'check.nothing-asked': 'Not decided: the history has no operations to check.',
     'check.unserved.reads': 'No read succeeded, so the history shows nothing.',
     'check.unserved.updates': 'No update succeeded, so the history shows nothing.',
+    'check.unserved.readBack': 'No update was read back, so the history shows nothing.',
     'check.unserved.values':
       'Every read returned null, so the history does not show that any write was stored.',
     'check.nothing-succeeded':
@@ -92,6 +93,7 @@ export const checkWords: Words = {
     'check.nothing-asked': '未能判定：历史中没有可检查的操作。',
     'check.unserved.reads': '没有一次读取成功，历史无法说明任何问题。',
     'check.unserved.updates': '没有一次更新成功，历史无法说明任何问题。',
+    'check.unserved.readBack': '没有任何更新被读回，历史无法说明任何问题。',
     'check.unserved.values': '每次读取都返回 null，历史无法说明有任何写入被保存。',
     'check.nothing-succeeded': '未能判定：{count} 个操作没有一个成功，没有可检查的结果。',
     'check.other-beginning':

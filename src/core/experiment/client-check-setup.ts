@@ -36,7 +36,11 @@ export function clientCheckSetup(experiment: Experiment, card: Card = cardOf(exp
 function maelstromChecks(experiment: Experiment): CheckSetup['maelstrom'] {
   const settings = maelstromSettings(experiment)
   if (settings === null) return undefined
-  const finalReadsUs =
-    Math.round(experiment.durationSeconds * 1_000_000) + Math.round(settings.recoveryMs * 1000)
-  return { okFractionMin: settings.availability, finalReadsUs }
+  const quietUs = Math.round(settings.recoveryMs * 1000)
+  return {
+    okFractionMin: settings.availability,
+    finalReadsUs: Math.round(experiment.durationSeconds * 1_000_000) + quietUs,
+    quietUs,
+    timeoutUs: Math.round(experiment.workload.policy.timeoutMs * 1000),
+  }
 }

@@ -33,7 +33,11 @@ export function runLabels(
       : [
           {
             kind: 'busy',
-            details: [sentence('label.busyDetail', { seconds: (processorWaitMs / 1000).toFixed(1) })],
+            details: [
+              sentence(protocol.external === undefined ? 'label.busyDetail' : 'external.busyDetail', {
+                seconds: (processorWaitMs / 1000).toFixed(1),
+              }),
+            ],
           } as const,
         ]),
   ]

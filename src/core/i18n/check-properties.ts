@@ -159,8 +159,12 @@ export const checkProperties: PropertyTable = {
     'zh-CN': ['标识符唯一性', '标识符从不重复发放', '标识符被重复发放'],
   },
   echo: {
-    en: ['Echo', 'every reply repeats its request', 'a reply differs from its request'],
-    'zh-CN': ['回显', '每个回复都与请求相同', '回复与请求不同'],
+    en: [
+      'Echo',
+      'every request is answered with its own text',
+      'a request was not answered with its own text',
+    ],
+    'zh-CN': ['回显', '每个请求都得到与其相同的回复', '有请求没有得到与其相同的回复'],
   },
   'committed-offsets': {
     en: [

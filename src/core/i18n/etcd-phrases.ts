@@ -30,4 +30,10 @@ export const etcdPhrases: { readonly [english: string]: string } = {
   'ETCDCTL_CERT and ETCDCTL_KEY are not a certificate and its key ({0}).':
     'ETCDCTL_CERT 和 ETCDCTL_KEY 不是一对证书和私钥（{0}）。',
   '{0} does not name a readable file ({1}).': '{0} 指定的不是可读文件（{1}）。',
+  '{0} has no JSON gateway of etcd v3 (HTTP 404). If it is an etcd member started with --config-file, add "enable-grpc-gateway: true" to that file.':
+    '{0} 上没有 etcd v3 的 JSON 网关（HTTP 404）。如果它是用 --config-file 启动的 etcd 成员，请在该文件中加入 "enable-grpc-gateway: true"。',
+  'etcd at {0} has authentication on, so its JSON gateway refuses a client certificate with a common name. Use a certificate without one, and pass --user.':
+    '{0} 上的 etcd 已启用认证，因此其 JSON 网关会拒绝带有通用名称（CN）的客户端证书。请使用不带通用名称的证书，并传入 --user。',
+  "this etcd allows only root to read a member's status, so leaders and terms are not recorded":
+    '此 etcd 只允许 root 读取成员状态，因此不记录领导者和任期',
 }

@@ -14,8 +14,8 @@ export const externalPhrases: { readonly [english: string]: string } = {
   'A process cannot be paused on Windows, which has no SIGSTOP.': 'Windows 没有 SIGSTOP，无法暂停进程。',
   'The processes are still starting.': '进程仍在启动。',
   'Faultline cannot read the disk of a process.': 'Faultline 无法读取进程的磁盘。',
-  'no such program, or the interpreter in its first line is missing.':
-    '程序不存在，或其首行指定的解释器不存在。',
+  'no such program.': '程序不存在。',
+  'its first line names the interpreter {0}, which does not exist.': '其首行指定的解释器 {0} 不存在。',
   'not executable; try chmod +x.': '不可执行；请尝试 chmod +x。',
   'needs {0}, which is not on PATH.': '需要 {0}，但 PATH 中没有它。',
   'Python 3 was not found. Install it from python.org.': '未找到 Python 3。请从 python.org 安装。',
@@ -55,4 +55,12 @@ export const externalPhrases: { readonly [english: string]: string } = {
   'has more than {0} MiB of input waiting: it does not read, or its peers send too fast':
     '积压了超过 {0} MiB 的输入：它没有读取，或其他节点发送过快',
   '{0} Its last lines:{1}': '{0}其最后几行输出：{1}',
+  '{0} was not made by Faultline, so it is left as it is.': '{0} 不是 Faultline 创建的，因此保持原样。',
+  'cannot write to {0} ({1}).': '无法写入 {0}（{1}）。',
+  'test {0} of {1}': '第 {0} 次测试，共 {1} 次',
+  'node logs, history and results: {0}': '节点日志、历史和结果：{0}',
+  '{0} looks like a flag but begins with a typographic dash. As in Maelstrom, it is passed to the program and has no other effect; type two hyphens instead.':
+    '{0} 看起来像选项，但以排版用的破折号开头。与 Maelstrom 一样，它只会被传给程序，没有其他作用；请改用两个连字符。',
+  'no test has been saved here; run `faultline maelstrom test` first.':
+    '这里还没有保存任何测试；请先运行 `faultline maelstrom test`。',
 }

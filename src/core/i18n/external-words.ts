@@ -12,6 +12,10 @@ export const externalWords: Words = {
     'report.driver.external': 'external processes',
     'report.limit.external':
       'A run of real processes is not deterministic and cannot be replayed. Killing a process leaves the page cache intact, so it does not test fsync.',
+    'external.busyDetail':
+      'The nodes or Faultline waited up to {seconds} s for a CPU. Latencies, timeouts and final reads are unreliable.',
+    'external.ownCluster':
+      'The faults and timeouts of your cluster are unknown, so no recovery time is required of it.',
   },
   'zh-CN': {
     'external.role': '进程',
@@ -23,5 +27,7 @@ export const externalWords: Words = {
     'report.driver.external': '外部进程',
     'report.limit.external':
       '真实进程的运行是不确定的，也无法重放。终止进程不会清除页缓存，因此不能检验 fsync。',
+    'external.busyDetail': '节点或 Faultline 等待 CPU 最长 {seconds} 秒。延迟、超时和最终读取都不可靠。',
+    'external.ownCluster': '你的集群的故障和超时设置未知，因此不对其恢复时间作要求。',
   },
 }

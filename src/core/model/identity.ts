@@ -37,6 +37,11 @@ function interned(id: string): string {
   return Object.keys({ [id]: true })[0]!
 }
 
+/** The node that a client asks first. */
+export function homeOf(client: ClientId, nodes: readonly NodeId[]): NodeId {
+  return nodes[(Number(client.slice(1)) - 1) % nodes.length]!
+}
+
 export function isClient(address: Address): boolean {
   return address[0] === 'c'
 }

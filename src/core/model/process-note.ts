@@ -22,6 +22,19 @@ export interface StaleReadNote extends Note {
   readonly latest: string
 }
 
+/** The node wrote to a client without the `in_reply_to` of any of its requests. `body` is the start of its JSON text. */
+export interface UnmatchedReplyNote extends Note {
+  readonly kind: 'unmatchedReply'
+  readonly client: string
+  readonly body: string
+}
+
+export function isUnmatchedReplyNote(note: Note): note is UnmatchedReplyNote {
+  if (note.kind !== 'unmatchedReply') return false
+  const { client, body } = note as Partial<UnmatchedReplyNote>
+  return typeof client === 'string' && typeof body === 'string'
+}
+
 export function isStaleReadNote(note: Note): note is StaleReadNote {
   if (note.kind !== 'staleRead') return false
   const { key, value, latest } = note as Partial<StaleReadNote>

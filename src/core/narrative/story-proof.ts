@@ -57,7 +57,10 @@ export function contradictionOf(
   const seen = ordered.findLast(hasResult) ?? ordered.at(-1) ?? null
   return {
     headline: sentence(`story.headline.${anomaly}`),
-    lines: [verdict.witness.reasons.find(({ key }) => key === 'check.missing-write') ?? verdict.sentence],
+    lines: [
+      verdict.witness.reasons.find(({ key }) => key === 'check.missing-write') ?? verdict.sentence,
+      ...verdict.witness.reasons.filter(({ key }) => key.startsWith('trail.')).slice(0, 1),
+    ],
     seen,
     before: seen === null || !ofMissedWrites.has(anomaly) ? null : contradictedBy(seen, ordered),
   }
@@ -102,6 +105,7 @@ function contradictedBy(
 /** The anomaly that a checker's sentence describes; the first match wins. */
 const anomalies: readonly (readonly [key: RegExp, anomaly: string])[] = [
   [/^unique-ids/, 'sameId'],
+  [/^echo\.unanswered/, 'unanswered'],
   [/^echo/, 'echo'],
   [/^ok-fraction/, 'tooFew'],
   [/^committed-offsets/, 'skippingOffset'],

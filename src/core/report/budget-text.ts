@@ -2,7 +2,7 @@
 import { cardOf } from '../protocol/card-of.ts'
 import { budgetOf } from '../experiment/all-faults.ts'
 import { budgetOutcome } from '../experiment/budget/budget-outcome.ts'
-import type { FaultBudget } from '../experiment/budget/fault-budget.ts'
+import { isUsersCluster, type FaultBudget } from '../experiment/budget/fault-budget.ts'
 import type { Budget } from '../model/budget.ts'
 import { literal, sentence, type Language } from '../model/sentence.ts'
 import { speak } from '../i18n/speak.ts'
@@ -24,6 +24,8 @@ export function reportedBudget(
   language: Language,
 ): ReportedBudget {
   const budget = budgetOf(experiment)
+  if (isUsersCluster(experiment))
+    return { label: budget.kind, pauseMsMax: null, kept: null, text: speak(budget.reason, language) }
   if (cardOf(experiment).external?.hasUnknownFaultModel === true)
     return {
       label: budget.kind,

@@ -1,7 +1,8 @@
 /** The figures that Maelstrom's results have, for the terminal and for reports. */
 import { speak, wordOf } from '../i18n/speak.ts'
+import type { FailureGroup, MaelstromTraffic } from '../measure/maelstrom-traffic.ts'
 import type { Measures } from '../measure/measures.ts'
-import { sentence, type Language, type Sentence } from '../model/sentence.ts'
+import { literal, sentence, type Language, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 
 interface MeasuredRun {
@@ -18,6 +19,8 @@ export interface MaelstromFigures {
   /** From an element's acknowledgement to the start of the last read that missed it; null unless the workload is a set. */
   readonly stableLatencyMs: { readonly [Q in (typeof quantileNames)[number]]: number } | null
   readonly staleSeqKvReads: number
+  readonly failures: readonly FailureGroup[]
+  readonly unmatchedReplies: NonNullable<MaelstromTraffic['unmatched']> | null
 }
 
 /** Null for a run of another system. */
@@ -38,6 +41,8 @@ export function maelstromFigures({
     messagesPerOperation: operations === 0 ? null : { all: all / operations, servers: servers / operations },
     stableLatencyMs: quantiles && (Object.fromEntries(quantiles) as MaelstromFigures['stableLatencyMs']),
     staleSeqKvReads: staleReads,
+    failures: maelstrom.failures ?? [],
+    unmatchedReplies: maelstrom.unmatched ?? null,
   }
 }
 
@@ -47,6 +52,8 @@ export function maelstromRows(run: MeasuredRun, language: Language): [name: stri
     messagesPerOperation = null,
     stableLatencyMs = null,
     staleSeqKvReads = 0,
+    failures = [],
+    unmatchedReplies = null,
   } = maelstromFigures(run) ?? {}
   const seconds = ((run.measures.maelstrom?.firstStaleReadUs ?? 0) / 1_000_000).toFixed(3)
   const values: { readonly [figure: string]: Sentence['values'] | null } = {
@@ -56,9 +63,22 @@ export function maelstromRows(run: MeasuredRun, language: Language): [name: stri
     },
     stable: stableLatencyMs,
     stale: staleSeqKvReads === 0 ? null : { count: staleSeqKvReads, seconds },
+    unmatched: unmatchedReplies && { ...unmatchedReplies, body: literal(unmatchedReplies.body) },
   }
-  return Object.entries(values).flatMap(([figure, own]) => {
+  const figures = Object.entries(values).flatMap(([figure, own]): [string, string][] => {
     const key = `maelstrom.figure.${figure}`
     return own === null ? [] : [[wordOf(key, language), speak(sentence(`${key}.value`, own), language)]]
   })
+  const failed = failures.map(({ f, outcome, reason, count, nodes }): [string, string] => [
+    speak(sentence(`maelstrom.figure.${outcome}`, { f: literal(f) }), language),
+    speak(
+      sentence('maelstrom.figure.failure.value', {
+        count,
+        nodes: nodes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })).join(', '),
+        reason: reason === '' ? sentence('maelstrom.figure.otherReasons') : literal(reason),
+      }),
+      language,
+    ),
+  ])
+  return [...figures, ...failed]
 }

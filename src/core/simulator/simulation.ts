@@ -296,6 +296,11 @@ export class Simulation {
     this.#emit({ kind: 'noted', node, note })
   }
 
+  /** Records that a real process has waited that long for a CPU. */
+  starved(node: NodeId, waitedUs: number): void {
+    this.#emit({ kind: 'starved', node, waitedUs })
+  }
+
   /** Injects an unscheduled fault now and returns its id. */
   inject(fault: Fault): string {
     const id = this.#director.inject(fault, this.#agenda.nowUs)

@@ -68,7 +68,10 @@ export type Happening =
       readonly decision: 'give-up'
       readonly deaths: number
     }
-  /** The machine was busy: the node was ready to go on and waited that long for a processor. No fault does this. */
+  /**
+   * The machine was busy: the node was ready to go on and waited that long for a processor. No fault does this. In a run of
+   * processes, `node` may be `Faultline`, which carries their messages.
+   */
   | { readonly kind: 'starved'; readonly node: NodeId; readonly waitedUs: number }
   | { readonly kind: 'paused'; readonly node: NodeId }
   | { readonly kind: 'resumed'; readonly node: NodeId }

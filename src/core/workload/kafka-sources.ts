@@ -8,7 +8,7 @@ import type { OperationSource } from './workload.ts'
 const assignChance = 1 / 64
 /** The share of assignments that also take every key with unpolled messages. */
 const catchUpChance = 1 / 3
-const finalPollsUs = 10_000_000
+const patienceUsMin = 1_000_000
 /** The pause after a final poll that failed or brought nothing new. */
 const retryUs = 200_000
 
@@ -31,9 +31,11 @@ class Progress {
 
 /**
  * Each client produces and consumes, and starts a newly assigned key at offset 0. At the end it rewinds every key with
- * a known offset, and polls until it has reached them all or the time is up.
+ * a known offset, and polls until it has reached them all. Once as much time as the quiet period has passed again, it
+ * stops at the first poll that brings nothing new.
  */
-export function kafkaSources(keys: KeyPool, random: Prng): () => OperationSource {
+export function kafkaSources(keys: KeyPool, random: Prng, recoveryMs: number): () => OperationSource {
+  const patienceUs = Math.max(patienceUsMin, recoveryMs * 1000)
   const progress = new Progress()
   return () => {
     let offsets: Offsets = {}
@@ -70,7 +72,7 @@ export function kafkaSources(keys: KeyPool, random: Prng): () => OperationSource
         offsets = next
       },
       again(elapsedUs) {
-        if (elapsedUs >= finalPollsUs) return null
+        if (elapsedUs >= patienceUs && finalPoll === 'stalled') return null
         const known = [...progress.known]
         if (finalPoll === 'none') {
           finalPoll = 'first'

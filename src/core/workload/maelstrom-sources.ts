@@ -52,7 +52,7 @@ export function maelstromSources(setup: SourceSetup): (client: number) => Operat
     case 'lin-kv':
       return registerSources(setup.nodes, random)
     case 'kafka':
-      return kafkaSources(new KeyPool(setup, random), random)
+      return kafkaSources(new KeyPool(setup, random), random, setup.recoveryMs)
     case 'txn-list-append':
     case 'txn-rw-register': {
       const keys = new KeyPool(setup, random)

@@ -1,6 +1,7 @@
 /** The driver whose nodes are real processes. */
 import { startThread } from '#platform/threads.ts'
 import type { Launch } from '../../contract/launch.ts'
+import { Refusal } from '../../contract/refusal.ts'
 import { allFaults } from '../../core/experiment/all-faults.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import type { Port } from '../../platform/worker-call.ts'
@@ -12,6 +13,15 @@ import { checkCanPause } from './process-signals.ts'
 
 export const externalDriver: DriverEntry = {
   start: startExternal,
+  async isFound({ bin, args }) {
+    const { findProgram, thisMachine } = await import('./find-program.ts')
+    try {
+      return findProgram(bin, args, process.cwd(), await thisMachine()) !== null
+    } catch (error) {
+      if (error instanceof Refusal) return false
+      throw error
+    }
+  },
   async run(experiment, sink, options) {
     const launch = checkedLaunch(experiment, options.launch)
     const [{ runExternal }, { systemOf }] = await Promise.all([

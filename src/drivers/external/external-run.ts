@@ -17,6 +17,7 @@ import type { Simulation, SimulationSetup } from '../../core/simulator/simulatio
 import type { TraceEvent } from '../../core/trace/event.ts'
 import { ExternalNode } from './external-node.ts'
 import type { ExternalSystem, SystemContext } from './external-system.ts'
+import { beatMs, OverloadWatch, ownWaits, relayName } from './overload-watch.ts'
 import { ProcessGroups } from './process-groups.ts'
 
 export type SystemFactory = (context: SystemContext) => ExternalSystem
@@ -75,8 +76,8 @@ export class ExternalRun {
       },
       describe: (node) => node.view(),
     }
-    // A pending operation, the quiet period and the final reads all fit.
-    const finalUs = clientTerms(protocol, setup).restUs + 2_000 * experiment.workload.policy.giveUpMs
+    // A pending operation, the quiet period and the final reads, which may be repeated for as long again, all fit.
+    const finalUs = 2 * clientTerms(protocol, setup).restUs + 2_000 * experiment.workload.policy.giveUpMs
     this.setup = {
       ...setup,
       ...this.#system.setup,
@@ -108,7 +109,11 @@ export class ExternalRun {
       if (!this.#isOver) {
         this.#simulation = simulation
         this.#originMs = performance.now()
+        const overload = this.#watchOverload(simulation)
+        const beating = setInterval(() => this.#beat(overload), beatMs)
         this.advance()
+        await this.#over.finally(() => clearInterval(beating))
+        overload.end()
       }
       await this.#over
       if (this.#abort !== null) this.#recordAbort(simulation, this.#abort)
@@ -138,7 +143,7 @@ export class ExternalRun {
     if (simulation === null || this.#isOver || this.#isAdvancing) return
     this.#isAdvancing = true
     try {
-      const nowUs = Math.floor(((this.#frozenAtMs ?? performance.now()) - this.#originMs) * 1000)
+      const nowUs = this.#nowUs
       do {
         simulation.advance(Math.max(nowUs, simulation.nowUs))
         if (simulation.isFinished) return this.stop()
@@ -173,6 +178,28 @@ export class ExternalRun {
   fail(error: unknown): void {
     this.#isOver = true
     this.#reject(error)
+  }
+
+  #watchOverload(simulation: Simulation): OverloadWatch {
+    return new OverloadWatch({
+      nodes: [...this.#nodes.keys()],
+      nowUs: () => this.#nowUs,
+      waitsOf: (node) => (node === relayName ? ownWaits() : this.#processes.waitsOf(node)),
+      onStarved: (node, waitedUs) => simulation.starved(node, waitedUs),
+    })
+  }
+
+  #beat(overload: OverloadWatch): void {
+    this.advance()
+    try {
+      if (!this.#isOver) overload.beat()
+    } catch (error) {
+      this.fail(error)
+    }
+  }
+
+  get #nowUs(): number {
+    return Math.floor(((this.#frozenAtMs ?? performance.now()) - this.#originMs) * 1000)
   }
 
   #updatePauses(): void {

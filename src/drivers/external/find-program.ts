@@ -62,10 +62,19 @@ export function findProgram(
   return findInterpreter(command, name, [...options, file, ...args], machine)
 }
 
+/** The program in a script's first line; undefined if it has none. */
+export function namedInterpreter(file: string): string | undefined {
+  return firstLineOf(file)[0]
+}
+
+function firstLineOf(file: string): string[] {
+  return /^\uFEFF?#!\s*(\S.*)/.exec(head(file))?.[1]?.trim().split(/\s+/) ?? []
+}
+
 /** Null where the operating system starts the file itself, or says why it cannot. */
 function interpreterOf(file: string, { platform }: Machine): readonly string[] | null {
   const byExtension = interpreters[extname(file).toLowerCase()] ?? null
-  const [program, ...words] = /^\uFEFF?#!\s*(\S.*)/.exec(head(file))?.[1]?.trim().split(/\s+/) ?? []
+  const [program, ...words] = firstLineOf(file)
   if (program === undefined) return byExtension
   if (basename(program) === 'env') {
     const named = words[0] === '-S' ? words.slice(1) : words

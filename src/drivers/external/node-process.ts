@@ -11,6 +11,7 @@ const unreadMibMax = 64
 const stderrLineMax = 2_000
 const lastLinesMax = 10
 const lastLineMax = 200
+const unwantedTailMax = 1_000
 /** How long the output of a process that has exited is awaited: a daemon that it started may keep the pipes open. */
 const drainMs = 1_000
 
@@ -18,6 +19,8 @@ export interface ProcessListener {
   /** Absent: the standard output is treated like the standard error. */
   readonly onStdout?: (line: string) => void
   readonly onStderr: (line: string) => void
+  /** While it returns false, the standard error is discarded except for its last lines. */
+  readonly wantsStderr?: () => boolean
   /** It exited by itself or exceeded a limit. `what` continues a sentence that begins with its name. Called at most once. */
   readonly onExit: (what: Sentence) => void
 }
@@ -109,11 +112,13 @@ export class NodeProcess {
   }
 
   #readLog(stream: Readable): void {
-    readLines(stream, stderrLineMax, (line, isCut) => {
+    const onLine = (line: string, isCut: boolean): void => {
       const shown = line.length > lastLineMax ? `${line.slice(0, lastLineMax)}…` : line
       if (this.#lastLines.push(shown) > lastLinesMax) this.#lastLines.shift()
-      this.#listener?.onStderr(isCut ? `${line}…` : line)
-    })
+      if (isWanted()) this.#listener?.onStderr(isCut ? `${line}…` : line)
+    }
+    const isWanted = (): boolean => this.#listener?.wantsStderr?.() !== false
+    readLines(stream, stderrLineMax, onLine, (text) => (isWanted() ? text : text.slice(-unwantedTailMax)))
   }
 }
 
@@ -121,9 +126,10 @@ function readLines(
   stream: Readable,
   lengthMax: number,
   onLine: (line: string, isCut: boolean) => void,
+  keptOf = (text: string): string => text,
 ): void {
   const lines = new LineSplitter(lengthMax, onLine)
   stream.setEncoding('utf8')
-  stream.on('data', (text: string) => lines.add(text))
+  stream.on('data', (text: string) => lines.add(keptOf(text)))
   stream.on('end', () => lines.end())
 }

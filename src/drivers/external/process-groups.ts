@@ -4,14 +4,18 @@ import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { temporaryFolder } from '#platform/folders.ts'
 import { Refusal } from '../../contract/refusal.ts'
+import type { NodeId } from '../../core/model/identity.ts'
 import { phrase, type Sentence } from '../../core/model/sentence.ts'
 import { refuseWhenStopped } from '../../platform/event-loop.ts'
-import { findProgram, pathVariables, thisMachine, type Machine } from './find-program.ts'
+import { findProgram, namedInterpreter, pathVariables, thisMachine, type Machine } from './find-program.ts'
 import { NodeProcess, type ProcessListener } from './node-process.ts'
+import { processWaits, type Waits } from './overload-watch.ts'
 import { isWindows, killTagged, tagVariable } from './process-signals.ts'
 import { Watchdog } from './watchdog.ts'
 
 export interface ProcessOptions extends ProcessListener {
+  /** The node that the process is. */
+  readonly node?: NodeId
   /** A path, or a name on PATH. A script is started through its interpreter. */
   readonly command: string
   readonly args: readonly string[]
@@ -27,6 +31,7 @@ export class ProcessGroups {
   readonly #folder = temporaryFolder()
   readonly #processes = new Set<NodeProcess>()
   readonly #running = new Map<number, ChildProcessWithoutNullStreams>()
+  readonly #pids = new Map<NodeId, number>()
   /** The start of every tag of this run. */
   readonly #runTag = `${randomUUID()}/`
   readonly #closing = new AbortController()
@@ -41,6 +46,7 @@ export class ProcessGroups {
 
   /** Refuses a program that is missing or not executable. */
   async spawn({
+    node,
     command,
     args,
     env,
@@ -64,10 +70,22 @@ export class ProcessGroups {
       }
       const child = spawn(program.file, program.args, options)
       if (child.pid === undefined) throw (await once(child, 'error'))[0]
+      if (node !== undefined) this.#pids.set(node, child.pid)
       return this.#watch(new NodeProcess(child, child.pid, listener), child, tag)
     } catch (error) {
+      const interpreter = (error as NodeJS.ErrnoException).code === 'ENOENT' && namedInterpreter(program.file)
+      if (typeof interpreter === 'string')
+        throw new Refusal(
+          phrase`${command}: its first line names the interpreter ${interpreter}, which does not exist.`,
+        )
       throw startRefusal(command, error as NodeJS.ErrnoException, whenMissing)
     }
+  }
+
+  /** How long the threads of a running node have waited for a CPU. */
+  waitsOf(node: NodeId): Waits {
+    const pid = this.#pids.get(node)
+    return pid !== undefined && this.#running.has(pid) ? processWaits(pid) : new Map()
   }
 
   /** While their output is not read, the processes block as soon as their pipes are full. */
@@ -107,10 +125,7 @@ function startRefusal(
   { code, message = '' }: Partial<NodeJS.ErrnoException>,
   whenMissing?: Sentence,
 ): Refusal {
-  if (code === 'ENOENT')
-    return new Refusal(
-      whenMissing ?? phrase`${command}: no such program, or the interpreter in its first line is missing.`,
-    )
+  if (code === 'ENOENT') return new Refusal(whenMissing ?? phrase`${command}: no such program.`)
   if (code === 'EACCES') return new Refusal(phrase`${command}: not executable; try chmod +x.`)
   return new Refusal(phrase`${command}: cannot be started (${code ?? message}).`)
 }

@@ -2,6 +2,7 @@
 import { Refusal } from '../../contract/refusal.ts'
 import { isolationLevel } from '../../core/check/transactions/isolation-level.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { nodeNamesProblem } from '../../core/experiment/validation/external-problem.ts'
 import { nemesisSchedule } from '../../core/fault/nemesis-schedule.ts'
 import { nodeIdsOf, type NamedNodes } from '../../core/model/identity.ts'
 import {
@@ -46,6 +47,8 @@ const clientsMax = 256
 
 export function maelstromExperiment(options: MaelstromOptions): Experiment {
   const { workload, timeLimit = 60, concurrency = '1n', recoveryTime } = options
+  const problem = nodeNamesProblem(options.nodes ?? [])
+  if (problem !== null) throw new Refusal(phrase`--nodes: ${problem}`)
   const cluster = clusterOf(options)
   const { nodes } = cluster
   const nemeses = (options.nemesis ?? []).filter((one) => !idleNemeses(options).includes(one))

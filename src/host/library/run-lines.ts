@@ -35,6 +35,8 @@ export function runLines(
   const { name, protocol, driver, seed } = run.experiment
   const mutant = injectedBugOf(run.experiment)
   const summary = summaryText(storyOfRun(checked), language)
+  // A Maelstrom program has no known fault model or visible replicas, and its run cannot be replayed.
+  const isProgram = protocol === 'maelstrom'
   return [
     `${name}: ${protocol}${mutant === null ? '' : ` (${mutant})`}, ${driver}, seed ${seed}`,
     ...labelLines(run, language).map((label) => `warning: ${label}`),
@@ -45,14 +47,15 @@ export function runLines(
       ? verdictsBySeverity(run).flatMap((one) => verdictLines(one, run.experiment, language))
       : foldedLines(run, language)),
     '',
-    ...figureLines(run.measures, language),
+    ...figureLines(run.measures, language).filter((line) => !isProgram || !line.startsWith('consistency: ')),
     ...maelstromRows(run, language).map(
       ([figure, text]) => `${figure.replace(/^./, (first) => first.toLowerCase())}: ${text}`,
     ),
     ...faultLines(run, language),
     ...interventionLines(run, language),
-    `budget: ${reportedBudget(run, language).text}`,
-    `fingerprint: ${run.fingerprint}`,
+    ...(isProgram
+      ? []
+      : [`budget: ${reportedBudget(run, language).text}`, `fingerprint: ${run.fingerprint}`]),
   ]
 }
 
@@ -130,14 +133,17 @@ function figureList(figures: readonly Figure[], language: Language): string {
   return [...items.values()].map(({ names, text }) => `${names.join(', ')} ${text}`).join('; ')
 }
 
-function faultLines({ experiment, measures }: RunRecord, language: Language): string[] {
+function faultLines({ experiment, measures, durationUs }: RunRecord, language: Language): string[] {
   const named = (kind: string, target: string): string =>
     `fault: ${wordOf(`fault.kind.${kind}`, language)} ${targetWords(target, language)}`
   return [
     ...measures.faults.map((fault) => {
       const refusals = refusalSentences(fault).map((one) => speak(one, language))
       const remark = refusals.length > 0 ? ` (${refusals.join('; ')})` : fault.inert ? ' (had no effect)' : ''
-      return named(fault.kind, struckText(fault.kind, fault)) + remark
+      const times = [fault.fromUs, fault.untilUs ?? durationUs].map((us) => (us / 1_000_000).toFixed(3))
+      // Only a nemesis draws times that the user has not written down.
+      const when = experiment.protocol === 'maelstrom' ? `, ${times.join('–')} s` : ''
+      return named(fault.kind, struckText(fault.kind, fault)) + when + remark
     }),
     ...unreachedFaults(experiment.faults, measures.faults).map(
       (fault) =>

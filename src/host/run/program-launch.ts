@@ -2,6 +2,11 @@
 import { launchText, type MaelstromLaunch, type Program } from '../../contract/launch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { withProgramNames } from '../../core/experiment/program-names.ts'
+import { driverOf } from './driver-of.ts'
+
+export async function isProgramFound(program: Program): Promise<boolean> {
+  return (await driverOf('external').isFound?.(program)) === true
+}
 
 /** The launch of a program that the user has named, and the experiment with that command in place of any earlier one. */
 export function programLaunch(

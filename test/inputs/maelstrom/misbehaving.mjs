@@ -23,7 +23,7 @@ const send = (dest, body) => console.log(JSON.stringify({ src: self, dest, body 
 let finishInit
 
 createInterface({ input: process.stdin }).on('line', (line) => {
-  const { src, dest, body } = JSON.parse(line)
+  const { id, src, dest, body } = JSON.parse(line)
   const reply = (members) => send(src, { type: `${body.type}_ok`, in_reply_to: body.msg_id, ...members })
   if (body.type === 'init') {
     self = body.node_id
@@ -40,7 +40,15 @@ createInterface({ input: process.stdin }).on('line', (line) => {
   else if (how === 'unknown-dest') send('n9', {})
   else if (how === 'malformed') reply()
   else if (how === 'unavailable') reply({ type: 'error', code: 11 })
-  else if (how === 'forwards' && dest !== 'n0') console.log(JSON.stringify({ src, dest: 'n0', body }))
+  else if (how === 'envelope-ids') reply({ id })
+  else if (how === 'stray-reply') {
+    reply({ in_reply_to: undefined })
+    reply({ echo: body.echo })
+  } else if (how === 'floods-log') {
+    // The reply waits for the whole flood, which is three times the limit.
+    const lines = `${'x'.repeat(1_999)}\n`.repeat(body.msg_id === 1 ? 50_000 : 0)
+    process.stderr.write(lines, () => reply({ echo: body.echo }))
+  } else if (how === 'forwards' && dest !== 'n0') console.log(JSON.stringify({ src, dest: 'n0', body }))
   else if (how === 'big-ids')
     console.log(`{"src":"${self}","dest":"${src}","body":{"type":"generate_ok","in_reply_to":${body.msg_id},"id":${bigId++}}}`)
   else reply({ echo: body.echo })

@@ -13,9 +13,19 @@ test.each([
 })
 
 test.each([
-  ['--log-net-send', '--log-net-send: Faultline does not support this flag'],
-  ['--test-count 3', '--test-count: Faultline does not support this flag'],
-  ['--nodes=n1,n2', '--nodes: Faultline does not support this flag'],
+  ['--node-count 1 --nemesis partition', 'partition is left out', true],
+  ['–-nemesis partition', 'typographic dash', true],
+  ['-- –-nemesis partition', 'typographic dash', false],
+])('%s goes on, and says "%s": %s', async (flags, warning, warns) => {
+  const { err } = await faultline('maelstrom', 'test', '--bin', './absent', ...flags.split(' '))
+  expect(err).toContain('no such program')
+  expect(err.includes(warning)).toBe(warns)
+})
+
+test.each([
+  ['--test-count 0', '--test-count: 0 is out of range'],
+  ['--nodes=n1,c2', '--nodes: "c2" is not a valid value'],
+  ['-n n1 -n n1', '--nodes: n1 is named twice'],
   ['--no-ssh', '--no-ssh: Faultline does not support this flag'],
   ['--nonsense', "unknown option '--nonsense'"],
   ['-w broadcats', 'did you mean broadcast?'],

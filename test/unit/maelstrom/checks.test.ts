@@ -88,7 +88,10 @@ test('a program that refuses every update does not pass', () => {
     [10, add(1), null, 'fail'],
     [2_000, readSet, []],
   ]
-  expect(checked({ workload: 'g-set' }, calls).answers).toMatchObject({ set: 'ok', 'ok-fraction': 'unknown' })
+  expect(checked({ workload: 'g-set' }, calls).answers).toMatchObject({
+    set: 'unknown',
+    'ok-fraction': 'unknown',
+  })
 })
 
 test('the required share of successful operations is a lower bound', () => {
@@ -96,7 +99,7 @@ test('the required share of successful operations is a lower bound', () => {
     [1, { f: 'generate' }, 1],
     [3, { f: 'generate' }, null, 'info'],
   ]
-  expect(checked({ workload: 'unique-ids', availability: 0.5 }, calls).answers).toMatchObject({
+  expect(checked({ workload: 'unique-ids', nodeCount: 1, availability: 0.5 }, calls).answers).toMatchObject({
     'ok-fraction': 'ok',
   })
   expect(checked({ workload: 'unique-ids', availability: 0.51 }, calls).answers).toMatchObject({

@@ -77,6 +77,7 @@ const error = (code: number): Body => ({ type: 'error', code })
 test.each<[MaelstromWorkload, Operation, Body, object | null]>([
   ['lin-kv', write, error(11), { kind: 'rejected' }],
   ['lin-kv', write, error(13), { kind: 'unknown' }],
+  ['lin-kv', write, { type: 'error', text: 'timeout' }, { kind: 'unknown' }],
   ['lin-kv', write, error(1000), { kind: 'unknown' }],
   ['lin-kv', read, error(0), { kind: 'rejected' }],
   ['lin-kv', read, error(20), { kind: 'done', value: null }],

@@ -64,9 +64,10 @@ function isMadeBy(late: readonly RecordedOperation[], one: Json, other: Json): b
   if (late.some(({ f }) => f === 'put' || f === 'cas')) return true
   const given = new Set(late.map(({ input }) => canonicalJson(input)))
   if (Array.isArray(one) && Array.isArray(other)) {
-    const [inOne, inOther] = [new Set(one as readonly string[]), new Set(other as readonly string[])]
-    const isShared = (item: string): boolean => inOne.has(item) && inOther.has(item)
-    return [...inOne, ...inOther].every((item) => isShared(item) || given.has(item))
+    const surplus = new Map<string, number>()
+    for (const item of one as readonly string[]) surplus.set(item, (surplus.get(item) ?? 0) + 1)
+    for (const item of other as readonly string[]) surplus.set(item, (surplus.get(item) ?? 0) - 1)
+    return [...surplus].every(([item, count]) => count === 0 || given.has(item))
   }
   if (typeof one === 'number' && typeof other === 'number' && !late.some(({ f }) => f === 'write'))
     return isSumOfSome(
@@ -91,9 +92,11 @@ const sumsMax = 10_000
 function differing(key: string, first: RecordedOperation, other: RecordedOperation): Finding {
   const who = { key, first: first.process, other: other.process }
   const [one, two] = [content(first), content(other)]
+  const lacks = Array.isArray(one) && Array.isArray(two) ? lack(one as string[], two as string[]) : null
+  // Lists with the same elements differ in how often they hold one.
   const said =
-    Array.isArray(one) && Array.isArray(two)
-      ? sentence('converged.lack', { ...who, ...lack(one as string[], two as string[]) })
+    lacks !== null && (lacks['count'] !== 0 || lacks['count2'] !== 0)
+      ? sentence('converged.lack', { ...who, ...lacks })
       : sentence('converged.differ', { ...who, value: canonicalJson(one), value2: canonicalJson(two) })
   return { sentence: said, operations: [first, other] }
 }

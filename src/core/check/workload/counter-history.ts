@@ -46,6 +46,7 @@ export function checkCounterHistory(
     }
   }
   const data = { acknowledged, reads: checked, outOfBounds: list.count('low', 'high', 'apart') }
+  if (checked === 0) return undecided(sentence('counter.unread'))
   const ok = sentence('counter.ok', { acknowledged, reads: checked })
   return list.assessment({ answer: 'ok', sentence: ok }, data)
 }

@@ -33,8 +33,8 @@ interface Reader {
  * Jepsen's `kafka` (jepsen.tests.kafka): a log of topics with offsets. Each offset holds one message and each
  * message has one offset. An acknowledged message is lost if it was never polled although a later one of its topic
  * was. A process reads a topic in order without gaps until it is reassigned; a subscriber may be reassigned at any
- * time, so only each of its operations is checked. Unpolled messages at the end of a topic are _unobserved_, which
- * is not a violation.
+ * time, so only each of its operations is checked. Unpolled messages at the end of a topic are _unobserved_: they
+ * may be lost or merely unread, so the verdict is unknown.
  */
 export const offsetLog = workloadCheck('log', false, ({ operations, budget }) => {
   const list = new FindingList<Kind>(kinds)
@@ -48,13 +48,13 @@ export const offsetLog = workloadCheck('log', false, ({ operations, budget }) =>
     if (operation.outcome === 'ok' && operation.outputKnown)
       steps.push({ operation, steps: topics.answered(operation) })
   }
-  let unobserved = 0
+  const unobserved: { readonly topic: Topic; readonly entry: Entry }[] = []
   const offsets = new Map<Topic, Float64Array>()
   for (const topic of topics.all.values()) {
     if (!budget.spend(1 + Math.ceil((topic.sent.length + topic.polled.length) / 10))) return null
     offsets.set(topic, checkOffsets(topic, list))
     checkOrigins(topic, list)
-    unobserved += checkLoss(topic, list)
+    for (const entry of checkLoss(topic, list)) unobserved.push({ topic, entry })
   }
   const readers = new Map<string, Reader>()
   for (const { operation, steps: own } of steps) {
@@ -71,10 +71,14 @@ export const offsetLog = workloadCheck('log', false, ({ operations, budget }) =>
     topics: all.length,
     acknowledged: all.reduce((sum, { sent }) => sum + sent.length, 0),
     polled: all.reduce((sum, { polled }) => sum + polled.length, 0),
-    unobserved,
+    unobserved: unobserved.length,
   }
+  const [first] = unobserved
+  const example = first && { key: first.topic.name, value: first.topic.textOf(first.entry.value) }
   return list.assessment(
-    { answer: 'ok', sentence: sentence('offset-log.ok', values) },
+    example === undefined
+      ? { answer: 'ok', sentence: sentence('offset-log.complete', values) }
+      : { answer: 'unknown', sentence: sentence('offset-log.unobserved', { ...values, ...example }) },
     { ...values, ...counts },
   )
 })
@@ -127,18 +131,18 @@ function checkOrigins(topic: Topic, list: FindingList<Kind>): void {
 }
 
 /** Acknowledged messages that were never polled: lost below the highest polled one, and only unobserved above. */
-function checkLoss(topic: Topic, list: FindingList<Kind>): number {
+function checkLoss(topic: Topic, list: FindingList<Kind>): Entry[] {
   const polled = new Set(topic.polled.map((entry) => entry.value))
   const highest = topic.polled.reduce<Entry | null>(
     (most, entry) => (most === null || entry.offset > most.offset ? entry : most),
     null,
   )
-  let unobserved = 0
+  const unobserved: Entry[] = []
   for (const entry of topic.sent) {
     if (polled.has(entry.value)) continue
     if (highest !== null && entry.offset < highest.offset)
       list.note('lost', () => two('lost', topic, entry, highest))
-    else unobserved++
+    else unobserved.push(entry)
   }
   return unobserved
 }

@@ -25,6 +25,7 @@ export const workloadWords: Words = {
       '{element} vanished from {key}: {other} had read it by {time2}, but {reader} no longer found it at {time}.',
     'set.unexpected': '{reader} found {element} in {key} at {time}, but it had not been added by then.',
     'set.duplicate': '{reader} found {element} {count} times in {key} at {time}.',
+    'counter.unread': 'Not decided: the counter was never read.',
     'counter.ok':
       'No increment was lost: {acknowledged} acknowledged, {reads} {reads:read|reads} within bounds.',
     'counter.lost':
@@ -51,6 +52,10 @@ export const workloadWords: Words = {
     'unique-ids.duplicate': '{id} was issued twice: to {first} at {time} and to {other} at {time2}.',
     'offset-log.ok':
       'The log is complete and was read in order: {topics} {topics:topic|topics}, {acknowledged} messages acknowledged, {polled} polled, {unobserved} at the ends of topics never polled.',
+    'offset-log.complete':
+      'The log is complete and was read in order: {topics} {topics:topic|topics}, {acknowledged} messages acknowledged, {polled} polled.',
+    'offset-log.unobserved':
+      'Not decided: {unobserved} of {acknowledged} acknowledged messages {unobserved:was|were} never polled, such as {value} at the end of {key}.',
     'offset-log.lost':
       '{value} was lost from {key}: it was acknowledged to {who} at offset {offset} but never polled, although {other} polled {value2} at the later offset {offset2}.',
     'offset-log.inconsistent':
@@ -109,6 +114,7 @@ export const workloadWords: Words = {
       '{element} 从 {key} 中消失了：{other} 在 {time2} 之前已读到它，{reader} 在 {time} 却找不到它。',
     'set.unexpected': '{reader} 在 {time} 从 {key} 中读到 {element}，但它当时尚未被添加。',
     'set.duplicate': '{reader} 在 {time} 从 {key} 中读到 {element} 共 {count} 次。',
+    'counter.unread': '未能判定：该计数器从未被读取。',
     'counter.ok': '没有丢失任何增量：共确认 {acknowledged} 次，{reads} 次读取都在界限之内。',
     'counter.lost':
       '写入丢失：根据截至 {time} 已确认的增量，{key} 至少为 {low}，但 {reader} 读到 {found}，少了 {off}。',
@@ -130,6 +136,10 @@ export const workloadWords: Words = {
     'unique-ids.duplicate': '{id} 被发放了两次：在 {time} 给 {first}，在 {time2} 给 {other}。',
     'offset-log.ok':
       '日志完整且按顺序被读取：{topics} 个主题，确认 {acknowledged} 条消息，轮询到 {polled} 条，主题末尾有 {unobserved} 条从未被轮询。',
+    'offset-log.complete':
+      '日志完整且按顺序读取：共 {topics} 个主题，确认 {acknowledged} 条消息，拉取 {polled} 条。',
+    'offset-log.unobserved':
+      '未能判定：{acknowledged} 条已确认的消息中有 {unobserved} 条从未被拉取，例如 {key} 末尾的 {value}。',
     'offset-log.lost':
       '{key} 丢失了 {value}：它已在偏移量 {offset} 向 {who} 确认，却从未被轮询到，而 {other} 在更大的偏移量 {offset2} 轮询到了 {value2}。',
     'offset-log.inconsistent':

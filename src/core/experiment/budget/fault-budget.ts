@@ -39,6 +39,8 @@ interface Bearer extends Cluster {
  * `faults` must include the randomly drawn ones.
  */
 export function faultBudget(experiment: Experiment, card: Card): FaultBudget {
+  if (isUsersCluster(experiment))
+    return { kind: 'beyond-fault-model', reason: sentence('external.ownCluster') }
   const faults = expandRandomFailures(experiment.faults, experiment).filter(
     (fault) => !isAfterEnd(fault, experiment.durationSeconds),
   )
@@ -46,6 +48,11 @@ export function faultBudget(experiment: Experiment, card: Card): FaultBudget {
   const reason = reasonsOutsideModel(planned, card)[0] ?? meddling(planned, card)
   if (reason !== null) return { kind: 'beyond-fault-model', reason }
   return serviceBudget(bearerOf(planned, card))
+}
+
+/** A run against `--endpoints`, whose faults and timeouts are unknown. */
+export function isUsersCluster({ protocol, launched }: Experiment): boolean {
+  return protocol === 'etcd' && launched !== undefined
 }
 
 /** Whether the cluster can do without all nodes whose disks are ever damaged. Otherwise an outage may be permanent. */

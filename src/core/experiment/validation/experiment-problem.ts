@@ -93,7 +93,10 @@ export function checksProblem({ checks, workload }: Experiment, protocol: Card):
     invariants: namedOn(protocol, 'invariant').map((id) => ({ id })),
     copies: protocol.restMs !== undefined,
     consistency: protocol.code?.manifest.consistency,
-    maelstrom: protocol.id === 'maelstrom' ? { okFractionMin: 0, finalReadsUs: 0 } : undefined,
+    maelstrom:
+      protocol.id === 'maelstrom'
+        ? { okFractionMin: 0, finalReadsUs: 0, quietUs: 0, timeoutUs: 0 }
+        : undefined,
   })
   if (checks.length === 0)
     return phrase`checks: empty, expected null (all) or a subset of ${fitting.join(', ')}`

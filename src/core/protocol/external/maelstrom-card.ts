@@ -9,8 +9,8 @@ import {
   topologies,
   type MaelstromWorkload,
 } from '../../model/maelstrom-settings.ts'
-import { isStaleReadNote } from '../../model/process-note.ts'
-import { sentence, wordsUnder } from '../../model/sentence.ts'
+import { isStaleReadNote, isUnmatchedReplyNote } from '../../model/process-note.ts'
+import { literal, sentence, wordsUnder } from '../../model/sentence.ts'
 import type { Card } from '../contract.ts'
 import { externalCard } from './external-card.ts'
 
@@ -70,6 +70,8 @@ export const maelstromCard: Card = externalCard({
   restMs: (config) =>
     hasFinalReads(config['workload'] as MaelstromWorkload) ? Number(config['recoveryMs']) : 0,
   explain(note, node) {
+    if (isUnmatchedReplyNote(note))
+      return sentence('maelstrom.unmatchedReply', { node, client: note.client, body: literal(note.body) })
     if (!isStaleReadNote(note)) return null
     return sentence('maelstrom.staleRead', { node, name: note.key, value: note.value, latest: note.latest })
   },
@@ -93,6 +95,14 @@ export const maelstromCard: Card = externalCard({
       'figure.messages.value': '{servers} between servers, {all} in all',
       'figure.stable': 'Stable latency',
       'figure.stable.value': 'median {p50} ms, p95 {p95} ms, p99 {p99} ms, max {max} ms',
+      unmatchedReply: '{node} sends {client} a reply that matches no request: {body}',
+      'figure.unmatched': 'Replies that match no request',
+      'figure.unmatched.value':
+        "{count}. The first, from {node} to {client}: {body}. A reply needs the request's msg_id as in_reply_to.",
+      'figure.fail': 'Failed {f}',
+      'figure.info': 'Indeterminate {f}',
+      'figure.failure.value': '{count} on {nodes}: {reason}',
+      'figure.otherReasons': 'other reasons',
       'figure.stale': 'Stale answers of seq-kv',
       'figure.stale.value':
         '{count}, the first at {seconds} s. Sequential consistency allows them; a node that first writes a new value reads the latest state.',
@@ -114,6 +124,14 @@ export const maelstromCard: Card = externalCard({
       'figure.messages.value': '服务器之间 {servers}，总计 {all}',
       'figure.stable': '稳定延迟',
       'figure.stable.value': '中位数 {p50} 毫秒，p95 {p95} 毫秒，p99 {p99} 毫秒，最大 {max} 毫秒',
+      unmatchedReply: '{node} 向 {client} 发送了与任何请求都不匹配的回复：{body}',
+      'figure.unmatched': '与请求不匹配的回复',
+      'figure.unmatched.value':
+        '{count} 条。第一条由 {node} 发给 {client}：{body}。回复的 in_reply_to 必须是请求的 msg_id。',
+      'figure.fail': '失败的 {f}',
+      'figure.info': '结果未知的 {f}',
+      'figure.failure.value': '{nodes} 上 {count} 次：{reason}',
+      'figure.otherReasons': '其他原因',
       'figure.stale': 'seq-kv 的陈旧回答',
       'figure.stale.value':
         '{count} 次，首次在 {seconds} 秒。顺序一致性允许这种情况；节点先写入一个新值即可读到最新状态。',

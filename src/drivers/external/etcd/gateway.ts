@@ -15,6 +15,8 @@ export interface GatewayError {
   /** `connect`: nothing was sent. `authenticate`: only the credentials were sent. `request`: etcd may have received it. */
   readonly stage: 'connect' | 'authenticate' | 'request'
   readonly message: string
+  /** A known limit of the gateway that the response points to. */
+  readonly cause?: 'no-gateway' | 'common-name' | undefined
 }
 
 export type GatewayResult = { readonly kind: 'response'; readonly body: JsonObject } | GatewayError
@@ -116,6 +118,8 @@ function resultOf(status: number | undefined, text: string): GatewayResult {
   return {
     kind: 'error',
     stage: 'request',
+    ...(status === 404 && { cause: 'no-gateway' }),
+    ...(status === 400 && text.startsWith('CommonName of client') && { cause: 'common-name' }),
     message: oneLine(
       typeof message === 'string' ? message : `not an etcd v3 response: HTTP ${status} ${text}`,
     ),
@@ -138,6 +142,7 @@ function loginError(login: GatewayResult): GatewayError {
   return {
     kind: 'error',
     stage: 'authenticate',
+    ...(login.kind === 'error' && login.cause !== undefined && { cause: login.cause }),
     message: isSafe ? login.message : 'no token in the response',
   }
 }

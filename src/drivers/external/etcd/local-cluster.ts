@@ -10,7 +10,7 @@ import { stderrNote, type ExternalSystem, type Push, type SystemContext } from '
 import type { NodeProcess } from '../node-process.ts'
 import { freePorts, loopbackUrl } from './free-ports.ts'
 import { Gateway } from './gateway.ts'
-import { MemberClient } from './member-client.ts'
+import { MemberClient, type Leaders } from './member-client.ts'
 import { PeerProxy, type PeerPorts } from './peer-proxy.ts'
 
 interface MemberPorts extends PeerPorts {
@@ -33,6 +33,7 @@ const startMs = 60_000
 export class LocalCluster implements ExternalSystem {
   readonly #context: SystemContext
   readonly #token = randomUUID()
+  readonly #leaders: Leaders = new Map()
   readonly #members = new Map<NodeId, Member>()
   #opening: Promise<Network> | null = null
   #proxy: PeerProxy | null = null
@@ -52,7 +53,12 @@ export class LocalCluster implements ExternalSystem {
     const process = await this.#spawn(node, ports, push)
     if (this.#isClosed) return
     const keys = { prefix: '', isSerializable: this.#context.config['read'] === 'serializable' }
-    const client = new MemberClient(new Gateway(loopbackUrl(ports.get(node)!.client)), keys, push)
+    const client = new MemberClient(
+      new Gateway(loopbackUrl(ports.get(node)!.client)),
+      keys,
+      push,
+      this.#leaders,
+    )
     const isRestart = this.#members.has(node)
     this.#members.set(node, { process, client })
     if (isRestart) void client.watch()
@@ -102,6 +108,7 @@ export class LocalCluster implements ExternalSystem {
   async #spawn(node: NodeId, ports: Network['ports'], push: Push): Promise<NodeProcess> {
     const missing = phrase`There is no etcd on PATH. Install it (on Debian and Ubuntu: apt install etcd-server), or test a running cluster with \`faultline run --endpoints\`.`
     const member: NodeProcess = await this.#context.processes.spawn({
+      node,
       command: 'etcd',
       args: Object.entries(this.#flags(node, ports)).map(([name, value]) => `--${name}=${value}`),
       env: withoutEtcdSettings(),

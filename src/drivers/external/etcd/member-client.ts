@@ -15,15 +15,20 @@ const statusIntervalMs = 50
 /** The fields of a member's status that the State tab shows. */
 const shownFields = ['raftTerm', 'raftIndex', 'raftAppliedIndex', 'version']
 
+/** The member id of each term's leader, as first reported by any member of the cluster. */
+export type Leaders = Map<number, string>
+
 export class MemberClient {
   readonly gateway: Gateway
   readonly #keys: KeySpace
   readonly #push: Push
   readonly #writes = new Set<Promise<void>>()
+  readonly #leaders: Leaders
   #status: JsonObject | null = null
   #isClosed = false
 
-  constructor(gateway: Gateway, keys: KeySpace, push: Push) {
+  constructor(gateway: Gateway, keys: KeySpace, push: Push, leaders: Leaders = new Map()) {
+    this.#leaders = leaders
     this.gateway = gateway
     this.#keys = keys
     this.#push = push
@@ -39,16 +44,17 @@ export class MemberClient {
     if (!isReadOnly(operation)) this.#writes.add(call)
   }
 
-  /** Polls the member's status until `close`, and notes each change of its role or term. */
-  async watch(onLeaderKnown?: () => void): Promise<void> {
+  /** Polls the member's status until `close`, and notes each change of its role or term. Ends early if it is refused. */
+  async watch(onLeaderKnown?: () => void): Promise<'closed' | 'refused'> {
     while (!this.#isClosed) {
       const result = await this.gateway.call('maintenance/status', {})
       if (result.kind === 'response') {
         this.#see(result.body)
         if (hasLeader(result.body)) onLeaderKnown?.()
-      }
+      } else if (result.message === 'etcdserver: permission denied') return 'refused'
       await delay(statusIntervalMs)
     }
+    return 'closed'
   }
 
   /** Whether this member last named `other` as its leader. */
@@ -81,6 +87,13 @@ export class MemberClient {
   }
 
   #see(status: JsonObject): void {
+    const { leader } = status
+    if (hasLeader(status) && typeof leader === 'string') {
+      // etcd updates `leader` at once, but `raftTerm` only when it applies an entry of the new term.
+      const term = roleOf(status).epoch
+      if ((this.#leaders.get(term) ?? leader) !== leader) return
+      this.#leaders.set(term, leader)
+    }
     const before = this.#status === null ? null : roleOf(this.#status)
     const note = roleOf(status)
     this.#status = status

@@ -8,15 +8,17 @@ import type { Input } from '../../../core/model/input.ts'
 import { phrase, type Sentence } from '../../../core/model/sentence.ts'
 import type { ExternalSystem, Push, SystemContext } from '../external-system.ts'
 import { Gateway, objectOf, type GatewayError } from './gateway.ts'
-import { MemberClient } from './member-client.ts'
+import { MemberClient, type Leaders } from './member-client.ts'
 import { prefixRange } from './operations.ts'
 
 export class RemoteCluster implements ExternalSystem {
   readonly #cluster: EtcdCluster
   readonly #context: SystemContext
+  readonly #leaders: Leaders = new Map()
   readonly #clients = new Map<NodeId, MemberClient>()
   #first: { readonly endpoint: string; readonly clusterId: Json | undefined } | null = null
   #wasUsed = false
+  #isStatusRefused = false
 
   constructor(cluster: EtcdCluster, context: SystemContext) {
     this.#cluster = cluster
@@ -29,7 +31,7 @@ export class RemoteCluster implements ExternalSystem {
     const endpoint = endpoints[this.#context.nodes.indexOf(node)]!
     const gateway = new Gateway(endpoint, { credentials, certificates })
     const keys = { prefix, isSerializable: this.#context.config['read'] === 'serializable' }
-    const client = new MemberClient(gateway, keys, push)
+    const client = new MemberClient(gateway, keys, push, this.#leaders)
     this.#clients.set(node, client)
     for (const method of ['kv/range', 'kv/deleterange']) {
       const result = await gateway.call(method, prefixRange(prefix))
@@ -39,7 +41,11 @@ export class RemoteCluster implements ExternalSystem {
       if (clusterId !== first.clusterId)
         throw new Refusal(phrase`${first.endpoint} and ${endpoint} belong to different etcd clusters.`)
     }
-    void client.watch()
+    void client.watch().then((end) => {
+      if (end !== 'refused' || this.#isStatusRefused) return
+      this.#isStatusRefused = true
+      this.#cluster.onStatusRefused?.()
+    })
   }
 
   input(node: NodeId, input: Input): void {
@@ -70,7 +76,11 @@ export class RemoteCluster implements ExternalSystem {
     onKeysLeft(problem)
   }
 
-  #startProblem(endpoint: string, { stage, message }: GatewayError): Sentence {
+  #startProblem(endpoint: string, { stage, message, cause }: GatewayError): Sentence {
+    if (cause === 'no-gateway')
+      return phrase`${endpoint} has no JSON gateway of etcd v3 (HTTP 404). If it is an etcd member started with --config-file, add "enable-grpc-gateway: true" to that file.`
+    if (cause === 'common-name')
+      return phrase`etcd at ${endpoint} has authentication on, so its JSON gateway refuses a client certificate with a common name. Use a certificate without one, and pass --user.`
     if (stage === 'connect') return phrase`Cannot connect to etcd at ${endpoint}: ${message}.`
     if (stage === 'authenticate') return phrase`Authentication with etcd at ${endpoint} failed: ${message}.`
     if (message === 'etcdserver: user name is empty')

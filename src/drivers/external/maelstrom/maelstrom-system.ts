@@ -7,7 +7,7 @@ import { isClient, type Address, type ClientId, type NodeId } from '../../../cor
 import type { Input } from '../../../core/model/input.ts'
 import { maelstromSettings, type MaelstromSettings } from '../../../core/model/maelstrom-settings.ts'
 import type { Operation } from '../../../core/model/operation.ts'
-import type { StaleReadNote } from '../../../core/model/process-note.ts'
+import type { StaleReadNote, UnmatchedReplyNote } from '../../../core/model/process-note.ts'
 import { phrase } from '../../../core/model/sentence.ts'
 import { maelstromSources } from '../../../core/workload/maelstrom-sources.ts'
 import { stderrNote, type ExternalSystem, type Push, type SystemContext } from '../external-system.ts'
@@ -18,10 +18,17 @@ import { neighbours } from './topology.ts'
 import { payloadOf, traceMessage, type Payload } from './trace-message.ts'
 import { isBody, shown, type WireMessage } from './wire-message.ts'
 
+const logMibMax = 32
+const logBytesMax = logMibMax * 2 ** 20
+/** What a recorded line costs besides its text. */
+const logLineBytes = 100
+
 interface Member {
   readonly id: NodeId
   program: NodeProgram
   push: Push
+  /** What is left of `logBytesMax`, over all its incarnations. */
+  logBytesLeft: number
 }
 
 /** A client's latest request. Replies to earlier ones come too late. */
@@ -42,6 +49,7 @@ export class MaelstromSystem implements ExternalSystem {
   readonly #names: readonly string[]
   readonly #byId = new Map<NodeId, Member>()
   readonly #calls = new Map<ClientId, Call>()
+  #messageCount = 0
   /** Until every node has been ready once, the run's clock and network do not exist. */
   #isStarting = true
 
@@ -53,7 +61,8 @@ export class MaelstromSystem implements ExternalSystem {
     this.#settings = required(maelstromSettings(experiment), 'This is no Maelstrom test.')
     this.#services = createServices(prng(seed, 'services'))
     this.#names = nodes.toSorted((a, b) => Number(a.slice(1)) - Number(b.slice(1)))
-    for (const id of nodes) this.#byId.set(id, { id, program: this.#newProgram(id), push() {} })
+    for (const id of nodes)
+      this.#byId.set(id, { id, program: this.#newProgram(id), push() {}, logBytesLeft: logBytesMax })
     this.setup = {
       operations: maelstromSources({ ...this.#settings, nodes: nodes.length, keyCount: workload.keys, seed }),
       sharesSchedule: true,
@@ -107,9 +116,19 @@ export class MaelstromSystem implements ExternalSystem {
     const member = (): Member => this.#byId.get(id)!
     return new NodeProgram(id, {
       onMessage: (message) => this.#route(member(), message),
-      onStderr: (line) => member().push([stderrNote(line)]),
+      onWire: this.#launch.onWire && ((direction, message) => this.#onWire(direction, message)),
+      nextId: () => this.#messageCount++,
+      onStderr: (line) => log(member(), line),
+      wantsStderr: () => member().logBytesLeft > 0,
       onFailure: (reason) => this.#context.abort(id, reason),
     })
+  }
+
+  /** Clients have no latency, so both ends of their messages are reported at once. */
+  #onWire(direction: 'send' | 'recv', message: WireMessage): void {
+    const isInstant = isClient(direction === 'send' ? message.dest : message.src)
+    for (const end of isInstant ? (['send', 'recv'] as const) : [direction])
+      this.#launch.onWire!(end, message)
   }
 
   /** A message takes the link from the process that wrote it, whatever source it names. */
@@ -144,7 +163,10 @@ export class MaelstromSystem implements ExternalSystem {
     if (!isBody(request)) return null
     const { body, stale } = this.#services.get(service)!(request, src ?? from.id)
     const id = request['msg_id']
-    return { body: id === undefined ? body : { ...body, in_reply_to: id }, dest: src, stale }
+    const answer = id === undefined ? body : { ...body, in_reply_to: id }
+    this.#launch.onWire?.('recv', { src: src ?? from.id, dest: service, body: request })
+    this.#launch.onWire?.('send', { src: service, dest: src ?? from.id, body: answer })
+    return { body: answer, dest: src, stale }
   }
 
   #call(client: ClientId, call: Call): void {
@@ -159,7 +181,12 @@ export class MaelstromSystem implements ExternalSystem {
   /** Any node may answer, not only the one that was asked. */
   #onReply(from: Member, client: ClientId, body: WireMessage['body']): void {
     const call = this.#calls.get(client)
-    if (call === undefined || !isBody(body) || body['in_reply_to'] !== call.messageId) return
+    const id = isBody(body) ? body['in_reply_to'] : undefined
+    if (call === undefined || !isBody(body) || id !== call.messageId) {
+      const isLate = Number.isInteger(id) && Number(id) >= 1 && Number(id) < (call?.messageId ?? 0)
+      const note: UnmatchedReplyNote = { kind: 'unmatchedReply', client, body: shown(JSON.stringify(body)) }
+      return isLate ? undefined : from.push([{ kind: 'note', note }])
+    }
     const { seq, operation, rpc } = call
     const reply = replyOf(operation, rpc, body)
     if (reply === null)
@@ -170,6 +197,12 @@ export class MaelstromSystem implements ExternalSystem {
     if (next === null) from.push([{ kind: 'reply', client, seq, reply }])
     else this.#call(client, { ...call, rpc: next, messageId: call.messageId + 1 })
   }
+}
+
+function log(member: Member, line: string): void {
+  member.logBytesLeft -= line.length + logLineBytes
+  const end = `[Faultline: this log has reached its limit of ${logMibMax} MiB; the rest is left out]`
+  member.push(member.logBytesLeft > 0 ? [stderrNote(line)] : [stderrNote(line), stderrNote(end)])
 }
 
 /** As in Maelstrom, messages from and to clients have no latency. */

@@ -4,16 +4,23 @@ import { join } from 'node:path'
 import type { MaelstromLaunch } from '../../../contract/launch.ts'
 import { phrase, type Sentence } from '../../../core/model/sentence.ts'
 import type { NodeProcess } from '../node-process.ts'
+import { longestWaitUs, type Waits } from '../overload-watch.ts'
 import type { ProcessGroups } from '../process-groups.ts'
 import { formatLine, isBody, parseLine, shown, type Body, type WireMessage } from './wire-message.ts'
 
 /** The client that sends `init` and `topology`. */
 const setupClient = 'c0'
 const setupSeconds = 10
+const extensionMsMin = 100
 
 export interface ProgramListener {
   onMessage(message: WireMessage): void
+  /** Sees every message that the process writes (`send`) or is given (`recv`). */
+  readonly onWire: ((direction: 'send' | 'recv', message: WireMessage) => void) | undefined
+  /** The number of the next message on the whole network. */
+  nextId(): number
   onStderr(line: string): void
+  wantsStderr(): boolean
   /** It cannot go on; `reason` is complete. */
   onFailure(reason: Sentence): void
 }
@@ -24,13 +31,11 @@ export class NodeProgram {
   #process: NodeProcess | null = null
   /** Lines that wait for the process to start and get its `init`. */
   #early: string[] | null = []
-  #lineCount = 0
   #setup: { readonly id: number; readonly type: string; readonly end: (isDone: boolean) => void } | null =
     null
   #isReady = false
   #isOver = false
 
-  /** `name` is what the program calls this node. */
   constructor(name: string, listener: ProgramListener) {
     this.#name = name
     this.#listener = listener
@@ -50,21 +55,25 @@ export class NodeProgram {
     const folder = join(processes.folder, this.#name)
     mkdirSync(folder, { recursive: true })
     this.#process = await processes.spawn({
+      node: this.#name,
       command: bin,
       args,
       cwd: process.cwd(),
       env: { FAULTLINE_NODE_DATA: folder },
       onStdout: (line) => this.#onLine(line),
       onStderr: (line) => this.#listener.onStderr(line),
+      wantsStderr: () => this.#listener.wantsStderr(),
       onExit: (what) => this.fail(what),
     })
+    const waits = (): Waits => processes.waitsOf(this.#name)
     for (const [index, request] of requests.entries())
-      if (this.#isOver || !(await this.#ask(index + 1, request, setupTimeoutMs))) return
+      if (this.#isOver || !(await this.#ask(index + 1, request, setupTimeoutMs, waits))) return
     this.#isReady = true
   }
 
   send(message: WireMessage): void {
-    const line = formatLine(this.#lineCount++, message)
+    this.#listener.onWire?.('recv', message)
+    const line = formatLine(this.#listener.nextId(), message)
     if (this.#early === null) this.#process?.write(line)
     else this.#early.push(line)
   }
@@ -86,19 +95,31 @@ export class NodeProgram {
     this.#setup?.end(false)
   }
 
-  #ask(id: number, request: Body & { readonly type: string }, timeoutMs: number): Promise<boolean> {
+  #ask(
+    id: number,
+    request: Body & { readonly type: string },
+    timeoutMs: number,
+    waits: () => Waits,
+  ): Promise<boolean> {
     const { type } = request
     const early = this.#early ?? []
     this.#early = null
     this.send({ src: setupClient, dest: this.#name, body: { ...request, msg_id: id } })
     for (const line of early) this.#process?.write(line)
     return new Promise((resolve) => {
-      const timer = setTimeout(() => {
-        const seconds = timeoutMs / 1000
-        this.fail(
-          phrase`did not answer ${type} within ${seconds} s. A reply needs in_reply_to and a line break, and must be flushed`,
-        )
-      }, timeoutMs)
+      let before = waits()
+      const onTimeout = (): void => {
+        // The time that the process waited for a CPU does not count.
+        const now = waits()
+        const waitedMs = longestWaitUs(now, before) / 1000
+        before = now
+        if (waitedMs >= extensionMsMin) timer = setTimeout(onTimeout, waitedMs)
+        else
+          this.fail(
+            phrase`did not answer ${type} within ${timeoutMs / 1000} s. A reply needs in_reply_to and a line break, and must be flushed`,
+          )
+      }
+      let timer = setTimeout(onTimeout, timeoutMs)
       const end = (isDone: boolean): void => {
         clearTimeout(timer)
         this.#setup = null
@@ -112,6 +133,7 @@ export class NodeProgram {
     if (this.#isOver || line === '') return
     const message = parseLine(line)
     if ('problem' in message) return this.fail(message.problem)
+    this.#listener.onWire?.('send', message)
     if (message.dest !== setupClient) return this.#listener.onMessage(message)
     const { body } = message
     const setup = this.#setup

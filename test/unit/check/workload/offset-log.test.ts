@@ -40,9 +40,12 @@ class Log {
 const sent = (): Log => new Log().send('p0', 'a', 0).send('p0', 'b', 2).send('p0', 'c', 5)
 
 describe('a log of topics with offsets', () => {
-  it('is whole when everything is polled in order, with gaps between offsets and some not yet polled', () => {
+  it('is whole when everything is polled in order, with gaps between offsets, and unknown until then', () => {
     expect(sent().poll('p1', [0, 'a'], [2, 'b']).said).toBe(
-      'ok: The log is complete and was read in order: 1 topic, 3 messages acknowledged, 2 polled, 1 at the ends of topics never polled.',
+      'unknown: Not decided: 1 of 3 acknowledged messages was never polled, such as "c" at the end of t.',
+    )
+    expect(new Log().send('p0', 'a', 0).send('p0', 'b', 2).poll('p1', [0, 'a'], [2, 'b']).said).toBe(
+      'ok: The log is complete and was read in order: 1 topic, 2 messages acknowledged, 2 polled.',
     )
   })
 
@@ -90,7 +93,7 @@ describe('a log of topics with offsets', () => {
     expect(new Log().send('p0', 'a', 3).send('p0', 'b', 1).said).toBe(
       'illegal [0 1]: The messages of p0 are out of order in t: "b" was sent after "a", but its offset 1 is not greater than 3.',
     )
-    expect(new Log().send('p0', 'a', 3).send('p1', 'b', 1).said).toMatch(/^ok/)
+    expect(new Log().send('p0', 'a', 3).send('p1', 'b', 1).poll('p2', [1, 'b'], [3, 'a']).said).toMatch(/^ok/)
   })
 
   it('reads transactions that send and poll', () => {

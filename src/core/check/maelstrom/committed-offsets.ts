@@ -2,14 +2,14 @@
  * Checks the answers to `list_committed_offsets` in Maelstrom's kafka workload. Its documentation gives one rule: a new
  * consumer must not start beyond the first message that nobody has committed. It allows any lower offset, or none.
  */
-import { countWhile } from '../base/count-while.ts'
-import { polledIn, sentOffsetIn } from '../model/kafka-result.ts'
-import type { Offsets } from '../model/operation.ts'
-import { sentence } from '../model/sentence.ts'
-import type { Verdict } from '../model/verdict.ts'
-import type { HistoryOperation } from '../trace/history.ts'
-import type { Budget } from './budget.ts'
-import { verdictOfFindings, type Finding } from './findings.ts'
+import { countWhile } from '../../base/count-while.ts'
+import { polledIn, sentOffsetIn } from '../../model/kafka-result.ts'
+import type { Offsets } from '../../model/operation.ts'
+import { sentence } from '../../model/sentence.ts'
+import type { Verdict } from '../../model/verdict.ts'
+import type { HistoryOperation } from '../../trace/history.ts'
+import type { Budget } from '../budget.ts'
+import { verdictOfFindings, type Finding } from '../findings.ts'
 
 interface Mark {
   readonly offset: number

@@ -1,0 +1,179 @@
+/** The folder in which `faultline maelstrom test` saves every run, laid out like Maelstrom's `store`. */
+import {
+  appendFileSync,
+  copyFileSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, dirname, join, relative, resolve } from 'node:path'
+import { isStderrNote } from '../core/model/process-note.ts'
+import { phrase, type Sentence } from '../core/model/sentence.ts'
+import { maelstromFiles } from '../host/library/maelstrom-files.ts'
+import type { CheckedRun } from '../host/recording/recorded-run.ts'
+import type { RunOptions } from '../host/run/run-experiment.ts'
+
+export type RunEvent = Parameters<NonNullable<RunOptions['onEvent']>>[0]
+
+/** Marks a store as Faultline's. Nothing is written into a folder that has other contents without it. */
+const markName = '.faultline-store'
+const runName = 'run.faultline'
+const bufferLengthMax = 1 << 16
+
+/** The store, and the folder that takes its place if it cannot be used. */
+function candidatesFor(store: string): string[] {
+  return [store, `${store.replace(/[\\/]+$/, '')}-faultline`]
+}
+
+/** The run file of the latest test in a store, or null. */
+export function latestRunIn(store: string): string | null {
+  return (
+    candidatesFor(store)
+      .map((root) => join(root, 'latest', runName))
+      .find(existsSync) ?? null
+  )
+}
+
+/** The files of one test. A file that cannot be written is reported and never fails the test. */
+export class TestFolder {
+  readonly path: string
+  readonly #onProblem: (problem: Sentence) => void
+  readonly #logs = new Map<string, string>()
+  #hasProblem = false
+
+  /** Makes `STORE/WORKLOAD/TIME`, or the same in another place. Null if there is no place at all. */
+  static create(store: string, workload: string, onProblem: (problem: Sentence) => void): TestFolder | null {
+    const places = [
+      ...candidatesFor(store).map((root) => () => root),
+      () => mkdtempSync(join(tmpdir(), 'maelstrom-store-')),
+    ]
+    for (const place of places) {
+      let root = tmpdir()
+      try {
+        root = place()
+        if (claim(root)) return new TestFolder(newFolderIn(join(root, workload)), onProblem)
+        onProblem(phrase`${root} was not made by Faultline, so it is left as it is.`)
+      } catch (error) {
+        onProblem(phrase`cannot write to ${root} (${codeOf(error)}).`)
+      }
+    }
+    return null
+  }
+
+  private constructor(path: string, onProblem: (problem: Sentence) => void) {
+    this.path = path
+    this.#onProblem = onProblem
+  }
+
+  get runPath(): string {
+    return join(this.path, runName)
+  }
+
+  /** Collects the nodes' logs. */
+  see(event: RunEvent): void {
+    if (event.kind === 'started' && !this.#logs.has(event.node)) this.#logs.set(event.node, '')
+    if (event.kind !== 'noted' || !isStderrNote(event.note)) return
+    const text = `${this.#logs.get(event.node) ?? ''}${event.note.line}\n`
+    this.#logs.set(event.node, text)
+    if (text.length > bufferLengthMax) this.#flush(event.node)
+  }
+
+  /** `out` is the run file, if it was saved elsewhere. */
+  saveResults(run: CheckedRun, out: string | undefined): void {
+    for (const [name, pieces] of Object.entries(maelstromFiles(run)))
+      this.#write(name, (path) => {
+        let text = ''
+        for (const piece of pieces) {
+          text += piece
+          if (text.length <= bufferLengthMax) continue
+          appendFileSync(path, text)
+          text = ''
+        }
+        appendFileSync(path, text)
+      })
+    if (out !== undefined) this.#write(runName, (path) => copyFileSync(out, path))
+  }
+
+  /** Completes the logs and links the folder as `latest`. Returns the shortest path to it; null if nothing was recorded. */
+  close(): string | null {
+    for (const node of this.#logs.keys()) this.#flush(node)
+    if (this.#logs.size === 0) {
+      rmSync(this.path, { recursive: true, force: true })
+      return null
+    }
+    this.#link(dirname(this.path))
+    return this.#link(dirname(dirname(this.path))) ?? this.path
+  }
+
+  #flush(node: string): void {
+    this.#write(join('node-logs', `${node}.log`), (path) => appendFileSync(path, this.#logs.get(node)!))
+    this.#logs.set(node, '')
+  }
+
+  #write(name: string, write: (path: string) => void): void {
+    const path = join(this.path, name)
+    try {
+      mkdirSync(dirname(path), { recursive: true })
+      write(path)
+    } catch (error) {
+      if (!this.#hasProblem) this.#onProblem(phrase`cannot write to ${path} (${codeOf(error)}).`)
+      this.#hasProblem = true
+    }
+  }
+
+  /** Replaces only a link, and in one step, because another test may end at the same time. */
+  #link(folder: string): string | null {
+    const latest = join(folder, 'latest')
+    const temporary = join(folder, `.latest-${basename(dirname(this.path))}-${basename(this.path)}`)
+    try {
+      if (lstatSync(latest, { throwIfNoEntry: false })?.isSymbolicLink() === false) {
+        this.#onProblem(phrase`${latest} was not made by Faultline, so it is left as it is.`)
+        return null
+      }
+      // Windows allows everyone a junction, which needs an absolute target and cannot be renamed over another.
+      const isWindows = process.platform === 'win32'
+      symlinkSync(isWindows ? resolve(this.path) : relative(folder, this.path), temporary, 'junction')
+      if (isWindows) rmSync(latest, { force: true })
+      renameSync(temporary, latest)
+      return latest
+    } catch (error) {
+      this.#onProblem(phrase`cannot write to ${latest} (${codeOf(error)}).`)
+      return null
+    }
+  }
+}
+
+/** The mark is the first entry, so a test that starts at the same time finds the store empty or marked. */
+function claim(root: string): boolean {
+  if (!existsSync(root)) mkdirSync(root, { recursive: true })
+  else if (!statSync(root).isDirectory()) return false
+  const names = readdirSync(root)
+  if (names.length === 0) appendFileSync(join(root, markName), '')
+  return names.length === 0 || names.includes(markName)
+}
+
+/** Named by the time in UTC. */
+function newFolderIn(parent: string): string {
+  mkdirSync(parent, { recursive: true })
+  const time = new Date().toISOString().replace(/[-:]/g, '')
+  for (let count = 1; ; count++) {
+    const path = join(parent, count === 1 ? time : `${time}-${count}`)
+    try {
+      mkdirSync(path)
+      return path
+    } catch (error) {
+      if (codeOf(error) !== 'EEXIST') throw error
+    }
+  }
+}
+
+function codeOf(error: unknown): string {
+  return (error as NodeJS.ErrnoException).code ?? String(error)
+}

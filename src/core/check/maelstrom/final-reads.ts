@@ -1,0 +1,125 @@
+/** The checks that rest on reading every node after the quiet period. */
+import { canonicalJson } from '../../base/canonical-json.ts'
+import type { Json } from '../../base/json.ts'
+import { homeOf, type NodeId } from '../../model/identity.ts'
+import { isReadOnly } from '../../model/operation.ts'
+import { literal, sentence, type Sentence } from '../../model/sentence.ts'
+import { noWitness, type Verdict } from '../../model/verdict.ts'
+import type { HistoryOperation } from '../../trace/history.ts'
+import { withEvents } from '../workload/workload-check.ts'
+import { excusedByOverload, unknown, type MaelstromInput } from './maelstrom-input.ts'
+import { explainMissing, type Missing } from './missing-value.ts'
+
+export interface FinalRead {
+  readonly node: NodeId
+  readonly read: HistoryOperation
+}
+
+const examplesMax = 5
+const explainedMax = 3
+
+/** The successful ones. */
+export function finalReads({ history, nodes, finalReadsUs }: MaelstromInput): FinalRead[] {
+  return history
+    .filter((one) => one.callUs >= finalReadsUs && one.outcome === 'ok' && isReadOnly(one.operation))
+    .map((read) => ({ node: homeOf(read.client, nodes), read }))
+}
+
+/** Every element of any final read is in all of them. A single node has converged by definition. */
+export function checkNodesConverged(reads: readonly FinalRead[], input: MaelstromInput): Verdict {
+  const contents = reads.map(
+    ({ read }) => new Map((read.value as Json[]).map((one) => [canonicalJson(one), one])),
+  )
+  const all = new Map(
+    contents.flatMap((content) => [...content]).sort(([, a], [, b]) => Number(a) - Number(b)),
+  )
+  const lacks = new Map<NodeId, Missing[]>()
+  for (const [i, from] of reads.entries()) {
+    const missing = [...all].flatMap(([text, element]) => (contents[i]!.has(text) ? [] : [{ element, from }]))
+    if (missing.length > 0 && !lacks.has(from.node)) lacks.set(from.node, missing)
+  }
+  const data = { keys: 1, findings: lacks.size }
+  const [worst, ...others] = [...lacks.values()].sort((a, b) => b.length - a.length)
+  if (worst === undefined) {
+    const ok = sentence('converged.nodes', { count: input.nodes.length })
+    return { check: 'converged', answer: 'ok', sentence: ok, witness: { ...noWitness, data } }
+  }
+  const holder = reads[contents.findIndex((content) => content.has(canonicalJson(worst[0]!.element)))]!
+  const reasons = [
+    ...whyMissing(worst[0]!, reads, input),
+    ...others
+      .slice(0, explainedMax - 1)
+      .flatMap((missing) => [
+        lackSentence('converged.nodeLacksToo', missing),
+        ...whyMissing(missing[0]!, reads, input),
+      ]),
+    ...(others.length >= explainedMax
+      ? [sentence('check.more', { count: others.length + 1 - explainedMax })]
+      : []),
+  ]
+  const operations = [holder.read.index, worst[0]!.from.read.index].sort((a, b) => a - b)
+  const distinct = [...new Map(reasons.map((one) => [JSON.stringify(one), one])).values()]
+  return withEvents(
+    {
+      check: 'converged',
+      answer: 'illegal',
+      sentence: lackSentence('converged.nodeLacks', worst),
+      witness: { events: [], operations, reasons: distinct, data },
+    },
+    input.history,
+  )
+}
+
+/** Adds to the `set` check's lost write why it is missing. */
+export function withLossExplained(
+  verdict: Verdict,
+  reads: readonly FinalRead[],
+  input: MaelstromInput,
+): Verdict {
+  const cited = verdict.witness.operations.map((index) => input.history[index]!.operation)
+  const element = cited.find((operation) => operation.f === 'add')?.element
+  if (verdict.answer !== 'illegal' || element === undefined) return verdict
+  const lacking = reads.filter(({ read }) => !(read.value as readonly Json[]).includes(element))
+  const from = lacking.find(({ read }) => verdict.witness.operations.includes(read.index)) ?? lacking.at(-1)
+  if (from === undefined) return verdict
+  const reasons = [...whyMissing({ element, from }, reads, input), ...verdict.witness.reasons]
+  return { ...verdict, witness: { ...verdict.witness, reasons } }
+}
+
+/** A check of the final state holds only if every node was read. */
+export function unlessUnread(verdict: Verdict, reads: readonly FinalRead[], input: MaelstromInput): Verdict {
+  const { nodes, history, finalReadsUs } = input
+  const unread = nodes.filter((node) => !reads.some((one) => one.node === node))
+  if (verdict.answer !== 'ok' || unread.length === 0) return verdict
+  const reasons = unread.slice(0, examplesMax).map((node) => {
+    const read = history.find((one) => one.callUs >= finalReadsUs && homeOf(one.client, nodes) === node)
+    return read === undefined
+      ? sentence('external.noClient', { node })
+      : sentence('external.finalReadFailed', { node, result: literal(read.reason ?? read.outcome) })
+  })
+  const why = sentence('converged.unread', { nodes: unread.join(', '), count: unread.length })
+  return unknown(verdict.check, why, reasons, verdict.witness.data)
+}
+
+/** A violation that rests on the quiet period having been long enough is unknown if overload took much of it. */
+export function unlessQuietPeriodOverloaded(verdict: Verdict, input: MaelstromInput): Verdict {
+  const { watch, history, finalReadsUs, quietUs } = input
+  if (verdict.answer !== 'illegal') return verdict
+  const fromUs = finalReadsUs - quietUs
+  const readUs = Math.max(
+    finalReadsUs,
+    ...verdict.witness.operations.slice(-1).map((index) => history[index]!.callUs),
+  )
+  // A wait is recorded some time after it has ended, so later ones count too.
+  return watch.isOverloaded(fromUs, Infinity, readUs - fromUs) ? excusedByOverload(verdict) : verdict
+}
+
+function whyMissing(missing: Missing, reads: readonly FinalRead[], { watch }: MaelstromInput): Sentence[] {
+  return watch.trails === null ? [] : explainMissing(missing, reads, watch.trails)
+}
+
+function lackSentence(key: string, missing: readonly Missing[]): Sentence {
+  const shown = missing.slice(0, examplesMax).map(({ element }) => canonicalJson(element))
+  const examples = literal(shown.join(', ') + (missing.length > examplesMax ? ' …' : ''))
+  return sentence(key, { node: missing[0]!.from.node, count: missing.length, examples })
+}

@@ -1,0 +1,47 @@
+import type { WorkloadId } from '../../model/operation.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+import { ValueTrails } from './value-trails.ts'
+
+type Span = [fromUs: number, untilUs: number]
+
+/** Overload explains a failure if it took at least this share of the time that the program had. */
+const overloadShareMin = 0.25
+
+/** The facts about a Maelstrom test that its checks need besides the history. */
+export class ProcessWatch {
+  /** Null unless the workload is a set. */
+  readonly trails: ValueTrails | null
+  /** Disjoint and in order: the times when a node or Faultline waited for a CPU. */
+  readonly #starved: Span[] = []
+  readonly #faults = new Map<string, Span>()
+
+  constructor(workload: WorkloadId) {
+    this.trails = workload === 'set' ? new ValueTrails() : null
+  }
+
+  see(event: TraceEvent): void {
+    const { kind } = event
+    if (kind === 'starved') {
+      let fromUs = event.timeUs - event.waitedUs
+      while ((this.#starved.at(-1)?.[1] ?? -Infinity) >= fromUs)
+        fromUs = Math.min(fromUs, this.#starved.pop()![0])
+      this.#starved.push([fromUs, event.timeUs])
+    } else if (kind === 'injected') this.#faults.set(event.fault, [event.timeUs, Infinity])
+    else if (kind === 'healed') this.#faults.get(event.fault)?.splice(1, 1, event.timeUs)
+    else this.trails?.see(event)
+  }
+
+  /** Whether a fault was active at any time of that period. */
+  isFaulty(fromUs: number, untilUs: number): boolean {
+    return [...this.#faults.values()].some((span) => span[0] <= untilUs && fromUs < span[1])
+  }
+
+  /** Whether the time lost to overload in that period is a significant share of `allowedUs`. */
+  isOverloaded(fromUs: number, untilUs: number, allowedUs = untilUs - fromUs): boolean {
+    const lostUs = this.#starved.reduce(
+      (sum, span) => sum + Math.max(0, Math.min(untilUs, span[1]) - Math.max(fromUs, span[0])),
+      0,
+    )
+    return lostUs > 0 && lostUs >= overloadShareMin * allowedUs
+  }
+}

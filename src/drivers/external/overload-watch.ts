@@ -1,0 +1,107 @@
+/** Notices when the processes of a run, or Faultline itself, wait for a CPU. */
+import { readdirSync, readFileSync } from 'node:fs'
+import type { NodeId } from '../../core/model/identity.ts'
+
+/** Stands for Faultline's own thread, which carries all messages, in place of a node's name. */
+export const relayName = 'Faultline'
+
+/** By thread: the microseconds so far in which it was runnable but not running. */
+export type Waits = ReadonlyMap<string, number>
+
+export interface OverloadSources {
+  readonly nodes: readonly NodeId[]
+  nowUs(): number
+  /** Of a node, or of `relayName`. */
+  waitsOf(node: NodeId): Waits
+  onStarved(node: NodeId, waitedUs: number): void
+}
+
+export const beatMs = 50
+/** A timer may be this late on an idle machine: Windows counts in steps of 16 ms. */
+const timerSlackUs = 20_000
+const periodUsMin = 250_000
+const waitUsMin = 100_000
+const waitShareMin = 0.25
+
+/** Reports each period in which a node lost at least 100 ms and a quarter of the time. */
+export class OverloadWatch {
+  readonly #sources: OverloadSources
+  readonly #samples = new Map<NodeId, { readonly atUs: number; readonly waits: Waits }>()
+  #beatUs: number
+  /** The lateness of the beats since the relay's last sample. It also shows a backlog, and needs no kernel statistics. */
+  #lateUs = 0
+  #turn = 0
+
+  constructor(sources: OverloadSources) {
+    this.#sources = sources
+    this.#beatUs = sources.nowUs()
+    for (const node of [relayName, ...sources.nodes])
+      this.#samples.set(node, { atUs: this.#beatUs, waits: sources.waitsOf(node) })
+  }
+
+  /** To be called every `beatMs`. It samples one node, so that its cost does not grow with the cluster. */
+  beat(): void {
+    const { nodes } = this.#sources
+    this.#sampleRelay(periodUsMin)
+    this.#sample(nodes[this.#turn++ % nodes.length]!, periodUsMin)
+  }
+
+  /** Reports what has not been sampled yet. */
+  end(): void {
+    this.#sampleRelay(0)
+    for (const node of this.#sources.nodes) this.#sample(node, 0)
+  }
+
+  #sampleRelay(afterUs: number): void {
+    const nowUs = this.#sources.nowUs()
+    this.#lateUs += Math.max(0, nowUs - this.#beatUs - beatMs * 1000 - timerSlackUs)
+    this.#beatUs = nowUs
+    if (this.#sample(relayName, afterUs, this.#lateUs)) this.#lateUs = 0
+  }
+
+  /** False if the last sample is younger than `afterUs`. */
+  #sample(node: NodeId, afterUs: number, lateUs = 0): boolean {
+    const atUs = this.#sources.nowUs()
+    const before = this.#samples.get(node)!
+    const periodUs = atUs - before.atUs
+    if (periodUs < afterUs) return false
+    const waits = this.#sources.waitsOf(node)
+    this.#samples.set(node, { atUs, waits })
+    const waitedUs = Math.max(lateUs, longestWaitUs(waits, before.waits))
+    if (waitedUs >= Math.max(waitUsMin, waitShareMin * periodUs))
+      this.#sources.onStarved(node, Math.round(waitedUs))
+    return true
+  }
+}
+
+/** The most that any one thread has waited since `before`. */
+export function longestWaitUs(waits: Waits, before: Waits = new Map()): number {
+  return Math.max(0, ...[...waits].map(([thread, us]) => us - (before.get(thread) ?? 0)))
+}
+
+/** Of the threads of a process and its descendants. Only Linux has these statistics. */
+export function processWaits(pid: number | string, waits = new Map<string, number>()): Waits {
+  if (process.platform !== 'linux') return waits
+  try {
+    for (const thread of readdirSync(`/proc/${pid}/task`))
+      waits.set(thread, waitUsIn(`/proc/${pid}/task/${thread}`))
+    for (const child of readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? [])
+      processWaits(child, waits)
+  } catch {
+    // It has exited, or the kernel does not list children.
+  }
+  return waits
+}
+
+export function ownWaits(): Waits {
+  return new Map(process.platform === 'linux' ? [[relayName, waitUsIn('/proc/thread-self')]] : [])
+}
+
+/** The second field of `schedstat` is in nanoseconds. */
+function waitUsIn(threadFolder: string): number {
+  try {
+    return Number(readFileSync(`${threadFolder}/schedstat`, 'utf8').split(' ')[1] ?? 0) / 1000
+  } catch {
+    return 0
+  }
+}

@@ -1,0 +1,55 @@
+/** The command lines of the Gossip Glomers challenges and of Maelstrom's tutorial. */
+import { readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { expect, test } from 'vitest'
+import { faultline, faultlineJson } from '../../bundle.ts'
+
+const inRepository = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url))
+const lines = readFileSync(inRepository('test/inputs/maelstrom/published-flags.txt'), 'utf8')
+  .split(/\r?\n/)
+  .filter((line) => line.startsWith('-'))
+
+test('every line is parsed and planned, so that only its program is missing', async () => {
+  expect(lines.length).toBeGreaterThan(50)
+  for (const line of lines) {
+    const { err } = await faultline('maelstrom', 'test', '--bin', './absent', ...line.split(' '))
+    expect(err, line).toContain('no such program')
+  }
+})
+
+/** Without the flags that only scale a test or print more, and on at most three nodes. */
+function shortened(line: string): string {
+  const flags = `--node-count 3 ${line}`.split(/ (?=[-–])/).map((flag) => flag.split(' '))
+  const kept = new Map(flags.map(([name, value]) => [name!, value!]))
+  const isIdle = kept.get('--rate') === '0'
+  for (const name of [
+    '--time-limit',
+    '--rate',
+    '--nemesis-interval',
+    '--log-stderr',
+    '--latency',
+    '--concurrency',
+  ])
+    kept.delete(name)
+  if (kept.has('--nodes')) kept.delete('--node-count')
+  else if (kept.get('--node-count') !== '1') kept.set('--node-count', kept.has('--topology') ? '3' : '2')
+  if (kept.has('--test-count')) kept.set('--test-count', '2')
+  kept.set('--rate', isIdle ? '0' : '100')
+  return [...kept]
+    .map((flag) => flag.join(' '))
+    .sort()
+    .join(' ')
+}
+
+test.concurrent.for([...new Set(lines.map(shortened))])('our sample passes %s', async (flags, { expect }) => {
+  const workload = /-w (\S+)/.exec(flags)![1]!
+  const sample = inRepository(`resources/maelstrom/js/${workload.startsWith('txn') ? 'txn' : workload}.mjs`)
+  const brief = '--time-limit 0.4 --recovery-time 1.5 --latency 1 --concurrency 2n --seed 1 --no-store --json'
+  const words = `${brief} ${flags}`.split(' ')
+  const { answer, labels } = await faultlineJson<{ answer: string; labels: string[] }>(
+    ...['maelstrom', 'test', '--bin', process.execPath, sample, ...words],
+  )
+  // A run without requests shows nothing, and an overloaded machine may leave one undecided.
+  const allowed = flags.includes('--rate 0') ? ['unknown'] : labels.length > 0 ? ['ok', 'unknown'] : ['ok']
+  expect(allowed).toContain(answer)
+})

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import { beatMs, OverloadWatch } from '../../../src/drivers/external/overload-watch.ts'
+
+/** Beats for a second, each time `lateMs` late, while one thread of n1 waits for that share of the time. */
+function reportsOf(lateMs: number, waitShare: number): Map<string, number> {
+  const reports = new Map<string, number>()
+  let nowUs = 0
+  const watch = new OverloadWatch({
+    nodes: ['n0', 'n1'],
+    nowUs: () => nowUs,
+    waitsOf: (node) =>
+      new Map([
+        ['busy', node === 'n1' ? 5e6 + waitShare * nowUs : 0],
+        ['idle', 7e6],
+      ]),
+    onStarved: (node, waitedUs) => reports.set(node, (reports.get(node) ?? 0) + waitedUs),
+  })
+  while (nowUs < 1_000_000) {
+    nowUs += (beatMs + lateMs) * 1000
+    watch.beat()
+  }
+  watch.end()
+  return reports
+}
+
+test('ordinary lateness, short waits and waits before the run are not overload', () => {
+  expect(reportsOf(15, 0.1).size).toBe(0)
+})
+
+test('a node that waits most of the time is reported with that time', () => {
+  // Three periods of 300 ms; the 80 ms of the rest are too few.
+  expect(reportsOf(0, 0.8)).toEqual(new Map([['n1', 3 * 240_000]]))
+})
+
+test('a late relay is reported without kernel statistics, less 20 ms of slack per beat', () => {
+  expect(reportsOf(450, 0)).toEqual(new Map([['Faultline', 860_000]]))
+})

@@ -1,0 +1,227 @@
+import { describe, expect, test } from 'vitest'
+import type { Json } from '../../../src/core/base/json.ts'
+import type { Effect } from '../../../src/core/model/effect.ts'
+import { maelstromWorkloads } from '../../../src/core/model/maelstrom-settings.ts'
+import type { Reply, Step } from '../../../src/core/model/operation.ts'
+import { answering, done, singleCopy, virtualRun, type Answers, type Nodes } from './virtual-run.ts'
+
+const crash: Reply = { kind: 'unknown', reason: 'error 13 (crash): handler threw' }
+const brief = { timeLimit: 1, rate: 40, recoveryTime: 1 }
+
+/** The correct program, except for the replies that `wrong` gives. */
+function except(wrong: (...given: Parameters<Answers>) => Reply | null | undefined): Nodes {
+  const correct = singleCopy()
+  return answering((operation, node) => {
+    const reply = wrong(operation, node)
+    return reply === undefined ? correct(operation, node) : reply
+  })
+}
+
+const starved = (fromS: number, untilS: number) => ({
+  kind: 'starved',
+  node: 'n0',
+  timeUs: untilS * 1e6,
+  waitedUs: (untilS - fromS) * 1e6,
+  seq: 1e6,
+})
+
+describe.each(maelstromWorkloads)('%s', (workload) => {
+  const answerOf = (nodes: Nodes, nodeCount = 3) =>
+    virtualRun({ workload, nodeCount, ...brief }, nodes).checked().answer
+
+  test('a correct program passes on one node and on three', () => {
+    expect([1, 3].map((nodeCount) => answerOf(answering(singleCopy()), nodeCount))).toEqual(['ok', 'ok'])
+  })
+
+  test('a program that does nothing, only returns errors or has a dead node does not pass', () => {
+    const wrong = [null, crash].flatMap((reply) => [
+      except(() => reply),
+      except((_, node) => (node === 'n1' ? reply : undefined)),
+    ])
+    expect(wrong.map((nodes) => answerOf(nodes))).not.toContain('ok')
+  })
+})
+
+test('one unanswered echo is a violation, with its node and the text of the error', () => {
+  let count = 0
+  const run = virtualRun(
+    { workload: 'echo', nodeCount: 1, ...brief },
+    except(() => (++count === 5 ? crash : undefined)),
+  )
+  expect(run.checked().text('echo')).toMatch(
+    /^n0 did not echo "Please echo \d+": error 13 \(crash\): handler threw/,
+  )
+  expect(run.checked().answer).toBe('illegal')
+})
+
+test.each([
+  ['broadcast', 'converged'],
+  ['g-counter', 'counter'],
+] as const)('in %s, a node whose reads all fail makes %s unknown and is named', (workload, check) => {
+  const nodes = except(({ f }, node) => (node === 'n1' && f.startsWith('read') ? crash : undefined))
+  const { answers, text } = virtualRun({ workload, ...brief }, nodes).checked()
+  expect(answers[check]).toBe('unknown')
+  expect(text(check)).toMatch(/n1 was not read.*\nThe final read of n1 did not succeed: .*handler threw/)
+})
+
+test('in lin-kv, followers may refuse every request as temporarily unavailable', () => {
+  const refusal: Reply = { kind: 'rejected', reason: 'error 11 (temporarily-unavailable)' }
+  const nodes = except((_, node) => (node === 'n0' ? undefined : refusal))
+  expect(virtualRun({ workload: 'lin-kv', timeLimit: 2 }, nodes).checked().answer).toBe('ok')
+})
+
+test('failed operations are counted by kind and reason, whatever numbers their texts hold', () => {
+  let count = 0
+  const nodes = except(({ f }, node) =>
+    f === 'add' && node === 'n2'
+      ? { kind: 'rejected', reason: `error 14 (abort): attempt ${++count}` }
+      : undefined,
+  )
+  const { measures } = virtualRun({ workload: 'broadcast', ...brief }, nodes).checked()
+  expect(count).toBeGreaterThan(1)
+  expect(measures.maelstrom?.failures).toEqual([
+    { f: 'broadcast', outcome: 'fail', reason: 'error 14 (abort): attempt 1', count, nodes: ['n2'] },
+  ])
+})
+
+test('a node that is partitioned throughout need not serve', () => {
+  const faults = [{ kind: 'partition', shape: 'isolate', target: 'n1', atMs: 0, untilMs: null }]
+  const nodes = except((_, node) => (node === 'n1' ? null : undefined))
+  expect(virtualRun({ workload: 'unique-ids', ...brief }, nodes, { faults }).checked().answer).toBe('ok')
+})
+
+test('a log that stores nothing is a violation, and one whose final polls fail is unknown', () => {
+  const kafka = { workload: 'kafka', ...brief } as const
+  const forgets = virtualRun(
+    kafka,
+    except(({ f }) => (f === 'poll' ? done([['poll', {}]]) : undefined)),
+  )
+  const sends = forgets.history.filter(({ operation }) => operation.f === 'send').length
+  expect(forgets.checked().answers['log']).toBe('illegal')
+  expect(forgets.checked().text('log')).toContain(`${sends} acknowledged messages were never polled`)
+  const fails = virtualRun(
+    kafka,
+    except(({ f }) => (f === 'poll' ? crash : undefined)),
+  ).checked()
+  expect(fails.answers['log']).toBe('unknown')
+  expect(fails.text('log')).toContain('were never polled')
+})
+
+test('a missing key that reads as 0 violates every level, and the message names null', () => {
+  const correct = singleCopy()
+  const nodes = answering((operation, node) => {
+    const { value } = correct(operation, node) as { value: Json }
+    return done((value as unknown as Step[]).map(([f, key, read]) => [f, key, read ?? 0]))
+  })
+  const consistencyModels = ['read-uncommitted', 'read-committed', 'strict-serializable']
+  const { answers, text } = virtualRun(
+    { workload: 'txn-rw-register', consistencyModels, ...brief },
+    nodes,
+  ).checked()
+  for (const level of consistencyModels) {
+    expect(answers[level]).toBe('illegal')
+    expect(text(level)).toContain('A missing key must read as null')
+  }
+})
+
+/** Nodes in a line, which pass each new value on once. `encode` gives the members of that message. */
+function flooding(
+  encode = (value: number): object => ({ value }),
+  decode = (message: { value: number }) => message.value,
+): Nodes {
+  const sets = new Map<string, Set<number>>()
+  return (node, input) => {
+    if (input.kind === 'started') sets.set(node, new Set())
+    const own = sets.get(node)!
+    const spread = (value: number, source: string): Effect[] => {
+      own.add(value)
+      const peers = [-1, 1].map((step) => `n${Number(node[1]) + step}`)
+      const targets = peers.filter((peer) => peer !== source && ['n0', 'n1', 'n2'].includes(peer))
+      return targets.map((to) => ({ kind: 'send', to, message: { type: 'gossip', ...encode(value) } }))
+    }
+    if (input.kind === 'received') return spread(decode(input.message as never), input.from)
+    if (input.kind !== 'requested') return []
+    const { client, seq, operation } = input
+    if (operation.f !== 'add') return [{ kind: 'reply', client, seq, reply: done([...own]) }]
+    return [...spread(operation.element, client), { kind: 'reply', client, seq, reply: done() }]
+  }
+}
+
+/** The only update: c1 gives n0 the value 17 at 0.5 s. Each hop takes 1 ms. */
+function broadcastOf17(nodes: Nodes, ...faults: object[]) {
+  const deeds = [
+    { kind: 'ask', client: 'c1', operation: { f: 'add', key: 'messages', element: 17 }, atMs: 500 },
+  ]
+  return virtualRun({ workload: 'broadcast', ...brief, rate: 0 }, nodes, { faults, deeds }, 1_000)
+}
+
+const isolated = (target: string) => ({
+  kind: 'partition',
+  shape: 'isolate',
+  target,
+  atMs: 100,
+  untilMs: 800,
+})
+
+describe('a missing value is followed through the messages', () => {
+  test('into a partition', () => {
+    expect(broadcastOf17(flooding(), isolated('n2')).checked().text('converged')).toBe(
+      'The replicas did not converge: n2 lacks 1 value that other nodes have (17).\n' +
+        'n2 never received 17. n1 sent it once, at 0.502 s, into the partition, and never again.',
+    )
+  })
+
+  test('to the earlier hop at which it stopped', () => {
+    const text = broadcastOf17(flooding(), isolated('n1')).checked().text('converged')
+    expect(text).toContain('n1 never received 17. n0 sent it once, at 0.501 s, into the partition')
+    expect(text).toContain('n2 never received 17, and no node sent it there. It reached only n0.')
+  })
+
+  test('to a node that was killed', () => {
+    const kill = { kind: 'crash', target: 'n1', atMs: 700, untilMs: 800 }
+    expect(broadcastOf17(flooding(), kill).checked().text('converged')).toContain(
+      'n1 received 17 from n0 (message type gossip) at 0.502 s, but was killed afterwards, last at 0.700 s',
+    )
+  })
+
+  test('past a counter that happens to reach the same number', () => {
+    const flood = flooding()
+    let tick = 10
+    const nodes: Nodes = (node, input) => {
+      if (input.kind === 'received' && input.message.type === 'tick') return []
+      const isTicking = input.kind === 'requested' && node === 'n0'
+      const ticks = Array.from({ length: isTicking ? 5 : 0 }, () => ({ type: 'tick', tick: tick++ }))
+      return [...flood(node, input), ...ticks.map((message): Effect => ({ kind: 'send', to: 'n2', message }))]
+    }
+    expect(broadcastOf17(nodes, isolated('n2')).checked().text('converged')).toContain('n1 sent it once')
+  })
+
+  test('unless the program encodes values in another way', () => {
+    const nodes = flooding(
+      (value) => ({ value: `v${value}` }),
+      ({ value }) => Number(String(value).slice(1)),
+    )
+    expect(broadcastOf17(nodes, isolated('n2')).checked().text('converged')).toContain(
+      '17 cannot be followed',
+    )
+  })
+})
+
+describe('on an overloaded machine', () => {
+  test('a missing value is unknown if overload took a quarter of the quiet period, and only then', () => {
+    const { checked } = broadcastOf17(flooding(), isolated('n2'))
+    expect(checked([starved(1.2, 1.5)]).answer).toBe('unknown')
+    expect(checked([starved(1.2, 1.5)]).text('converged')).toMatch(/overloaded[^]*n2 never received 17/)
+    expect(checked([starved(1.2, 1.4), starved(1.25, 1.42)]).answer).toBe('illegal')
+    expect(checked([starved(0, 1)]).answer).toBe('illegal')
+  })
+
+  test('a timeout is unknown, but a wrong reply stays a violation', () => {
+    const answerOf = (reply: Reply | null) =>
+      virtualRun(
+        { workload: 'echo', availability: 1, ...brief },
+        except((_, node) => (node === 'n1' ? reply : undefined)),
+      ).checked([starved(1, 4)]).answer
+    expect([answerOf(null), answerOf(done('other'))]).toEqual(['unknown', 'illegal'])
+  })
+})
