@@ -145,11 +145,11 @@ export const helpGroups: { readonly [heading: string]: { readonly [command: stri
     'labs check': {
       summary: 'Grade submissions',
       exits: '0 everyone passed, 2 someone did not',
-      examples: ['labs check class --csv > grades.csv  # needs submissions'],
+      examples: ['labs check class --csv > grades.csv'],
     },
     'labs check-file': {
       summary: 'Validate a lab that you wrote',
-      examples: ['labs check-file my-lab  # needs a lab'],
+      examples: ['labs check-file my-lab'],
     },
   },
 }

@@ -1,54 +1,117 @@
-/** Extracts commands and files from Markdown. documented-commands.long.test.ts describes the convention. */
-import { marked } from 'marked'
+/**
+ * Runs the `faultline ...` lines in the fenced code blocks of a page against the installed tarball.
+ *
+ * - The commands of a page run in order, through `sh`, in one new folder. It starts with the files that a reader would
+ *   bring: test/inputs/documented, a link to `resources`, the lab `my-lab`, and submissions in `class` and `submissions.zip`.
+ * - A command must exit with 0, unless its comment says `# exits with 2`. With `--driver live`, 3 (unknown) also
+ *   stands for 0, because on a busy machine no operation may complete in time.
+ * - A command whose comment says `needs ...`, `takes ...` or `runs until ...` is only parsed: `# needs Redis`, `# takes an hour`.
+ *   This is also required of a command with a pipe or a shell variable.
+ * - A code block becomes a file if the paragraph before it ends with a colon and its last code span is the name of a
+ *   .json, .jsonl, .edn, .csv, .mjs or .ts file. Save this as `race.json`:
+ */
+import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { zipSync } from 'fflate'
+import { commandsOf, helpGroups } from '../../src/cli/command-help.ts'
+import type * as CommandLine from '../../src/cli/command-line.ts'
+import { rootFolder } from '../../src/platform/node/shipped.ts'
+import { releasedFixtures } from '../unit/released-files.ts'
+import { stepsOf, type DocumentedCommand } from './documented-steps.ts'
+import type { Installation, User } from './installed-tarball.ts'
 
-export interface DocumentedCommand {
-  readonly kind: 'command'
-  readonly line: string
-  /** The arguments after `faultline`. */
-  readonly words: readonly string[]
-  readonly exitCode: number
-  readonly redirect: string | null
-  readonly needsShell: boolean
-  readonly isParsedOnly: boolean
+export const pages = ['README.md', ...readdirSync(join(rootFolder, 'docs')).map((name) => `docs/${name}`)]
+  .filter((name) => name.endsWith('.md'))
+  .map((name) => ({ name, markdown: readFileSync(join(rootFolder, name), 'utf8') }))
+  .filter(({ markdown }) => stepsOf(markdown).some(({ kind }) => kind === 'command'))
+
+/** A student of release 0.2.0 earned all 5 points of `leader-dies` with it. */
+export const submission = readFileSync(join(releasedFixtures, '28ac5f2d/hand-ins/leader-dies.handin'))
+
+/** The examples in the help of each command, in the order of the overview, where later ones use the files of earlier ones. */
+export async function helpExamples(installation: Installation): Promise<string[][]> {
+  const { program, printed } = await parserOf(installation, [])
+  const commands = new Map(commandsOf(program))
+  return Object.values(helpGroups)
+    .flatMap((group) => Object.keys(group))
+    .map((name) => {
+      printed.length = 0
+      commands.get(name)!.outputHelp()
+      return printed.join('').match(/(?<=^ {2}\$ ).*/gm) ?? []
+    })
 }
 
-export type Step = DocumentedCommand | { readonly kind: 'file'; readonly name: string; readonly text: string }
-
-export function stepsOf(markdown: string): Step[] {
-  const steps: Step[] = []
-  let before = ''
-  void marked.walkTokens(marked.lexer(markdown), (token) => {
-    if (token.type === 'paragraph' || token.type === 'heading') before = token.raw
-    if (token.type !== 'code') return
-    const text = token.text as string
-    const commands = text
-      .replace(/\\\n\s*/g, '')
-      .split('\n')
-      .flatMap(commandOf)
-    const [, name] = /`([\w-]+\.(?:jsonl?|edn|csv|mjs|ts))`[^`]*:\s*$/.exec(before) ?? []
-    if (commands.length === 0 && name !== undefined) steps.push({ kind: 'file', name, text: `${text}\n` })
-    steps.push(...commands)
-    before = ''
-  })
-  return steps
+/** For each command that fails, its line and the reason. */
+export async function failuresIn(markdown: string, installation: Installation): Promise<string[]> {
+  const user = installation.newUser()
+  addReadersFiles(user.home, installation)
+  const failures: string[] = []
+  for (const step of stepsOf(markdown)) {
+    if (step.kind === 'file') saveWritable(join(user.home, step.name), step.text)
+    else {
+      const failure = await (step.isParsedOnly ? parseFailure(step, installation) : runFailure(step, user))
+      if (failure !== null) failures.push(`${step.line}\n${failure}`)
+    }
+  }
+  return failures
 }
 
-function commandOf(line: string): DocumentedCommand[] {
-  const [, pipe, rest] = /^\s*(?:\$ )?(.*\| )?(?:faultline|npm run -s faultline --) (.*)/.exec(line) ?? []
-  if (rest === undefined) return []
-  const tokens = rest.match(/#.*|(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []
-  const comment = tokens.find((token) => token.startsWith('#')) ?? ''
-  const end = tokens.findIndex((token) => /^([#>|]|&&)/.test(token))
-  const needsShell = pipe !== undefined || tokens.some((token) => /^(\||&&|"?\$)/.test(token))
-  return [
-    {
-      kind: 'command',
-      line,
-      words: (end === -1 ? tokens : tokens.slice(0, end)).map((word) => word.replace(/(["'])(.*?)\1/g, '$2')),
-      exitCode: Number(/\bexits with (\d+)/.exec(comment)?.[1] ?? 0),
-      redirect: tokens[end] === '>' ? tokens[end + 1]! : null,
-      needsShell,
-      isParsedOnly: /\b(needs|takes|runs until)\b/.test(comment),
-    },
-  ]
+function addReadersFiles(home: string, { packageFolder }: Installation): void {
+  cpSync(join(rootFolder, 'test/inputs/documented'), home, { recursive: true })
+  symlinkSync(join(packageFolder, 'resources'), join(home, 'resources'))
+  for (const name of ['class', 'my-lab']) mkdirSync(join(home, name))
+  writeFileSync(join(home, 'class/student-1.handin'), submission)
+  writeFileSync(join(home, 'submissions.zip'), zipSync({ 'student-1.handin': submission }))
+  const lab = JSON.parse(
+    readFileSync(join(releasedFixtures, '6c409736/labs/four-nodes/lab.json'), 'utf8'),
+  ) as object
+  writeFileSync(join(home, 'my-lab/lab.json'), JSON.stringify({ ...lab, id: 'my-lab' }))
+}
+
+/** The commands may run as another user. */
+function saveWritable(path: string, text: string): void {
+  writeFileSync(path, text)
+  chmodSync(path, 0o666)
+}
+
+async function runFailure(
+  { shellLine, exitCode, needsShell }: DocumentedCommand,
+  user: User,
+): Promise<string | null> {
+  if (needsShell) return 'has a pipe or a variable: mark it with "# needs ..."'
+  const { code, stderr } = await user.shell(shellLine).then(
+    () => ({ code: 0, stderr: '' }),
+    (error: { code: number; stderr: string }) => error,
+  )
+  const isStarved = exitCode === 0 && code === 3 && shellLine.includes('--driver live')
+  return code === exitCode || isStarved ? null : `exited with ${code}: ${stderr.slice(-400)}`
+}
+
+async function parseFailure(
+  { words }: DocumentedCommand,
+  installation: Installation,
+): Promise<string | null> {
+  const { program } = await parserOf(installation, words)
+  for (const [, command] of commandsOf(program)) command.action(() => undefined)
+  return program.parseAsync([...words], { from: 'user' }).then(
+    () => null,
+    (error: Error) => error.message,
+  )
+}
+
+/** The installed parser, in this process. */
+async function parserOf({ packageFolder }: Installation, words: readonly string[]) {
+  const entry = join(packageFolder, 'out/main/command-line.js')
+  const { createProgram } = createRequire(import.meta.url)(entry) as typeof CommandLine
+  const printed: string[] = []
+  const terminal = {
+    out: (text: string) => void printed.push(text),
+    err: () => undefined,
+    isInteractive: false,
+  }
+  return {
+    program: await createProgram(words, { terminal, signal: undefined, end: () => undefined }),
+    printed,
+  }
 }

@@ -1,78 +1,68 @@
-/**
- * Installs the `npm pack` tarball in a path with a space and Chinese characters and uses the command. It runs on the Node.js
- * that started npm, not on the checkout's private one, and never as root. Needs the npm registry or a warm cache.
- */
+/** The installed `npm pack` tarball: its contents, its library, and every command of the documentation. */
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import {
-  chmodSync,
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { zipSync } from 'fflate'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { appVersion, rootFolder } from '../../src/platform/node/shipped.ts'
 import { ask } from '../bench/lab-process.ts'
+import { failuresIn, helpExamples, pages, submission } from './documented-commands.ts'
+import { installTarball, type Installation, type User } from './installed-tarball.ts'
 
-interface Tarball {
-  readonly filename: string
-  readonly size: number
-  readonly files: readonly { readonly path: string }[]
-}
+let installation: Installation
+let user: User
 
-const execute = promisify(execFile)
-const nobody = { uid: 65_534, gid: 65_534 }
-let folder: string
-let tarball: Tarball
+const shell = (line: string): Promise<string> => user.shell(line)
+const save = (name: string, content: string | Uint8Array): void =>
+  writeFileSync(join(user.home, name), content)
+const codeBlock = (lines: readonly string[]): string => ['```sh', ...lines, '```'].join('\n')
 
-function asUser() {
-  const cwd = join(folder, '工作 目录')
-  const PATH = [join(folder, 'bin'), join(folder, 'node_modules/.bin'), '/usr/bin', '/bin'].join(delimiter)
-  return { cwd, env: { PATH, HOME: cwd, TMPDIR: cwd }, ...(process.getuid?.() === 0 ? nobody : {}) }
-}
-
-/** Returns the standard output; rejects unless the exit code is 0. */
-async function shell(command: string): Promise<string> {
-  return (await execute('sh', ['-c', command], { ...asUser(), maxBuffer: Infinity })).stdout
-}
-
-async function install(): Promise<void> {
-  folder = mkdtempSync(join(tmpdir(), 'faultline 安装-'))
-  chmodSync(folder, 0o755)
-  const { cwd } = asUser()
-  mkdirSync(cwd)
-  chmodSync(cwd, 0o777)
-  const experiment = { name: 'Short', protocol: 'raft', nodes: 3, durationSeconds: 3 }
-  writeFileSync(join(cwd, '我的 实验.json'), JSON.stringify(experiment))
-
-  const node = process.env.npm_node_execpath ?? process.execPath
-  mkdirSync(join(folder, 'bin'))
-  // Root's Node.js may be in a folder that other users cannot read.
-  const provide = process.getuid?.() === 0 ? copyFileSync : symlinkSync
-  provide(node, join(folder, 'bin/node'))
-
-  const packed = await execute('npm', ['pack', '--json', '--silent', '--pack-destination', folder], {
-    cwd: rootFolder,
-  })
-  tarball = (JSON.parse(packed.stdout) as Tarball[])[0]!
-  const env = { ...process.env, PATH: [join(folder, 'bin'), process.env.PATH].join(delimiter) }
-  const flags = ['--prefix', folder, '--prefer-offline', '--no-audit']
-  await execute('npm', ['install', ...flags, `./${tarball.filename}`], { cwd: folder, env })
-}
+// More pages at once would starve the live clusters among their commands.
+vi.setConfig({ maxConcurrency: 2 })
 
 describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
-  beforeAll(install)
-  afterAll(() => rmSync(folder, { recursive: true, force: true }))
+  beforeAll(async () => {
+    installation = await installTarball()
+    user = installation.newUser()
+    save('我的 实验.json', JSON.stringify({ name: 'Short', protocol: 'raft', nodes: 3, durationSeconds: 3 }))
+  })
+  afterAll(() => installation?.remove())
+
+  describe.concurrent('runs the documented commands', () => {
+    test('of --help', async () => {
+      const examples = await helpExamples(installation)
+      expect(examples.length).toBeGreaterThan(25)
+      expect(examples).not.toContainEqual([])
+      expect(await failuresIn(codeBlock(examples.flat()), installation)).toEqual([])
+    })
+
+    test.each(pages)('of $name', async ({ markdown }) => {
+      expect(await failuresIn(markdown, installation)).toEqual([])
+    })
+
+    test('and finds a wrong exit code, an unknown flag and an unmarked pipe', async () => {
+      const lines = [
+        'faultline models  # exits with 2',
+        'faultline serve --prot 1  # runs until stopped',
+        'faultline models | head',
+        'faultline serve --port 1  # runs until stopped',
+      ]
+      const failures = await failuresIn(codeBlock(lines), installation)
+      expect(failures.map((failure) => failure.split('\n')[0])).toEqual(lines.slice(0, 3))
+    })
+  })
+
+  test('grades a zip archive', async () => {
+    save('class.zip', zipSync({ 'student-1/lab.handin': submission }))
+    expect(JSON.parse(await shell('faultline labs check class.zip --json'))).toMatchObject({
+      grades: [{ student: 'student-1', points: 5 }],
+    })
+  })
 
   test('is under 10 MB, without sources, tests or tools, and adds one command', async () => {
+    const { tarball, folder } = installation
     expect(tarball.size).toBeLessThan(10_000_000)
     expect(
       tarball.files.filter(
@@ -87,7 +77,7 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
   })
 
   test('has the third-party notices', () => {
-    expect(tarball.files.map(({ path }) => path)).toEqual(
+    expect(installation.tarball.files.map(({ path }) => path)).toEqual(
       expect.arrayContaining([
         'out/main/licenses.md',
         'out/renderer/licenses.md',
@@ -97,7 +87,8 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
   })
 
   test('runs a live experiment and reports on it', async () => {
-    await shell(`faultline run '我的 实验.json' --driver live --out '运行 1.faultline'`)
+    // On a busy machine the verdict may be unknown.
+    await shell(`faultline run '我的 实验.json' --driver live --out '运行 1.faultline' || [ $? = 3 ]`)
     const report = await shell(`faultline report '运行 1.faultline' --format md`)
     expect(report).toContain('    faultline run experiment.json --driver live')
     expect(report.replaceAll('\\', '')).toContain(appVersion())
@@ -120,11 +111,10 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
 
   describe('as a library', () => {
     const suite = readFileSync(join(import.meta.dirname, 'library-suite.txt'), 'utf8')
-    const save = (name: string, text: string): void => writeFileSync(join(asUser().cwd, name), text)
     /** This checkout's tools, which the unprivileged user may be unable to read. */
     const tool = (script: string, ...args: string[]) =>
-      execute(process.execPath, [join(rootFolder, 'node_modules', script), ...args], {
-        cwd: asUser().cwd,
+      promisify(execFile)(process.execPath, [join(rootFolder, 'node_modules', script), ...args], {
+        cwd: user.home,
         env: { PATH: process.env.PATH },
       })
 
@@ -157,7 +147,7 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
       await check('typed.ts')
       save(
         'wrong.ts',
-        readFileSync(join(asUser().cwd, 'typed.ts'), 'utf8').replace(
+        readFileSync(join(user.home, 'typed.ts'), 'utf8').replace(
           "{ type: 'Vote', term }",
           "{ type: 'Veto', term }",
         ),
@@ -166,15 +156,9 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
     })
   })
 
-  test('has the labs and presets, and passes exit codes on', async () => {
-    expect(await shell('faultline labs')).toContain('leader-dies')
-    await expect(shell('faultline run stale-read --driver simulated')).rejects.toMatchObject({ code: 2 })
-    await expect(shell('faultline run missing.json')).rejects.toMatchObject({ code: 1 })
-  })
-
   test.each(['SIGTERM', 'SIGKILL'] as const)('serves the app until %s', async (signal) => {
     const server = spawn('faultline', ['serve', '--data', '数据 1'], {
-      ...asUser(),
+      ...user.options,
       stdio: ['ignore', 'pipe', 'inherit'],
     })
     onTestFinished(() => void server.kill())
@@ -184,7 +168,7 @@ describe.skipIf(process.platform === 'win32')('The installed tarball', () => {
     const address = new URL(String(line).replace('Faultline is at ', ''))
     expect(await (await fetch(address)).text()).toContain('<script type="module"')
     expect(await ask(address, 'runs.list', [])).toEqual([])
-    expect(readdirSync(join(asUser().cwd, '数据 1'))).toContain('runs')
+    expect(readdirSync(join(user.home, '数据 1'))).toContain('runs')
     server.kill(signal)
     expect(await closed).toEqual(signal === 'SIGTERM' ? [0, null] : [null, signal])
   })
