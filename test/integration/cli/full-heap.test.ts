@@ -8,7 +8,7 @@ test('a run whose history fills the heap ends early, is saved, and replays to th
   const out = join(scratchFolder(), 'run.faultline')
   const settings = ['--duration', '1h', '--set', 'workload.ratePerSecond=null', '--set', 'workload.clients=8']
   const command = ['run', 'test/inputs/report-name.json', ...settings, '--out', out, '--json']
-  const program = ['--max-old-space-size=96', ...cliProgram]
+  const program = ['--max-old-space-size=64', ...cliProgram]
   const { status, stdout, stderr } = spawnSync(process.execPath, [...program, ...command], {
     encoding: 'utf8',
   })

@@ -1,9 +1,10 @@
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
 import type { RawTerminal } from '../../../src/cli/terminal.ts'
 import { runCommandLine } from '../../bundle.ts'
+import { isSoak } from '../../soak.ts'
+import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 
 let out = ''
 let told = ''
@@ -20,19 +21,22 @@ beforeEach(() => {
 })
 
 test('storms over a right protocol raise no alarm and let operations through', async () => {
-  expect(await run('storms', 'raft', '--seeds', '20', '--json')).toBe(0)
+  const seeds = isSoak ? 20 : 5
+  expect(await run('storms', 'raft', '--seeds', String(seeds), '--json')).toBe(0)
   const [raft] = JSON.parse(out) as {
     protocol: string
     storms: number
     succeeded: number
     findings: string[]
   }[]
-  expect(raft).toMatchObject({ protocol: 'raft', storms: 20, findings: [] })
-  expect(raft!.succeeded).toBeGreaterThan(20 * 20)
+  expect(raft).toMatchObject({ protocol: 'raft', storms: seeds, findings: [] })
+  expect(raft!.succeeded).toBeGreaterThan(20 * seeds)
 })
 
 test('a planted mistake is caught, and its storm can be seen again', async () => {
-  expect(await run('detection', 'two-phase-commit', '--seeds', '60', '--json')).toBe(0)
+  // By docs/detection.md, the first mutant fails with seed 1, and the last one to be caught with seed 51.
+  const seeds = isSoak ? '60' : '2'
+  expect(await run('detection', 'two-phase-commit', '--seeds', seeds, '--json')).toBe(isSoak ? 0 : 2)
   const rows = JSON.parse(out) as {
     mutant: string
     catches: { check: string; seed: number | null }[]
@@ -59,12 +63,11 @@ test('storms of transactions are asked for, and say so in the command that runs 
 })
 
 test('the table takes the place of an earlier one, and of nothing else', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'faultline-test-'))
-  const table = join(folder, 'detection.md')
-  const write = (): Promise<number> => run('detection', 'multi-paxos', '--seeds', '1', '--out', table)
+  const table = join(scratchFolder(), 'detection.md')
+  const write = (): Promise<number> => run('detection', 'two-phase-commit', '--seeds', '1', '--out', table)
   await write()
-  expect(readFileSync(table, 'utf8')).toContain('## multi-paxos')
-  await write()
+  expect(readFileSync(table, 'utf8')).toContain('## two-phase-commit')
+  expect(await write()).not.toBe(1)
   writeFileSync(table, 'my notes')
   expect(await write()).toBe(1)
   expect(readFileSync(table, 'utf8')).toBe('my notes')

@@ -76,7 +76,7 @@ test('init writes a starter that type-checks and passes, and never overwrites', 
   const file = join(folder, 'new folder', 'My Register.ts')
   expect((await faultline('init', file)).code).toBe(0)
   await promisify(execFile)(process.execPath, [
-    join(rootFolder, 'node_modules/typescript/bin/tsc'),
+    join(rootFolder, 'node_modules/typescript-native/bin/tsc'),
     '-p',
     join(folder, 'new folder'),
   ])
