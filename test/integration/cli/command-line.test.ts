@@ -130,7 +130,10 @@ describe('faultline run', () => {
   })
 
   test('runs live, with threads and disks, and leaves no database behind', async () => {
-    expect(await faultline('run', experimentFile({ driver: 'live', durationSeconds: 1 }), '--json')).toBe(0)
+    // If slow nodes let the few operations time out, the verdict would be unknown.
+    const workload = { policy: { timeoutMs: 60_000, giveUpMs: 60_000 } }
+    const path = experimentFile({ driver: 'live', durationSeconds: 1, workload })
+    expect(await faultline('run', path, '--json')).toBe(0)
     const result = json<Result>()
     expect(result.driver).toBe('live')
     expect(result.operations.ok).toBeGreaterThan(0)

@@ -36,7 +36,7 @@ test('a run that a crash of the lab interrupts is in the library at the next sta
   expect(readdirSync(join(folder, 'journals'))).toContain(`${last.state.runId}.faultline`)
 
   const second = await startServer(folder)
-  const runs = (await second.ask('runs.list')) as RunSummary[]
+  const runs = await second.ask<RunSummary[]>('runs.list')
   expect(runs).toMatchObject([{ id: last.state.runId, name: 'Interrupted (recovered)' }])
   expect(runs[0]!.durationUs).toBeGreaterThanOrEqual(judgedUs)
   const detail = await second.ask('runs.open', runs[0]!.id)

@@ -29,7 +29,7 @@ test('Nothing leaves the machine while a live cluster runs, is judged, reported 
   await lab.ask('session.start', experiment)
   const isDone = async () => expect(await lab.ask('session.get')).toMatchObject({ state: { phase: 'done' } })
   await vi.waitFor(isDone, { timeout: patient(30_000), interval: 200 })
-  const [run] = (await lab.ask('runs.list')) as RunSummary[]
+  const [run] = await lab.ask<RunSummary[]>('runs.list')
   expect(await lab.ask('runs.report', run!.id, 'html', 'en')).toMatchObject({ mediaType: 'text/html' })
   await lab.ask('histories.open', { kind: 'run', id: run!.id }, 'auto')
   await lab.ask('histories.judge', { model: 'auto', checks: null, level: null, budgetSeconds: 10 })
