@@ -35,8 +35,8 @@ test('a clock fault in a run of format 1 still breaks the lease when it is run a
 
 function releasedDataTests(set: string, release: string): void {
   const released = join(set, release)
-  // Campaigns of format 1.
-  const earlierDefinition = release === secondRelease ? ['availability', 'recoveryMs'] : []
+  // The second release wrote campaigns of format 1, the third of format 2.
+  const earlierDefinition = release === secondRelease ? ['availability', 'recoveryMs'] : ['recoveryMs']
   const expected = expectedIn(released)
   const at = unpackedForSuite(released)
 
@@ -87,7 +87,7 @@ function releasedDataTests(set: string, release: string): void {
     })
     const { code, out } = await faultline(...command)
     expect(code).toBe(0)
-    expect(out.includes('availability, % *')).toBe(earlierDefinition.length > 0)
+    expect(out.includes('availability, % *')).toBe(earlierDefinition.includes('availability'))
   })
 
   test('the link runs', async () => {
