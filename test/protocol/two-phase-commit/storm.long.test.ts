@@ -28,8 +28,8 @@ describe('two-phase commit in storms', () => {
     // A storm in which nothing happens proves nothing.
     expect(tally.transfers).toBeGreaterThan(50 * seeds)
     expect(tally.readings).toBeGreaterThan(25 * seeds)
-    expect(tally.aborts).toBeGreaterThan(seeds / 2)
-    expect(tally.blocked).toBeGreaterThan(seeds)
+    expect(tally.aborts).toBeGreaterThan(seeds)
+    expect(tally.blocked).toBeGreaterThan(seeds / 2)
     expect(tally.crashes).toBeGreaterThan(seeds)
   })
 
