@@ -34,6 +34,7 @@ export function addRun({ program, terminal, signal, end }: Bar): void {
     .option('--duration <seconds>', 'how long the clients send requests', seconds)
     .option('--set <setting=value>', 'override a setting, such as nodes=3 (repeatable)', collected, [])
     .option('--swarm', 'add random faults; the seed chooses their kinds and rate')
+    .option('--without <faults>', 'leave out faults by the ids in a summary, such as f1,f3')
     .option(
       '--endpoints <urls>',
       'run an etcd experiment against your own cluster, without faults (comma-separated)',
@@ -253,6 +254,7 @@ interface RunFlags extends ListFlags {
   readonly duration?: number
   readonly set: readonly string[]
   readonly swarm?: boolean
+  readonly without?: string
   readonly budget?: string
   readonly deadline?: number
   readonly verbose?: boolean

@@ -13,6 +13,7 @@ import {
   runnableExperiment,
   unvalidatedExperiment,
 } from '../host/experiments/experiment-text.ts'
+import { withoutListedFaults } from '../host/experiments/without-faults.ts'
 import { fileStart, parseJson, readWrittenText } from '../host/written-json.ts'
 
 export interface ExperimentChoices {
@@ -26,6 +27,8 @@ export interface ExperimentChoices {
   readonly set?: readonly string[] | undefined
   /** Whether the seed also draws random faults. */
   readonly swarm?: boolean | undefined
+  /** The ids of faults to leave out, as `f1,f3`. */
+  readonly without?: string | undefined
 }
 
 export type Experiment = Preset['experiment']
@@ -52,7 +55,8 @@ export async function chosenExperiment(
   } catch (error) {
     throw isOwnProblem(error, written) ? located(source, error) : error
   }
-  return swarm === true ? withSwarm(changed) : changed
+  const whole = swarm === true ? withSwarm(changed) : changed
+  return choices.without === undefined ? whole : withoutListedFaults(whole, choices.without)
 }
 
 /** The experiment of a file, a link or a preset, ready to run as it is. */

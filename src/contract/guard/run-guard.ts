@@ -95,6 +95,7 @@ const disruptionGuard = record({
     isCutOff: v.exactOptional(v.literal(true)),
     groups: v.exactOptional(v.array(count)),
     needed: v.exactOptional(count),
+    leaderWas: v.exactOptional(choice(['down', 'cut-off', 'deposed'])),
     challenger: v.exactOptional(text(40)),
     successor: v.exactOptional(text(40)),
     leaderlessUs: v.exactOptional(amount),

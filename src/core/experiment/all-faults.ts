@@ -35,6 +35,12 @@ export function writtenOut(experiment: Experiment): Experiment {
   return { ...rest, faults: allFaults(experiment), storm: null }
 }
 
+/** The same run without these faults. Ids count the faults in order of injection, from `f1`. */
+export function withoutFaults(experiment: Experiment, ids: readonly string[]): Experiment {
+  const whole = writtenOut(experiment)
+  return { ...whole, faults: whole.faults.filter((_, i) => !ids.includes(`f${i + 1}`)) }
+}
+
 /** Call this before adding to a run: with a budget, the addition would change which random faults are left out. */
 export function unbound(experiment: Experiment): Experiment {
   return experiment.budget === undefined ? experiment : writtenOut(experiment)

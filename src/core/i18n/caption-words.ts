@@ -19,6 +19,8 @@ export const captionWords: Words = {
     'caption.repairing': '{nodes} {count:is|are} waiting for an intact replica to repair from.',
     'caption.apart':
       '{nodes} {count:is|are} isolated from the other nodes: watch which clients are still served.',
+    'caption.split':
+      'No group has a quorum: the largest has {connected} running {connected:node|nodes}, and {needed} are needed.',
     'caption.partitioned': 'The network is partitioned: watch which clients are still served.',
     'caption.asksToLead': '{nodes} {count:is|are} trying to become leader. Requests that need a leader wait.',
     'caption.nobodyLeads': 'No leader is running. Requests that need one wait.',
@@ -39,6 +41,7 @@ export const captionWords: Words = {
     'caption.needed': '{nodes} 未在运行：依赖该节点的请求只能等待或失败。',
     'caption.repairing': '{nodes} 正在等待完好的副本来修复数据。',
     'caption.apart': '{nodes} 与其他节点隔离：观察哪些客户端仍得到服务。',
+    'caption.split': '没有一组节点达到法定人数：最大的一组有 {connected} 个节点在运行，需要 {needed} 个。',
     'caption.partitioned': '网络处于分区状态：观察哪些客户端仍得到服务。',
     'caption.asksToLead': '{nodes} 正在争取成为领导者。需要领导者的请求只能等待。',
     'caption.nobodyLeads': '当前没有运行中的领导者。需要领导者的请求只能等待。',

@@ -16,6 +16,8 @@ import { diskWords } from './disk-words.ts'
 import { figureSources } from '../narrative/key-figures/sources.ts'
 import { phraseWords } from './phrase-words.ts'
 import { reportWords } from './report-words.ts'
+import { disruptionWords } from './disruption-words.ts'
+import { circumstanceWords } from '../narrative/key-figures/circumstances.ts'
 import { storyWords } from './story-words.ts'
 import { captionWords } from './caption-words.ts'
 import { traceWords } from './trace-words.ts'
@@ -40,6 +42,8 @@ function sources(): readonly Words[] {
     livenessWords,
     captionWords,
     storyWords,
+    disruptionWords,
+    circumstanceWords,
     ...figureSources.map((source) => source.words),
     replayWords,
     exploreWords,

@@ -86,4 +86,6 @@ export const cliPhrases = {
     '历史占满了内存，运行在 {1} 秒中的第 {0} 秒提前结束；结果只涵盖这一部分。请降低请求速率，或在 NODE_OPTIONS 中加大 --max-old-space-size。',
   'there is no such file or folder.': '没有这个文件或文件夹。',
   '--deadline sets another one.': '可用 --deadline 指定其他时限。',
+  'there is no fault "{0}"; faults are numbered f1, f2, … in order of time, and this experiment has {1}.':
+    '没有故障“{0}”；故障按时间顺序编号为 f1、f2……，这个实验共有 {1} 个。',
 }

@@ -1,4 +1,5 @@
 /** The caption above the cluster view. */
+import type { QuorumSpan } from '../model/disruption.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { NodeView } from '../model/node-view.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
@@ -9,7 +10,7 @@ import { shapeOf } from '../trace/injection.ts'
 import { wordsOf } from '../i18n/catalogue.ts'
 import { currentNews, isState } from './current-news.ts'
 import { narrate } from './narration.ts'
-import { servesWithout } from './story-outage.ts'
+import { servesWithout } from '../protocol/tolerance.ts'
 import { cutOff, hasStableLeader } from './incidents.ts'
 import { checkName } from '../i18n/verdict-text.ts'
 
@@ -43,6 +44,8 @@ export interface Playhead {
   readonly story: readonly TraceEvent[]
   readonly nodes: readonly SeenNode[]
   readonly verdicts: readonly Verdict[]
+  /** The Quorum track, as far as it is measured. */
+  readonly quorum?: readonly QuorumSpan[] | null | undefined
 }
 
 /** An event that is older than this is shown with its time. */
@@ -99,6 +102,10 @@ function watchOf(playhead: Playhead, current: readonly TraceEvent[]): Pick<Capti
   if (repairing.length > 0) return { watch: sentence('caption.repairing', named(repairing)) }
   const partition = current.findLast((event) => event.kind === 'injected' && event.faultKind === 'partition')
   if (partition?.kind === 'injected') {
+    const { quorum, nowUs } = playhead
+    const span = quorum?.find(({ fromUs, untilUs }) => fromUs <= nowUs && nowUs < untilUs)
+    if (span?.state === 'lost' && span.needed > 1)
+      return { watch: sentence('caption.split', { connected: span.connected, needed: span.needed }) }
     const isolated = shapeOf(partition) === 'one-way' ? [] : cutOff(partition)
     return { watch: sentence(isolated.length > 0 ? 'caption.apart' : 'caption.partitioned', named(isolated)) }
   }
@@ -131,7 +138,7 @@ function absenceOf(
     nodes: nodes.map(({ node }) => node),
     config: completeConfig(card.configFields, config),
   }
-  const isCritical = !servesWithout(cluster, gone)
+  const isCritical = !servesWithout(card, gone, cluster)
   const isBlocked = current.some((event) => event.kind === 'noted' && event.note.kind === 'blocked')
   const own = `${card.id}.tooFew`
   const key = !isCritical ? 'caption.without' : isBlocked && own in wordsOf('en') ? own : 'caption.needed'
@@ -144,7 +151,7 @@ function quorumSentence(
   gone: readonly NodeId[],
 ): Sentence | null {
   const { card, nodes } = cluster
-  const serves = servesWithout(cluster, gone)
+  const serves = servesWithout(card, gone, cluster)
   for (const { name, members } of card.formation?.(cluster).groups ?? []) {
     const up = members.filter((node) => !gone.includes(node)).length
     if (name === '' || up === members.length || 2 * up > members.length !== serves) continue

@@ -1,9 +1,11 @@
 /** The one-sentence headline of a run's summary. */
 import { kindNamed } from '../fault/kinds/index.ts'
+import type { Disruption } from '../model/disruption.ts'
 import { linkConditions } from '../model/link-condition.ts'
 import { briefReason, isAbortNote } from '../model/process-note.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Card } from '../protocol/contract.ts'
+import { costUs, disruptionClause, hasMechanism } from './disruption-rows.ts'
 import type { KeyFigure } from './key-figures/key-figure.ts'
 import { isRuleOf, type BrokenPromise, type Contradiction } from './story-proof.ts'
 import { incidentClause, type Incident } from './incidents.ts'
@@ -16,12 +18,22 @@ interface AnalysedRun extends NarratedRun {
   readonly figures: readonly KeyFigure[]
   readonly broken: readonly BrokenPromise[]
   readonly contradiction: Contradiction | null
+  readonly largest: Disruption | null
 }
 
-/** A headline's clauses: the safety violation or stall, or why the run was aborted, or else faults, key figure and outcome. */
+/** A smaller disruption leaves the headline to a protocol's own figure. */
+const majorCostUs = 750_000
+/** More faults than this are counted. */
+const namedFaultsMax = 2
+
+/** A headline's clauses: the safety violation or stall, or why the run was aborted, or else faults, largest effect and outcome. */
 export function headlineOf(run: AnalysedRun): readonly Sentence[] {
   const { card, broken, contradiction, figures } = run
-  if (contradiction !== null) return [contradiction.headline]
+  // The history shows these only as stale reads.
+  const discarded = figures.find(({ name }) => name === 'overwrittenWrites')?.clause
+  if (discarded !== undefined && broken.every(({ verdict }) => verdict.promised === false))
+    return [...faultClauses(run), discarded]
+  if (contradiction !== null) return [withSize(contradiction.headline, run)]
   const first = broken.find(({ verdict }) => verdict.check !== 'liveness')
   if (first !== undefined) return [sentence('story.violated', { name: checkName(first.verdict.check, card) })]
   if (broken.length > 0) return [...faultClauses(run), sentence('story.stalled')]
@@ -29,10 +41,27 @@ export function headlineOf(run: AnalysedRun): readonly Sentence[] {
     event.kind === 'noted' && isAbortNote(event.note) ? event.note : [],
   )
   if (abort !== undefined) return [sentence('external.aborted', { reason: briefReason(abort) })]
-  const clauses = [...faultClauses(run), ...figures.flatMap(({ clause }) => clause ?? []).slice(0, 1)]
+  const clauses = [...faultClauses(run), ...effectClause(run)]
   const problem = problemClause(run)
   if (problem !== null) return [...clauses, problem]
   return clauses.length > 2 ? clauses : [...clauses, ...successClause(run)]
+}
+
+function withSize(headline: Sentence, { measures }: AnalysedRun): Sentence {
+  const { lostWrites, staleReads } = measures?.consistency ?? {}
+  const count = { 'story.headline.lost': lostWrites, 'story.headline.stale': staleReads }[headline.key] ?? 0
+  return count > 1 ? sentence(`${headline.key}.many`, { count }) : headline
+}
+
+/** The largest disruption, unless a key figure says more: the disruption is minor, or the trace shows no mechanism for it. */
+function effectClause({ figures, largest, incidents }: AnalysedRun): readonly Sentence[] {
+  const figure = figures.find(({ clause }) => clause !== undefined)
+  if (largest === null) return figure === undefined ? [] : [figure.clause!]
+  const isMinor = costUs(largest) < majorCostUs
+  const yields =
+    figure?.isAboutService === true ? figure.isMechanism === true && !hasMechanism(largest) : isMinor
+  if (yields && figure !== undefined) return [figure.clause!]
+  return [disruptionClause(largest, incidents.length > 0 && incidents.length <= namedFaultsMax)]
 }
 
 function faultClauses({ incidents, experiment, story, measures }: AnalysedRun): readonly Sentence[] {
@@ -40,7 +69,8 @@ function faultClauses({ incidents, experiment, story, measures }: AnalysedRun): 
     measures?.faults.flatMap(({ fault, inert, refusals }) => (inert && refusals?.length ? [fault] : [])),
   )
   const inert = new Set(measures?.faults.flatMap((one) => (one.inert ? [one.fault] : [])))
-  const clauses = incidents.map((incident) => {
+  const effective = incidents.filter(({ events }) => events.some(({ fault }) => !inert.has(fault)))
+  const clauses = (effective.length > 0 ? effective : incidents).map((incident) => {
     if (incident.events.every(({ fault }) => refused.has(fault))) return sentence('story.had.refused')
     const isOnLinks = kindNamed(incident.kind)?.group === 'network' && incident.kind !== 'partition'
     if (isOnLinks && incident.events.every(({ fault }) => inert.has(fault)))
@@ -49,7 +79,11 @@ function faultClauses({ incidents, experiment, story, measures }: AnalysedRun): 
   })
   const [fault] = clauses
   if (fault === undefined) {
-    const count = story.filter((event) => event.kind === 'intervened' && event.isVain !== true).length
+    const made =
+      measures?.interventions?.map(({ matches }) => matches !== 0) ??
+      story.flatMap((event) => (event.kind === 'intervened' ? event.isVain !== true : []))
+    const count = made.filter((hasEffect) => hasEffect).length
+    if (count === 0 && made.length > 0) return [sentence('story.had.interventions.vain')]
     if (count > 0) return [sentence('story.had.interventions', { count })]
     const isUneven = linkConditions(experiment).some((one) => 'links' in one && one.links !== 'all')
     return [sentence(isUneven ? 'story.had.slowLinks' : 'story.had.nothing')]
@@ -57,7 +91,7 @@ function faultClauses({ incidents, experiment, story, measures }: AnalysedRun): 
   const count = clauses.length
   if (count > 1 && new Set(clauses.map((one) => JSON.stringify(one))).size === 1)
     return [sentence(count === 2 ? 'story.had.twice' : 'story.had.repeated', { fault, count })]
-  if (count <= 2) return clauses
+  if (count <= namedFaultsMax) return clauses
   const injected = story.filter((event) => event.kind === 'injected')
   const key = injected.every(({ faultKind }) => faultKind === 'crash')
     ? 'story.had.crashes'
@@ -69,8 +103,14 @@ function faultClauses({ incidents, experiment, story, measures }: AnalysedRun): 
 function problemClause({ measures, verdicts }: AnalysedRun): Sentence | null {
   if (measures === null) return null
   if (measures.operations.ok === 0) return sentence('story.nobodyAnswered')
-  if ((measures.consistency.lostWrites ?? 0) > 0) return sentence('story.writesLost')
-  if (measures.stalls.some(({ isOpen }) => isOpen)) return sentence('story.notRecovered')
+  const count = measures.consistency.lostWrites ?? 0
+  if (count > 0) return sentence('story.writesLost', { count })
+  if (
+    [...measures.stalls, ...measures.disruptions.filter(({ faults }) => faults.length > 0)].some(
+      ({ isOpen }) => isOpen,
+    )
+  )
+    return sentence('story.notRecovered')
   return verdicts?.some(({ answer }) => answer === 'unknown') ? sentence('story.undecided') : null
 }
 

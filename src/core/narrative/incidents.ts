@@ -8,6 +8,7 @@ import type { Card } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { firstNotation, shapeOf, sidesOf } from '../trace/injection.ts'
 import { clusterAfter, clusterAtStart, type PlayedCluster } from '../trace/playback.ts'
+import { nameList } from './name-list.ts'
 import { narrate } from './narration.ts'
 import type { NarratedExperiment } from './narrated-run.ts'
 
@@ -135,18 +136,28 @@ function leads({ note }: EventOf<'noted'>): boolean {
 }
 
 /** A headline clause such as `n5 crashed`. `count` is the cluster size. */
-export function incidentClause({ kind, nodes }: Incident, count: number): Sentence {
+export function incidentClause({ kind, nodes, events }: Incident, count: number): Sentence {
+  const values = { nodes: nameList(nodes), count: nodes.length }
+  if (isOneWay(events) && nodes.length > 0) return sentence('story.had.oneWay', values)
+  const [link, ...others] = events.map((event) => ('action' in event ? event.action : null))
+  if (link?.kind === 'loss' && link.probability === 1 && /[->]/.test(link.links) && others.length === 0)
+    return sentence('story.had.link', { link: link.links })
   if (kind === 'crash' && nodes.length === count) return sentence('story.had.crash.all')
   if (!kindNamed(kind)?.words.en.had.includes('{nodes}')) return sentence(`story.had.${kind}`)
   if (nodes.length === 0) return sentence(`story.had.${kind === 'partition' ? 'split' : 'nobody'}`)
-  return sentence(`story.had.${kind}`, { nodes: nodes.join(', '), count: nodes.length })
+  return sentence(`story.had.${kind}`, values)
+}
+
+function isOneWay(events: Incident['events']): boolean {
+  return events.every((event) => event.faultKind === 'partition' && shapeOf(event) === 'one-way')
 }
 
 /** The sentence for its moment. `count` is the cluster size. */
 export function incidentSentence(incident: Incident, count: number, leads: boolean): Sentence {
   const { kind, nodes, leaders, events } = incident
   const leader = leaders.find(({ node }) => node === nodes[0])
-  const values = { nodes: nodes.join(', '), count: nodes.length }
+  const values = { nodes: nameList(nodes), count: nodes.length }
+  if (isOneWay(events) && nodes.length > 0) return sentence('story.oneWay', values)
   if (kind === 'crash' && nodes.length === count) return sentence('story.crash.all')
   if (kind === 'crash' || kind === 'pause' || kind === 'partition') {
     if (leader !== undefined && leads && nodes.length === 1)

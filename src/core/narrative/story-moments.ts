@@ -1,4 +1,5 @@
 /** Chooses the key moments of a run's summary. */
+import type { Disruption } from '../model/disruption.ts'
 import type { NodeId } from '../model/identity.ts'
 import { isBlockedNote, isRoleNote } from '../model/note.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
@@ -7,7 +8,6 @@ import type { Card } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { eventSentences } from './event-sentences.ts'
 import type { KeyFigure } from './key-figures/key-figure.ts'
-import type { Outage } from './story-outage.ts'
 import { answeredSentence, endUs, type BrokenPromise, type Contradiction } from './story-proof.ts'
 import { beginningUs, hasStableLeader, nextLeader, incidentSentence, type Incident } from './incidents.ts'
 
@@ -40,7 +40,7 @@ interface Known {
   readonly endUs: number
   readonly incidents: readonly Incident[]
   readonly trouble: Incident | null
-  readonly outage: Outage | null
+  readonly largest: Disruption | null
   readonly broken: readonly BrokenPromise[]
   readonly contradiction: Contradiction | null
   readonly figures: readonly KeyFigure[]
@@ -61,6 +61,7 @@ export function momentsOf(known: Known): readonly StoryMoment[] {
   choose([...proofMoments(known), ...first], momentsMax)
   // A disk can be damaged and read in the same instant, and both get a moment.
   chosen.push(...damageMoments(known).slice(0, momentsMax - chosen.length))
+  choose(blamedMoments(known), momentsMax - 1)
   choose(key, momentsMax)
   choose(course, momentsMax)
   if (momentsMax > usualMax) choose(furtherMoments(known), momentsMax)
@@ -101,7 +102,7 @@ function namedIn({ sentence: said }: Verdict, nodes: readonly NodeId[]): readonl
 
 /** The fault, its detection, the failover, the resumption of service and the recovery. */
 function courseMoments(known: Known): StoryMoment[] {
-  const { card, nodes, outage } = known
+  const { card, nodes, largest } = known
   const incident = troubleMoment(known)
   if (incident === null) return []
   const isLed = hasStableLeader(card)
@@ -110,12 +111,24 @@ function courseMoments(known: Known): StoryMoment[] {
   // If a node returns as leader, its return comes first.
   if (back?.timeUs === next?.timeUs && back !== undefined) moments.push(momentOf(back, card))
   if (next !== null) moments.push(momentOf(next, card))
-  if (outage !== null && !outage.longest.isOpen && outage.longest.untilUs > incident.atUs)
-    moments.push(plain(outage.longest.untilUs, sentence('story.served')))
+  if (largest !== null && !largest.isOpen && largest.untilUs > incident.atUs)
+    moments.push(plain(largest.untilUs, sentence('story.served')))
   if (noticed !== undefined) moments.push(momentOf(noticed, card))
   if (released !== undefined) moments.push(momentOf(released, card))
   if (back !== undefined) moments.push(momentOf(back, card))
   return moments.filter(({ atUs }) => atUs < seenUs(known))
+}
+
+/** The faults that together caused the largest disruption. */
+function blamedMoments(known: Known): StoryMoment[] {
+  const { card, nodes, incidents, largest } = known
+  return incidents
+    .filter(
+      ({ atUs, events }) => atUs > beginningUs && events.some(({ fault }) => largest?.faults.includes(fault)),
+    )
+    .filter(({ atUs }) => atUs < seenUs(known))
+    .slice(0, furtherMax + 1)
+    .map((one) => plain(one.atUs, incidentSentence(one, nodes.length, hasStableLeader(card)), one.nodes))
 }
 
 /** The key events of the run's key figures. */
@@ -168,6 +181,7 @@ function seenUs({ contradiction }: Known): number {
 
 /** The fault that led to the first key event or to the anomaly, whichever came first; else the main fault. */
 function troubleMoment(known: Known): Incident | null {
+  if (seenUs(known) === Infinity && (known.largest?.faults.length ?? 0) > 1) return known.trouble
   const untilUs = Math.min(seenUs(known), keyMoments(known)[0]?.atUs ?? Infinity)
   if (untilUs === Infinity) return known.trouble
   const earlier = known.incidents.filter(({ atUs }) => atUs <= untilUs)

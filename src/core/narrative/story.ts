@@ -1,4 +1,5 @@
 /** Assembles the summary of a run. */
+import type { Disruption } from '../model/disruption.ts'
 import { injectedBugOf } from '../model/intervention.ts'
 import { nodeIdsOf } from '../model/identity.ts'
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
@@ -10,7 +11,8 @@ import { keyFiguresOf } from './key-figures/key-figures.ts'
 import { violationOf } from './key-figures/violation.ts'
 import { speak } from '../i18n/speak.ts'
 import { momentsOf, type StoryMoment } from './story-moments.ts'
-import { outageOf, serviceSentences, type Outage } from './story-outage.ts'
+import { byCost, disruptionRows, type DisruptionRow } from './disruption-rows.ts'
+import { serviceSentences } from './story-service.ts'
 import { phasesOf, type Phase } from './story-phases.ts'
 import {
   brokenPromises,
@@ -38,7 +40,9 @@ export interface Story {
   readonly contradiction: Contradiction | null
   /** The injected fault that mattered most. */
   readonly trouble: Incident | null
-  readonly outage: Outage | null
+  /** The largest disruptions in order of time, and the number of the others. */
+  readonly disruptions: readonly DisruptionRow[]
+  readonly unlistedCount: number
 }
 
 export function storyOf(given: NarratedRun): Story {
@@ -49,39 +53,41 @@ export function storyOf(given: NarratedRun): Story {
   const incidents = withoutMisses(incidentsOf(story, nodes))
   const config = completeConfig(card.configFields, experiment.config)
   const run = { ...given, card, nodes, config, story, incidents }
-  const outage = measures === null ? null : outageOf({ ...run, measures })
+  const [largest = null] = byCost(measures?.disruptions ?? [])
+  const disruptions = measures === null ? [] : disruptionRows(measures)
   const broken = brokenPromises(card, verdicts ?? [])
   const found = {
     figures: measures === null ? [] : keyFiguresOf({ ...run, measures }),
     broken,
     contradiction: counterexampleOf(broken, given),
-    trouble: mainIncidentOf(incidents, outage),
-    outage,
+    trouble: mainIncidentOf(incidents, largest),
   }
   const violation = violationOf(card, broken)
   const evidence = found.contradiction?.lines ?? broken.slice(0, 1).map(({ verdict }) => verdict.sentence)
   return {
     ...found,
     figures: [...violation.figures, ...found.figures],
-    headline: headlineOf({ ...run, ...found }),
+    disruptions,
+    unlistedCount: (measures?.disruptions.length ?? 0) - disruptions.length,
+    headline: headlineOf({ ...run, ...found, largest }),
     lines: [
       ...violation.lines,
       ...injectedBug(card, experiment),
-      ...found.figures.map((figure) => figure.sentence),
+      ...found.figures.flatMap((figure) => (figure.isImplied === true ? [] : figure.sentence)),
       ...evidence,
-      ...(measures === null || broken.length > 0 ? [] : serviceSentences(measures, outage)),
+      ...(measures === null || broken.length > 0 ? [] : serviceSentences(measures)),
     ],
     phases: measures === null ? [] : phasesOf(measures, incidents),
-    moments: momentsOf({ ...run, ...found }),
+    moments: momentsOf({ ...run, ...found, largest }),
   }
 }
 
-/** The last fault before the middle of the longest outage, else the first; faults present from the start come last. */
-function mainIncidentOf(incidents: readonly Incident[], outage: Outage | null): Incident | null {
+/** The last fault of the largest disruption, else the first of the run; faults present from the start come last. */
+function mainIncidentOf(incidents: readonly Incident[], largest: Disruption | null): Incident | null {
   const later = incidents.filter(({ atUs }) => atUs > beginningUs)
-  const middleUs = outage === null ? 0 : (outage.longest.fromUs + outage.longest.untilUs) / 2
-  const blamed = later.findLast(({ atUs }) => atUs <= middleUs)
-  return blamed ?? later[0] ?? incidents[0] ?? null
+  const blamed = later.filter(({ events }) => events.some(({ fault }) => largest?.faults.includes(fault)))
+  const onset = blamed.findLast(({ events }) => events[0]!.timeUs <= largest!.fromUs)
+  return onset ?? blamed[0] ?? later[0] ?? incidents[0] ?? null
 }
 
 function counterexampleOf(broken: readonly BrokenPromise[], run: NarratedRun): Contradiction | null {

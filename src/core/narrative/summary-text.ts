@@ -1,5 +1,5 @@
 /** Formats a run's summary in one language. */
-import { sentence, type Language } from '../model/sentence.ts'
+import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import { shortTimes, speak } from '../i18n/speak.ts'
 import type { Phase } from './story-phases.ts'
 import { sayHeadline, sayWhole, type Story } from './story.ts'
@@ -8,6 +8,8 @@ import { sayHeadline, sayWhole, type Story } from './story.ts'
 export interface SummaryText {
   readonly headline: string
   readonly lines: readonly string[]
+  /** One sentence for each of the largest disruptions, with the ids of its faults. */
+  readonly disruptions: readonly string[]
   /** The numbers that `lines` explain, by name. */
   readonly keyFigures: { readonly [name: string]: number }
   readonly phases: readonly {
@@ -17,10 +19,12 @@ export interface SummaryText {
   }[]
 }
 
-export function summaryText({ headline, lines, figures, phases }: Story, language: Language): SummaryText {
+export function summaryText(story: Story, language: Language): SummaryText {
+  const { headline, lines, figures, phases } = story
   return {
     headline: sayHeadline(headline, language),
     lines: lines.map((line) => shortTimes(sayWhole(line, language))),
+    disruptions: disruptionLines(story, language),
     keyFigures: Object.fromEntries(figures.map(({ name, value }) => [name, value])),
     phases: phases.map(({ title, answersPerSecond, waitMs }) => ({
       title: speak(title, language),
@@ -28,6 +32,34 @@ export function summaryText({ headline, lines, figures, phases }: Story, languag
       latencyP50Ms: waitMs,
     })),
   }
+}
+
+function disruptionLines(story: Story, language: Language): string[] {
+  const rows = story.disruptions.map(({ time, affected, cause, ending, faults }) => {
+    const row = sentence('disruption.row', { time, affected, cause, ending })
+    return speak(
+      faults.length === 0 ? row : sentence('disruption.faults', { row, faults: faults.join(',') }),
+      language,
+    )
+  })
+  return [...rows, ...unlistedNote(story, language)]
+}
+
+/** Empty if every disruption has a row. */
+export function unlistedNote({ unlistedCount: count }: Story, language: Language): string[] {
+  return count === 0 ? [] : [speak(sentence('disruption.more', { count }), language)]
+}
+
+/** The table of disruptions: its header, then one row for each. */
+export function disruptionTable({ disruptions }: Story, language: Language): readonly (readonly string[])[] {
+  const columns = ['time', 'affected', 'cause', 'ending'] as const
+  // Names of nodes keep their case.
+  const cell = (said: Sentence): string =>
+    speak(said, language).replace(/^[a-z](?![\d])/, (first) => first.toUpperCase())
+  return [
+    columns.map((column) => cell(sentence(`disruption.column.${column}`))),
+    ...disruptions.map((row) => columns.map((column) => cell(row[column]))),
+  ]
 }
 
 /** The rows of the table of phases, each a label and one cell per phase. */

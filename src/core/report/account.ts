@@ -2,7 +2,13 @@ import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import { shortTimes, speak } from '../i18n/speak.ts'
 import { sayWhole, storyOf, type Story } from '../narrative/story.ts'
 import type { Phase } from '../narrative/story-phases.ts'
-import { phaseRows, summaryText, type SummaryText } from '../narrative/summary-text.ts'
+import {
+  disruptionTable,
+  phaseRows,
+  summaryText,
+  unlistedNote,
+  type SummaryText,
+} from '../narrative/summary-text.ts'
 import type { ReportDocument } from './document.ts'
 import type { Table } from './table.ts'
 import { namedIncidents, type NamedIncident } from './named-incidents.ts'
@@ -15,6 +21,8 @@ export interface Account {
   readonly lead: string
   /** Its other lines and, for a shrunk run, what is left of the original. */
   readonly course: string
+  /** Null without disruptions. */
+  readonly disruptions: Table | null
   readonly moments: readonly ReportedMoment[]
   readonly incidents: readonly NamedIncident[]
   /** The faults' impact on clients, as a table; null if there is nothing to compare. */
@@ -40,7 +48,11 @@ export function accountOf(document: ReportDocument, language: Language): Account
     title: document.situation?.title[language] ?? document.name,
     summary,
     lead: together([summary.headline, ...summary.lines.slice(0, 1)], language),
-    course: together([...summary.lines.slice(1), ...(left === null ? [] : [left])], language),
+    course: together(
+      [...summary.lines.slice(1), ...unlistedNote(story, language), ...(left === null ? [] : [left])],
+      language,
+    ),
+    disruptions: story.disruptions.length === 0 ? null : disruptionTable(story, language),
     moments: story.moments.map(({ atUs, sentence: said, tag }) => ({ atUs, text: whole(said), tag })),
     incidents,
     change: changeTable(story, incidents, language),

@@ -84,7 +84,7 @@ function asked({ about }: ReportDocument, language: Language): string {
 }
 
 function happened(document: ReportDocument, account: Account, language: Language): string {
-  const { course, moments, incidents, change } = account
+  const { course, disruptions, moments, incidents, change } = account
   const isInDoubt = document.story.some((event) => event.kind === 'noted' && isBlockedNote(event.note))
   const key = speak(
     sentence(isInDoubt ? 'report.hatched' : 'report.hatchedRequests', {
@@ -100,6 +100,9 @@ function happened(document: ReportDocument, account: Account, language: Language
     'happened',
     [
       course === '' ? '' : `<p>${text(course)}</p>`,
+      disruptions === null
+        ? ''
+        : `<div class="wide" tabindex="0">${table(disruptions[0]!, disruptions.slice(1), 'disruptions')}</div>`,
       `<figure class="wide" tabindex="0">${renderTimeline(document, incidents, language)}<figcaption>${hatchedKey}${text(key)}</figcaption></figure>`,
       `<ol class="story">${described.join('')}</ol>`,
       change === null

@@ -30,7 +30,7 @@ export function renderMarkdown(document: ReportDocument, language: Language): st
   const headers = (names: readonly string[]): string[] =>
     names.map((name) => (name === '' ? '' : label(name, language)))
   const { experiment, notes } = document
-  const { title, lead, course, moments, change, incidents } = accountOf(document, language)
+  const { title, lead, course, disruptions, moments, change, incidents } = accountOf(document, language)
   const faults = faultsTable(document, incidents, language)
   const finalReads = finalReadsNote(document, language)
   const isNeeded = document.situation?.isUnchanged !== true
@@ -41,6 +41,7 @@ export function renderMarkdown(document: ReportDocument, language: Language): st
     about(document, language),
     heading('happened'),
     course === '' ? '' : `${markdownLine(course)}\n\n`,
+    disruptions === null ? '' : `${table(disruptions[0]!, disruptions.slice(1))}\n`,
     ...moments.map(({ atUs, text, tag }) => {
       const mark = tag === null ? '' : ` (${label(`tag.${tag}`, language)})`
       return `- ${secondsText(atUs)} s: ${markdownLine(text)}${mark}\n`

@@ -15,6 +15,7 @@ import { verdictsBySeverity, verdictSentences } from '../../core/report/verdict-
 import { struckText } from '../../core/trace/injection.ts'
 import { refusalSentences } from '../../core/i18n/refusal-text.ts'
 import { speak, wordOf } from '../../core/i18n/speak.ts'
+import { byCost } from '../../core/narrative/disruption-rows.ts'
 import { summaryText } from '../../core/narrative/summary-text.ts'
 import { targetWords } from '../../core/i18n/target-words.ts'
 import { checkName, verdictLabel } from '../../core/i18n/verdict-text.ts'
@@ -42,6 +43,8 @@ export function runLines(
     ...labelLines(run, language).map((label) => `warning: ${label}`),
     summary.headline,
     ...summary.lines,
+    ...summary.disruptions.map((row) => `  ${row}`),
+    ...rerunHint(run, language),
     '',
     ...(verbose
       ? verdictsBySeverity(run).flatMap((one) => verdictLines(one, run.experiment, language))
@@ -57,6 +60,13 @@ export function runLines(
       ? []
       : [`budget: ${reportedBudget(run, language).text}`, `fingerprint: ${run.fingerprint}`]),
   ]
+}
+
+function rerunHint({ measures, experiment }: RunRecord, language: Language): string[] {
+  const [largest] = byCost(measures.disruptions.filter(({ faults }) => faults.length > 0))
+  // A Maelstrom test has its own command.
+  if (largest === undefined || cardOf(experiment).external !== undefined) return []
+  return [`  ${speak(sentence('disruption.rerun', { faults: largest.faults.join(',') }), language)}`]
 }
 
 /** Violations in full; one line for the checks that held, one for those that do not apply, and one for each reason why checks are undecided. */

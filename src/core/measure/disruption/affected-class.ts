@@ -8,7 +8,7 @@ import type { Episode, Request } from './episodes.ts'
 const witnessesMin = 4
 
 export function affectedClass(
-  { misses, scope }: Episode,
+  { misses, scope, explanation }: Episode,
   timely: readonly Request[],
 ): Pick<Disruption, 'affects' | 'subjects'> {
   const missed = [...misses]
@@ -34,6 +34,10 @@ export function affectedClass(
     (scope === 'keys' && isOneKind && timely.length === 0)
   )
     return { affects: isReadOnly(missed[0]!.operation) ? 'reads' : 'writes', subjects: [] }
-  if (scope === 'keys' || separates(keys, witnessesMin)) return listed('keys')
+  // In some workloads all clients use the newest key, so a cause that is blind to keys can seem to pick one.
+  const mayPickKeys = ['node-down', 'partition', 'overload', 'in-doubt', 'unexplained'].includes(
+    explanation.cause,
+  )
+  if (scope === 'keys' || (mayPickKeys && separates(keys, witnessesMin))) return listed('keys')
   return separates(client, 2) ? listed('clients') : { affects: 'all', subjects: [] }
 }

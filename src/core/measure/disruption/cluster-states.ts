@@ -54,10 +54,14 @@ export function clusterStates(sources: StateSources): ClusterState[] {
   const { events, endUs } = sources
   const fold = new StateFold(sources)
   const states: ClusterState[] = []
+  const crashedUs = new Map<NodeId, number>()
   let fromUs = 0
   for (const event of events) {
     if (event.timeUs >= endUs) break
-    if (event.timeUs > fromUs) states.push(fold.state(fromUs, event.timeUs))
+    // A node that restarts in the instant of its crash still loses its role, so that interval is kept although it is empty.
+    const isInstantRestart = event.kind === 'started' && crashedUs.get(event.node) === event.timeUs
+    if (event.timeUs > fromUs || isInstantRestart) states.push(fold.state(fromUs, event.timeUs))
+    if (event.kind === 'crashed') crashedUs.set(event.node, event.timeUs)
     fromUs = event.timeUs
     fold.see(event)
   }
@@ -73,6 +77,7 @@ class StateFold {
   readonly #stopping = new Set<FaultReport>()
   /** By node, the latest fault that damaged its disk or stopped it. */
   readonly #lastHarm = new Map<NodeId, string>()
+  readonly #lastDamage = new Map<NodeId, string>()
   readonly #down = new Set<NodeId>()
   readonly #paused = new Set<NodeId>()
   readonly #repairing = new Set<NodeId>()
@@ -119,9 +124,13 @@ class StateFold {
     const report = this.#reports.get(fault)
     if (report === undefined || report.inert === true) return
     const impairment = impairmentOf(report, this.#sources.nodes, this.#sources.deadlineUs)
+    // A command is never healed, but a later one supersedes it.
+    if (impairment?.cause === 'reconfiguration')
+      for (const [id, { cause }] of this.#active) if (cause === 'reconfiguration') this.#active.delete(id)
     if (impairment !== null) this.#active.set(fault, impairment)
     const absence = kindNamed(report.kind)?.absence
     if (absence === 'while it lasts') this.#stopping.add(report)
+    if (absence === 'for good') for (const node of report.targets) this.#lastDamage.set(node, fault)
     if (absence !== undefined || report.kind === 'byzantine')
       for (const node of report.targets) this.#lastHarm.set(node, fault)
     if (report.kind !== 'add-member' && report.kind !== 'remove-member') return
@@ -177,7 +186,7 @@ class StateFold {
     })
     return [
       ...[...stopped].map(([fault, nodes]) => onNodes(fault, nodes, true)),
-      ...[...this.#repairing].map((node) => onNodes(this.#lastHarm.get(node) ?? null, [node], false)),
+      ...[...this.#repairing].map((node) => onNodes(this.#lastDamage.get(node) ?? null, [node], false)),
       ...this.#active.values(),
     ]
   }

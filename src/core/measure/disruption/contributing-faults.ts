@@ -73,7 +73,7 @@ function sufficientIn(
   const misses = [...episode.misses]
   // A blocked client sends nothing else, so the missed requests are only a sample of those that were affected.
   const all = new Set<readonly Need[]>(
-    episode.scope === 'keys'
+    episode.scope === 'keys' || episode.clearedUs === null
       ? misses.map(({ operation }) => history.needsOf(operation, state))
       : history.workloadNeeds(state),
   )

@@ -75,9 +75,19 @@ export class DisruptionLog {
     const reports = new Map(faults.map((report, place) => [report.fault, { ...report, place }]))
     const injectedUs = (fault: string): number => reports.get(fault)!.fromUs
     const found = episodesOf(misses, history)
-    for (const episode of found) episode.fromUs = Math.max(episode.fromUs, period.fromUs)
+    for (const episode of found) {
+      // A request that was in flight when the first fault began was not disrupted until then.
+      const onsetUs = episode.explanation.faults.reduce(
+        (first, fault) => Math.min(first, injectedUs(fault)),
+        Infinity,
+      )
+      episode.fromUs = Math.max(episode.fromUs, period.fromUs, onsetUs === Infinity ? 0 : onsetUs)
+    }
+    found.sort((a, b) => a.fromUs - b.fromUs)
     this.#discountBackground(found, misses, period, injectedUs)
     addTriggers(found, injectedUs, this.#model.retryUs)
+    // What ends a disruption is the end of its own cause, not of a fault that was hidden behind it.
+    const endings = new Map(found.map((episode) => [episode, endingOf(episode, history)]))
     addPreempted(found, history, injectedUs)
     coverOutages(found, outages)
     const episodes = found.filter((episode) => lengthUs(episode) > shortestOutageUs)
@@ -94,7 +104,7 @@ export class DisruptionLog {
         faults: explanation.faults.toSorted((a, b) => reports.get(a)!.place - reports.get(b)!.place),
         missed: episode.misses.size,
         timely: timely.length,
-        ending: isOpen ? { kind: 'open' } : endingOf(episode, history),
+        ending: isOpen ? { kind: 'open' } : endings.get(episode)!,
       }
     })
     const availabilityOf = (isRead: boolean): number | null => {
@@ -200,9 +210,18 @@ function endingOf({ fromUs, untilUs, clearedUs, explanation }: Episode, history:
   const { recoveryUs, retryUs } = history.model
   const endUs = clearedUs ?? untilUs
   // A degradation may heal shortly after the last request that it delayed.
-  const near = { fromUs: endUs - recoveryUs, untilUs: endUs + (clearedUs === null ? retryUs : 1) }
+  const slackUs = clearedUs === null ? retryUs : 1
+  const near = { fromUs: Math.max(fromUs, endUs - recoveryUs - slackUs), untilUs: endUs + slackUs }
   const repairs = history.during(near).flatMap((state) => (state.fromUs >= near.fromUs ? state.repairs : []))
-  const healed = repairs.findLast((one) => one.kind === 'healed' && faults.includes(one.fault))
+  const direct = history
+    .during(near)
+    .flatMap(({ impairments }) => impairments.filter((one) => one.cause === cause))
+  const healings = repairs.flatMap((one) =>
+    one.kind === 'healed' && faults.includes(one.fault) ? [one] : [],
+  )
+  const isDirect = ({ fault }: { readonly fault: string }): boolean =>
+    direct.some((one) => one.fault === fault)
+  const healed = (clearedUs === null ? healings.findLast(isDirect) : undefined) ?? healings.at(-1)
   const restarted = repairs.findLast((one) => one.kind === 'restarted' && evidence.nodes.includes(one.node))
   const leaderAt = (timeUs: number): string | null => history.leader(history.states[history.indexAt(timeUs)]!)
   const node =

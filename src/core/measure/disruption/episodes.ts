@@ -44,23 +44,34 @@ export function episodesOf(misses: readonly Request[], history: ClusterHistory):
       if (!obstructed.has(obstacle)) obstructed.set(obstacle, episodeAt(obstacle))
       obstructed.get(obstacle)!.misses.add(miss)
     }
-    // After an obstacle a client needs one more attempt. A request that takes longer still has another problem.
-    const fromUs = met.length === 0 ? miss.fromUs : met.at(-1)!.untilUs
-    if (met.length > 0 && miss.untilUs - fromUs <= 2 * retryUs) continue
-    const span = { fromUs, untilUs: miss.untilUs }
-    const explanation = strain.during(span, miss.operation)
-    const episode = {
-      ...span,
-      explanation: explanation ?? strain.near(span),
-      clearedUs: null,
-      scope: null,
-      misses: new Set([miss]),
+    for (const span of unobstructed(miss, met, retryUs)) {
+      const explanation = strain.during(span, miss.operation)
+      // A request may wait briefly for no reason before it meets an obstacle.
+      if (explanation === null && span.untilUs === met[0]?.fromUs) continue
+      const episode = {
+        ...span,
+        explanation: explanation ?? strain.near(span),
+        clearedUs: null,
+        scope: null,
+        misses: new Set([miss]),
+      }
+      ;(explanation === null ? rest : explained).push(episode)
     }
-    ;(explanation === null ? rest : explained).push(episode)
   }
   for (const episode of obstructed.values()) episode.untilUs = firstAnswerUs(episode, 2 * retryUs)
   const episodes = joined([...obstructed.values(), ...explained])
   return joined([...episodes, ...withoutAftermath(rest, episodes, recoveryUs)])
+}
+
+/** The parts of a request's wait that its obstacles do not account for. After the last one, a client needs another attempt. */
+function unobstructed({ fromUs, untilUs }: Request, met: readonly Obstacle[], retryUs: number): Span[] {
+  if (met.length === 0) return [{ fromUs, untilUs }]
+  const before = { fromUs, untilUs: met[0]!.fromUs }
+  const after = { fromUs: met.at(-1)!.untilUs, untilUs }
+  return [
+    ...(lengthUs(before) > 2 * shortestOutageUs ? [before] : []),
+    ...(lengthUs(after) > 2 * retryUs ? [after] : []),
+  ]
 }
 
 function episodeAt({ fromUs, untilUs, scope, cause, faults, evidence }: Obstacle): Episode {
@@ -83,7 +94,8 @@ function obstaclesTo(miss: Request, history: ClusterHistory, obstacles: Obstacle
   do {
     const obstacle = obstacles.at(index, history.needsOf(miss.operation, states[index]!), home)
     if (obstacle !== null && obstacle !== met.at(-1)) met.push(obstacle)
-  } while (++index < states.length && states[index]!.fromUs < miss.untilUs)
+    // A crash fails the requests at that node in the same instant.
+  } while (++index < states.length && states[index]!.fromUs < miss.untilUs + Number(!miss.isAnswered))
   const longestUs = met.reduce((max, one) => Math.max(max, lengthUs(one)), 0)
   return met.filter((one) => lengthUs(one) > shortestOutageUs || lengthUs(one) === longestUs)
 }
@@ -185,7 +197,7 @@ function continues(earlier: Episode, next: Episode): boolean {
 
 function absorb(host: Episode, other: Episode): void {
   // A single request is weaker evidence than an obstacle.
-  const weight = (one: Episode): number => lengthUs(one) * (one.clearedUs === null ? 1 : 5)
+  const weight = (one: Episode): number => lengthUs(one) * (one.clearedUs === null ? 1 : 2)
   const main = weight(other) > weight(host) ? other : host
   const faults = [...new Set([...host.explanation.faults, ...other.explanation.faults])]
   const isSameKind = main.clearedUs !== null && (main === host ? other : host).clearedUs !== null
@@ -199,10 +211,14 @@ function absorb(host: Episode, other: Episode): void {
   const alike = [host, other].filter(
     ({ explanation }) => explanation.cause === cause && explanation.evidence.role === evidence.role,
   )
-  const nodes =
-    evidence.role === undefined
-      ? evidence.nodes
-      : [...new Set(alike.flatMap((one) => one.explanation.evidence.nodes))].sort()
+  const all = [...new Set(alike.flatMap((one) => one.explanation.evidence.nodes))].sort()
+  const isPerRequest = evidence.role !== undefined || cause === 'node-down'
+  // Clients on different sides of a partition reach different nodes.
+  const isMixed =
+    cause === 'partition' &&
+    isSameKind &&
+    String(host.explanation.evidence.nodes) !== String(other.explanation.evidence.nodes)
+  const nodes = isPerRequest ? all : isMixed ? [] : evidence.nodes
   host.explanation = { cause, faults, evidence: { ...evidence, nodes } }
   host.scope = main.scope
   host.untilUs = Math.max(host.untilUs, other.untilUs)

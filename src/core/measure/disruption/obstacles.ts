@@ -142,7 +142,9 @@ export class Obstacles {
     const { states, model } = history
     const [before, start, after] = [states[first - 1], states[first]!, states[last + 1]]
     const led = shortage === null ? before : states[history.indexAt(shortage.fromUs - 1)]
-    const old = leaderOf(need, start.roles) ?? (led === undefined ? null : leaderOf(need, led.roles))
+    // The old leader may be a member no longer.
+    const former = need.leader === true ? { ...need, members: model.nodes } : need
+    const old = leaderOf(need, start.roles) ?? (led === undefined ? null : leaderOf(former, led.roles))
     const isResolved = after !== undefined && history.service(needs, after).unmet === null
     const successor = isResolved ? leaderOf(need, after.roles) : null
     const leaderlessUs = states[last]!.untilUs - start.fromUs
@@ -156,9 +158,19 @@ export class Obstacles {
         fromUs > middle.fromUs &&
         need.members.some((node) => node !== old && roles.get(node) !== middle.roles.get(node)),
     )
+    const isOldOut =
+      old !== null && (!history.connectivity(middle).isUp(old) || leaderOf(need, middle.roles) === old)
     const isStuck =
-      isSameLeader ||
-      (!isContested && (leaderlessUs > model.recoveryUs || (old !== null && successor === old)))
+      isSameLeader || (!isContested && (leaderlessUs > model.recoveryUs || (isOldOut && successor === old)))
+    const seen = isStuck ? middle : start
+    const isNamed = old !== null && (isOldOut || !isStuck)
+    const leaderWas = !isNamed
+      ? null
+      : !history.connectivity(seen).isUp(old)
+        ? 'down'
+        : leaderOf(need, seen.roles) === old
+          ? 'cut-off'
+          : 'deposed'
     const epochOf = (node: NodeId): number => before?.roles.get(node)?.epoch ?? 0
     const hasSteppedDown = old !== null && start.roles.has(old) && leaderOf(need, start.roles) === null
     const challenger = hasSteppedDown ? need.members.find((node) => epochOf(node) > epochOf(old)) : undefined
@@ -171,12 +183,21 @@ export class Obstacles {
         ...culprits(significantIn(state), (some) => supplyOf(needs, some, null).unmet !== null),
       ]),
     ]
+    const faults = [...new Set([...(shortage?.faults ?? []), ...faultsOf(blamed)])]
+    const repairing = middle.impairments.filter((one) => one.cause === 'damaged-disk' && blamed.includes(one))
+    if (repairing.length > 0 && leaderlessUs > model.recoveryUs)
+      return {
+        cause: 'damaged-disk',
+        faults,
+        evidence: { nodes: repairing.flatMap(({ nodes }) => nodes) },
+        scope: null,
+      }
     return {
       cause: isStuck ? 'stuck-leader' : 'failover',
-      faults: [...new Set([...(shortage?.faults ?? []), ...faultsOf(blamed)])],
+      faults,
       evidence: {
-        nodes: old === null ? [] : [old],
-        ...(old !== null && history.connectivity(start).isUp(old) && { isCutOff: true }),
+        nodes: isNamed ? [old] : [],
+        ...(leaderWas !== null && { leaderWas }),
         ...(challenger !== undefined && { challenger }),
         ...(successor !== null && !isSameLeader && { successor, leaderlessUs }),
       },
@@ -196,13 +217,18 @@ export class Obstacles {
     const recent = history.during({ fromUs: start.fromUs - history.model.recoveryUs, untilUs: start.untilUs })
     const touching = (all: readonly Impairment[]): Impairment[] =>
       all.filter((one) => one.cause === 'reconfiguration' || touches(one, old, history.model.nodes))
-    const earlier = recent.flatMap(({ impairments }) => impairments)
+    const severe = significantIn(recent.findLast((state) => significantIn(state).length > 0) ?? start)
     const suspects = [
       () => culprits(totalIn(start), fails),
       () => culprits(significantIn(start), fails),
+      () =>
+        touching(
+          start.impairments.filter(({ severity, cause }) => severity >= 1 || cause === 'reconfiguration'),
+        ),
+      () => touching(severe),
+      () => severe,
       () => touching(start.impairments),
-      () => touching(earlier),
-      () => earlier,
+      () => start.impairments,
     ]
     for (const find of suspects) {
       const found = find()

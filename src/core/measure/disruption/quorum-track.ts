@@ -13,6 +13,7 @@ export function quorumTrack(history: ClusterHistory): QuorumSpan[] | null {
   const margins = new Map<ClusterState['impairments'], Margin>()
   const spans: QuorumSpan[] = []
   for (const one of history.states) {
+    if (one.untilUs === one.fromUs) continue
     const all = history.workloadNeeds(one)
     const lostCount = all.filter((needs) => history.quorum(needs, one).unmet !== null).length
     const isLed = (): boolean => all.every((needs) => history.service(needs, one).unmet === null)

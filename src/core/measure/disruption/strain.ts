@@ -100,7 +100,19 @@ export class Strain {
     if (struck === undefined) return null
     const total = totalIn(struck).filter((one) => touching(struck).includes(one))
     const faults = faultsOf(total.length > 0 ? total : touching(struck))
-    return { cause: 'failover', faults, evidence: { nodes: [old], successor: leaders[at]! } }
+    return {
+      cause: 'failover',
+      faults,
+      evidence: {
+        nodes: [old],
+        successor: leaders[at]!,
+        leaderWas: !history.connectivity(struck).isUp(old)
+          ? 'down'
+          : total.length > 0
+            ? 'cut-off'
+            : 'deposed',
+      },
+    }
   }
 }
 

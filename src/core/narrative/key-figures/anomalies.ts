@@ -2,6 +2,7 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Step } from '../../model/operation.ts'
 import { sentence, type Sentence } from '../../model/sentence.ts'
+import { circumstanceOf } from './circumstances.ts'
 import { countFigure, duration, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
 
 export const anomalyFigures: FigureSource = {
@@ -13,8 +14,9 @@ export const anomalyFigures: FigureSource = {
         'at least {count} acknowledged {count:increment|increments} {count:was|were} lost',
       'figure.loss.none': 'the history shows 0 lost writes',
       'figure.lostWrites': 'In total, {loss}.',
+      'figure.lostWrites.when': 'In total, {loss}. Clients got the acknowledgements {when}.',
+      'figure.staleReads.when': '{count} {count:read|reads} {count:was|were} stale, by up to {time}, {when}.',
       'figure.divergent': 'Replicas still differed on {count} {count:key|keys} at the end.',
-      'figure.staleReads': '{count} {count:read|reads} {count:was|were} stale, by up to {time}.',
       'figure.decrees': 'Clients were told different values for {count} of {all} decrees.',
       'figure.duplicates':
         '{count} {count:append|appends} took effect more than once: retries are safe only with deduplication.',
@@ -24,8 +26,9 @@ export const anomalyFigures: FigureSource = {
       'figure.loss.increments': '至少 {count} 次已确认的递增丢失',
       'figure.loss.none': '历史记录显示 0 次写入丢失',
       'figure.lostWrites': '总计 {loss}。',
+      'figure.lostWrites.when': '总计 {loss}，确认于 {when}。',
+      'figure.staleReads.when': '出现 {count} 次陈旧读，最多落后 {time}，发生在 {when}。',
       'figure.divergent': '结束时副本仍有 {count} 个键不一致。',
-      'figure.staleReads': '出现 {count} 次陈旧读，最多落后 {time}。',
       'figure.decrees': '{all} 个决议中有 {count} 个向客户端返回了不同的值。',
       'figure.duplicates': '{count} 次追加生效了不止一次：只有去重才能安全地重试。',
     },
@@ -44,11 +47,19 @@ function measured(run: MeasuredRun): readonly KeyFigure[] {
   const { lostWrites, staleReads, staleReadAgeMsMax, divergentKeysAtEnd } = run.measures.consistency
   // Without a rest before the end, replicas may differ only because one has not caught up yet.
   const isDiverged = run.verdicts?.some(({ check, answer }) => check === 'converged' && answer === 'illegal')
+  // A sum does not say which increments it lacks, and so not when.
+  const lostWhen = run.experiment.workload.kind === 'counter' ? null : circumstanceOf(run, 'lostWrites')
   return [
-    countFigure('lostWrites', lostWrites ?? 0, 'figure.lostWrites', { loss: lossOf(run, lostWrites ?? 0) }),
+    countFigure(
+      'lostWrites',
+      lostWrites ?? 0,
+      lostWhen === null ? 'figure.lostWrites' : 'figure.lostWrites.when',
+      { loss: lossOf(run, lostWrites ?? 0), when: lostWhen ?? '' },
+    ),
     countFigure('divergentKeysAtEnd', isDiverged ? (divergentKeysAtEnd ?? 0) : 0, 'figure.divergent'),
     // Reads that miss a lost write are stale too, which adds nothing.
-    countFigure('staleReads', lostWrites ? 0 : (staleReads ?? 0), 'figure.staleReads', {
+    countFigure('staleReads', lostWrites ? 0 : (staleReads ?? 0), 'figure.staleReads.when', {
+      when: circumstanceOf(run, 'staleReads') ?? '',
       time: duration((staleReadAgeMsMax ?? 0) * 1000),
     }),
   ].filter(({ value }) => value > 0)

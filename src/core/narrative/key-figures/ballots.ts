@@ -45,7 +45,11 @@ const duelMin = 3
 const livelockMin = 10
 
 function duels(run: MeasuredRun): readonly KeyFigure[] {
-  const preempted = notesOf<Note>(run)('preempted')
+  // Without a quorum, ballots are retried and preempted whether or not proposers duel.
+  const lost = run.measures.quorum?.filter(({ state }) => state === 'lost') ?? []
+  const preempted = notesOf<Note>(run)('preempted').filter(
+    ({ timeUs }) => !lost.some(({ fromUs, untilUs }) => fromUs <= timeUs && timeUs < untilUs),
+  )
   if (preempted.length < duelMin) return []
   const livelocks = run.measures.stalls.filter(
     ({ fromUs, untilUs }) =>
@@ -58,5 +62,11 @@ function duels(run: MeasuredRun): readonly KeyFigure[] {
   const fromUs = livelocks[0]?.fromUs ?? run.incidents[0]?.atUs ?? 0
   const shown = preempted.filter(({ timeUs }) => timeUs >= fromUs).slice(0, 2)
   const figure = countFigure('preemptions', preempted.length, key, { time })
-  return [headlined(figure, isLivelock ? 'figure.duel.livelock.clause' : 'figure.duel.clause', ...shown)]
+  return [
+    headlined(
+      { ...figure, isMechanism: true },
+      isLivelock ? 'figure.duel.livelock.clause' : 'figure.duel.clause',
+      ...shown,
+    ),
+  ]
 }

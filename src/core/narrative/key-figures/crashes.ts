@@ -1,7 +1,7 @@
 /** Key figures for repeated crashes: what a supervisor did about them, and whether a quorum stayed up. */
 import type { NodeId } from '../../model/identity.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { servesWithout } from '../story-outage.ts'
+import { totalUs } from '../../measure/availability/spans.ts'
 import {
   countFigure,
   headlined,
@@ -24,10 +24,9 @@ export const crashFigures: FigureSource = {
       'figure.quorum.kept':
         'Across {crashes} crashes, at most {count} of {nodes} nodes {count:was|were} down at a time, so a quorum was always up.',
       'figure.quorum.kept.clause': 'a quorum stayed up',
-      'figure.quorum.lost': 'For {time}, too few nodes were up to form a quorum.',
+      'figure.quorum.lost': 'For {time}, no group of running nodes had a quorum.',
       'figure.quorum.lostLater':
         'A quorum remained with {count} {count:node|nodes} down; further crashes left none for {time}.',
-      'figure.quorum.lost.clause': 'the quorum was lost for {time}',
     },
     'zh-CN': {
       'figure.supervisor': '监督者执行了 {count} 次重启。',
@@ -37,9 +36,8 @@ export const crashFigures: FigureSource = {
       'figure.supervisor.gaveUp.clause': '监督者在 {count} 次重启后放弃',
       'figure.quorum.kept': '{crashes} 次崩溃中，{nodes} 个节点最多有 {count} 个同时停止，法定人数始终存在。',
       'figure.quorum.kept.clause': '法定人数始终存在',
-      'figure.quorum.lost': '有 {time}，运行的节点不足法定人数。',
+      'figure.quorum.lost': '有 {time}，没有一组运行中的节点达到法定人数。',
       'figure.quorum.lostLater': '{count} 个节点崩溃时仍有法定人数；更多的崩溃使法定人数缺失了 {time}。',
-      'figure.quorum.lost.clause': '法定人数缺失了 {time}',
     },
   },
 }
@@ -59,37 +57,40 @@ function supervision({ story }: MeasuredRun): readonly KeyFigure[] {
   return [headlined(figure, `${key}.clause`, end, restarts[0])]
 }
 
-function quorum(run: MeasuredRun): readonly KeyFigure[] {
-  const { card, nodes, incidents } = run
+function quorum({ card, nodes, incidents, story, measures }: MeasuredRun): readonly KeyFigure[] {
+  if (card.family !== 'consensus' || measures.quorum === null) return []
+  const lostUs = totalUs(measures.quorum.filter(({ state }) => state === 'lost'))
   const isCrashOnly = incidents.every(({ kind }) => kind === 'crash' || kind === 'rolling-restart')
-  const changes = run.story.filter((event) => event.kind === 'crashed' || event.kind === 'started')
-  const crashes = changes.filter(({ kind }) => kind === 'crashed').length
-  if (card.family !== 'consensus' || !isCrashOnly || crashes < 2) return []
+  const crashes = story.filter(({ kind }) => kind === 'crashed').length
+  const downMax =
+    nodes.length -
+    Math.min(...measures.quorum.flatMap(({ state, connected }) => (state === 'lost' ? [] : connected)))
+  const hasAllVoters = measures.quorum[0]!.connected === nodes.length
+  if (lostUs > 0) {
+    const isGradual = isCrashOnly && hasAllVoters && incidents.length > 1 && downMax > 0
+    const figure = timeFigure(
+      'quorumLostMs',
+      lostUs,
+      isGradual ? 'figure.quorum.lostLater' : 'figure.quorum.lost',
+      { count: downMax },
+    )
+    const hasRow = measures.disruptions.some(({ cause }) => cause === 'no-quorum')
+    return [{ ...figure, ...(hasRow && !isGradual && { isImplied: true }) }]
+  }
+  if (!isCrashOnly || crashes < 2) return []
+  const figure = countFigure('nodesDownMax', mostDown(story), 'figure.quorum.kept', {
+    crashes,
+    nodes: nodes.length,
+  })
+  return [headlined(figure, 'figure.quorum.kept.clause')]
+}
+
+function mostDown(story: readonly TraceEvent[]): number {
   const down = new Set<NodeId>()
-  const losses: TraceEvent[] = []
-  let lostUs = 0
-  let toleratedMax = 0
-  for (const [i, event] of changes.entries()) {
-    if (event.kind === 'crashed') down.add(event.node)
-    else down.delete(event.node)
-    if (servesWithout(run, [...down])) toleratedMax = Math.max(toleratedMax, down.size)
-    else {
-      losses.push(event)
-      lostUs += (changes[i + 1]?.timeUs ?? run.endUs) - event.timeUs
-    }
+  let most = 0
+  for (const event of story) {
+    if (event.kind === 'crashed') most = Math.max(most, down.add(event.node).size)
+    else if (event.kind === 'started') down.delete(event.node)
   }
-  if (losses.length === 0) {
-    const figure = countFigure('nodesDownMax', toleratedMax, 'figure.quorum.kept', {
-      crashes,
-      nodes: nodes.length,
-    })
-    return [headlined(figure, 'figure.quorum.kept.clause')]
-  }
-  const figure = timeFigure(
-    'quorumLostMs',
-    lostUs,
-    incidents.length > 1 && toleratedMax > 0 ? 'figure.quorum.lostLater' : 'figure.quorum.lost',
-    { count: toleratedMax },
-  )
-  return [headlined(figure, 'figure.quorum.lost.clause', losses[0])]
+  return most
 }

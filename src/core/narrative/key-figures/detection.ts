@@ -1,8 +1,10 @@
 /** Key figures for the accuracy and speed of a failure detector. */
 import { detectorNotes, opinionIn } from '../../detect/note.ts'
 import { isDetectorNote } from '../../detect/words.ts'
+import { kindNamed } from '../../fault/kinds/index.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { TraceEvent } from '../../trace/event.ts'
+import { nameList } from '../name-list.ts'
 import {
   countFigure,
   headlined,
@@ -26,6 +28,9 @@ export const detectionFigures: FigureSource = {
         'The detector raised {count} false {count:suspicion|suspicions}; SWIM relies on indirect probes to tell a bad link from a crash.',
       'figure.suspicions.paused':
         'The detector raised {count} false {count:suspicion|suspicions}, {paused} about a paused node: it cannot tell a pause from a crash.',
+      'figure.suspicions.slow':
+        'The detector raised {count} false {count:suspicion|suspicions}. Of the {rounds} times that a healthy member came under suspicion, {own} began at the slow {node}.',
+      'figure.suspicions': 'The detector raised {count} false {count:suspicion|suspicions}.',
       'figure.suspicions.clause': 'the detector raised {count} false {count:suspicion|suspicions}',
       'figure.detection': 'A real crash was detected after {time} on average.',
     },
@@ -35,6 +40,9 @@ export const detectionFigures: FigureSource = {
       'figure.suspicions.swim': '检测器产生了 {count} 次误判；SWIM 依靠间接探测区分链路故障与崩溃。',
       'figure.suspicions.paused':
         '检测器产生了 {count} 次误判，其中 {paused} 次针对暂停的节点：它无法区分暂停与崩溃。',
+      'figure.suspicions.slow':
+        '检测器产生了 {count} 次误判。健康成员被怀疑的 {rounds} 轮中，有 {own} 轮始于变慢的 {node}。',
+      'figure.suspicions': '检测器产生了 {count} 次误判。',
       'figure.suspicions.clause': '检测器误判 {count} 次',
       'figure.detection': '真正的崩溃平均在 {time} 后被检测到。',
     },
@@ -47,16 +55,37 @@ interface Suspicion {
   /** When the suspected node crashed; null: it is up, so the suspicion is false. */
   readonly crashedUs: number | null
   readonly isPaused: boolean
+  readonly observer: NodeId
+  readonly peer: NodeId
+  /** No other node suspected that peer yet. */
+  readonly isFirst: boolean
 }
 
-function detection({ experiment, config, story }: MeasuredRun): readonly KeyFigure[] {
+function detection({ experiment, config, story, incidents }: MeasuredRun): readonly KeyFigure[] {
   const kind = config['detector'] ?? experiment.detector?.kind
   if (kind === undefined || experiment.recording === 'light') return []
   const suspicions = suspicionsOf(story)
   const mistaken = suspicions.filter(({ crashedUs }) => crashedUs === null)
   const paused = mistaken.filter(({ isPaused }) => isPaused).length
-  const key = paused > 0 ? 'figure.suspicions.paused' : `figure.suspicions.${kind}`
-  const accuracy = countFigure('falseSuspicions', mistaken.length, key, { paused })
+  const slow = incidents.flatMap((one) => (one.kind === 'slow-node' ? one.nodes : []))
+  const rounds = mistaken.filter(({ isFirst, peer }) => isFirst && !slow.includes(peer))
+  const own = rounds.filter(({ observer }) => slow.includes(observer)).length
+  // A detector's way with bad links explains nothing if no link was bad.
+  const hasBadLinks = story.some(
+    (event) => event.kind === 'injected' && kindNamed(event.faultKind)?.group === 'network',
+  )
+  const usual =
+    hasBadLinks && (mistaken.length > 0 || kind !== 'heartbeat')
+      ? `figure.suspicions.${kind}`
+      : 'figure.suspicions'
+  const key =
+    paused > 0 ? 'figure.suspicions.paused' : 2 * own > rounds.length ? 'figure.suspicions.slow' : usual
+  const accuracy = countFigure('falseSuspicions', mistaken.length, key, {
+    paused,
+    own,
+    rounds: rounds.length,
+    node: nameList([...new Set(slow)]),
+  })
   return [headlined(accuracy, 'figure.suspicions.clause', mistaken[0]?.event), ...speed(suspicions)]
 }
 
@@ -87,8 +116,16 @@ function suspicionsOf(story: readonly TraceEvent[]): readonly Suspicion[] {
     const { peer, state } = opinion
     if (state === 'alive') suspects.delete(peer)
     else if (!suspects.has(peer)) {
+      const isFirst = ![...suspectsOf.values()].some((others) => others.has(peer))
       suspects.add(peer)
-      suspicions.push({ event, crashedUs: crashedUs.get(peer) ?? null, isPaused: paused.has(peer) })
+      suspicions.push({
+        event,
+        observer: event.node,
+        peer,
+        isFirst,
+        crashedUs: crashedUs.get(peer) ?? null,
+        isPaused: paused.has(peer),
+      })
     }
   }
   return suspicions

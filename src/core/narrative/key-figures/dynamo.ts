@@ -1,5 +1,6 @@
 /** Key figures for overlapping quorums and hinted handoff. */
 import type { DynamoNote } from '../../protocol/dynamo/messages.ts'
+import { circumstanceOf } from './circumstances.ts'
 import {
   countFigure,
   headlined,
@@ -12,7 +13,7 @@ import {
 export const dynamoFigures: FigureSource = {
   protocols: ['dynamo'],
   notes: ['hinted', 'handedOff'],
-  figures: (run) => [...hints(run), ...quorums(run)],
+  figures: (run) => [...sloppyQuorums(run), ...hints(run), ...quorums(run)],
   words: {
     en: {
       'figure.hints':
@@ -22,6 +23,8 @@ export const dynamoFigures: FigureSource = {
         'With R + W > N ({r} + {w} > {n}) every read quorum overlaps every write quorum: {count} {count:read|reads} {count:was|were} stale.',
       'figure.quorums.weak':
         'With R + W ≤ N ({r} + {w} ≤ {n}) a read can miss the latest write: {count} {count:read|reads} {count:was|were} stale.',
+      'figure.quorums.sloppy':
+        'Sloppy quorums count fallback nodes, so reads and writes need not overlap: {count} {count:read|reads} {count:was|were} stale, {when}.',
       'figure.quorums.clause': '{count} {count:read|reads} {count:was|were} stale',
     },
     'zh-CN': {
@@ -32,6 +35,8 @@ export const dynamoFigures: FigureSource = {
         'R + W > N（{r} + {w} > {n}）时，读写法定人数必然相交：出现 {count} 次陈旧读。',
       'figure.quorums.weak':
         'R + W ≤ N（{r} + {w} ≤ {n}）时，读取可能错过最新的写入：出现 {count} 次陈旧读。',
+      'figure.quorums.sloppy':
+        '宽松法定人数把后备节点也计算在内，读写不一定相交：出现 {count} 次陈旧读，发生在 {when}。',
       'figure.quorums.clause': '出现 {count} 次陈旧读',
     },
   },
@@ -45,11 +50,27 @@ function hints(run: MeasuredRun): readonly KeyFigure[] {
   return [headlined(figure, 'figure.hints.clause', hinted[0], handedOff[0])]
 }
 
+/** Stale reads although the sizes overlap, in a run in which fallback nodes stood in. */
+function sloppyQuorums(run: MeasuredRun): readonly KeyFigure[] {
+  const { config, measures } = run
+  const when = circumstanceOf(run, 'staleReads')
+  const isOverlapping = Number(config['R']) + Number(config['W']) > Number(config['N'])
+  if (when === null || !isOverlapping || notesOf<DynamoNote>(run)('hinted').length === 0) return []
+  return [
+    headlined(
+      countFigure('staleReads', measures.consistency.staleReads!, 'figure.quorums.sloppy', { when }),
+      'figure.quorums.clause',
+    ),
+  ]
+}
+
 /** Sloppy quorums need not overlap, whatever their sizes. */
 function quorums({ config, measures }: MeasuredRun): readonly KeyFigure[] {
   const { staleReads } = measures.consistency
   if (staleReads === null || config['sloppy'] === true) return []
   const sizes = { n: Number(config['N']), r: Number(config['R']), w: Number(config['W']) }
   const key = sizes.r + sizes.w > sizes.n ? 'figure.quorums.strict' : 'figure.quorums.weak'
+  // Overlapping quorums do not explain stale reads.
+  if (staleReads > 0 && key === 'figure.quorums.strict') return []
   return [headlined(countFigure('staleReads', staleReads, key, sizes), 'figure.quorums.clause')]
 }

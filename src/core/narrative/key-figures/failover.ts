@@ -25,7 +25,6 @@ export const failoverFigures: FigureSource = {
       'figure.failover.group':
         'Failover took {time}: {node} continued from the replicated log of its group, so transactions did not have to wait for {old}.',
       'figure.failover.clause': '{node} took over',
-      'figure.failover.first': 'the first failover took {time}',
     },
     'zh-CN': {
       'figure.failover': '从 {old} 到 {node} 的故障转移用时 {time}。',
@@ -35,7 +34,6 @@ export const failoverFigures: FigureSource = {
       'figure.failover.group':
         '故障转移用时 {time}：{node} 依据本组的复制日志继续工作，事务无需等待 {old} 恢复。',
       'figure.failover.clause': '{node} 接任',
-      'figure.failover.first': '首次故障转移用时 {time}',
     },
   },
 }
@@ -58,11 +56,9 @@ function failover(run: MeasuredRun): readonly KeyFigure[] {
         node: next.node,
       })
       return [
-        headlined(
-          figure,
-          run.incidents.length > 1 ? 'figure.failover.first' : 'figure.failover.clause',
-          next,
-        ),
+        run.incidents.length > 1
+          ? { ...figure, events: [next] }
+          : headlined(figure, 'figure.failover.clause', next),
       ]
     }
   }
@@ -73,9 +69,10 @@ function groupsOf(run: MeasuredRun): readonly (readonly NodeId[])[] {
   return run.card.formation?.(run).groups?.map(({ members }) => members) ?? [run.nodes]
 }
 
-/** The group's leader, if the fault hit it and spared another member. An operator's command is no failure. */
+/** The group's leader, if the fault hit it and spared another member. An operator's command or a wrong clock is no failure. */
 function struckLeader({ kind, nodes, leaders }: Incident, group: readonly NodeId[]): NodeId | null {
-  if (kindNamed(kind)?.group === 'order' || group.every((node) => nodes.includes(node))) return null
+  const isNoFailure = kindNamed(kind)?.group === 'order' || kindNamed(kind)?.group === 'clock'
+  if (isNoFailure || group.every((node) => nodes.includes(node))) return null
   const leader = leaders.find(({ node }) => group.includes(node))
   return leader !== undefined && nodes.includes(leader.node) ? leader.node : null
 }

@@ -15,6 +15,12 @@ export interface KeyFigure {
   readonly sentence: Sentence
   /** A short form for the headline. It must not depend on the history, which the list of runs does not read. */
   readonly clause?: Sentence
+  /** Its sentence is not shown, because a disruption's row or another figure says the same. */
+  readonly isImplied?: true
+  /** It tells how a degraded network came to hold up requests, which their disruption's cause does not. */
+  readonly isMechanism?: true
+  /** Set from its source. */
+  readonly isAboutService?: true
   /** The key events behind the figure, most important first; they become the summary's thumbnails. */
   readonly events?: readonly TraceEvent[]
 }
@@ -91,7 +97,8 @@ export function duration(us: number): Sentence {
 
 /** A share from 0 to 1 as a percentage, without the sign. */
 export function percent(share: number): string {
-  return (share * 100).toFixed(1)
+  // Rounding must not hide a disruption.
+  return (share < 1 - 1e-11 ? Math.min(share * 100, 99.9) : 100).toFixed(1)
 }
 
 export function sum(values: readonly number[]): number {

@@ -10,11 +10,16 @@ export function keyFiguresOf(run: MeasuredRun): readonly KeyFigure[] {
   const isUnsafe = run.verdicts?.some(
     ({ check, answer, promised }) => answer === 'illegal' && promised !== false && check !== 'liveness',
   )
-  return sourcesFor(run.card)
+  const figures = sourcesFor(run.card)
     .filter(({ isAboutService }) => !(isAboutService && isUnsafe))
-    .flatMap((source) => source.figures(run))
+    .flatMap((source) =>
+      source
+        .figures(run)
+        .map((figure): KeyFigure => ({ ...figure, ...(source.isAboutService && { isAboutService: true }) })),
+    )
     .filter((figure, _, all) => all.find(({ name }) => name === figure.name) === figure)
-    .slice(0, figuresMax)
+  const shown = figures.filter(({ isImplied }) => isImplied !== true).slice(0, figuresMax)
+  return figures.filter((figure) => figure.isImplied === true || shown.includes(figure))
 }
 
 export function sourcesFor({ id }: Card): readonly FigureSource[] {

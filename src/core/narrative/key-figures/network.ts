@@ -19,8 +19,6 @@ export const networkFigures: FigureSource = {
   words: {
     en: {
       'figure.partition': 'Availability during the partition was {share} %.',
-      'figure.partition.minority':
-        'Availability during the partition was {share} %: the minority ({nodes}) cannot form a quorum.',
       'figure.partition.clause': 'availability during the partition was {share} %',
       'figure.slow': 'Median latency was {before} before the fault and {time} during it.',
       'figure.slow.follower':
@@ -34,7 +32,6 @@ export const networkFigures: FigureSource = {
     },
     'zh-CN': {
       'figure.partition': '分区期间的可用性为 {share} %。',
-      'figure.partition.minority': '分区期间的可用性为 {share} %：少数派（{nodes}）无法构成法定人数。',
       'figure.partition.clause': '其间可用性为 {share} %',
       'figure.slow': '延迟中位数在故障前为 {before}，故障期间为 {time}。',
       'figure.slow.follower':
@@ -48,16 +45,12 @@ export const networkFigures: FigureSource = {
   },
 }
 
-function partition({ card, measures, incidents }: MeasuredRun): readonly KeyFigure[] {
+function partition({ measures, incidents }: MeasuredRun): readonly KeyFigure[] {
   const [incident] = incidents
   if (incident?.kind !== 'partition' || incidents.length > 1) return []
   const value = availabilityDuring(measures.series, incident)
   if (value === null) return []
-  const isStranded = card.family === 'consensus' && incident.nodes.length > 0 && value < 1
-  const said = sentence(isStranded ? 'figure.partition.minority' : 'figure.partition', {
-    share: percent(value),
-    nodes: incident.nodes.join(', '),
-  })
+  const said = sentence('figure.partition', { share: percent(value) })
   return [headlined({ name: 'partitionAvailability', value, sentence: said }, 'figure.partition.clause')]
 }
 

@@ -36,5 +36,10 @@ function amplification({ experiment, measures, incidents }: MeasuredRun): readon
   if (retries === 0 || policy.hedgeAfterMs !== null) return []
   const key = backOff.kind === 'none' ? 'figure.retries' : 'figure.retries.backoff'
   const said = sentence(key, { attempts: value.toFixed(1) })
-  return [headlined({ name: 'attemptsPerOperation', value, sentence: said }, 'figure.retries.clause')]
+  return [
+    headlined(
+      { name: 'attemptsPerOperation', value, sentence: said, isMechanism: true },
+      'figure.retries.clause',
+    ),
+  ]
 }

@@ -27,7 +27,6 @@ export const shardingFigures: FigureSource = {
       'figure.placement.range': 'range partitioning',
       'figure.ownerDown':
         'Sharding is not replication: with {count} of {owners} owners down, every client that asked for one of {count:its|their} keys had to wait, and availability was {share} %.',
-      'figure.ownerDown.clause': 'the keys of {count} of {owners} owners were unavailable',
     },
     'zh-CN': {
       'figure.moved':
@@ -39,7 +38,6 @@ export const shardingFigures: FigureSource = {
       'figure.placement.range': '范围分区',
       'figure.ownerDown':
         '分片不是复制：{owners} 个所有者中有 {count} 个崩溃时，请求其键的客户端只能等待，可用性为 {share} %。',
-      'figure.ownerDown.clause': '{owners} 个所有者中有 {count} 个的键不可用',
     },
   },
 }
@@ -72,6 +70,7 @@ function rebalancing(run: MeasuredRun): readonly KeyFigure[] {
 }
 
 function ownerDown(run: MeasuredRun): readonly KeyFigure[] {
+  if (!run.measures.disruptions.some(({ cause }) => cause === 'owner-down')) return []
   const configured = notesOf<ShardingNote>(run)('configured')
   for (const incident of run.incidents.filter(({ kind }) => kind === 'crash')) {
     const owners =
@@ -80,12 +79,7 @@ function ownerDown(run: MeasuredRun): readonly KeyFigure[] {
     const availability = availabilityDuring(run.measures.series, incident)
     if (down.length === 0 || availability === null) continue
     const values = { owners: owners.length, share: percent(availability) }
-    return [
-      headlined(
-        countFigure('ownersDown', down.length, 'figure.ownerDown', values),
-        'figure.ownerDown.clause',
-      ),
-    ]
+    return [countFigure('ownersDown', down.length, 'figure.ownerDown', values)]
   }
   return []
 }

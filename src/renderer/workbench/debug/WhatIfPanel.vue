@@ -4,12 +4,11 @@ import { useI18n } from 'vue-i18n'
 import { decisionOf } from '../../../core/report/turning-point.ts'
 import { secondsText } from '../../kit/time-text.ts'
 import { useRuns } from '../../runs/runs.ts'
-import { useNavigation } from '../../shell/navigation.ts'
 import { useSpeech } from '../../shell/use-speech.ts'
 import { useWorkbench } from '../stores/workbench.ts'
 import { useStory } from '../story/story.ts'
 import { useTurningPointStore } from './turning-point.ts'
-import { useWhatIf } from './use-what-if.ts'
+import { useCanBranch, useWhatIf } from './use-what-if.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 import { useRunStudies } from './use-run-studies.ts'
 import { whatIfs } from './what-ifs.ts'
@@ -19,7 +18,6 @@ import ExplorePanel from './ExplorePanel.vue'
 /** Follow-ups for a finished run: without its injected bug, shrunk, or with other faults. */
 const { t } = useI18n()
 const workbench = useWorkbench()
-const navigation = useNavigation()
 const story = useStory()
 const takeOtherCourse = useWhatIf()
 const odds = useTurningPointStore()
@@ -29,15 +27,7 @@ const goTo = usePlayhead()
 const { say, sayAll } = useSpeech()
 
 const isExternal = computed(() => workbench.protocol?.external !== undefined)
-/** Only a saved run can be branched, and a lab keeps its own run open. */
-const canBranch = computed(
-  () =>
-    !isExternal.value &&
-    workbench.phase === 'done' &&
-    workbench.runId !== null &&
-    workbench.experiment.recording === 'full' &&
-    navigation.place.view === 'workbench',
-)
+const canBranch = useCanBranch()
 const hasMutant = computed(
   () => canBranch.value && workbench.experiment.mutant !== null && (story.narrated?.broken.length ?? 0) > 0,
 )

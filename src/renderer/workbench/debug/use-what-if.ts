@@ -1,9 +1,26 @@
 /** Runs a what-if variation of a finished run. */
+import { computed, type ComputedRef } from 'vue'
 import type { BranchChange } from '../../../core/debug/branch/branch.ts'
+import { useNavigation } from '../../shell/navigation.ts'
 import { useNotices } from '../../shell/notices.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 import { useReplay } from '../stores/replay.ts'
 import { useSelection } from '../stores/selection.ts'
+import { useWorkbench } from '../stores/workbench.ts'
+
+/** Only a saved run can be branched, and a lab keeps its own run open. */
+export function useCanBranch(): ComputedRef<boolean> {
+  const workbench = useWorkbench()
+  const navigation = useNavigation()
+  return computed(
+    () =>
+      workbench.protocol?.external === undefined &&
+      workbench.phase === 'done' &&
+      workbench.runId !== null &&
+      workbench.experiment.recording === 'full' &&
+      navigation.place.view === 'workbench',
+  )
+}
 
 /** Branches the finished run at a moment. A branch at time 0 is shown at once instead of being played. */
 export function useWhatIf(): (atUs: number, change: BranchChange) => Promise<void> {

@@ -14,6 +14,7 @@ import { useNodeStatus } from '../topology/use-node-status.ts'
 import { usePlayhead } from '../timeline/use-playhead.ts'
 import { useThumbnailRatio } from './use-thumbnail-ratio.ts'
 import Icon from '../../kit/Icon.vue'
+import DisruptionTable from './DisruptionTable.vue'
 import MiniCluster from './MiniCluster.vue'
 import StoryTable from './StoryTable.vue'
 
@@ -54,6 +55,7 @@ const isHere = (atUs: number): boolean =>
   <div ref="viewport" class="story">
     <p v-if="moments.length === 0" class="empty">{{ t('story.nothing') }}</p>
     <div ref="content">
+      <DisruptionTable />
       <ol class="moments" :aria-label="t('story.moments')">
         <li v-for="({ atUs, sentence, tag }, i) in moments" :key="i" class="moment">
           <button

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { beginningUs } from '../../../core/narrative/incidents.ts'
 import { durationText } from '../../kit/time-text.ts'
 import { useSettings } from '../../shell/settings.ts'
 import ConsistencyTrack from './ConsistencyTrack.vue'
@@ -10,6 +11,7 @@ import LeaderTrack from './LeaderTrack.vue'
 import LineTrack from './LineTrack.vue'
 import { useTurningPointStore } from '../debug/turning-point.ts'
 import TurningPointTrack from './TurningPointTrack.vue'
+import QuorumTrack from './QuorumTrack.vue'
 import RequestTrack from './RequestTrack.vue'
 import { useTimeView } from './time-view.ts'
 import type { TimedRun } from './timed-run.ts'
@@ -59,7 +61,7 @@ const outages = computed(() =>
 const tints = computed(() =>
   together(bands)
     .map((band) => ({ ...band, toUs: band.toUs ?? run.ranUs }))
-    .filter(({ fromUs, toUs }) => toUs - fromUs < run.ranUs * 0.95 || run.phase !== 'done')
+    .filter(({ fromUs, toUs }) => fromUs > beginningUs || toUs < run.ranUs * 0.95 || run.phase !== 'done')
     .filter(({ fromUs, toUs }) => toUs > fromUs && view.isShown(fromUs, toUs)),
 )
 </script>
@@ -77,6 +79,7 @@ const tints = computed(() =>
     </div>
     <FaultTrack :bands="bands" :events="run.faultEvents" :now-us="run.ranUs" />
     <LeaderTrack v-if="run.protocol?.leaderless !== true" :run="run" />
+    <QuorumTrack v-if="run.protocol?.faultModel.needs !== undefined" :run="run" />
     <RequestTrack v-if="hasRequests" :run="run" />
     <LineTrack
       v-for="track in tracks"

@@ -6,7 +6,7 @@ import type { Span } from './time-view.ts'
 /**
  * - `consistent`: no anomaly, and every check has held so far.
  * - `unverified`: no anomaly at this time, but a check is undecided or one that is not guaranteed has failed.
- * - `anomaly`: stale reads, lost writes, divergent keys or transactions in doubt.
+ * - `anomaly`: stale reads, lost writes or transactions in doubt. Replication lag is none.
  * - `violated`: a guarantee has been violated.
  */
 export type ConsistencyState = 'consistent' | 'unverified' | 'anomaly' | 'violated'
@@ -21,7 +21,7 @@ export function consistencySpans(
   verdicts: readonly Verdict[],
   endUs: number,
 ): ConsistencySpan[] {
-  const { windowUs, staleReads, lostWrites, divergentKeys, inDoubt } = series
+  const { windowUs, staleReads, lostWrites, inDoubt } = series
   const firstUs = (some: readonly Verdict[]): number => Math.min(...some.map(({ atUs }) => atUs ?? 0))
   const notHeld = verdicts.filter(({ answer }) => answer !== 'ok')
   // A counter's final value proves that increments were lost, but not when.
@@ -41,7 +41,7 @@ export function consistencySpans(
   for (let i = 0; i * windowUs < stopUs; i++) {
     const untilUs = Math.min(stopUs, (i + 1) * windowUs)
     lost += lostWrites?.[i] ?? 0
-    const anomalies = lost + (staleReads?.[i] ?? 0) + level(divergentKeys, i) + level(inDoubt, i)
+    const anomalies = lost + (staleReads?.[i] ?? 0) + level(inDoubt, i)
     const state = anomalies > 0 ? 'anomaly' : untilUs > unverifiedUs ? 'unverified' : 'consistent'
     const last = spans.at(-1)
     if (last?.state === state) last.untilUs = untilUs

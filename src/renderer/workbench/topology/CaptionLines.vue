@@ -31,7 +31,15 @@ const current = computed(() => {
   const story = workbench.story.slice(0, indexAfter(workbench.story, workbench.nowUs))
   const known = (workbench.verdicts ?? []).filter(({ atUs = 0 }) => atUs <= workbench.nowUs)
   const { protocol: card, experiment, nowUs, nodes } = workbench
-  return captionOf({ card, config: experiment.config, nowUs, story, nodes, verdicts: known })
+  return captionOf({
+    card,
+    config: experiment.config,
+    nowUs,
+    story,
+    nodes,
+    verdicts: known,
+    quorum: workbench.measures?.quorum,
+  })
 })
 /** A lab keeps its run open for submission. */
 const canGoBack = computed(

@@ -1,0 +1,142 @@
+/** Puts a run's disruptions into words: when, who was affected, why, and what ended it. */
+import { lengthUs } from '../measure/availability/spans.ts'
+import type { FaultReport, Measures } from '../measure/measures.ts'
+import type { Cause, Disruption } from '../model/disruption.ts'
+import { literal, sentence, type Sentence } from '../model/sentence.ts'
+import { duration } from './key-figures/key-figure.ts'
+import { nameList } from './name-list.ts'
+
+export interface DisruptionRow extends Pick<Disruption, 'fromUs' | 'untilUs' | 'faults'> {
+  readonly time: Sentence
+  readonly affected: Sentence
+  readonly cause: Sentence
+  readonly ending: Sentence
+}
+
+const rowsMax = 8
+/** More keys or clients than this are counted. */
+const namedMax = 3
+
+/** The largest disruptions, in order of time. */
+export function disruptionRows({ disruptions, faults }: Measures): DisruptionRow[] {
+  const largest = new Set(byCost(disruptions).slice(0, rowsMax))
+  return disruptions
+    .filter((one) => largest.has(one))
+    .map((one) => {
+      const digits = lengthUs(one) < 1_000_000 ? 2 : 1
+      const seconds = (us: number): string => (us / 1_000_000).toFixed(digits)
+      return {
+        fromUs: one.fromUs,
+        untilUs: one.untilUs,
+        faults: one.faults,
+        time: sentence('disruption.time', { from: seconds(one.fromUs), until: seconds(one.untilUs) }),
+        affected: affectedOf(one),
+        cause: causeOf(one),
+        ending: isSuperseded(one, disruptions)
+          ? sentence('disruption.ending.superseded')
+          : endingOf(one, faults),
+      }
+    })
+}
+
+/** Largest first. */
+export function byCost(disruptions: readonly Disruption[]): Disruption[] {
+  return disruptions.toSorted((a, b) => costUs(b) - costUs(a))
+}
+
+/** Its length, weighted by the share of requests that it hit. Blocked clients send few, so a whole class counts at least a quarter. */
+export function costUs(disruption: Disruption): number {
+  const { missed, timely, affects } = disruption
+  return lengthUs(disruption) * Math.max(missed / (missed + timely), affects === 'all' ? 0 : 0.25)
+}
+
+/** Causes that only repeat the name of a fault. */
+const plainCauses: readonly Cause[] = [
+  'slow-network',
+  'message-loss',
+  'slow-disk',
+  'byzantine',
+  'clock',
+  'node-down',
+  'partition',
+]
+
+/** Whether its cause says more than the faults do. */
+export function hasMechanism({ cause, evidence, affects }: Disruption): boolean {
+  if (cause === 'unexplained') return false
+  return (
+    !plainCauses.includes(cause) ||
+    evidence.role !== undefined ||
+    (cause === 'partition' && affects === 'clients')
+  )
+}
+
+/** For the headline. `areFaultsNamed`: it names the faults already. */
+export function disruptionClause(disruption: Disruption, areFaultsNamed: boolean): Sentence {
+  const { cause, affects, timely } = disruption
+  const effect = sentence(affects === 'all' && timely > 0 ? 'disruption.effect.some' : 'disruption.effect', {
+    affected: affectedOf(disruption),
+    time: duration(lengthUs(disruption)),
+  })
+  if (cause === 'unexplained') return sentence('disruption.clause.unexplained', { effect })
+  if (areFaultsNamed && !hasMechanism(disruption)) return effect
+  return sentence('disruption.clause', { effect, cause: causeOf(disruption) })
+}
+
+function affectedOf({ affects, subjects, missed, timely }: Disruption): Sentence {
+  if (affects === 'all' && timely > 0)
+    return sentence('disruption.affected.some', { missed, count: missed + timely })
+  if (affects !== 'keys' && affects !== 'clients') return sentence(`disruption.affected.${affects}`)
+  if (subjects.length === 0) return sentence('disruption.affected.some', { missed, count: missed + timely })
+  if (subjects.length > namedMax)
+    return sentence(`disruption.affected.${affects}.many`, { count: subjects.length })
+  return sentence(`disruption.affected.${affects}`, { names: nameList(subjects.map(literal)) })
+}
+
+function causeOf({ cause, evidence, affects }: Disruption): Sentence {
+  const { nodes, role, isCutOff, groups = [], needed = 0, challenger, leaderWas } = evidence
+  const named = { nodes: nameList(nodes), count: nodes.length }
+  const say = (variant: string, values: Sentence['values'] = {}): Sentence =>
+    sentence(`disruption.cause.${variant}`, { ...named, ...values })
+  if (cause === 'no-quorum' && needed === 1) return say('node-down')
+  if (cause === 'no-quorum')
+    return say(groups.length > 1 ? cause : `${cause}.one`, { groups: nameList(groups) || 0, needed })
+  if (role !== undefined)
+    return say(isCutOff === true ? 'unreachable' : 'missing', {
+      role: sentence(`disruption.role.${role}`, named),
+    })
+  if (nodes.length === 0)
+    return say(cause === 'partition' && affects === 'clients' ? 'partition.stranded' : cause)
+  if (challenger !== undefined && cause === 'failover') return say('failover.challenged', { challenger })
+  if (leaderWas !== undefined) return say(`${cause}.${leaderWas}`)
+  return say(cause === 'partition' && affects === 'clients' ? 'partition.clients' : cause)
+}
+
+/** Nothing repaired it: a disruption of all requests took its place. */
+function isSuperseded({ ending, fromUs, untilUs }: Disruption, all: readonly Disruption[]): boolean {
+  const follows = (other: Disruption): boolean =>
+    other.fromUs > fromUs && other.fromUs <= untilUs && other.untilUs > untilUs
+  return ending.kind === 'served' && all.some((other) => other.affects === 'all' && follows(other))
+}
+
+function endingOf(disruption: Disruption, faults: readonly FaultReport[]): Sentence {
+  const { ending, evidence, untilUs } = disruption
+  const own = faults.filter(({ fault }) => disruption.faults.includes(fault))
+  if (ending.kind === 'served' && own.length > 0 && own.every((one) => (one.untilUs ?? Infinity) > untilUs))
+    return sentence('disruption.ending.early', { count: own.length })
+  if (ending.kind === 'leader' && evidence.leaderlessUs !== undefined)
+    return sentence('disruption.ending.leader.after', {
+      nodes: ending.node,
+      time: duration(evidence.leaderlessUs),
+    })
+  if ('node' in ending) return sentence(`disruption.ending.${ending.kind}`, { nodes: ending.node })
+  const report = ending.kind === 'healed' ? faults.find(({ fault }) => fault === ending.fault) : undefined
+  if (report === undefined) return sentence(`disruption.ending.${ending.kind === 'open' ? 'open' : 'served'}`)
+  const { kind, targets } = report
+  if (kind === 'partition') return sentence('disruption.ending.partition')
+  if (kind !== 'crash' && kind !== 'pause')
+    return sentence('disruption.ending.healed', { kind: `fault.kind.${kind}` })
+  return sentence(`disruption.ending.${kind === 'crash' ? 'restarted' : 'resumed'}`, {
+    nodes: nameList(targets),
+  })
+}

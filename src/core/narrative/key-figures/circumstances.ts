@@ -1,0 +1,78 @@
+/** When lost writes were acknowledged or stale reads returned, and what the cluster was like then. */
+import { isRoleNote } from '../../model/note.ts'
+import { sentence, type Sentence, type Words } from '../../model/sentence.ts'
+import type { Span } from '../../measure/availability/spans.ts'
+import { hasStableLeader } from '../incidents.ts'
+import { sum, type MeasuredRun } from './key-figure.ts'
+
+export const circumstanceWords: Words = {
+  en: {
+    'figure.when': 'between {from} and {until} s',
+    'figure.when.replaced': '{when}, while {old} went on acting as leader although {node} had replaced it',
+    'figure.when.failover': '{when}, before {node} took over from {old}',
+    'figure.when.partition': '{when}, while the network was partitioned',
+  },
+  'zh-CN': {
+    'figure.when': '{from} 至 {until} 秒之间',
+    'figure.when.replaced': '{when}，当时 {old} 已被 {node} 接替，却仍以领导者身份工作',
+    'figure.when.failover': '{when}，即 {node} 接替 {old} 之前',
+    'figure.when.partition': '{when}，当时网络处于分区状态',
+  },
+}
+
+/** A circumstance is named if at least this share of the anomalies fall into it. */
+const shareMin = 0.75
+
+/** The period of the anomalies, with the circumstance that most of them share, if there is one. Null: there are none. */
+export function circumstanceOf(run: MeasuredRun, anomaly: 'lostWrites' | 'staleReads'): Sentence | null {
+  const { windowUs, [anomaly]: series } = run.measures.series
+  const counts = series ?? []
+  const [first, last] = [counts.findIndex((count) => count > 0), counts.findLastIndex((count) => count > 0)]
+  if (first < 0) return null
+  const seconds = (window: number): string => ((window * windowUs) / 1_000_000).toFixed(1)
+  const when = sentence('figure.when', { from: seconds(first), until: seconds(last + 1) })
+  const holdsMost = ({ fromUs, untilUs }: Span): boolean =>
+    sum(counts.slice(Math.max(0, Math.floor(fromUs / windowUs)), Math.ceil(untilUs / windowUs))) >=
+    shareMin * sum(counts)
+  const takeovers = takeoversOf(run)
+  const replaced = takeovers.find((one) => one.untilUs - one.fromUs > windowUs && holdsMost(one))
+  if (replaced !== undefined)
+    return sentence('figure.when.replaced', { when, old: replaced.old, node: replaced.node })
+  const failover = takeovers.find(({ sinceUs, untilUs, fromUs }) =>
+    holdsMost({ fromUs: sinceUs, untilUs: Math.max(fromUs, untilUs) }),
+  )
+  if (anomaly === 'lostWrites' && failover !== undefined)
+    return sentence('figure.when.failover', { when, old: failover.old, node: failover.node })
+  // Where a leader orders the writes, a partition alone loses none.
+  if (anomaly === 'lostWrites' && hasStableLeader(run.card)) return when
+  const isPartitioned = run.incidents.some(
+    ({ kind, atUs, untilUs }) =>
+      kind === 'partition' && holdsMost({ fromUs: atUs, untilUs: untilUs ?? run.endUs }),
+  )
+  return isPartitioned ? sentence('figure.when.partition', { when }) : when
+}
+
+/** `old` led from `sinceUs`. `node` took over at `fromUs`, and `old` believed that it led until `untilUs`. */
+interface Takeover extends Span {
+  readonly old: string
+  readonly node: string
+  readonly sinceUs: number
+}
+
+/** Looking for the end of a leadership reads the events once per takeover. */
+const takeoversMax = 50
+
+function takeoversOf({ card, measures: { leaders }, story, endUs }: MeasuredRun): Takeover[] {
+  if (!hasStableLeader(card)) return []
+  return leaders.slice(1, takeoversMax).flatMap(({ node, timeUs: fromUs }, i) => {
+    const { node: old, timeUs: sinceUs } = leaders[i]!
+    const end = story.find(
+      (event) =>
+        event.timeUs > sinceUs &&
+        (event.kind === 'crashed' ||
+          (event.kind === 'noted' && isRoleNote(event.note) && !event.note.leads)) &&
+        event.node === old,
+    )
+    return old === node ? [] : [{ old, node, sinceUs, fromUs, untilUs: end?.timeUs ?? endUs }]
+  })
+}

@@ -1,0 +1,13 @@
+import { sentence, type Sentence } from '../model/sentence.ts'
+
+/** `n1`, `n1 and n2`, `n1, n2 and n3`. With commas alone, a list would run into the clause before it. */
+export function nameList(names: readonly (string | number)[]): Sentence | string {
+  if (names.length < 2) return names.join('')
+  const first = names
+    .slice(1, -1)
+    .reduce<Sentence | string>(
+      (list, second) => sentence('story.list', { first: list, second }),
+      String(names[0]),
+    )
+  return sentence('story.list.last', { first, second: names.at(-1)! })
+}

@@ -1,0 +1,15 @@
+import { Refusal } from '../../contract/refusal.ts'
+import { allFaults, withoutFaults } from '../../core/experiment/all-faults.ts'
+import type { Experiment } from '../../core/experiment/experiment.ts'
+import { phrase } from '../../core/model/sentence.ts'
+
+/** The experiment without the faults of a list such as `f1,f3`. */
+export function withoutListedFaults(experiment: Experiment, list: string): Experiment {
+  const ids = list.split(',').map((id) => id.trim())
+  const known = allFaults(experiment).map((_, i) => `f${i + 1}`)
+  const unknown = ids.find((id) => !known.includes(id))
+  if (unknown === undefined) return withoutFaults(experiment, ids)
+  throw new Refusal(
+    phrase`--without: there is no fault "${unknown}"; faults are numbered f1, f2, … in order of time, and this experiment has ${known.length}.`,
+  )
+}

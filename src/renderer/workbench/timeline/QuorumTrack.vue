@@ -1,0 +1,78 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useI18n } from 'vue-i18n'
+import { secondsText } from '../../kit/time-text.ts'
+import { useTimeView } from './time-view.ts'
+import type { TimedRun } from './timed-run.ts'
+
+/** Whether the operations had the nodes that they need, and how many were to spare. */
+const { run } = defineProps<{ run: TimedRun }>()
+const { t } = useI18n()
+const view = useTimeView()
+
+const spans = computed(() =>
+  (run.measures?.quorum ?? [])
+    .filter(({ fromUs, untilUs }) => view.isShown(fromUs, untilUs))
+    .map((span) => {
+      const { state, connected, needed, fromUs, untilUs } = span
+      const count = t('tracks.quorum-count', { connected, needed })
+      const time = `${secondsText(fromUs)} – ${secondsText(untilUs)} s`
+      return { ...span, count, title: `${t(`tracks.quorum-${state}`)} · ${count} · ${time}` }
+    }),
+)
+</script>
+
+<template>
+  <div class="track-row" role="group" :aria-label="t('tracks.quorum')" data-testid="quorum-track">
+    <span class="caption">{{ t('tracks.quorum') }}</span>
+    <div class="lane">
+      <span
+        v-for="{ state, fromUs, untilUs, count, title } in spans"
+        :key="fromUs"
+        class="bar small"
+        :class="state"
+        :style="view.boxOf(fromUs, untilUs)"
+        :title="title"
+        ><span class="count">{{ count }}</span></span
+      >
+    </div>
+  </div>
+</template>
+
+<style scoped>
+/* States differ in outline as well as in colour. */
+.bar {
+  position: absolute;
+  top: 5px;
+  container-type: inline-size;
+  height: 18px;
+  overflow: hidden;
+  border-bottom: 2px solid var(--ok);
+  color: var(--text-soft);
+  line-height: 16px;
+  text-align: center;
+  white-space: nowrap;
+}
+
+.no-leader {
+  border-bottom: 2px dashed var(--state-blocked);
+}
+
+.partial,
+.lost {
+  border: 1px dashed var(--unknown);
+  border-radius: 2px;
+  color: var(--text);
+  font-weight: 600;
+}
+
+.lost {
+  border: 1px solid var(--violation);
+}
+
+@container (max-width: 136px) {
+  .count {
+    visibility: hidden;
+  }
+}
+</style>
