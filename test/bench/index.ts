@@ -2,6 +2,7 @@ import { availableParallelism, loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
 import { baselineBench } from './baseline-bench.ts'
 import { campaignBench } from './campaign-bench.ts'
+import { causesBench } from './causes-bench.ts'
 import { codeBench } from './code-bench.ts'
 import { commandBench } from './command-bench.ts'
 import { commitBench } from './commit-bench.ts'
@@ -38,6 +39,7 @@ const benches: { readonly [name: string]: Bench } = {
   code: codeBench,
   baseline: baselineBench,
   decisions: decisionsBench,
+  causes: causesBench,
   time: timeBench,
   start: startBench,
   command: commandBench,

@@ -96,6 +96,7 @@ const disruptionGuard = record({
     groups: v.exactOptional(v.array(count)),
     needed: v.exactOptional(count),
     leaderWas: v.exactOptional(choice(['down', 'cut-off', 'deposed'])),
+    inDoubt: v.exactOptional(names),
     challenger: v.exactOptional(text(40)),
     successor: v.exactOptional(text(40)),
     leaderlessUs: v.exactOptional(amount),

@@ -43,6 +43,8 @@ export interface Evidence {
   /** `no-quorum`: the sizes of the connected groups of running members, largest first, and the size needed. */
   readonly groups?: readonly number[]
   readonly needed?: number
+  /** The nodes that were in doubt meanwhile, if that is not the cause itself. */
+  readonly inDoubt?: readonly NodeId[]
   /** `failover` and `stuck-leader`: what had happened to the old leader. */
   readonly leaderWas?: 'down' | 'cut-off' | 'deposed'
   /** `failover`: the node whose higher epoch made the leader step down. */

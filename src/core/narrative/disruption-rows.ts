@@ -93,7 +93,15 @@ function affectedOf({ affects, subjects, missed, timely }: Disruption): Sentence
   return sentence(`disruption.affected.${affects}`, { names: nameList(subjects.map(literal)) })
 }
 
-function causeOf({ cause, evidence, affects }: Disruption): Sentence {
+function causeOf(disruption: Disruption): Sentence {
+  const { inDoubt } = disruption.evidence
+  const cause = mainCauseOf(disruption)
+  return inDoubt === undefined
+    ? cause
+    : sentence('disruption.cause.withDoubt', { cause, nodes: nameList(inDoubt) })
+}
+
+function mainCauseOf({ cause, evidence, affects }: Disruption): Sentence {
   const { nodes, role, isCutOff, groups = [], needed = 0, challenger, leaderWas } = evidence
   const named = { nodes: nameList(nodes), count: nodes.length }
   const say = (variant: string, values: Sentence['values'] = {}): Sentence =>

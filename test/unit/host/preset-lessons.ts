@@ -117,7 +117,7 @@ export const lessons: { readonly [preset: string]: Lesson } = {
   'minority-cut-off': [
     'partitionAvailability',
     () => [3 / 5 - 0.03, 3 / 5 + 0.03],
-    /# %: the minority \(n1, n2\) cannot form a quorum/,
+    /c1 and c2 .* could reach only n1 and n2.* partition was # %/,
   ],
   'multi-primary-crdt': ['lostWrites', () => 0, /CRDT merges .* # lost writes/],
   'multi-primary-last-writer-wins': [

@@ -53,9 +53,11 @@ describe('A run is told', () => {
 
   test('when the leader dies: who took over, and how long nobody was served', async () => {
     const story = storyOf(await preset('leader-dies'))
-    expect(headline(story)).toMatch(/^n\d crashed, n\d took over, and no acknowledged write was lost\.$/)
-    expect(sayWhole(story.lines.at(-1)!, 'en')).toMatch(
-      /with one outage of \d+ ms until there was a leader again/,
+    expect(headline(story)).toMatch(
+      /^n\d crashed, all requests failed or were late for \d+ ms because the leader n\d had stopped, and no acknowledged write was lost\.$/,
+    )
+    expect(sayWhole(story.disruptions[0]!.ending, 'en')).toMatch(
+      /n\d took over, after \d+ ms without a working leader/,
     )
     expect(moments(story).map((text) => text.replaceAll(/n\d/g, 'n'))).toEqual([
       'n, the leader, crashes.',
@@ -75,14 +77,16 @@ describe('A run is told', () => {
 
   test('with a coordinator, not a leader, in two-phase commit', async () => {
     const faults = [{ kind: 'crash', target: 'coordinator', atMs: 1000, untilMs: 2000 }] as const
-    const { lines } = storyOf(await ran(short('two-phase-commit', { faults, durationSeconds: 4 })))
-    expect(sayWhole(lines.at(-1)!, 'en')).toMatch(/until a coordinator was running again\.$/)
+    const { disruptions } = storyOf(await ran(short('two-phase-commit', { faults, durationSeconds: 4 })))
+    expect(sayWhole(disruptions[0]!.cause, 'en')).toMatch(/^the coordinator n1 was not running/)
   })
 
   test('when a write is lost: where a rule first broke, and what a client read', async () => {
     const run = await preset('lost-write')
     const story = storyOf(run)
-    expect(headline(story)).toBe('An acknowledged write was lost.')
+    expect(headline(story)).toBe(
+      `At least ${run.measures.consistency.lostWrites} acknowledged writes were lost.`,
+    )
     const told = moments(story)
     expect(told[0]).toMatch(/^first: n\d sends \w+ to n\d before the state it depends on is durable\.$/)
     expect(told).toContain('All nodes crash and lose their volatile state.')
@@ -96,7 +100,7 @@ describe('A run is told', () => {
   test('when nobody can take over: everybody waits', async () => {
     const story = storyOf(await preset('two-phase-commit-coordinator-dies'))
     expect(headline(story)).toMatch(
-      /^n1 crashed twice, participants blocked for up to 4\.\d s, and safety held\.$/,
+      /^n1 crashed twice, all requests failed or were late for 4\.\d s because the coordinator n1 was not running, with n2.* blocked in doubt, and safety held\.$/,
     )
     expect(story.outage?.reason).toBe('inDoubt')
   })
@@ -185,7 +189,7 @@ test('The headline denies a loss only after final reads and a conclusive check o
   const operations = { ok: 9, fail: 0, info: 1 }
   expect(ending({ experiment, measures: { ...measures, operations } })).toBe('no lost write was detected.')
   expect(ending(withLost(null))).toBe('safety held.')
-  expect(ending(withLost(2))).toBe('acknowledged writes were lost.')
+  expect(ending(withLost(2))).toBe('at least 2 acknowledged writes were lost.')
   expect(ending({ verdicts: verdicts.filter(({ check }) => check === 'R1') })).toBe('safety held.')
   expect(ending({ verdicts: verdicts.map((one) => ({ ...one, answer: 'unknown' })) })).toBe(
     'some checks were inconclusive.',

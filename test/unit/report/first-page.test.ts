@@ -41,7 +41,7 @@ describe('The report of a coordinator that dies after prepare', () => {
   test('begins with the verdict and its price', () => {
     expect(account.title).toBe('2PC: coordinator crash after Prepare')
     expect(account.lead).toMatch(
-      /^n1 crashed twice, participants blocked for up to 4\.2 s, and safety held\./,
+      /^n1 crashed twice, .* the coordinator n1 was not running, with n2.* blocked in doubt, and safety held\./,
     )
     expect(account.course).toMatch(/2 outages of 7\.\d s in total while transactions were in doubt/)
   })
@@ -53,7 +53,7 @@ describe('The report of a coordinator that dies after prepare', () => {
       '4.4 n2 is in doubt: it voted yes on T1-50 and has no decision. a4 stays locked.',
       '8.0 n1 restarts with only what is on its disk.',
       '8.1 n3 learns from n1 that T1-50 aborted, after 4.2 s in doubt.',
-      '8.2 The outage ends.',
+      '8.5 Requests are served again.',
       '10.0 n1, the coordinator, crashes.',
       '13.1 n3 learns from n1 that T2-33 aborted, after 3.2 s in doubt.',
     ])

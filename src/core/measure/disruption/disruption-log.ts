@@ -13,7 +13,7 @@ import type { FaultReport, Measures } from '../measures.ts'
 import { affectedClass } from './affected-class.ts'
 import { ClusterHistory } from './cluster-history.ts'
 import { changesState, clusterStates } from './cluster-states.ts'
-import type { Disruption, Ending } from '../../model/disruption.ts'
+import type { Disruption, Ending, Evidence } from '../../model/disruption.ts'
 import { addPreempted, addTriggers } from './contributing-faults.ts'
 import { episodesOf, type Episode, type Request } from './episodes.ts'
 import { quorumTrack } from './quorum-track.ts'
@@ -100,7 +100,8 @@ export class DisruptionLog {
         untilUs: isOpen ? period.untilUs : episode.untilUs,
         isOpen,
         ...affectedClass(episode, timely),
-        ...explanation,
+        cause: explanation.cause,
+        evidence: evidenceOf(episode, history),
         faults: explanation.faults.toSorted((a, b) => reports.get(a)!.place - reports.get(b)!.place),
         missed: episode.misses.size,
         timely: timely.length,
@@ -200,6 +201,12 @@ function coverOutages(episodes: readonly Episode[], outages: readonly Span[]): v
       if (last === undefined || episodes[next]!.untilUs > last.untilUs) last = episodes[next]
     if (last !== undefined && last.untilUs >= fromUs) last.untilUs = Math.max(last.untilUs, untilUs)
   }
+}
+
+function evidenceOf(episode: Episode, history: ClusterHistory): Evidence {
+  const { cause, evidence } = episode.explanation
+  const inDoubt = [...new Set(history.during(episode).flatMap(({ blocked }) => blocked))].sort()
+  return cause === 'in-doubt' || inDoubt.length === 0 ? evidence : { ...evidence, inDoubt }
 }
 
 function endingOf({ fromUs, untilUs, clearedUs, explanation }: Episode, history: ClusterHistory): Ending {

@@ -1,0 +1,213 @@
+import { describe, expect, it } from 'vitest'
+import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { runMeterOptions } from '../../../src/core/experiment/run-checker.ts'
+import { measure, type Measures } from '../../../src/core/measure/measures.ts'
+import type { Fault } from '../../../src/core/model/fault.ts'
+import { storyOf } from '../../../src/core/narrative/story.ts'
+import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
+import { summaryText } from '../../../src/core/narrative/summary-text.ts'
+import { cardOf } from '../../../src/core/protocol/card-of.ts'
+import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { historyOf } from '../../../src/core/trace/history.ts'
+import { withoutListedFaults } from '../../../src/host/experiments/without-faults.ts'
+import { experimentFile } from './finding-file.ts'
+
+function run(experiment: Experiment) {
+  const events: TraceEvent[] = []
+  const { measures, verdicts } = checkExperiment(experiment, {
+    fingerprinted: false,
+    onEvent: (event) => events.push(event),
+  })
+  const story = storyOf({
+    experiment,
+    story: summaryEvents(cardOf(experiment), events),
+    endUs: events.at(-1)!.timeUs,
+    measures,
+    verdicts,
+    history: () => historyOf(events),
+  })
+  const [summary, chinese] = [summaryText(story, 'en'), summaryText(story, 'zh-CN')]
+  for (const { headline, lines, disruptions } of [summary, chinese])
+    expect([headline, ...lines, ...disruptions].join(' ')).not.toMatch(
+      /\{\w+[}:]|\b(story|figure|disruption)\.\w|literal:|NaN|undefined/,
+    )
+  return {
+    ...measures,
+    measures,
+    events,
+    story,
+    summary,
+    text: [summary.headline, ...summary.lines].join(' '),
+  }
+}
+
+const recoverySeconds = ({ recoveries }: Measures): number =>
+  Math.max(...recoveries.map(({ recoveryMs }) => recoveryMs ?? 0)) / 1000
+
+describe('recovery time after a partial failure', () => {
+  it('is 10 s when no write can succeed for 10 s, and reads stay available', () => {
+    const { measures, disruptions, readAvailability, writeAvailability } = run(experimentFile('no-writes'))
+    expect(disruptions).toMatchObject([
+      { fromUs: 5_000_000, affects: 'writes', cause: 'no-quorum', faults: ['f2'] },
+    ])
+    expect(recoverySeconds(measures)).toBeCloseTo(10, 1)
+    expect(readAvailability).toBe(1)
+    expect(writeAvailability).toBeCloseTo(10 / 20, 1)
+  })
+
+  it.each([500, 2_000, 8_000])(
+    'is 10 s for a shard that is down for 10 s when clients give up after %i ms',
+    (giveUpMs) => {
+      const { workload } = experimentFile('one-shard-down')
+      const change = { workload: { ...workload, policy: { ...workload.policy, giveUpMs } } }
+      const { measures, disruptions } = run(experimentFile('one-shard-down', change))
+      expect(disruptions).toMatchObject([
+        { affects: 'keys', cause: 'owner-down', evidence: { nodes: ['n3'] } },
+      ])
+      expect(recoverySeconds(measures)).toBeCloseTo(10, 1)
+    },
+  )
+
+  it('is 5 s for a lock store that is down for 5 s', () => {
+    const faults = [{ kind: 'crash', target: 'n1', atMs: 1_000, untilMs: 6_000 }]
+    const { measures, disruptions } = run(
+      experimentFile('p1-recovery-time', { protocol: 'lease-lock', nodes: 5, faults }),
+    )
+    expect(disruptions).toMatchObject([{ affects: 'writes', evidence: { role: 'lockStore' } }])
+    expect(recoverySeconds(measures)).toBeCloseTo(5, 0)
+  })
+
+  it('is not shortened by an inert fault or a refused command during the outage', () => {
+    const inert = run(experimentFile('p1-recovery-time'))
+    expect(inert.recoveries.map(({ interrupted }) => interrupted)).toEqual([true, false])
+    expect(recoverySeconds(inert.measures)).toBeCloseTo(6.16, 1)
+    const refused = run(experimentFile('p6-unclean-election'))
+    expect(refused.recoveries[2]!.recoveryMs).toBeGreaterThanOrEqual(10_000 - 4_500)
+    expect(refused.recoveries[3]!.interrupted).toBe(false)
+  })
+})
+
+describe('a crash and a partition that leave no quorum', () => {
+  const experiment = experimentFile('no-quorum')
+
+  it('are both blamed, in the headline, a row, a thumbnail and the Quorum track', () => {
+    const { summary, story, quorum } = run(experiment)
+    expect(summary.headline).toContain('no group had a quorum (2 and 2 running, 3 needed)')
+    expect(summary.disruptions[1]).toBe(
+      '3.5 to 7.1 s, all requests: no group had a quorum (2 and 2 running, 3 needed). Ended when the partition healed. [f1,f2]',
+    )
+    expect(summary.keyFigures).toMatchObject({ quorumLostMs: 7_000 - 3_500, failoverMs: expect.any(Number) })
+    expect(story.moments.map(({ atUs }) => atUs)).toContain(3_500_000)
+    expect(quorum!.filter(({ state }) => state === 'lost')).toEqual([
+      { fromUs: 3_500_000, untilUs: 7_000_000, state: 'lost', connected: 2, needed: 3 },
+    ])
+  })
+
+  it('leave a quorum when either is left out', () => {
+    for (const id of ['f1', 'f2'])
+      expect(run(withoutListedFaults(experiment, id)).disruptions.map(({ cause }) => cause)).not.toContain(
+        'no-quorum',
+      )
+    expect(() => withoutListedFaults(experiment, 'f1,f3')).toThrow(/no fault "f3".* has 2/)
+  })
+
+  it('are not blamed on duelling proposers in Paxos', () => {
+    const faults = [{ ...experiment.faults[0], target: 'n5' }, experiment.faults[1]]
+    const { summary } = run(experimentFile('no-quorum', { protocol: 'paxos', durationSeconds: 8, faults }))
+    expect(summary.headline).toContain('no group had a quorum')
+  })
+
+  it('give the same disruptions in a light recording', () => {
+    expect(run({ ...experiment, recording: 'light' }).disruptions).toEqual(run(experiment).disruptions)
+  })
+
+  it('get no quorum arithmetic when the needs of the protocol are unknown', () => {
+    const options = runMeterOptions(experiment)
+    const { disruptions, quorum } = measure(run(experiment).events, {
+      ...options,
+      system: { ...options.system!, needs: null },
+    })
+    expect(quorum).toBeNull()
+    expect(disruptions.map(({ cause }) => cause)).not.toContain('no-quorum')
+    expect(disruptions.at(-1)!.faults).toEqual(['f1', 'f2'])
+    expect(disruptions.at(-1)!.untilUs / 1e6).toBeCloseTo(7, 0)
+  })
+})
+
+describe('the summary of an incident', () => {
+  it.each([
+    [
+      'deaf-leader',
+      /could send but not receive.* the leader n2 was cut off but was not replaced/,
+      /minority|isolated/,
+    ],
+    ['one-broken-link', /link n1-n3 was cut.* n1 unseated the leader n3/, /^The network dropped/],
+    [
+      'semi-sync-falls-back',
+      /^At least 133 acknowledged writes.* fell back to asynchronous/,
+      /waits for some/,
+    ],
+    ['slow-clock-drops-writes', /clock of n2 was skewed.* discarded 20 acknowledged writes/, /0 lost writes/],
+    ['sloppy-quorum', /Sloppy quorums .* 47 reads were stale.* partitioned/, /every read quorum overlaps/],
+    ['p4-slow-member', /222 false suspicions.* began at the slow n3/, /bad link/],
+    ['p6-dynamo-long-links', /because messages were delayed/, /no reason/],
+  ])('%s names the mechanism that the trace shows', (name, says, lacks) => {
+    const { text } = run(experimentFile(name))
+    expect(text).toMatch(says)
+    expect(text).not.toMatch(lacks)
+  })
+
+  it('blames a lasting overload on the slow node and on the pause that set it off', () => {
+    const { disruptions } = run(experimentFile('retries-sustain-an-outage', { durationSeconds: 9 }))
+    expect(disruptions.at(-1)).toMatchObject({ cause: 'overload', faults: ['f1', 'f2'], isOpen: true })
+  })
+})
+
+describe('unusual runs', () => {
+  const raft = (change: object): Experiment =>
+    experimentFile('p1-recovery-time', { durationSeconds: 4, ...change })
+  const allDown = { kind: 'crash', target: 'all', atMs: 1_000 }
+
+  it('have no disruption without a fault, or with only an inert one', () => {
+    for (const faults of [[], [{ kind: 'loss', links: 'all', probability: 0, atMs: 1_000 }]])
+      expect(run(raft({ faults }))).toMatchObject({
+        disruptions: [],
+        readAvailability: 1,
+        writeAvailability: 1,
+      })
+  })
+
+  it('count a disruption against reads and writes when the only client is stuck on one request', () => {
+    const { disruptions, readAvailability, writeAvailability } = run(
+      raft({ workload: { clients: 1 }, faults: [{ ...allDown, untilMs: 2_500 }] }),
+    )
+    expect(disruptions).toMatchObject([{ affects: 'all', cause: 'no-quorum', missed: 1 }])
+    expect(readAvailability).toBeLessThan(1 - 1.5 / 4)
+    expect(writeAvailability).toBe(readAvailability)
+  })
+
+  it('have no recovery time if they end during a disruption', () => {
+    const { disruptions, recoveries, summary } = run(raft({ faults: [allDown] }))
+    expect(disruptions).toMatchObject([{ fromUs: 1_000_000, untilUs: 4_000_000, isOpen: true }])
+    expect(recoveries).toMatchObject([{ interrupted: true, recoveryMs: null }])
+    expect(summary.disruptions[0]).toContain('Still going on')
+  })
+
+  it('blame only the crash among 10,000 harmless faults', () => {
+    const delays = Array.from({ length: 10_000 }, (_, i): Fault => {
+      return {
+        kind: 'delay',
+        links: 'n1-n2',
+        meanMs: 0.1,
+        jitterMs: 0,
+        atMs: 500 + i / 4,
+        untilMs: 501 + i / 4,
+      }
+    })
+    const base = raft({ recording: 'light', faults: [{ ...allDown, untilMs: 2_000 }] })
+    const { disruptions, faults } = run({ ...base, faults: [...base.faults, ...delays] })
+    const crash = faults.find(({ kind }) => kind === 'crash')!
+    expect(disruptions).toMatchObject([{ cause: 'no-quorum', faults: [crash.fault] }])
+  })
+})

@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest'
+import { culprits, noLinks, type Impairment } from '../../../src/core/measure/disruption/impairment.ts'
+import { supplyOf } from '../../../src/core/measure/disruption/needs-met.ts'
+import { nodeIds } from '../../../src/core/model/identity.ts'
+import { anyOf, majorityNeed, type Need } from '../../../src/core/model/need.ts'
+
+const down = (...nodes: string[]): Impairment => ({
+  fault: nodes.join('+'),
+  cause: 'node-down',
+  isTotal: true,
+  severity: 100,
+  nodes,
+  links: noLinks,
+})
+const cut = (link: string): Impairment => ({ ...down(), fault: link, links: new Set([link]) })
+const blamed = (needs: readonly Need[], ...all: Impairment[]) =>
+  culprits(all, (some) => supplyOf(needs, some, null).unmet !== null).map(({ fault }) => fault)
+const majority = [majorityNeed(nodeIds(3))]
+
+describe('the faults blamed for an unmet need', () => {
+  it('are none while a majority is connected', () => {
+    expect(blamed(majority, down('n1'), cut('n1>n2'))).toEqual([])
+  })
+
+  it('are those that break it together, without a bystander', () => {
+    expect(blamed(majority, down('n1'), down('n7'), cut('n2>n3'))).toEqual(['n1', 'n2>n3'])
+  })
+
+  it('are both of two that each break it alone', () => {
+    expect(
+      blamed(
+        [anyOf('coordinator', ['n1']), anyOf('participant', ['n2'])],
+        down('n1'),
+        cut('n2>n1'),
+        down('n3'),
+      ),
+    ).toEqual(['n1', 'n2>n1'])
+  })
+
+  it('are found among more faults than can be enumerated', () => {
+    const bystanders = nodeIds(20)
+      .slice(3)
+      .map((node) => down(node))
+    expect(blamed(majority, down('n1'), ...bystanders, down('n3'))).toEqual(['n1', 'n3'])
+  })
+})
