@@ -9,8 +9,10 @@ test('One press starts a cluster whose leader dies, and the summary says who too
   await bench.button('start.seeLeaderDie').click()
   await bench.runToEnd()
   await expect(app.getByTestId('story-head')).toContainText(
-    /n\d crashed, n\d took over, and no acknowledged write was lost\./,
+    /n\d crashed, .* because the leader n\d had stopped, and no acknowledged write was lost\./,
   )
+  await expect(app.getByTestId('disruptions')).toContainText(/Ended when n\d took over/)
+  await expect(app.getByTestId('quorum-track')).toContainText('4 connected, 3 needed')
   await expect(app.getByTestId('preset-description')).toContainText('Raft, five nodes')
   await bench.side('faults.title')
   await expect(app.getByRole('button', { name: /Crash n\d/ })).toContainText(/down for \d/)

@@ -63,7 +63,7 @@ describe('A run is told', () => {
       'n, the leader, crashes.',
       'n’s election timeout fires; it starts a pre-vote.',
       'n is elected leader for term 2.',
-      'The outage ends.',
+      'Requests are served again.',
       'n restarts with only what is on its disk.',
     ])
   })
@@ -102,7 +102,7 @@ describe('A run is told', () => {
     expect(headline(story)).toMatch(
       /^n1 crashed twice, all requests failed or were late for 4\.\d s because the coordinator n1 was not running, with n2.* blocked in doubt, and safety held\.$/,
     )
-    expect(story.outage?.reason).toBe('inDoubt')
+    expect(story.disruptions.map(({ faults }) => faults.length)).toEqual([1, 1])
   })
 
   test('when only what was never promised is violated: that is said too', async () => {

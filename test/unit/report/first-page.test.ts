@@ -43,7 +43,11 @@ describe('The report of a coordinator that dies after prepare', () => {
     expect(account.lead).toMatch(
       /^n1 crashed twice, .* the coordinator n1 was not running, with n2.* blocked in doubt, and safety held\./,
     )
-    expect(account.course).toMatch(/2 outages of 7\.\d s in total while transactions were in doubt/)
+    expect(account.disruptions!.map((row) => row[3])).toEqual([
+      'End',
+      'Ended when n1 restarted',
+      'Ended when n1 restarted',
+    ])
   })
 
   test('tells who was in doubt, about what, until when, and that it happened again', () => {

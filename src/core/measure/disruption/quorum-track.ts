@@ -32,7 +32,9 @@ function marginOf(history: ClusterHistory, state: ClusterState, all: readonly (r
   const margins = all.flatMap((needs) => {
     const supply = history.quorum(needs, state)
     if (supply.unmet !== null && supply.isCutOff) return [{ connected: 0, needed: supply.unmet.count }]
-    return needs.map((need) => ({
+    // Where there is a quorum, a single node that a request also needs is shown only while it is missing.
+    const quorums = needs.filter((need) => need.role === 'quorum' || need === supply.unmet)
+    return (quorums.length > 0 ? quorums : needs).map((need) => ({
       connected: groupSizes(need, history.connectivity(state))[0] ?? 0,
       needed: need.count,
     }))

@@ -62,12 +62,10 @@ function quorum({ card, nodes, incidents, story, measures }: MeasuredRun): reado
   const lostUs = totalUs(measures.quorum.filter(({ state }) => state === 'lost'))
   const isCrashOnly = incidents.every(({ kind }) => kind === 'crash' || kind === 'rolling-restart')
   const crashes = story.filter(({ kind }) => kind === 'crashed').length
-  const downMax =
-    nodes.length -
-    Math.min(...measures.quorum.flatMap(({ state, connected }) => (state === 'lost' ? [] : connected)))
-  const hasAllVoters = measures.quorum[0]!.connected === nodes.length
   if (lostUs > 0) {
-    const isGradual = isCrashOnly && hasAllVoters && incidents.length > 1 && downMax > 0
+    const kept = measures.quorum.flatMap(({ state, connected }) => (state === 'lost' ? [] : connected))
+    const downMax = measures.quorum[0]!.connected - kept.reduce((a, b) => Math.min(a, b), Infinity)
+    const isGradual = isCrashOnly && incidents.length > 1 && downMax > 0
     const figure = timeFigure(
       'quorumLostMs',
       lostUs,
