@@ -4,7 +4,6 @@ import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { Queue } from 'bullmq'
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { ensureRedisServer } from '../../build/bootstrap/redis-server.mjs'
@@ -13,14 +12,15 @@ import { isCampaignRunning, renewPresence } from '../../src/queue/campaign-prese
 import { queueName } from '../../src/queue/queue-pool.ts'
 import { redisAddressOf } from '../../src/queue/redis-address.ts'
 import { RedisLink } from '../../src/queue/redis-link.ts'
+import { cliProgram } from '../bundle.ts'
 import { RealRedis } from '../real-redis.ts'
+import { isSoak } from '../soak.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
 import { examplePath } from '../unit/code/sources.ts'
 
 const { path: program, reason } = await ensureRedisServer()
 if (reason !== undefined) process.stderr.write(`skipped: ${reason}\n`)
 
-const entry = fileURLToPath(new URL('../../src/cli/index.ts', import.meta.url))
 /** Half of the runs have a mistake planted, so that violations go through the queue too. */
 const grid = ['--grid', 'mutant=null,answers-reads-locally', '--grid', 'loss=0,10']
 const seeds = ['--seeds', '1..100', ...grid, '--swarm']
@@ -77,20 +77,22 @@ describe.skipIf(program === undefined)('a campaign past one machine', () => {
     expect(await reportOf(whole)).toEqual(await local())
   })
 
-  test.each([
-    ['forgets everything', []],
-    ['keeps a log', ['--appendonly', 'yes']],
-  ])('loses nothing that was finished with a Redis that is killed and %s', async (_, how) => {
-    await redis.kill()
-    redis = await RealRedis.start(program!, folder, ...how)
-    worker()
-    const whole = campaign(experimentFile, ...seeds)
-    await whole.tells(someDone)
-    await redis.kill()
-    await whole.tells(/is not responding/)
-    await redis.start()
-    expect(await reportOf(whole)).toEqual(await local())
-  })
+  const withoutLog = ['forgets everything', []] as const
+  const withLog = ['keeps a log', ['--appendonly', 'yes']] as const
+  test.each<readonly [string, readonly string[]]>(isSoak ? [withoutLog, withLog] : [withoutLog])(
+    'loses nothing that was finished with a Redis that is killed and %s',
+    async (_, how) => {
+      await redis.kill()
+      redis = await RealRedis.start(program!, folder, ...how)
+      worker()
+      const whole = campaign(experimentFile, ...seeds)
+      await whole.tells(someDone)
+      await redis.kill()
+      await whole.tells(/is not responding/)
+      await redis.start()
+      expect(await reportOf(whole)).toEqual(await local())
+    },
+  )
 
   test('that was stopped goes on with others, or on this machine alone', async () => {
     const kept = join(folder, 'kept')
@@ -224,7 +226,7 @@ class Command {
   #told = ''
 
   constructor(parameters: readonly string[]) {
-    const child = spawn(process.execPath, [entry, ...parameters])
+    const child = spawn(process.execPath, [...cliProgram, ...parameters])
     child.stdout.on('data', (text) => (this.#out += String(text)))
     child.stderr.on('data', (text) => (this.#told += String(text)))
     this.#child = child

@@ -40,7 +40,7 @@ test.each(protocols.filter(({ faultModel }) => faultModel.repairs))(
   '$id repairs a real file that rots, is cut off, goes back and lies',
   async (protocol) => {
     const workload = { kind: protocol.workloads[0]!, ratePerSecond: 100, keys: 8 }
-    trial = await LiveTrial.start({ protocol, nodes: 4, workload, durationUs: 600_000_000 })
+    trial = await LiveTrial.start({ protocol, nodes: 4, workload })
     await work()
     await until('whole', () => inject({ kind: 'bit-rot', target }))
     await work()

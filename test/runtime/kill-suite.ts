@@ -20,7 +20,6 @@ export function killNodes(killCount: number): void {
     trial = await LiveTrial.start({
       protocol: raft,
       seed,
-      durationUs: 600_000_000,
       workload: { clients: 6, ratePerSecond: 600, keys: 5, mix: { read: 1, write: 3, cas: 1 } },
     })
     await trial.acknowledged(20)

@@ -1,3 +1,4 @@
+import { breadth } from '../soak.ts'
 import { killNodes } from './kill-suite.ts'
 
-killNodes(200)
+killNodes(breadth(20, 200))

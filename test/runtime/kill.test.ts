@@ -1,3 +1,3 @@
 import { killNodes } from './kill-suite.ts'
 
-killNodes(20)
+killNodes(3)

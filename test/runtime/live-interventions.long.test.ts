@@ -1,13 +1,11 @@
 import { afterEach, expect, test } from 'vitest'
 import type { InterventionAction } from '../../src/core/model/intervention.ts'
-import { nodeIds, type NodeId } from '../../src/core/model/identity.ts'
+import type { NodeId } from '../../src/core/model/identity.ts'
 import { isRoleNote } from '../../src/core/model/note.ts'
 import { raft } from '../../src/core/protocol/raft/machine.ts'
-import { Replayer } from '../../src/core/debug/replay/replayer.ts'
 import type { InFlight } from '../../src/core/driver/moment.ts'
 import type { EventOf, TraceEvent } from '../../src/core/trace/event.ts'
 import { clientPolicyDefaults } from '../../src/core/workload/policy/client-policy.ts'
-import { signaturesOfRun } from '../../src/drivers/live/cluster/node-keys.ts'
 import { LiveTrial, type Transit } from './live-trial.ts'
 
 let trial: LiveTrial
@@ -42,12 +40,8 @@ async function underWay(wanted: (reach: InFlight) => boolean): Promise<InFlight>
 
 /** Ends the run and steps it again: whatever hands did, each node must do what was recorded. */
 async function finishAndProve(): Promise<void> {
-  const trace = await trial.finish()
-  const { nodes, seed } = trial.setup
-  const authenticator = signaturesOfRun(nodeIds(nodes), seed)
-  const stepper = new Replayer({ ...trial.setup, driver: 'live', authenticator })
-  for (const event of trace) stepper.see(event)
-  expect(stepper.difference).toBeNull()
+  await trial.finish()
+  trial.expectReplayToMatch()
 }
 
 test('a follower whose messages are held stays behind, and catches up when they are let go', async () => {

@@ -1,20 +1,22 @@
 import { expect, test } from 'vitest'
-import { runExperiment } from '../unit/host/traced-run.ts'
+import { runExperiment } from '../../src/host/run/run-experiment.ts'
 import { planned } from '../unit/experiment/budget-trial.ts'
 
 test.each(['full', 'light'] as const)(
   'a refused command is inert in a live %s recording',
   async (recording) => {
-    const { measures } = await runExperiment(
+    let isOver = false
+    const { record } = await runExperiment(
       planned({
         protocol: 'primary-backup',
         driver: 'live',
         recording,
-        durationSeconds: 2,
+        durationSeconds: 600,
         faults: [{ kind: 'promote', target: 'n1', atMs: 500, untilMs: 501 }],
       }),
+      { onEvent: ({ kind }) => (isOver ||= kind === 'healed'), shouldFinish: () => isOver },
     )
-    expect(measures.faults).toMatchObject([
+    expect(record.measures.faults).toMatchObject([
       { inert: true, refusals: [{ node: 'n1', reason: 'viewService' }] },
     ])
   },

@@ -1,15 +1,19 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { expect } from 'vitest'
 import type { CheckSetup } from '../../src/core/check/check-setup.ts'
+import { Replayer } from '../../src/core/debug/replay/replayer.ts'
 import type { FaultAction } from '../../src/core/model/fault.ts'
 import { nodeIds } from '../../src/core/model/identity.ts'
+import type { Verdict } from '../../src/core/model/verdict.ts'
 import { completeConfig, type Protocol } from '../../src/core/protocol/contract.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../src/core/trace/event.ts'
 import { clientPolicyDefaults } from '../../src/core/workload/policy/client-policy.ts'
 import { LiveCluster } from '../../src/drivers/live/cluster/live-cluster.ts'
 import type { LiveFrame } from '../../src/drivers/live/cluster/live-frame.ts'
 import type { LiveSetup } from '../../src/drivers/live/cluster/live-setup.ts'
+import { signaturesOfRun } from '../../src/drivers/live/cluster/node-keys.ts'
 import { patient } from '../patience.ts'
 import { protocol as ledger } from './ledger-protocol.ts'
 
@@ -63,7 +67,7 @@ export class LiveTrial {
       mutant: null,
       nodes: 3,
       faults: [],
-      durationUs: patient(60_000) * 1000,
+      durationUs: patient(600_000) * 1000,
       settleUs: patient(60_000) * 1000,
       seed: 1,
       recording: 'full',
@@ -167,6 +171,24 @@ export class LiveTrial {
     await this.cluster.finish()
     await this.cluster.ended
     return this.trace
+  }
+
+  /** A node is a pure `step`, so its recorded inputs must give its recorded outputs, however it was scheduled. */
+  expectReplayToMatch(): void {
+    const authenticator = signaturesOfRun(nodeIds(this.setup.nodes), this.setup.seed)
+    const replayer = new Replayer({ ...this.setup, driver: 'live', authenticator })
+    for (const event of this.trace) replayer.see(event)
+    expect(replayer.difference, this.setup.protocol.id).toBeNull()
+  }
+
+  /**
+   * The verdicts of guaranteed checks that did not pass. A protocol that assumes a synchronous network guarantees
+   * nothing once its nodes have waited for a processor.
+   */
+  failedGuarantees(verdicts: readonly Verdict[]): Verdict[] {
+    const isSynchronous = this.setup.protocol.faultModel.network === 'synchronous'
+    if (isSynchronous && this.all('starved').length > 0) return []
+    return verdicts.filter(({ answer, promised }) => answer !== 'ok' && promised !== false)
   }
 
   /** Stops what runs and deletes the folder. */

@@ -7,10 +7,10 @@ import { speak } from '../../src/core/i18n/speak.ts'
 import { maelstromExperiment } from '../../src/host/experiments/maelstrom-experiment.ts'
 import { readRunFile } from '../../src/host/recording/run-file.ts'
 import { runExperiment } from '../../src/host/run/run-experiment.ts'
+import { cliProgram, faultline } from '../bundle.ts'
 import { patient } from '../patience.ts'
-import { faultline } from '../unit/cli/printed-command.ts'
 import { scratchFolder } from '../unit/host/scratch-folder.ts'
-import { commandLine, expectNoOrphan, launchOf, misbehaving, trial } from './maelstrom-trial.ts'
+import { expectNoOrphan, launchOf, misbehaving, trial } from './maelstrom-trial.ts'
 
 const echo = ['maelstrom', 'test', '--no-store', '-w', 'echo', '--node-count', '1', '--rate', '100']
 
@@ -142,7 +142,7 @@ test.skipIf(process.platform === 'win32').each(['SIGINT', 'SIGKILL'] as const)(
     const { folder, pids, out } = scratch()
     const how = process.platform === 'linux' ? 'daemon' : 'forks-in-its-group'
     const program = ['--bin', process.execPath, '--', misbehaving, how, pids]
-    const child = spawn(process.execPath, [commandLine, ...echo, '--out', out, ...program], {
+    const child = spawn(process.execPath, [...cliProgram, ...echo, '--out', out, ...program], {
       env: { ...process.env, TMPDIR: folder },
     })
     let printed = ''

@@ -16,7 +16,6 @@ import { patient } from '../patience.ts'
 const inRepository = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url))
 
 export const misbehaving = inRepository('test/inputs/maelstrom/misbehaving.mjs')
-export const commandLine = inRepository('src/cli/index.ts')
 
 export function launchOf(bin: string, ...args: string[]): MaelstromLaunch {
   return { system: 'maelstrom', bin, args, setupTimeoutMs: patient(60_000) }

@@ -1,3 +1,147 @@
-import { parity, quickPresets } from './parity-suite.ts'
+/**
+ * A preset on threads with disks against the same preset in virtual time. A machine may stall any thread for any time,
+ * so the tests compare only what no scheduling can change, and a live run lasts until it has made enough progress.
+ *
+ * Presets whose violation needs a message to meet a fault at the right moment, such as lost-write, are left out.
+ */
+import { describe, expect, test, type TestContext } from 'vitest'
+import type { Experiment } from '../../src/core/experiment/experiment.ts'
+import { checkRun } from '../../src/core/experiment/run-checker.ts'
+import { runSetup } from '../../src/core/experiment/run-setup.ts'
+import type { Verdict } from '../../src/core/model/verdict.ts'
+import { protocols } from '../../src/core/protocol/registry.ts'
+import { Simulation } from '../../src/core/simulator/simulation.ts'
+import type { TraceEvent } from '../../src/core/trace/event.ts'
+import { readPresets } from '../../src/host/presets/presets.ts'
+import { isSoak } from '../soak.ts'
+import { LiveTrial } from './live-trial.ts'
 
-parity((id) => !quickPresets.includes(id))
+/** Presets that violate no guarantee, and the seconds to which they are shortened: enough for timeouts to expire in a fault. */
+const safe = Object.entries({
+  'leader-dies': 4,
+  'two-phase-commit-coordinator-dies': 4,
+  'pbft-equivocating-primary': 4,
+  'minority-cut-off': 5,
+  'duelling-leaders': 4,
+  'three-phase-commit-coordinator-dies': 8,
+  'membership-one-bad-link': 4,
+  'publish-subscribe-log': 4,
+  'lease-lock-fencing': 6,
+  'paxos-minority-crash': 4,
+  'dynamo-strict-quorums': 4,
+  'dynamo-siblings': 4,
+  'multi-primary-crdt': 4,
+  'primary-backup-synchronous': 4,
+  'primary-backup-semi-synchronous': 4,
+  'sharded-commit-coordinator-dies': 5,
+  'consensus-lock-paused-holder': 5,
+  'sharding-ring': 4,
+})
+
+/** Presets with one fault, under which any progress of all clients violates a check. */
+const violating = [
+  'publish-subscribe-fire-and-forget',
+  'multi-primary-last-writer-wins',
+  'retried-transaction',
+]
+
+const presets = readPresets(expect.unreachable)
+const experimentOf = (id: string): Experiment => presets.find((preset) => preset.id === id)!.experiment
+
+test('the soak run compares every protocol', () => {
+  const compared = new Set(safe.map(([id]) => experimentOf(id).protocol))
+  expect([...compared].sort()).toEqual(protocols.map(({ id }) => id).sort())
+})
+
+describe('a live run', () => {
+  // live-storm.long.test.ts runs every protocol live.
+  test.for(isSoak ? safe : safe.slice(0, 3))(
+    'of %s passes the guaranteed checks that its simulation passes',
+    async ([id, seconds], context) => {
+      const experiment = shortened(withLessContention(experimentOf(id)), seconds)
+      const expected = guaranteed(simulatedVerdicts(experiment))
+      const trial = await start(experiment, context)
+      await trial.first(({ timeUs }) => timeUs >= seconds * 1_000_000)
+      await trial.acknowledged(10)
+      const verdicts = checkRun(experiment, await trial.finish()).verdicts
+
+      trial.expectReplayToMatch()
+      expect(trial.all('injected').length).toBeGreaterThan(0)
+      expect(expected.filter(({ answer }) => answer !== 'ok')).toEqual([])
+      expect(guaranteed(verdicts).map(({ check }) => check)).toEqual(expected.map(({ check }) => check))
+      expect(trial.failedGuarantees(verdicts)).toEqual([])
+    },
+  )
+
+  test.for(violating)('of %s violates the checks that its simulation violates', async (id, context) => {
+    const experiment = experimentOf(id)
+    const expected = violated(simulatedVerdicts(experiment))
+    const trial = await start({ ...experiment, faults: [] }, context)
+    await trial.acknowledged(5)
+    const { sinceUs } = await trial.inject(experiment.faults[0]!)
+    await trial.first(hasEveryClientSucceeded(experiment.workload.clients, 10, sinceUs))
+    const verdicts = checkRun(experiment, await trial.finish()).verdicts
+
+    trial.expectReplayToMatch()
+    expect(expected).not.toEqual([])
+    expect(violated(verdicts)).toEqual(expect.arrayContaining(expected))
+  })
+})
+
+const guaranteed = (verdicts: readonly Verdict[]): Verdict[] =>
+  verdicts.filter(({ promised }) => promised !== false)
+
+const violated = (verdicts: readonly Verdict[]): string[] =>
+  verdicts.filter(({ answer }) => answer === 'illegal').map(({ check }) => check)
+
+function simulatedVerdicts(experiment: Experiment): readonly Verdict[] {
+  const trace: TraceEvent[] = []
+  const simulated = { ...experiment, driver: 'simulated' } as const
+  const simulation = new Simulation(runSetup(simulated), (event) => trace.push(event))
+  while (simulation.step());
+  return checkRun(simulated, trace).verdicts
+}
+
+/** Starts the experiment without its time limits: clients do not give up, and the test ends the run. */
+async function start(experiment: Experiment, { onTestFinished }: TestContext): Promise<LiveTrial> {
+  const { durationUs: _, settleUs: __, ...setup } = runSetup(experiment)
+  const policy = { ...setup.workload.policy, giveUpMs: 3_600_000 }
+  const trial = await LiveTrial.start({ ...setup, workload: { ...setup.workload, policy } })
+  onTestFinished(() => trial.dispose())
+  return trial
+}
+
+/** True once each client has had `count` successes of operations that it invoked from `sinceUs` on. */
+function hasEveryClientSucceeded(clients: number, count: number, sinceUs: number) {
+  const invoked = new Set<string>()
+  const successes = new Map<string, number>()
+  return (event: TraceEvent): boolean => {
+    if (event.kind === 'invoked' && event.timeUs >= sinceUs) invoked.add(`${event.client} ${event.op}`)
+    if (event.kind === 'completed' && event.outcome === 'ok' && invoked.has(`${event.client} ${event.op}`))
+      successes.set(event.client, (successes.get(event.client) ?? 0) + 1)
+    return successes.size === clients && Math.min(...successes.values()) >= count
+  }
+}
+
+/**
+ * A bank whose clients only transfer is checked by the final reads alone, and a read fails while a transfer holds a lock.
+ * If clients wait for their transfers, the last one to finish reads when none is in progress. With many accounts, few
+ * transfers fail on a lock, so the number that succeed is not left to chance.
+ */
+function withLessContention(experiment: Experiment): Experiment {
+  const { workload } = experiment
+  if (workload.kind !== 'bank' || workload.mix.read > 0) return experiment
+  const policy = { ...workload.policy, timeoutMs: workload.policy.giveUpMs }
+  return { ...experiment, workload: { ...workload, accounts: 50, policy } }
+}
+
+/** Working time and the times of all faults, by the same factor. */
+function shortened(experiment: Experiment, seconds: number): Experiment {
+  const factor = seconds / experiment.durationSeconds
+  const faults = experiment.faults.map((fault) => ({
+    ...fault,
+    atMs: Math.round(fault.atMs * factor),
+    untilMs: fault.untilMs === null ? null : Math.round(fault.untilMs * factor),
+  }))
+  return { ...experiment, faults, durationSeconds: seconds }
+}

@@ -1,13 +1,12 @@
-import { spawn } from 'node:child_process'
-import { availableParallelism, constants, setPriority } from 'node:os'
+import { execFile } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
 import { describe, expect, test } from 'vitest'
-import { measure } from '../../src/core/measure/measures.ts'
 import {
   processorWaitUs,
   starvedFromUs,
   type ThreadTimes,
 } from '../../src/drivers/live/cluster/processor-wait.ts'
-import { LiveTrial } from './live-trial.ts'
 
 const start: ThreadTimes = { nowUs: 0, queuedUs: null, inTurnsUs: 0 }
 const ms = 1_000
@@ -28,35 +27,8 @@ describe('between two beats of a thread', () => {
   })
 })
 
-/** Programs that want a processor each, in bursts of two seconds, from `begin` until they are ended. */
-function greedyPrograms(): { begin(): void; end(): void } {
-  const program = `
-    function burst() {
-      for (const until = Date.now() + 2_000; Date.now() < until; );
-      setTimeout(burst, 1_000)
-    }
-    process.stdin.once('data', burst).once('end', () => process.exit())`
-  const programs = Array.from({ length: 2 * availableParallelism() }, () =>
-    spawn(process.execPath, ['-e', program], { stdio: ['pipe', 'ignore', 'ignore'] }),
-  )
-  return {
-    begin: () => programs.forEach(({ stdin }) => stdin.write('begin')),
-    end: () => programs.forEach((one) => one.kill('SIGKILL')),
-  }
-}
-
-test('a run on a machine without a free processor says how long its nodes waited', async () => {
-  const greedy = greedyPrograms()
-  // The nodes give way to everybody who was there before: so a few programs are enough to starve them.
-  setPriority(constants.priority.PRIORITY_LOW)
-  const trial = await LiveTrial.start({ recording: 'light' })
-  try {
-    greedy.begin()
-    await trial.next((event) => event.kind === 'starved')
-  } finally {
-    greedy.end()
-  }
-  const { processorWaitMs } = measure(await trial.finish())
-  await trial.dispose()
-  expect(processorWaitMs).toBeGreaterThanOrEqual(starvedFromUs / 1000)
+test('a run on a machine without a free processor says how long its nodes waited', async ({ signal }) => {
+  const program = fileURLToPath(new URL('starved-run.ts', import.meta.url))
+  const { stdout } = await promisify(execFile)(process.execPath, [program], { signal })
+  expect(Number(stdout)).toBeGreaterThanOrEqual(starvedFromUs / 1000)
 })

@@ -1,3 +1,0 @@
-import { parity, quickPresets } from './parity-suite.ts'
-
-parity((id) => quickPresets.includes(id))

@@ -1,1 +1,0 @@
-export { faultline } from '../../bundle.ts'
