@@ -125,8 +125,24 @@ export interface HistoryOptions {
   checks?: readonly string[]
   /** The isolation level for transactions. Default: the strongest that the history can refute. */
   level?: string
+  /** How to read the log: a mapping, or the path of a file that `faultline check --save-mapping` wrote. */
+  mapping?: HistoryMapping | string
+  /** The initial value of every object. */
+  initial?: unknown
+  /** The most by which the clocks of two clients may differ. */
+  clockSkewMs?: number
+}
+export interface HistoryMapping {
+  /** The field that each column holds, such as `{ who: 'process', 'input.op': 'f' }`. */
+  map?: Record<string, string>
+  /** By column, what its values stand for, such as `{ status: { 200: 'ok', 503: 'info' } }`. */
+  values?: Record<string, Record<string, string>>
+  order?: 'auto' | 'entries' | 'times'
+  numbers?: 'auto' | 'value' | 'text'
 }
 export interface HistoryResult {
+  /** Where the answer is unknown because it depends on how the log is read: the mappings that settle it. */
+  readings?: { answer: 'ok' | 'illegal' | 'unknown'; options: string; mapping: HistoryMapping }[]
   answer: 'ok' | 'illegal' | 'unknown'
   model: string
   verdicts: CheckVerdict[]

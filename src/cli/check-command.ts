@@ -17,9 +17,10 @@ import { exitCodes } from './exit-code.ts'
 import { printJson, type Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 
-export interface CheckCommand extends HistoryOpening, Omit<HistoryCheckSettings, 'modelFile'> {
-  /** A path, or `-` for standard input. */
-  readonly file: string
+export interface CheckCommand extends Omit<HistoryCheckSettings, 'modelFile'> {
+  /** Paths, or `-` for standard input. */
+  readonly files: readonly string[]
+  readonly opening: HistoryOpening
   readonly json?: boolean | undefined
   readonly language: Language
 }
@@ -32,17 +33,14 @@ export async function checkCommand(
   signal?: AbortSignal,
 ): Promise<number> {
   refuseBounds(command)
-  const { file } = command
+  const { files, opening, model, checks, level, initial, budgetSeconds } = command
   const line = new ProgressLine(terminal)
   const options = { signal, progress: (progress: HistoryProgress) => line.show(progress) }
-  const source = sourceOf(file, input)
-  const { format, keyed, lenient, order, map, memoryMb, model, checks, level, initial, budgetSeconds } =
-    command
   const modelFile = isModelFile(model) ? model : null
   let summary: OpenedSummary | null = null
   let assessment: HistoryAssessment
   try {
-    const history = await openHistory(source, { format, keyed, lenient, order, map, memoryMb }, options)
+    const history = await openHistory(sourceOf(files, input), opening, options)
     summary = history.summary
     try {
       assessment = await history.runChecks(
@@ -60,19 +58,21 @@ export async function checkCommand(
     line.end()
   }
   if (signal?.aborted === true) throw new Refusal(phrase`stopped`)
-  if (command.json === true) printJson(terminal, checkResult(file, summary, assessment, command.language))
+  if (command.json === true)
+    printJson(terminal, checkResult(files.join(' '), summary, assessment, command.language))
   else terminal.out(`${checkLines(summary, assessment, command.language).map(visibleLine).join('\n')}\n`)
   return exitCodes[overall(assessment.verdicts)]
 }
 
-/** A path, or `-` for standard input. */
-export function sourceOf(file: string, input: AsyncIterable<Uint8Array>): HistorySource {
-  return file === '-'
-    ? { kind: 'chunks', name: 'standard input', chunks: input, bytesTotal: null }
-    : { kind: 'path', path: file }
+/** Paths, or `-` for standard input. */
+export function sourceOf(files: readonly string[], input: AsyncIterable<Uint8Array>): HistorySource {
+  if (!files.includes('-')) return { kind: 'paths', paths: files }
+  if (files.length > 1)
+    throw new Refusal(phrase`standard input cannot be merged with files, expected - alone`)
+  return { kind: 'chunks', name: 'standard input', chunks: input, bytesTotal: null }
 }
 
-function refuseBounds({ budgetSeconds, memoryMb }: CheckCommand): void {
+function refuseBounds({ budgetSeconds, opening: { memoryMb } }: CheckCommand): void {
   if (!(budgetSeconds > 0 && budgetSeconds <= 1_000_000))
     throw new Refusal(phrase`--budget: ${budgetSeconds} is out of range, expected seconds above 0`)
   if (!(memoryMb >= 64 && memoryMb <= 1_000_000))

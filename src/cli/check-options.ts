@@ -1,25 +1,41 @@
 import { Option, type Command } from 'commander'
+import { isThere, writeWhole } from '#platform/files.ts'
+import { Refusal } from '../contract/refusal.ts'
+import {
+  columnMap,
+  readMapping,
+  mappingJson,
+  numberReadings,
+  withMapping,
+  type Mapping,
+  type NumberReading,
+} from '../host/histories/written-mapping.ts'
+import { phrase } from '../core/model/sentence.ts'
 import {
   eventOrders,
   historyFormatNames,
   checkDefaults,
   openingDefaults,
+  type HistoryOpening,
 } from '../host/histories/history-check.ts'
 import { exportFormats, type ExportFormat } from '../host/histories/history-export.ts'
 import { checkCommand, type CheckCommand } from './check-command.ts'
-import { columnMap } from './column-map.ts'
 import { languageOption, type Bar } from './command-bar.ts'
 import { convertCommand } from './convert-command.ts'
 import { modelsCommand } from './models-command.ts'
-import { mebibytes, seconds } from './option-values.ts'
+import { mebibytes, milliseconds, seconds } from './option-values.ts'
 
 interface ReadFlags {
-  readonly format: CheckCommand['format']
+  readonly format: HistoryOpening['format']
   readonly memory: number
-  readonly keyed: CheckCommand['keyed']
+  readonly keyed: HistoryOpening['keyed']
   readonly lenient?: boolean
-  readonly order: CheckCommand['order']
-  readonly map?: CheckCommand['map']
+  readonly order: HistoryOpening['order']
+  readonly numbers: NumberReading
+  readonly clockSkew?: number
+  readonly map?: Mapping
+  readonly mapping?: string
+  readonly saveMapping?: string
 }
 interface CheckFlags extends ReadFlags {
   readonly model: string
@@ -53,7 +69,15 @@ export function addCheck(bar: Bar): void {
 function addCheckingOptions({ program, terminal, signal, end }: Bar): void {
   reading(program.command('check'))
     .description('Check a recorded history against a model.')
-    .argument('<file>', 'a history (may be gzipped), a Jepsen store folder or a run file; - reads stdin')
+    .argument(
+      '<file...>',
+      'histories (may be gzipped) or folders, merged by time, or a run file; - reads stdin',
+    )
+    .option(
+      '--clock-skew <time>',
+      'the most by which the clocks of two clients may differ, e.g. 50ms',
+      milliseconds,
+    )
     .option(
       '--model <model>',
       'a model (see `faultline models`) or your own, such as ./model.mjs',
@@ -70,28 +94,29 @@ function addCheckingOptions({ program, terminal, signal, end }: Bar): void {
     )
     .option('--json', 'print JSON')
     .addOption(languageOption())
-    .action(
-      async (file: string, { check, level, initial, budget, memory, lenient, ...flags }: CheckFlags) => {
-        const command: CheckCommand = {
-          ...flags,
-          file,
-          map: flags.map ?? {},
-          checks: check === undefined ? null : check.split(',').map((name) => name.trim()),
-          level: level ?? null,
-          initial: initial ?? null,
-          budgetSeconds: budget,
-          memoryMb: memory,
-          lenient: lenient === true,
-        }
-        end(await checkCommand(command, terminal, process.stdin, signal))
-      },
-    )
+    .action(async (files: string[], flags: CheckFlags) => {
+      const { model, check, level, initial, budget, json, language } = flags
+      const command: CheckCommand = {
+        files,
+        opening: openingOf(flags),
+        model,
+        checks: check === undefined ? null : check.split(',').map((name) => name.trim()),
+        level: level ?? null,
+        initial: initial ?? null,
+        budgetSeconds: budget,
+        json,
+        language,
+      }
+      const code = await checkCommand(command, terminal, process.stdin, signal)
+      saveMapping(flags, command.opening)
+      end(code)
+    })
 }
 
 function addConverting({ program, terminal, signal, end }: Bar): void {
   reading(program.command('convert'))
     .description("Convert a recorded history to EDN for Jepsen's tools, or to JSON Lines.")
-    .argument('<file>', 'a history (may be gzipped), a Jepsen store folder or a run file; - reads stdin')
+    .argument('<file>', 'a history (may be gzipped), a folder of them or a run file; - reads stdin')
     .argument('<out>', 'the output file; its extension, .edn or .jsonl, selects the format')
     .addOption(
       new Option('--to <format>', 'the output format, whatever the extension').choices([...exportFormats]),
@@ -99,16 +124,40 @@ function addConverting({ program, terminal, signal, end }: Bar): void {
     .option('--per-key', 'write one file for each key, for Knossos and elle-cli')
     .option('--force', 'replace existing files')
     .addOption(languageOption())
-    .action(async (file: string, out: string, { memory, lenient, ...flags }: ConvertFlags) =>
-      end(
-        await convertCommand(
-          { ...flags, file, out, map: flags.map ?? {}, memoryMb: memory, lenient: lenient === true },
-          terminal,
-          process.stdin,
-          signal,
-        ),
-      ),
-    )
+    .action(async (file: string, out: string, flags: ConvertFlags) => {
+      const { to, force, perKey, language } = flags
+      const command = { files: [file], opening: openingOf(flags), out, to, force, perKey, language }
+      const code = await convertCommand(command, terminal, process.stdin, signal)
+      saveMapping(flags, command.opening)
+      end(code)
+    })
+}
+
+/** Options override the mapping file. */
+function openingOf(flags: ReadFlags): HistoryOpening {
+  const {
+    format,
+    keyed,
+    lenient = false,
+    memory,
+    order,
+    numbers,
+    clockSkew = 0,
+    map,
+    mapping,
+    saveMapping: out,
+  } = flags
+  if (!(clockSkew >= 0))
+    throw new Refusal(phrase`--clock-skew: ${clockSkew} is out of range, expected 0 or more`)
+  if (out !== undefined && out !== mapping && isThere(out))
+    throw new Refusal(phrase`${out}: this file exists; to add to a mapping, name it with --mapping too.`)
+  const opening = { ...openingDefaults, format, keyed, lenient, memoryMb: memory, clockSkewMs: clockSkew }
+  const typed = { ...map, ...(order !== 'auto' && { order }), ...(numbers !== 'auto' && { numbers }) }
+  return withMapping(withMapping(opening, mapping === undefined ? {} : readMapping(mapping)), typed)
+}
+
+function saveMapping({ saveMapping: out }: ReadFlags, mapping: Mapping): void {
+  if (out !== undefined) writeWhole(out, mappingJson(mapping))
 }
 
 /** How a history is read, for every command that reads one. */
@@ -131,8 +180,18 @@ function reading(command: Command): Command {
     )
     .option(
       '--map <column=field>',
-      'say what columns or fields hold, e.g. who=process,t0=call_ms,tag=ignore',
+      'say what columns hold (who=process,input.op=f) or what their values mean ("status: 200=ok, 503=info")',
       columnMap,
+    )
+    .option('--mapping <file>', 'read the mapping from a JSON file')
+    .option('--save-mapping <file>', 'write the mapping in use to a JSON file')
+    .addOption(
+      new Option(
+        '--numbers <reading>',
+        'whether CSV cells such as 1.1 and 1.10 are compared by value or as text',
+      )
+        .choices([...numberReadings])
+        .default('auto'),
     )
     .option('--lenient', 'accept a truncated file, and processes that continue after a timeout')
     .option('--memory <MiB>', 'memory limit for reading and checking', mebibytes, openingDefaults.memoryMb)

@@ -1,7 +1,8 @@
 import { Refusal } from '../contract/refusal.ts'
 import { phrase, type Language } from '../core/model/sentence.ts'
+import { offeredReadings } from '../host/histories/written-mapping.ts'
 import { speak } from '../core/i18n/speak.ts'
-import { openHistory, type HistoryOpening } from '../host/histories/history-check.ts'
+import { openHistory, type HistoryOpening, type OpenHistory } from '../host/histories/history-check.ts'
 import { noteLines, readingNotes } from '../host/histories/history-result.ts'
 import { exportFormats, type ExportFormat } from '../host/histories/history-export.ts'
 import { ProgressLine, sourceOf } from './check-command.ts'
@@ -9,9 +10,10 @@ import { exitCodes } from './exit-code.ts'
 import type { Terminal } from './terminal.ts'
 import { visibleLine } from './visible-text.ts'
 
-export interface ConvertCommand extends HistoryOpening {
-  /** A path, or `-` for standard input. */
-  readonly file: string
+export interface ConvertCommand {
+  /** Paths, or `-` for standard input. */
+  readonly files: readonly string[]
+  readonly opening: HistoryOpening
   readonly out: string
   readonly to?: ExportFormat | undefined
   /** Whether a file of that name may be replaced. */
@@ -27,7 +29,7 @@ export async function convertCommand(
   input: AsyncIterable<Uint8Array>,
   signal?: AbortSignal,
 ): Promise<number> {
-  const { file, out, to, force, perKey, format, keyed, lenient, order, map, memoryMb, language } = command
+  const { files, opening, out, to, force, perKey, language } = command
   const wanted = to ?? exportFormats.find((one) => out.toLowerCase().endsWith(`.${one}`))
   if (wanted === undefined)
     throw new Refusal(
@@ -35,12 +37,9 @@ export async function convertCommand(
     )
   const line = new ProgressLine(terminal)
   const options = { signal, progress: line.show.bind(line) }
-  const history = await openHistory(
-    sourceOf(file, input),
-    { format, keyed, lenient, order, map, memoryMb },
-    options,
-  ).finally(() => line.end())
+  const history = await openHistory(sourceOf(files, input), opening, options).finally(() => line.end())
   try {
+    await refuseAmbiguous(history, signal)
     const { paths, notes } = await history.exportTo({
       path: out,
       format: wanted,
@@ -57,4 +56,17 @@ export async function convertCommand(
     await history.close()
   }
   return exitCodes.ok
+}
+
+/** The output holds one reading, so it would turn a verdict that depends on the reading into a definite one. */
+async function refuseAmbiguous(history: OpenHistory, signal: AbortSignal | undefined): Promise<void> {
+  const { name, reading, chosen, models } = history.summary
+  const model = chosen ?? models[0]
+  if (model === undefined || reading.ambiguities?.some(({ readings }) => readings.length > 1) !== true) return
+  const open = (await history.runChecks({ model }, { signal })).verdicts.find(
+    (one) => offeredReadings(one).length > 0,
+  )
+  if (open === undefined) return
+  const choices = open.witness.reasons.reduce((a, b) => phrase`${a}; ${b}`)
+  throw new Refusal(phrase`${name}: ${phrase`${open.sentence} ${choices}`}`)
 }

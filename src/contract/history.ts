@@ -1,3 +1,4 @@
+import type { Mapping } from '../core/history/mapping.ts'
 import type { ColumnMap, ReadingReport } from '../core/history/reading-report.ts'
 import type { RecordedHistory, RecordedOperation } from '../core/history/recorded-history.ts'
 import type { Sentence } from '../core/model/sentence.ts'
@@ -20,9 +21,9 @@ export type HistoryFormat = (typeof historyFormats)[number]
 export type { ColumnMap, ReadingReport }
 
 /** How to read a file, besides its format. An upload is consumed by opening it: send it again to change these. */
-export interface HistoryReadChoices {
-  /** Overrides the recognition of columns by name, as `check --map` does. */
-  readonly map?: ColumnMap
+export interface HistoryReadChoices extends Mapping {
+  /** As `check --clock-skew`. */
+  readonly clockSkewMs?: number
   /** As `check --lenient`: accepts a truncated file, and processes that continue after an unknown outcome. */
   readonly lenient?: boolean
 }

@@ -17,10 +17,32 @@ export const historySourceGuard = v.variant(
   (issue) => problem`${shown(issue.input)} is not a source, expected upload, sample or run`,
 )
 
+const mappingMembers = {
+  map: v.exactOptional(byName(text(100, 1))),
+  values: v.exactOptional(byName(byName(text(1000, 1)))),
+  order: v.exactOptional(choice(['auto', 'entries', 'times'] as const)),
+  numbers: v.exactOptional(choice(['auto', 'value', 'text'] as const)),
+}
+
+export const mappingGuard = record(mappingMembers)
+
 export const historyReadChoicesGuard = record({
-  map: v.exactOptional(v.record(text(1000, 1), text(100, 1))),
+  ...mappingMembers,
   lenient: v.exactOptional(flag()),
+  clockSkewMs: v.exactOptional(numberWithin(0, 86_400_000)),
 })
+
+function byName<S extends v.GenericSchema>(member: S) {
+  const isObject = (value: unknown): boolean =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+  return v.pipe(
+    v.custom<{ [name: string]: unknown }>(
+      isObject,
+      (issue) => problem`${shown(issue.input)} is not an object`,
+    ),
+    v.record(text(1000, 0), member),
+  )
+}
 
 export const historyQuestionGuard = record({
   model: id,

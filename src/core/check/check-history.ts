@@ -1,16 +1,17 @@
 /** Checks an imported history against a model. */
-import { canonicalJson } from '../base/canonical-json.ts'
 import { assert } from '../base/assert.ts'
 import { isNestedTooDeep, nestingMax } from '../history/nesting.ts'
 import type { RecordedHistory, RecordedOperation } from '../history/recorded-history.ts'
-import { sentence } from '../model/sentence.ts'
+import { valueText } from '../history/value-translation.ts'
+import { phrase, sentence } from '../model/sentence.ts'
 import { noWitness, type Verdict } from '../model/verdict.ts'
 import { brokenRecording } from './broken-recording.ts'
 import { Budget, stepsDefault, type BoundReached } from './budget.ts'
 import type { HistoryCheck, HistoryModel, ExtraCheckOptions } from './history-check.ts'
 import type { CheckProgress } from './check-trace.ts'
 import { anything } from './objects/operation-shape.ts'
-import { otherInitialValues } from './initial-values.ts'
+import { withClockSkew } from './clock-skew.ts'
+import { forEveryInitialValue } from './initial-values.ts'
 
 export interface CheckHistoryOptions extends Partial<ExtraCheckOptions> {
   /** The names of the checks to run. By default, all of the model's checks except the opt-in ones. */
@@ -30,10 +31,11 @@ const stepsPerOperation = 200
  * malformed (`brokenRecording`), every check answers `unknown`. Pure, and bounded by the caller's limits.
  */
 export function checkRecordedHistory(
-  history: RecordedHistory,
+  recorded: RecordedHistory,
   model: HistoryModel,
   options: CheckHistoryOptions = {},
 ): Verdict[] {
+  const history = model.normalize?.(recorded) ?? recorded
   const names = options.checks ?? Object.keys(model.checks).filter((name) => !model.onRequest.includes(name))
   const stepsMax = options.stepsMax ?? Math.max(stepsDefault, stepsPerOperation * history.operations.length)
   const wishes: ExtraCheckOptions = { level: options.level ?? null }
@@ -44,13 +46,21 @@ export function checkRecordedHistory(
     if (broken !== null) return { check: name, answer: 'unknown', sentence: broken, witness: noWitness }
     const progress = (part: number): void => options.progress?.({ check: name, done, of: names.length, part })
     progress(0)
+    const run = (own: HistoryCheck, checked: RecordedHistory): Verdict =>
+      own({ history: checked, budget: new Budget(stepsMax, options.ask), progress, wishes })
+    const sequential = name === 'linearizable' ? model.checks['sequential'] : undefined
     const runCheck = (checked: RecordedHistory): Verdict =>
-      check({ history: checked, budget: new Budget(stepsMax, options.ask), progress, wishes })
-    const verdict = withNullReadHint(runCheck(history), history, runCheck)
+      withClockSkew(checked, (one) => run(check, one), sequential && ((one) => run(sequential, one)))
+    const first = runCheck(history)
     const isGuessed = history.isInitialGuessed === true && model.begins === anything
-    return verdict.answer === 'illegal' && isGuessed
-      ? unlessBegunOtherwise(verdict, history, runCheck)
-      : verdict
+    const [verdict, judged] =
+      first.answer === 'illegal' && isGuessed
+        ? forEveryInitialValue(first, history, runCheck)
+        : [first, history]
+    return withTypeHint(
+      withNullReadHint(verdict, history, (one) => runCheck({ ...one, initial: judged.initial })),
+      history,
+    )
   })
 }
 
@@ -79,24 +89,21 @@ function withNullReadHint(
   return { ...verdict, witness: { ...witness, reasons: [...witness.reasons, sentence('check.null-reads')] } }
 }
 
-/** A violation is not proven if a different, unrecorded initial value explains every response. */
-function unlessBegunOtherwise(
-  verdict: Verdict,
-  history: RecordedHistory,
-  runCheck: (history: RecordedHistory) => Verdict,
-): Verdict {
-  const found = otherInitialValues(history).find(
-    (initial) => runCheck({ ...history, initial }).answer === 'ok',
-  )
-  if (found === undefined) return verdict
-  const values = { value: canonicalJson(found), initial: canonicalJson(history.initial) }
-  const { check, sentence: why, witness } = verdict
-  return {
-    check,
-    answer: 'unknown',
-    sentence: sentence('check.other-beginning', values),
-    witness: { ...witness, reasons: [why] },
+/** A client that writes 40 and logs the reply as "40" has a fault in its recording, not in its store. */
+function withTypeHint(verdict: Verdict, { operations }: RecordedHistory): Verdict {
+  if (verdict.answer === 'ok') return verdict
+  const { witness } = verdict
+  for (const read of witness.operations.slice(0, 10).map((index) => operations[index])) {
+    if (read?.f !== 'read' || read.output === null) continue
+    const text = valueText(read.output)
+    const written = operations.flatMap(({ f, input }) =>
+      f === 'write' && valueText(input) === text ? [input] : [],
+    )
+    if (written.length === 0 || written.some((value) => typeof value === typeof read.output)) continue
+    const hint = phrase`${JSON.stringify(written[0])} was written and ${JSON.stringify(read.output)} was read: the values differ only in type, which may be a fault of the recording.`
+    return { ...verdict, witness: { ...witness, reasons: [...witness.reasons, hint] } }
   }
+  return verdict
 }
 
 /** The first operation that the model does not support, and what was expected; null if all fit. */

@@ -37,6 +37,8 @@ export interface HistoryModel {
   readonly onRequest: readonly string[]
   /** The allowed shape of an initial value; absent: the initial value cannot be set. */
   readonly begins?: ValueShape | undefined
+  /** Expresses operations that its checks do not know, such as a delete, by those that they know. */
+  readonly normalize?: ((history: RecordedHistory) => RecordedHistory) | undefined
   /** A description of what the model expected instead of this operation, as the end of a sentence; null if it fits. */
   expected(operation: RecordedOperation): string | null
 }

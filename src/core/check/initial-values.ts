@@ -1,9 +1,79 @@
+import { groupBy } from '../base/group-by.ts'
 import { canonicalJson } from '../base/canonical-json.ts'
 import type { Json } from '../base/json.ts'
 import type { RecordedHistory, RecordedOperation } from '../history/recorded-history.ts'
+import { phrase, sentence } from '../model/sentence.ts'
+import type { Verdict } from '../model/verdict.ts'
+import { valueText } from '../history/value-translation.ts'
 
 /** More first values than these are not tried. */
 const triedMax = 3
+
+type Check = (history: RecordedHistory) => Verdict
+
+/**
+ * Reconsiders a violation that was found with a guessed initial value. It is `unknown` if other initial values explain
+ * the history. Otherwise the counterexample is the one for the value that explains most, since no value explains more.
+ * Returns the history that the verdict is about, too.
+ */
+export function forEveryInitialValue(
+  verdict: Verdict,
+  history: RecordedHistory,
+  check: Check,
+): [Verdict, RecordedHistory] {
+  const others = otherInitialValues(history)
+  if (others.length === 0) return [verdict, history]
+  const whole = bestStart(verdict, history, others, check)
+  if (whole.verdict.answer === 'ok') {
+    const values = { value: canonicalJson(whole.history.initial), initial: canonicalJson(history.initial) }
+    return [undecided(verdict, sentence('check.other-beginning', values)), history]
+  }
+  const { keysRefuted = [] } = (verdict.witness.data ?? {}) as { readonly keysRefuted?: readonly string[] }
+  const byKey = groupBy(history.operations, ({ key }) => valueText(key))
+  if (byKey.size < 2 || keysRefuted.length === 0) return withAssumption(whole, history)
+  // A store that was not empty has its own value under each key.
+  for (const key of keysRefuted) {
+    const own = { ...history, operations: byKey.get(key) ?? history.operations }
+    const best = bestStart(check(own), own, otherInitialValues(own), check)
+    if (best.verdict.answer !== 'ok') return withAssumption(best, history)
+  }
+  const why = phrase`The history is consistent only if its keys held values before it began. Record the writes of those values.`
+  return [undecided(verdict, why), history]
+}
+
+interface Start {
+  readonly verdict: Verdict
+  readonly history: RecordedHistory
+}
+
+function bestStart(verdict: Verdict, history: RecordedHistory, others: readonly Json[], check: Check): Start {
+  const returns = new Map(history.operations.map((one) => [one.index, one.return]))
+  const reach = ({ answer, witness }: Verdict): number =>
+    answer === 'illegal'
+      ? (returns.get(witness.blocked ?? witness.operations.at(-1) ?? -1) ?? -Infinity)
+      : Infinity
+  let best: Start = { verdict, history }
+  for (const initial of others) {
+    if (best.verdict.answer === 'ok') break
+    const other = { ...history, initial }
+    const found = check(other)
+    if (found.answer === 'ok' || reach(found) > reach(best.verdict)) best = { verdict: found, history: other }
+  }
+  return best
+}
+
+function withAssumption({ verdict, history }: Start, guessed: RecordedHistory): [Verdict, RecordedHistory] {
+  if (history.initial === guessed.initial || verdict.answer !== 'illegal') return [verdict, history]
+  const reason = phrase`The initial value was not recorded. ${canonicalJson(history.initial)} explains the earlier operations, and no value explains these.`
+  return [
+    { ...verdict, witness: { ...verdict.witness, reasons: [...verdict.witness.reasons, reason] } },
+    history,
+  ]
+}
+
+function undecided({ check, sentence: found, witness }: Verdict, why: Verdict['sentence']): Verdict {
+  return { check, answer: 'unknown', sentence: why, witness: { ...witness, reasons: [found] } }
+}
 
 /**
  * Candidates for the registers' initial value other than the guessed one, since recorders rarely store it. They are

@@ -1,3 +1,4 @@
+import type { Json } from '../base/json.ts'
 import type { RecordedHistory } from '../history/recorded-history.ts'
 import type { HistoryModel } from './history-check.ts'
 import { historyModels } from './history-models.ts'
@@ -8,6 +9,8 @@ export function fittingModels(history: RecordedHistory): string[] {
   return historyModels.filter((model) => firstMisfit(history, model) === null).map(({ id }) => id)
 }
 
+const registerOperations = new Set(['read', 'write', 'cas', 'delete', 'get-and-set'])
+
 /**
  * A history's default model: the one that the file names, else the only one that fits, else null. Reads, writes and
  * cas alone fit several equivalent models, among which keys and cas decide.
@@ -17,13 +20,31 @@ export function modelOf(history: RecordedHistory, fitting: readonly string[]): s
   if (model !== null && fitting.includes(model)) return model
   if (model === 'cas-register' && fitting.includes('register')) return 'register'
   if (fitting.length === 1) return fitting[0]!
-  const plain = operations.every(({ f }) => f === 'read' || f === 'write' || f === 'cas')
+  // Only `counter` uses what an update returned.
+  if (
+    fitting.includes('counter') &&
+    operations.some(({ f, output }) => f !== 'read' && typeof output === 'number')
+  )
+    return 'counter'
+  // Both decide strict serializability; Elle's method explains more, but needs distinct values.
+  if (fitting.includes('rw-register') && fitting.includes('multi-register'))
+    return repeatsWrites(operations) ? 'multi-register' : 'rw-register'
+  const plain = operations.every(({ f }) => registerOperations.has(f))
   if (!plain) return null
   // No register is asked for steps when it is read.
   if (fitting.includes('long-fork')) return 'long-fork'
   const byKeys = operations.some(({ key }) => key !== null) ? ['kv'] : []
   const byCas = operations.some(({ f }) => f === 'cas') ? ['cas-register', 'register'] : ['register']
   return [...byKeys, ...byCas].find((id) => fitting.includes(id)) ?? null
+}
+
+function repeatsWrites(operations: RecordedHistory['operations']): boolean {
+  const writes = operations.flatMap(({ input }) =>
+    (input as readonly (readonly Json[])[]).flatMap(([verb, ...rest]) =>
+      verb === 'w' || verb === 'write' ? [JSON.stringify(rest)] : [],
+    ),
+  )
+  return new Set(writes).size < writes.length
 }
 
 export function modelNamed(id: string): HistoryModel | null {

@@ -12,6 +12,11 @@ const jsonNumber = /^-?(?:0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?$/
 /** Called with each non-JSON literal and the value that it was read as. */
 export type Respelled = (text: string, value: Json) => void
 
+/** Whether a cell is a number that prints differently, such as `1.10`. Data frames write the integer 1 as `1.0`. */
+export function isRespelledNumber(text: string, value: Json): boolean {
+  return typeof value === 'number' && String(value) !== text && `${value}.0` !== text
+}
+
 /** Throws a Misreading for a list, map or quoted string that is malformed. */
 export function cellValue(cell: string, place: TextPlace, parsers: TextParsers, respelled: Respelled): Json {
   const text = cell.trim()

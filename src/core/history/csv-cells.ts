@@ -1,7 +1,8 @@
 import type { Json } from '../base/json.ts'
 import { phrase } from '../model/sentence.ts'
-import { cellKey, cellValue } from './cell-value.ts'
+import { cellKey, cellValue, isRespelledNumber } from './cell-value.ts'
 import { Misreading, quoted, type TextPlace } from './history-problem.ts'
+import type { NumberReading } from './mapping.ts'
 import type { ReadingNotes } from './reading-notes.ts'
 import type { HistoryField } from './reading-report.ts'
 import type { Fields } from './record-fields.ts'
@@ -18,8 +19,12 @@ export class CsvCells {
   #grouped: { readonly text: string; readonly place: TextPlace } | null = null
   #isDecimalProved = false
   #hasIntegers = false
+  readonly #numbers: NumberReading
+  /** The first value such as `1.10` that was read as a number without being told to. */
+  respelledNumber: string | null = null
 
-  constructor(delimiter: string, parsers: TextParsers, notes: ReadingNotes) {
+  constructor(delimiter: string, parsers: TextParsers, notes: ReadingNotes, numbers: NumberReading) {
+    this.#numbers = numbers
     this.#delimiter = delimiter
     this.#parsers = parsers
     this.#notes = notes
@@ -49,11 +54,19 @@ export class CsvCells {
   }
 
   #typed(field: HistoryField, cell: string, place: TextPlace): Json {
-    if (field === 'call' || field === 'return' || field === 'time') return this.#time(cell, place)
+    if (field === 'call' || field === 'return' || field === 'time' || field === 'duration')
+      return this.#time(cell, place)
     if (field === 'key') return cellKey(cell, place, this.#parsers)
     if (field === 'process' || field === 'index')
       return /^(?:0|-?[1-9]\d{0,14})(?:\.0)?$/.test(cell) ? Number(cell) : cell
-    if (field === 'f' || field === 'type' || field === 'outcome') return cell
+    if (field === 'f' || field === 'type' || field === 'outcome' || field === 'transaction') return cell
+    const value = this.#value(cell, place)
+    if (!isRespelledNumber(cell, value)) return value
+    if (this.#numbers === 'auto') this.respelledNumber ??= cell
+    return this.#numbers === 'text' ? cell : value
+  }
+
+  #value(cell: string, place: TextPlace): Json {
     return cellValue(cell, place, this.#parsers, (text, value) =>
       this.#notes.add(
         `literal ${value !== null && typeof value === 'object' ? '' : text}`,

@@ -14,7 +14,7 @@ export class CsvTable {
   readonly #builder: HistoryBuilder
   readonly #cells: CsvCells
   /** The header's error, deferred until there are rows to show to the user who maps the columns. */
-  #refusal: Misreading | null = null
+  #refusal: (() => Misreading) | null = null
   readonly rows: CsvRows
 
   constructor(header: CsvHeader, options: ShapeOptions, builder: HistoryBuilder) {
@@ -22,7 +22,11 @@ export class CsvTable {
     this.#options = options
     this.#builder = builder
     this.rows = new CsvRows(header, options.parsers, builder.notes)
-    this.#cells = new CsvCells(header.delimiter, options.parsers, builder.notes)
+    this.#cells = new CsvCells(header.delimiter, options.parsers, builder.notes, options.numbers ?? 'auto')
+  }
+
+  get respelledNumber(): string | null {
+    return this.#cells.respelledNumber
   }
 
   get dialect(): CsvDialect {
@@ -40,14 +44,14 @@ export class CsvTable {
       if (this.#refusal === null) builder.take(row.cells, row.place, this.#cells)
       else builder.columns!.preview(row.cells, row.place.line)
     } catch (error) {
-      throw this.#refusal ?? error
+      throw this.#refusal?.() ?? error
     }
-    if (this.#refusal !== null && line.line >= this.#header.line + previewRowsMax) throw this.#refusal
+    if (this.#refusal !== null && line.line >= this.#header.line + previewRowsMax) throw this.#refusal()
     return true
   }
 
   end(): void {
-    if (this.#refusal !== null) throw this.#refusal
+    if (this.#refusal !== null) throw this.#refusal()
     this.#cells.end()
   }
 
@@ -55,10 +59,10 @@ export class CsvTable {
     try {
       const layout = layoutOf(names, this.#options.map) ?? 'operations'
       this.#builder.begin(names, { line: this.#header.line, column: 1 }, layout)
-      this.#builder.requireFields()
+      if (this.#builder.lacksFields) this.#refusal = () => this.#builder.absentFieldsProblem()
     } catch (error) {
       if (!(error instanceof Misreading)) throw error
-      this.#refusal = error
+      this.#refusal = () => error
     }
   }
 }

@@ -2,16 +2,19 @@ import { canonicalJson } from '../base/canonical-json.ts'
 import { IntList } from '../base/int-list.ts'
 import type { Json } from '../base/json.ts'
 import { phrase } from '../model/sentence.ts'
+import type { Ambiguity } from './ambiguity/ambiguity.ts'
+import { EventClock, fallsMax } from './event-clock.ts'
 import { nemesis, type HistoryEvent } from './history-event.ts'
 import { Misreading, shown, type TextPlace } from './history-problem.ts'
 import type { DraftHistory, OperationDraft } from './operation-draft.ts'
-import { noteRenamedProcess } from './operation-repairs.ts'
+import { isRead, noteRenamedProcess } from './operation-repairs.ts'
 import type { ReadingNotes } from './reading-notes.ts'
+import { standardName } from './standard-names.ts'
 
 /**
  * The source of the event order: the `entries` as listed, or their `times`. `auto` uses the entries, unless each
  * operation was logged on completion with its call and end together. Then only the ends increase from entry to
- * entry, and the entry order does not show overlaps.
+ * entry, and the entry order does not show overlaps. The times also count where logs were joined one after another.
  */
 export type EventOrder = 'auto' | 'entries' | 'times'
 export const eventOrders: readonly EventOrder[] = ['auto', 'entries', 'times']
@@ -29,7 +32,7 @@ export interface PairingOptions {
 }
 
 /** A process's pending operation, or the line at which an indeterminate outcome retired it. */
-type Busy = { readonly operation: number } | { readonly retired: number }
+type Busy = { readonly operation: number } | { readonly retired: number; readonly mayGoOn: boolean }
 
 /**
  * Pairs log entries into operations: a process's invocation is completed by its next entry. As in Jepsen's own
@@ -56,6 +59,8 @@ export class EventPairing {
   /** Whether every completion so far directly followed its invocation, and the operation that the last entry began. */
   #isAtEnds = true
   #begun: number | null = null
+  #isIndexBroken = false
+  #isJoined: boolean | null = null
 
   constructor(options: PairingOptions) {
     this.#options = options
@@ -78,7 +83,48 @@ export class EventPairing {
   get isByTimes(): boolean {
     const { order } = this.#options
     if (this.#clock.fallsLine === null || order === 'entries' || !this.#clock.isWhole) return false
-    return order === 'times' || (this.#isAtEnds && this.#clock.endsRise)
+    return order === 'times' || (this.#isAtEnds && this.#clock.endsRise) || this.#isJoined === true
+  }
+
+  /** Whether the log numbers its events, as Jepsen does when it puts them in order. */
+  get #isIndexed(): boolean {
+    return this.#indexLast > -Infinity && !this.#isIndexBroken
+  }
+
+  /** After `end`: the other order, where lines and times disagree and nothing says which is true. */
+  ambiguity(isWallClock: boolean): Ambiguity | null {
+    const { fallsLine, tieLine, isWhole, isJitter } = this.#clock
+    if (this.#options.order !== 'auto' || !isWhole || this.#invocations === 0) return null
+    if (fallsLine !== null) {
+      if ((this.#isIndexed && isJitter) || (this.#isAtEnds && this.#clock.endsRise)) return null
+      // Processes that count from their own start may also have run one after another.
+      if (this.isByTimes && isWallClock) return null
+      const orders = this.isByTimes ? (['times', 'entries'] as const) : (['entries', 'times'] as const)
+      const question = phrase`whether the lines or the timestamps give the order of events (time goes backwards in line ${fallsLine})`
+      return { kind: 'order', question, readings: orders.map((order) => ({ order })), needsRereading: false }
+    }
+    // On a clock that is coarser than the operations, the lines know more than the times.
+    const instantCount =
+      tieLine === null ? 0 : this.#operations.filter((one) => one.call === one.return).length
+    if (instantCount <= this.#operations.length / 10) return null
+    const question = phrase`whether events with equal timestamps happened in the order of their lines (first in line ${tieLine!})`
+    const readings = [{ order: 'times' }, { order: 'entries' }] as const
+    return { kind: 'order', question, readings, needsRereading: false, doubts: 'ok' }
+  }
+
+  /** Whether time goes back only where the events of new processes begin, as in files joined with `cat`. */
+  #hasJoinedLogs(): boolean {
+    const { fallLines, isJitter } = this.#clock
+    if (fallLines.length === 0 || fallLines.length >= fallsMax || isJitter || this.#isIndexed) return false
+    const starts = new Set(fallLines)
+    const segments = new Map<string, number>()
+    let segment = 0
+    for (const { process, line } of this.#operations) {
+      if (starts.delete(line)) segment++
+      if ((segments.get(process) ?? segment) !== segment) return false
+      segments.set(process, segment)
+    }
+    return starts.size === 0
   }
 
   see(event: HistoryEvent): void {
@@ -100,8 +146,9 @@ export class EventPairing {
       throw new Misreading(
         this.#clock.missing!,
         phrase`an event without a time`,
-        phrase`a time in every event, for --order times`,
+        phrase`a time in every event, to order them by time`,
       )
+    this.#isJoined = this.#hasJoinedLogs()
     const isTrue =
       this.#clock.fallsLine === null ? this.#clock.isWhole && order !== 'entries' : this.isByTimes
     const clock = isTrue && this.#invocations > 0 ? 'us' : 'index'
@@ -144,7 +191,7 @@ export class EventPairing {
 
   /** A process asks while it is waiting, or after it lost an answer: Jepsen's never do. */
   #comeBack(name: string, busy: Busy, place: TextPlace): void {
-    if (!this.#options.lenient) {
+    if (!this.#options.lenient && !('retired' in busy && busy.mayGoOn)) {
       if (name === unnamed)
         throw new Misreading(
           place,
@@ -179,8 +226,10 @@ export class EventPairing {
     this.#begun = null
     this.#checkName(event, operation)
     operation.outcome = event.type === 'invoke' ? 'info' : event.type
+    if (event.rest !== undefined) operation.rest = { ...operation.rest, ...event.rest }
+    operation.isImplied = event.isImplied === true
     if (event.type === 'info') {
-      this.#busy.set(name, { retired: event.place.line })
+      this.#busy.set(name, { retired: event.place.line, mayGoOn: operation.isImplied })
       return
     }
     // Deleting would rehash the map again and again.
@@ -202,11 +251,12 @@ export class EventPairing {
     this.#operations.push(draft)
   }
 
-  #draft({ process, f, key, value, place }: HistoryEvent, call: number, end: number): OperationDraft {
+  #draft(event: HistoryEvent, call: number, end: number): OperationDraft {
+    const { process, f, key, value, place, rest, transaction } = event
     const name = process ?? unnamed
     const generation = this.#generation.get(name) ?? 1
     const operation = operationName(f, value, key)
-    return {
+    const draft: OperationDraft = {
       index: 0,
       process: generation === 1 ? name : `${name}/${generation}`,
       f: operation,
@@ -218,18 +268,25 @@ export class EventPairing {
       return: end,
       outcome: 'info',
       line: place.line,
+      rest,
+      isImplied: false,
     }
+    if (transaction !== undefined) draft.transaction = transaction
+    return draft
   }
 
-  #checkIndex({ index, place }: HistoryEvent): void {
+  #checkIndex({ index, place, timeUs }: HistoryEvent): void {
     if (index === null) return
     if (index <= this.#indexLast) {
       const { lenient, order, notes } = this.#options
+      this.#isIndexBroken = true
       if (!lenient && order === 'auto')
         throw new Misreading(
           place,
           phrase`the index ${index} after ${this.#indexLast}`,
-          phrase`increasing indexes (--order entries ignores them)`,
+          timeUs === null
+            ? phrase`increasing indexes (--order entries ignores them)`
+            : phrase`increasing indexes (--order times uses the timestamps, --order entries the order of the lines)`,
         )
       notes.add(
         'index',
@@ -286,8 +343,8 @@ function answer(
   } else if (type === 'ok') {
     const usual = outputOf(operation, value)
     // A field of its own counts where the value says nothing; a swap without an answer says true.
-    const isSilent = usual === null || (operation.f === 'cas' && typeof output === 'boolean')
-    operation.output = isSilent && output !== null && operation.f !== 'write' ? output : usual
+    const isSilent = usual === null || usual === '' || (usual === true && isCas(operation))
+    operation.output = isSilent && output !== null ? output : usual
     operation.outputKnown = true
   }
   // Knossos's examples write the answer into the question.
@@ -295,11 +352,20 @@ function answer(
     operation.input = null
 }
 
-function outputOf({ f, input }: OperationDraft, value: Json): Json {
+function outputOf(operation: OperationDraft, value: Json): Json {
+  const { f, input } = operation
   if (f === 'read' || f === 'txn') return value
-  if (f === 'cas') return typeof value === 'boolean' ? value : true
-  // Jepsen's clients complete a write with the written value.
-  return f === 'write' || isSame(value, input) ? null : value
+  if (f === 'write') return null
+  if (isCas(operation))
+    return typeof value === 'boolean' || (f !== 'cas' && value !== null && !Array.isArray(value))
+      ? value
+      : true
+  // Jepsen's clients complete an update with its argument.
+  return isSame(value, input) && (value === null || !isRead(operation)) ? null : value
+}
+
+function isCas({ f, input }: OperationDraft): boolean {
+  return f === 'cas' || (Array.isArray(input) && standardName(f) === 'cas')
 }
 
 function isSame(a: Json, b: Json): boolean {
@@ -333,31 +399,4 @@ export function withoutReads(txn: Json): Json {
   return txn.map((step: Json) =>
     Array.isArray(step) && (step[0] === 'r' || step[0] === 'read') ? [step[0], step[1] ?? null, null] : step,
   )
-}
-
-/** The times of the entries, in microseconds. */
-class EventClock {
-  #lastUs = -Infinity
-  /** The first entry without a time. */
-  missing: TextPlace | null = null
-  fallsLine: number | null = null
-  endsRise = true
-  #lastEndUs = -Infinity
-
-  get isWhole(): boolean {
-    return this.missing === null
-  }
-
-  see({ type, timeUs, place }: HistoryEvent): number {
-    if (timeUs === null) {
-      this.missing ??= place
-      return 0
-    }
-    if (timeUs < this.#lastUs) this.fallsLine ??= place.line
-    this.#lastUs = timeUs
-    if (type === 'invoke') return timeUs
-    if (timeUs < this.#lastEndUs) this.endsRise = false
-    this.#lastEndUs = timeUs
-    return timeUs
-  }
 }

@@ -1,6 +1,7 @@
 /** Recognises the columns of a CSV file, and the fields of JSON and EDN records, by name. */
 import {
   layoutFields,
+  timeFields,
   timeUnits,
   type ColumnMap,
   type HistoryField,
@@ -17,6 +18,7 @@ const common: Synonyms = {
   key: 'object obj register variable k',
   value: 'val input arg args argument v',
   output: 'result out response reply returnvalue',
+  outcome: 'status',
 }
 
 const synonyms: { readonly [layout in RecordLayout]: Synonyms } = {
@@ -25,38 +27,52 @@ const synonyms: { readonly [layout in RecordLayout]: Synonyms } = {
     call: 'start begin invoke invoked invocation started calltime starttime invoketime startedat',
     return:
       'end finish complete completed completion finished returned returntime endtime finishtime endedat',
-    outcome: 'status',
+    duration: 'latency elapsed',
   },
-  events: { ...common, type: 'status event phase outcome', time: 'timestamp ts' },
+  events: { ...common, type: 'event phase', time: 'timestamp ts' },
+}
+
+/** Names that stand for a field only where no other column does. */
+const guesses: { readonly [layout in RecordLayout]: Synonyms } = {
+  operations: { f: 'type kind event', call: 'time timestamp ts', output: 'resp res ret' },
+  events: { type: 'kind', output: 'resp res ret' },
 }
 
 /** The names that `history/1` has for two fields: as standard as the fields' own. */
 const collectionNames = ['op', 'status']
 
-/** Names of annotations. Such a column is never suspected of holding a field that the file lacks. */
+/**
+ * No shape tells the server that answered from the key that was asked for, or a remark from an error. A column that is
+ * named after one of these is therefore taken at its word: it holds no key, and no outcome unless it says so.
+ */
 const annotations = new Set(
-  'error errors exception reason message comment comments note notes debug node host server index id seq latency duration elapsed final'.split(
+  'comment comments note notes debug node host hostname server index seq latency duration elapsed final'.split(
     ' ',
   ),
 )
-
-const timeFields: readonly HistoryField[] = ['call', 'return', 'time']
+const errorNames = new Set(['error', 'errors', 'err', 'exception'])
 
 /** Everything that a `ColumnMap` may map a column to. */
 export const mapTargets: readonly string[] = [
   ...new Set([...layoutFields.operations, ...layoutFields.events]),
   ...timeFields.flatMap((field) => timeUnits.map((unit) => `${field}_${unit}`)),
   'ignore',
+  'members',
+  'entry',
 ]
 
 /** The field that a column holds: by the user's map, else by its name. */
 export function recognisedColumn(name: string, layout: RecordLayout, map: ColumnMap): ReadColumn {
   const target = mappedTarget(name, map)
+  if (target === 'entry') return { name, field: 'value', unit: null, source: 'map' }
   const { base, unit } = withoutUnit(target ?? name)
   const plain = plainName(target ?? name)
   const timeField = unit === null ? null : fieldNamed(plainName(base), layout)
   const hasUnit = timeField !== null && timeFields.includes(timeField)
-  const field = hasUnit ? timeField : fieldNamed(plain, layout)
+  const named = hasUnit ? timeField : fieldNamed(plain, layout)
+  if (named === null && target === undefined && /.\.\D/.test(name)) return nestedColumn(name, layout)
+  // A column of ids is taken for transactions only on request, because that changes the model.
+  const field = named === 'transaction' && target === undefined ? null : named
   if (target !== undefined) {
     const ownUnit = field !== null && timeFields.includes(field) ? withoutUnit(name).unit : null
     return { name, field, unit: hasUnit ? unit : ownUnit, source: 'map' }
@@ -64,6 +80,38 @@ export function recognisedColumn(name: string, layout: RecordLayout, map: Column
   if (field === null) return { name, field, unit: null, source: null }
   const isStandard = plainName(hasUnit ? base : name) === field.toLowerCase()
   return { name, field, unit: hasUnit ? unit : null, source: isStandard ? 'name' : 'synonym' }
+}
+
+/** `input.op` is named by its last part, but `output.value` and `client.id` by their first. */
+function nestedColumn(name: string, layout: RecordLayout): ReadColumn {
+  const at = name.lastIndexOf('.')
+  const outer = recognisedColumn(name.slice(0, at), layout, {}).field
+  const inner = recognisedColumn(name.slice(at + 1), layout, {})
+  const isOuter =
+    (outer === 'output' && inner.field === 'value') ||
+    ((outer === 'process' || outer === 'f') && /\.(?:id|name)$/i.test(name))
+  // A reply may repeat the key or the operation of its request.
+  const isRepeated = outer === 'output' && (inner.field === 'key' || inner.field === 'f')
+  const field = isOuter ? outer : isRepeated ? null : inner.field
+  return { name, field, unit: inner.unit, source: field === null ? null : 'synonym' }
+}
+
+/** Whether a column has its field only for want of a better one. */
+export function isGuess({ name, field, source }: ReadColumn, layout: RecordLayout): boolean {
+  if (field === null || source !== 'synonym') return false
+  const plain = plainName(withoutUnit(name.slice(name.lastIndexOf('.') + 1)).base)
+  return lists(guesses[layout], field, plain) || field === 'duration'
+}
+
+/** The event type that a word for the start or the end of an operation stands for. */
+export function eventTypeNamed(word: string): 'invoke' | 'return' | null {
+  const plain = plainName(word)
+  const field = lists(guesses.operations, 'call', plain) ? null : fieldNamed(plain, 'operations')
+  return field === 'call' || plain === 'request'
+    ? 'invoke'
+    : field === 'return' || field === 'output'
+      ? 'return'
+      : null
 }
 
 /** The user's mapping of a column. Case matters only if the map has both spellings. */
@@ -75,14 +123,34 @@ export function mappedTarget(name: string, map: ColumnMap): string | undefined {
 /** The layout that records with these names have, or null where the names do not say. */
 export function layoutOf(names: readonly string[], map: ColumnMap): RecordLayout | null {
   const has = (layout: RecordLayout, field: HistoryField): boolean =>
-    names.some((name) => recognisedColumn(name, layout, map).field === field)
+    names.some((name) => {
+      const column = recognisedColumn(name, layout, map)
+      return column.field === field && (field === 'duration' || !isGuess(column, layout))
+    })
   if (Object.values(map).includes('type')) return 'events'
   if (has('operations', 'call') || has('operations', 'return')) return 'operations'
-  return has('events', 'type') ? 'events' : null
+  if (has('events', 'type') && has('events', 'f')) return 'events'
+  if (has('operations', 'duration') && has('events', 'time')) return 'operations'
+  const hasKind = names.some((name) => recognisedColumn(name, 'events', map).field === 'type')
+  return hasKind || has('events', 'outcome') ? 'events' : null
 }
 
+/** The words of `errorCode`, `error_code` and `Error code`. */
+export function nameWords(name: string): string[] {
+  return name
+    .replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
+    .toLowerCase()
+    .split(/[^\p{L}\d]+/u)
+}
+
+export function isErrorName(name: string): boolean {
+  return nameWords(name).some((word) => errorNames.has(word))
+}
+
+/** Whether the name says that the column describes the circumstances of an operation, or its error. */
 export function isAnnotation(name: string): boolean {
-  return annotations.has(plainName(withoutUnit(name).base))
+  const head = nameWords(name).findLast((word) => !/^(?:id|name|ip|addr|address|no|[nuµm]?s|\d*)$/.test(word))
+  return isErrorName(name) || annotations.has(head ?? '')
 }
 
 export function isCollectionName(name: string): boolean {
@@ -91,8 +159,14 @@ export function isCollectionName(name: string): boolean {
 
 function fieldNamed(plain: string, layout: RecordLayout): HistoryField | null {
   const named = (field: HistoryField): boolean =>
-    field.toLowerCase() === plain || (synonyms[layout][field]?.split(' ').includes(plain) ?? false)
+    field.toLowerCase() === plain ||
+    lists(synonyms[layout], field, plain) ||
+    lists(guesses[layout], field, plain)
   return layoutFields[layout].find(named) ?? null
+}
+
+function lists(names: Synonyms, field: HistoryField, plain: string): boolean {
+  return names[field]?.split(' ').includes(plain) ?? false
 }
 
 /** `Client ID`, `client_id` and `clientId` are one name. */

@@ -1,11 +1,15 @@
 import type { Json } from '../base/json.ts'
 import type { Outcome } from '../model/operation.ts'
 import { phrase } from '../model/sentence.ts'
+import { eventTypeNamed } from './field-names.ts'
 import { Misreading, shown, type TextPlace } from './history-problem.ts'
-import { outcomeNamed, plainWord } from './outcome-words.ts'
+import { optionsText, otherValues } from './mapping.ts'
+import { isOutcome, outcomeNamed, plainWord } from './outcome-words.ts'
 import type { ReadingNotes } from './reading-notes.ts'
-import type { Fields, RecordFields } from './record-fields.ts'
+import { keep, type Fields, type RecordFields } from './record-fields.ts'
+import { standardName } from './standard-names.ts'
 import type { TimeScale } from './time-scale.ts'
+import { valueText } from './value-translation.ts'
 
 /** An invocation or a completion, as in a Jepsen history. */
 export interface HistoryEvent {
@@ -24,6 +28,10 @@ export interface HistoryEvent {
   readonly timeUs: number | null
   /** The number that the file gives it, or null. */
   readonly index: number | null
+  /** Whether the outcome was inferred or translated, so that Jepsen's conventions do not apply. */
+  readonly isImplied?: boolean
+  readonly rest?: Fields['rest']
+  readonly transaction?: Json | undefined
 }
 
 export const nemesis = 'nemesis'
@@ -33,40 +41,90 @@ export interface RecordContext {
   readonly columns: RecordFields
   readonly times: TimeScale
   readonly notes: ReadingNotes
+  /** Whether the times must have a unit, as for a clock skew. */
+  readonly needsUnit: boolean
+  /** The process of records that name none. */
+  readonly process: string | null
 }
 
 /** Throws a Misreading where the record is no event. */
 export function eventOf(fields: Fields, place: TextPlace, context: RecordContext): HistoryEvent {
-  const { process = null, f = null, value = null, output = null, key, time = null, index = null } = fields
-  const { columns, times, notes } = context
-  if (f !== null && typeof f !== 'string')
-    throw new Misreading(place, phrase`the f ${shown(f)}`, phrase`the name of the operation`)
-  const type = typeOf(fields.type, place, notes)
+  const { process = null, output = null, key, time = null, index = null } = fields
+  const { columns, times } = context
+  const type = typeOf(fields, place, context)
   if (index !== null && !Number.isInteger(index))
     throw new Misreading(place, phrase`the index ${shown(index)}`, phrase`an integer`)
   return {
     place,
     type,
-    process: processName(process, place),
-    f,
-    value,
+    process: processName(process, place) ?? context.process,
+    f: operationNameOf(fields, place),
+    value: argumentOf(fields),
     output,
     key,
-    timeUs: time === null ? null : times.read(time, columns.unitOf('time') ?? 'ns', 'time', place),
+    timeUs:
+      time === null
+        ? null
+        : times.read(
+            time,
+            columns.unitOf('time') ?? times.unitFor(time, 'ns', context.needsUnit),
+            'time',
+            place,
+          ),
     index: index as number | null,
+    isImplied: type !== fields.type,
+    rest: fields.rest,
+    transaction: fields.transaction,
   }
 }
 
-function typeOf(type: Json | undefined, place: TextPlace, notes: ReadingNotes): HistoryEvent['type'] {
-  if (type === 'invoke' || type === 'ok' || type === 'fail' || type === 'info') return type
-  if (['invoke', 'invocation', 'call', 'start'].includes(plainWord(type ?? null))) return 'invoke'
-  const outcome = notedOutcome(type ?? null, place, notes)
-  if (outcome !== undefined) return outcome
+/** Go programs often number their operations. */
+export function operationNameOf({ f = null }: Fields, place: TextPlace): string | null {
+  if (f === null || typeof f === 'string') return f
+  if (typeof f === 'number') return String(f)
+  throw new Misreading(place, phrase`the f ${shown(f)}`, phrase`the name of the operation`)
+}
+
+/** The value, or `[from, to]` for a cas whose expected value has a column of its own. */
+export function argumentOf({ f, value = null, expected }: Fields): Json {
+  const isCas = expected !== undefined && typeof f === 'string' && standardName(f) === 'cas'
+  return isCas && !Array.isArray(value) ? [expected, value] : value
+}
+
+function typeOf(fields: Fields, place: TextPlace, context: RecordContext): HistoryEvent['type'] {
+  const { type = null } = fields
+  if (type === 'invoke') return type
+  if (isOutcome(type)) return type === 'ok' ? (recordedOutcome(fields, place, context) ?? type) : type
+  const phase = typeof type === 'string' ? eventTypeNamed(type) : null
+  if (phase !== null) return phase === 'invoke' ? phase : (recordedOutcome(fields, place, context) ?? 'ok')
+  const outcome = notedOutcome(type, place, context.notes)
+  if (outcome !== undefined)
+    return outcome === 'ok' ? (recordedOutcome(fields, place, context) ?? outcome) : outcome
+  const column = context.columns.columnOf('type')?.name
+  if (column === undefined || type === null)
+    throw new Misreading(place, phrase`a record without a type`, phrase`invoke, ok, fail or info`)
+  const isFirst = context.columns.rows.length === 1
+  const meanings = isFirst
+    ? { [valueText(type)]: 'invoke', [otherValues]: 'return' }
+    : { [valueText(type)]: 'info' }
   throw new Misreading(
     place,
-    type === undefined ? phrase`a record without a type` : phrase`the type ${shown(type)}`,
-    phrase`invoke, ok, fail or info`,
+    phrase`the type ${shown(type)}`,
+    phrase`invoke, return, ok, fail or info, or a translation such as ${optionsText({ values: { [column]: meanings } })}`,
   )
+}
+
+/** The outcome that a record has. A word that is not understood is kept, to be judged by where it occurs. */
+export function recordedOutcome(
+  fields: Fields,
+  place: TextPlace,
+  context: RecordContext,
+): Outcome | undefined {
+  const { outcome = null, stated } = fields
+  if (outcome === null || outcome === '') return stated
+  const named = notedOutcome(outcome, place, context.notes)
+  if (named === undefined) keep(fields, context.columns.columnOf('outcome')!, fields.outcome!)
+  return named === 'fail' || (named === 'info' && stated !== 'fail') ? named : (stated ?? named)
 }
 
 /** The outcome that a word names. A synonym is noted, because `fail` promises that the operation had no effect. */

@@ -1,5 +1,6 @@
 import { namedHeader, unnamedHeader, type CsvHeader } from './csv-header.ts'
 import { isLogLine } from './log-line.ts'
+import type { NumberReading } from './mapping.ts'
 import type { ColumnMap } from './reading-report.ts'
 import type { TextParsers } from './text-parsers.ts'
 
@@ -25,6 +26,7 @@ export const sampleLength = 65_536
 export interface ShapeOptions {
   readonly format: TextFormat | 'auto'
   readonly map: ColumnMap
+  readonly numbers?: NumberReading
   readonly parsers: TextParsers
 }
 

@@ -2,6 +2,8 @@
 import type { Json } from '../base/json.ts'
 import { unreachable } from '../base/unreachable.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
+import type { Ambiguity } from './ambiguity/ambiguity.ts'
+import { findAmbiguities } from './ambiguity/find-ambiguities.ts'
 import { CsvTable } from './csv-table.ts'
 import { readEdn } from './edn-reader.ts'
 import { HistoryBuilder, type BuilderOptions } from './history-builder.ts'
@@ -12,6 +14,7 @@ import {
   type TextFormat,
   type TextShape,
 } from './history-format.ts'
+import { mergedOperations, PartMisreading, requireMappedColumns, type HistoryPart } from './history-part.ts'
 import {
   Misreading,
   quoted,
@@ -33,6 +36,9 @@ export interface HistoryReading {
   readonly format: TextFormat
   /** The line on which each operation begins, from 1. */
   readonly lines: Uint32Array
+  /** Of several files, the one that each operation is in; else empty. */
+  readonly parts: Uint32Array
+  readonly ambiguities: readonly Ambiguity[]
   readonly leftOut: LeftOut
   /** The first line whose time is earlier than the one before it, or null. */
   readonly timeFallsLine: number | null
@@ -72,15 +78,28 @@ export class HistoryReader {
   #recordCount = 0
   #otherLines = 0
   #cut = false
+  #isEmpty = false
+  #part: HistoryPart | null = null
 
   constructor(options: HistoryReaderOptions) {
     this.#options = options
-    this.#builder = new HistoryBuilder({ ...options, failedCasAnswers: options.format === 'porcupine' })
+    const needsTimes = options.part !== undefined || (options.clockSkewMs ?? 0) > 0
+    const order = needsTimes ? 'times' : options.order
+    this.#builder = new HistoryBuilder({
+      ...options,
+      order,
+      failedCasAnswers: options.format === 'porcupine',
+    })
   }
 
   /** Records read so far: lines, maps or rows. */
   get recordCount(): number {
     return this.#recordCount
+  }
+
+  /** Whether the text ended before any record. */
+  get isEmpty(): boolean {
+    return this.#isEmpty
   }
 
   /** How the text was read so far. */
@@ -109,15 +128,32 @@ export class HistoryReader {
 
   /** Ends the text. `cut`: its bytes show that more should follow, as those of a truncated archive do. */
   end(cut = false): HistoryReading | HistoryProblem {
-    let reading: HistoryReading | null = null
+    const part = this.endPart(cut)
+    return 'operations' in part ? HistoryReader.join([this]) : part
+  }
+
+  /** Ends the text of a file that `join` then merges with others. */
+  endPart(cut = false): HistoryPart | HistoryProblem {
     this.#guard(() => {
-      if (this.#records === null && this.#sample.trim() === '')
-        throw new Misreading(start, phrase`an empty file`, phrase`a history`)
+      this.#isEmpty = this.#records === null && this.#sample.trim() === ''
+      if (this.#isEmpty) throw new Misreading(start, phrase`an empty file`, phrase`a history`)
       if (this.#records === null) this.#begin()
       this.#finish(cut)
-      reading = this.#reading()
+      this.#part = this.#finishedPart()
     })
-    return reading ?? this.#problem!
+    return this.#problem ?? this.#part!
+  }
+
+  /** One history of the files that these readers have ended. A problem has the position of its reader as `part`. */
+  static join(
+    readers: readonly HistoryReader[],
+  ): HistoryReading | (HistoryProblem & { readonly part?: number }) {
+    try {
+      return readers[0]!.#joined(readers)
+    } catch (error) {
+      if (!(error instanceof Misreading)) throw error
+      return error instanceof PartMisreading ? { ...error.problem, part: error.part } : error.problem
+    }
   }
 
   #guard(work: () => void): HistoryProblem | null {
@@ -139,6 +175,13 @@ export class HistoryReader {
     const sample = this.#hasBareReturns ? head.replaceAll('\r', '\n') : head
     this.#firstLine = quoted(sample.trimStart().split(/\r?\n/)[0]!)
     const shape = (this.#shape = shapeOf(sample, this.#options))
+    const earlier = this.#options.part?.earlier
+    if (earlier && earlier.format !== shape.format)
+      throw new Misreading(
+        start,
+        phrase`the format ${shape.format}`,
+        phrase`${earlier.format}, as in ${earlier.name}`,
+      )
     if (shape.records === 'csv-lines') this.#table = new CsvTable(shape.header, this.#options, this.#builder)
     this.#records =
       shape.records === 'edn' || shape.records === 'json'
@@ -246,17 +289,31 @@ export class HistoryReader {
     return { nemesis, lines: this.#otherLines, completions, cut: this.#cut }
   }
 
-  #reading(): HistoryReading {
+  #finishedPart(): HistoryPart {
     if (this.#isUnrecognised())
       throw new Misreading(start, this.#firstLine, phrase`EDN, JSON, a Jepsen log, or CSV with a header`)
-    const { operations, clock, order } = this.#builder.end()
-    if (operations.length === 0)
-      throw new Misreading(start, phrase`no client operation`, phrase`at least one`)
+    const { format } = this.#shape!
+    const part = { ...this.#builder.end(), format, respelledNumber: this.#table?.respelledNumber ?? null }
+    this.#isEmpty = part.operations.length === 0
+    if (this.#isEmpty) throw new Misreading(start, phrase`no client operation`, phrase`at least one`)
+    if ((this.#options.clockSkewMs ?? 0) > 0) this.#builder.requireTimeUnit(part, format === 'edn')
+    return part
+  }
+
+  #joined(readers: readonly HistoryReader[]): HistoryReading {
+    const files = readers.map((reader) => reader.#part!)
+    requireMappedColumns(files, this.#options)
+    const operations = mergedOperations(files)
+    const { clock, order, times, columns } = files[0]!
+    if (columns?.layout === 'operations' || (files.length > 1 && clock === 'us')) times!.setOrigin(operations)
     const lines = new Uint32Array(operations.length)
     operations.forEach((operation, index) => {
       operation.index = index
       lines[index] = operation.line
     })
+    const parts = Uint32Array.from(files.length > 1 ? operations : [], ({ part }) => part!)
+    const ambiguities = findAmbiguities(files, operations, this.#options)
+    const { clockSkewMs = 0 } = this.#options
     const { header, pairing } = this.#builder
     const { format } = this.#shape!
     // Porcupine's key-value stores hold strings, and a missing key reads as ''.
@@ -268,9 +325,10 @@ export class HistoryReader {
       initial: header?.initial ?? (isStringStore ? '' : null),
       isInitialGuessed: header?.isInitialKnown !== true && !isStringStore,
       model: header?.model ?? null,
+      ...(clockSkewMs > 0 && { clockSkew: clockSkewMs * 1000 }),
     }
     const { timeFallsLine, isByTimes } = pairing
-    return { history, format, lines, leftOut: this.#leftOut(), timeFallsLine, isByTimes }
+    return { history, format, lines, parts, ambiguities, leftOut: this.#leftOut(), timeFallsLine, isByTimes }
   }
 }
 

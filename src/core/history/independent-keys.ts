@@ -1,6 +1,7 @@
 import type { Json } from '../base/json.ts'
 import { phrase } from '../model/sentence.ts'
 import { Misreading } from './history-problem.ts'
+import { isMap } from './nested-fields.ts'
 import type { OperationDraft } from './operation-draft.ts'
 import type { ReadingNotes } from './reading-notes.ts'
 
@@ -27,6 +28,25 @@ export function unwrapKeys(operations: readonly OperationDraft[], keyed: Keyed):
     operation.key = input[0]
     operation.input = input[1]
     if (outputKnown && isPair(output)) operation.output = f === 'cas' ? true : output[1]
+  }
+}
+
+/** The key and the value of `{"x": 1}`; null for anything else. */
+export function entryOf(value: Json): Tuple | null {
+  if (!isMap(value)) return null
+  const entries = Object.entries(value)
+  return entries.length === 1 ? entries[0]! : null
+}
+
+/** Takes the keys out of values such as `{"x": 1}`. A read may name its key alone. */
+export function unwrapEntries(operations: readonly OperationDraft[]): void {
+  for (const one of operations) {
+    const [asked, answered] = [entryOf(one.input), entryOf(one.output)]
+    one.key = asked?.[0] ?? answered?.[0] ?? one.input
+    one.input = asked?.[1] ?? null
+    one.output = answered === null ? one.output : answered[1]
+    // Nothing says which key a read of nothing asked for.
+    if (one.key === null) one.outputKnown = false
   }
 }
 

@@ -1,9 +1,12 @@
 /** Finds the absent field on whose default a verdict would rest. */
 import { phrase, type Sentence } from '../model/sentence.ts'
+import { quoted } from './history-problem.ts'
+import { optionsText } from './mapping.ts'
 import type { DraftHistory } from './operation-draft.ts'
 import { isRead } from './operation-repairs.ts'
-import type { HistoryField, RecordLayout } from './reading-report.ts'
+import type { HistoryField } from './reading-report.ts'
 import { namesOf, type Column, type RecordFields } from './record-fields.ts'
+import { standardNames } from './standard-names.ts'
 
 export interface MissingField {
   readonly field: HistoryField
@@ -11,17 +14,30 @@ export interface MissingField {
   readonly expected: Sentence
 }
 
-/** The fields that a CSV header must have. */
-export const requiredFields: { readonly [layout in RecordLayout]: readonly HistoryField[] } = {
-  operations: ['process', 'f', 'call', 'return'],
-  events: ['type'],
+/** The fields that every record needs and no column holds. A file that is one of several may stand for its process. */
+export function absentFields(fields: RecordFields, isOneOfSeveral: boolean): HistoryField[] {
+  const lacks = (field: HistoryField): boolean => fields.columnOf(field) === undefined
+  if (fields.layout === 'events') return lacks('type') ? ['type'] : []
+  const times = (['call', 'return'] as const).filter(lacks)
+  return [
+    ...(lacks('process') && !isOneOfSeveral ? (['process'] as const) : []),
+    ...(lacks('f') && lacks('txn') ? (['f'] as const) : []),
+    ...(times.length === 1 && !lacks('duration') ? [] : times),
+  ]
 }
+
+/** Operations that need no value. */
+const plainOperations = new Set(['acquire', 'release'])
 
 /**
  * Extra fields are normal, and so are absent ones: a lock has no values, a single register no key. The danger is an
  * absent field together with an unrecognised one that may hold it.
  */
-export function missingField(fields: RecordFields, { operations, order }: DraftHistory): MissingField | null {
+export function missingField(
+  fields: RecordFields,
+  { operations, order }: DraftHistory,
+  isOneOfSeveral: boolean,
+): MissingField | null {
   const lacks = (field: HistoryField): boolean => fields.columnOf(field) === undefined
   const { unexplained, layout } = fields
   const isWhole = layout === 'operations'
@@ -31,16 +47,15 @@ export function missingField(fields: RecordFields, { operations, order }: DraftH
     lacks('output') &&
     operations.some((one) => isRead(one) && one.outputKnown) &&
     operations.every((one) => !isRead(one) || one.output === null)
-  const isTimed = isWhole && order === 'realtime'
-  const isKeyless = operations.every(({ key, f }) => key === null && f !== 'txn')
+  const isTimed = isWhole && order === 'realtime' && lacks('duration')
+  const needsValues =
+    lacksValues && ![...standardNames(operations).values()].every((f) => plainOperations.has(f))
   const suspects: readonly [HistoryField, boolean, readonly Column[]][] = [
-    ['process', lacks('process'), unexplained],
-    ['value', lacksValues, unexplained],
+    ['process', lacks('process') && !isOneOfSeveral, unexplained],
+    ['value', needsValues, unexplained],
     ['output', lacksOutputs, unexplained],
     ['call', isTimed && lacks('call'), unexplained],
     ['return', isTimed && lacks('return'), unexplained],
-    ['outcome', isWhole && lacks('outcome'), fields.columns.filter(mayHoldOutcomes)],
-    ['key', lacks('key') && isKeyless, unexplained.filter((one) => mayHoldKeys(one, fields.count))],
   ]
   const suspect = suspects.find(([, isAbsent, columns]) => isAbsent && columns.length > 0)
   if (suspect !== undefined) return unmapped(suspect[0], suspect[2])
@@ -54,20 +69,16 @@ export function missingField(fields: RecordFields, { operations, order }: DraftH
 }
 
 function unmapped(field: HistoryField, columns: readonly Column[]): MissingField {
-  const name = columns.length === 1 ? columns[0]!.name : 'COLUMN'
+  const fullest = columns.reduce((a, b) => (b.filled > a.filled ? b : a))
+  // Every record has a process and times; only some have a value or a result.
+  const { name } =
+    field === 'value' || field === 'output'
+      ? (columns.find((one) => one.filled < fullest.filled) ?? fullest)
+      : fullest
+  const ignored = Object.fromEntries(columns.map((column) => [column.name, 'ignore']))
   return {
     field,
     found: phrase`no column for ${field}, which ${namesOf(columns)} may hold`,
-    expected: phrase`--map ${name}=${field} if it does, else --map ${name}=${columns[0]!.field ?? 'ignore'}`,
+    expected: phrase`${optionsText({ map: { [name]: field } })} if ${quoted(name)} does, or ${optionsText({ map: ignored })} if none does`,
   }
-}
-
-/** A column of errors counts too: without an outcome, an operation that timed out would be read as ok. */
-function mayHoldOutcomes({ field, source, failure }: Column): boolean {
-  return source === null ? failure !== null : field === 'output' && source === 'synonym' && failure === 'word'
-}
-
-/** Every record has a key, and keys repeat. A constant column changes no verdict. */
-function mayHoldKeys({ filled, distinct }: Column, records: number): boolean {
-  return filled === records && distinct.size > 1 && distinct.size < Math.min(records, 10_000)
 }

@@ -3,10 +3,20 @@ import type { Outcome } from '../model/operation.ts'
 import { phrase } from '../model/sentence.ts'
 import type { CollectionHeader } from './collection-line.ts'
 import { withoutReads, withWholeReads } from './event-pairing.ts'
-import { notedOutcome, processName, type RecordContext } from './history-event.ts'
-import { Misreading, shown, type TextPlace } from './history-problem.ts'
+import {
+  argumentOf,
+  notedOutcome,
+  operationNameOf,
+  processName,
+  recordedOutcome,
+  type RecordContext,
+} from './history-event.ts'
+import { Misreading, quoted, shown, type TextPlace } from './history-problem.ts'
+import { optionsText } from './mapping.ts'
 import type { OperationDraft } from './operation-draft.ts'
+import type { TimeUnit } from './reading-report.ts'
 import type { Fields } from './record-fields.ts'
+import { valueText } from './value-translation.ts'
 
 /** `at`: its position among the operations, which orders a `history/1` without times. Throws a Misreading. */
 export function operationOf(
@@ -16,15 +26,14 @@ export function operationOf(
   header: CollectionHeader | null,
   context: RecordContext,
 ): OperationDraft {
-  const timeOf = (field: 'call' | 'return'): number | null => {
-    const time = fields[field] ?? null
-    const unit = context.columns.unitOf(field) ?? header?.unit ?? null
-    return time === null ? null : context.times.read(time, unit, field, place)
-  }
-  const [call, end] = [timeOf('call'), timeOf('return')]
-  const isImplied = header === null && (fields.outcome ?? null) === null
-  const outcome = isImplied ? (end === null ? 'info' : 'ok') : outcomeOf(fields, place, context)
-  const process = processName(fields.process ?? null, place)
+  const [call, end] = intervalOf(fields, place, header, context)
+  const recorded =
+    header === null ? recordedOutcome(fields, place, context) : outcomeOf(fields, place, context)
+  const outcome =
+    end === null && header === null && fields.stated === 'ok'
+      ? 'info'
+      : (recorded ?? (end === null ? 'info' : 'ok'))
+  const process = processName(fields.process ?? null, place) ?? context.process
   if (process === null) throw new Misreading(place, phrase`no process`, phrase`an integer or a name`)
   const lacksTime = call === null || (end === null && outcome !== 'info')
   if (lacksTime && header === null)
@@ -52,15 +61,59 @@ export function operationOf(
     return: returned,
     outcome,
     line: place.line,
+    rest: fields.rest,
+    // A client that logs when it gave up goes on afterwards.
+    isImplied:
+      header === null &&
+      (outcome === 'info' ? end !== null || fields.outcome !== outcome : recorded === undefined),
   }
+}
+
+/** Call and return, of which one may follow from the other and a duration. */
+function intervalOf(
+  fields: Fields,
+  place: TextPlace,
+  header: CollectionHeader | null,
+  { columns, times, needsUnit }: RecordContext,
+): [number | null, number | null] {
+  const timeOf = (field: 'call' | 'return'): number | null => {
+    const time = fields[field] ?? null
+    if (time === null) return null
+    const isNeeded = header === null && (needsUnit || columns.unitOf('duration') !== null)
+    return times.read(
+      time,
+      columns.unitOf(field) ?? header?.unit ?? times.unitFor(time, null, isNeeded),
+      field,
+      place,
+    )
+  }
+  const [call, end] = [timeOf('call'), timeOf('return')]
+  const { duration = null } = fields
+  if (duration === null || (call === null) === (end === null)) return [call, end]
+  const [, digits, suffix] = /^(\d*\.?\d+(?:e[+-]?\d+)?) ?(ns|[uµμ]s|ms|s)?$/i.exec(valueText(duration)) ?? []
+  if (digits === undefined)
+    throw new Misreading(place, phrase`the duration ${shown(duration)}`, phrase`a number`)
+  const [own, time] = [columns.columnOf('duration')!, columns.columnOf(call === null ? 'return' : 'call')!]
+  const unit = (suffix?.toLowerCase().replace(/[µμ]/, 'u') as TimeUnit | undefined) ?? own.unit
+  // A Unix time in seconds says nothing about the unit of a duration beside it.
+  const isUnixSeconds = unit === null && times.firstTime > 1.3e9 && times.firstTime < 2.5e9
+  const span = isUnixSeconds ? null : times.span(Number(digits), unit)
+  if (span !== null) return call === null ? [end! - span, end] : [call, call + span]
+  const [name, target] =
+    unit === null ? [own.name, `duration_${time.unit ?? 'ms'}`] : [time.name, `${time.field!}_${unit}`]
+  throw new Misreading(
+    place,
+    phrase`no unit for ${quoted(name)}`,
+    phrase`ns, us, ms or s, as in ${optionsText({ map: { [name]: target } })}`,
+  )
 }
 
 function untimedNote(count: number, line: number) {
   return phrase`operations without a call or a return time are taken as instantaneous, in line order if they have neither (${count}, first in line ${line})`
 }
 
-function outcomeOf({ outcome = null }: Fields, place: TextPlace, { notes }: RecordContext): Outcome {
-  const named = notedOutcome(outcome, place, notes)
+function outcomeOf({ outcome = null, stated }: Fields, place: TextPlace, { notes }: RecordContext): Outcome {
+  const named = stated ?? notedOutcome(outcome, place, notes)
   if (named === undefined)
     throw new Misreading(place, phrase`the outcome ${shown(outcome)}`, phrase`ok, fail or info`)
   return named
@@ -69,13 +122,9 @@ function outcomeOf({ outcome = null }: Fields, place: TextPlace, { notes }: Reco
 type Content = Pick<OperationDraft, 'f' | 'key' | 'input' | 'output' | 'outputKnown'>
 
 function operation(fields: Fields, outcome: Outcome, place: TextPlace): Content {
-  const { f = null, key = null, value = null, output = null, outputKnown = true } = fields
-  if (typeof f !== 'string')
-    throw new Misreading(
-      place,
-      f === null ? phrase`no f` : phrase`the f ${shown(f)}`,
-      phrase`the name of the operation`,
-    )
+  const { key = null, output = null, outputKnown = true } = fields
+  const [f, value] = [operationNameOf(fields, place), argumentOf(fields)]
+  if (f === null) throw new Misreading(place, phrase`no f`, phrase`the name of the operation`)
   const isKnown = outcome === 'ok' && outputKnown !== false
   const input = f === 'txn' ? withWholeReads(value) : value
   return { f, key, input, output: isKnown ? output : null, outputKnown: isKnown }

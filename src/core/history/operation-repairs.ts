@@ -5,12 +5,14 @@ import type { ReadingNotes } from './reading-notes.ts'
 
 /** Whether an operation takes no argument and is asked for its result. */
 export function isRead({ f }: OperationDraft): boolean {
-  return /^(?:read|get|dequeue|pop)$/i.test(f)
+  return /^:?(?:read|get|r|select|dequeue|pop)$/i.test(f)
 }
 
 /** Jepsen records the result of a read under `value`. That is understood unless some read has both a value and an output. */
 export function takeResultsFromValues(operations: readonly OperationDraft[], notes: ReadingNotes): void {
-  const reads = operations.filter((one) => one.input !== null && one.outputKnown && isRead(one))
+  const reads = operations.filter(
+    (one) => one.input !== null && one.input !== '' && one.outputKnown && isRead(one),
+  )
   const isArgument = reads.some(({ output }) => output !== null)
   for (const one of reads) {
     if (one.output !== null) continue
@@ -58,8 +60,17 @@ function sortWithinProcesses(
   }
 }
 
-/** A process that calls before its last operation has returned continues under a new name: `p0`, then `p0/2`. */
-export function renameBusyProcesses(operations: readonly OperationDraft[], notes: ReadingNotes): void {
+/**
+ * A process that calls before its last operation has returned continues under a new name: `p0`, then `p0/2`. Unless
+ * `isLenient`, that holds only after an operation that it gave up on.
+ */
+export function renameBusyProcesses(
+  operations: readonly OperationDraft[],
+  notes: ReadingNotes,
+  isLenient: boolean,
+): void {
+  const hasGivenUp = (one: OperationDraft): boolean => one.outcome === 'info' && one.isImplied
+  if (!isLenient && !operations.some(hasGivenUp)) return
   const processes = new Map<string, { incarnation: number; busyUntil: number }>()
   for (const one of operations) {
     const { incarnation: before, busyUntil } = processes.get(one.process) ?? {
@@ -68,7 +79,10 @@ export function renameBusyProcesses(operations: readonly OperationDraft[], notes
     }
     const incarnation = busyUntil > one.call ? before + 1 : before
     if (incarnation > before) noteRenamedProcess(notes, one.line)
-    processes.set(one.process, { incarnation, busyUntil: one.return })
+    processes.set(one.process, {
+      incarnation,
+      busyUntil: isLenient || hasGivenUp(one) ? one.return : -Infinity,
+    })
     if (incarnation > 1) one.process = `${one.process}/${incarnation}`
   }
 }

@@ -17,8 +17,21 @@ export function outcomeNamed(value: Json): Outcome | undefined {
   return outcomes.get(plainWord(value))
 }
 
-/** Whether a value may say that an operation did not succeed. */
+export function isOutcome(value: unknown): value is Outcome {
+  return value === 'ok' || value === 'fail' || value === 'info'
+}
+
+/** Whether a value says by itself that an operation did not succeed. Other values are judged by where they occur. */
 export function soundsLikeFailure(value: Json): boolean {
   if (typeof value !== 'string' || value.length > 20) return false
   return (outcomeNamed(value) ?? 'ok') !== 'ok' || plainWord(value) === 'error'
+}
+
+/** A text as a boolean; null where it is none. */
+export function flagOf(text: string): boolean | null {
+  return /^(?:true|t|yes|y|1)$/i.test(text) ? true : /^(?:false|f|no|n|0)$/i.test(text) ? false : null
+}
+
+export function isHttpStatus(text: string): boolean {
+  return /^[2-5][0-3]\d$/.test(text)
 }

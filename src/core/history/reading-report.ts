@@ -1,4 +1,5 @@
 import type { Sentence } from '../model/sentence.ts'
+import type { Ambiguity } from './ambiguity/ambiguity.ts'
 import type { HistoryFormat } from './history-format.ts'
 
 /** `operations`: one record holds an operation's call and return. `events`: one record each, as in Jepsen. */
@@ -19,19 +20,53 @@ export type HistoryField =
   | 'index'
   | 'txn'
   | 'outputKnown'
+  | 'duration'
+  | 'expected'
+  | 'transaction'
 
 /** The fields that a column can be mapped to, in the order in which to offer them. */
 export const layoutFields: { readonly [layout in RecordLayout]: readonly HistoryField[] } = {
-  operations: ['process', 'f', 'key', 'value', 'output', 'call', 'return', 'outcome', 'txn', 'outputKnown'],
-  events: ['process', 'type', 'f', 'key', 'value', 'output', 'time', 'index'],
+  operations: [
+    'process',
+    'f',
+    'key',
+    'value',
+    'expected',
+    'output',
+    'call',
+    'return',
+    'duration',
+    'outcome',
+    'transaction',
+    'txn',
+    'outputKnown',
+  ],
+  events: [
+    'process',
+    'type',
+    'f',
+    'key',
+    'value',
+    'expected',
+    'output',
+    'outcome',
+    'time',
+    'index',
+    'transaction',
+  ],
 }
+
+export const timeFields: readonly HistoryField[] = ['call', 'return', 'duration', 'time']
 
 export const timeUnits = ['ns', 'us', 'ms', 's'] as const
 export type TimeUnit = (typeof timeUnits)[number]
 
 /**
  * The user's mapping from column (or JSON or EDN field) name to target. A target is a field (`key`), a time field with
- * a unit (`call_ms`, `return_ms`, `time_us`), or `ignore`. Columns that are not listed are recognised by name.
+ * a unit (`call_ms`, `return_ms`, `time_us`), `ignore`, `members` for a map whose members are columns,
+ * or `entry` for values such as `{"x": 1}` that name their key. Columns that are not listed are recognised by name.
+ * `input.op` is a member of a nested map. Several columns for `key` or `process` form a composite; for another field,
+ * the first that is not empty counts.
  */
 export type ColumnMap = { readonly [column: string]: string }
 
@@ -80,6 +115,8 @@ export interface ReadingReport {
   readonly notes: readonly Sentence[]
   /** The first `previewRowsMax` records. */
   readonly rows: readonly PreviewRow[]
+  /** What the file leaves open. */
+  readonly ambiguities?: readonly Ambiguity[]
 }
 
 export const previewRowsMax = 10

@@ -1,10 +1,13 @@
 import type { Json } from '../base/json.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
-import { isAnnotation, isCollectionName, recognisedColumn } from './field-names.ts'
+import type { Outcome } from '../model/operation.ts'
+import { isAnnotation, isCollectionName, isErrorName, isGuess, recognisedColumn } from './field-names.ts'
 import { Misreading, quoted, type TextPlace } from './history-problem.ts'
+import { optionsText } from './mapping.ts'
 import { soundsLikeFailure } from './outcome-words.ts'
 import {
   previewRowsMax,
+  timeFields,
   type ColumnMap,
   type HistoryField,
   type PreviewRow,
@@ -14,20 +17,29 @@ import {
 } from './reading-report.ts'
 
 /** A record by field; undefined where it has none. */
-export type Fields = { [field in HistoryField]?: Json | undefined }
+export type Fields = { [field in HistoryField]?: Json | undefined } & {
+  /** The outcome that a value map gives it. */
+  stated?: Outcome | undefined
+  /** Its cells in columns that were not read, or not understood. */
+  rest?: { [column: string]: Json } | undefined
+}
 export type Members = { readonly [name: string]: Json | undefined }
 
-/** A column, with a profile of its values unless it was bound by its standard name or by the user. */
 export interface Column extends ReadColumn {
-  /** Records in which it is not empty. */
+  field: HistoryField | null
+  source: ReadColumn['source']
+  /** Whether it has its field only for want of a better column. */
+  readonly isGuess: boolean
+  /** Whether its name says that it holds nothing that a verdict depends on. */
+  readonly isRemark: boolean
+  /** Whether it is one of several columns for its field. */
+  isShared: boolean
+  /** Of an ignored column: the records in which it is not empty. */
   filled: number
-  /** Its scalar values, up to `distinctMax`. */
-  readonly distinct: Set<Json>
-  /** Whether a value says that something failed: a word such as `timeout`, or false. */
-  failure: 'word' | 'false' | null
+  /** Whether operations keep cells of it in their `rest`. */
+  isKept: boolean
 }
 
-const distinctMax = 10_000
 /** More names than these in one file are data used as names. */
 const columnsMax = 1000
 const cellLengthMax = 80
@@ -38,10 +50,8 @@ export class RecordFields {
   readonly layout: RecordLayout
   readonly #map: ColumnMap
   readonly #columns = new Map<string, Column>()
-  readonly #bound: { [field in HistoryField]?: Column } = {}
+  readonly #bound: { [field in HistoryField]?: Column | undefined } = {}
   readonly #preview: { readonly line: number; readonly members: Members }[] = []
-  /** Records picked so far. */
-  count = 0
 
   constructor(layout: RecordLayout, map: ColumnMap) {
     this.layout = layout
@@ -50,6 +60,17 @@ export class RecordFields {
 
   get columns(): readonly Column[] {
     return [...this.#columns.values()]
+  }
+
+  get size(): number {
+    return this.#columns.size
+  }
+
+  /** Letter case matters only if the file has both spellings. */
+  named(name: string): Column | undefined {
+    return (
+      this.#columns.get(name) ?? this.columns.find((one) => one.name.toLowerCase() === name.toLowerCase())
+    )
   }
 
   /** Columns that hold data and are not read. */
@@ -90,35 +111,91 @@ export class RecordFields {
     const fresh = names.filter((name) => !this.#columns.has(name))
     if (this.#columns.size + fresh.length > columnsMax)
       throw new Misreading(place, phrase`more than ${columnsMax} different field names`, phrase`fewer`)
-    const found = fresh.map((name) => recognisedColumn(name, this.layout, this.#map))
-    let clash: Misreading | null = null
-    for (const column of found) {
-      const { name, field } = column
-      const bound = field === null ? undefined : this.#bound[field]
-      const rivals = [...(bound === undefined ? [] : [bound]), ...found.filter((one) => one !== column)]
-      const rival = rivals.find((one) => field !== null && one.field === field && rank(one) >= rank(column))
-      const loses = rivals.some((one) => field !== null && one.field === field && rank(one) > rank(column))
-      const other = rival ?? bound
-      if (!loses && other !== undefined) clash ??= twoColumns(name, other.name, field!, place)
-      const binding = loses || other !== undefined ? { name, field: null, unit: null, source: null } : column
-      const profiled: Column = { ...binding, filled: 0, distinct: new Set(), failure: null }
-      this.#columns.set(name, profiled)
-      if (profiled.field !== null) this.#bound[profiled.field] = profiled
+    const found = fresh.map((name): Column => {
+      const column = recognisedColumn(name, this.layout, this.#map)
+      const isRemark = isAnnotation(name) && !isErrorName(name)
+      return {
+        ...column,
+        isGuess: isGuess(column, this.layout),
+        isRemark,
+        isShared: false,
+        filled: 0,
+        isKept: false,
+      }
+    })
+    const isFirst = this.#columns.size === 0
+    for (const column of found) this.#columns.set(column.name, column)
+    if (isFirst && this.layout === 'events' && !found.some(({ field }) => field === 'type')) {
+      const status = found.find(({ field }) => field === 'outcome')
+      if (status !== undefined) status.field = 'type'
     }
+    let clash: Misreading | null = null
+    for (const column of found.toSorted((a, b) => rank(b) - rank(a))) {
+      const other = this.#bind(column)
+      if (other !== null) clash ??= twoColumns(column, other, place)
+    }
+    const { duration, call, return: end } = this.#bound
+    if (duration !== undefined && call !== undefined && end !== undefined)
+      this.#unbind(call.isGuess ? call : duration)
     if (clash !== null) throw clash
+  }
+
+  /** Returns the column that has as good a claim to the field, if there is one. */
+  #bind(column: Column): Column | null {
+    const { field } = column
+    if (field === null) return null
+    const bound = this.#bound[field]
+    if (bound === undefined) this.#bound[field] = column
+    else if (bound.source === 'map' && column.source === 'map') bound.isShared = column.isShared = true
+    else {
+      const loses = rank(bound) > rank(column) || column.isGuess
+      this.#unbind(column)
+      return loses ? null : bound
+    }
+    return null
+  }
+
+  #unbind(column: Column): void {
+    if (this.#bound[column.field!] === column) this.#bound[column.field!] = undefined
+    // A second column for the process or a time describes them further.
+    const isRemark = column.isRemark || column.field === 'process' || timeFields.includes(column.field!)
+    Object.assign(column, { field: null, unit: null, source: null, isRemark })
   }
 
   pick(members: Members, place: TextPlace): Fields {
     const fields = noFields()
-    this.count++
+    let isComposite = false
     for (const name in members) {
       const column = this.#columns.get(name) ?? this.#declared(name, members, place)
       const value = members[name]
-      if (column.field !== null) fields[column.field] = value
-      if (column.field === null || (column.field === 'output' && column.source === 'synonym'))
-        profile(column, value ?? null)
+      const { field } = column
+      if (field !== null && !column.isShared) fields[field] = value
+      else if (value === null || value === undefined || value === '') continue
+      else if (field === 'key' || field === 'process') isComposite = true
+      else if (field !== null) fields[field] ??= value
+      else {
+        column.filled++
+        if (column.source === null && (!column.isRemark || soundsLikeFailure(value)))
+          keep(fields, column, value)
+      }
     }
+    if (isComposite) this.#compose(fields, members)
     return fields
+  }
+
+  /** `users/17`. A slash within a part is escaped, so that different parts give different names. */
+  #compose(fields: Fields, members: Members): void {
+    for (const field of ['key', 'process'] as const) {
+      if (this.#bound[field]?.isShared !== true) continue
+      const names = this.columns.flatMap((column) => (column.field === field ? [column.name] : []))
+      const order = Object.keys(this.#map).map((name) => name.toLowerCase())
+      names.sort((a, b) => order.indexOf(a.toLowerCase()) - order.indexOf(b.toLowerCase()))
+      const parts = names
+        .map((name) => members[name] ?? '')
+        .map((part) => (typeof part === 'string' ? part : JSON.stringify(part)))
+      if (parts.some((part) => part !== ''))
+        fields[field] = parts.map((part) => part.replace(/^[[{"#]|[\\/]/g, '\\$&')).join('/')
+    }
   }
 
   #declared(name: string, members: Members, place: TextPlace): Column {
@@ -146,30 +223,39 @@ export function namesOf(columns: readonly Column[]): string {
 /** Every record gets the same shape, which keeps the engine on its fast path. */
 function noFields(): Fields {
   const none = undefined
-  return { process: none, type: none, f: none, key: none, value: none, output: none, time: none, index: none }
+  return {
+    process: none,
+    type: none,
+    f: none,
+    key: none,
+    value: none,
+    output: none,
+    time: none,
+    index: none,
+    rest: none,
+  }
 }
 
 /** `call` goes before `callNs`: where a file has both, the first is its order and the second an annotation. */
-function rank({ source, unit }: ReadColumn): number {
-  return source === 'map' ? 3 : source === 'name' ? (unit === null ? 2 : 1) : 0
+function rank({ source, unit, isGuess: isWeak, name }: Column): number {
+  if (source === 'synonym') return isWeak ? -2 : name.includes('.') ? -1 : 0
+  return source === 'map' ? 3 : unit === null ? 2 : 1
 }
 
-function twoColumns(name: string, other: string, field: HistoryField, place: TextPlace): Misreading {
+function twoColumns({ name }: Column, other: Column, place: TextPlace): Misreading {
+  const field = other.field!
+  const choices = [other.name, name].map((chosen) => optionsText({ map: { [chosen]: field } }))
   return new Misreading(
     place,
-    phrase`two columns for ${field}, ${quoted(name)} and ${quoted(other)}`,
-    phrase`one (choose it with --map COLUMN=${field})`,
+    phrase`two columns for ${field}, ${quoted(other.name)} and ${quoted(name)}`,
+    phrase`one (choose it with ${choices[0]!} or ${choices[1]!})`,
   )
 }
 
-function profile(column: Column, value: Json): void {
-  if (value === null || value === '') return
-  column.filled++
-  if (typeof value === 'object') return
-  if (column.distinct.has(value)) return
-  if (column.distinct.size < distinctMax) column.distinct.add(value)
-  if (soundsLikeFailure(value)) column.failure = 'word'
-  else if (/^false$/i.test(String(value))) column.failure ??= 'false'
+/** Keeps a cell that was not read, so that its possible meanings can be examined. */
+export function keep(fields: Fields, column: Column, value: Json): void {
+  column.isKept = true
+  if (column.name !== '__proto__') (fields.rest ??= {})[column.name] = value
 }
 
 function cellText(value: Json | undefined): string {

@@ -1,6 +1,6 @@
 import type { Json } from '../base/json.ts'
 import { phrase } from '../model/sentence.ts'
-import { Misreading, recordLengthMax, type TextPlace, type TextRecord } from './history-problem.ts'
+import { Misreading, placeIn, recordLengthMax, type TextPlace, type TextRecord } from './history-problem.ts'
 import { nestingMax } from './nesting.ts'
 import { PlainEdnMap } from './plain-edn-map.ts'
 
@@ -207,6 +207,28 @@ export class RecordSplitter {
   #place(at: number): TextPlace {
     return { line: this.#line, column: at - this.#lineStart + 1 }
   }
+}
+
+/** Where the items of a JSON document's list `name` begin. */
+export function placesInList(document: TextRecord, name: string): TextPlace[] {
+  const { text } = document
+  const label = JSON.stringify(name)
+  let at = text.indexOf(label)
+  while (at >= 0 && !/^\s*:\s*\[/.test(text.slice(at + label.length, at + label.length + 200)))
+    at = text.indexOf(label, at + 1)
+  if (at < 0) return []
+  const from = text.indexOf('[', at + label.length)
+  const start = placeIn(document, from)
+  const places: TextPlace[] = []
+  const take = ({ line, column }: TextPlace): void =>
+    void places.push({ line: start.line + line - 1, column: line === 1 ? start.column + column - 1 : column })
+  try {
+    new RecordSplitter('json', take, () => undefined).push(text.slice(from))
+  } catch (error) {
+    // The rest of the document follows the list.
+    if (!(error instanceof Misreading)) throw error
+  }
+  return places
 }
 
 function isBlank(unit: number): boolean {

@@ -46,6 +46,8 @@ export interface RecordedHistory {
   readonly initial: Json
   /** True if the file gives no initial value, so `initial` is the usual default. */
   readonly isInitialGuessed?: boolean
+  /** The most by which the clocks of two processes may differ, in the unit of the times; absent: they agree. */
+  readonly clockSkew?: number
   /** The model that the file declares, or null. */
   readonly model: string | null
 }

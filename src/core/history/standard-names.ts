@@ -1,37 +1,65 @@
+import type { Json } from '../base/json.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
 import type { RecordedHistory, RecordedOperation } from './recorded-history.ts'
 
-const synonyms = new Map([
-  ['get', 'read'],
-  ['put', 'write'],
-  ['set', 'write'],
-  ['compareandset', 'cas'],
-  ['compareandswap', 'cas'],
-])
+const synonyms = new Map(
+  Object.entries({
+    read: 'get r select',
+    write: 'put set w update',
+    cas: 'compareandset compareandswap',
+    delete: 'del',
+    'get-and-set': 'getset getandset',
+    increment: 'incr inc incrby',
+    decrement: 'decr dec decrby',
+    acquire: 'lock trylock',
+    release: 'unlock',
+    abort: 'rollback',
+  }).flatMap(([name, others]) => others.split(' ').map((other) => [other, name] as const)),
+)
 
-/**
- * The history with the operation names of the built-in models: lower case, `read` for `get`, `write` for `put`. A user's
- * own model gets the names as recorded.
- */
+/** The name that the built-in models have for an operation: lower case, `read` for `get`, `write` for `put`. */
+export function standardName(f: string): string {
+  const lower = f.toLowerCase().replace(/^:/, '')
+  return synonyms.get(lower.replace(/[\s_-]/g, '')) ?? lower
+}
+
+/** `standardName` for every operation of a history. */
+export function standardNames(operations: readonly { readonly f: string }[]): Map<string, string> {
+  const names = new Map<string, string>()
+  for (const { f } of operations) if (!names.has(f)) names.set(f, standardName(f))
+  return names
+}
+
+/** The history in the terms of the built-in models. A user's own model gets the names and results as recorded. */
 export function withStandardNames(history: RecordedHistory): { history: RecordedHistory; notes: Sentence[] } {
-  const { operations } = history
-  const recorded = new Set<string>()
-  for (const { f } of operations) recorded.add(f)
-  const renamed = new Map<string, string>()
-  for (const f of recorded) {
-    const lower = f.toLowerCase().replace(/^:/, '')
-    const name = synonyms.get(lower.replace(/[\s_-]/g, '')) ?? lower
-    if (name !== f && !(f === 'put' && operations.some(readsSiblings))) renamed.set(f, name)
+  let { operations } = history
+  const notes: Sentence[] = []
+  const names = standardNames(operations)
+  const renamed = new Map(
+    [...names].filter(([f, name]) => name !== f && !(f === 'put' && operations.some(readsSiblings))),
+  )
+  if (renamed.size > 0) {
+    const pairs = [...renamed].slice(0, 10).map(([from, to]) => `${from} → ${to}`)
+    notes.push(phrase`operation names read by the built-in models as: ${pairs.join(', ')}`)
+    operations = operations.map((one) => ({ ...one, f: renamed.get(one.f) ?? one.f }))
   }
-  if (renamed.size === 0) return { history, notes: [] }
-  const pairs = [...renamed].slice(0, 10).map(([from, to]) => `${from} → ${to}`)
-  return {
-    history: {
-      ...history,
-      operations: operations.map((one) => ({ ...one, f: renamed.get(one.f) ?? one.f })),
-    },
-    notes: [phrase`operation names read by the built-in models as: ${pairs.join(', ')}`],
+  const used = new Set(names.values())
+  if (used.has('cas') && hasNumericFlags(operations)) {
+    notes.push(phrase`the results 1 and 0 of a cas are read as true and false`)
+    operations = operations.map((one) =>
+      one.f === 'cas' && isFlag(one.output) ? { ...one, output: one.output === 1 } : one,
+    )
   }
+  return { history: notes.length === 0 ? history : { ...history, operations }, notes }
+}
+
+function isFlag(value: Json): boolean {
+  return value === 0 || value === 1
+}
+
+function hasNumericFlags(operations: readonly RecordedOperation[]): boolean {
+  const numeric = operations.filter(({ f, output }) => f === 'cas' && typeof output === 'number')
+  return numeric.length > 0 && numeric.every(({ output }) => isFlag(output))
 }
 
 /** In a Dynamo-style store a put leaves concurrent values beside its own, which no write of a register does. */

@@ -3,13 +3,18 @@ import { phrase } from '../model/sentence.ts'
 import { Misreading, quoted, shown, type TextPlace } from './history-problem.ts'
 import type { OperationDraft } from './operation-draft.ts'
 import type { ReadingNotes } from './reading-notes.ts'
-import type { TimeUnit } from './reading-report.ts'
+import { timeUnits, type TimeUnit } from './reading-report.ts'
 
 /** Decimal places from a unit down to nanoseconds. Numbers without a unit keep nine places, like seconds. */
 const placesOf = { ns: 0, us: 3, ms: 6, s: 9, none: 9 } as const
 const decimal = /^([+-]?)(?=\.?\d)(\d{0,40})(?:\.(\d{0,40}))?(?:e([+-]?\d{1,2}))?$/i
-const iso = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))? ?(Z|[+-]\d\d(?::?\d\d)?)?$/i
+const iso =
+  /^(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))? ?(Z|[+-]\d\d(?::?\d\d)?)?$/i
 const exactMax = 2n ** 52n
+/** Times are counted in billionths of a nanosecond, because a `time` without a unit may really be in seconds. */
+const finePlaces = 9
+const fine = 10n ** BigInt(finePlaces)
+const microsecondsOf = { ns: 1e-3, us: 1, ms: 1e3, s: 1e6 } as const
 
 /**
  * Reads the times of one file as microseconds, or as plain positions where they have no unit. A double cannot hold
@@ -19,11 +24,53 @@ export class TimeScale {
   readonly #notes: ReadingNotes
   #notation: 'number' | 'zoned' | 'local' | null = null
   #unit: TimeUnit | 'none' = 'none'
-  /** In nanoseconds; null where times are small enough as they are. */
+  /** In billionths of a nanosecond; null where times are small enough as they are. */
   #base: bigint | null = null
 
-  constructor(notes: ReadingNotes) {
+  /** The base as a double, where the file's times are doubles themselves. */
+  #baseNumber: number | null = null
+  /** The unit of numbers whose column names none; undefined until one was read. */
+  #assumed: TimeUnit | null | undefined
+  /** The first time of the file as a plain number; NaN before it, and for a date. */
+  firstTime = NaN
+  hasTimes = false
+  /** Whether a unit was only assumed, as Jepsen's nanoseconds are. */
+  isUnitAssumed = false
+
+  /** `earlier`: the scale of the file before this one in the same history. */
+  constructor(notes: ReadingNotes, earlier: TimeScale | null = null) {
     this.#notes = notes
+    if (earlier === null) return
+    this.#notation = earlier.#notation
+    this.#unit = earlier.#unit
+    this.#base = earlier.#base
+    this.#baseNumber = earlier.#baseNumber
+    this.#assumed = earlier.#assumed
+    this.isUnitAssumed = earlier.isUnitAssumed
+  }
+
+  /**
+   * The unit of a column that names none, decided by its first time: that of a Unix time if it is one and has a
+   * fraction, or if `isNeeded`; else `usual`.
+   */
+  unitFor(time: Json, usual: TimeUnit | null, isNeeded: boolean): TimeUnit | null {
+    if (this.#assumed !== undefined) return this.#assumed
+    const value = Number(time)
+    const unit = isNeeded || !Number.isInteger(value) ? unixUnitOf(value) : null
+    this.isUnitAssumed = unit === null && !Number.isNaN(value)
+    return (this.#assumed = unit === null || (usual === null && !isNeeded) ? usual : unit)
+  }
+
+  /** A duration on the scale of the times that were read; null where its unit or theirs is not known. */
+  span(duration: number, unit: TimeUnit | null): number | null {
+    if (unit === null) return this.isTimed ? null : duration
+    return this.isTimed ? duration * microsecondsOf[unit] : null
+  }
+
+  /** Whether the times are dates, or Unix times too large for a clock that started with the program. */
+  get isWallClock(): boolean {
+    const unit = unixUnitOf(this.firstTime)
+    return this.#notation === 'number' ? unit !== null && (unit !== 's' || this.#unit === 's') : this.hasTimes
   }
 
   /** Whether the results are microseconds. */
@@ -34,6 +81,10 @@ export class TimeScale {
   /** Throws a Misreading. All numbers of a file must have the same unit. */
   read(time: Json, unit: TimeUnit | null, field: string, place: TextPlace): number {
     const isFirst = this.#notation === null
+    if (!this.hasTimes) [this.hasTimes, this.firstTime] = [true, Number(time)]
+    // The difference of two such doubles is exact, and their spacing is above a tenth of a microsecond.
+    if (this.#baseNumber !== null && typeof time === 'number' && unit === this.#unit)
+      return Math.round(this.#scaled(time - this.#baseNumber) * 10) / 10
     const isUsual = this.#notation === 'number' && this.#base === null && this.#unit === (unit ?? 'none')
     if (isUsual && typeof time === 'number') return this.#scaled(time)
     const text = typeof time === 'number' || typeof time === 'string' ? String(time) : ''
@@ -46,8 +97,16 @@ export class TimeScale {
     this.#follow(notation, date === null ? (unit ?? 'none') : 'ns', text, place)
     if (typeof time === 'string' && /^\d(?:\.\d{0,8})?E\+[1-9]\d$/.test(text))
       this.#notes.add('rounded', place.line, (_, line) => roundedNote(text, line))
-    const isLarge = date !== null || magnitude(ns) >= (this.isTimed ? 2n * exactMax : 10n ** 18n)
+    const isLarge = date !== null || magnitude(ns) >= (this.isTimed ? 2n * exactMax : 10n ** 18n) * fine
     if (isFirst && isLarge) this.#base = ns
+    if (
+      isFirst &&
+      typeof time === 'number' &&
+      unit === this.#assumed &&
+      unit === unixUnitOf(time) &&
+      unit !== 'ns'
+    )
+      this.#baseNumber = time
     if (this.#base === null && text.length < 16) return this.#scaled(Number(text))
     return this.#elapsed(ns - (this.#base ?? 0n), place)
   }
@@ -55,7 +114,7 @@ export class TimeScale {
   /** Moves the origin: back to the file's own where a double holds that exactly, else to the earliest call. */
   setOrigin(operations: readonly OperationDraft[]): void {
     if (this.#base === null) return
-    const divisor = this.isTimed ? 1000n : 10n ** 9n
+    const divisor = (this.isTimed ? 1000n : 10n ** 9n) * fine
     const base = Number(this.#base / divisor)
     const isExact = (time: number): boolean =>
       time === Infinity || (Number.isInteger(time) && Number.isSafeInteger(time + base))
@@ -91,8 +150,9 @@ export class TimeScale {
   }
 
   #elapsed(ns: bigint, place: TextPlace): number {
-    const divisor = this.isTimed ? 1000n : 10n ** 9n
-    if (magnitude(ns) <= exactMax) return Number(ns) / Number(divisor)
+    const divisor = (this.isTimed ? 1000n : 10n ** 9n) * fine
+    if (magnitude(ns) <= exactMax * fine)
+      return (Number(ns / fine) + Number(ns % fine) / Number(fine)) / Number(divisor / fine)
     const [whole, rest] = [ns / divisor, ns % divisor]
     if (rest !== 0n || magnitude(whole) > 2n * exactMax)
       this.#notes.add(
@@ -102,6 +162,14 @@ export class TimeScale {
       )
     return Number(whole) + Number(rest) / Number(divisor)
   }
+}
+
+/** The unit in which a number is a date between 2011 and 2049, or null. */
+function unixUnitOf(time: number): TimeUnit | null {
+  return (
+    timeUnits.find((unit) => time * microsecondsOf[unit] > 1.3e15 && time * microsecondsOf[unit] < 2.5e15) ??
+    null
+  )
 }
 
 function roundedNote(text: string, line: number) {
@@ -115,11 +183,11 @@ function magnitude(value: bigint): bigint {
 function nanosecondsOf(found: RegExpExecArray, unit: TimeUnit | 'none'): bigint {
   const [, sign, whole, fraction = '', exponent = '0'] = found
   const digits = BigInt(`${sign}0${whole}${fraction}`)
-  const places = placesOf[unit] + Number(exponent) - fraction.length
+  const places = placesOf[unit] + finePlaces + Number(exponent) - fraction.length
   return places >= 0 ? digits * 10n ** BigInt(places) : digits / 10n ** BigInt(-places)
 }
 
-/** Nanoseconds since 1970, or null for a date that does not exist. */
+/** Billionths of a nanosecond since 1970, or null for a date that does not exist. */
 function instantOf(found: RegExpExecArray): bigint | null {
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = found.slice(1, 7).map(Number)
   const ms = Date.UTC(year, month - 1, day, hour, minute, second)
@@ -127,5 +195,5 @@ function instantOf(found: RegExpExecArray): bigint | null {
   if (!isDay || hour > 23 || minute > 59 || second > 59) return null
   const [, sign, hours = '0', minutes = '0'] = /([+-])(\d\d):?(\d\d)?/.exec(found[8] ?? '') ?? []
   const offsetMs = (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000
-  return BigInt(ms - offsetMs) * 1_000_000n + BigInt((found[7] ?? '').padEnd(9, '0'))
+  return (BigInt(ms - offsetMs) * 1_000_000n + BigInt((found[7] ?? '').padEnd(9, '0'))) * fine
 }

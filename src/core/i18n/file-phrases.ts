@@ -131,8 +131,6 @@ export const filePhrases = {
   'found {0} of {1}, which does not fit the model {2}: {3}.': '{1} 的 {0} 不符合模型 {2}：{3}。',
   'no model supports all its operations ({0}), expected those of one of {1}.':
     '没有模型支持其中的全部操作（{0}），应为 {1} 之一的操作。',
-  'more than one model fits its operations ({0}); choose one of {1} with --model.':
-    '有多个模型符合其中的操作（{0}）；请用 --model 从 {1} 中选择一个。',
   'the model {0} has no check {1}, expected one of {2}': '模型 {0} 没有检查 {1}，应为 {2} 之一',
   'only the transactions check has isolation levels, and it does not apply to {0}':
     '只有 transactions 检查有隔离级别，而它不适用于 {0}',

@@ -56,15 +56,11 @@ export const historyPhrases = {
 
   // Columns and times.
   'no column for {0}': '缺少 {0} 列',
-  'columns with these names, or --map COLUMN={0}': '以此命名的列，或使用 --map 列名={0}',
   'no column {0}': '没有列 {0}',
-  'every column that --map names': '--map 提到的每一列都存在',
   'no column for {0}, which {1} may hold': '缺少 {0} 列，而 {1} 可能就是它',
-  '--map {0}={1} if it does, else --map {2}={3}': '明确的映射：是则用 --map {0}={1}，否则用 --map {2}={3}',
   'writes, but no column for value': '有写操作却缺少 value 列',
   'the written values': '写入的值',
   'two columns for {0}, {1} and {2}': '{1} 和 {2} 两列都对应 {0}',
-  'one (choose it with --map COLUMN={0})': '只有一列（用 --map 列名={0} 选择）',
   'more than {0} different field names': '超过 {0} 个不同的字段名',
   'a number or an ISO 8601 time': '数字或 ISO 8601 时间',
   'the time {0}': '时间 {0}',
@@ -105,7 +101,6 @@ export const historyPhrases = {
   'the index {0} after {1}': '序号 {0} 出现在 {1} 之后',
   'increasing indexes (--order entries ignores them)': '递增的序号（--order entries 会忽略序号）',
   'an event without a time': '没有时间的事件',
-  'a time in every event, for --order times': '每个事件都有时间（--order times 的要求）',
   'two open operations without a process': '两个未完成的操作都没有进程',
   'a process in every event': '每个事件都有进程',
   'an invocation by {0}, whose last operation has an unknown outcome (line {1})':
@@ -137,7 +132,6 @@ export const historyPhrases = {
   'the outcome {0} is read as {1}': '结果 {0} 按 {1} 读取',
   'titles, comments and repeated headers were skipped ({0}, first in line {1})':
     '已跳过标题、注释和重复的表头（{0} 处，首次在第 {1} 行）',
-  'only the member "history" of this document was read': '只读取了此文档的 "history" 成员',
   'the indexes do not increase in line {0} and are ignored': '第 {0} 行的序号没有递增，已忽略序号',
   'log lines that are not operations were skipped ({0})': '已跳过不是操作的日志行（{0} 行）',
   'completions without an invocation were skipped ({0})': '已跳过没有对应调用的完成事件（{0} 个）',
@@ -169,15 +163,11 @@ export const historyPhrases = {
     '{0} 个操作（{1} ok，{2} fail，{3} info），{4} 个进程，{5} 个键；模型 {6}',
   '… and {0} more operations': '……另有 {0} 个操作',
   'wrote {0} {0:operation|operations} to {1}': '已将 {0} 个操作写入 {1}',
-  '"{0}" is not a mapping, expected COLUMN=FIELD, for example who=process':
-    '“{0}”不是映射，应为“列名=字段”，例如 who=process',
   'there is no field "{0}", {1}': '没有字段“{0}”，{1}',
   'there is no isolation level "{0}", {1}': '没有隔离级别“{0}”，{1}',
   'the operations of this history have no keys.': '这段历史的操作没有键。',
   'this file begins as UTF-16 but has invalid bytes; save it as UTF-8.':
     '文件开头是 UTF-16，但含有无效字节；请另存为 UTF-8。',
-  'this folder has no history.edn, expected a file, or the folder of a Jepsen or Maelstrom test.':
-    '此文件夹中没有 history.edn，应为文件，或 Jepsen、Maelstrom 某次测试的文件夹。',
   'it records only the order within each process, and a Jepsen history is one list of events':
     '它只记录了各进程内部的顺序，而 Jepsen 历史是一个全局事件列表',
   'a cas that returned false is written as :fail ({0}); read the file with --format porcupine to keep that result':

@@ -12,6 +12,7 @@ import { gradingPhrases } from './grading-phrases.ts'
 import { historyPhrases } from './history-phrases.ts'
 import { inputPhrases } from './input-phrases.ts'
 import { labCheckPhrases } from './lab-check-phrases.ts'
+import { logPhrases } from './log-phrases.ts'
 import { programPhrases } from './program-phrases.ts'
 import { theoryPhrases } from './theory-phrases.ts'
 import { versionPhrases } from './version-phrases.ts'
@@ -30,6 +31,7 @@ export const phraseWords: { readonly [english: string]: string } = {
   ...historyPhrases,
   ...inputPhrases,
   ...labCheckPhrases,
+  ...logPhrases,
   ...programPhrases,
   ...theoryPhrases,
   ...versionPhrases,

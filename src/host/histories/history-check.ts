@@ -25,6 +25,8 @@ export const historyFormatNames: readonly HistoryFormat[] = historyFormats
 
 export type HistorySource =
   | { readonly kind: 'path'; readonly path: string }
+  /** Files and folders that are merged by time. */
+  | { readonly kind: 'paths'; readonly paths: readonly string[] }
   | { readonly kind: 'bytes'; readonly name: string; readonly bytes: Uint8Array }
   /** Taken as fast as they are read, never all at once. */
   | {
@@ -94,11 +96,17 @@ export interface OpenedSummary extends HistorySummary {
 }
 
 /** An operation with the line of the file on which it begins (from 1), null in a run file. */
-export type PlacedOperation = RecordedOperation & { readonly line: number | null }
+export type PlacedOperation = RecordedOperation & {
+  readonly line: number | null
+  /** Where the history has several. */
+  readonly file?: string
+}
 
 export interface HistoryAssessment {
   /** Id of the model; as it was asked for where the work ended before that was known. */
   readonly model: string
+  /** The other models that fit and gave the same answer, where none was named. */
+  readonly agreeing?: readonly string[]
   /** One a check, in the order of the checks. */
   readonly verdicts: readonly Verdict[]
   /** The operations that the verdicts cite (not the whole of an `order`), by index; a thousand at most. */
@@ -214,7 +222,9 @@ async function open(
 ): Promise<OpenedSummary> {
   switch (source.kind) {
     case 'path':
-      return thread.call('openPath', source.path, opening)
+      return thread.call('openPaths', [source.path], opening)
+    case 'paths':
+      return thread.call('openPaths', source.paths, opening)
     case 'bytes':
       return feed(thread, source.name, source.bytes.length, opening, [source.bytes])
     case 'chunks':

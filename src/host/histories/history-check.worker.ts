@@ -13,7 +13,7 @@ const bench = new HistorySession(data as HistorySessionSetup, (progress) =>
 const queue = new ChunkQueue()
 
 const calls = {
-  openPath: (path: string, opening: HistoryOpening) => bench.openPath(path, opening),
+  openPaths: (paths: readonly string[], opening: HistoryOpening) => bench.openPaths(paths, opening),
   open: (name: string, bytesTotal: number | null, opening: HistoryOpening) =>
     bench.open(name, queue, bytesTotal, opening),
   /** Answers when there is room for the next one; null: that was the last. */

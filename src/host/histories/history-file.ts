@@ -1,22 +1,35 @@
-import { inside, isFolder, sizeOf, streamOf, writerOf } from '#platform/files.ts'
+import { inside, writerOf } from '#platform/files.ts'
 import { temporaryFolder } from '#platform/folders.ts'
+import { groupBy } from '../../core/base/group-by.ts'
 import { Refusal } from '../../contract/refusal.ts'
 import { nearestKey } from '../../contract/guard/nearest-key.ts'
 import { mapTargets } from '../../core/history/field-names.ts'
 import type { EventOrder } from '../../core/history/event-pairing.ts'
 import type { HistoryFormat } from '../../core/history/history-format.ts'
+import type { HistoryPart } from '../../core/history/history-part.ts'
 import { problemText, type HistoryProblem } from '../../core/history/history-problem.ts'
 import { HistoryReader, type HistoryReading } from '../../core/history/history-reader.ts'
 import type { Keyed } from '../../core/history/independent-keys.ts'
+import type { Mapping } from '../../core/history/mapping.ts'
 import type { ColumnMap, ReadingReport } from '../../core/history/reading-report.ts'
 import { recordedOf } from '../../core/history/recorded-operation.ts'
 import { phrase } from '../../core/model/sentence.ts'
 import { historyOf } from '../../core/trace/history.ts'
-import { encodingOf, Gunzipped, peek, textOf, wideTextOf, type Chunks } from './history-text.ts'
+import { shortNames, type HistoryInput } from './history-inputs.ts'
+import {
+  encodingOf,
+  Gunzipped,
+  peek,
+  textOf,
+  wideTextOf,
+  type Chunks,
+  type Encoding,
+} from './history-text.ts'
 import { textParsers } from './text-parsers.ts'
-import { diskProblem, onDisk } from '../../platform/disk-problem.ts'
+import { diskProblem } from '../../platform/disk-problem.ts'
 
-export interface HistoryReadOptions {
+export interface HistoryReadOptions extends Mapping {
+  readonly clockSkewMs?: number
   readonly format: HistoryFormat | 'auto'
   readonly keyed: Keyed
   readonly lenient: boolean
@@ -27,6 +40,8 @@ export interface HistoryReadOptions {
 /** A history as it was read from bytes; a run file has no lines. */
 export type FileReading = Omit<HistoryReading, 'format'> & {
   readonly format: HistoryFormat
+  /** The names that `parts` refers to. */
+  readonly files: readonly string[]
   readonly report: ReadingReport
 }
 
@@ -51,59 +66,116 @@ export interface ReadProgress {
 /** For the estimate that `readHistory` reports. In V8, JSON lines take about 1.8 (register writes) to 4.5 (transactions). */
 const heapBytesPerCharacter = 4
 
-/** The bytes of a file. Throws a refusal when it cannot be read. */
-export function fileChunks(path: string): { chunks: Chunks; bytesTotal: number } {
-  const bytesTotal = onDisk(path, () => sizeOf(path))
-  if (isFolder(path)) throw new Refusal(phrase`${path}: this is a folder, expected a file.`)
-  const chunks = (async function* () {
-    try {
-      yield* streamOf(path)
-    } catch (error) {
-      throw diskProblem(error, path)
-    }
-  })()
-  return { chunks, bytesTotal }
-}
-
-/** Reads a history, archived or not, piece by piece. Throws a refusal that names the place when it is none. */
+/** Reads the files of a history, archived or not, piece by piece. Throws a refusal that names the place of a problem. */
 export async function readHistory(
-  name: string,
-  chunks: Chunks,
-  bytesTotal: number | null,
+  inputs: readonly HistoryInput[],
   options: HistoryReadOptions,
   progress: (progress: ReadProgress, estimatedBytes: number) => void = () => undefined,
 ): Promise<FileReading> {
   const strange = Object.values(options.map).find((target) => !mapTargets.includes(target))
   if (strange !== undefined)
     throw new Refusal(phrase`--map: there is no field "${strange}", ${nearestKey(strange, mapTargets)}`)
-  let bytes = 0
-  let characters = 0
-  let records = (): number => 0
-  const counted = (async function* () {
+  const isSeveral = inputs.length > 1
+  const { clockSkewMs = 0 } = options
+  if (options.order === 'entries' && (isSeveral || clockSkewMs > 0))
+    throw new Refusal(
+      phrase`--order: several files and --clock-skew need the timestamps, expected auto or times`,
+    )
+  const bytesTotal = inputs.reduce<number | null>(
+    (sum, one) => (sum === null || one.bytesTotal === null ? null : sum + one.bytesTotal),
+    0,
+  )
+  const names = shortNames(inputs)
+  const files: TextFile[] = []
+  const empty: string[] = []
+  let earlier: HistoryPart | null = null
+  let [bytes, characters] = [0, 0]
+  async function* counted(chunks: Chunks): Chunks {
     for await (const chunk of chunks) {
       bytes += chunk.length
-      progress({ bytes, bytesTotal, records: records() }, heapBytesPerCharacter * characters)
+      const records = files.reduce((sum, { reader }) => sum + reader.recordCount, 0)
+      progress({ bytes, bytesTotal, records }, heapBytesPerCharacter * characters)
       yield chunk
     }
-  })()
-  const outer = await peek(counted, 16)
-  const archive = outer.head[0] === 0x1f && outer.head[1] === 0x8b ? new Gunzipped(outer.all, name) : null
-  const { head, all } = archive === null ? outer : await peek(archive, 16)
-  if (lettersOf(head).startsWith('SQLite format 3')) return readRun(name, all, options)
-  if (options.format === 'run') throw new Refusal(phrase`${name}: this is not a run file (.faultline).`)
-  refuseForeign(name, head)
-  const reader = new HistoryReader({ ...options, format: options.format, parsers: textParsers })
-  const encoding = encodingOf(head)
-  records = () => reader.recordCount
-  for await (const text of encoding === 'utf-8' ? textOf(all, name) : wideTextOf(all, name, encoding)) {
-    characters += text.length
-    const problem = reader.push(text)
-    if (problem !== null) throw new UnreadableHistory(name, problem, { ...reader.report, encoding })
   }
-  const reading = reader.end(archive?.isCut)
-  const report = { ...reader.report, encoding }
-  if (!('history' in reading)) throw new UnreadableHistory(name, reading, report)
-  return { ...reading, report }
+  for (const [at, input] of inputs.entries()) {
+    const { name } = input
+    const outer = await peek(counted(input.chunks()), 16)
+    const archive = outer.head[0] === 0x1f && outer.head[1] === 0x8b ? new Gunzipped(outer.all, name) : null
+    const { head, all } = archive === null ? outer : await peek(archive, 16)
+    if (lettersOf(head).startsWith('SQLite format 3')) {
+      if (!isSeveral) return readRun(name, all, options)
+      throw new Refusal(
+        phrase`${name}: line 1, column 1: found a run file, expected ${phrase`a log to merge with the other files`}.`,
+      )
+    }
+    if (options.format === 'run') throw new Refusal(phrase`${name}: this is not a run file (.faultline).`)
+    refuseForeign(name, head)
+    const part = isSeveral ? { part: { name: names[at]!, earlier } } : {}
+    const reader: HistoryReader = new HistoryReader({
+      ...options,
+      ...part,
+      format: options.format,
+      parsers: textParsers,
+    })
+    const file = { name, reader, encoding: encodingOf(head) }
+    files.push(file)
+    for await (const text of file.encoding === 'utf-8'
+      ? textOf(all, name)
+      : wideTextOf(all, name, file.encoding)) {
+      characters += text.length
+      const problem = reader.push(text)
+      if (problem !== null) throw unreadable(file, problem)
+    }
+    const ended = reader.endPart(archive?.isCut)
+    if ('operations' in ended) earlier = ended
+    // A client that never got to run leaves a log without records.
+    else if (isSeveral && reader.isEmpty && (earlier !== null || at < inputs.length - 1))
+      empty.push(files.pop()!.name)
+    else throw unreadable(file, ended)
+  }
+  const reading = HistoryReader.join(files.map(({ reader }) => reader))
+  if (!('history' in reading)) throw unreadable(files[reading.part ?? 0]!, reading)
+  const report = isSeveral ? mergedReport(files, empty, clockSkewMs > 0) : reportOf(files[0]!)
+  const notes = [
+    ...report.notes,
+    ...(clockSkewMs > 0 ? [phrase`intervals are longer by the clock skew of ${clockSkewMs} ms`] : []),
+  ]
+  return { ...reading, files: files.map(({ name }) => name), report: { ...report, notes } }
+}
+
+interface TextFile {
+  readonly name: string
+  readonly reader: HistoryReader
+  readonly encoding: Encoding
+}
+
+function reportOf({ reader, encoding }: TextFile): ReadingReport {
+  return { ...reader.report, encoding }
+}
+
+function unreadable(file: TextFile, problem: HistoryProblem): UnreadableHistory {
+  return new UnreadableHistory(file.name, problem, reportOf(file))
+}
+
+/** The report of the first file, with the notes of all. A note that only some files have names the first of them. */
+function mergedReport(files: readonly TextFile[], empty: readonly string[], hasSkew: boolean): ReadingReport {
+  const reports = files.map(reportOf)
+  const all = reports.flatMap(({ notes }, at) => notes.map((note) => ({ note, file: files[at]!.name })))
+  const notes = [...groupBy(all, ({ note }) => JSON.stringify(note)).values()].map((same) =>
+    same.length === files.length ? same[0]!.note : phrase`${same[0]!.file}: ${same[0]!.note}`,
+  )
+  return {
+    ...reports[0]!,
+    ignored: [...new Set(reports.flatMap(({ ignored }) => ignored))],
+    notes: [
+      hasSkew
+        ? phrase`${files.length} {0:file|files} merged by time`
+        : phrase`${files.length} {0:file|files} merged by time, assuming that their clocks agree`,
+      ...(empty.length === 0 ? [] : [phrase`files without operations were skipped: ${empty.join(', ')}`]),
+      ...notes,
+    ],
+  }
 }
 
 /** A letter a byte. */
@@ -147,6 +219,9 @@ async function readRun(name: string, chunks: Chunks, { format }: HistoryReadOpti
       history,
       format: 'run',
       lines: new Uint32Array(0),
+      parts: new Uint32Array(0),
+      files: [name],
+      ambiguities: [],
       leftOut: { nemesis: 0, lines: 0, completions: 0, cut: false },
       timeFallsLine: null,
       isByTimes: false,

@@ -50,11 +50,17 @@ function verdictJson(verdict: Verdict, language: Language) {
 /** The text output: a summary of the history, each verdict with its reasons, and the counterexample. */
 export function checkLines(
   summary: OpenedSummary | null,
-  { model, verdicts, cited }: HistoryAssessment,
+  { model, verdicts, cited, agreeing = [] }: HistoryAssessment,
   language: Language,
 ): string[] {
   return [
     ...(summary === null ? [] : summaryLines(summary, model, language)),
+    ...noteLines(
+      agreeing.length === 0
+        ? []
+        : [phrase`the other models that fit give the same verdict: ${agreeing.join(', ')}`],
+      language,
+    ),
     ...noteLines(
       verdicts.some(({ sentence }) => sentence.key === 'check.assumption.busy-process') ? [busyNote] : [],
       language,
@@ -106,7 +112,7 @@ export function readingNotes({ reading, timeFallsLine: line, isByTimes }: Opened
 
 /** The summary with its notes as text, and without the preview. */
 function spokenSummary(summary: OpenedSummary, language: Language) {
-  const { rows: _preview, ...reading } = summary.reading
+  const { rows: _preview, ambiguities: _open, ...reading } = summary.reading
   return {
     ...summary,
     reading: { ...reading, notes: readingNotes(summary).map((note) => speak(note, language)) },
@@ -126,7 +132,7 @@ function operationLines(
   const isPlaced = operations.some(({ line }) => line !== null)
   const rows = operations.map((one) => [
     `T${one.index}`,
-    ...(isPlaced ? [String(one.line ?? '')] : []),
+    ...(isPlaced ? [`${one.file === undefined ? '' : `${one.file}:`}${one.line ?? ''}`] : []),
     one.process,
     [one.f, ...(one.key === null ? [] : [short(one.key)])].join(' '),
     one.input === null ? '' : short(one.input),

@@ -7,6 +7,7 @@ import type { BoundReached } from '../../core/check/budget.ts'
 import type { HistoryModel } from '../../core/check/history-check.ts'
 import { checkNamed, checkRecordedHistory, firstMisfit } from '../../core/check/check-history.ts'
 import { unlessNothingSucceeded } from '../../core/check/nothing-succeeded.ts'
+import { operationNamesAdvice } from '../../core/history/operation-names.ts'
 import {
   closestModel,
   fittingModels,
@@ -14,18 +15,22 @@ import {
   modelOf,
   usualChecks,
 } from '../../core/check/model-choice.ts'
+import { anything } from '../../core/check/objects/operation-shape.ts'
 import { historyModels } from '../../core/check/history-models.ts'
 import { isolationLevels, levelAsTyped } from '../../core/check/transactions/isolation-level.ts'
+import { brokenRecording } from '../../core/check/broken-recording.ts'
+import type { Ambiguity } from '../../core/history/ambiguity/ambiguity.ts'
+import { optionsText, withMapping, type Mapping } from '../../core/history/mapping.ts'
 import { cellValue } from '../../core/history/cell-value.ts'
 import { historyColumns, type HistoryColumns } from '../../core/history/history-columns.ts'
 import { Misreading } from '../../core/history/history-problem.ts'
 import { historySummary } from '../../core/history/history-summary.ts'
 import type { RecordedHistory, RecordedOperation } from '../../core/history/recorded-history.ts'
 import { withStandardNames } from '../../core/history/standard-names.ts'
-import { phrase } from '../../core/model/sentence.ts'
+import { phrase, type Sentence } from '../../core/model/sentence.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
-import { fileChunks, readHistory, UnreadableHistory, type FileReading } from './history-file.ts'
-import { memoryText } from './history-check.ts'
+import { readHistory, UnreadableHistory, type FileReading, type ReadProgress } from './history-file.ts'
+import { ended, memoryText } from './history-check.ts'
 import type {
   HistoryAssessment,
   HistoryOpening,
@@ -37,7 +42,9 @@ import type {
 import { exportHistory, type Exported, type ExportRequest } from './history-export.ts'
 import type { Chunks } from './history-text.ts'
 import { modelOfFile } from './model-module.ts'
-import { historyFileAt } from './store-folder.ts'
+import { inMemory, inputsAt, streamInput, type HistoryInput } from './history-inputs.ts'
+import { overall } from './history-result.ts'
+import { underEveryReading } from './other-readings.ts'
 import { textParsers } from './text-parsers.ts'
 
 export interface HistorySessionSetup {
@@ -50,6 +57,22 @@ export interface HistorySessionSetup {
 const memoryPart = 0.85
 /** The interval between memory checks and progress reports. */
 const lookMs = 50
+/** One for the outcomes, one for the results, and one for what those reveal. */
+const rereadingsMax = 3
+
+/** One reading of the files. */
+interface Reading extends FileReading {
+  /** With the operation names of the file; `history` has those of the built-in models. */
+  readonly recorded: RecordedHistory
+  readonly fitting: readonly string[]
+}
+
+/** What it takes to check the other readings. */
+interface Alternatives {
+  readonly inputs: readonly HistoryInput[]
+  readonly opening: HistoryOpening
+  readonly ambiguities: readonly Ambiguity[]
+}
 
 export class HistorySession {
   readonly #setup: HistorySessionSetup
@@ -57,46 +80,57 @@ export class HistorySession {
   #name = ''
   /** Estimated size of the history, for engines that do not report their heap. */
   #historyBytes = 0
-  /** Its history has the operation names of the built-in models; `recorded` has those of the file. */
-  #reading: (FileReading & { readonly recorded: RecordedHistory }) | null = null
-  #fitting: readonly string[] = []
+  #reading: Reading | null = null
+  #alternatives: Alternatives | null = null
 
   constructor(setup: HistorySessionSetup, notify: (progress: HistoryProgress) => void) {
     this.#setup = setup
     this.#notify = notify
   }
 
-  async openPath(path: string, opening: HistoryOpening): Promise<OpenedSummary> {
-    const file = historyFileAt(path)
-    const { chunks, bytesTotal } = fileChunks(file)
-    return this.open(file, chunks, bytesTotal, opening)
+  openPaths(paths: readonly string[], opening: HistoryOpening): Promise<OpenedSummary> {
+    const inputs = inputsAt(paths)
+    return this.openInputs(inputs.length === 1 ? inputs[0]!.name : paths.join(' '), inputs, opening)
   }
 
-  async open(
+  open(name: string, chunks: Chunks, total: number | null, opening: HistoryOpening): Promise<OpenedSummary> {
+    return this.openInputs(name, [streamInput(name, chunks, total)], opening)
+  }
+
+  async openInputs(
     name: string,
-    chunks: Chunks,
-    total: number | null,
+    inputs: readonly HistoryInput[],
     opening: HistoryOpening,
   ): Promise<OpenedSummary> {
     this.#name = name
     let bytes = 0
     let reportedMs = -Infinity
-    const reading = await readHistory(name, chunks, total, opening, (progress, estimatedBytes) => {
-      this.#historyBytes = estimatedBytes
-      if (this.#isMemoryUsedUp(0)) throw new Refusal(memoryText(this.#setup.memoryMb))
-      bytes = progress.bytes
-      const nowMs = performance.now()
-      if (nowMs - reportedMs < lookMs) return
-      reportedMs = nowMs
-      this.#notify({ phase: 'reading', ...progress })
-    }).catch((error: unknown) => {
-      if (error instanceof UnreadableHistory) this.#notify({ phase: 'refused', report: error.report })
-      throw error
-    })
-    const { history, notes } = withStandardNames(reading.history)
-    this.#reading = { ...reading, history, recorded: reading.history }
-    this.#fitting = fittingModels(history)
-    const { format, leftOut, timeFallsLine, isByTimes, report } = reading
+    const read = (mapping: Mapping): Promise<Reading> =>
+      this.#read(inputs, withMapping(opening, mapping), (progress) => {
+        bytes = progress.bytes
+        const nowMs = performance.now()
+        if (nowMs - reportedMs < lookMs) return
+        reportedMs = nowMs
+        this.#notify({ phase: 'reading', ...progress })
+      }).catch((error: unknown) => {
+        if (error instanceof UnreadableHistory) this.#notify({ phase: 'refused', report: error.report })
+        throw error
+      })
+    let reading = await read({})
+    const assumed: Ambiguity[] = []
+    for (let round = 0; round < rereadingsMax; round++) {
+      // Outcomes come first, because the results of failed operations mean nothing.
+      const due = reading.ambiguities.filter(({ needsRereading }) => needsRereading)
+      if (due.length === 0) break
+      assumed.push(...due.filter(({ kind }) => kind === due[0]!.kind))
+      reading = await read(firstReadings(assumed))
+    }
+    const ambiguities = [...assumed, ...reading.ambiguities]
+    this.#reading = reading
+    this.#alternatives = ambiguities.some(({ readings }) => readings.length > 1)
+      ? { inputs: await Promise.all(inputs.map(inMemory)), opening, ambiguities }
+      : null
+    const { history, fitting, format, leftOut, timeFallsLine, isByTimes, report } = reading
     return {
       ...historySummary(history),
       name,
@@ -105,16 +139,97 @@ export class HistorySession {
       leftOut,
       timeFallsLine,
       isByTimes,
-      reading: { ...report, notes: [...report.notes, ...notes] },
-      models: this.#fitting,
-      chosen: modelOf(history, this.#fitting),
+      reading: { ...report, ambiguities, notes: [...report.notes, ...assumed.map(assumptionNote)] },
+      models: fitting,
+      chosen: modelOf(history, fitting),
     }
   }
 
+  async #read(
+    inputs: readonly HistoryInput[],
+    opening: HistoryOpening,
+    progress?: (progress: ReadProgress) => void,
+  ): Promise<Reading> {
+    const reading = await readHistory(inputs, opening, (update, estimatedBytes) => {
+      if (progress !== undefined) this.#historyBytes = estimatedBytes
+      if (this.#isMemoryUsedUp(0)) throw new Refusal(memoryText(this.#setup.memoryMb))
+      progress?.(update)
+    })
+    const { history, notes } = withStandardNames(reading.history)
+    const report = { ...reading.report, notes: [...reading.report.notes, ...notes] }
+    return { ...reading, history, report, recorded: reading.history, fitting: fittingModels(history) }
+  }
+
   async runChecks(request: HistoryCheckSettings): Promise<HistoryAssessment> {
-    const model = await this.#model(request)
-    const history = beginningWith(this.#historyFor(request), model, this.#initialText(request.initial))
-    const names = request.checks?.map((name) => name.toLowerCase()) ?? usualChecks(model)
+    const endMs = performance.now() + request.budgetSeconds * 1000
+    const reading = this.#opened()
+    const models = await this.#models(reading, request)
+    const isFinal = this.#alternatives === null && models.length === 1
+    const first = this.#agreed(reading, models, request, endMs, isFinal)
+    const verdicts = await this.#underEveryReading(first, request, endMs)
+    const [model, ...agreeing] = models.map(({ id }) => id)
+    return { model: model!, verdicts, cited: this.#cited(verdicts), ...(agreeing.length > 0 && { agreeing }) }
+  }
+
+  async #underEveryReading(
+    first: readonly Verdict[],
+    request: HistoryCheckSettings,
+    endMs: number,
+  ): Promise<readonly Verdict[]> {
+    if (this.#alternatives === null) return first
+    const { inputs, opening, ambiguities: all } = this.#alternatives
+    // A user's model decides by itself what a result means.
+    const ambiguities = all.filter(({ kind }) => request.modelFile === null || kind !== 'result')
+    const settled = firstReadings(all.filter((one) => one.needsRereading && one.readings.length === 1))
+    return underEveryReading(first, ambiguities, async (mapping, changesModel) => {
+      const bound = this.#boundReached(endMs, 0)
+      if (bound !== null) return first.map(({ check }) => ended(check, bound))
+      try {
+        const reading = await this.#read(inputs, withMapping(withMapping(opening, settled), mapping))
+        const { operations } = reading.history
+        if (brokenRecording(reading.history) !== null || !operations.some(({ outcome }) => outcome === 'ok'))
+          return null
+        const own = changesModel ? { ...request, model: 'auto', modelFile: null, checks: null } : request
+        const [model] = await this.#models(reading, own)
+        return this.#check(reading, model!, own, endMs, false)
+      } catch (error) {
+        if (!(error instanceof Refusal)) throw error
+        return error.message === memoryText(this.#setup.memoryMb)
+          ? first.map(({ check }) => ended(check, 'memory'))
+          : null
+      }
+    })
+  }
+
+  /** The verdicts of the first model, if all give the same answer. */
+  #agreed(
+    reading: Reading,
+    models: readonly HistoryModel[],
+    request: HistoryCheckSettings,
+    endMs: number,
+    isFinal: boolean,
+  ): Verdict[] {
+    const all = models.map((model, at) => {
+      const nowMs = performance.now()
+      return this.#check(reading, model, request, nowMs + (endMs - nowMs) / (models.length - at), isFinal)
+    })
+    if (all.every((verdicts) => overall(verdicts) === overall(all[0]!))) return all[0]!
+    const choices = models.map(({ id }, at) => `--model ${id} (${overall(all[at]!)})`).join(', ')
+    throw new Refusal(
+      phrase`${this.#name}: more than one model fits its operations, and their verdicts differ; choose one: ${choices}.`,
+    )
+  }
+
+  /** `isFinal`: the verdicts stand even if the thread is ended before the rest is done. */
+  #check(
+    reading: Reading,
+    model: HistoryModel,
+    request: HistoryCheckSettings,
+    endMs: number,
+    isFinal: boolean,
+  ): Verdict[] {
+    const history = beginningWith(historyFor(reading, request), model, this.#initialText(request.initial))
+    const names = checksOf(model, request)
     const strange = names.find((name) => checkNamed(model, name) === undefined)
     if (strange !== undefined)
       throw new Refusal(
@@ -125,9 +240,7 @@ export class HistorySession {
         phrase`level: only the transactions check has isolation levels, and it does not apply to ${model.id}`,
       )
     const level = levelOf(request.level)
-    const endMs = performance.now() + request.budgetSeconds * 1000
-    const verdicts: Verdict[] = []
-    for (const [done, check] of names.entries()) {
+    return names.map((check, done) => {
       const startMs = performance.now()
       const untilMs = startMs + (endMs - startMs) / (names.length - done)
       let reportedMs = -Infinity
@@ -145,10 +258,9 @@ export class HistorySession {
         },
       })
       const reported = unlessNothingSucceeded(verdict!, history.operations)
-      verdicts.push(reported)
-      this.#notify({ phase: 'judged', verdict: reported })
-    }
-    return { model: model.id, verdicts, cited: this.#cited(verdicts) }
+      if (isFinal) this.#notify({ phase: 'judged', verdict: reported })
+      return reported
+    })
   }
 
   operations(from: number, limit: number): PlacedOperation[] {
@@ -165,58 +277,50 @@ export class HistorySession {
     return historyColumns(this.#opened().history)
   }
 
-  #historyFor({ modelFile }: HistoryCheckSettings): RecordedHistory {
-    return modelFile === null ? this.#opened().history : this.#opened().recorded
-  }
-
   /** The EDN reader drops the colon of a keyword. */
   #initialText(initial: string | null): string | null {
     const isKeyword = this.#opened().format === 'edn' && initial !== null && /^:\S+$/.test(initial)
     return isKeyword ? JSON.stringify(initial.slice(1)) : initial
   }
 
-  #opened(): FileReading & { readonly recorded: RecordedHistory } {
+  #opened(): Reading {
     if (this.#reading === null) throw new Refusal(phrase`history: none is open`)
     return this.#reading
   }
 
-  async #model(request: HistoryCheckSettings): Promise<HistoryModel> {
+  /** The model that the request names, or else those that may be meant. Throws a refusal if an operation does not fit. */
+  async #models(reading: Reading, request: HistoryCheckSettings): Promise<HistoryModel[]> {
     const { model: wanted, modelFile } = request
-    const history = this.#historyFor(request)
-    const { lines } = this.#opened()
-    const model = modelFile === null ? this.#known(wanted) : await modelOfFile(modelFile)
-    const misfit = firstMisfit(history, model)
-    if (misfit === null) return model
+    const history = historyFor(reading, request)
+    const ids = wanted === 'auto' ? this.#candidates(reading, request) : [wanted.toLowerCase()]
+    const models = modelFile === null ? ids.map(knownModel) : [await modelOfFile(modelFile)]
+    const misfit = firstMisfit(history, models[0]!)
+    if (misfit === null) return models
     const { f, process } = history.operations[misfit.index]!
-    const line = lines[misfit.index]
+    const line = reading.lines[misfit.index]
+    const file = reading.files[reading.parts[misfit.index] ?? 0]!
     const place = line === undefined ? phrase`operation ${misfit.index}` : phrase`line ${line}`
-    throw new Refusal(
-      phrase`${this.#name}: ${place}: found ${f} of ${process}, which does not fit the model ${model.id}: ${misfit.expected}.`,
-    )
+    const problem = phrase`${file}: ${place}: found ${f} of ${process}, which does not fit the model ${models[0]!.id}: ${misfit.expected}.`
+    throw new Refusal(modelFile === null ? withNamesAdvice(problem, reading, models[0]!) : problem)
   }
 
-  #known(wanted: string): HistoryModel {
-    const id = wanted === 'auto' ? this.#chosen() : wanted.toLowerCase()
-    const model = modelNamed(id)
-    if (model !== null) return model
-    const ids = historyModels.map((one) => one.id)
-    throw new Refusal(phrase`model: "${id}" does not exist, ${nearestKey(id, ids)}`)
-  }
-
-  #chosen(): string {
-    const { history } = this.#opened()
-    const chosen = modelOf(history, this.#fitting)
-    if (chosen !== null) return chosen
+  #candidates(reading: Reading, request: HistoryCheckSettings): readonly string[] {
+    const { history, fitting } = reading
+    if (request.modelFile !== null) return []
+    const suits = (model: HistoryModel): boolean =>
+      checksOf(model, request).every((name) => checkNamed(model, name) !== undefined) &&
+      (request.level === null || 'transactions' in model.checks) &&
+      (request.initial === null || model.begins !== undefined)
+    const suitable = fitting.map(knownModel).filter(suits)
+    const chosen = modelOf(history, fitting)
+    if (chosen !== null && (suitable.length === 0 || suits(knownModel(chosen)))) return [chosen]
+    if (fitting.length > 0) return suitable.length > 0 ? suitable.map(({ id }) => id) : fitting
     // The refusal of the closest model names the line that does not fit.
-    const closest = this.#fitting.length === 0 ? closestModel(history) : null
-    if (closest !== null) return closest.id
+    const closest = closestModel(history)
+    if (closest !== null) return [closest.id]
     const names = [...new Set(history.operations.map(({ f }) => f))].slice(0, 10).join(', ')
-    const fitting = this.#fitting
-    throw new Refusal(
-      fitting.length === 0
-        ? phrase`${this.#name}: no model supports all its operations (${names}), expected those of one of ${historyModels.map(({ id }) => id).join(', ')}.`
-        : phrase`${this.#name}: more than one model fits its operations (${names}); choose one of ${fitting.join(', ')} with --model.`,
-    )
+    const problem = phrase`${this.#name}: no model supports all its operations (${names}), expected those of one of ${historyModels.map(({ id }) => id).join(', ')}.`
+    throw new Refusal(withNamesAdvice(problem, reading, knownModel('kv')))
   }
 
   #boundReached(untilMs: number, searchBytes: number): BoundReached | null {
@@ -254,9 +358,67 @@ export class HistorySession {
   }
 
   #placed(operation: RecordedOperation): PlacedOperation {
-    const line = this.#reading!.lines[operation.index] ?? null
-    return { ...operation, line }
+    const { lines, parts, files } = this.#reading!
+    const { index, process, f, key, input, output, outputKnown, call, return: end, outcome } = operation
+    const file = parts.length === 0 ? {} : { file: files[parts[index]!]! }
+    return {
+      index,
+      process,
+      f,
+      key,
+      input,
+      output,
+      outputKnown,
+      call,
+      return: end,
+      outcome,
+      line: lines[index] ?? null,
+      ...file,
+    }
   }
+}
+
+function firstReadings(ambiguities: readonly Ambiguity[]): Mapping {
+  return ambiguities.reduce<Mapping>((all, { readings }) => withMapping(all, readings[0]!), {})
+}
+
+function assumptionNote({ readings }: Ambiguity): Sentence {
+  const options = optionsText(readings[0]!)
+  return readings.length === 1
+    ? phrase`assumed ${options}`
+    : phrase`assumed ${options}; the other plausible readings are checked too`
+}
+
+function historyFor({ history, recorded }: Reading, { modelFile }: HistoryCheckSettings): RecordedHistory {
+  return modelFile === null ? history : recorded
+}
+
+function checksOf(model: HistoryModel, { checks }: HistoryCheckSettings): string[] {
+  return checks?.map((name) => name.toLowerCase()) ?? usualChecks(model)
+}
+
+function knownModel(id: string): HistoryModel {
+  const model = modelNamed(id)
+  if (model !== null) return model
+  const ids = historyModels.map((one) => one.id)
+  throw new Refusal(phrase`model: "${id}" does not exist, ${nearestKey(id, ids)}`)
+}
+
+/** Adds the option that renames operations, where names that no model knows look like those of a register. */
+function withNamesAdvice(
+  problem: Sentence,
+  { history, recorded, report }: Reading,
+  model: HistoryModel,
+): Sentence {
+  const column = report.columns.find(({ field }) => field === 'f')?.name
+  const isUnknown = (one: RecordedOperation): boolean =>
+    historyModels.every((other) => other.expected(one) !== null)
+  const names =
+    column === undefined
+      ? null
+      : operationNamesAdvice(recorded.operations.filter((_, at) => isUnknown(history.operations[at]!)))
+  if (names === null || model.begins !== anything) return problem
+  return phrase`${problem} Operations can be renamed, for example with ${optionsText({ values: { [column!]: names } })}`
 }
 
 function levelOf(typed: string | null): string | null {

@@ -25,6 +25,11 @@ const { say } = useSpeech()
 const isNarrow = useMediaQuery('(width < 720px)')
 /** A run file has nothing to preview. */
 const reading = computed(() => (analysis.opened?.reading?.encoding ? analysis.opened.reading : null))
+const isInDoubt = computed(() => {
+  const { ambiguities = [], ignored = [], dialect = null } = reading.value ?? {}
+  const isMapped = analysis.choices.map !== undefined
+  return isMapped || ambiguities.length > 0 || (ignored.length > 0 && dialect !== null)
+})
 const panes = usePanes('analysis', [72, 28])
 /** Entering a child also fires a leave on its parent, so the drag ends when the two counts are equal. */
 const depth = ref(0)
@@ -40,7 +45,9 @@ async function choose(): Promise<void> {
 
 async function dropped(event: DragEvent): Promise<void> {
   depth.value = 0
-  await take(event.dataTransfer?.files[0])
+  const [file, ...others] = event.dataTransfer?.files ?? []
+  if (others.length > 0) notices.complain(new Error(t('analysis.severalFiles')))
+  else await take(file)
 }
 </script>
 
@@ -65,11 +72,7 @@ async function dropped(event: DragEvent): Promise<void> {
         <HistoryOverview />
         <HistoryPicture />
         <HistoryLegend />
-        <details
-          v-if="reading"
-          class="reading"
-          :open="reading.ignored.length > 0 && reading.dialect !== null"
-        >
+        <details v-if="reading" class="reading" :open="isInDoubt">
           <summary>{{ t('analysis.howRead') }}</summary>
           <ReadingPreview :reading="reading" />
         </details>

@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import { useI18n } from 'vue-i18n'
+import { offeredReadings } from '../../core/history/mapping.ts'
 import { verdictStatement } from '../../core/i18n/verdict-text.ts'
 import { toneOf } from '../../core/model/verdict.ts'
 import { useCheckTitle } from '../kit/use-check-title.ts'
 import { useSpeech } from '../shell/use-speech.ts'
 import { useHistoryView } from './history-view.ts'
 import HistoryEvidence from './HistoryEvidence.vue'
+import ReadingChoices from './ReadingChoices.vue'
 import Icon from '../kit/Icon.vue'
 
 /** One line per check, the worst first, and the findings of the selected one. */
@@ -50,7 +52,11 @@ const icons = { ok: 'check', illegal: 'cross', unpromised: 'cross', unknown: 'qu
       <p v-if="view.verdict.answer !== 'unknown'" class="sentence small soft">
         {{ speech.say(verdictStatement(view.verdict, null)) }}
       </p>
-      <HistoryEvidence :verdict="view.verdict" />
+      <ReadingChoices
+        v-if="offeredReadings(view.verdict).length > 0"
+        :readings="offeredReadings(view.verdict)"
+      />
+      <HistoryEvidence v-else :verdict="view.verdict" />
     </article>
   </section>
 </template>

@@ -1,19 +1,48 @@
 <script setup lang="ts">
 import { computed, reactive, ref, watch } from 'vue'
 import { useI18n } from 'vue-i18n'
+import { guarded } from '../../contract/guard/guarded.ts'
+import { mappingGuard } from '../../contract/guard/history-guard.ts'
+import { eventOrders } from '../../core/history/event-pairing.ts'
+import {
+  mappingJson,
+  parseValueMap,
+  valueMapText,
+  type Mapping,
+  type ValueMap,
+} from '../../core/history/mapping.ts'
+import { chooseFile, saveFile, textOf } from '../shell/file-dialog.ts'
 import type { ReadColumn, ReadingReport } from '../../core/history/reading-report.ts'
 import { useNotices } from '../shell/notices.ts'
 import { useAnalysis } from './analysis.ts'
 import { columnTargets, ignoreTarget, targetOf } from './column-targets.ts'
 
-/** The first records of a file as they were read, with a field selector for each column. */
+/** The first records of a file as they were read, with each column's field and the meaning of its values. */
 const { reading } = defineProps<{ reading: ReadingReport }>()
 const { t } = useI18n()
 const analysis = useAnalysis()
 const notices = useNotices()
 /** Applied together, because a swap of two columns is invalid halfway. */
 const edits = reactive(new Map<string, string>())
+/** By column, the value map as typed. */
+const typed = reactive(new Map<string, string>())
 const lenient = ref(analysis.choices.lenient ?? false)
+const order = ref(analysis.choices.order ?? 'auto')
+const clockSkewMs = ref<number | ''>(analysis.choices.clockSkewMs ?? 0)
+const mappingBytesMax = 1_000_000
+
+/** Value maps that hold for one operation only, such as `result@put`, have no column of their own. */
+const scoped = computed(() =>
+  Object.keys(analysis.choices.values ?? {}).filter(
+    (subject) => !reading.columns.some(({ name }) => name === subject),
+  ),
+)
+const examples: { readonly [field: string]: string } = {
+  f: 'R=read',
+  type: 'send=invoke',
+  outcome: '200=ok, 503=info',
+  output: 'none=null',
+}
 
 const targets = computed(() => (reading.layout === null ? [] : columnTargets(reading.layout)))
 const dialect = computed(() => {
@@ -26,17 +55,76 @@ const dialect = computed(() => {
 
 watch(
   () => reading,
-  () => edits.clear(),
+  () => {
+    edits.clear()
+    typed.clear()
+  },
 )
 
 function edit({ name }: ReadColumn, event: Event): void {
   edits.set(name, (event.target as HTMLSelectElement).value)
 }
 
-function apply(): void {
-  const map = { ...analysis.choices.map, ...Object.fromEntries(edits) }
-  analysis.choices = { map, lenient: lenient.value }
-  analysis.reopen().catch(notices.complain)
+function valuesText(subject: string): string {
+  return typed.get(subject) ?? valueMapText(analysis.choices.values?.[subject] ?? {})
+}
+
+function type(subject: string, event: Event): void {
+  typed.set(subject, (event.target as HTMLInputElement).value)
+}
+
+/** Throws if a value map is malformed. */
+function editedMapping(): Mapping {
+  const chosen = new Set(edits.values())
+  // A column that shows `key` stays a part of the key when another one joins it.
+  const kept = reading.columns.filter(
+    ({ field }) => (field === 'key' || field === 'process') && chosen.has(field),
+  )
+  const map = {
+    ...analysis.choices.map,
+    ...Object.fromEntries([...kept.map((one) => [one.name, targetOf(one)] as const), ...edits]),
+  }
+  const subjects = new Set([...Object.keys(analysis.choices.values ?? {}), ...typed.keys()])
+  const values = [...subjects].flatMap((subject): [string, ValueMap][] => {
+    const text = valuesText(subject).trim()
+    const parsed = parseValueMap(text)
+    if (text !== '' && parsed === null) throw new Error(t('analysis.badValues', { name: subject, text }))
+    return parsed === null ? [] : [[subject, parsed]]
+  })
+  return {
+    map,
+    values: Object.fromEntries(values),
+    order: order.value,
+    numbers: analysis.choices.numbers ?? 'auto',
+  }
+}
+
+async function readWith(mapping: Mapping): Promise<void> {
+  analysis.choices = { ...mapping, lenient: lenient.value, clockSkewMs: Number(clockSkewMs.value) }
+  await analysis.reopen()
+}
+
+async function apply(): Promise<void> {
+  await notices.attempt(async () => readWith(editedMapping()))
+}
+
+async function save(): Promise<void> {
+  await notices.attempt(async () =>
+    saveFile({
+      name: 'mapping.json',
+      mediaType: 'application/json',
+      encoding: 'utf8',
+      content: mappingJson(editedMapping()),
+    }),
+  )
+}
+
+async function load(): Promise<void> {
+  const file = await chooseFile('.json')
+  if (file === null) return
+  await notices.attempt(async () =>
+    readWith(guarded(mappingGuard, JSON.parse(await textOf(file, mappingBytesMax)))),
+  )
 }
 </script>
 
@@ -67,6 +155,17 @@ function apply(): void {
                   {{ target === ignoreTarget ? t('analysis.ignored') : target }}
                 </option>
               </select>
+              <input
+                v-if="targets.length > 0"
+                class="values mono"
+                autocomplete="off"
+                :disabled="!analysis.canReopen"
+                :aria-label="t('analysis.mapValues', { name: column.name })"
+                :title="t('analysis.valuesHint')"
+                :placeholder="examples[edits.get(column.name) ?? column.field ?? 'outcome']"
+                :value="valuesText(column.name)"
+                @input="type(column.name, $event)"
+              />
             </th>
           </tr>
         </thead>
@@ -78,10 +177,26 @@ function apply(): void {
         </tbody>
       </table>
     </div>
+    <label v-for="subject in scoped" :key="subject" class="choice mono">
+      {{ subject }}
+      <input class="scoped mono" :value="valuesText(subject)" @input="type(subject, $event)" />
+    </label>
     <p v-if="!analysis.canReopen" class="small soft">{{ t('analysis.openHereToMap') }}</p>
     <div v-else class="actions">
       <button class="button" type="button" @click="apply">{{ t('analysis.readAgain') }}</button>
-      <label class="lenient"><input v-model="lenient" type="checkbox" />{{ t('analysis.lenient') }}</label>
+      <button class="button" type="button" @click="save">{{ t('analysis.saveMapping') }}</button>
+      <button class="button" type="button" @click="load">{{ t('analysis.loadMapping') }}</button>
+      <label v-if="reading.layout === 'events'" class="choice">
+        {{ t('analysis.orderBy') }}
+        <select v-model="order">
+          <option v-for="one in eventOrders" :key="one" :value="one">{{ t(`analysis.order-${one}`) }}</option>
+        </select>
+      </label>
+      <label class="choice">
+        {{ t('analysis.clockSkew')
+        }}<input v-model="clockSkewMs" class="skew" type="number" min="0" step="any" />
+      </label>
+      <label class="choice"><input v-model="lenient" type="checkbox" />{{ t('analysis.lenient') }}</label>
     </div>
   </div>
 </template>
@@ -114,8 +229,28 @@ select {
   width: auto;
 }
 
+.values {
+  display: block;
+  width: 100%;
+  min-width: 8ch;
+  margin-top: 2px;
+  field-sizing: content;
+}
+
+.scoped {
+  flex: 1;
+}
+
+.skew {
+  width: 9ch;
+}
+
+.actions {
+  flex-wrap: wrap;
+}
+
 .actions,
-.lenient {
+.choice {
   display: flex;
   align-items: center;
   gap: 8px;

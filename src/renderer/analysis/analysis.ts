@@ -114,7 +114,22 @@ export const useAnalysis = defineStore('analysis', () => {
     operations.value = fetched
     verdicts.value = answer.verdicts
     phase.value = 'done'
-    if (answer.verdicts === null && model.value !== null) await runChecks()
+    if (answer.verdicts !== null) return
+    if (model.value !== null) await runChecks()
+    else if (answer.fitting.length > 1) await checkFittingModels(answer.fitting[0]!, own)
+  }
+
+  /** Where several models fit, the host gives a verdict only if they agree. Otherwise the user is asked to choose. */
+  async function checkFittingModels(first: string, own: number): Promise<void> {
+    phase.value = 'judging'
+    const agreed = await lab()
+      .request('histories.judge', { ...question.value })
+      .catch(() => null)
+    if (own !== turn) return
+    phase.value = 'done'
+    if (agreed === null) return
+    ask({ model: first })
+    verdicts.value = agreed
   }
 
   /** Checks the open history, once for each change of the options. */

@@ -1,5 +1,6 @@
 import {
   layoutFields,
+  timeFields,
   timeUnits,
   type HistoryField,
   type ReadColumn,
@@ -8,13 +9,11 @@ import {
 
 export const ignoreTarget = 'ignore'
 
-const timeFields: readonly HistoryField[] = ['call', 'return', 'time']
-
 /** The targets that a column can be mapped to, as `ColumnMap` spells them. A time field comes with each unit. */
 export function columnTargets(layout: RecordLayout): string[] {
   const withUnits = (field: HistoryField): string[] =>
     timeFields.includes(field) ? [field, ...timeUnits.map((unit) => `${field}_${unit}`)] : [field]
-  return [ignoreTarget, ...layoutFields[layout].flatMap(withUnits)]
+  return [ignoreTarget, ...layoutFields[layout].flatMap(withUnits), 'members', 'entry']
 }
 
 /** The target that a column was read as. */

@@ -64,9 +64,22 @@ test('as JSON it holds the summary, the verdicts and the operations', async () =
   })
 })
 
+test('a folder of logs is checked with a mapping, which can be saved and used again', async () => {
+  file('a.csv', 'op,value,code,start_ms,end_ms\nput,1,200,0,4\nput,2,409,10,14')
+  file('b.csv', 'op,value,code,start_ms,end_ms\nget,2,200,20,24')
+  const mapping = join(folder, 'mapping.json')
+  expect(await faultline('check', folder)).toBe(3)
+  const [, advice] = /illegal with --map "(.*)"/.exec(printed.out)!
+  expect(await faultline('convert', folder, join(folder, 'all.edn'))).toBe(1)
+  expect(printed.err).toContain(advice)
+  expect(await faultline('check', folder, '--map', advice!, '--save-mapping', mapping)).toBe(2)
+  expect(await faultline('check', folder, '--mapping', mapping)).toBe(2)
+  expect(await faultline('check', folder, '--mapping', mapping, '--map', 'code: 409=ok')).toBe(0)
+})
+
 test.each([
   ['a file that is not there', ['nothing.edn'], 'nothing.edn: this file or its folder does not exist'],
-  ['a folder', ['.'], 'this folder has no history.edn'],
+  ['a folder of logs without times', ['.'], 'good.edn: line 1, column 1: found an event without a time'],
   [
     'half a line',
     ['half.edn'],
@@ -136,7 +149,7 @@ test('memory that does not suffice is unknown, and no crash', async () => {
 test('the models are listed with their operations and checks', async () => {
   expect(await faultline('models')).toBe(0)
   expect(printed.out).toContain(
-    'register: register\n  operations: read, write, cas [from, to]\n  checks: linearizable',
+    'register: register\n  operations: read, write, cas [from, to], delete, get-and-set\n  checks: linearizable',
   )
   expect(await faultline('models', '--json', '--language', 'zh-CN')).toBe(0)
   expect(JSON.parse(printed.out)).toContainEqual(expect.objectContaining({ id: 'kv', title: '键值' }))

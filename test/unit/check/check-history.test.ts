@@ -98,7 +98,7 @@ describe('the judge of histories from anywhere', () => {
     const foreign = history(operation(0, {}), operation(1, { f: 'push', input: 1 }))
     expect(firstMisfit(foreign, kvModel)).toEqual({
       index: 1,
-      expected: 'read, write, cas or append was expected',
+      expected: 'read, write, cas, delete, get-and-set or append was expected',
     })
     expect(firstMisfit(history(operation(0, {})), kvModel)).toBeNull()
   })

@@ -100,7 +100,7 @@ async function answerOf(content: string | Uint8Array, model: string): Promise<st
   const chunks = (async function* () {
     yield Buffer.from(content)
   })()
-  const { history } = await readHistory('file', chunks, null, {
+  const { history } = await readHistory([{ name: 'file', bytesTotal: null, chunks: () => chunks }], {
     format: 'auto',
     keyed: 'auto',
     lenient: false,

@@ -100,7 +100,7 @@ const keyedAs = ({ operations }: RecordedHistory) => ({
 function plain(history: RecordedHistory): Json {
   return JSON.parse(
     JSON.stringify(history.operations, (name, one: unknown) =>
-      name === 'line' ? undefined : one === Infinity ? 'never' : one,
+      name === 'line' || name === 'isImplied' ? undefined : one === Infinity ? 'never' : one,
     ),
   ) as Json
 }

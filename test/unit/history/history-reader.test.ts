@@ -86,18 +86,21 @@ describe("Jepsen's EDN", () => {
     ])
     expect(reading(atEnds.join('\n'))).toMatchObject({ timeFallsLine: 3, isByTimes: true })
     expect(told(atEnds.join('\n'), { order: 'entries' })[0]).toBe('p1 write null 1 -> null [0, 1] ok')
-    // Clocks that differ go back between ends too, and then they say nothing.
+    // Time goes back between ends too where logs were joined, or where clocks differ.
     const skewed = [
       entry(1, 'invoke', 5000),
       entry(1, 'ok', 9000),
       entry(0, 'invoke', 0),
       entry(0, 'ok', 2000),
     ]
-    expect(reading(skewed.join('\n'))).toMatchObject({ timeFallsLine: 3, isByTimes: false })
+    expect(reading(skewed.join('\n'))).toMatchObject({
+      timeFallsLine: 3,
+      ambiguities: [{ readings: [{ order: 'times' }, { order: 'entries' }] }],
+    })
     expect(told(skewed.join('\n'), { order: 'times' })[0]).toBe('p0 write null 0 -> null [0, 2] ok')
     const untimed = atEnds.join('\n').replace(', :time 9000', '')
     expect(problem(untimed, { order: 'times' })).toBe(
-      '2:1 an event without a time, expected a time in every event, for --order times',
+      '2:1 an event without a time, expected a time in every event, to order them by time',
     )
   })
 
@@ -376,7 +379,10 @@ describe('what is none is refused with the place', () => {
       '{:process 0 :type :invoke :f :a :time ##NaN}',
       '1:1 the time "##NaN", expected a number or an ISO 8601 time',
     ],
-    ['{:process 0 :type :ask :f :a}', '1:1 the type "ask", expected invoke, ok, fail or info'],
+    [
+      '{:process 0 :type :ask :f :a}',
+      '1:1 the type "ask", expected invoke, return, ok, fail or info, or a translation such as --map "type: ask=invoke, *=return"',
+    ],
     ['{:process 0.5 :type :ok :f :a}', '1:1 the process 0.5, expected an integer or a name'],
     ['{:process 0 :f :a}', '1:1 a record without a type, expected invoke, ok, fail or info'],
     [`[${invoke}] 7`, `1:${invoke!.length + 4} more text, expected nothing after the list of records`],
@@ -405,7 +411,7 @@ describe('what is none is refused with the place', () => {
     ],
     [
       'process,f\n1,a',
-      '1:1 no column for call, return, expected columns with these names, or --map COLUMN=call',
+      '1:1 no column for call, return, expected columns with these names, or a mapping that names them',
     ],
     [
       'process,f,value,output,call,return\n1,read,,"x,1,2',

@@ -29,9 +29,6 @@ test('the report of a refused table has its columns and first rows', () => {
 
 describe('a verdict does not rest on the default of an absent field that another column may hold', () => {
   test.each([
-    ['outcome', 'state', `${header},state\n0,write,1,,0,1,done\n0,write,2,,2,3,timeout`],
-    ['outcome', 'ok', `${header},ok\n0,write,1,,0,1,TRUE\n0,write,2,,2,3,FALSE`],
-    ['key', 'row', `${header},row\n0,write,1,,0,1,a\n0,write,2,,2,3,b\n1,read,,1,4,5,a`],
     ['value', 'payload', '{:process 0 :type :invoke :f :write :payload 1}'],
     ['process', 'who', '{"who":0,"type":"invoke","f":"write","value":1}'],
     ['output', 'saw', 'process,f,value,saw,call,return\n0,read,,1,0,1'],
@@ -49,12 +46,6 @@ describe('a verdict does not rest on the default of an absent field that another
     const text = `${header},row\n0,write,1,,0,1,a\n0,write,2,,2,3,b\n1,read,,1,4,5,a`
     expect(report(text, { map: { row: 'ignore' } })).toMatchObject({ missing: [], ignored: ['row'] })
     expect(problem(text, { map: { rwo: 'ignore' } })).toContain('no column "rwo"')
-  })
-
-  test('a result column that says fail is not taken for outputs', () => {
-    expect(problem('process,f,value,result,call,return\n0,write,1,fail,0,1')).toContain(
-      '--map result=outcome',
-    )
   })
 })
 
@@ -89,7 +80,6 @@ test.each([
     'expected a number or an ISO 8601 time',
   ],
   [`${header}\n0,write,1,,2025-02-03T00:00:00Z,2025-03-03T00:00:00`, 'the notation of the earlier times'],
-  [`${header},outcome\n0,write,1,,0,1,error`, 'the outcome "error", expected ok, fail or info'],
   [`${header}\n0,write,"a"b,,0,1`, '2:1 text after the closing quote'],
 ])('%s: %s', (text, expected) => {
   expect(problem(text)).toContain(expected)

@@ -51,7 +51,8 @@ function patternOf(object: SequentialObject, scene: Scene, { operations, since }
   if (since !== undefined) return explainSince(scene, operations)
   if (object.kind === 'register') return explainRegister(scene, operations)
   if (object.kind === 'set') return explainSet(scene, operations)
-  if (object.kind === 'mutex') return explainMutex(scene, operations)
+  if (object.kind === 'mutex')
+    return operations.some(({ f }) => f === 'try-acquire') ? null : explainMutex(scene, operations)
   if (object.kind === 'list' || object.kind === 'append') return explainList(scene, operations)
   return object.kind === 'queue' ? explainQueue(scene, operations) : null
 }

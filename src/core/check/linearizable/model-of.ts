@@ -31,7 +31,7 @@ export function modelOf(object: SequentialObject): Model<unknown> {
     case 'queue':
       return queueModel(object.initial)
     case 'counter':
-      return counterModel(object.initial)
+      return counterModel(object.initial, object.results)
     case 'fenced-lock':
       return fencedLockModel
     case 'multi-register':

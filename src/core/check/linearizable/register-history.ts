@@ -1,3 +1,4 @@
+import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
 import type { HistoryModel } from '../history-check.ts'
 import { objectModel } from '../objects/object-model.ts'
 import { anything, swap, truth } from '../objects/operation-shape.ts'
@@ -6,16 +7,30 @@ import { sessionChecks } from '../session/session-checks.ts'
 /** Checks weaker than linearizability run only on request. */
 const sessions = { checks: sessionChecks, onRequest: Object.keys(sessionChecks) }
 
-const operations = { read: {}, write: {}, cas: { input: swap, output: truth } }
+const operations = { read: {}, write: {}, cas: { input: swap, output: truth }, delete: {}, 'get-and-set': {} }
+
+/** A delete writes the absent value. A get-and-set that returned a value is a successful cas from that value. */
+function normalize(history: RecordedHistory): RecordedHistory {
+  if (!history.operations.some(({ f }) => f === 'delete' || f === 'get-and-set')) return history
+  const isText = history.operations.some(({ f }) => f === 'append')
+  const plain = (one: RecordedOperation): RecordedOperation => {
+    if (one.f === 'delete') return { ...one, f: 'write', input: isText ? '' : null, output: null }
+    if (one.f !== 'get-and-set') return one
+    if (one.outcome !== 'ok' || !one.outputKnown || isText) return { ...one, f: 'write', output: null }
+    return { ...one, f: 'cas', input: [one.output, one.input], output: true }
+  }
+  return { ...history, operations: history.operations.map(plain) }
+}
 
 /** One register, or several if the operations have keys. */
 export const registerModel: HistoryModel = objectModel({
   id: 'register',
   words: {
-    en: { title: 'register', operations: 'read, write, cas [from, to]' },
-    'zh-CN': { title: '寄存器', operations: 'read、write、cas [from, to]' },
+    en: { title: 'register', operations: 'read, write, cas [from, to], delete, get-and-set' },
+    'zh-CN': { title: '寄存器', operations: 'read、write、cas [from, to]、delete、get-and-set' },
   },
   operations,
+  normalize,
   begins: anything,
   ...sessions,
   object: ({ initial }) => ({ kind: 'register', initial }),
@@ -30,11 +45,15 @@ export const kvModel: HistoryModel = objectModel({
   words: {
     en: {
       title: 'key-value',
-      operations: 'read, write, cas [from, to], append (to a string), each with a key',
+      operations: 'read, write, cas [from, to], delete, get-and-set, append (to a string), each with a key',
     },
-    'zh-CN': { title: '键值', operations: 'read、write、cas [from, to]、append（追加到字符串），各带一个键' },
+    'zh-CN': {
+      title: '键值',
+      operations: 'read、write、cas [from, to]、delete、get-and-set、append（追加到字符串），各带一个键',
+    },
   },
   operations: { ...operations, append: {} },
+  normalize,
   begins: anything,
   ...sessions,
   object({ initial, operations: all }) {

@@ -10,6 +10,7 @@ import { decideSet } from './decide-set.ts'
 import type { Decision } from './decision.ts'
 import { decideStack } from './decide-stack.ts'
 import type { Model } from './model.ts'
+import type { CounterResults } from './models/counter.ts'
 import { modelOf } from './model-of.ts'
 import { search } from './search.ts'
 import type { TimedOperation } from './timed-operation.ts'
@@ -22,14 +23,14 @@ export type SequentialObject =
   | { readonly kind: 'append'; readonly initial: string }
   /** `add`, `read` (or `read-set`). */
   | { readonly kind: 'set'; readonly initial: readonly Json[] }
-  /** `acquire`, `release`. */
+  /** `acquire`, `release`, and `try-acquire` for an attempt that found the lock held. */
   | { readonly kind: 'mutex' }
   /** `push`, `pop`, `len`. */
   | { readonly kind: 'stack'; readonly initial: readonly Json[] }
   /** `enqueue`, `dequeue`. */
   | { readonly kind: 'queue'; readonly initial: readonly Json[] }
   /** `add`, `increment`, `decrement`, `read`. */
-  | { readonly kind: 'counter'; readonly initial: number }
+  | { readonly kind: 'counter'; readonly initial: number; readonly results?: CounterResults }
   /** A list: `append`, `read`. */
   | { readonly kind: 'list'; readonly initial: readonly Json[] }
   /** `acquire`, `release`, `expire`, `use`. */
@@ -61,7 +62,9 @@ export function decide(
     case 'queue':
       return decideQueue(operations, object.initial, budget)
     case 'mutex':
-      return decideMutex(operations, budget)
+      return operations.some(({ f }) => f === 'try-acquire')
+        ? searched(modelOf(object), operations, budget)
+        : decideMutex(operations, budget)
     case 'stack':
       return decideStack(operations, object.initial, budget)
     case 'counter':

@@ -10,7 +10,7 @@ import { checkSequential } from '../sequential/sequential.ts'
 import { expectedOf, type OperationShape } from './operation-shape.ts'
 
 /** The definition of an object type against which histories can be checked. */
-export interface ObjectSpec extends Pick<HistoryModel, 'begins'> {
+export interface ObjectSpec extends Pick<HistoryModel, 'begins' | 'normalize'> {
   readonly id: string
   readonly words: Words
   /** The operations it knows, by name. */
@@ -42,6 +42,7 @@ export function objectModel(spec: ObjectSpec): HistoryModel {
     id,
     words,
     begins: spec.begins,
+    normalize: spec.normalize,
     checks: { linearizable, sequential, ...spec.checks },
     onRequest: ['sequential', ...(spec.onRequest ?? [])],
     expected: (operation) => expectedOf(operations, operation),

@@ -198,7 +198,7 @@ describe('objects beyond registers', () => {
     ['set', 'read', null, 5, 'read returns a list'],
     ['counter', 'read', null, 'five', 'read returns a whole number'],
     ['multi-register', 'txn', [['swap', 'x', 1]], [], 'txn takes a list of [read or write, key, value]'],
-    ['mutex', 'write', 1, null, 'acquire or release was expected'],
+    ['mutex', 'write', 1, null, 'acquire, try-acquire or release was expected'],
     ['fenced-lock', 'acquire', null, 'a', 'acquire returns a whole number'],
     ['append', 'read', null, 7, 'read returns a list or a string or null'],
   ])('%s: says what it expected in place of %s', (id, f, input, output, expected) => {

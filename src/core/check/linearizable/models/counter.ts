@@ -2,9 +2,18 @@ import type { Json } from '../../../base/json.ts'
 import type { Model, Move, Outlook } from '../model.ts'
 import type { TimedOperation } from '../timed-operation.ts'
 
+/** What a number that an update returns is: the counter after the update, or before it. */
+export type CounterResults = 'after' | 'before'
+
 /** A number with `add` (by its argument), `increment` and `decrement` (by their argument or one), and `read`. */
-export function counterModel(initial: number): Model<number> {
-  return { name: 'counter', initial, key: (state) => state, move: moveOf, outlook: outlookOf }
+export function counterModel(initial: number, results?: CounterResults): Model<number> {
+  return {
+    name: 'counter',
+    initial,
+    key: (state) => state,
+    move: (operation) => moveOf(operation, results),
+    outlook: outlookOf,
+  }
 }
 
 /** How much a change adds; null for a read. */
@@ -14,12 +23,17 @@ export function amountOf({ f, input }: { readonly f: string; readonly input: Jso
   return f === 'decrement' ? -amount : amount
 }
 
-function moveOf(operation: TimedOperation): Move<number> {
+function moveOf(operation: TimedOperation, results: CounterResults | undefined): Move<number> {
   const amount = amountOf(operation)
+  const { output, certain, outputKnown } = operation
+  if (amount !== null && results !== undefined && certain && outputKnown && typeof output === 'number') {
+    const before = results === 'before' ? output : output - amount
+    const apply = (state: number): number | undefined => (state === before ? state + amount : undefined)
+    return { apply, observes: amount === 0, sameness: `add ${amount} to ${before}` }
+  }
   // Adding nothing changes nothing.
   if (amount !== null)
     return { apply: (state) => state + amount, observes: amount === 0, sameness: `add ${amount}` }
-  const { output, certain, outputKnown } = operation
   const seen = certain && outputKnown ? (output as number) : null
   return {
     apply: (state) => (seen === null || seen === state ? state : undefined),

@@ -6,7 +6,14 @@ export const mutexModel: Model<boolean> = {
   name: 'mutex',
   initial: false,
   key: (state) => Number(state),
-  move({ f, index }) {
+  move({ f, index, certain }) {
+    // An attempt that found the lock held.
+    if (f === 'try-acquire')
+      return {
+        apply: (state) => (state || !certain ? state : undefined),
+        observes: true,
+        sameness: `${f} ${certain}`,
+      }
     assert(
       f === 'acquire' || f === 'release',
       `A mutex knows acquire and release; operation ${index} is ${f}.`,

@@ -1,0 +1,23 @@
+import type { RecordedHistory } from '../history/recorded-history.ts'
+import type { Verdict } from '../model/verdict.ts'
+
+type Check = (history: RecordedHistory) => Verdict
+
+/**
+ * Runs a check on intervals that are longer by the history's clock skew, so that an operation precedes only those that
+ * were called more than the skew after its return. Longer intervals also hide the order within a process, which no
+ * skew affects; `sequential` checks that order where the recorded times alone show a violation.
+ */
+export function withClockSkew(
+  history: RecordedHistory,
+  check: Check,
+  sequential: Check | undefined,
+): Verdict {
+  const { clockSkew = 0 } = history
+  if (clockSkew === 0) return check(history)
+  const operations = history.operations.map((one) => ({ ...one, return: one.return + clockSkew }))
+  const verdict = check({ ...history, operations })
+  if (verdict.answer !== 'ok' || sequential === undefined || check(history).answer === 'ok') return verdict
+  const ordered = sequential(history)
+  return ordered.answer === 'ok' ? verdict : { ...ordered, check: verdict.check }
+}

@@ -1,0 +1,48 @@
+import type { Sentence } from '../../model/sentence.ts'
+import type { Mapping } from '../mapping.ts'
+import type { OperationDraft } from '../operation-draft.ts'
+import type { HistoryField } from '../reading-report.ts'
+import { standardName } from '../standard-names.ts'
+import { scopeOf } from '../value-translation.ts'
+
+/** Something that a log leaves open. A verdict is definite only if every reading gives it. */
+export interface Ambiguity {
+  readonly kind: 'outcome' | 'result' | 'key' | 'transaction' | 'order' | 'number'
+  /** The end of "the verdict depends on …". */
+  readonly question: Sentence
+  /** Each settles the question. The history that is shown and checked first follows the first. */
+  readonly readings: readonly Mapping[]
+  /** Whether the first reading differs from how the text was read, so that it must be read again. */
+  readonly needsRereading: boolean
+  /** The only answer that the other readings put in doubt; absent: both. */
+  readonly doubts?: 'ok' | 'illegal'
+}
+
+/** A log as it was read. */
+export interface ReadLog {
+  /** In order of call. */
+  readonly operations: readonly OperationDraft[]
+  /** The standard name of each operation name. */
+  readonly names: ReadonlyMap<string, string>
+  readonly mapping: Mapping
+  /** Whether its `ok` is known to mean success: it is Jepsen's, or it has other outcomes too. */
+  readonly statesOutcomes: boolean
+  /** The names of the columns that hold a field. */
+  readonly columnsOf: (field: HistoryField) => readonly string[]
+}
+
+/** Whether the mapping says what the values of a column mean, at least for one operation. */
+export function hasValueMap({ values = {} }: Mapping, column: string, operation?: string): boolean {
+  const isColumn = (name: string): boolean => name.toLowerCase() === column.toLowerCase()
+  return Object.keys(values).some((subject) => {
+    const scope = scopeOf(subject)
+    return (
+      isColumn(subject) ||
+      (isColumn(scope.name) && operation !== undefined && scope.operation === standardName(operation))
+    )
+  })
+}
+
+export function counted<T>(counts: Map<T, number>, item: T): void {
+  counts.set(item, (counts.get(item) ?? 0) + 1)
+}

@@ -1,0 +1,122 @@
+import type { Json } from '../../base/json.ts'
+import { phrase } from '../../model/sentence.ts'
+import { mappedTarget } from '../field-names.ts'
+import { quoted } from '../history-problem.ts'
+import { entryOf } from '../independent-keys.ts'
+import type { HistoryPart } from '../history-part.ts'
+import type { Mapping } from '../mapping.ts'
+import type { OperationDraft } from '../operation-draft.ts'
+import type { HistoryField } from '../reading-report.ts'
+import { standardNames } from '../standard-names.ts'
+import { valueText } from '../value-translation.ts'
+import { hasValueMap, type Ambiguity, type ReadLog } from './ambiguity.ts'
+import { identityAmbiguity } from './identity-columns.ts'
+import { outcomeAmbiguity } from './outcome-columns.ts'
+import { previousValueAmbiguity, resultAmbiguities } from './unused-results.ts'
+
+/** Everything that the files of a history leave open and the mapping does not settle. */
+export function findAmbiguities(
+  parts: readonly HistoryPart[],
+  operations: readonly OperationDraft[],
+  mapping: Mapping,
+): Ambiguity[] {
+  const columns = parts.flatMap((part) => part.columns?.columns ?? [])
+  const columnsOf = (field: HistoryField): string[] => [
+    ...new Set(columns.flatMap((column) => (column.field === field ? [column.name] : []))),
+  ]
+  const isSelfDescribing = parts.some((part) => part.isSelfDescribing)
+  const statesOutcomes =
+    isSelfDescribing || parts[0]!.format === 'edn' || operations.some(({ outcome }) => outcome !== 'ok')
+  const log: ReadLog = { operations, names: standardNames(operations), mapping, statesOutcomes, columnsOf }
+  const unread = new Set(
+    columns.flatMap(({ name, isKept }) => (isKept && !hasValueMap(mapping, name) ? [name] : [])),
+  )
+  return [
+    ...[...unread].flatMap((column) => columnAmbiguity(log, column) ?? []),
+    ...(isSelfDescribing ? [] : [...resultAmbiguities(log), ...entryAmbiguity(log)]),
+    ...parts.flatMap(({ orderAmbiguity }) => (parts.length === 1 ? (orderAmbiguity ?? []) : [])),
+    ...timeAmbiguity(parts),
+    ...numberAmbiguity(parts),
+  ]
+}
+
+/** A column has one meaning, so all that it may mean is one question. */
+function columnAmbiguity(log: ReadLog, column: string): Ambiguity | null {
+  if (mayHoldTimes(log, column))
+    return {
+      kind: 'order',
+      question: phrase`whether the column ${quoted(column)} holds the times of the events`,
+      readings: [{ map: { [column]: 'ignore' } }, { map: { [column]: 'time' }, order: 'times' }],
+      needsRereading: false,
+    }
+  const outcome = outcomeAmbiguity(log, column)
+  if (outcome?.needsRereading === true || log.columnsOf('outcome').includes(column)) return outcome
+  const previous = previousValueAmbiguity(log, column)
+  if (previous !== null) return previous
+  const identity = identityAmbiguity(log, column)
+  if (identity === null || outcome === null) return identity ?? outcome
+  return {
+    kind: identity.kind,
+    question: phrase`what the column ${quoted(column)} holds`,
+    readings: [...identity.readings, ...outcome.readings.slice(1)],
+    needsRereading: false,
+  }
+}
+
+/** Of events without times: a column of numbers or dates that rise within each process, but not from line to line. */
+function mayHoldTimes({ operations, columnsOf }: ReadLog, column: string): boolean {
+  if (columnsOf('type').length === 0 || columnsOf('time').length > 0) return false
+  const isBefore = (a: string, b: string): boolean =>
+    Number.isNaN(Number(a)) ? a < b : Number(a) < Number(b)
+  const latest = new Map<string, string>()
+  let [last, falls] = ['', false]
+  for (const { process, rest } of operations.toSorted((a, b) => a.return - b.return || 0)) {
+    const cell = valueText(rest?.[column])
+    if (!/^\d[\d.:TZ+ -]*$/.test(cell) || (latest.has(process) && !isBefore(latest.get(process)!, cell)))
+      return false
+    falls ||= last !== '' && isBefore(cell, last)
+    latest.set(process, (last = cell))
+  }
+  return falls
+}
+
+/** Writes of `{"x": 1}` and `{"y": 2}` may go to one register, or to two. */
+function entryAmbiguity({ operations, names, mapping, columnsOf }: ReadLog): Ambiguity[] {
+  const [column] = columnsOf('value')
+  if (column === undefined || mappedTarget(column, mapping.map ?? {}) !== undefined) return []
+  const keys = new Set<Json>()
+  for (const { f, key, input } of operations) {
+    if (key !== null) return []
+    if (names.get(f) !== 'write') continue
+    const entry = entryOf(input)
+    if (entry === null) return []
+    keys.add(entry[0])
+  }
+  const question = phrase`whether the maps in the column ${quoted(column)} name the key`
+  const readings = ['value', 'entry'].map((target) => ({ map: { [column]: target } }))
+  return keys.size < 2 ? [] : [{ kind: 'key', question, readings, needsRereading: false }]
+}
+
+/** A logger stamps a line when it writes it, which may be before or after the operation. */
+function timeAmbiguity([first]: readonly HistoryPart[]): Ambiguity[] {
+  const { columns } = first!
+  const time = columns?.columnOf('call')
+  if (time?.isGuess !== true || columns!.columnOf('return') !== undefined) return []
+  const question = phrase`whether the column ${quoted(time.name)} holds the start or the end of an operation`
+  const readings = ['call', 'return'].map((field) => ({ map: { [time.name]: field } }))
+  return [{ kind: 'order', question, readings, needsRereading: false }]
+}
+
+function numberAmbiguity(parts: readonly HistoryPart[]): Ambiguity[] {
+  const text = parts.find(({ respelledNumber }) => respelledNumber !== null)?.respelledNumber
+  if (text === undefined || text === null) return []
+  const question = phrase`whether ${text} and ${String(Number(text))} are one value`
+  return [
+    {
+      kind: 'number',
+      question,
+      readings: [{ numbers: 'value' }, { numbers: 'text' }],
+      needsRereading: false,
+    },
+  ]
+}

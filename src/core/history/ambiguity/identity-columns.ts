@@ -1,0 +1,108 @@
+/** Whether a column that was not read may identify the object or the transaction. */
+import { phrase } from '../../model/sentence.ts'
+import { isAnnotation, nameWords } from '../field-names.ts'
+import { quoted } from '../history-problem.ts'
+import type { OperationDraft } from '../operation-draft.ts'
+import { isStatement } from '../statement-groups.ts'
+import { valueText } from '../value-translation.ts'
+import { counted, type Ambiguity, type ReadLog } from './ambiguity.ts'
+
+/** So many reads across the column's values, and more than this share, are no fault of a store but the rule. */
+const crossingsMin = 3
+const crossingShareMin = 0.2
+/** Objects that take turns so often do not pass for one correct object by chance. */
+const turnsMin = 20
+/** A column with one value per process describes the process, unless the processes are as short as transactions. */
+const statementsMax = 8
+
+export function identityAmbiguity(log: ReadLog, column: string): Ambiguity | null {
+  const { operations } = log
+  if (isAnnotation(column) || [...log.names.values()].includes('txn')) return null
+  const cells = operations.map(({ rest }) => valueText(rest?.[column]))
+  const filled = cells.filter((cell) => cell !== '')
+  const distinct = new Set(filled)
+  const isNamedTransaction = nameWords(column).some((word) => /^(?:tx|txn|transaction|x)(?:id)?$/.test(word))
+  if (distinct.size === filled.length || (distinct.size < 2 && !isNamedTransaction)) return null
+  const ignored = { map: { [column]: 'ignore' } }
+  if (mayHoldTransactions(log, cells, isNamedTransaction))
+    return {
+      kind: 'transaction',
+      question: phrase`whether the column ${quoted(column)} groups statements into transactions`,
+      readings: [ignored, { map: { [column]: 'transaction' } }, ...keyReadings(log, column, cells)],
+      needsRereading: false,
+    }
+  const readings = keyReadings(log, column, cells)
+  if (readings.length === 0) return null
+  const turns = cells.filter((cell, at) => at > 0 && cell !== cells[at - 1]).length
+  return {
+    kind: 'key',
+    question: phrase`whether the column ${quoted(column)} identifies the object`,
+    readings: [ignored, ...readings],
+    needsRereading: false,
+    ...(turns >= turnsMin &&
+      !log.operations.some(({ f }) => log.names.get(f) === 'write') && { doubts: 'illegal' }),
+  }
+}
+
+function keyReadings(log: ReadLog, column: string, cells: readonly string[]): Ambiguity['readings'] {
+  const { operations } = log
+  const isMeasured = cells.every((cell) => /^-?\d+\.\d+$/.test(cell))
+  if (isMeasured || cells.filter((cell) => cell === '').length > cells.length / 10) return []
+  const keyColumns = log.columnsOf('key')
+  // Keys that were taken out of the values cannot be combined with a column.
+  if (keyColumns.length === 0 && operations.some(({ key }) => key !== null)) return []
+  if (follows(log, cells, ({ key }) => valueText(key)) || follows(log, cells, ({ f }) => f, true)) return []
+  if (isCrossedByReads(log, cells)) return []
+  return [{ map: Object.fromEntries([column, ...keyColumns].map((name) => [name, 'key'])) }]
+}
+
+/** Whether the cell is a function of something else in the operation; `isMutual`: and the reverse. */
+function follows(
+  { operations }: ReadLog,
+  cells: readonly string[],
+  other: (operation: OperationDraft) => string,
+  isMutual = false,
+): boolean {
+  const seen = new Map<string, string>()
+  const isFunction = operations.every((one, at) => {
+    const name = other(one)
+    return (seen.get(name) ?? seen.set(name, cells[at]!).get(name)) === cells[at]
+  })
+  return isFunction && (!isMutual || new Set(seen.values()).size === seen.size)
+}
+
+/** Whether reads commonly return values that were written only under another value of the column. */
+function isCrossedByReads({ operations, names }: ReadLog, cells: readonly string[]): boolean {
+  const written = new Set<string>()
+  for (const [at, { f, key, input }] of operations.entries()) {
+    const name = names.get(f)
+    const value = name === 'cas' && Array.isArray(input) ? (input[1] as OperationDraft['input']) : input
+    if (name === 'read' || value === null) continue
+    const text = `${valueText(key)}\n${valueText(value)}`
+    written.add(text).add(`${text}\n${cells[at]!}`)
+  }
+  let [reads, crossings] = [0, 0]
+  for (const [at, { f, key, output }] of operations.entries()) {
+    const text = `${valueText(key)}\n${valueText(output)}`
+    if (names.get(f) !== 'read' || !written.has(text)) continue
+    reads++
+    if (!written.has(`${text}\n${cells[at]!}`)) crossings++
+  }
+  return crossings >= crossingsMin && crossings > crossingShareMin * reads
+}
+
+/** The statements of a transaction are consecutive operations of one process. */
+function mayHoldTransactions(log: ReadLog, cells: readonly string[], isNamed: boolean): boolean {
+  const { operations, names } = log
+  if (![...names.values()].every(isStatement) || operations.every(({ key }) => key === null)) return false
+  if (isNamed) return true
+  const current = new Map<string, string>()
+  const sizes = new Map<string, number>()
+  for (const [at, { process }] of operations.entries()) {
+    const cell = cells[at]!
+    if (cell === '' || (sizes.has(cell) && current.get(process) !== cell)) return false
+    current.set(process, cell)
+    counted(sizes, cell)
+  }
+  return sizes.size > current.size || [...sizes.values()].every((size) => size <= statementsMax)
+}

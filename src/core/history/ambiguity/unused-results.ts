@@ -1,0 +1,214 @@
+/** Whether a recorded result means more, or something else, than a built-in model would take from it. */
+import type { Json } from '../../base/json.ts'
+import { phrase } from '../../model/sentence.ts'
+import { quoted } from '../history-problem.ts'
+import { otherValues, type Mapping } from '../mapping.ts'
+import type { OperationDraft } from '../operation-draft.ts'
+import { flagOf, isHttpStatus, outcomeNamed, soundsLikeFailure } from '../outcome-words.ts'
+import { valueText } from '../value-translation.ts'
+import { counted, hasValueMap, type Ambiguity, type ReadLog } from './ambiguity.ts'
+import { examples } from './outcome-columns.ts'
+
+const sums = ['add', 'increment', 'decrement']
+const updates = new Set([
+  ...sums,
+  ...'write append delete cas enqueue push acquire release commit'.split(' '),
+])
+/** A coincidence of so many values is none. */
+const evidenceMin = 4
+/** An option lists no more values than these. */
+const textsMax = 200
+
+export function resultAmbiguities(log: ReadLog): Ambiguity[] {
+  const [column] = log.columnsOf('output')
+  const source = column ?? log.columnsOf('value')[0]
+  if (source === undefined) return []
+  const found: (Ambiguity | null)[] = []
+  const written = once(() => writtenValues(log))
+  for (const [f, name] of log.names) {
+    if (hasValueMap(log.mapping, source, f)) continue
+    const own = (): OperationDraft[] => log.operations.filter((one) => one.f === f && one.outcome === 'ok')
+    if (name === 'read') found.push(strangeReads(log, source, f))
+    else if (column !== undefined && updates.has(name)) found.push(ofUpdates(log, column, own(), written))
+  }
+  return found.filter((one) => one !== null)
+}
+
+/** A column that was not read and has, for writes, values that other writes wrote. */
+export function previousValueAmbiguity(log: ReadLog, column: string): Ambiguity | null {
+  const filled = log.operations.filter(({ rest }) => valueText(rest?.[column]) !== '')
+  const f = filled[0]?.f
+  if (f === undefined || log.names.get(f) !== 'write') return null
+  if (filled.some((one) => one.f !== f)) return null
+  if (previousShare(filled, (one) => one.rest![column]!, writtenValues(log)) < 0.75) return null
+  const map = Object.fromEntries([column, ...log.columnsOf('output')].map((name) => [name, 'output']))
+  return {
+    kind: 'result',
+    question: phrase`whether the column ${quoted(column)} holds the value that ${f} replaced`,
+    readings: [{ map: { [column]: 'ignore' } }, { map, ...renaming(log, f, 'get-and-set') }],
+    needsRereading: false,
+  }
+}
+
+function ofUpdates(
+  log: ReadLog,
+  column: string,
+  own: readonly OperationDraft[],
+  written: () => ReadonlySet<string>,
+): Ambiguity | null {
+  const answered = own.filter(({ output }) => output !== null && output !== '' && typeof output !== 'object')
+  if (answered.length === 0) return null
+  const { f } = answered[0]!
+  const name = log.names.get(f)!
+  const counts = new Map<string, number>()
+  for (const { output } of answered) counted(counts, valueText(output))
+  const texts = [...counts.keys()]
+  const scoped = (values: { [value: string]: string }): Mapping => ({
+    values: { [`${column}@${f}`]: values },
+  })
+  const ambiguity = (shown: readonly string[], readings: Mapping[], needsRereading = false): Ambiguity => ({
+    kind: 'result',
+    question: phrase`what the result of ${f} in the column ${quoted(column)} means (${examples(shown)})`,
+    readings,
+    needsRereading,
+  })
+  const unused = scoped({ [otherValues]: 'ok' })
+  const renamed = (to: string): Mapping => renaming(log, f, to)
+  if (name === 'write' && previousShare(answered, ({ output }) => output, written()) >= 0.75) {
+    // Small numbers may as well be revisions or counts of rows.
+    const isCertain =
+      texts.length >= evidenceMin || answered.every(({ output }) => typeof output === 'string')
+    if (isCertain) return ambiguity(texts, [renamed('get-and-set')], true)
+    if (texts.length > 1 || answered.length < evidenceMin)
+      return ambiguity(texts, [unused, renamed('get-and-set')])
+  }
+  const isEcho = answered.every(({ input, output }) => output === (input ?? 1))
+  if (isEcho && sums.includes(name) && answered.length > 1)
+    return ambiguity(texts, answered.length < evidenceMin ? [unused, renamed('add-and-get')] : [unused], true)
+  if (isEcho) return null
+  const areFlags = texts.every((text) => flagOf(text) !== null)
+  if (name === 'cas' && areFlags) return null
+  if (name === 'acquire' && areFlags) {
+    const refused = texts.filter((text) => flagOf(text) === false)
+    const failed = scoped(Object.fromEntries(refused.map((text) => [text, 'fail'])))
+    return refused.length === 0
+      ? null
+      : ambiguity(refused, [failed, renamed('try-acquire')], refused[0] !== 'false')
+  }
+  const isHttp =
+    texts.every(isHttpStatus) && texts.some((text) => /^20[014]$/.test(text)) && !sums.includes(name)
+  const hasSuccess = texts.some((text) => outcomeNamed(text) === 'ok') || answered.length < own.length
+  const echoes = new Set(
+    answered.flatMap(({ input, output }) => (input === output ? [valueText(output)] : [])),
+  )
+  const suspects = texts.filter((text) => {
+    if (isHttp) return !text.startsWith('2')
+    if (outcomeNamed(text) === 'ok' || text === 'true' || echoes.has(text)) return false
+    if (text === 'false' || soundsLikeFailure(text)) return true
+    // Other numbers are tokens, revisions or lengths.
+    if (/^-?[\d.]+$/.test(text))
+      return !sums.includes(name) && (text.startsWith('-') || (areFlags && text === '0' && texts.length > 1))
+    const isUsual = counts.get(text)! > 0.75 * own.length && counts.get(text)! > 2
+    return hasSuccess || !(isUsual || (texts.length === own.length && own.length >= evidenceMin))
+  })
+  if (suspects.length === 0) return null
+  const others = texts.filter((text) => !suspects.includes(text))
+  const reading = (outcomeOf: (text: string) => string): Mapping =>
+    suspects.length > 6 && others.length <= 6
+      ? scoped({ ...Object.fromEntries(others.map((text) => [text, 'ok'])), [otherValues]: outcomeOf('') })
+      : scoped(Object.fromEntries(suspects.map((text) => [text, outcomeNamed(text) ?? outcomeOf(text)])))
+  const isEvident = isHttp || suspects.every(soundsLikeFailure) || name === 'cas'
+  const readings = [reading(() => 'info'), reading(() => 'fail')]
+  return ambiguity(suspects, isEvident ? readings : [reading(() => 'ok'), ...readings], isEvident)
+}
+
+/** A read may have a message in place of its result: a text that nobody wrote, and that is unlike what was written. */
+function strangeReads(log: ReadLog, column: string, f: string): Ambiguity | null {
+  const { operations, names } = log
+  const hasSlot = log.columnsOf('output').length > 0
+  // After a delete, a store may answer with any value that stands for "absent".
+  const hasDeletes = [...names.values()].includes('delete')
+  const isCandidate = ({ output, isImplied }: OperationDraft): boolean =>
+    hasDeletes
+      ? output !== null && typeof output !== 'object'
+      : typeof output === 'string' && (isImplied || hasSlot)
+  const reads = operations.filter((one) => one.f === f && isCandidate(one))
+  if (reads.length === 0) return null
+  const isAppended = [...names.values()].includes('append')
+  const inputs = new Set<Json>()
+  for (const { f: own, input } of operations)
+    if (names.get(own) !== 'read')
+      for (const one of Array.isArray(input) ? (input as Json[]) : [input]) inputs.add(one)
+  const forms = once(() => new Set([...inputs].map(formOf)))
+  const isStrange = (output: Json): boolean =>
+    !inputs.has(output) &&
+    (soundsLikeFailure(output) ||
+      (!isAppended &&
+        (hasDeletes || (!forms().has(formOf(output)) && !/^-?[\d.]+$/.test(valueText(output))))))
+  const texts = [...new Set(reads.map(({ output }) => output))].filter(isStrange).map(valueText)
+  if (texts.length === 0) return null
+  const reading = (meaning: string): Mapping => ({
+    values: {
+      [`${column}@${f}`]: Object.fromEntries(
+        texts.slice(0, textsMax).map((text) => [text, text === '' ? 'null' : meaning]),
+      ),
+    },
+  })
+  const isEvident = texts.every((text) => text === '' || soundsLikeFailure(text))
+  const asRecorded = {
+    values: { [`${column}@${f}`]: Object.fromEntries(texts.slice(0, 1).map((text) => [text, text || '""'])) },
+  }
+  return {
+    kind: 'result',
+    question: phrase`what the result of ${f} in the column ${quoted(column)} means (${examples(texts)})`,
+    readings: isEvident ? [reading('info')] : [asRecorded, reading('info'), reading('null')],
+    needsRereading: isEvident,
+  }
+}
+
+/** Renames the operation `f`, which the mapping may have given that name. */
+function renaming({ mapping, columnsOf }: ReadLog, f: string, to: string): Mapping {
+  const column = columnsOf('f')[0]!
+  const recorded = Object.entries(mapping.values?.[column] ?? {}).flatMap(([name, meaning]) =>
+    meaning === f ? [name] : [],
+  )
+  return {
+    values: {
+      [column]: Object.fromEntries((recorded.length > 0 ? recorded : [f]).map((name) => [name, to])),
+    },
+  }
+}
+
+/** `a9` for `v17`: the kinds of characters in a value. */
+function formOf(value: Json): string {
+  if (typeof value !== 'string') return typeof value
+  return value
+    .replace(/(\p{Ll}+)|(\p{Lu}+)|\d+/gu, (_, lower, upper) => (lower ? 'a' : upper ? 'A' : '9'))
+    .replace(/^[a9]+$/, 'a')
+}
+
+function previousShare(
+  writes: readonly OperationDraft[],
+  resultOf: (write: OperationDraft) => Json,
+  written: ReadonlySet<string>,
+): number {
+  const isPrevious = (one: OperationDraft): boolean =>
+    valueText(resultOf(one)) !== valueText(one.input) && written.has(entry(one.key, resultOf(one)))
+  return writes.filter(isPrevious).length / writes.length
+}
+
+function writtenValues({ operations, names }: ReadLog): Set<string> {
+  const written = new Set<string>()
+  for (const { f, key, input } of operations)
+    written.add(entry(key, names.get(f) === 'cas' && Array.isArray(input) ? (input[1] as Json) : input))
+  return written
+}
+
+function entry(key: Json, value: Json): string {
+  return `${valueText(key)}\n${valueText(value)}`
+}
+
+function once<T>(make: () => T): () => T {
+  let made: T | undefined
+  return () => (made ??= make())
+}

@@ -1,0 +1,128 @@
+/** Joins what was read from one or several files into a history. */
+import { phrase, type Sentence } from '../model/sentence.ts'
+import type { Ambiguity } from './ambiguity/ambiguity.ts'
+import { mappedTarget } from './field-names.ts'
+import type { TextFormat } from './history-format.ts'
+import { Misreading, quoted, type TextPlace } from './history-problem.ts'
+import type { Mapping } from './mapping.ts'
+import type { DraftHistory, OperationDraft } from './operation-draft.ts'
+import type { RecordFields } from './record-fields.ts'
+import type { TimeScale } from './time-scale.ts'
+import { scopeOf } from './value-translation.ts'
+
+/** The operations of one file. */
+export interface HistoryPart extends DraftHistory {
+  /** Tells the files of one history apart. */
+  readonly name: string
+  readonly format: TextFormat
+  readonly start: TextPlace
+  readonly columns: RecordFields | null
+  readonly times: TimeScale | null
+  /** Whether Faultline's own format defines the meaning of the results. */
+  readonly isSelfDescribing: boolean
+  readonly orderAmbiguity: Ambiguity | null
+  /** A CSV cell such as `1.10`, which was read as a number that is spelled differently. */
+  readonly respelledNumber: string | null
+}
+
+/** A Misreading in one of several files. */
+export class PartMisreading extends Misreading {
+  readonly part: number
+
+  constructor(part: number, place: TextPlace, found: Sentence, expected: Sentence) {
+    super(place, found, expected)
+    this.part = part
+  }
+}
+
+/** Times that differ by this factor have different units. */
+const unitRatioMin = 300
+
+/** Throws a Misreading if the mapping names a column that no file has. */
+export function requireMappedColumns(
+  parts: readonly HistoryPart[],
+  { map = {}, values = {} }: Mapping,
+): void {
+  const names = [...new Set(parts.flatMap(({ columns }) => columns?.columns.map(({ name }) => name) ?? []))]
+  const isThere = (wanted: string): boolean =>
+    names.some(
+      (name) =>
+        mappedTarget(name, { [wanted]: '' }) !== undefined ||
+        (map[wanted] === 'members' && name.startsWith(`${wanted}.`)),
+    )
+  const absent =
+    Object.keys(map).find((name) => !isThere(name)) ??
+    Object.keys(values).find((subject) => !isThere(subject) && !isThere(scopeOf(subject).name))
+  if (absent === undefined) return
+  throw new Misreading(
+    parts[0]!.start,
+    phrase`no column ${quoted(absent)}`,
+    phrase`every column that the mapping names (the columns are ${names.slice(0, 20).join(', ')})`,
+  )
+}
+
+/** The operations of all files in order of call. Throws a PartMisreading. */
+export function mergedOperations(parts: readonly HistoryPart[]): OperationDraft[] {
+  if (parts.length === 1) return parts[0]!.operations
+  const contents = new Map<string, string>()
+  for (const [at, part] of parts.entries()) {
+    const { operations, name } = part
+    const place = { line: operations[0]!.line, column: 1 }
+    if (part.times?.hasTimes !== true || part.order !== 'realtime')
+      throw new PartMisreading(
+        at,
+        place,
+        phrase`operations without times`,
+        phrase`a time in every record, to merge the files`,
+      )
+    if (hasOtherUnit(part, parts[0]!))
+      throw new PartMisreading(
+        at,
+        place,
+        phrase`times on another scale than those of ${parts[0]!.name}`,
+        phrase`one clock and one unit in all files`,
+      )
+    const sample = [...operations.slice(0, 50), operations.at(-1)!]
+    const content = JSON.stringify([
+      operations.length,
+      sample.map((one) => [
+        one.process === name ? '' : one.process,
+        one.f,
+        one.key,
+        one.input,
+        one.output,
+        one.call,
+        one.return,
+      ]),
+    ])
+    const twin = contents.get(content)
+    if (twin !== undefined)
+      throw new PartMisreading(at, place, phrase`the same operations as in ${twin}`, phrase`every file once`)
+    contents.set(content, name)
+    for (const one of operations) one.part = at
+  }
+  separateProcesses(parts)
+  return parts.flatMap(({ operations }) => operations).sort((a, b) => a.call - b.call)
+}
+
+function hasOtherUnit(a: HistoryPart, b: HistoryPart): boolean {
+  const differs = (x: number, y: number): boolean =>
+    Math.min(x, y) > 0 && Math.max(x, y) >= unitRatioMin * Math.min(x, y)
+  const [first, second] = [a.times!.firstTime, b.times!.firstTime]
+  if (Math.min(first, second) >= 1e9) return differs(first, second)
+  if (Math.min(a.operations.length, b.operations.length) < 3) return false
+  const span = ({ operations }: HistoryPart): number => operations.at(-1)!.call - operations[0]!.call
+  const latency = ({ operations }: HistoryPart): number =>
+    operations.reduce((least, one) => Math.min(least, one.return - one.call), Infinity)
+  return differs(span(a), span(b)) && differs(latency(a), latency(b))
+}
+
+/** Files often number their clients from 0 each, so a name that several have stands for one process per file. */
+function separateProcesses(parts: readonly HistoryPart[]): void {
+  const files = new Map<string, number>()
+  for (const { operations } of parts)
+    for (const process of new Set(operations.map((one) => one.process)))
+      files.set(process, (files.get(process) ?? 0) + 1)
+  for (const { name, operations } of parts)
+    for (const one of operations) if (files.get(one.process)! > 1) one.process = `${name}:${one.process}`
+}

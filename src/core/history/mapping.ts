@@ -1,0 +1,111 @@
+/** The description of a log's dialect, and its spelling as command-line options. */
+import type { Answer, Verdict } from '../model/verdict.ts'
+import type { EventOrder } from './event-pairing.ts'
+import type { ColumnMap } from './reading-report.ts'
+
+/**
+ * By column, what its values stand for: an outcome, an event type, an operation's name or another value. `*` stands
+ * for every other value that is not empty. `result@put` is the column `result` in the operations named `put`.
+ */
+export type ValueMaps = { readonly [column: string]: ValueMap }
+export type ValueMap = { readonly [value: string]: string }
+
+export const otherValues = '*'
+
+/** Whether the CSV cells `1.1` and `1.10` are one value. */
+export const numberReadings = ['auto', 'value', 'text'] as const
+export type NumberReading = (typeof numberReadings)[number]
+
+export interface Mapping {
+  readonly map?: ColumnMap
+  readonly values?: ValueMaps
+  readonly order?: EventOrder
+  readonly numbers?: NumberReading
+}
+
+/** One way to read a log, with its command-line options and the answer that it gives. */
+export interface OfferedReading {
+  readonly answer: Answer
+  readonly options: string
+  readonly mapping: Mapping
+}
+
+/** The readings that a verdict is undecided between; none for any other verdict. */
+export function offeredReadings({ witness }: Verdict): readonly OfferedReading[] {
+  return (witness.data as { readonly readings?: readonly OfferedReading[] } | null)?.readings ?? []
+}
+
+/** `change` overrides `base` column by column and value by value. */
+export function withMapping<T extends Mapping>(base: T, change: Mapping): T {
+  const values = Object.entries(change.values ?? {}).map(
+    ([column, own]) => [column, { ...base.values?.[column], ...own }] as const,
+  )
+  return {
+    ...base,
+    ...change,
+    map: { ...base.map, ...change.map },
+    values: { ...base.values, ...Object.fromEntries(values) },
+  }
+}
+
+/** The text of a mapping file, without the members that say nothing. */
+export function mappingJson({ map, values, order, numbers }: Mapping): string {
+  const says = ([, member]: [string, unknown]): boolean =>
+    member !== undefined && member !== 'auto' && JSON.stringify(member) !== '{}'
+  return `${JSON.stringify(Object.fromEntries(Object.entries({ map, values, order, numbers }).filter(says)), null, 2)}\n`
+}
+
+/** The options of `faultline check` that select a mapping, quoted for a shell. */
+export function optionsText({ map = {}, values = {}, order, numbers }: Mapping): string {
+  const columns = Object.entries(map).map(([column, field]) => `${column}=${field}`)
+  const words = [
+    ...(columns.length === 0 ? [] : [columns.join(',')]),
+    ...Object.entries(values).map(([column, own]) => `${spelled(column, /[:=,"]/)}: ${valueMapText(own)}`),
+  ]
+  return [
+    ...words.map((word) => `--map ${shellWord(word)}`),
+    ...(order === undefined ? [] : [`--order ${order}`]),
+    ...(numbers === undefined ? [] : [`--numbers ${numbers}`]),
+  ].join(' ')
+}
+
+/** `200=ok, 503=info` */
+export function valueMapText(values: ValueMap): string {
+  return Object.entries(values)
+    .map(([value, meaning]) => `${spelled(value, /[=,"]/)}=${spelled(meaning, /[=,"]/)}`)
+    .join(', ')
+}
+
+const token = String.raw`"(?:[^"\\]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*"`
+const valuePair = new RegExp(String.raw`\s*(${token}|[^=,"]*?)\s*=\s*(${token}|[^=,"]+?)\s*(?:,|$)`, 'gy')
+const valuesHead = new RegExp(String.raw`^\s*(${token}|:?[^:=,"]+?)\s*:(.*)$`, 's')
+
+/** The inverse of `valueMapText`; null for any other text. */
+export function parseValueMap(text: string): ValueMap | null {
+  const pairs = [...text.matchAll(valuePair)]
+  if (pairs.length === 0 || pairs.map(([pair]) => pair).join('') !== text) return null
+  return Object.fromEntries(pairs.map(([, value, meaning]) => [unspelled(value!), unspelled(meaning!)]))
+}
+
+/** `status: 200=ok, 503=info`; null for any other text. */
+export function parseColumnValues(text: string): ValueMaps | null {
+  const [, column, rest] = valuesHead.exec(text) ?? []
+  const values = rest === undefined ? null : parseValueMap(rest)
+  return values === null ? null : { [unspelled(column!)]: values }
+}
+
+function spelled(text: string, special: RegExp): string {
+  const isPlain = text !== '' && text === text.trim() && !special.test(text) && !/\p{Cc}/u.test(text)
+  return isPlain ? text : JSON.stringify(text)
+}
+
+function unspelled(text: string): string {
+  if (!text.startsWith('"')) return text
+  return JSON.parse(text.replace(/\p{Cc}/gu, (letter) => JSON.stringify(letter).slice(1, -1))) as string
+}
+
+/** Double quotes where they suffice, because they also work in cmd.exe. */
+function shellWord(text: string): string {
+  if (/^[\p{L}\d_][\p{L}\d_.,=-]*$/u.test(text)) return text
+  return /["$`\\!]/.test(text) ? `'${text.replaceAll("'", String.raw`'\''`)}'` : `"${text}"`
+}

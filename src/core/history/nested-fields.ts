@@ -1,0 +1,95 @@
+import type { Json } from '../base/json.ts'
+import { isAnnotation, isGuess, layoutOf, mappedTarget, recognisedColumn } from './field-names.ts'
+import type { Mapping } from './mapping.ts'
+import type { HistoryField } from './reading-report.ts'
+import type { Members } from './record-fields.ts'
+import { standardName } from './standard-names.ts'
+
+const depthMax = 4
+
+/**
+ * Turns the members of nested maps into columns such as `input.op`. A map may also be a value that was written or read,
+ * so it is opened only if the mapping names a path in it, or if the record is incomplete without its members.
+ */
+export class NestedFields {
+  readonly #mapping: Mapping
+  readonly #paths: readonly string[]
+  /** By path, as decided for its first map. */
+  readonly #isOpened = new Map<string, boolean>()
+  readonly #isIncomplete: boolean
+  readonly #hasKey: boolean
+  #hasMapValues = false
+  #hasOpenedValue = false
+
+  constructor(first: Members, mapping: Mapping) {
+    const { map = {}, values = {} } = mapping
+    this.#mapping = mapping
+    this.#paths = [...Object.keys(map), ...Object.keys(values)].map((path) => path.toLowerCase())
+    const names = Object.keys(first).filter((name) => !isMap(first[name]))
+    const columns = names.map((name) => recognisedColumn(name, 'operations', map))
+    const fields = columns.map((column) => (isGuess(column, 'operations') ? null : column.field))
+    const hasName = fields.includes('f') || fields.includes('txn') || Array.isArray(first['value'])
+    this.#isIncomplete = !hasName || !fields.includes('process') || layoutOf(names, map) === null
+    this.#hasKey = fields.includes('key')
+  }
+
+  flat(members: Members): Members {
+    for (const name in members) {
+      const value = members[name]
+      if (isMap(value) && this.#opens(name, value, members))
+        return Object.fromEntries(this.#entries(members, '', members, 0))
+    }
+    return members
+  }
+
+  #entries(members: Members, prefix: string, record: Members, depth: number): [string, Json | undefined][] {
+    return Object.entries(members).flatMap(([name, value]): [string, Json | undefined][] => {
+      const path = prefix + name
+      return isMap(value) && depth < depthMax && this.#opens(path, value, record)
+        ? this.#entries(value, `${path}.`, record, depth + 1)
+        : [[path, value]]
+    })
+  }
+
+  #opens(path: string, value: Members, record: Members): boolean {
+    let isOpened = this.#isOpened.get(path)
+    if (isOpened !== undefined) return isOpened
+    isOpened = this.#decide(path, value, record)
+    if (Object.keys(value).length === 0) return isOpened
+    this.#isOpened.set(path, isOpened)
+    if (this.#fieldOf(path) === 'value') [this.#hasMapValues, this.#hasOpenedValue] = [!isOpened, isOpened]
+    return isOpened
+  }
+
+  #decide(path: string, value: Members, record: Members): boolean {
+    if (this.#paths.some((mapped) => mapped.startsWith(`${path.toLowerCase()}.`))) return true
+    const target = mappedTarget(path, this.#mapping.map ?? {})
+    if (target !== undefined || isAnnotation(path)) return target === 'members'
+    const field = this.#fieldOf(path)
+    if (field === 'key' || (field === 'value' && path.includes('.'))) return false
+    const inner = Object.keys(value).map((name) => this.#fieldOf(name))
+    const holdsValue = inner.includes('value') || inner.includes('output')
+    if (this.#isIncomplete) return field !== 'output' || !path.includes('.') || holdsValue
+    const f = Object.keys(record).find((name) => this.#fieldOf(name) === 'f')
+    const name = f === undefined ? null : record[f]
+    const isRegister =
+      typeof name === 'string' && ['read', 'write', 'cas', 'delete'].includes(standardName(name))
+    if (field === 'output')
+      return (
+        isRegister &&
+        !this.#hasMapValues &&
+        (holdsValue || inner.includes('outcome') || (this.#hasOpenedValue && inner.includes('key')))
+      )
+    const hasKey = !this.#hasKey && inner.includes('key')
+    // Jepsen's `value` is what an operation adds, sends or writes.
+    return path === 'value' ? hasKey && isRegister && (holdsValue || !inner.includes(null)) : hasKey
+  }
+
+  #fieldOf(name: string): HistoryField | null {
+    return recognisedColumn(name, 'operations', this.#mapping.map ?? {}).field
+  }
+}
+
+export function isMap(value: Json | undefined): value is { readonly [name: string]: Json } {
+  return typeof value === 'object' && value !== null && !Array.isArray(value)
+}

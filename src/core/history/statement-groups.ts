@@ -1,0 +1,100 @@
+/** Builds transactions from a log with one record per statement. */
+import type { Json } from '../base/json.ts'
+import type { Outcome } from '../model/operation.ts'
+import { phrase } from '../model/sentence.ts'
+import { withoutReads } from './event-pairing.ts'
+import { Misreading, quoted } from './history-problem.ts'
+import type { OperationDraft } from './operation-draft.ts'
+import { standardName } from './standard-names.ts'
+import { valueText } from './value-translation.ts'
+
+const stepNames = new Map([
+  ['read', 'r'],
+  ['write', 'w'],
+  ['append', 'append'],
+])
+const controls = new Set(['begin', 'commit', 'abort'])
+
+export function isStatement(name: string): boolean {
+  return stepNames.has(name) || controls.has(name)
+}
+
+/** Whether the operations are reads and writes between a `begin` and a `commit`. */
+export function hasCommits(operations: readonly OperationDraft[]): boolean {
+  const names = new Set<string>()
+  for (const { f } of operations) names.add(f)
+  const standard = [...names].map(standardName)
+  return (
+    standard.includes('commit') && standard.every(isStatement) && operations.some(({ key }) => key !== null)
+  )
+}
+
+/**
+ * A transaction is the statements of one process with one id, or without ids, those up to its `commit` or `abort`. It
+ * lasts from its first call to its last return. Throws a Misreading.
+ */
+export function groupStatements(statements: readonly OperationDraft[], hasIds: boolean): OperationDraft[] {
+  const groups: OperationDraft[][] = []
+  const open = new Map<string, OperationDraft[]>()
+  const names = new Set(statements.map(({ f }) => standardName(f)))
+  for (const one of statements) {
+    const name = standardName(one.f)
+    const id = valueText(one.transaction)
+    const label = `${one.process}\n${id}`
+    let group = name === 'begin' ? undefined : open.get(label)
+    if (group === undefined) {
+      groups.push((group = []))
+      const isAlone = hasIds ? id === '' : name !== 'begin' && names.has('begin')
+      if (isAlone) one.transaction = null
+      else open.set(label, group)
+    }
+    group.push(one)
+    if (name === 'commit' || name === 'abort') open.delete(label)
+  }
+  const unfinished = new Set(open.values())
+  return groups.map((group) =>
+    transactionOf(group, names.has('commit') && (unfinished.has(group) || group.length > 1)),
+  )
+}
+
+function transactionOf(group: readonly OperationDraft[], needsCommit: boolean): OperationDraft {
+  const outcome = outcomeOf(group, needsCommit)
+  const steps = group.flatMap((one): Json[] => {
+    const name = standardName(one.f)
+    if (!isStatement(name))
+      throw new Misreading(
+        { line: one.line, column: 1 },
+        phrase`the statement ${quoted(one.f)}`,
+        phrase`read, write, append, begin, commit or abort`,
+      )
+    const step = stepNames.get(name)
+    if (step === undefined || (outcome === 'ok' && one.outcome !== 'ok')) return []
+    return [[step, one.key, step === 'r' ? one.output : one.input]]
+  })
+  const isOk = outcome === 'ok'
+  return {
+    ...group[0]!,
+    f: 'txn',
+    key: null,
+    input: withoutReads(steps),
+    output: isOk ? steps : null,
+    outputKnown: isOk,
+    return: outcome === 'info' ? Infinity : group.reduce((end, one) => Math.max(end, ended(one)), -Infinity),
+    outcome,
+    rest: Object.assign({}, ...group.map(({ rest }) => rest)) as OperationDraft['rest'],
+  }
+}
+
+function ended(one: OperationDraft): number {
+  return Number.isFinite(one.return) ? one.return : one.call
+}
+
+function outcomeOf(group: readonly OperationDraft[], needsCommit: boolean): Outcome {
+  const last = group.at(-1)!
+  const name = standardName(last.f)
+  if (name === 'abort') return 'fail'
+  const isDoubtful = group.some(({ outcome, f }) => outcome === 'info' && standardName(f) !== 'read')
+  if (name === 'commit') return last.outcome === 'ok' && isDoubtful ? 'info' : last.outcome
+  if (group.some(({ outcome }) => outcome === 'fail')) return 'fail'
+  return needsCommit || group.some(({ outcome }) => outcome === 'info') ? 'info' : 'ok'
+}

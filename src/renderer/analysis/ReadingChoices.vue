@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { useI18n } from 'vue-i18n'
+import { withMapping, type OfferedReading } from '../../core/history/mapping.ts'
+import { useNotices } from '../shell/notices.ts'
+import { useAnalysis } from './analysis.ts'
+
+/** The readings of a log between which its verdict is undecided. A click reads the file that way. */
+const { readings } = defineProps<{ readings: readonly OfferedReading[] }>()
+const { t } = useI18n()
+const analysis = useAnalysis()
+const notices = useNotices()
+
+function choose({ mapping }: OfferedReading): void {
+  analysis.choices = withMapping(analysis.choices, mapping)
+  analysis.reopen().catch(notices.complain)
+}
+</script>
+
+<template>
+  <ul class="readings" data-testid="reading-choices">
+    <li v-for="one in readings" :key="one.options">
+      <button class="button reading" type="button" :disabled="!analysis.canReopen" @click="choose(one)">
+        <span class="chip" :class="one.answer">{{ t(`answer.${one.answer}`) }}</span>
+        <code>{{ one.options }}</code>
+      </button>
+    </li>
+  </ul>
+</template>
+
+<style scoped>
+.readings {
+  display: grid;
+  gap: 4px;
+  padding: 4px 12px;
+}
+
+.reading {
+  justify-content: start;
+  width: 100%;
+  height: auto;
+  padding-block: 4px;
+  text-align: left;
+  white-space: normal;
+  overflow-wrap: anywhere;
+}
+
+.chip {
+  flex: none;
+}
+</style>

@@ -1,0 +1,56 @@
+import { Refusal } from '../../../src/contract/refusal.ts'
+import { columnMap } from '../../../src/host/histories/written-mapping.ts'
+import { withMapping, type Mapping } from '../../../src/core/history/mapping.ts'
+import { checkDefaults, openingDefaults } from '../../../src/host/histories/history-check.ts'
+import { streamInput } from '../../../src/host/histories/history-inputs.ts'
+import { checkLines, overall } from '../../../src/host/histories/history-result.ts'
+import { HistorySession } from '../../../src/host/histories/history-session.ts'
+
+export interface Checked {
+  readonly answer: 'ok' | 'illegal' | 'unknown' | 'refused'
+  readonly text: string
+}
+
+/** What `faultline check` answers and prints for these texts, named `a`, `b` … */
+export async function checkLog(
+  texts: string | readonly string[],
+  { model = 'auto', ...mapping }: Mapping & { model?: string; clockSkewMs?: number } = {},
+): Promise<Checked> {
+  const session = new HistorySession({ cancelled: new Int32Array(1), memoryMb: 4096 }, () => undefined)
+  const inputs = [texts]
+    .flat()
+    .map((text, at) => streamInput(String.fromCharCode(97 + at), bytesOf(text), null))
+  try {
+    const summary = await session.openInputs('log', inputs, withMapping(openingDefaults, mapping))
+    const assessment = await session.runChecks({ ...checkDefaults, model })
+    return { answer: overall(assessment.verdicts), text: checkLines(summary, assessment, 'en').join('\n') }
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    return { answer: 'refused', text: error.message }
+  }
+}
+
+async function* bytesOf(text: string): AsyncGenerator<Uint8Array> {
+  yield Buffer.from(text)
+}
+
+const word = String.raw`(?:'(?:[^']|'\\'')*'|"[^"]*"|[^\s'"]*[^\s'".)])`
+const option = String.raw`--(map|order|numbers|model) (${word})`
+
+/** Every run of options in a message, read as a POSIX shell and the command line would read it. */
+export function adviceIn(text: string): (Mapping & { model?: string })[] {
+  return [...text.matchAll(new RegExp(`${option}(?: ${option})*`, 'g'))].map(([run]) =>
+    [...run.matchAll(new RegExp(option, 'g'))].reduce<Mapping>((before, [, name, typed]) => {
+      const value = /^['"]/.test(typed!) ? typed!.slice(1, -1).replaceAll(String.raw`'\''`, "'") : typed!
+      return name === 'map' ? columnMap(value, before) : { ...before, [name!]: value }
+    }, {}),
+  )
+}
+
+/** The readings that an unknown verdict offers, with the answer that it promises for each. */
+export function readingsIn(text: string): { answer: string; mapping: Mapping }[] {
+  return [...text.matchAll(/\d\. (ok|illegal|unknown) with (--.*)/g)].map(([, answer, options]) => ({
+    answer: answer!,
+    mapping: adviceIn(options!)[0]!,
+  }))
+}

@@ -1,0 +1,243 @@
+/** Key-value histories whose verdict is known by construction, written in random dialects. */
+import type { Json } from '../../../src/core/base/json.ts'
+import { prng, type Prng } from '../../../src/core/base/prng.ts'
+import type { Mapping } from '../../../src/core/history/mapping.ts'
+import { valueText } from '../../../src/core/history/value-translation.ts'
+
+interface Operation {
+  client: number
+  f: 'read' | 'write' | 'delete'
+  table: string
+  key: string
+  value: number | null
+  callMs: number
+  returnMs: number
+  outcome: 'ok' | 'fail' | 'info'
+}
+
+type Row = { [column: string]: Json }
+
+export interface RandomLog {
+  readonly answer: 'ok' | 'illegal'
+  readonly files: readonly string[]
+  readonly mapping: Mapping
+}
+
+function pick<T>(random: Prng, ...choices: readonly T[]): T {
+  return choices[Math.floor(random.unit() * choices.length)]!
+}
+
+/** Every operation takes effect in the middle of its interval, at intervals of 10 ms. */
+function operationsOf(
+  random: Prng,
+  tables: readonly string[],
+  mayFail: boolean,
+  isLegal: boolean,
+): Operation[] {
+  const store = new Map<string, number | null>()
+  const operations: Operation[] = []
+  const add = (one: Pick<Operation, 'f' | 'table' | 'key' | 'value' | 'outcome'>, spreadMs: number): void => {
+    const atMs = 100 + 10 * operations.length
+    const spread = (): number => 1 + Math.floor(random.unit() * spreadMs)
+    operations.push({
+      ...one,
+      client: operations.length % 3,
+      callMs: atMs - spread(),
+      returnMs: atMs + spread(),
+    })
+  }
+  const count = pick(random, 0, 2, 5, 12, 40)
+  for (let at = 0; at < count; at++) {
+    const [table, key] = [pick(random, ...tables), pick(random, 'x', 'y')]
+    const f = pick(random, 'read', 'read', 'read', 'write', 'write', 'write', 'delete')
+    const outcome = mayFail ? pick(random, 'ok', 'ok', 'ok', 'ok', 'fail', 'info') : 'ok'
+    const value =
+      f === 'write' ? 10 + at : f === 'read' && outcome === 'ok' ? (store.get(table + key) ?? null) : null
+    if (f !== 'read' && (outcome === 'ok' || (outcome === 'info' && random.unit() < 0.5)))
+      store.set(table + key, value)
+    add({ f, table, key, value, outcome }, 14)
+  }
+  // The end decides the verdict. Its second write fails, goes to another table, or makes the first stale.
+  const kind = pick(random, 'stale', mayFail ? 'failed' : 'stale', tables.length > 1 ? 'elsewhere' : 'stale')
+  const place = { table: tables[0]!, key: 'z' }
+  const finish = operations.length
+  add({ ...place, f: 'write', value: 901, outcome: 'ok' }, 1)
+  const table = kind === 'elsewhere' ? tables[1]! : place.table
+  add({ ...place, table, f: 'write', value: 902, outcome: kind === 'failed' ? 'fail' : 'ok' }, 1)
+  add({ ...place, f: 'read', value: (kind === 'stale') === isLegal ? 902 : 901, outcome: 'ok' }, 1)
+  for (const one of operations.slice(finish))
+    [one.callMs, one.returnMs] = [one.callMs + 20, one.returnMs + 20]
+  return operations
+}
+
+/** Column names, and the cells for ok, fail and info. Null: the result column holds the failure. */
+const outcomeEncodings: readonly (readonly [readonly string[] | null, readonly [Json, Json, Json]])[] = [
+  [
+    ['outcome', 'status'],
+    ['ok', 'fail', 'info'],
+  ],
+  [
+    ['status', 'state', 'ergebnis'],
+    ['done', 'refused', 'no answer'],
+  ],
+  [
+    ['status', 'status_code', 'http'],
+    [200, 409, 504],
+  ],
+  [
+    ['rc', 'code', 'status'],
+    [0, 9, 4],
+  ],
+  [
+    ['error', 'err', 'problem', 'msg'],
+    [null, 'not the leader, try n2', 'context deadline exceeded'],
+  ],
+  [
+    ['Err', 'reply_kind'],
+    ['OK', 'ErrWrongLeader', 'ErrTimeout'],
+  ],
+  [
+    ['ok', 'success', 'acked'],
+    [true, false, null],
+  ],
+  [null, [null, 'ErrWrongLeader', 'i/o timeout']],
+]
+
+const timeFormats: readonly (readonly [string, (ms: number) => Json])[] = [
+  ['ms', (ms) => ms],
+  ['ms', (ms) => 1766650000000 + ms],
+  ['s', (ms) => (1766650000000 + ms) / 1000],
+  ['ns', (ms) => `${1766650000000 + ms}000000`],
+  ['ms', (ms) => new Date(1766650000000 + ms).toISOString()],
+]
+
+export function randomLog(seed: number): RandomLog {
+  const random = prng(seed, 'log')
+  const chance = (share: number): boolean => random.unit() < share
+  const isLegal = chance(0.5)
+  const isComposite = chance(0.3)
+  const mayFail = chance(0.7)
+  const operations = operationsOf(random, isComposite ? ['users', 'orders'] : ['users'], mayFail, isLegal)
+  const format = pick(random, 'csv', 'jsonl', 'json')
+  const layout = pick(random, 'interval', 'duration', 'events')
+  const [request, reply] =
+    format !== 'csv' && chance(0.4) ? pick(random, ['input.', 'output.'], ['req.', 'resp.']) : ['', '']
+  const map: { [column: string]: string } = {}
+  const values: { [column: string]: { [value: string]: string } } = {}
+  const column = (field: string, prefix: string, ...names: string[]): string => {
+    const name = prefix + (chance(0.97) ? pick(random, ...names) : `my_${field.slice(0, 3)}x`)
+    map[name] = field
+    return name
+  }
+  const [unit, time] = pick(random, ...timeFormats)
+  const suffix = chance(0.5) ? `_${unit}` : ''
+  const names = {
+    process: column('process', '', 'client', 'thread', 'ClientId'),
+    f: column('f', request, 'op', 'f', 'method'),
+    table: isComposite ? request + pick(random, 'table', 'bucket', 'ns') : '',
+    key: column('key', request, 'key', 'key', 'id', 'path'),
+    value: column('value', request, 'value', 'val'),
+    output: column('output', reply, 'result', reply === '' ? 'output' : 'value'),
+    type: layout === 'events' ? column('type', '', 'event', 'type', 'phase') : '',
+    call:
+      layout === 'events'
+        ? column(`time_${unit}`, '', `ts${suffix}`, 'timestamp')
+        : column(`call_${unit}`, '', `start${suffix}`),
+    end:
+      layout === 'interval'
+        ? column(`return_${unit}`, '', `end${suffix}`)
+        : layout === 'duration'
+          ? column('duration_ms', '', 'latency_ms')
+          : '',
+  }
+  if (isComposite) map[names.table] = 'key'
+  const [read, write, remove] = pick(
+    random,
+    ['read', 'write', 'delete'],
+    ['GET', 'PUT', 'DEL'],
+    ['R', 'W', 'Delete'],
+    ['get', 'set', 'del'],
+    ['Get', 'Put', 'Delete'],
+    ['fetch', 'store', 'drop'],
+  )
+  const verbs = { read, write, delete: remove }
+  values[names.f] = { [read]: 'read', [write]: 'write', [remove]: 'delete' }
+  const [begin, end] = pick(
+    random,
+    ['call', 'return'],
+    ['start', 'end'],
+    ['request', 'response'],
+    ['invoke', 'complete'],
+    ['send', 'recv'],
+  )
+  if (layout === 'events') values[names.type] = { [begin]: 'invoke', [end]: 'return' }
+  const [outcomeNames, cells] = pick(random, ...outcomeEncodings)
+  const outcomeName = outcomeNames === null ? names.output : reply + pick(random, ...outcomeNames)
+  const cellOf = { ok: cells[0], fail: cells[1], info: cells[2] }
+  if (mayFail)
+    values[outcomeName] = Object.fromEntries(
+      Object.entries(cellOf).flatMap(([outcome, cell]) =>
+        cell === null && outcome === 'ok' ? [] : [[valueText(cell), outcome]],
+      ),
+    )
+  const valueOf = pick<(value: number) => Json>(
+    random,
+    (value) => value,
+    (value) => `v${value}`,
+  )
+  const extra = pick(random, null, 'host', 'comment', 'request_id', 'region')
+  if (extra !== null) map[extra] = 'ignore'
+  const records = operations.flatMap((one, at) => {
+    const value = one.value === null ? null : valueOf(one.value)
+    const asked: Row = {
+      [names.process]: one.client,
+      [names.f]: verbs[one.f],
+      ...(isComposite && { [names.table]: one.table }),
+      [names.key]: one.key,
+      [names.value]: one.f === 'write' ? value : null,
+      ...(extra !== null && { [extra]: extra === 'request_id' ? `r${at}` : pick(random, 'alpha', 'beta') }),
+    }
+    const answered: Row = { [names.output]: one.f === 'read' ? value : null }
+    if (mayFail) answered[outcomeName] = cellOf[one.outcome] ?? answered[outcomeName] ?? null
+    const record = (atMs: number, row: Row) => ({ client: one.client, atMs, row })
+    if (layout === 'events')
+      return [
+        record(one.callMs, { [names.call]: time(one.callMs), [names.type]: begin, ...asked }),
+        record(one.returnMs, { [names.call]: time(one.returnMs), [names.type]: end, ...asked, ...answered }),
+      ]
+    const last = layout === 'interval' ? time(one.returnMs) : one.returnMs - one.callMs
+    return [
+      record(one.returnMs, { ...asked, ...answered, [names.call]: time(one.callMs), [names.end]: last }),
+    ]
+  })
+  records.sort((a, b) => a.atMs - b.atMs)
+  const perClient = [0, 1, 2].map((client) => records.filter((one) => one.client === client))
+  const groups = pick(random, [records], [perClient.flat()], perClient)
+  const files = groups.map((group) =>
+    textOf(
+      format,
+      group.map(({ row }) => row),
+    ),
+  )
+  return { answer: isLegal ? 'ok' : 'illegal', files, mapping: { map, values, order: 'times' } }
+}
+
+function textOf(format: string, rows: readonly Row[]): string {
+  if (format === 'jsonl') return rows.map((row) => `${JSON.stringify(nested(row))}\n`).join('')
+  if (format === 'json') return JSON.stringify({ test: 'kv', log: rows.map(nested) }, null, 1)
+  const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))]
+  const cell = (value: Json = null): string =>
+    typeof value === 'string' ? `"${value}"` : value === null ? '' : JSON.stringify(value)
+  return [columns.join(','), ...rows.map((row) => columns.map((name) => cell(row[name])).join(','))].join(
+    '\n',
+  )
+}
+
+function nested(row: Row): Row {
+  const record: Row = {}
+  for (const [path, value] of Object.entries(row)) {
+    const [outer, inner] = path.split('.') as [string, string?]
+    record[outer] = inner === undefined ? value : { ...(record[outer] as Row), [inner]: value }
+  }
+  return record
+}

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { isSoak } from '../../soak.ts'
+import { checkLog, readingsIn } from './check-log.ts'
+import { randomLog } from './random-log.ts'
+
+const logs = Array.from({ length: isSoak ? 3000 : 300 }, (_, seed) => ({ seed, ...randomLog(seed) }))
+
+test('a log in a random dialect never gets the opposite verdict, and every offered reading gives the answer it names', async () => {
+  let decided = 0
+  for (const { seed, files, answer } of logs) {
+    const checked = await checkLog(files)
+    expect([answer, 'unknown', 'refused'], `seed ${seed}`).toContain(checked.answer)
+    if (checked.answer === answer) decided++
+    for (const reading of readingsIn(checked.text).slice(0, 2))
+      expect((await checkLog(files, reading.mapping)).answer, `seed ${seed}`).toBe(reading.answer)
+  }
+  expect(decided).toBeGreaterThan(logs.length / 5)
+})
+
+test('a log in a random dialect gets its verdict with its mapping', async () => {
+  for (const { seed, files, answer, mapping } of logs)
+    expect((await checkLog(files, mapping)).answer, `seed ${seed}`).toBe(answer)
+})

@@ -1,0 +1,303 @@
+import { describe, expect, test } from 'vitest'
+import { adviceIn, checkLog, readingsIn } from './check-log.ts'
+
+/** A table whose operations run one after another. */
+const table = (header: string, ...rows: string[]): string =>
+  [`${header},start_ms,end_ms`, ...rows.map((row, at) => `${row},${10 * at},${10 * at + 4}`)].join('\n')
+const kv = (...rows: string[]): string => table('client,op,key,value,result', ...rows)
+const withColumn = (name: string, ...rows: string[]): string =>
+  table(`client,op,key,value,result,${name}`, ...rows)
+const lines = (...records: object[]): string => records.map((record) => JSON.stringify(record)).join('\n')
+const events = (time: string, ...operations: [number, string, number, number][]): string =>
+  lines(
+    ...operations.flatMap(([process, f, value, at]) => [
+      { process, type: 'invoke', f, value: f === 'read' ? null : value, [time]: at },
+      { process, type: 'ok', f, value, [time]: at + 1 },
+    ]),
+  )
+const stale = ['0,put,x,1,', '0,put,x,2,', '1,get,x,,1']
+const fresh = ['0,put,x,1,', '0,put,x,2,', '1,get,x,,2']
+const beside = (rows: string[], ...cells: string[]): string[] => rows.map((row, at) => `${row},${cells[at]}`)
+
+describe('a verdict that depends on the reading is unknown, and each offered option gives the answer it names', () => {
+  test.each([
+    [
+      'an error text with quotes',
+      withColumn('error', ...beside(fresh, '', `"can't: a=""$b"", c"`, '')),
+      '"error"',
+    ],
+    [
+      'a word in a column of any name',
+      withColumn('zustand', ...beside(stale, 'gut', 'kaputt', 'gut')),
+      '"zustand"',
+    ],
+    ['a flag of unknown polarity', withColumn('timed', ...beside(stale, 'no', 'yes', 'no')), '"timed"'],
+    [
+      'a code beside a status that is always ok',
+      withColumn('status,code', ...beside(stale, 'ok,0', 'ok,14', 'ok,0')),
+      '"code"',
+    ],
+    ['a status in unknown words', withColumn('status', ...beside(stale, 'done', 'lost', 'done')), '"status"'],
+    ['a 404 for a key that was written', withColumn('status', '0,put,x,1,,200', '1,get,x,,,404'), '"404"'],
+    ['a message in place of a result', kv('0,put,x,1,', '1,get,x,,ErrNoLeader'), 'ErrNoLeader'],
+    ['a zero for a deleted key', kv('0,put,x,1,', '0,del,x,,', '1,get,x,,0'), '"0"'],
+    ['small numbers that a put returns', kv('0,put,x,1,', '0,put,x,2,1', '1,put,x,3,1'), 'result of put'],
+    [
+      'a column of previous values',
+      withColumn('old', '0,put,x,a,,', '0,put,x,b,,a', '1,put,x,c,,a'),
+      '"old"',
+    ],
+    ['a refused lock that nobody held', kv('0,tryLock,L,,false', '1,tryLock,L,,true'), '"false"'],
+    [
+      'two locks under another name',
+      table('client,op,resource', '0,lock,a', '1,lock,b', '0,unlock,a'),
+      '"resource"',
+    ],
+    [
+      'maps that name the key',
+      kv('0,put,,"{""x"":1}",', '0,put,,"{""y"":2}",', '1,get,,x,"{""x"":1}"'),
+      'name the key',
+    ],
+    [
+      'decimals beyond a double',
+      kv('0,put,x,0.10000000000000000001,', '0,put,x,0.1,', '1,get,x,,0.10000000000000000001'),
+      'one value',
+    ],
+    [
+      'joined logs with times from their own start',
+      events('time', [0, 'write', 1, 10], [0, 'write', 2, 50], [1, 'read', 1, 20]),
+      'timestamps',
+    ],
+    [
+      'joined logs with times under an unknown name',
+      events('t', [0, 'write', 1, 10], [0, 'write', 2, 50], [1, 'read', 1, 20]),
+      '"t"',
+    ],
+    [
+      'one timestamp and a duration',
+      'client,op,value,ts_ms,latency_ms\n0,put,1,100,1\n0,put,2,200,50\n1,get,1,210,1',
+      'start or the end',
+    ],
+  ])('%s', async (_, log, named) => {
+    const { answer, text } = await checkLog(log)
+    expect(answer).toBe('unknown')
+    expect(/^unknown .*/m.exec(text)![0]).toContain(named)
+    const readings = readingsIn(text)
+    expect(readings.map((one) => one.answer)).toEqual(expect.arrayContaining(['ok', 'illegal']))
+    for (const reading of readings) expect((await checkLog(log, reading.mapping)).answer).toBe(reading.answer)
+  })
+})
+
+describe.each([
+  ['ok', fresh],
+  ['illegal', stale],
+])('a harmless column leaves the answer %s', (answer, rows) => {
+  test.each([
+    ['host', 'n1', 'n2', 'n1'],
+    ['server_id', '1', '2', '1'],
+    ['latency', '4', '3', '4'],
+    ['comment', '', 'second attempt', ''],
+    ['request_id', 'a1', 'b2', 'c3'],
+    ['bytes', '120', '134', '98'],
+    ['http_method', 'PUT', 'PUT', 'GET'],
+    ['run', 'nightly', 'nightly', 'nightly'],
+    ['error', '', '', ''],
+    ['status_code', '201', '201', '200'],
+  ])('%s', async (name, ...cells) => {
+    expect((await checkLog(withColumn(name, ...beside(rows, ...cells)))).answer).toBe(answer)
+  })
+
+  test('of any name, where reads cross its values and succeed under each', async () => {
+    const earlier = [11, 12, 13, 14, 15, 16].flatMap((value) => [
+      `0,put,x,${value},,z${value % 2}`,
+      `1,get,x,,${value},z${1 - (value % 2)}`,
+    ])
+    expect((await checkLog(withColumn('zone', ...earlier, ...beside(rows, 'z0', 'z1', 'z0')))).answer).toBe(
+      answer,
+    )
+  })
+})
+
+test.each([
+  ['increments that return the new count', 'ok', kv('0,incr,x,,1', '1,incr,x,,2', '0,get,x,,2')],
+  ['increments that return the old count', 'ok', kv('0,incr,x,,0', '1,incr,x,,1', '0,get,x,,2')],
+  ['two increments that return one count', 'illegal', kv('0,incr,x,5,5', '1,incr,x,2,7', '0,incr,x,2,7')],
+  ['puts that return the previous value', 'ok', kv('0,put,x,a,', '1,put,x,b,a', '0,put,x,c,b')],
+  ['a put that returns an overwritten value', 'illegal', kv('0,put,x,a,', '1,put,x,b,a', '0,put,x,c,a')],
+  ['puts that return revisions', 'ok', kv('0,put,x,a,7', '1,put,x,b,8', '0,get,x,,b')],
+  ['a read of nothing after a delete', 'ok', kv('0,put,x,a,OK', '1,delete,x,,1', '0,get,x,,')],
+  [
+    'a cas with its expected value in a column',
+    'illegal',
+    withColumn('expected', '0,put,x,1,,', '1,cas,x,2,true,1', '0,cas,x,3,true,1'),
+  ],
+  ['a client that goes on after a timeout', 'ok', withColumn('error', '0,put,x,1,,timeout', '0,get,x,,1,')],
+  [
+    'a lost update between begin and commit',
+    'illegal',
+    kv(
+      '0,begin,,,',
+      '1,begin,,,',
+      '0,get,x,,',
+      '1,get,x,,',
+      '0,put,x,1,',
+      '1,put,x,2,',
+      '0,commit,,,',
+      '1,commit,,,',
+    ),
+  ],
+  [
+    'the same with a rollback',
+    'ok',
+    kv(
+      '0,begin,,,',
+      '1,begin,,,',
+      '0,get,x,,',
+      '1,get,x,,',
+      '0,put,x,1,',
+      '1,put,x,2,',
+      '0,commit,,,',
+      '1,rollback,,,',
+    ),
+  ],
+  ['keys that held different values at the start', 'unknown', kv('0,get,x,,1', '0,get,y,,2')],
+  ['a stale read in such a store', 'illegal', kv('0,get,x,,1', '0,get,y,,2', '0,put,y,3,', '1,get,y,,2')],
+  [
+    'joined logs with Unix times',
+    'ok',
+    events(
+      'time_ms',
+      [0, 'write', 1, 1766650000010],
+      [0, 'write', 2, 1766650000050],
+      [1, 'read', 1, 1766650000020],
+    ),
+  ],
+  [
+    'keys inside the value',
+    'ok',
+    lines(
+      ...[
+        ['put', 'x', 1],
+        ['put', 'y', 2],
+        ['get', 'x', 1],
+      ].map(([op, key, value], at) => ({
+        client: 0,
+        op,
+        value: { key, value },
+        start: 2 * at,
+        end: 2 * at + 1,
+      })),
+    ),
+  ],
+])('%s: %s', async (_, answer, log) => {
+  expect((await checkLog(log)).answer).toBe(answer)
+})
+
+test('a value that differs only in type from the one written is pointed out', async () => {
+  expect((await checkLog(kv('0,put,x,40,', '1,get,x,,"""40"""'))).text).toContain('differ only in type')
+})
+
+test('the operations of a wrapped document keep their lines', async () => {
+  const record = (op: string, value: number, at: number): string =>
+    JSON.stringify({ client: 0, op, value, start: at, end: at + 1 })
+  const { text } = await checkLog(`{"ops": [\n${record('put', 1, 0)},\n${record('get', 2, 5)}\n], "n": 2}`)
+  expect(text).toMatch(/^T1 +3 /m)
+})
+
+describe('the first option that a refusal prints leads to the verdict', () => {
+  test.each([
+    ['unknown columns', 'who,did,key,value,t0,t1\n0,put,x,1,0,1\n0,put,x,2,2,3\n1,get,x,1,4,5', {}],
+    [
+      'unknown fields',
+      lines(
+        ...['put 1', 'put 2', 'get 1'].map((one, at) => ({
+          who: 0,
+          verb: one.slice(0, 3),
+          value: Number(one[4]),
+          t0: 2 * at,
+          t1: 2 * at + 1,
+        })),
+      ),
+      {},
+    ],
+    ['unknown operations', kv('0,store,x,1,', '0,store,x,2,', '1,fetch,x,,1'), {}],
+    ['numbered operations', kv('0,1,x,1,', '0,1,x,2,', '1,0,x,,1'), {}],
+    [
+      'unknown event types',
+      events('time', [0, 'write', 1, 0], [0, 'write', 2, 5], [1, 'read', 1, 9])
+        .replaceAll('invoke', 'send')
+        .replaceAll('"ok"', '"recv"'),
+      {},
+    ],
+    ['two columns for the process', withColumn('thread', ...beside(stale, '0', '0', '1')), {}],
+    ['a value under another name', table('client,op,payload,result', '0,put,1,', '0,put,2,', '1,get,,1'), {}],
+    [
+      'a duration without a unit',
+      kv(...stale)
+        .replace('end_ms', 'duration')
+        .replace(/,\d+$/gm, ',4'),
+      {},
+    ],
+    [
+      'an unmapped value',
+      withColumn('code', ...beside([...stale, '2,put,y,1,'], 'a', 'a', 'a', 'b')),
+      { values: { code: { a: 'ok' } } },
+    ],
+    ['a clock skew for times without a unit', kv(...stale).replaceAll('_ms', ''), { clockSkewMs: 1 }],
+    ['models that disagree', kv('0,add,s,1,', '1,read,s,,[]', '1,read,s,,[1]'), {}],
+    [
+      'indexes that start again',
+      lines(
+        ...events('time', [0, 'write', 1, 0], [0, 'write', 2, 5], [1, 'read', 1, 9])
+          .split('\n')
+          .map((line, at) => ({ ...(JSON.parse(line) as object), index: at % 4 })),
+      ),
+      {},
+    ],
+  ])('%s', async (_, log, options) => {
+    const refusal = await checkLog(log, options)
+    expect(refusal.answer).toBe('refused')
+    expect((await checkLog(log, { ...options, ...adviceIn(refusal.text)[0] })).answer).toBe('illegal')
+  })
+})
+
+describe('several files', () => {
+  const writer = 'op,value,start_ms,end_ms\nput,1,0,4\nput,2,10,14'
+  const reader = 'op,value,start_ms,end_ms\nget,1,20,24'
+
+  test('are merged by time, each as a process, and the counterexample names them', async () => {
+    const { answer, text } = await checkLog([reader, '', writer])
+    expect(answer).toBe('illegal')
+    expect(text).toMatch(/ c:3 +c +write[^]* a:2 +a +read/)
+  })
+
+  test('a clock skew excuses a read only if it exceeds the gap', async () => {
+    expect((await checkLog([writer, reader], { clockSkewMs: 5 })).answer).toBe('illegal')
+    expect((await checkLog([writer, reader], { clockSkewMs: 7 })).answer).toBe('ok')
+  })
+
+  test('a clock skew does not excuse a client that misses its own write', async () => {
+    expect((await checkLog([`${writer}\nget,1,20,24`, reader], { clockSkewMs: 1000 })).answer).toBe('illegal')
+  })
+
+  test.each([
+    [[writer, writer], {}, 'b: line 2, column 1: found the same operations as in a'],
+    [
+      [writer, lines({ op: 'get', start_ms: 1, end_ms: 2 })],
+      {},
+      'b: line 1, column 1: found the format jsonl, expected csv',
+    ],
+    [[writer, reader.replaceAll('_ms', '_us')], {}, 'b: line 2, column 1: found two time units'],
+    [
+      [events('time', [0, 'write', 1, 1766650000]), events('time', [1, 'read', 1, 1766650000000])],
+      {},
+      'b: line 1, column 1: found times on another scale',
+    ],
+    [[writer, reader], { values: { state: { a: 'ok' } } }, 'a: line 1, column 1: found no column "state"'],
+  ])('bad input %# is refused with its place', async (files, mapping, message) => {
+    expect(await checkLog(files, mapping)).toEqual({
+      answer: 'refused',
+      text: expect.stringContaining(message),
+    })
+  })
+})
