@@ -50,7 +50,7 @@ describe.skipIf(process.platform === 'win32')(`npm ${npmVersion} without Python,
     editLock(lock.packages)
     clone.write('package.json', manifest)
     clone.write('package-lock.json', lock)
-    const sources = ['src', 'build', 'electron.vite.config.ts', 'tsconfig.json', 'LICENSE']
+    const sources = ['src', 'test', 'build', 'electron.vite.config.ts', 'tsconfig.json', 'LICENSE']
     for (const part of [
       '.npmrc',
       'resources',
