@@ -72,7 +72,7 @@ function settingRows({ experiment }: ReportDocument, language: Language): Table 
       typeof value === 'boolean'
         ? label(value ? 'on' : 'off', language)
         : named(`${name}.${value}`, String(value))
-    return `${named(name, name)}: ${text}${name.endsWith('Ms') ? '\u00a0ms' : name.endsWith('Percent') ? '\u00a0%' : ''}`
+    return `${named(name, name)}: ${text}${name.endsWith('Ms') ? '\u00a0ms' : name.endsWith('Percent') && !named(name, name).includes('%') ? '\u00a0%' : ''}`
   })
   const faults = new Map<string, string[]>()
   for (const fault of experiment.faults) {

@@ -68,8 +68,8 @@ const rows = computed(() =>
               <span class="term" tabindex="0">{{ word(`metric.name.${id}`) }}</span>
             </Hint>
           </th>
-          <td v-for="({ text, title }, i) in cells" :key="i" class="mono" :title="title">{{ text }}</td>
-          <td class="mono more">{{ difference }}</td>
+          <td v-for="({ text, title }, i) in cells" :key="i" class="value" :title="title">{{ text }}</td>
+          <td class="value more">{{ difference }}</td>
         </tr>
       </tbody>
     </table>
@@ -92,7 +92,7 @@ td {
 th:first-child {
   padding-left: 0;
   color: var(--text);
-  font-size: var(--size-text);
+  font-size: var(--size-small);
   font-weight: 400;
   text-align: left;
 }
@@ -106,7 +106,9 @@ th:first-child {
   font-weight: 400;
 }
 
-td {
+.value {
+  font-size: var(--size-small);
+  font-variant-numeric: tabular-nums;
   white-space: nowrap;
 }
 

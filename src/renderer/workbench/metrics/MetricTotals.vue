@@ -17,7 +17,7 @@ const measured = computed(() => figures.filter(({ isMeasured }) => isMeasured))
       <div v-for="{ id, value, isAnomaly } in measured" :key="id">
         <dt class="small soft">
           <Hint :text="word(`metric.about.${id}`)" side="top"
-            ><span class="name" tabindex="0">{{ word(`metric.name.${id}`) }}</span></Hint
+            ><span class="name term" tabindex="0">{{ word(`metric.name.${id}`) }}</span></Hint
           >
         </dt>
         <dd :class="{ anomaly: isAnomaly }" :data-figure="id">{{ say(value) }}</dd>
