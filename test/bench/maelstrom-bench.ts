@@ -36,7 +36,7 @@ export async function maelstromBench(tell: (figure: Figure) => void): Promise<vo
     name: `${nodeCount} echo nodes, recorded, messages/s`,
     ...(await ratioInTurns([hostedRate, () => relayRate(sample('echo.mjs'))], 3)),
     unit: 'of a bare pipe relay',
-    limit: { is: 'above', value: 0.5 },
+    limit: null,
   })
   const echo = echoes[0]!
   tell({

@@ -19,7 +19,9 @@ export interface OverloadSources {
 export const beatMs = 50
 /** A timer may be this late on an idle machine: Windows counts in steps of 16 ms. */
 const timerSlackUs = 20_000
-const periodUsMin = 250_000
+const relayPeriodUs = 250_000
+/** Sampling a node reads a file for each of its threads. */
+const nodePeriodUs = 1_000_000
 const waitUsMin = 100_000
 const waitShareMin = 0.25
 
@@ -42,8 +44,8 @@ export class OverloadWatch {
   /** To be called every `beatMs`. It samples one node, so that its cost does not grow with the cluster. */
   beat(): void {
     const { nodes } = this.#sources
-    this.#sampleRelay(periodUsMin)
-    this.#sample(nodes[this.#turn++ % nodes.length]!, periodUsMin)
+    this.#sampleRelay(relayPeriodUs)
+    this.#sample(nodes[this.#turn++ % nodes.length]!, nodePeriodUs)
   }
 
   /** Reports what has not been sampled yet. */

@@ -28,8 +28,7 @@ test('ordinary lateness, short waits and waits before the run are not overload',
 })
 
 test('a node that waits most of the time is reported with that time', () => {
-  // Three periods of 300 ms; the 80 ms of the rest are too few.
-  expect(reportsOf(0, 0.8)).toEqual(new Map([['n1', 3 * 240_000]]))
+  expect(reportsOf(0, 0.8)).toEqual(new Map([['n1', 800_000]]))
 })
 
 test('a late relay is reported without kernel statistics, less 20 ms of slack per beat', () => {

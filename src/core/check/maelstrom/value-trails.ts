@@ -43,7 +43,8 @@ const dropsMax = 4
 
 export class ValueTrails {
   readonly #requests: Carrier = { type: 'Request', trails: new Map() }
-  readonly #carriers = new Map<string, Carrier>()
+  readonly #carriers: Carrier[] = []
+  readonly #byTypeAndMember = new Map<string, Map<string, Carrier>>()
   readonly #held = new Map<Address, Set<number>>()
   readonly #inFlight = new Map<number, { readonly to: Address; readonly cargo: readonly Cargo[] }>()
   readonly #crashesUs = new Map<Address, number>()
@@ -69,7 +70,7 @@ export class ValueTrails {
 
   /** Over all carriers. */
   trail(element: number, node: Address): Trail {
-    const trails = [this.#requests, ...this.#carriers.values()].flatMap(
+    const trails = [this.#requests, ...this.#carriers].flatMap(
       (carrier) => carrier.trails?.get(node)?.[element] ?? [],
     )
     const arrivals = trails.flatMap(({ arrival }) => arrival ?? []).sort((a, b) => a.atUs - b.atUs)
@@ -107,10 +108,12 @@ export class ValueTrails {
   }
 
   #carrier(type: string, name: string): Carrier | null {
-    const key = `${type} ${name}`
-    if (!this.#carriers.has(key) && this.#carriers.size < carriersMax)
-      this.#carriers.set(key, { type, trails: new Map() })
-    return this.#carriers.get(key) ?? null
+    const known = this.#byTypeAndMember.get(type)?.get(name)
+    if (known !== undefined || this.#carriers.length >= carriersMax) return known ?? null
+    const carrier: Carrier = { type, trails: new Map() }
+    this.#carriers.push(carrier)
+    this.#byTypeAndMember.set(type, (this.#byTypeAndMember.get(type) ?? new Map<string, Carrier>()).set(name, carrier))
+    return carrier
   }
 
   /** The elements in a value that this carrier has not yet brought to the receiver's present incarnation. */
@@ -118,11 +121,11 @@ export class ValueTrails {
     const held = this.#held.get(from)
     const trails = carrier.trails!.get(to)
     const crashUs = this.#crashesUs.get(to) ?? -1
-    const elements = new Set<number>()
+    const elements: number[] = []
     const visit = (one: Json): void => {
       if (typeof one === 'number') {
         if ((trails?.[one]?.arrival?.atUs ?? -1) > crashUs) return
-        if (held?.has(one) === true) elements.add(one)
+        if (held?.has(one) === true) elements.push(one)
         else carrier.trails = null
       } else if (Array.isArray(one)) for (const item of one as readonly Json[]) visit(item)
       else if (typeof one === 'object' && one !== null)
@@ -132,7 +135,7 @@ export class ValueTrails {
         }
     }
     visit(value)
-    return [...elements]
+    return elements.length > 1 ? [...new Set(elements)] : elements
   }
 
   #onEnded(event: EventOf<'delivered'> | EventOf<'dropped'>): void {
