@@ -21,7 +21,7 @@ export const consistencyGuard = record({
   inDoubtMsMax: figure,
   notMeasurable: record({
     staleReads: v.nullable(choice(['workload', 'no-reads'])),
-    lostWrites: v.nullable(choice(['workload', 'no-final-reads'])),
+    lostWrites: v.nullable(choice(['workload', 'no-final-reads', 'overloaded'])),
     divergentKeys: v.nullable(choice(['protocol', 'light-recording'])),
     inDoubt: v.nullable(choice(['protocol'])),
   }),

@@ -21,6 +21,7 @@ import { withApplicability } from './applicability.ts'
 import { consistencyOptions } from './consistency-options.ts'
 import { baselineOf } from './deadline.ts'
 import { LivenessWatch } from './liveness-watch.ts'
+import { withoutDoubtfulLoss } from './overloaded-measures.ts'
 import { systemModelOf } from './system-model-of.ts'
 
 export interface RunAssessment {
@@ -83,7 +84,10 @@ function assessmentOf(
     experiment.liveness === undefined || watch === null
       ? enforcedLiveness(experiment, measures)
       : watch.verdicts
-  return { verdicts: [...withApplicability(verdicts, experiment, protocol), ...liveness], measures }
+  return {
+    verdicts: [...withApplicability(verdicts, experiment, protocol), ...liveness],
+    measures: withoutDoubtfulLoss(measures, verdicts),
+  }
 }
 
 /** The same as a fold: each event is seen once, and only the history is kept. */

@@ -25,6 +25,7 @@ const { t } = useI18n()
 .run-label {
   display: inline-block;
   flex: none;
+  white-space: nowrap;
   padding: 0 6px;
   border: 1px solid currentcolor;
   border-radius: 4px;

@@ -214,6 +214,8 @@ describe('on an overloaded machine', () => {
     expect(checked([starved(1.2, 1.5)]).text('converged')).toMatch(/overloaded[^]*n2 never received 17/)
     expect(checked([starved(1.2, 1.4), starved(1.25, 1.42)]).answer).toBe('illegal')
     expect(checked([starved(0, 1)]).answer).toBe('illegal')
+    expect(checked([starved(0, 1)]).measures.consistency.lostWrites).toBe(1)
+    expect(checked([starved(1.2, 1.5)]).measures.consistency.lostWrites).toBeNull()
   })
 
   test('a timeout is unknown, but a wrong reply stays a violation', () => {

@@ -112,7 +112,10 @@ export class ValueTrails {
     if (known !== undefined || this.#carriers.length >= carriersMax) return known ?? null
     const carrier: Carrier = { type, trails: new Map() }
     this.#carriers.push(carrier)
-    this.#byTypeAndMember.set(type, (this.#byTypeAndMember.get(type) ?? new Map<string, Carrier>()).set(name, carrier))
+    this.#byTypeAndMember.set(
+      type,
+      (this.#byTypeAndMember.get(type) ?? new Map<string, Carrier>()).set(name, carrier),
+    )
     return carrier
   }
 

@@ -38,7 +38,7 @@ export interface NotMeasurable {
   /** `workload`: its reads do not identify writes (bank, decree, members). */
   readonly staleReads: 'workload' | 'no-reads' | null
   /** `no-final-reads`: the run is still going, was interrupted, or no final read succeeded. */
-  readonly lostWrites: 'workload' | 'no-final-reads' | null
+  readonly lostWrites: 'workload' | 'no-final-reads' | 'overloaded' | null
   /** `protocol`: it does not replicate keys, or its trace does not show the state of the replicas. */
   readonly divergentKeys: 'protocol' | 'light-recording' | null
   /** `protocol`: it has no atomic commit. */

@@ -1,0 +1,15 @@
+import type { Measures } from '../measure/measures.ts'
+import type { Verdict } from '../model/verdict.ts'
+
+/** In an overloaded Maelstrom test, writes count as lost only if a check says so: they may merely be late. */
+export function withoutDoubtfulLoss(measures: Measures, verdicts: readonly Verdict[]): Measures {
+  const { consistency, series, maelstrom, processorWaitMs } = measures
+  if (maelstrom === undefined || processorWaitMs === undefined || !consistency.lostWrites) return measures
+  if (verdicts.some(({ check, answer }) => answer === 'illegal' && check !== 'ok-fraction')) return measures
+  const notMeasurable = { ...consistency.notMeasurable, lostWrites: 'overloaded' } as const
+  return {
+    ...measures,
+    consistency: { ...consistency, lostWrites: null, lostAmount: null, notMeasurable },
+    series: { ...series, lostWrites: null },
+  }
+}
