@@ -118,7 +118,8 @@ async function checkCommandLine(): Promise<void> {
 /** With no Node.js on PATH, the app itself must run the sample, whose bug is then found. */
 async function checkOwnRuntime(): Promise<void> {
   const sample = fileURLToPath(new URL('../../resources/maelstrom/js/echo.mjs', import.meta.url))
-  const test = '-- maelstrom test -w echo --node-count 1 --time-limit 2 --rate 100 --seed 4 --bin'.split(' ')
+  const test =
+    '-- maelstrom test --no-store -w echo --node-count 1 --time-limit 2 --rate 100 --seed 4 --bin'.split(' ')
   const [key = 'PATH', path = ''] = Object.entries(env).find(([name]) => name.toUpperCase() === 'PATH') ?? []
   const hasNode = (entry: string): boolean =>
     ['node', 'node.exe'].some((name) => existsSync(join(entry, name)))
