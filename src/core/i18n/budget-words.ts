@@ -50,7 +50,7 @@ export const budgetWords: Words = {
     'budget.outcome.broke': 'A guarantee was violated, which is possible beyond the fault model.',
     'budget.outcome.lucky':
       'No guarantee was violated in this run, but none is assured beyond the fault model.',
-    'liveness.steady': 'Service never stalled.',
+    'liveness.steady': 'No client saw service stall.',
     'liveness.resumed':
       'The longest stall lasted {seconds} s; the recovery bound is {bound} s after each fault.',
     'liveness.open':
@@ -109,7 +109,7 @@ export const budgetWords: Words = {
     'budget.outcome.broke': '有保证被违反；超出故障模型时可能如此。',
     'budget.outcome.lucky': '本次运行没有违反保证，但超出故障模型时这些保证并不一定成立。',
     'budget.outcome.unserved': '无法判定：没有任何请求得到服务。',
-    'liveness.steady': '服务没有停顿。',
+    'liveness.steady': '客户端没有观察到服务停顿。',
     'liveness.resumed': '最长停顿 {seconds} 秒；每次故障后的恢复时限为 {bound} 秒。',
     'liveness.open': '最长停顿 {seconds} 秒。运行结束时服务仍处于中断状态，但尚未超过 {bound} 秒的恢复时限。',
     'liveness.stalled': '从第 {from} 秒起，有 {seconds} 秒没有任何客户端得到服务；恢复时限为 {bound} 秒。',

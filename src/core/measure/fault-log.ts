@@ -81,14 +81,14 @@ export class FaultLog {
     })
   }
 
-  /** From each fault's injection to the end of the last disruption that it caused. Nobody recovers from a link condition. */
+  /** From each fault's injection to the end of the last disruption that it caused. Link conditions and inert faults have none. */
   recoveries(disruptions: readonly Disruption[]): Recovery[] {
     const endsUs = new Map<string, number>()
     for (const { faults, untilUs, isOpen } of disruptions)
       for (const fault of faults)
         endsUs.set(fault, Math.max(endsUs.get(fault) ?? 0, isOpen ? Infinity : untilUs))
-    return this.#faults.map(({ fault, kind, fromUs: injectedUs }) => {
-      const endUs = this.isLinkCondition(fault) ? undefined : endsUs.get(fault)
+    return this.#faults.map(({ fault, kind, fromUs: injectedUs, inert }) => {
+      const endUs = inert === true || this.isLinkCondition(fault) ? undefined : endsUs.get(fault)
       const recoveryMs = endUs === undefined || endUs === Infinity ? null : (endUs - injectedUs) / 1000
       return { fault, kind, injectedUs, interrupted: endUs !== undefined, recoveryMs }
     })

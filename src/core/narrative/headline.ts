@@ -41,7 +41,12 @@ export function headlineOf(run: AnalysedRun): readonly Sentence[] {
     event.kind === 'noted' && isAbortNote(event.note) ? event.note : [],
   )
   if (abort !== undefined) return [sentence('external.aborted', { reason: briefReason(abort) })]
-  const clauses = [...faultClauses(run), ...effectClause(run)]
+  const effect = effectClause(run)
+  // A cause that takes several faults says more than a list or a count of them.
+  const isSelfContained =
+    effect[0]?.key === 'disruption.clause' &&
+    new Set(run.incidents.map(({ kind, nodes }) => `${kind} ${nodes.join()}`)).size > 1
+  const clauses = [...(isSelfContained ? [] : faultClauses(run)), ...effect]
   const problem = problemClause(run)
   if (problem !== null) return [...clauses, problem]
   return clauses.length > 2 ? clauses : [...clauses, ...successClause(run)]

@@ -108,9 +108,16 @@ function injectedBug(card: Card, experiment: NarratedExperiment): readonly Sente
 export function sayHeadline(clauses: readonly Sentence[], language: Language): string {
   const said = clauses.map((one) => speak(one, language).replace(/[.。]$/, ''))
   if (language === 'zh-CN') return `${said.join('，')}。`
-  const parts = said.map((text, i) => (i === 0 ? text : text.charAt(0).toLowerCase() + text.slice(1)))
+  const parts = said.map((text, i) =>
+    i === 0 ? capitalized(text) : text.charAt(0).toLowerCase() + text.slice(1),
+  )
   if (parts.length < 2) return `${parts.join('')}.`
   return `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}.`
+}
+
+/** Names of nodes and clients keep their case. */
+export function capitalized(text: string): string {
+  return text.replace(/^[a-z](?!\d)/, (first) => first.toUpperCase())
 }
 
 /** Formats a sentence on its own, with a full stop. */

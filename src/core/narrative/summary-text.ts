@@ -2,7 +2,7 @@
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import { shortTimes, speak } from '../i18n/speak.ts'
 import type { Phase } from './story-phases.ts'
-import { sayHeadline, sayWhole, type Story } from './story.ts'
+import { capitalized, sayHeadline, sayWhole, type Story } from './story.ts'
 
 /** A run's summary in one language, as the workbench, reports and the command line show it. */
 export interface SummaryText {
@@ -53,9 +53,7 @@ export function unlistedNote({ unlistedCount: count }: Story, language: Language
 /** The table of disruptions: its header, then one row for each. */
 export function disruptionTable({ disruptions }: Story, language: Language): readonly (readonly string[])[] {
   const columns = ['time', 'affected', 'cause', 'ending'] as const
-  // Names of nodes keep their case.
-  const cell = (said: Sentence): string =>
-    speak(said, language).replace(/^[a-z](?![\d])/, (first) => first.toUpperCase())
+  const cell = (said: Sentence): string => capitalized(speak(said, language))
   return [
     columns.map((column) => cell(sentence(`disruption.column.${column}`))),
     ...disruptions.map((row) => columns.map((column) => cell(row[column]))),

@@ -12,6 +12,8 @@ import { impairmentOf, noLinks, type Impairment } from './impairment.ts'
 export interface ClusterState extends Span {
   /** The same array while only roles change. Empty if there are too many to tell their effects apart. */
   readonly impairments: readonly Impairment[]
+  /** Link faults that had no effect, on links that another fault has cut. */
+  readonly masked: readonly Impairment[]
   /** The latest role of each node that has not crashed since. */
   readonly roles: ReadonlyMap<NodeId, RoleNote>
   /** The nodes that are blocked on a transaction. */
@@ -73,6 +75,7 @@ class StateFold {
   readonly #sources: StateSources
   readonly #reports: ReadonlyMap<string, FaultReport>
   readonly #active = new Map<string, Impairment>()
+  readonly #inert = new Map<string, Impairment>()
   /** The active faults that stop nodes. */
   readonly #stopping = new Set<FaultReport>()
   /** By node, the latest fault that damaged its disk or stopped it. */
@@ -86,6 +89,7 @@ class StateFold {
   #changes: readonly MemberChange[] = []
   #repairs: Ending[] = []
   #impairments: readonly Impairment[] | null = null
+  #masked: readonly Impairment[] = []
 
   constructor(sources: StateSources) {
     this.#sources = sources
@@ -107,12 +111,16 @@ class StateFold {
   state(fromUs: number, untilUs: number): ClusterState {
     const repairs = this.#repairs
     this.#repairs = []
-    this.#impairments ??= this.#currentImpairments()
+    if (this.#impairments === null) {
+      this.#impairments = this.#currentImpairments()
+      this.#masked = this.#maskedBy(this.#impairments.filter(({ isTotal }) => isTotal))
+    }
     const blocked = [...new Set(this.#blocked.values())]
     return {
       fromUs,
       untilUs,
       impairments: this.#impairments,
+      masked: this.#masked,
       roles: this.#roles,
       blocked,
       changes: this.#changes,
@@ -122,8 +130,12 @@ class StateFold {
 
   #onInjected(fault: string): void {
     const report = this.#reports.get(fault)
-    if (report === undefined || report.inert === true) return
+    if (report === undefined) return
     const impairment = impairmentOf(report, this.#sources.nodes, this.#sources.deadlineUs)
+    if (report.inert === true) {
+      if (impairment !== null) this.#inert.set(fault, impairment)
+      return
+    }
     // A command is never healed, but a later one supersedes it.
     if (impairment?.cause === 'reconfiguration')
       for (const [id, { cause }] of this.#active) if (cause === 'reconfiguration') this.#active.delete(id)
@@ -141,6 +153,7 @@ class StateFold {
 
   #onHealed(fault: string): void {
     this.#active.delete(fault)
+    this.#inert.delete(fault)
     this.#stopping.delete(this.#reports.get(fault)!)
     this.#repairs.push({ kind: 'healed', fault })
   }
@@ -163,6 +176,12 @@ class StateFold {
       else this.#repairing.delete(node)
       this.#impairments = null
     }
+  }
+
+  #maskedBy(total: readonly Impairment[]): Impairment[] {
+    if (this.#inert.size > impairmentsMax) return []
+    const isCut = (link: string): boolean => total.some(({ links }) => links.has(link))
+    return [...this.#inert.values()].filter(({ links, severity }) => severity >= 1 && [...links].some(isCut))
   }
 
   #currentImpairments(): readonly Impairment[] {

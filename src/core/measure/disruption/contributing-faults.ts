@@ -37,7 +37,15 @@ export function addPreempted(
   injectedUs: (fault: string) => number,
 ): void {
   const harmful = new Set<string>()
+  const own = new Map(episodes.map((episode) => [episode, episode.explanation.faults]))
+  let earlier: Episode[] = []
   for (const episode of episodes) {
+    earlier = earlier.filter(({ untilUs }) => untilUs > episode.fromUs)
+    for (const other of earlier) {
+      if (isCoveredBy(episode, other)) addFaults(episode, own.get(other)!)
+      if (isCoveredBy(other, episode)) addFaults(other, own.get(episode)!)
+    }
+    earlier.push(episode)
     for (const fault of episode.explanation.faults) harmful.add(fault)
     if (episode.explanation.faults.length === 0) continue
     // A degradation that the cluster had borne for some time would not have disrupted it.
@@ -51,7 +59,12 @@ export function addPreempted(
     let coveredUs = 0
     for (const state of history.during(episode)) {
       const others = cached(known, state.impairments, () =>
-        sufficientIn(significantIn(state).filter(isOther), [before, state], episode, history),
+        sufficientIn(
+          [...significantIn(state), ...state.masked].filter(isOther),
+          [before, state],
+          episode,
+          history,
+        ),
       )
       if (others.length === 0) continue
       coveredUs += Math.min(state.untilUs, episode.untilUs) - Math.max(state.fromUs, episode.fromUs)
@@ -59,6 +72,14 @@ export function addPreempted(
     }
     if (coveredUs >= preemptedShareMin * lengthUs(episode)) addFaults(episode, [...faults])
   }
+}
+
+/** Whether another episode held up requests of every kind and client for much of this one. */
+function isCoveredBy(episode: Episode, other: Episode): boolean {
+  if (episode.explanation.faults.length === 0 || other.scope !== null || other.isSporadic === true)
+    return false
+  const overlapUs = Math.min(episode.untilUs, other.untilUs) - Math.max(episode.fromUs, other.fromUs)
+  return overlapUs >= preemptedShareMin * lengthUs(episode)
 }
 
 /** Those of the other impairments of a state that would have held up the episode's requests, with the leaders from before it or those of then. */
@@ -73,7 +94,7 @@ function sufficientIn(
   const misses = [...episode.misses]
   // A blocked client sends nothing else, so the missed requests are only a sample of those that were affected.
   const all = new Set<readonly Need[]>(
-    episode.scope === 'keys' || episode.clearedUs === null
+    episode.scope === 'keys' || (episode.clearedUs === null && episode.isSporadic === true)
       ? misses.map(({ operation }) => history.needsOf(operation, state))
       : history.workloadNeeds(state),
   )

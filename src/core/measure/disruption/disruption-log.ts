@@ -83,6 +83,7 @@ export class DisruptionLog {
       )
       episode.fromUs = Math.max(episode.fromUs, period.fromUs, onsetUs === Infinity ? 0 : onsetUs)
     }
+    for (const episode of found) episode.isSporadic = this.#timelyIn(episode).length > 2 * episode.misses.size
     found.sort((a, b) => a.fromUs - b.fromUs)
     this.#discountBackground(found, misses, period, injectedUs)
     addTriggers(found, injectedUs, this.#model.retryUs)

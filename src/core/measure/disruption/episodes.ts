@@ -25,6 +25,8 @@ export interface Episode {
   clearedUs: number | null
   scope: Obstacle['scope']
   misses: Set<Request>
+  /** Most requests met the deadline meanwhile. Known once all episodes are found. */
+  isSporadic?: boolean
 }
 
 /** Missed requests that are further apart belong together only while the same faults degrade the cluster. */

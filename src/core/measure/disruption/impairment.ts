@@ -34,7 +34,7 @@ export function impairmentOf(
   deadlineUs: number,
 ): Impairment | null {
   const kind = kindNamed(report.kind)
-  if (kind === undefined || kind === null || report.inert === true) return null
+  if (kind === undefined || kind === null) return null
   const action = 'action' in report ? report.action : null
   const degraded = (cause: Cause, severity: number): Impairment => ({
     fault: report.fault,

@@ -95,6 +95,10 @@ thead th {
   white-space: nowrap;
 }
 
+tbody td:first-of-type {
+  min-width: 104px;
+}
+
 .time {
   min-height: 24px;
   padding: 0;
