@@ -21,7 +21,7 @@ footer { margin-top: 20px; padding-top: 8px; border-top: 1px solid var(--line); 
 .story { padding: 0; list-style: none; } .story li { display: grid; grid-template-columns: 64px 1fr; padding: 2px 0; } .tag { padding: 0 4px; border: 1px solid var(--ink); border-radius: 2px; font-size: 11px; white-space: nowrap; }
 table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; } th { color: var(--dim); font-weight: 600; text-align: left; } td, th { padding: 4px 12px 4px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
 .rules { columns: 2; column-gap: 32px; margin: 4px 0 0; padding: 0; list-style: none; } .rules li { break-inside: avoid; } .rules .mono { white-space: nowrap; } .checks .mono { white-space: nowrap; } .checks + h3 { margin-top: 12px; }
-.disruptions { margin: 12px 0 16px; } .disruptions td:first-child { white-space: nowrap; }
+.disruptions { margin: 12px 0 16px; } .disruptions td:first-child, .disruptions th { white-space: nowrap; }
 .change { margin-top: 16px; } .change td, .change th { padding-right: 0; padding-left: 12px; text-align: right; } .change td:first-child { padding-left: 0; text-align: left; }
 .facts td:first-child { width: 200px; color: var(--dim); } .facts td:last-child { overflow-wrap: anywhere; }
 .mono, pre { font-family: "JetBrains Mono", ui-monospace, "Cascadia Mono", Menlo, Consolas, monospace; font-size: 12px; font-weight: 400; } .word { white-space: nowrap; }
