@@ -19,6 +19,9 @@ export interface SummaryText {
   }[]
 }
 
+/** A dense random schedule can blame hundreds of faults for one disruption. */
+export const listedFaultsMax = 12
+
 export function summaryText(story: Story, language: Language): SummaryText {
   const { headline, lines, figures, phases } = story
   return {
@@ -38,11 +41,17 @@ function disruptionLines(story: Story, language: Language): string[] {
   const rows = story.disruptions.map(({ time, affected, cause, ending, faults }) => {
     const row = sentence('disruption.row', { time, affected, cause, ending })
     return speak(
-      faults.length === 0 ? row : sentence('disruption.faults', { row, faults: faults.join(',') }),
+      faults.length === 0 ? row : sentence('disruption.faults', { row, faults: idList(faults) }),
       language,
     )
   })
   return [...rows, ...unlistedNote(story, language)]
+}
+
+function idList(faults: readonly string[]): string {
+  return faults.length > listedFaultsMax
+    ? `${faults.slice(0, listedFaultsMax).join(',')},…`
+    : faults.join(',')
 }
 
 /** Empty if every disruption has a row. */

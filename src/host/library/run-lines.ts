@@ -16,7 +16,7 @@ import { struckText } from '../../core/trace/injection.ts'
 import { refusalSentences } from '../../core/i18n/refusal-text.ts'
 import { speak, wordOf } from '../../core/i18n/speak.ts'
 import { byCost } from '../../core/narrative/disruption-rows.ts'
-import { summaryText } from '../../core/narrative/summary-text.ts'
+import { listedFaultsMax, summaryText } from '../../core/narrative/summary-text.ts'
 import { targetWords } from '../../core/i18n/target-words.ts'
 import { checkName, verdictLabel } from '../../core/i18n/verdict-text.ts'
 import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
@@ -63,7 +63,9 @@ export function runLines(
 }
 
 function rerunHint({ measures, experiment }: RunRecord, language: Language): string[] {
-  const [largest] = byCost(measures.disruptions.filter(({ faults }) => faults.length > 0))
+  const [largest] = byCost(
+    measures.disruptions.filter(({ faults }) => faults.length > 0 && faults.length <= listedFaultsMax),
+  )
   // A Maelstrom test has its own command.
   if (largest === undefined || cardOf(experiment).external !== undefined) return []
   return [`  ${speak(sentence('disruption.rerun', { faults: largest.faults.join(',') }), language)}`]

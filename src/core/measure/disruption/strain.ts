@@ -122,6 +122,6 @@ function explanationBy(blamed: readonly Impairment[]): Explanation {
   const { cause } = (degraded.length > 0 ? degraded : blamed).reduce((worst, one) =>
     one.severity > worst.severity ? one : worst,
   )
-  const nodes = [...new Set(blamed.flatMap((one) => (one.cause === cause ? one.nodes : [])))]
+  const nodes = [...new Set(blamed.flatMap((one) => (one.cause === cause ? one.nodes : [])))].sort()
   return { cause, faults: faultsOf(blamed), evidence: { nodes } }
 }
