@@ -62,7 +62,7 @@ export const loadableByRenderer: Readonly<Record<string, readonly RegExp[]>> = {
   'src/core/debug/explore/': [/^words\.ts$/],
   'src/core/check/': [/(words|check-names|anomaly|isolation-level|linearization-points)\.ts$/],
   'src/core/protocol/': [
-    /^(cards|card-of|code-card|code-words|contract|nested)\.ts$/,
+    /^(cards|card-of|code-card|code-words|contract|nested|tolerance)\.ts$/,
     /^[^/]+\/(card|words|invariant-words|membership)\.ts$/,
     /^(?!atomic-commitment\/)[^/]+\/(messages|state)\.ts$/,
     /^external\/[^/]+\.ts$/,
