@@ -120,6 +120,35 @@ test('A broken file is refused with its line, and the next one opens.', async ({
   await expect(analysis.answer).toHaveAttribute('data-answer', 'ok')
 })
 
+test('An ambiguous log offers its readings, and a typed value map changes the verdict.', async ({
+  app: page,
+}) => {
+  const analysis = new Analysis(page)
+  await analysis.show()
+  const record = (op: string, value: number, code: number, at: number): string =>
+    JSON.stringify({
+      client: at,
+      input: { op, key: 'x', value },
+      code,
+      start_ms: 10 * at,
+      end_ms: 10 * at + 4,
+    })
+  await analysis.drop(
+    'log.jsonl',
+    [record('put', 1, 200, 0), record('put', 2, 409, 1), record('get', 2, 200, 2)].join('\n'),
+  )
+  await expect(analysis.answer).toHaveAttribute('data-answer', 'unknown')
+  // The check for untranslated keys would take names such as input.op for keys.
+  expect([...(await page.evaluate(clippedTexts)), ...(await axeOffences(page))]).toEqual([])
+  await page.getByTestId('reading-choices').getByRole('button', { name: '409=fail' }).click()
+  await expect(analysis.answer).toHaveAttribute('data-answer', 'illegal')
+  const values = page.getByLabel(t('analysis.mapValues', { name: 'code' }))
+  await expect(values).toHaveValue('200=ok, 409=fail')
+  await values.fill('200=ok, *=info')
+  await page.getByRole('button', { name: t('analysis.readAgain') }).click()
+  await expect(analysis.answer).toHaveAttribute('data-answer', 'ok')
+})
+
 test('A check that takes too long is cancelled and says so.', async ({ app: page }) => {
   const analysis = new Analysis(page)
   await analysis.show()

@@ -355,7 +355,7 @@ function answer(
 function outputOf(operation: OperationDraft, value: Json): Json {
   const { f, input } = operation
   if (f === 'read' || f === 'txn') return value
-  if (f === 'write') return null
+  if (f === 'write' && !operation.isImplied) return null
   if (isCas(operation))
     return typeof value === 'boolean' || (f !== 'cas' && value !== null && !Array.isArray(value))
       ? value

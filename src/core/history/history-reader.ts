@@ -24,7 +24,7 @@ import {
 } from './history-problem.ts'
 import { LineSplitter } from './line-splitter.ts'
 import { eventOfLogLine } from './log-line.ts'
-import type { ReadingReport } from './reading-report.ts'
+import type { ReadColumn, ReadingReport } from './reading-report.ts'
 import { RecordSplitter } from './record-splitter.ts'
 import type { RecordedHistory } from './recorded-history.ts'
 
@@ -109,7 +109,10 @@ export class HistoryReader {
       format: this.#isUnrecognised() ? null : (this.#shape?.format ?? null),
       dialect: this.#table?.dialect ?? null,
       layout: columns?.layout ?? null,
-      columns: columns?.columns.map(({ name, field, unit, source }) => ({ name, field, unit, source })) ?? [],
+      columns:
+        columns?.columns.map(({ name, field, unit, source, isTranslated }): ReadColumn =>
+          isTranslated ? { name, field: 'outcome', unit, source: 'map' } : { name, field, unit, source },
+        ) ?? [],
       ignored: columns?.ignored.map(({ name }) => name) ?? [],
       missing,
       notes: this.#isUnrecognised() ? [] : [...sentences, ...leftOutNotes(this.#leftOut())],

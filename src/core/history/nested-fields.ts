@@ -1,6 +1,14 @@
 import type { Json } from '../base/json.ts'
-import { isAnnotation, isGuess, layoutOf, mappedTarget, recognisedColumn } from './field-names.ts'
+import {
+  isAnnotation,
+  isErrorName,
+  isGuess,
+  layoutOf,
+  mappedTarget,
+  recognisedColumn,
+} from './field-names.ts'
 import type { Mapping } from './mapping.ts'
+import { outcomeNamed } from './outcome-words.ts'
 import type { HistoryField } from './reading-report.ts'
 import type { Members } from './record-fields.ts'
 import { standardName } from './standard-names.ts'
@@ -74,12 +82,18 @@ export class NestedFields {
     const name = f === undefined ? null : record[f]
     const isRegister =
       typeof name === 'string' && ['read', 'write', 'cas', 'delete'].includes(standardName(name))
-    if (field === 'output')
-      return (
-        isRegister &&
-        !this.#hasMapValues &&
-        (holdsValue || inner.includes('outcome') || (this.#hasOpenedValue && inner.includes('key')))
+    const holdsOutcome =
+      inner.includes('outcome') ||
+      Object.keys(value).some((one) => isErrorName(one) || outcomeNamed(one) === 'ok')
+    if (field === 'output') {
+      const hasMapValue = Object.keys(record).some(
+        (one) => this.#fieldOf(one) === 'value' && isMap(record[one]),
       )
+      if (!isRegister || this.#hasMapValues || (hasMapValue && !this.#hasOpenedValue)) return false
+      const isUpdate = standardName(name) !== 'read'
+      return isUpdate || holdsValue || holdsOutcome || (this.#hasOpenedValue && inner.includes('key'))
+    }
+    if (field === null && holdsOutcome) return true
     const hasKey = !this.#hasKey && inner.includes('key')
     // Jepsen's `value` is what an operation adds, sends or writes.
     return path === 'value' ? hasKey && isRegister && (holdsValue || !inner.includes(null)) : hasKey

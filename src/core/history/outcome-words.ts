@@ -32,6 +32,11 @@ export function flagOf(text: string): boolean | null {
   return /^(?:true|t|yes|y|1)$/i.test(text) ? true : /^(?:false|f|no|n|0)$/i.test(text) ? false : null
 }
 
+/** Data frames write the code 200 as `200.0` once its column has an empty cell. */
+export function withoutPointZero(text: string): string {
+  return /^-?\d+\.0$/.test(text) ? text.slice(0, -2) : text
+}
+
 export function isHttpStatus(text: string): boolean {
   return /^[2-5][0-3]\d$/.test(text)
 }

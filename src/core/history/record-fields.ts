@@ -4,7 +4,7 @@ import type { Outcome } from '../model/operation.ts'
 import { isAnnotation, isCollectionName, isErrorName, isGuess, recognisedColumn } from './field-names.ts'
 import { Misreading, quoted, type TextPlace } from './history-problem.ts'
 import { optionsText } from './mapping.ts'
-import { soundsLikeFailure } from './outcome-words.ts'
+import { soundsLikeFailure, withoutPointZero } from './outcome-words.ts'
 import {
   previewRowsMax,
   timeFields,
@@ -34,6 +34,8 @@ export interface Column extends ReadColumn {
   readonly isRemark: boolean
   /** Whether it is one of several columns for its field. */
   isShared: boolean
+  /** Whether a value map takes outcomes from it, although it is not the column for `outcome`. */
+  isTranslated?: true
   /** Of an ignored column: the records in which it is not empty. */
   filled: number
   /** Whether operations keep cells of it in their `rest`. */
@@ -75,7 +77,9 @@ export class RecordFields {
 
   /** Columns that hold data and are not read. */
   get ignored(): readonly Column[] {
-    return this.columns.filter(({ field, filled }) => field === null && filled > 0)
+    return this.columns.filter(
+      ({ field, filled, isTranslated }) => field === null && filled > 0 && !isTranslated,
+    )
   }
 
   /** Ignored columns that may hold a field under a name that is not known. */
@@ -255,7 +259,7 @@ function twoColumns({ name }: Column, other: Column, place: TextPlace): Misreadi
 /** Keeps a cell that was not read, so that its possible meanings can be examined. */
 export function keep(fields: Fields, column: Column, value: Json): void {
   column.isKept = true
-  if (column.name !== '__proto__') (fields.rest ??= {})[column.name] = value
+  if (column.name !== '__proto__') (fields.rest ??= {})[column.name] = typeof value === 'string' ? withoutPointZero(value) : value
 }
 
 function cellText(value: Json | undefined): string {

@@ -1,5 +1,6 @@
 import type { Json } from '../base/json.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
+import { outcomeNamed } from './outcome-words.ts'
 import type { RecordedHistory, RecordedOperation } from './recorded-history.ts'
 
 const synonyms = new Map(
@@ -50,7 +51,11 @@ export function withStandardNames(history: RecordedHistory): { history: Recorded
       one.f === 'cas' && isFlag(one.output) ? { ...one, output: one.output === 1 } : one,
     )
   }
-  return { history: notes.length === 0 ? history : { ...history, operations }, notes }
+  const isAcknowledged = ({ f, output }: RecordedOperation): boolean =>
+    f === 'cas' && outcomeNamed(output) === 'ok'
+  if (used.has('cas') && operations.some(isAcknowledged))
+    operations = operations.map((one) => (isAcknowledged(one) ? { ...one, output: true } : one))
+  return { history: operations === history.operations ? history : { ...history, operations }, notes }
 }
 
 function isFlag(value: Json): boolean {

@@ -9,7 +9,7 @@ import { timeUnits, type TimeUnit } from './reading-report.ts'
 const placesOf = { ns: 0, us: 3, ms: 6, s: 9, none: 9 } as const
 const decimal = /^([+-]?)(?=\.?\d)(\d{0,40})(?:\.(\d{0,40}))?(?:e([+-]?\d{1,2}))?$/i
 const iso =
-  /^(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))? ?(Z|[+-]\d\d(?::?\d\d)?)?$/i
+  /^(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))? ?(Z|UTC|[+-]\d\d(?::?\d\d)?)?(?:(?<=[+-]\d{4}) [A-Z]{2,5}(?: m=[+-][\d.]+)?)?$/i
 const exactMax = 2n ** 52n
 /** Times are counted in billionths of a nanosecond, because a `time` without a unit may really be in seconds. */
 const finePlaces = 9

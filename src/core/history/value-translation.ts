@@ -3,7 +3,7 @@ import type { Outcome } from '../model/operation.ts'
 import { phrase } from '../model/sentence.ts'
 import { Misreading, quoted, type TextPlace } from './history-problem.ts'
 import { optionsText, otherValues, type ValueMap, type ValueMaps } from './mapping.ts'
-import { isOutcome, outcomeNamed } from './outcome-words.ts'
+import { isOutcome, outcomeNamed, withoutPointZero } from './outcome-words.ts'
 import { standardName } from './standard-names.ts'
 import type { Column, Fields, Members, RecordFields } from './record-fields.ts'
 
@@ -35,11 +35,13 @@ export class ValueTranslation {
       if (operation !== null && ![f, valueText(fields.f)].some((name) => standardName(name) === operation))
         continue
       const { field } = column
+      if (field === null && operation === null) column.isTranslated = true
       const cell = valueText(members[column.name])
-      const text = field === 'f' && !Object.hasOwn(values, cell) ? standardName(cell) : cell
+      const text = Object.hasOwn(values, cell) ? cell : field === 'f' ? standardName(cell) : withoutPointZero(cell)
       const other = text === '' ? undefined : values[otherValues]
-      const meaning = Object.hasOwn(values, text) ? values[text] : other
+      const written = Object.hasOwn(values, text) ? values[text] : other
       const holdsOutcomes = field === null || field === 'outcome'
+      const meaning = holdsOutcomes ? (outcomeNamed(written ?? null) ?? written) : written
       if (meaning === undefined) {
         if (!holdsOutcomes || text === '') continue
         const named = outcomeNamed(text)

@@ -54,6 +54,7 @@ export const logPhrases = {
   'ok, fail or info, or a column that holds f, type, key, value or output':
     'ok、fail 或 info，或者该列应是 f、type、key、value 或 output',
   '{0} Operations can be renamed, for example with {1}': '{0}可以重命名操作，例如使用 {1}',
+  '{0} They may be in columns of their own, as with {1}': '{0}这两个值也可以各占一列，例如使用 {1}',
   'only the member {0} of this document was read': '只读取了此文档的成员 {0}',
   '{0} statements were grouped into {1} transactions': '{0} 条语句被组成 {1} 个事务',
   'the statement {0}': '语句 {0}',

@@ -7,7 +7,7 @@ import type { BoundReached } from '../../core/check/budget.ts'
 import type { HistoryModel } from '../../core/check/history-check.ts'
 import { checkNamed, checkRecordedHistory, firstMisfit } from '../../core/check/check-history.ts'
 import { unlessNothingSucceeded } from '../../core/check/nothing-succeeded.ts'
-import { operationNamesAdvice } from '../../core/history/operation-names.ts'
+import { casColumnsAdvice, operationNamesAdvice } from '../../core/history/misfit-advice.ts'
 import {
   closestModel,
   fittingModels,
@@ -301,6 +301,12 @@ export class HistorySession {
     const file = reading.files[reading.parts[misfit.index] ?? 0]!
     const place = line === undefined ? phrase`operation ${misfit.index}` : phrase`line ${line}`
     const problem = phrase`${file}: ${place}: found ${f} of ${process}, which does not fit the model ${models[0]!.id}: ${misfit.expected}.`
+    const map =
+      modelFile === null ? casColumnsAdvice(history.operations[misfit.index]!, reading.report.columns) : null
+    if (map !== null)
+      throw new Refusal(
+        phrase`${problem} They may be in columns of their own, as with ${optionsText({ map })}`,
+      )
     throw new Refusal(modelFile === null ? withNamesAdvice(problem, reading, models[0]!) : problem)
   }
 

@@ -162,7 +162,7 @@ async function load(): Promise<void> {
                 :disabled="!analysis.canReopen"
                 :aria-label="t('analysis.mapValues', { name: column.name })"
                 :title="t('analysis.valuesHint')"
-                :placeholder="examples[edits.get(column.name) ?? column.field ?? 'outcome']"
+                :placeholder="examples[edits.get(column.name) ?? column.field ?? '']"
                 :value="valuesText(column.name)"
                 @input="type(column.name, $event)"
               />

@@ -219,7 +219,8 @@ test('what was there at first can be said, and only of what can begin with it', 
   expect(await faultline('check', first, '--model', 'mutex', '--initial', '0')).toBe(1)
   const counter = file(
     'counter.edn',
-    '{:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value 3}',
+    '{:process 0 :type :invoke :f :add :value 1} {:process 0 :type :ok :f :add :value 1} ' +
+      '{:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value 4}',
   )
   expect(await faultline('check', counter, '--model', 'counter', '--initial', '3')).toBe(0)
   expect(await faultline('check', counter, '--model', 'counter', '--initial', 'three')).toBe(1)

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { checkHistory } from '../../../src/library/index.ts'
 import { adviceIn, checkLog, readingsIn } from './check-log.ts'
 
 /** A table whose operations run one after another. */
@@ -40,6 +41,23 @@ describe('a verdict that depends on the reading is unknown, and each offered opt
     ['a status in unknown words', withColumn('status', ...beside(stale, 'done', 'lost', 'done')), '"status"'],
     ['a 404 for a key that was written', withColumn('status', '0,put,x,1,,200', '1,get,x,,,404'), '"404"'],
     ['a message in place of a result', kv('0,put,x,1,', '1,get,x,,ErrNoLeader'), 'ErrNoLeader'],
+    ['an exit status as the result', kv('0,put,x,a,0', '0,put,x,b,110', '1,get,x,,a'), '"110"'],
+    [
+      'a message as the value of a return',
+      events('time', [0, 'write', 1, 0], [0, 'write', 2, 5], [1, 'read', 1, 9])
+        .replaceAll('"ok"', '"return"')
+        .replace('2,"time":6', '"ErrWrongLeader","time":6'),
+      'ErrWrongLeader',
+    ],
+    [
+      'results under an unknown name',
+      events('time', [0, 'write', 1, 0], [1, 'read', 1, 9]).replace(
+        '"value":1,"time":10',
+        '"saw":1,"time":10',
+      ),
+      '"saw"',
+    ],
+    ['codes as a data frame writes them', withColumn('code', ...beside(fresh, '200.0', '409.0', '200.0')), '"409"'],
     ['a zero for a deleted key', kv('0,put,x,1,', '0,del,x,,', '1,get,x,,0'), '"0"'],
     ['small numbers that a put returns', kv('0,put,x,1,', '0,put,x,2,1', '1,put,x,3,1'), 'result of put'],
     [
@@ -124,6 +142,25 @@ test.each([
   ['two increments that return one count', 'illegal', kv('0,incr,x,5,5', '1,incr,x,2,7', '0,incr,x,2,7')],
   ['puts that return the previous value', 'ok', kv('0,put,x,a,', '1,put,x,b,a', '0,put,x,c,b')],
   ['a put that returns an overwritten value', 'illegal', kv('0,put,x,a,', '1,put,x,b,a', '0,put,x,c,a')],
+  [
+    'an error inside the result',
+    'ok',
+    lines(
+      ...[
+        { op: 'put', value: 1 },
+        { op: 'put', value: 2, result: { error: 'NotLeader' } },
+        { op: 'get', result: 1 },
+      ].map((one, at) => ({ client: at, ...one, start: 2 * at, end: 2 * at + 1 })),
+    ),
+  ],
+  [
+    'times as Go prints them',
+    'illegal',
+    kv(...stale).replace(
+      /,(\d+)(?=,\d+$|$)/gm,
+      (_, ms: string) => `,2026-01-02 10:00:00.${ms.padStart(3, '0')} +0100 CET m=+0.1`,
+    ),
+  ],
   ['puts that return revisions', 'ok', kv('0,put,x,a,7', '1,put,x,b,8', '0,get,x,,b')],
   ['a read of nothing after a delete', 'ok', kv('0,put,x,a,OK', '1,delete,x,,1', '0,get,x,,')],
   [
@@ -221,6 +258,7 @@ describe('the first option that a refusal prints leads to the verdict', () => {
       {},
     ],
     ['unknown operations', kv('0,store,x,1,', '0,store,x,2,', '1,fetch,x,,1'), {}],
+    ['a cas in two columns', withColumn('old,new', '0,put,x,1,,,', '1,cas,x,,OK,1,2', '0,cas,x,,OK,1,3'), {}],
     ['numbered operations', kv('0,1,x,1,', '0,1,x,2,', '1,0,x,,1'), {}],
     [
       'unknown event types',
@@ -259,6 +297,13 @@ describe('the first option that a refusal prints leads to the verdict', () => {
     expect(refusal.answer).toBe('refused')
     expect((await checkLog(log, { ...options, ...adviceIn(refusal.text)[0] })).answer).toBe('illegal')
   })
+})
+
+test('checkHistory offers mappings for an ambiguous log, and takes each of them', async () => {
+  const log = withColumn('code', ...beside(fresh, '200', '409', '200'))
+  const { answer, readings = [] } = await checkHistory(log)
+  expect([answer, ...readings.map((one) => one.answer)]).toEqual(['unknown', 'ok', 'illegal'])
+  for (const one of readings) expect((await checkHistory(log, { mapping: one.mapping })).answer).toBe(one.answer)
 })
 
 describe('several files', () => {

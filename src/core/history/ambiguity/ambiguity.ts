@@ -31,15 +31,12 @@ export interface ReadLog {
   readonly columnsOf: (field: HistoryField) => readonly string[]
 }
 
-/** Whether the mapping says what the values of a column mean, at least for one operation. */
+/** Whether the mapping has a value map for a column, or with `operation`, one for that operation alone. */
 export function hasValueMap({ values = {} }: Mapping, column: string, operation?: string): boolean {
-  const isColumn = (name: string): boolean => name.toLowerCase() === column.toLowerCase()
   return Object.keys(values).some((subject) => {
+    if (operation === undefined) return subject.toLowerCase() === column.toLowerCase()
     const scope = scopeOf(subject)
-    return (
-      isColumn(subject) ||
-      (isColumn(scope.name) && operation !== undefined && scope.operation === standardName(operation))
-    )
+    return scope.name.toLowerCase() === column.toLowerCase() && scope.operation === standardName(operation)
   })
 }
 

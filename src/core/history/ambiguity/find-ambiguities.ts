@@ -12,7 +12,7 @@ import { valueText } from '../value-translation.ts'
 import { hasValueMap, type Ambiguity, type ReadLog } from './ambiguity.ts'
 import { identityAmbiguity } from './identity-columns.ts'
 import { outcomeAmbiguity } from './outcome-columns.ts'
-import { previousValueAmbiguity, resultAmbiguities } from './unused-results.ts'
+import { previousValueAmbiguity, readResultAmbiguity, resultAmbiguities } from './unused-results.ts'
 
 /** Everything that the files of a history leave open and the mapping does not settle. */
 export function findAmbiguities(
@@ -53,7 +53,7 @@ function columnAmbiguity(log: ReadLog, column: string): Ambiguity | null {
   if (outcome?.needsRereading === true || log.columnsOf('outcome').includes(column)) return outcome
   const previous = previousValueAmbiguity(log, column)
   if (previous !== null) return previous
-  const identity = identityAmbiguity(log, column)
+  const identity = readResultAmbiguity(log, column) ?? identityAmbiguity(log, column)
   if (identity === null || outcome === null) return identity ?? outcome
   return {
     kind: identity.kind,

@@ -45,7 +45,7 @@ export function outcomeAmbiguity(log: ReadLog, column: string): Ambiguity | null
       : [isOutcomeColumn ? plain('info') : { map: { [column]: 'ignore' } }]
   if (open.length > 0) {
     // Where no value is known to mean success, the commonest is tried first.
-    const spared = having('success').length > 0 ? [null] : [...open.slice(0, 2), null]
+    const spared = having('success').length > 0 && open.length !== 2 ? [null] : [...open.slice(0, 2), null]
     for (const kept of spared)
       for (const outcome of ['info', 'fail'] as const)
         readings.push(reading((text) => (text === kept ? 'ok' : outcome)))
@@ -175,7 +175,7 @@ function mayBeCodes(column: string, tallies: ReadonlyMap<string, Tally>): boolea
   const counts = [...tallies.values()].map(({ count }) => count)
   const total = counts.reduce((sum, count) => sum + count, 0)
   if (texts.every((text) => /^-?[\d.]+$/.test(text))) {
-    const hasSuccess = texts.includes('0') || texts.includes('1') || tallies.has('')
+    const hasSuccess = texts.some((text) => Number(text) === 0) || texts.includes('1') || tallies.has('')
     if (!hasSuccess || !texts.every((text) => /^-?\d{1,5}$/.test(text))) return false
   }
   const isRepeated = counts[0]! > 1 && (counts[0]! >= total / 5 || texts.length <= listedMax)

@@ -1,6 +1,7 @@
 /** Whether a recorded result means more, or something else, than a built-in model would take from it. */
 import type { Json } from '../../base/json.ts'
 import { phrase } from '../../model/sentence.ts'
+import { isAnnotation } from '../field-names.ts'
 import { quoted } from '../history-problem.ts'
 import { otherValues, type Mapping } from '../mapping.ts'
 import type { OperationDraft } from '../operation-draft.ts'
@@ -27,11 +28,34 @@ export function resultAmbiguities(log: ReadLog): Ambiguity[] {
   const written = once(() => writtenValues(log))
   for (const [f, name] of log.names) {
     if (hasValueMap(log.mapping, source, f)) continue
-    const own = (): OperationDraft[] => log.operations.filter((one) => one.f === f && one.outcome === 'ok')
+    const own = (): OperationDraft[] =>
+      log.operations.filter(
+        (one) => one.f === f && one.outcome === 'ok' && (column !== undefined || one.isImplied),
+      )
     if (name === 'read') found.push(strangeReads(log, source, f))
-    else if (column !== undefined && updates.has(name)) found.push(ofUpdates(log, column, own(), written))
+    // Where a completion has its result under `value`, Jepsen's own logs state the outcome beside it.
+    else if (updates.has(name)) found.push(ofUpdates(log, source, own(), written))
   }
   return found.filter((one) => one !== null)
+}
+
+/** A column that was not read and has values for reads alone, none of which has a result. */
+export function readResultAmbiguity({ operations, names }: ReadLog, column: string): Ambiguity | null {
+  const isFilled = ({ rest }: OperationDraft): boolean => valueText(rest?.[column]) !== ''
+  const fits = (one: OperationDraft): boolean =>
+    names.get(one.f) === 'read' ? one.output === null : !isFilled(one)
+  if (
+    isAnnotation(column) ||
+    !operations.every(fits) ||
+    !operations.some((one) => one.outputKnown && isFilled(one))
+  )
+    return null
+  return {
+    kind: 'result',
+    question: phrase`what the column ${quoted(column)} holds`,
+    readings: ['ignore', 'output'].map((target) => ({ map: { [column]: target } })),
+    needsRereading: false,
+  }
 }
 
 /** A column that was not read and has, for writes, values that other writes wrote. */
@@ -101,7 +125,14 @@ function ofUpdates(
   const echoes = new Set(
     answered.flatMap(({ input, output }) => (input === output ? [valueText(output)] : [])),
   )
+  const zeros = counts.get('0') ?? 0
+  const isExitStatus =
+    name === 'write' &&
+    zeros > 0 &&
+    [...counts.values()].every((count) => count <= zeros) &&
+    (zeros > 1 || (!areFlags && texts.length === 2))
   const suspects = texts.filter((text) => {
+    if (isExitStatus) return text !== '0'
     if (isHttp) return !text.startsWith('2')
     if (outcomeNamed(text) === 'ok' || text === 'true' || echoes.has(text)) return false
     if (text === 'false' || soundsLikeFailure(text)) return true

@@ -1,4 +1,6 @@
 import { groupBy } from '../base/group-by.ts'
+import type { OperationDraft } from './operation-draft.ts'
+import type { ColumnMap, ReadColumn } from './reading-report.ts'
 import type { ValueMap } from './mapping.ts'
 import type { RecordedOperation } from './recorded-history.ts'
 import { standardName } from './standard-names.ts'
@@ -11,6 +13,17 @@ export function operationNamesAdvice(operations: readonly RecordedOperation[]): 
   return names.length === 0 || names.length > 8
     ? null
     : Object.fromEntries(names.map(([f, own]) => [f, likeliest(own)]))
+}
+
+/** For a cas without `[from, to]`, the ignored columns that may hold the two. Null if it has none. */
+export function casColumnsAdvice(cas: RecordedOperation, columns: readonly ReadColumn[]): ColumnMap | null {
+  const [first, second] = Object.keys((cas as Partial<OperationDraft>).rest ?? {})
+  if (cas.f !== 'cas' || Array.isArray(cas.input) || first === undefined) return null
+  if (cas.input !== null) return { [first]: 'expected' }
+  const values = columns.flatMap(({ name, field }) => (field === 'value' ? [[name, 'value'] as const] : []))
+  return second === undefined
+    ? null
+    : { [first]: 'expected', [second]: 'value', ...Object.fromEntries(values) }
 }
 
 function likeliest(operations: readonly RecordedOperation[]): string {
