@@ -259,7 +259,8 @@ function twoColumns({ name }: Column, other: Column, place: TextPlace): Misreadi
 /** Keeps a cell that was not read, so that its possible meanings can be examined. */
 export function keep(fields: Fields, column: Column, value: Json): void {
   column.isKept = true
-  if (column.name !== '__proto__') (fields.rest ??= {})[column.name] = typeof value === 'string' ? withoutPointZero(value) : value
+  if (column.name !== '__proto__')
+    (fields.rest ??= {})[column.name] = typeof value === 'string' ? withoutPointZero(value) : value
 }
 
 function cellText(value: Json | undefined): string {

@@ -37,7 +37,11 @@ export class ValueTranslation {
       const { field } = column
       if (field === null && operation === null) column.isTranslated = true
       const cell = valueText(members[column.name])
-      const text = Object.hasOwn(values, cell) ? cell : field === 'f' ? standardName(cell) : withoutPointZero(cell)
+      const text = Object.hasOwn(values, cell)
+        ? cell
+        : field === 'f'
+          ? standardName(cell)
+          : withoutPointZero(cell)
       const other = text === '' ? undefined : values[otherValues]
       const written = Object.hasOwn(values, text) ? values[text] : other
       const holdsOutcomes = field === null || field === 'outcome'

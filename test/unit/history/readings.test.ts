@@ -57,7 +57,11 @@ describe('a verdict that depends on the reading is unknown, and each offered opt
       ),
       '"saw"',
     ],
-    ['codes as a data frame writes them', withColumn('code', ...beside(fresh, '200.0', '409.0', '200.0')), '"409"'],
+    [
+      'codes as a data frame writes them',
+      withColumn('code', ...beside(fresh, '200.0', '409.0', '200.0')),
+      '"409"',
+    ],
     ['a zero for a deleted key', kv('0,put,x,1,', '0,del,x,,', '1,get,x,,0'), '"0"'],
     ['small numbers that a put returns', kv('0,put,x,1,', '0,put,x,2,1', '1,put,x,3,1'), 'result of put'],
     [
@@ -303,7 +307,8 @@ test('checkHistory offers mappings for an ambiguous log, and takes each of them'
   const log = withColumn('code', ...beside(fresh, '200', '409', '200'))
   const { answer, readings = [] } = await checkHistory(log)
   expect([answer, ...readings.map((one) => one.answer)]).toEqual(['unknown', 'ok', 'illegal'])
-  for (const one of readings) expect((await checkHistory(log, { mapping: one.mapping })).answer).toBe(one.answer)
+  for (const one of readings)
+    expect((await checkHistory(log, { mapping: one.mapping })).answer).toBe(one.answer)
 })
 
 describe('several files', () => {
