@@ -142,6 +142,7 @@ describe.each([
 
 test.each([
   ['increments that return the new count', 'ok', kv('0,incr,x,,1', '1,incr,x,,2', '0,get,x,,2')],
+  ['increments that are never read', 'ok', kv('0,incr,x,,1', '1,incr,x,,2')],
   ['increments that return the old count', 'ok', kv('0,incr,x,,0', '1,incr,x,,1', '0,get,x,,2')],
   ['two increments that return one count', 'illegal', kv('0,incr,x,5,5', '1,incr,x,2,7', '0,incr,x,2,7')],
   ['puts that return the previous value', 'ok', kv('0,put,x,a,', '1,put,x,b,a', '0,put,x,c,b')],

@@ -1,5 +1,6 @@
 import type { RecordedHistory } from '../../history/recorded-history.ts'
-import type { HistoryCheck, HistoryModel } from '../history-check.ts'
+import type { Verdict } from '../../model/verdict.ts'
+import type { HistoryCheck, HistoryCheckInput, HistoryModel } from '../history-check.ts'
 import type { CounterResults } from '../linearizable/models/counter.ts'
 import { counterBounds } from '../workload/counter-bounds.ts'
 import { objectModel } from './object-model.ts'
@@ -15,7 +16,12 @@ const [returningNew, returningOld] = [counterWith('after'), counterWith('before'
  */
 export const counterObject: HistoryModel = {
   ...returningNew,
-  checks: { ...returningNew.checks, linearizable: either('linearizable'), sequential: either('sequential') },
+  checks: {
+    ...returningNew.checks,
+    linearizable: either('linearizable'),
+    sequential: either('sequential'),
+    counter: bounded,
+  },
 }
 
 function counterWith(results: CounterResults): HistoryModel {
@@ -62,6 +68,15 @@ function normalize(history: RecordedHistory): RecordedHistory {
         : one,
   )
   return { ...history, operations }
+}
+
+/** Results of updates are the only observations of a counter that is never read, and a linearization proves their bounds. */
+function bounded(input: HistoryCheckInput): Verdict {
+  const { operations } = input.history
+  const isObserved =
+    operations.every(({ f }) => f !== 'read') && operations.some(({ output }) => typeof output === 'number')
+  const verdict = isObserved ? either('linearizable')(input) : null
+  return verdict?.answer === 'ok' ? { ...verdict, check: 'counter' } : counterBounds(input)
 }
 
 function either(name: string): HistoryCheck {

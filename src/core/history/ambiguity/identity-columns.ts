@@ -7,9 +7,9 @@ import { isStatement } from '../statement-groups.ts'
 import { valueText } from '../value-translation.ts'
 import { counted, type Ambiguity, type ReadLog } from './ambiguity.ts'
 
-/** So many reads across the column's values, and more than this share, are no fault of a store but the rule. */
+/** So many reads across the column's values, and more than this share of what chance gives, are no fault of a store but the rule. */
 const crossingsMin = 3
-const crossingShareMin = 0.2
+const crossingShareMin = 0.3
 /** Objects that take turns so often do not pass for one correct object by chance. */
 const turnsMin = 20
 /** A column with one value per process describes the process, unless the processes are as short as transactions. */
@@ -88,7 +88,10 @@ function isCrossedByReads({ operations, names }: ReadLog, cells: readonly string
     reads++
     if (!written.has(`${text}\n${cells[at]!}`)) crossings++
   }
-  return crossings >= crossingsMin && crossings > crossingShareMin * reads
+  const counts = new Map<string, number>()
+  for (const cell of cells) counted(counts, cell)
+  const byChance = 1 - [...counts.values()].reduce((sum, count) => sum + (count / cells.length) ** 2, 0)
+  return crossings >= crossingsMin && crossings > crossingShareMin * byChance * reads
 }
 
 /** The statements of a transaction are consecutive operations of one process. */
