@@ -141,7 +141,7 @@ class RunMeter implements Meter {
     if (timeUs > this.#workUntilUs || (timeUs === this.#workUntilUs && kind !== 'completed'))
       this.#isWorkOver = true
     this.#interventions.see(event, this.#isWorkOver)
-    if (!isTraffic && !this.#isWorkOver) this.#disruptions.see(event)
+    if (!isTraffic && kind !== 'wrote' && kind !== 'synced' && !this.#isWorkOver) this.#disruptions.see(event)
     switch (kind) {
       case 'invoked':
         if (this.#isWorkOver) return

@@ -17,6 +17,7 @@ export class ClusterHistory {
   readonly #sampleNeeds = new Map<number, readonly (readonly Need[])[]>()
   readonly #connectivity = new Map<readonly Impairment[], Connectivity>()
   readonly #quorums = new Map<readonly Impairment[], Map<readonly Need[], Supply>>()
+  readonly #services = new Map<ClusterState, Map<readonly Need[], Supply>>()
 
   /** `sample` stands for the operations of the workload. */
   constructor(states: readonly ClusterState[], model: SystemModel, sample: readonly Operation[]) {
@@ -70,11 +71,15 @@ export class ClusterHistory {
   /** Whether the current leaders can serve. */
   service(needs: readonly Need[], state: ClusterState): Supply {
     if (needs.every(({ leader }) => leader === undefined)) return this.quorum(needs, state)
-    return supplyOf(needs, this.connectivity(state), state.roles)
+    const known = cached(this.#services, state, () => new Map<readonly Need[], Supply>())
+    return cached(known, needs, () => supplyOf(needs, this.connectivity(state), state.roles))
   }
 }
 
 export function cached<K, V>(map: Map<K, V>, key: K, compute: () => V): V {
-  if (!map.has(key)) map.set(key, compute())
-  return map.get(key) as V
+  const known = map.get(key)
+  if (known !== undefined) return known
+  const value = compute()
+  map.set(key, value)
+  return value
 }

@@ -2,7 +2,7 @@
 import { kindNamed } from '../../fault/kinds/index.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { MemberChange } from '../../model/need.ts'
-import { isBlockedNote, isRepairNote, isRoleNote, type RoleNote } from '../../model/note.ts'
+import { isBlockedNote, isRoleNote, type RoleNote } from '../../model/note.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { Span } from '../availability/spans.ts'
 import type { FaultReport } from '../measures.ts'
@@ -24,12 +24,16 @@ export interface ClusterState extends Span {
 }
 
 const impairmentsMax = 100
+const stateNotes: ReadonlySet<string> = new Set(['blocked', 'unblocked', 'repairing', 'whole'])
 
 /** Whether the event can change a `ClusterState`. Light recordings have all of these. */
 export function changesState(event: TraceEvent, hasLeader: boolean): boolean {
   switch (event.kind) {
-    case 'noted':
-      return (hasLeader && isRoleNote(event.note)) || isBlockedNote(event.note) || isRepairNote(event.note)
+    case 'noted': {
+      // Notes have many shapes, so reading the kind once is much cheaper than three type guards.
+      const { kind } = event.note
+      return kind === 'role' ? hasLeader : stateNotes.has(kind)
+    }
     case 'started':
     case 'crashed':
     case 'paused':

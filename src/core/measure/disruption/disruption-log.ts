@@ -43,10 +43,11 @@ export class DisruptionLog {
 
   /** Takes the events of the workload phase. */
   see(event: TraceEvent): void {
-    if (event.kind === 'invoked') {
+    const { kind } = event
+    if (kind === 'invoked') {
       this.#pending.set(event.client, { fromUs: event.timeUs, operation: event.operation })
       if (this.#sample.length < sampleSize) this.#sample.push(event.operation)
-    } else if (event.kind === 'completed') {
+    } else if (kind === 'completed') {
       const { client, timeUs: untilUs } = event
       const pending = this.#pending.get(client)
       if (pending === undefined) return

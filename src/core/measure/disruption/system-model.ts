@@ -40,6 +40,7 @@ export class NeedsTable {
   readonly #needs: NeedsOf | null
   readonly #byOperation = new Map<string, readonly Need[]>()
   readonly #distinct = new Map<string, readonly Need[]>()
+  #last: { operation: Operation; changes: readonly MemberChange[]; needs: readonly Need[] } | null = null
 
   constructor(needs: NeedsOf | null) {
     this.#needs = needs
@@ -47,6 +48,13 @@ export class NeedsTable {
 
   /** Empty if they are unknown. Within a run, the number of `changes` identifies them. */
   of(operation: Operation, changes: readonly MemberChange[]): readonly Need[] {
+    // A request is looked up once for each state that it spans.
+    if (this.#last?.operation !== operation || this.#last.changes !== changes)
+      this.#last = { operation, changes, needs: this.#lookUp(operation, changes) }
+    return this.#last.needs
+  }
+
+  #lookUp(operation: Operation, changes: readonly MemberChange[]): readonly Need[] {
     const steps = operation.f === 'txn' ? operation.steps.map(([f]) => f).join() : ''
     const name = `${changes.length} ${operation.f} ${steps} ${keysOf(operation).join(' ')}`
     const known = this.#byOperation.get(name)
