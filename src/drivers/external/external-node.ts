@@ -23,6 +23,8 @@ interface Incarnation {
   hasSent: boolean
   output: Effect[]
   omittedLines: number
+  /** The latest line that did not fit. It is kept, because it may say how the log ends. */
+  lastLine: Effect | null
   role: RoleNote | null
   isPaused: boolean
 }
@@ -55,6 +57,7 @@ export class ExternalNode {
       hasSent: false,
       output: [],
       omittedLines: 0,
+      lastLine: null,
       role: null,
       isPaused: false,
     }
@@ -65,8 +68,10 @@ export class ExternalNode {
       // Output is buffered while the run is paused, and a program may log without end.
       const isFull = incarnation.output.length >= outputMax
       for (const effect of effects)
-        if (isFull && effect.kind === 'note' && isStderrNote(effect.note)) incarnation.omittedLines++
-        else incarnation.output.push(effect)
+        if (isFull && effect.kind === 'note' && isStderrNote(effect.note)) {
+          if (incarnation.lastLine !== null) incarnation.omittedLines++
+          incarnation.lastLine = effect
+        } else incarnation.output.push(effect)
       if (!incarnation.hasSent && effects.some(({ kind }) => kind === 'send')) {
         incarnation.hasSent = true
         for (const input of incarnation.held?.splice(0) ?? []) this.input(input)
@@ -106,6 +111,8 @@ export class ExternalNode {
     if (incarnation === null || incarnation.isPaused) return []
     const { output } = incarnation
     if (incarnation.omittedLines > 0) output.push(stderrNote(`[${incarnation.omittedLines} lines omitted]`))
+    if (incarnation.lastLine !== null) output.push(incarnation.lastLine)
+    incarnation.lastLine = null
     incarnation.output = []
     incarnation.omittedLines = 0
     for (const effect of output)
