@@ -87,6 +87,7 @@ describe('faultline run', () => {
         'name',
         'answer',
         'promised',
+        'applies',
         'statement',
         'sentence',
         'witness',
