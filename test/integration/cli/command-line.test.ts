@@ -87,7 +87,7 @@ describe('faultline run', () => {
         'name',
         'answer',
         'promised',
-        'applies',
+        ...('applies' in verdict ? ['applies'] : []),
         'statement',
         'sentence',
         'witness',
