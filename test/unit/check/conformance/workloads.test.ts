@@ -5,6 +5,9 @@ import { modelNamed } from '../../../../src/core/check/model-choice.ts'
 import { reading } from '../../history/read.ts'
 import { conformanceFiles, conformanceFolder } from './conformance-history.ts'
 
+/** Valid for Jepsen, which accepts a counter that nobody read. Without a read, nothing shows that the increments were kept. */
+const neverRead = 'workloads/ellecli-counter.jsonl'
+
 const files = conformanceFiles('workloads')
 if (files.length > 0)
   describe('the judges agree with the known verdict on workloads', () => {
@@ -13,6 +16,7 @@ if (files.length > 0)
       const header = readFileSync(`${conformanceFolder}/${file}`, 'utf8').split('\n', 1)[0]!
       const { expect: expected } = JSON.parse(header) as { expect: boolean }
       const answers = checkRecordedHistory(history, modelNamed(history.model!)!).map(({ answer }) => answer)
+      if (file === neverRead) return expect(answers).toEqual(['ok', 'unknown'])
       expect(answers.every((answer) => answer === 'ok')).toBe(expected)
       expect(answers.includes('illegal')).toBe(!expected)
     })
