@@ -8,7 +8,6 @@ import {
   mkdtempSync,
   readdirSync,
   renameSync,
-  rmSync,
   statSync,
   symlinkSync,
 } from 'node:fs'
@@ -19,6 +18,7 @@ import { phrase, type Sentence } from '../core/model/sentence.ts'
 import { maelstromFiles } from '../host/library/maelstrom-files.ts'
 import type { CheckedRun } from '../host/recording/recorded-run.ts'
 import type { RunOptions } from '../host/run/run-experiment.ts'
+import { remove } from '../platform/node/files.ts'
 
 export type RunEvent = Parameters<NonNullable<RunOptions['onEvent']>>[0]
 
@@ -105,7 +105,7 @@ export class TestFolder {
   close(): string | null {
     for (const node of this.#logs.keys()) this.#flush(node)
     if (this.#logs.size === 0) {
-      rmSync(this.path, { recursive: true, force: true })
+      remove(this.path)
       return null
     }
     this.#link(dirname(this.path))
@@ -140,7 +140,7 @@ export class TestFolder {
       // Windows allows everyone a junction, which needs an absolute target and cannot be renamed over another.
       const isWindows = process.platform === 'win32'
       symlinkSync(isWindows ? resolve(this.path) : relative(folder, this.path), temporary, 'junction')
-      if (isWindows) rmSync(latest, { force: true })
+      if (isWindows) remove(latest)
       renameSync(temporary, latest)
       return latest
     } catch (error) {
