@@ -27,6 +27,9 @@ export function baselineOf(experiment: Experiment, protocol: Protocol = protocol
       deadlineMs: experiment.deadlineMs ?? experiment.workload.policy.timeoutMs,
       startupMsMax: experiment.code.manifest.recoveryMs ?? experiment.workload.policy.giveUpMs,
     }
+  // A program cannot be simulated. Its nodes have answered `init` when the clients begin, so start-up ends with the first answer.
+  if (experiment.protocol === 'maelstrom')
+    return { deadlineMs: experiment.deadlineMs ?? experiment.workload.policy.giveUpMs, startupMsMax: 0 }
   const healthy = withoutFaults(experiment)
   const key = canonicalJson(healthy as unknown as Json)
   const baseline = cache.get(key) ?? probe(healthy, protocol)

@@ -8,11 +8,13 @@ const decisions: ReadonlySet<string | null> = new Set([
   'locked',
   'late',
 ])
+const maelstromConflict = 'error 30 (txn-conflict)'
 
 /**
  * Whether the system answered a request. Every other failure (no leader, connection refused, an open circuit breaker,
  * a missing vote) and every unknown outcome is a failed request, however quickly it was reported.
  */
 export function isAnswer({ outcome, reason }: Pick<EventOf<'completed'>, 'outcome' | 'reason'>): boolean {
-  return outcome === 'ok' || (outcome === 'fail' && decisions.has(reason))
+  if (outcome !== 'fail') return outcome === 'ok'
+  return decisions.has(reason) || reason?.startsWith(maelstromConflict) === true
 }

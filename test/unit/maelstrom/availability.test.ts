@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+import type { Reply } from '../../../src/core/model/operation.ts'
+import { answering, singleCopy, virtualRun, type Answers } from './virtual-run.ts'
+
+const unavailable: Reply = { kind: 'rejected', reason: 'error 11 (temporarily-unavailable): not ready' }
+
+function measuresWith(workload: 'g-counter' | 'txn-list-append', wrong: Answers) {
+  const correct = singleCopy()
+  const nodes = answering((operation, node) => wrong(operation, node) ?? correct(operation, node))
+  return virtualRun({ workload, timeLimit: 2, rate: 50, recoveryTime: 1 }, nodes).checked().measures
+}
+
+test('a node that only returns errors leaves one client of three unserved, in a test shorter than the timeout', () => {
+  const measures = measuresWith('g-counter', (_, node) => (node === 'n2' ? unavailable : null))
+  expect(measures.availability).toBeCloseTo(2 / 3)
+  expect(measures.disruptions).toMatchObject([
+    { isOpen: true, untilUs: 2_000_000, affects: 'clients', subjects: ['c3'] },
+  ])
+})
+
+test('errors before the first answer, as during an election, belong to start-up', () => {
+  let count = 0
+  const measures = measuresWith('g-counter', () => (++count <= 20 ? unavailable : null))
+  expect(measures).toMatchObject({ availability: 1, disruptions: [] })
+})
+
+test('a transaction conflict is an answer', () => {
+  let count = 0
+  const conflict: Reply = { kind: 'rejected', reason: 'error 30 (txn-conflict): retry' }
+  const measures = measuresWith('txn-list-append', () => (++count % 4 === 0 ? conflict : null))
+  expect(measures).toMatchObject({ availability: 1, served: 1, disruptions: [] })
+})
