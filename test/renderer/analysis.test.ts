@@ -61,7 +61,7 @@ function modelCard(id: string): HistoryModelCard {
   return { id, title: said, operations: said, checks: ['linearizable'], onRequest: [], begins: true }
 }
 
-function labWith(answer: OpenedHistory | HistoryProblem): FakeLab {
+function labWith(answer: OpenedHistory | HistoryProblem, modelsAgree = true): FakeLab {
   return onLab(
     fakeLab({
       'histories.upload': async () => 'u1',
@@ -69,7 +69,8 @@ function labWith(answer: OpenedHistory | HistoryProblem): FakeLab {
       'histories.open': async () => answer,
       'histories.operations': async (from, limit) => carried.slice(from, from + limit),
       'histories.models': async () => [modelCard('register'), modelCard('kv')],
-      'histories.judge': async () => [illegal],
+      'histories.judge': async ({ model }) =>
+        model !== 'auto' || modelsAgree ? [illegal] : Promise.reject(new Error('Choose a model.')),
       'histories.cancel': async () => undefined,
     }),
   )
@@ -97,8 +98,14 @@ describe('A history on the Analysis screen', () => {
     expect([analysis.phase, analysis.verdicts]).toEqual(['done', [illegal]])
   })
 
-  test('that more than one model fits waits for the person to say', async () => {
-    const { asked } = labWith({ ...opened, model: null, fitting: ['kv', 'register'] })
+  test('that several models fit gets the verdict on which they agree', async () => {
+    labWith({ ...opened, model: null, fitting: ['kv', 'register'] })
+    await useAnalysis().openFile(file)
+    expect(useAnalysis().verdicts).toEqual([illegal])
+  })
+
+  test('on which the fitting models disagree waits for the user to choose one', async () => {
+    const { asked } = labWith({ ...opened, model: null, fitting: ['kv', 'register'] }, false)
     const analysis = useAnalysis()
     await analysis.openFile(file)
     expect(analysis.verdicts).toBeNull()

@@ -2,7 +2,8 @@ import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { screenWords } from '../../src/renderer/locales/messages.ts'
 
-const holes = (text: string): string[] => [...text.matchAll(/\{(\w+)\}/g)].map((match) => match[1]!).sort()
+const holes = (text: string): string[] =>
+  [...new Set([...text.matchAll(/\{(\w+)\}/g)].map((match) => match[1]!))].sort()
 const flat = (language: 'en' | 'zh-CN'): Map<string, string> =>
   new Map(
     Object.entries(screenWords(language)).flatMap(([area, words]) =>

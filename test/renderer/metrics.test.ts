@@ -131,18 +131,18 @@ describe('The Consistency track', () => {
       .map((span) => `${span.fromUs / second} ${span.state}`)
       .join(', ')
 
-  test('is not green while replicas diverge or after a write was lost, even if every check holds', () => {
-    expect(states(held)).toBe('0 consistent, 1 anomaly, 2 consistent, 3 anomaly')
+  test('stays green during replication lag, but not after a lost write, even if every check holds', () => {
+    expect(states(held)).toBe('0 consistent, 3 anomaly')
     onBench('running')
-    expect(mounted(TimeTracks).get('.track-row[role=group]').attributes('aria-label')).toBe(
+    expect(mounted(TimeTracks).get('.track-row[aria-label^=Consistency]').attributes('aria-label')).toBe(
       'Consistency: 2 lost writes (whole run)',
     )
   })
 
   test('is not green after a failed check or with an undecided one', () => {
     const failed = { ...verdict('linearizable', 'illegal'), atUs: 1.5 * second }
-    expect(states(held, failed)).toBe('0 consistent, 1 anomaly, 1.5 violated')
-    expect(states({ ...failed, promised: false })).toBe('0 consistent, 1 anomaly, 2 unverified, 3 anomaly')
+    expect(states(held, failed)).toBe('0 consistent, 1.5 violated')
+    expect(states({ ...failed, promised: false })).toBe('0 consistent, 1 unverified, 3 anomaly')
     expect(states(verdict('linearizable', 'unknown'))).not.toContain('consistent')
   })
 })

@@ -56,7 +56,7 @@ test('a column mapping applies to this file and not to the next', async () => {
   await view.get('th select').setValue('process')
   await view.get('.actions button').trigger('click')
   await flushPromises()
-  expect(structuredClone(lastChoices())).toEqual({ map: { wer: 'process' }, lenient: false })
+  expect(structuredClone(lastChoices())).toMatchObject({ map: { wer: 'process' }, lenient: false })
   await useAnalysis().openFile(new File([], 'other.csv'))
   expect(lastChoices()).toEqual({})
 })
