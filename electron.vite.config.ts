@@ -28,6 +28,9 @@ function workerEntries(): Record<string, string> {
   )
 }
 
+/** On a slow machine the bundler would print a profile of its plugins to the user. */
+const checks = { bundlerTimings: false }
+
 const mainEntries = present({
   index: resolve('src/main/index.ts'),
   cli: resolve('src/cli/index.ts'),
@@ -62,6 +65,7 @@ export default defineConfig(({ command }) => ({
       build: {
         // Only SQLite, the one entry of `dependencies`, stays outside the bundle.
         rolldownOptions: {
+          checks,
           input: mainEntries,
           output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
         },
@@ -74,7 +78,11 @@ export default defineConfig(({ command }) => ({
       build: {
         // A sandboxed preload script can require nothing but Electron, so everything else is bundled into it.
         externalizeDeps: false,
-        rolldownOptions: { input: preloadEntries, output: { format: 'cjs', entryFileNames: '[name].cjs' } },
+        rolldownOptions: {
+          checks,
+          input: preloadEntries,
+          output: { format: 'cjs', entryFileNames: '[name].cjs' },
+        },
       },
     },
   }),
@@ -86,7 +94,7 @@ export default defineConfig(({ command }) => ({
       build: {
         minify: true,
         chunkSizeWarningLimit: 3000,
-        rolldownOptions: { input: rendererPage },
+        rolldownOptions: { checks, input: rendererPage },
       },
     },
   }),

@@ -7,6 +7,7 @@
 import { announce } from './bootstrap/announcement.mjs'
 import { commands } from './bootstrap/commands.mjs'
 import { ensureInstalled } from './bootstrap/installation.mjs'
+import { ensureSqliteLoads } from './bootstrap/sqlite-check.mjs'
 import { requireWritable } from './bootstrap/write-access.mjs'
 
 const [name = 'start', ...args] = process.argv.slice(2)
@@ -18,6 +19,7 @@ if (command === undefined) {
 } else {
   try {
     await ensureInstalled()
+    if (name === 'start' || name === 'test') await ensureSqliteLoads()
     // These two can run in a read-only clone that its owner has installed.
     if (name !== 'start' && name !== 'faultline') requireWritable()
     process.exitCode = await command(args)

@@ -10,12 +10,13 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { announce, timeSince } from './announcement.mjs'
+import { announce, inLanguage, timeSince } from './announcement.mjs'
 import { stopIfInterrupted } from './child.mjs'
-import { fromRoot } from './repository.mjs'
+import { fromRoot, root } from './repository.mjs'
 import { runTool } from './tool.mjs'
 
 const stampPath = fromRoot('out', '.built')
+const entries = ['main/index.js', 'main/server.js', 'main/cli.js', 'preload/index.cjs', 'renderer/index.html']
 const plugins = readdirSync(fromRoot('build')).filter((name) => name.endsWith('-plugin.ts'))
 const sources = [
   'src',
@@ -26,6 +27,7 @@ const sources = [
 
 /** Builds main, preload, server and renderer into out/; answers the exit code. */
 export async function build() {
+  requireBundlerPath()
   const startedAt = new Date()
   const settings = buildSettings()
   // A build that fails or is interrupted leaves a partial out/, which must not count as built.
@@ -73,8 +75,21 @@ export async function buildPage() {
 /** Whether out/ is at least as new as everything that it was built from. */
 export function isBuilt() {
   if (!existsSync(stampPath) || readFileSync(stampPath, 'utf8') !== buildSettings()) return false
+  if (!entries.every((path) => existsSync(fromRoot('out', path)))) return false
   const builtAtMs = statSync(stampPath).mtimeMs
   return sources.every((path) => newestMs(fromRoot(path)) <= builtAtMs)
+}
+
+/** The bundler treats paths as URLs and patterns, in which these characters have a meaning. */
+function requireBundlerPath() {
+  const [character] = /[#?*]/.exec(root) ?? []
+  if (character === undefined) return
+  throw new Error(
+    inLanguage(
+      `the app cannot be built in a path with "${character}": ${root}. Rename that folder and run the command again.`,
+      `无法在含有“${character}”的路径中构建：${root}。请重命名该文件夹，然后重新运行该命令。`,
+    ),
+  )
 }
 
 /** The bundle carries its commit and the web edition's address, so a change of either outdates it. */

@@ -82,7 +82,9 @@ async function entriesOf(archive: Uint8Array): Promise<FoundFile[]> {
     try {
       return Object.values(unzipSync(archive, { filter }))
     } catch {
-      throw new Refusal(phrase`this zip archive is truncated, damaged or encrypted`)
+      throw new Refusal(
+        phrase`this zip archive is truncated, damaged or encrypted, or is not compressed with Deflate`,
+      )
     }
   }
   unzip((entry) => listed.push(entry) < 0)

@@ -17,14 +17,15 @@ function candidates(address: string): readonly (readonly [program: string, ...pa
   }
 }
 
-/** Opens the browser if there is one; a machine without one is no error, the address is printed anyway. */
-export async function openBrowser(address: string): Promise<void> {
+/** Returns whether a browser was started. */
+export async function openBrowser(address: string): Promise<boolean> {
   const hasScreen =
     process.platform !== 'linux' || Boolean(process.env.DISPLAY) || Boolean(process.env.WAYLAND_DISPLAY)
-  if (!hasScreen) return
+  if (!hasScreen) return false
   for (const [program, ...parameters] of candidates(address)) {
-    if (await starts(program, parameters)) return
+    if (await starts(program, parameters)) return true
   }
+  return false
 }
 
 function starts(program: string, parameters: readonly string[]): Promise<boolean> {

@@ -1,5 +1,7 @@
 import { once } from 'node:events'
 import { setFlagsFromString } from 'node:v8'
+import { speak } from '../core/i18n/speak.ts'
+import { phrase } from '../core/model/sentence.ts'
 import { usualDataFolder } from '../platform/node/folders.ts'
 import { keepHeapsSmall } from '../platform/node/memory.ts'
 import { rendererFolder } from '../platform/node/shipped.ts'
@@ -33,7 +35,10 @@ export async function serve(args: readonly string[], signal: AbortSignal, runFil
   const place = runFile === undefined ? '' : `#run=${await host.openRun(runFile).catch(giveUp)}`
   const server = await startLabServer(host, { port, pages: rendererFolder }).catch(giveUp)
   process.stdout.write(`Faultline is at ${server.address}${place}\n`)
-  if (opens && !signal.aborted) await openBrowser(server.invitation + place)
+  if (opens && !signal.aborted && !(await openBrowser(server.invitation + place)))
+    process.stderr.write(
+      `${speak(phrase`No browser could be started. Open that address in your browser.`, language)}\n`,
+    )
   if (!signal.aborted) await once(signal, 'abort')
   setTimeout(() => process.exit(), closeMsMax)
   await server

@@ -27,6 +27,8 @@ export const filePhrases = {
   '{0} is not a port, expected a whole number from 0 to 65535': '{0} 不是端口号，应为 0 到 65535 的整数',
   'Port {0} is in use: choose another with --port, or omit --port to use any free port.':
     '端口 {0} 已被占用：请用 --port 换一个，或不指定以使用任意空闲端口。',
+  'No browser could be started. Open that address in your browser.':
+    '无法启动浏览器。请在浏览器中打开上面的地址。',
   'This user has no permission to listen on port {0}.': '当前用户无权监听端口 {0}。',
   'a custom model is executable code and can be loaded only from the command line.':
     '自定义模型是可执行代码，只能从命令行加载。',

@@ -20,7 +20,8 @@ export const gradingPhrases: { readonly [english: string]: string } = {
   '{0}, points': '{0}，得分',
   '{0}, attempts': '{0}，尝试次数',
   'this zip archive is nested too deeply: extract it first': '这个 zip 压缩包嵌套过深：请先解压',
-  'this zip archive is truncated, damaged or encrypted': '这个 zip 压缩包不完整、已损坏或已加密',
+  'this zip archive is truncated, damaged or encrypted, or is not compressed with Deflate':
+    '这个 zip 压缩包不完整、已损坏、已加密，或未使用 Deflate 压缩',
   'there is no such folder, expected one with labs': '没有这个文件夹，应为包含引导实验的文件夹',
   'there is no lab.json in this folder or its subfolders': '这个文件夹及其子文件夹中没有 lab.json',
   'cannot be combined with --json': '不能与 --json 同时使用',

@@ -44,7 +44,11 @@ test('every entry of a zip archive is graded, refused with a reason or named as 
       'reason for failing': 'The last answer to step 4 (quorum) is wrong.',
     },
     { passed: 'no', 'reason for failing': expect.stringContaining('this file is truncated') },
-    { passed: 'no', 'reason for failing': 'this zip archive is truncated, damaged or encrypted' },
+    {
+      passed: 'no',
+      'reason for failing':
+        'this zip archive is truncated, damaged or encrypted, or is not compressed with Deflate',
+    },
   ])
   expect(err).toContain('e_5_assignsubmission_file/essay.pdf: skipped')
   expect(code).toBe(1)

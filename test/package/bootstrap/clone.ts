@@ -11,10 +11,11 @@ import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 
 export class Clone {
   readonly home = scratchFolder()
-  readonly folder = join(this.home, '我的 文档')
+  readonly folder: string
 
   /** The build is left out, and the server only prints its arguments. */
-  constructor() {
+  constructor(name = '我的 文档') {
+    this.folder = join(this.home, name)
     for (const part of ['bootstrap.mjs', 'prepare.mjs', 'bootstrap', 'launcher', 'node'])
       cpSync(join(rootFolder, 'build', part), this.path('build', part), { recursive: true })
     const build = 'build/bootstrap/app-build.mjs'

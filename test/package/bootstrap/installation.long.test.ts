@@ -90,6 +90,28 @@ describe.skipIf(process.platform === 'win32')(`npm ${npmVersion} without Python,
     },
   )
 
+  test.runIf(process.platform === 'linux')(
+    'a SQLite package with a missing file is installed again',
+    async () => {
+      const { clone, env } = realClone(() => undefined)
+      clone.write('out/main/server.js', `console.log('started'); process.disconnect()`)
+      const start = () => clone.run('npm', ['start', '--silent'], { env }).ended
+      await start()
+      const file = clone.path('node_modules/better-sqlite3/lib/database.js')
+      rmSync(file)
+      expect(await start()).toMatchObject({ code: 0, stdout: 'started\n' })
+      expect(existsSync(file)).toBe(true)
+    },
+  )
+
+  test('a clone in a folder with # is refused before the build, with what to rename', async () => {
+    const clone = new Clone('Lab #1')
+    clone.write('package-lock.json', { packages: {} })
+    const { code, stderr } = await clone.run(process.execPath, ['build/bootstrap.mjs', 'build']).ended
+    expect(code).toBe(1)
+    expect(stderr).toMatch(/^faultline: .*"#".*Lab #1.*Rename/)
+  })
+
   test('npm ci, as in an installation from a git URL, does not compile SQLite', async () => {
     const { clone, env } = realClone(() => undefined)
     const { code, stderr } = await clone.run('npm', ['ci', '--no-audit'], { env }).ended

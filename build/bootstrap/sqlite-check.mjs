@@ -1,0 +1,38 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync, unlinkSync } from 'node:fs'
+import { announce, inLanguage } from './announcement.mjs'
+import { ensureInstalled } from './installation.mjs'
+import { nodeProgram } from './node-program.mjs'
+import { fromRoot, root } from './repository.mjs'
+import { requireWritable } from './write-access.mjs'
+
+const manifestPath = fromRoot('node_modules', 'better-sqlite3', 'package.json')
+const probe = `try { new (require('better-sqlite3'))(':memory:') } catch (error) { console.error(error.message); process.exit(1) }`
+
+/**
+ * SQLite is the only package that the built app loads, so no failed build would reveal damage to it. If it does not
+ * load, it is installed again; if it still does not, this throws with the loader's reason.
+ */
+export async function ensureSqliteLoads() {
+  if (!existsSync(manifestPath) || loadProblem() === null) return
+  requireWritable()
+  announce('the SQLite package does not load', 'SQLite 依赖包无法加载')
+  unlinkSync(manifestPath)
+  await ensureInstalled()
+  const problem = loadProblem()
+  if (problem === null) return
+  throw new Error(
+    inLanguage(
+      `SQLite does not load on this machine (${problem}). docs/install.md lists the supported systems.`,
+      `SQLite 无法在这台机器上加载（${problem}）。支持的系统见 docs/install.md。`,
+    ),
+  )
+}
+
+function loadProblem() {
+  const { status, signal, stderr } = spawnSync(nodeProgram(), ['--input-type=commonjs', '-e', probe], {
+    cwd: root,
+    encoding: 'utf8',
+  })
+  return status === 0 ? null : stderr?.trim().split('\n')[0] || String(signal ?? status)
+}
