@@ -106,7 +106,7 @@ test.each([3, 4, 5, 6, 7])('A hash ring finds room among %i nodes in the smalles
 test('Clients have a row each; more than nine, or those of a narrow stage, have one together', () => {
   const rows = clientDock(3, 5, 960, 316)
   expect(rows).toMatchObject({ isFolded: false, width: 272 })
-  expect(clientPlace('c2', rows).y - clientPlace('c1', rows).y).toBe(24)
+  expect(clientPlace('c2', rows).y - clientPlace('c1', rows).y).toBe(30)
   const many = clientDock(64, 5, 960, 316)
   expect(many).toMatchObject({ isFolded: true, width: 272 })
   expect(clientPlace('c64', many)).toEqual(clientPlace('c1', many))

@@ -99,7 +99,7 @@ async function send(): Promise<void> {
   align-items: center;
   gap: 8px;
   width: 100%;
-  height: 24px;
+  height: var(--client-row);
   padding: 0 8px;
   border: 0;
   border-radius: 4px;

@@ -99,6 +99,7 @@ const exampleOf = (client: ClientId): string => {
     class="clients"
     :class="{ corner: dock.width === 0 }"
     :style="{
+      '--client-row': `${clientRowPx}px`,
       top: `${dock.top - clientRowPx}px`,
       width: dock.width === 0 ? undefined : `${dock.width - 16}px`,
     }"
@@ -136,10 +137,10 @@ const exampleOf = (client: ClientId): string => {
 }
 
 .title {
-  height: 24px;
+  height: var(--client-row);
   padding-left: 8px;
   font-weight: 400;
-  line-height: 24px;
+  line-height: var(--client-row);
 }
 
 .id {
@@ -153,7 +154,7 @@ const exampleOf = (client: ClientId): string => {
   overflow: hidden;
   color: var(--text-soft);
   font-size: var(--size-small);
-  line-height: 12px;
+  line-height: 13px;
   text-align: left;
   white-space: normal;
   overflow-wrap: anywhere;

@@ -4,7 +4,8 @@ import type { Point } from './node-layout.ts'
 /** More clients than this share a single row. */
 const rowsMax = 9
 
-export const clientRowPx = 24
+/** Two lines of text and a gap to the next row. */
+export const clientRowPx = 30
 /** The list takes more room where there is some, so that operations fit on one line. */
 const besidePx = { min: 216, max: 272 }
 /** The width that the cluster needs, with few nodes and with many. */
