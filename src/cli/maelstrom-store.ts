@@ -15,6 +15,7 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { isStderrNote } from '../core/model/process-note.ts'
 import { phrase, type Sentence } from '../core/model/sentence.ts'
+import { isHistoryEvent } from '../core/report/maelstrom-history.ts'
 import { maelstromFiles } from '../host/library/maelstrom-files.ts'
 import type { CheckedRun } from '../host/recording/recorded-run.ts'
 import type { RunOptions } from '../host/run/run-experiment.ts'
@@ -46,6 +47,7 @@ export class TestFolder {
   readonly path: string
   readonly #onProblem: (problem: Sentence) => void
   readonly #logs = new Map<string, string>()
+  readonly #historyEvents: RunEvent[] = []
   #hasProblem = false
 
   /** Makes `STORE/WORKLOAD/TIME`, or the same in another place. Null if there is no place at all. */
@@ -76,8 +78,9 @@ export class TestFolder {
     return join(this.path, runName)
   }
 
-  /** Collects the nodes' logs. */
+  /** Collects the nodes' logs, and the events that the history needs. */
   see(event: RunEvent): void {
+    if (isHistoryEvent(event)) this.#historyEvents.push(event)
     if (event.kind === 'started' && !this.#logs.has(event.node)) this.#logs.set(event.node, '')
     if (event.kind !== 'noted' || !isStderrNote(event.note)) return
     const text = `${this.#logs.get(event.node) ?? ''}${event.note.line}\n`
@@ -87,7 +90,7 @@ export class TestFolder {
 
   /** `out` is the run file, if it was saved elsewhere. */
   saveResults(run: CheckedRun, out: string | undefined): void {
-    for (const [name, pieces] of Object.entries(maelstromFiles(run)))
+    for (const [name, pieces] of Object.entries(maelstromFiles(run, this.#historyEvents)))
       this.#write(name, (path) => {
         let text = ''
         for (const piece of pieces) {

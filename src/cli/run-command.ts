@@ -124,10 +124,12 @@ export function progressLine(
   return ({ phase, nowUs, eventCount, check }) => {
     const nowMs = performance.now()
     if (phase === reportedPhase && nowMs - reportedMs < (terminal.isInteractive ? 100 : 2_000)) return
-    const progress =
-      phase === 'running'
-        ? phrase`running ${(nowUs / 1_000_000).toFixed(1)} of ${durationSeconds} s, ${eventCount} events`
-        : phrase`checking ${eventCount} events`
+    const seconds = nowUs / 1_000_000
+    const running =
+      seconds <= durationSeconds
+        ? phrase`running ${seconds.toFixed(1)} of ${durationSeconds} s, ${eventCount} events`
+        : phrase`finishing, ${(seconds - durationSeconds).toFixed(1)} s after the workload of ${durationSeconds} s, ${eventCount} events`
+    const progress = phase === 'running' ? running : phrase`checking ${eventCount} events`
     const line = speak(progress, language) + (check === null ? '' : `: ${check}`)
     reportedMs = nowMs
     reportedPhase = phase

@@ -92,10 +92,10 @@ function unlessVacuous(verdict: Verdict, history: readonly HistoryOperation[], s
   return setup.consistency === undefined ? general : unlessUnserved(general, history)
 }
 
-/** A violation in the history is dated to the last response of its counterexample. */
+/** A violation in the history is dated to the last response of its counterexample, unless its check has dated it. */
 function timed(verdict: Verdict, history: readonly HistoryOperation[]): Verdict {
   const contradicting = verdict.witness.operations.flatMap((index) => history[index] ?? [])
-  if (verdict.answer !== 'illegal' || contradicting.length === 0) return verdict
+  if (verdict.answer !== 'illegal' || contradicting.length === 0 || verdict.atUs !== undefined) return verdict
   return { ...verdict, atUs: Math.max(...contradicting.map(({ callUs, returnUs }) => returnUs ?? callUs)) }
 }
 

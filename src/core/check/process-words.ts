@@ -33,6 +33,8 @@ export const processWords: Words = {
     'converged.unread': 'Not decided: {nodes} {count:was|were} not read after the quiet period.',
     'external.noClient': 'No client has read {node}. Each node needs one: use a concurrency of at least 1n.',
     'external.finalReadFailed': 'The final read of {node} did not succeed: {result}.',
+    'external.lostOnAnyNode':
+      'As in Maelstrom, only the last read decides what is lost ({lost}); {count} acknowledged additions are missing from at least one node.',
     'external.clientNodes': 'Each client asks one node: {pairs}.',
     'external.never-written':
       '{node} read key {key} as {value}, which was never written. A missing key must read as null.',
@@ -91,6 +93,8 @@ export const processWords: Words = {
     'converged.unread': '未能判定：静默期之后没有读取到 {nodes}。',
     'external.noClient': '没有客户端读取 {node}。每个节点都需要一个客户端：并发数至少应为 1n。',
     'external.finalReadFailed': '对 {node} 的最终读取未成功：{result}。',
+    'external.lostOnAnyNode':
+      '与 Maelstrom 一样，是否丢失只由最后一次读取决定（{lost} 个）；共有 {count} 个已确认的添加在至少一个节点上缺失。',
     'external.clientNodes': '每个客户端只访问一个节点：{pairs}。',
     'external.never-written':
       '{node} 读到键 {key} 的值为 {value}，但该值从未被写入。不存在的键必须读为 null。',

@@ -63,6 +63,8 @@ export const cliPhrases = {
   'an earlier, unfinished run is saved in {0}': '此前未完成的运行已保存在 {0}',
   'interrupted; the run so far is saved in {0}': '已中断；已运行的部分保存在 {0}',
   '{0} The run cannot be checked; nothing was saved.': '{0} 无法检查这次运行；未保存任何内容。',
+  'finishing, {0} s after the workload of {1} s, {2} events':
+    '正在收尾，{1} 秒的负载已结束 {0} 秒，{2} 个事件',
   'running {0} of {1} s, {2} events': '正在运行 {0}/{1} 秒，{2} 个事件',
   'checking {0} events': '正在检查 {0} 个事件',
   '"{0}" is neither a run file nor the id of a saved run.': '“{0}”既不是运行文件，也不是已保存的运行的 id。',

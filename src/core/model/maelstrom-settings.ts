@@ -97,3 +97,8 @@ export function maelstromSettings(experiment: {
 export function hasFinalReads(workload: MaelstromWorkload): boolean {
   return ['set', 'counter', 'kafka'].includes(maelstromKinds[workload])
 }
+
+/** Keys are strings in the trace and integers in `lin-kv` and the transactional workloads. */
+export function wireKey(key: string): string | number {
+  return /^\d{1,15}$/.test(key) ? Number(key) : key
+}

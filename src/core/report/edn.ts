@@ -8,11 +8,17 @@ import { isReadOnly, type Operation } from '../model/operation.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import { ednTransaction, ednTransfer, ednValue } from './edn-value.ts'
 
-interface Line {
+export interface Line {
   readonly operation: HistoryOperation
   readonly type: 'invoke' | 'ok' | 'fail' | 'info'
   /** Null: nothing is known of its end, so that this line has no time of its own. */
   readonly timeUs: number | null
+}
+
+/** The `:f` and `:value` of a line, as EDN text. */
+export interface Spelling {
+  readonly f: string
+  readonly value: string
 }
 
 /** The lines, each with its line break. `independent`: values are tuples with their key. */
@@ -21,12 +27,12 @@ export function* renderEdn(history: readonly HistoryOperation[], independent: bo
   let index = 0
   for (const line of linesOf(history)) {
     lastUs = line.timeUs ?? lastUs
-    yield renderLine(line, lastUs, index++, independent)
+    yield renderLine(line, lastUs, index++, spelling(line, independent))
   }
 }
 
 /** Beginnings and ends in the order in which they happened. The history is in order of its beginnings. */
-function* linesOf(history: readonly HistoryOperation[]): Generator<Line> {
+export function* linesOf(history: readonly HistoryOperation[]): Generator<Line> {
   const endOf = ({ events }: HistoryOperation): number => events[1] ?? Infinity
   const ended = history.filter(({ events }) => events[1] !== null).sort((a, b) => endOf(a) - endOf(b))
   let next = 0
@@ -43,17 +49,25 @@ function* linesOf(history: readonly HistoryOperation[]): Generator<Line> {
   yield* endsBefore(Infinity)
 }
 
-function renderLine({ operation, type }: Line, timeUs: number, index: number, independent: boolean): string {
+export function spelling({ operation, type }: Line, independent: boolean): Spelling {
   const { f, value } = asked(operation.operation)
   const seen = type === 'ok' ? answered(operation.operation, operation.value) : value
   const key =
     'key' in operation.operation && operation.operation.f !== 'send' ? operation.operation.key : null
-  const whole = independent && key !== null ? `[${ednValue(key)} ${seen}]` : seen
+  return { f, value: independent && key !== null ? `[${ednValue(key)} ${seen}]` : seen }
+}
+
+export function renderLine(
+  { operation, type }: Line,
+  timeUs: number,
+  index: number,
+  { f, value }: Spelling,
+): string {
   const error =
     type === 'ok' || operation.reason === null || type === 'invoke'
       ? ''
       : `, :error ${ednValue(operation.reason)}`
-  return `{:index ${index}, :type :${failed(operation, type)}, :process ${operation.process}, :f :${f}, :value ${whole}, :time ${timeUs * 1000}${error}}\n`
+  return `{:index ${index}, :type :${failed(operation, type)}, :process ${operation.process}, :f :${f}, :value ${value}, :time ${timeUs * 1000}${error}}\n`
 }
 
 /** A cas that found another value is `:ok` here with the answer false; Jepsen calls it `:fail`. */
@@ -61,7 +75,7 @@ function failed(operation: HistoryOperation, type: Line['type']): Line['type'] {
   return type === 'ok' && operation.operation.f === 'cas' && operation.value === false ? 'fail' : type
 }
 
-function asked(operation: Operation): { f: string; value: string } {
+function asked(operation: Operation): Spelling {
   switch (operation.f) {
     case 'read':
     case 'read-set':

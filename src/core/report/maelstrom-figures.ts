@@ -56,7 +56,11 @@ export function maelstromRows(run: MeasuredRun, language: Language): [name: stri
     unmatchedReplies = null,
   } = maelstromFigures(run) ?? {}
   const seconds = ((run.measures.maelstrom?.firstStaleReadUs ?? 0) / 1_000_000).toFixed(3)
+  const { ok, fail, info } = run.measures.operations
+  const workload = ok + fail + info
+  const all = run.measures.maelstrom?.operations ?? 0
   const values: { readonly [figure: string]: Sentence['values'] | null } = {
+    final: all > workload ? { count: all - workload, workload, all } : null,
     messages: messagesPerOperation && {
       servers: messagesPerOperation.servers.toFixed(2),
       all: messagesPerOperation.all.toFixed(2),

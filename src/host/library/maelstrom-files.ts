@@ -1,14 +1,19 @@
 /** The text files that Maelstrom writes for a test. */
-import { renderEdn } from '../../core/report/edn.ts'
+import { maelstromSettings } from '../../core/model/maelstrom-settings.ts'
+import { maelstromHistory } from '../../core/report/maelstrom-history.ts'
 import { resultsEdn } from '../../core/report/maelstrom-results.ts'
+import type { TraceEvent } from '../../core/trace/event.ts'
 import type { CheckedRun } from '../recording/recorded-run.ts'
 
-/** By name, each in pieces. */
-export function maelstromFiles({ record, history }: CheckedRun): {
+/** By name, each in pieces. `events`: those that pass `isHistoryEvent`. */
+export function maelstromFiles(
+  { record, history }: CheckedRun,
+  events: readonly TraceEvent[],
+): {
   readonly [name: string]: Iterable<string>
 } {
   return {
     'results.edn': [resultsEdn(record, history)],
-    'history.edn': renderEdn(history, record.experiment.workload.kind === 'kv'),
+    'history.edn': maelstromHistory(maelstromSettings(record.experiment)!.workload, history, events),
   }
 }

@@ -86,6 +86,25 @@ export function withLossExplained(
   return { ...verdict, witness: { ...verdict.witness, reasons } }
 }
 
+/** The `set` check counts the `lost` additions in the last read alone. Says so if the other nodes lack more. */
+export function withLossOnAnyNode(
+  verdict: Verdict,
+  lost: number,
+  reads: readonly FinalRead[],
+  { history }: MaelstromInput,
+): Verdict {
+  const contents = reads.map(({ read }) => new Set(read.value as readonly Json[]))
+  const count = history.filter(
+    ({ operation, outcome }) =>
+      operation.f === 'add' &&
+      outcome === 'ok' &&
+      contents.some((content) => !content.has(operation.element)),
+  ).length
+  if (verdict.answer !== 'illegal' || count <= lost) return verdict
+  const reasons = [...verdict.witness.reasons, sentence('external.lostOnAnyNode', { lost, count })]
+  return { ...verdict, witness: { ...verdict.witness, reasons } }
+}
+
 /** A check of the final state holds only if every node was read. */
 export function unlessUnread(verdict: Verdict, reads: readonly FinalRead[], input: MaelstromInput): Verdict {
   const { nodes, history, finalReadsUs } = input

@@ -21,6 +21,7 @@ import {
   unlessQuietPeriodOverloaded,
   unlessUnread,
   withLossExplained,
+  withLossOnAnyNode,
 } from './final-reads.ts'
 import { excusedByOverload, isDelayedByOverload, unknown, type MaelstromInput } from './maelstrom-input.ts'
 import { checkOkFraction } from './ok-fraction.ts'
@@ -71,7 +72,8 @@ function checkFinalState(name: string, input: MaelstromInput): Verdict {
   }
   const verdict = checkRecorded(setFull, input)
   const { lost = 0, unexpected = 0, duplicates = 0 } = (verdict.witness.data ?? {}) as Record<string, number>
-  const explained = lost > 0 ? withLossExplained(verdict, reads, input) : verdict
+  const explained =
+    lost > 0 ? withLossOnAnyNode(withLossExplained(verdict, reads, input), lost, reads, input) : verdict
   return unexpected + duplicates > 0 ? explained : unlessQuietPeriodOverloaded(explained, input)
 }
 
@@ -109,7 +111,10 @@ function checkEcho(input: MaelstromInput): Verdict {
     ok: sentence('echo.ok', { count }),
     data: { count, differing: findings.length },
   }))
-  return verdict.answer === 'illegal' && definite.length === 0 ? excusedByOverload(verdict) : verdict
+  if (verdict.answer !== 'illegal') return verdict
+  if (definite.length === 0) return excusedByOverload(verdict)
+  const atUs = input.watch.endUs(definite[0]!.operations[0]!)
+  return atUs === undefined ? verdict : { ...verdict, atUs }
 }
 
 /**

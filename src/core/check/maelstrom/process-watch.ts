@@ -1,5 +1,6 @@
 import type { WorkloadId } from '../../model/operation.ts'
 import type { TraceEvent } from '../../trace/event.ts'
+import type { HistoryOperation } from '../../trace/history.ts'
 import { ValueTrails } from './value-trails.ts'
 
 type Span = [fromUs: number, untilUs: number]
@@ -14,6 +15,8 @@ export class ProcessWatch {
   /** Disjoint and in order: the times when a node or Faultline waited for a CPU. */
   readonly #starved: Span[] = []
   readonly #faults = new Map<string, Span>()
+  /** By `seq`: when an operation ended with an unknown outcome. */
+  readonly #gaveUpUs = new Map<number, number>()
 
   constructor(workload: WorkloadId) {
     this.trails = workload === 'set' ? new ValueTrails() : null
@@ -21,6 +24,7 @@ export class ProcessWatch {
 
   see(event: TraceEvent): void {
     const { kind } = event
+    if (kind === 'completed' && event.outcome === 'info') this.#gaveUpUs.set(event.seq, event.timeUs)
     if (kind === 'starved') {
       let fromUs = event.timeUs - event.waitedUs
       while ((this.#starved.at(-1)?.[1] ?? -Infinity) >= fromUs)
@@ -29,6 +33,11 @@ export class ProcessWatch {
     } else if (kind === 'injected') this.#faults.set(event.fault, [event.timeUs, Infinity])
     else if (kind === 'healed') this.#faults.get(event.fault)?.splice(1, 1, event.timeUs)
     else this.trails?.see(event)
+  }
+
+  /** When the client stopped waiting for an operation; undefined if it never did. */
+  endUs({ returnUs, events: [, seq] }: HistoryOperation): number | undefined {
+    return returnUs ?? (seq === null ? undefined : this.#gaveUpUs.get(seq))
   }
 
   /** Whether a fault was active at any time of that period. */

@@ -99,6 +99,9 @@ export const maelstromCard: Card = externalCard({
       'figure.unmatched': 'Replies that match no request',
       'figure.unmatched.value':
         "{count}. The first, from {node} to {client}: {body}. A reply needs the request's msg_id as in_reply_to.",
+      'figure.final': 'Final reads',
+      'figure.final.value':
+        '{count}, after the {workload} {workload:operation|operations} of the workload. Failures by reason, messages per operation and results.edn count all {all}.',
       'figure.fail': 'Failed {f}',
       'figure.info': 'Indeterminate {f}',
       'figure.failure.value': '{count} on {nodes}: {reason}',
@@ -128,6 +131,9 @@ export const maelstromCard: Card = externalCard({
       'figure.unmatched': '与请求不匹配的回复',
       'figure.unmatched.value':
         '{count} 条。第一条由 {node} 发给 {client}：{body}。回复的 in_reply_to 必须是请求的 msg_id。',
+      'figure.final': '最终读取',
+      'figure.final.value':
+        '{count} 次，在负载的 {workload} 个操作之后。按原因列出的失败、每个操作的消息数和 results.edn 统计全部 {all} 个操作。',
       'figure.fail': '失败的 {f}',
       'figure.info': '结果未知的 {f}',
       'figure.failure.value': '{nodes} 上 {count} 次：{reason}',

@@ -3,7 +3,7 @@ import { assert } from '../../../core/base/assert.ts'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import type { Json } from '../../../core/base/json.ts'
 import { polledIn } from '../../../core/model/kafka-result.ts'
-import type { MaelstromWorkload } from '../../../core/model/maelstrom-settings.ts'
+import { wireKey, type MaelstromWorkload } from '../../../core/model/maelstrom-settings.ts'
 import {
   isReadOnly,
   type Offsets,
@@ -143,11 +143,6 @@ function member(
     expected: `${name}: ${shape}`,
     result: (reply) => (name in reply ? read(reply[name]!) : undefined),
   }
-}
-
-/** Keys are strings in the trace and integers in these workloads. */
-function wireKey(key: string): Json {
-  return /^\d{1,15}$/.test(key) ? Number(key) : key
 }
 
 /** Go encodes an empty slice as null. */
