@@ -52,6 +52,8 @@ export interface Evidence {
   /** `failover`: the next leader, and the time without a working one. */
   readonly successor?: NodeId
   readonly leaderlessUs?: number
+  /** `unexplained`: the errors of a Maelstrom program, if it replied with one to every missed request. */
+  readonly errors?: readonly string[]
 }
 
 export interface Explanation {

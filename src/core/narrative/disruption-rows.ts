@@ -63,7 +63,7 @@ const plainCauses: readonly Cause[] = [
 
 /** Whether its cause says more than the faults do. */
 export function hasMechanism({ cause, evidence, affects }: Disruption): boolean {
-  if (cause === 'unexplained') return false
+  if (cause === 'unexplained') return evidence.errors !== undefined
   return (
     !plainCauses.includes(cause) ||
     evidence.role !== undefined ||
@@ -78,7 +78,8 @@ export function disruptionClause(disruption: Disruption, areFaultsNamed: boolean
     affected: affectedOf(disruption),
     time: duration(lengthUs(disruption)),
   })
-  if (cause === 'unexplained') return sentence('disruption.clause.unexplained', { effect })
+  if (cause === 'unexplained' && !hasMechanism(disruption))
+    return sentence('disruption.clause.unexplained', { effect })
   if (areFaultsNamed && !hasMechanism(disruption)) return effect
   return sentence('disruption.clause', { effect, cause: causeOf(disruption) })
 }
@@ -106,6 +107,7 @@ function mainCauseOf({ cause, evidence, affects }: Disruption): Sentence {
   const named = { nodes: nameList(nodes), count: nodes.length }
   const say = (variant: string, values: Sentence['values'] = {}): Sentence =>
     sentence(`disruption.cause.${variant}`, { ...named, ...values })
+  if (evidence.errors !== undefined) return say('errors', { errors: nameList(evidence.errors.map(literal)) })
   if (cause === 'no-quorum' && needed === 1) return say('node-down')
   if (cause === 'no-quorum')
     return say(groups.length > 1 ? cause : `${cause}.one`, { groups: nameList(groups) || 0, needed })

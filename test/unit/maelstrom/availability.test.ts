@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
+import { speak } from '../../../src/core/i18n/speak.ts'
 import type { Reply } from '../../../src/core/model/operation.ts'
+import { disruptionClause, disruptionRows } from '../../../src/core/narrative/disruption-rows.ts'
 import { answering, singleCopy, virtualRun, type Answers } from './virtual-run.ts'
 
 const unavailable: Reply = { kind: 'rejected', reason: 'error 11 (temporarily-unavailable): not ready' }
@@ -16,6 +18,9 @@ test('a node that only returns errors leaves one client of three unserved, in a 
   expect(measures.disruptions).toMatchObject([
     { isOpen: true, untilUs: 2_000_000, affects: 'clients', subjects: ['c3'] },
   ])
+  const cause = 'the program replied with error 11 (temporarily-unavailable)'
+  expect(speak(disruptionRows(measures)[0]!.cause, 'en')).toBe(cause)
+  expect(speak(disruptionClause(measures.disruptions[0]!, false), 'en')).toContain(cause)
 })
 
 test('errors before the first answer, as during an election, belong to start-up', () => {

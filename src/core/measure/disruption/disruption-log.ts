@@ -53,7 +53,14 @@ export class DisruptionLog {
       if (pending === undefined) return
       this.#pending.delete(client)
       const { fromUs, operation } = pending
-      const request = { fromUs, untilUs, client, operation, isAnswered: isAnswer(event) }
+      const request = {
+        fromUs,
+        untilUs,
+        client,
+        operation,
+        isAnswered: isAnswer(event),
+        reason: event.reason,
+      }
       if (!request.isAnswered || untilUs - fromUs > this.#deadlineUs) this.#misses.push(request)
       else this.#timelyUntilUs[this.#timely.push(request) - 1] = untilUs
     } else if (changesState(event, this.#model.hasLeader)) this.#events.push(event)
@@ -207,8 +214,16 @@ function coverOutages(episodes: readonly Episode[], outages: readonly Span[]): v
 
 function evidenceOf(episode: Episode, history: ClusterHistory): Evidence {
   const { cause, evidence } = episode.explanation
+  const errors = cause === 'unexplained' ? programErrors(episode) : []
+  if (errors.length > 0) return { ...evidence, errors }
   const inDoubt = [...new Set(history.during(episode).flatMap(({ blocked }) => blocked))].sort()
   return cause === 'in-doubt' || inDoubt.length === 0 ? evidence : { ...evidence, inDoubt }
+}
+
+/** The distinct error codes with their names; none unless every missed request got one. */
+function programErrors({ misses }: Episode): string[] {
+  const errors = [...misses].flatMap(({ reason }) => /^error \d+[^:]*/.exec(reason ?? '')?.[0] ?? [])
+  return errors.length === misses.size ? [...new Set(errors)] : []
 }
 
 function endingOf({ fromUs, untilUs, clearedUs, explanation }: Episode, history: ClusterHistory): Ending {

@@ -14,6 +14,8 @@ export interface Request extends Span {
   readonly client: ClientId
   readonly operation: Operation
   readonly isAnswered: boolean
+  /** Why it did not succeed, if it has ended. */
+  readonly reason?: string | null
 }
 
 /** Missed requests with one explanation. */
