@@ -157,7 +157,7 @@ describe('The draft', () => {
       faults: [{ kind: 'delay', links: 'all', meanMs: 20, jitterMs: 0, atMs: 0, untilMs: null }, crash],
     })
     expect(useDraft().experiment.config).toEqual({})
-    expect(notices()).toEqual([expect.stringMatching(/: Workload, pre-?vote/i)])
+    expect(notices()).toEqual([expect.stringMatching(/reset \(Workload, pre-?vote/i)])
   })
 
   test('keeps an invalid value over a restart, marks its field and does not run', async () => {

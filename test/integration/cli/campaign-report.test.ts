@@ -191,7 +191,7 @@ describe('a campaign file', () => {
   })
 
   test.each([
-    ['PRAGMA user_version = 3', 'has format 3, expected at most 2'],
+    ['PRAGMA user_version = 4', 'has format 4, expected at most 3'],
     ["UPDATE campaign SET plan = '{'", 'is not a campaign'],
   ])('is refused after %s', async (statement, message) => {
     const printed = await faultline('campaign', '--resume', await stored(planOf(failover), statement))
