@@ -8,6 +8,7 @@ import { continueGroup, killGroup, stopGroup } from './process-signals.ts'
 const mebibyte = 2 ** 20
 const stdoutLineMibMax = 16
 const unreadMibMax = 64
+const batchLengthMax = 1 << 16
 const stderrLineMax = 2_000
 const lastLinesMax = 10
 const lastLineMax = 200
@@ -33,6 +34,8 @@ export class NodeProcess {
   /** Null once it has been killed or has failed. */
   #listener: ProcessListener | null
   readonly #lastLines: string[] = []
+  /** The input of the current turn of the event loop. */
+  #batch = ''
   #hasExited = false
 
   /** `child` must lead a process group. */
@@ -78,16 +81,19 @@ export class NodeProcess {
     return lines === '' ? problem : phrase`${problem} Its last lines:${lines}`
   }
 
+  /** The texts of one turn are written together, because the system call is the largest cost of a message. */
   write(text: string): void {
-    const { stdin } = this.#child
-    if (stdin.writableLength > unreadMibMax * mebibyte)
-      this.#fail(
+    if (this.#child.stdin.writableLength > unreadMibMax * mebibyte)
+      return this.#fail(
         phrase`has more than ${unreadMibMax} MiB of input waiting: it does not read, or its peers send too fast`,
       )
-    else if (stdin.writable) stdin.write(text)
+    if (this.#batch === '') queueMicrotask(() => this.#flush())
+    this.#batch += text
+    if (this.#batch.length > batchLengthMax) this.#flush()
   }
 
   async pause(): Promise<void> {
+    this.#flush()
     if (!this.#hasExited) await stopGroup(this.pid)
   }
 
@@ -97,12 +103,19 @@ export class NodeProcess {
 
   /** SIGKILL. The listener hears nothing more. */
   kill(): Promise<void> {
+    this.#flush()
     // After the exit its id may belong to another process.
     if (this.#listener !== null && !this.#hasExited) killGroup(this.pid)
     this.#listener = null
     const { stdin, stdout, stderr } = this.#child
     for (const stream of [stdin, stdout, stderr]) stream.destroy()
     return this.exited
+  }
+
+  #flush(): void {
+    const { stdin } = this.#child
+    if (this.#batch !== '' && stdin.writable) stdin.write(this.#batch)
+    this.#batch = ''
   }
 
   #fail(what: Sentence): void {
