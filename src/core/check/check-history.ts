@@ -57,10 +57,8 @@ export function checkRecordedHistory(
       first.answer === 'illegal' && isGuessed
         ? forEveryInitialValue(first, history, runCheck)
         : [first, history]
-    return withTypeHint(
-      withNullReadHint(verdict, history, (one) => runCheck({ ...one, initial: judged.initial })),
-      history,
-    )
+    const hinted = withNullReadHint(verdict, history, (one) => runCheck({ ...one, initial: judged.initial }))
+    return withOmissions(withTypeHint(hinted, history), recorded)
   })
 }
 
@@ -87,6 +85,28 @@ function withNullReadHint(
   const operations = history.operations.map((one) => (isNullRead(one) ? { ...one, outputKnown: false } : one))
   if (runCheck({ ...history, operations }).answer !== 'ok') return verdict
   return { ...verdict, witness: { ...witness, reasons: [...witness.reasons, sentence('check.null-reads')] } }
+}
+
+/** Says what the checker did not see: that a value had a failed write, or that a cas was a get-and-set. */
+function withOmissions(verdict: Verdict, { operations }: RecordedHistory): Verdict {
+  const { answer, witness } = verdict
+  if (answer === 'ok') return verdict
+  const cited = witness.operations.slice(0, 10).flatMap((index) => operations[index] ?? [])
+  const notes = cited.flatMap(({ f, key, output }) => {
+    if (f !== 'read' || output === null) return []
+    const writes = operations.filter((one) => one.f === 'write' && one.key === key && one.input === output)
+    if (writes.length === 0 || writes.some(({ outcome }) => outcome !== 'fail')) return []
+    return [
+      phrase`The write of ${JSON.stringify(output)} by ${writes[0]!.process} was recorded as failed, which means that it had no effect.`,
+    ]
+  })
+  if (cited.some(({ f, outputKnown }) => f === 'get-and-set' && outputKnown))
+    notes.push(
+      phrase`An update that returned the previous value is shown as a compare-and-set from that value.`,
+    )
+  return notes.length === 0
+    ? verdict
+    : { ...verdict, witness: { ...witness, reasons: [...witness.reasons, ...notes] } }
 }
 
 /** A client that writes 40 and logs the reply as "40" has a fault in its recording, not in its store. */

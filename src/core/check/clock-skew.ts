@@ -1,4 +1,5 @@
 import type { RecordedHistory } from '../history/recorded-history.ts'
+import { phrase } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 
 type Check = (history: RecordedHistory) => Verdict
@@ -17,6 +18,10 @@ export function withClockSkew(
   if (clockSkew === 0) return check(history)
   const operations = history.operations.map((one) => ({ ...one, return: one.return + clockSkew }))
   const verdict = check({ ...history, operations })
+  if (verdict.answer === 'illegal') {
+    const note = phrase`The return times in this explanation include the clock skew of ${clockSkew / 1000} ms.`
+    return { ...verdict, witness: { ...verdict.witness, reasons: [...verdict.witness.reasons, note] } }
+  }
   if (verdict.answer !== 'ok' || sequential === undefined || check(history).answer === 'ok') return verdict
   const ordered = sequential(history)
   return ordered.answer === 'ok' ? verdict : { ...ordered, check: verdict.check }

@@ -3,7 +3,6 @@ import { openingBalances } from '../model/bank.ts'
 import { phrase, type Sentence } from '../model/sentence.ts'
 import { cellValue } from './cell-value.ts'
 import { collectionHeaderOf, type CollectionHeader } from './collection-line.ts'
-import { guessedColumns } from './column-guesses.ts'
 import type { CsvCells } from './csv-cells.ts'
 import { EventPairing, type EventOrder } from './event-pairing.ts'
 import { eventTypeNamed, layoutOf, mappedTarget, recognisedColumn } from './field-names.ts'
@@ -12,14 +11,14 @@ import type { HistoryPart } from './history-part.ts'
 import { Misreading, quoted, shown, type TextPlace, type TextRecord } from './history-problem.ts'
 import { noteMergedKeys, unwrapEntries, unwrapKeys, type Keyed } from './independent-keys.ts'
 import { optionsText, type ValueMaps } from './mapping.ts'
-import { absentFields, missingField } from './missing-fields.ts'
+import { absentFields, mappingTemplate, missingField } from './missing-fields.ts'
 import { isMap, NestedFields } from './nested-fields.ts'
 import type { DraftHistory, OperationDraft } from './operation-draft.ts'
 import { operationOf } from './operation-record.ts'
 import { renameBusyProcesses, sortByCall, takeResultsFromValues } from './operation-repairs.ts'
 import { isOutcome } from './outcome-words.ts'
 import { ReadingNotes } from './reading-notes.ts'
-import type { ColumnMap, HistoryField, RecordLayout } from './reading-report.ts'
+import { previewRowsMax, type ColumnMap, type HistoryField, type RecordLayout } from './reading-report.ts'
 import { RecordFields, type Members } from './record-fields.ts'
 import { placesInList } from './record-splitter.ts'
 import { exportMap, reportedWorkload, withPlainArguments } from './run-export.ts'
@@ -48,6 +47,8 @@ export class HistoryBuilder {
   readonly #operations: OperationDraft[] = []
   #context: RecordContext | null = null
   #isExport = false
+  /** Whether the refusal for absent fields waits for more records to show. */
+  #isRefused = false
   #nested: NestedFields | null = null
   #translation: ValueTranslation | null = null
   #start: TextPlace = { line: 1, column: 1 }
@@ -85,12 +86,22 @@ export class HistoryBuilder {
       const first = this.#nested?.flat(members) ?? members
       this.begin(Object.keys(first), place, this.#layoutOf(first))
     }
+    const flat = this.#nested?.flat(members) ?? members
+    if (this.#isRefused) return this.#preview(flat, place)
     try {
-      this.take(this.#nested?.flat(members) ?? members, place, null)
+      this.take(flat, place, null)
     } catch (error) {
       const hasUnknownNames = this.header === null && this.columns!.unexplained.length > 0 && this.lacksFields
-      throw error instanceof Misreading && hasUnknownNames ? this.absentFieldsProblem() : error
+      if (!(error instanceof Misreading && hasUnknownNames)) throw error
+      this.#isRefused = true
     }
+  }
+
+  #preview(members: Members, place: TextPlace): void {
+    const columns = this.columns!
+    columns.declare(Object.keys(members), place)
+    columns.preview(members, place.line)
+    if (columns.rows.length >= previewRowsMax) throw this.absentFieldsProblem()
   }
 
   /** Starts with the names of the first record, or of a CSV header. */
@@ -117,24 +128,18 @@ export class HistoryBuilder {
     return absentFields(this.columns!, this.#options.part !== undefined).length > 0
   }
 
-  /** The refusal for that, with the columns that the first records suggest. */
   absentFieldsProblem(): Misreading {
     const columns = this.columns!
     const absent = absentFields(columns, this.#options.part !== undefined)
-    // Records without a type may be whole operations whose times have unknown names.
-    const asOperations = (['process', 'f', 'call', 'return'] as const).filter(
-      (field) => columns.columnOf(field) === undefined,
-    )
-    const own = guessedColumns(columns, absent)
-    const other = own === null && columns.layout === 'events' ? guessedColumns(columns, asOperations) : null
-    const map = own ?? other
-    this.missing = other === null ? absent : asOperations
+    // Records with neither a type nor a time are more likely whole operations whose times have unknown names.
+    const isWhole = columns.layout === 'events' && columns.columnOf('time') === undefined
+    this.missing = isWhole
+      ? (['process', 'f', 'call', 'return'] as const).filter((field) => columns.columnOf(field) === undefined)
+      : absent
     return new Misreading(
       this.#start,
       phrase`no column for ${this.missing.join(', ')}`,
-      map === null
-        ? phrase`columns with these names, or a mapping that names them`
-        : phrase`columns with these names, or a mapping such as ${optionsText({ map })}`,
+      mappingTemplate(this.missing, columns.columns),
     )
   }
 
@@ -156,6 +161,7 @@ export class HistoryBuilder {
 
   /** The operations in order of call. */
   end(): Omit<HistoryPart, 'format' | 'respelledNumber'> {
+    if (this.#isRefused) throw this.absentFieldsProblem()
     const { columns } = this
     const isWhole = columns?.layout === 'operations'
     const draft = isWhole ? this.#wholeOperations() : this.#pairedOperations()

@@ -1,18 +1,89 @@
+/** Candidate mappings for a log that reads but fits no model, and a measure to choose among candidates. */
 import { groupBy } from '../base/group-by.ts'
+import type { Json } from '../base/json.ts'
+import { nameWords } from './field-names.ts'
+import type { Mapping } from './mapping.ts'
 import type { OperationDraft } from './operation-draft.ts'
 import type { ColumnMap, ReadColumn } from './reading-report.ts'
-import type { ValueMap } from './mapping.ts'
 import type { RecordedOperation } from './recorded-history.ts'
 import { standardName } from './standard-names.ts'
+import { isControl, isStatement } from './statement-groups.ts'
+import { valueText } from './value-translation.ts'
 
-/** For operations that no model knows, the operations of a register that have the same shape. Null if there are none. */
-export function operationNamesAdvice(operations: readonly RecordedOperation[]): ValueMap | null {
-  const names = [...groupBy(operations, ({ f }) => f)].filter(
-    ([f]) => !['read', 'write', 'cas', 'txn'].includes(standardName(f)),
-  )
-  return names.length === 0 || names.length > 8
-    ? null
-    : Object.fromEntries(names.map(([f, own]) => [f, likeliest(own)]))
+const registerNames = new Set(['read', 'write', 'cas', 'delete', 'get-and-set', 'append', 'txn'])
+const renamedMax = 8
+/** So many values are searched for in the results. */
+const searchedMax = 200
+
+/** The likeliest first. */
+export function misfitCandidates(
+  operations: readonly RecordedOperation[],
+  columns: readonly ReadColumn[],
+): Mapping[] {
+  const column = columns.find(({ field }) => field === 'f')?.name
+  const byName = [...groupBy(operations, ({ f }) => f)]
+  const unknown = byName.filter(([f]) => !registerNames.has(standardName(f)) && !isStatement(standardName(f)))
+  if (unknown.length > 0) {
+    const names = unknown.map(([f, own]) => [f, likeliest(f, own, operations)] as const)
+    if (column === undefined || names.length > renamedMax || names.some(([, name]) => name === '')) return []
+    return [{ values: { [column]: Object.fromEntries(names) } }]
+  }
+  if (byName.some(([f]) => standardName(f) === 'commit')) return statementKeys(operations, columns)
+  const cas = operations.find(({ f }) => standardName(f) === 'cas')
+  const map = cas === undefined ? null : casColumnsAdvice({ ...cas, f: 'cas' }, columns)
+  return map === null ? [] : [{ map }]
+}
+
+/** Statements need a key to form transactions: all the columns that only reads and writes have. */
+function statementKeys(operations: readonly RecordedOperation[], columns: readonly ReadColumn[]): Mapping[] {
+  const cell = (one: RecordedOperation, name: string): string =>
+    valueText((one as Partial<OperationDraft>).rest?.[name])
+  const steps = operations.filter(({ f }) => !isControl(standardName(f)))
+  const commits = operations.filter(({ f }) => standardName(f) === 'commit')
+  const filled = columns
+    .map(({ name }) => name)
+    .filter((name) => steps.every((one) => cell(one, name) !== ''))
+  const own = filled.filter((name) => commits.every((one) => cell(one, name) === ''))
+  // A column whose values reads and writes never share, such as a query plan, names no object.
+  const isShared = (name: string): boolean =>
+    [...groupBy(steps, (one) => cell(one, name)).values()].some((same) =>
+      same.some(({ f }) => f !== same[0]!.f),
+    )
+  const keys = own.length > 1 ? own.filter(isShared) : own
+  if (keys.length === 0) return []
+  const id = filled.find((name) => {
+    const ids = new Set(commits.map((one) => `${one.process}\n${cell(one, name)}`))
+    const shared = steps.filter((one) => ids.has(`${one.process}\n${cell(one, name)}`))
+    return ids.size === commits.length && shared.length > steps.length / 2
+  })
+  const map = Object.fromEntries(keys.map((name) => [name, 'key']))
+  return [{ map: { ...(id !== undefined && { [id]: 'transaction' }), ...map } }]
+}
+
+/**
+ * Higher for a reading in which more reads return what one write wrote. Between equals, clients run several operations and
+ * read each other's values, which a request id or a key in the place of the process would not. It ignores the order of
+ * the operations, so it does not favour a verdict.
+ */
+export function plausibility(operations: readonly RecordedOperation[]): number {
+  const steps = operations.flatMap(({ process, f, key, input, output }) => {
+    if (f !== 'txn') return [{ process, isRead: f === 'read', key, value: f === 'read' ? output : input }]
+    const own = (output ?? input) as readonly (readonly [string, Json, Json])[]
+    return own.map(([verb, item, value]) => ({ process, isRead: verb === 'r', key: item, value }))
+  })
+  const entry = ({ key, value }: (typeof steps)[number]): string => JSON.stringify([key, value])
+  const writes = steps.filter(({ isRead, value }) => !isRead && value !== null)
+  const writers = groupBy(writes, entry)
+  const deletes = operations.filter(({ f }) => f === 'delete')
+  let [explained, isShared] = [-deletes.filter(({ input }) => input !== null).length, false]
+  for (const read of steps.filter(({ isRead }) => isRead)) {
+    const own = writers.get(entry(read))
+    if (own !== undefined) explained += 1 / own.length
+    else if (read.value === null) explained += deletes.length > 0 ? 0.5 : 0.25
+    isShared ||= own !== undefined && own[0]!.process !== read.process
+  }
+  const isRepeated = new Set(operations.map(({ process }) => process)).size < operations.length
+  return 4 * Math.round(100 * explained) + 2 * Number(isShared) + Number(isRepeated)
 }
 
 /** For a cas without `[from, to]`, the ignored columns that may hold the two. Null if it has none. */
@@ -26,9 +97,42 @@ export function casColumnsAdvice(cas: RecordedOperation, columns: readonly ReadC
     : { [first]: 'expected', [second]: 'value', ...Object.fromEntries(values) }
 }
 
-function likeliest(operations: readonly RecordedOperation[]): string {
+/** The operation of a register that a word of the name stands for, as in `GetObject`; or null. */
+export function operationInName(f: string): string | null {
+  const says = (pattern: RegExp): boolean => nameWords(f).some((word) => pattern.test(word))
+  if (says(/^(?:and|if)$/)) return null
+  if (says(/^(?:del|delete|remove|drop|erase|evict|unset)$/)) return 'delete'
+  if (says(/^(?:get|read|fetch|load|lookup)$/)) return 'read'
+  return says(/^(?:put|set|write|store|save)$/) ? 'write' : null
+}
+
+/** Whether some result that nobody wrote is a written text followed by an argument of these operations. */
+function isAppended(own: readonly RecordedOperation[], all: readonly RecordedOperation[]): boolean {
+  const texts = (values: readonly Json[]): string[] =>
+    values.filter((value): value is string => typeof value === 'string' && value !== '')
+  const written = new Set(texts(all.map(({ input }) => input)))
+  const results = texts(all.map(({ output }) => output))
+    .filter((text) => !written.has(text))
+    .slice(0, searchedMax)
+  const [starts, ends] = [[...written], texts(own.map(({ input }) => input))].map((list) =>
+    list.slice(0, searchedMax),
+  )
+  return results.some(
+    (text) => ends!.some((end) => text.endsWith(end)) && starts!.some((start) => text.startsWith(start)),
+  )
+}
+
+/** Empty where neither shape nor name tells: an operation without an argument may as well be a ping. */
+function likeliest(
+  f: string,
+  operations: readonly RecordedOperation[],
+  all: readonly RecordedOperation[],
+): string {
+  const named = operationInName(f)
+  if (named !== null) return named
+  if (isAppended(operations, all)) return 'append'
   const inputs = operations.map(({ input }) => input).filter((input) => input !== null && input !== '')
   if (inputs.length > 0)
     return inputs.every((input) => Array.isArray(input) && input.length === 2) ? 'cas' : 'write'
-  return operations.some(({ output }) => output !== null) ? 'read' : 'delete'
+  return operations.some(({ output }) => output !== null) ? 'read' : ''
 }

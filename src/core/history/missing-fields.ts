@@ -1,7 +1,5 @@
 /** Finds the absent field on whose default a verdict would rest. */
 import { phrase, type Sentence } from '../model/sentence.ts'
-import { quoted } from './history-problem.ts'
-import { optionsText } from './mapping.ts'
 import type { DraftHistory } from './operation-draft.ts'
 import { isRead } from './operation-repairs.ts'
 import type { HistoryField } from './reading-report.ts'
@@ -69,16 +67,17 @@ export function missingField(
 }
 
 function unmapped(field: HistoryField, columns: readonly Column[]): MissingField {
-  const fullest = columns.reduce((a, b) => (b.filled > a.filled ? b : a))
-  // Every record has a process and times; only some have a value or a result.
-  const { name } =
-    field === 'value' || field === 'output'
-      ? (columns.find((one) => one.filled < fullest.filled) ?? fullest)
-      : fullest
-  const ignored = Object.fromEntries(columns.map((column) => [column.name, 'ignore']))
   return {
     field,
     found: phrase`no column for ${field}, which ${namesOf(columns)} may hold`,
-    expected: phrase`${optionsText({ map: { [name]: field } })} if ${quoted(name)} does, or ${optionsText({ map: ignored })} if none does`,
+    expected: phrase`--map COLUMN=${field} for the one that does, or COLUMN=ignore for each if none does`,
   }
+}
+
+/** What a refusal expects where no mapping is known to work. */
+export function mappingTemplate(fields: readonly HistoryField[], columns: readonly Column[]): Sentence {
+  const template = fields.map((field) => `COLUMN=${field}`).join(',')
+  if (fields.includes('return'))
+    return phrase`columns with these names, or --map ${template}, with duration_ms in place of return for a duration (the columns are ${namesOf(columns)})`
+  return phrase`columns with these names, or --map ${template} (the columns are ${namesOf(columns)})`
 }

@@ -34,7 +34,9 @@ export class NestedFields {
     this.#mapping = mapping
     this.#paths = [...Object.keys(map), ...Object.keys(values)].map((path) => path.toLowerCase())
     const names = Object.keys(first).filter((name) => !isMap(first[name]))
-    const columns = names.map((name) => recognisedColumn(name, 'operations', map))
+    const columns = names
+      .filter((name) => mappedTarget(name, map) !== 'type')
+      .map((name) => recognisedColumn(name, 'operations', map))
     const fields = columns.map((column) => (isGuess(column, 'operations') ? null : column.field))
     const hasName = fields.includes('f') || fields.includes('txn') || Array.isArray(first['value'])
     this.#isIncomplete = !hasName || !fields.includes('process') || layoutOf(names, map) === null
@@ -100,7 +102,9 @@ export class NestedFields {
   }
 
   #fieldOf(name: string): HistoryField | null {
-    return recognisedColumn(name, 'operations', this.#mapping.map ?? {}).field
+    const { map = {} } = this.#mapping
+    // In a whole operation, `type` would be a name for `f`.
+    return mappedTarget(name, map) === 'type' ? 'type' : recognisedColumn(name, 'operations', map).field
   }
 }
 

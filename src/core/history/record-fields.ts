@@ -136,7 +136,7 @@ export class RecordFields {
     let clash: Misreading | null = null
     for (const column of found.toSorted((a, b) => rank(b) - rank(a))) {
       const other = this.#bind(column)
-      if (other !== null) clash ??= twoColumns(column, other, place)
+      if (other !== null) clash ??= twoColumns(column, other, place, !found.includes(other))
     }
     const { duration, call, return: end } = this.#bound
     if (duration !== undefined && call !== undefined && end !== undefined)
@@ -150,7 +150,8 @@ export class RecordFields {
     if (field === null) return null
     const bound = this.#bound[field]
     if (bound === undefined) this.#bound[field] = column
-    else if (bound.source === 'map' && column.source === 'map') bound.isShared = column.isShared = true
+    else if ((bound.source === 'map' && column.source === 'map') || areOneValue(bound, column))
+      bound.isShared = column.isShared = true
     else {
       const loses = rank(bound) > rank(column) || column.isGuess
       this.#unbind(column)
@@ -246,9 +247,18 @@ function rank({ source, unit, isGuess: isWeak, name }: Column): number {
   return source === 'map' ? 3 : unit === null ? 2 : 1
 }
 
-function twoColumns({ name }: Column, other: Column, place: TextPlace): Misreading {
+/** `resp` and `resp.value`: a member that is a map in some records, and null or a plain value in the others. */
+function areOneValue(a: Column, b: Column): boolean {
+  const isNested = a.name.startsWith(`${b.name}.`) || b.name.startsWith(`${a.name}.`)
+  return isNested && a.field !== 'key' && a.field !== 'process'
+}
+
+/** `isLate`: the other column was bound by an earlier record, so only a mapping of both can replace it. */
+function twoColumns({ name }: Column, other: Column, place: TextPlace, isLate: boolean): Misreading {
   const field = other.field!
-  const choices = [other.name, name].map((chosen) => optionsText({ map: { [chosen]: field } }))
+  const choices = [{ [other.name]: field }, { [name]: field, ...(isLate && { [other.name]: 'ignore' }) }].map(
+    (map) => optionsText({ map }),
+  )
   return new Misreading(
     place,
     phrase`two columns for ${field}, ${quoted(other.name)} and ${quoted(name)}`,

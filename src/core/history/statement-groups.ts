@@ -15,6 +15,10 @@ const stepNames = new Map([
 ])
 const controls = new Set(['begin', 'commit', 'abort'])
 
+export function isControl(name: string): boolean {
+  return controls.has(name)
+}
+
 export function isStatement(name: string): boolean {
   return stepNames.has(name) || controls.has(name)
 }

@@ -36,6 +36,10 @@ export class TimeScale {
   hasTimes = false
   /** Whether a unit was only assumed, as Jepsen's nanoseconds are. */
   isUnitAssumed = false
+  /** The unit in which the first time, a whole number, is a Unix time. */
+  #unixUnit: TimeUnit | null = null
+  /** That unit, once a later time has a fraction: the assumed one was wrong. */
+  revealedUnit: TimeUnit | null = null
 
   /** `earlier`: the scale of the file before this one in the same history. */
   constructor(notes: ReadingNotes, earlier: TimeScale | null = null) {
@@ -54,10 +58,13 @@ export class TimeScale {
    * fraction, or if `isNeeded`; else `usual`.
    */
   unitFor(time: Json, usual: TimeUnit | null, isNeeded: boolean): TimeUnit | null {
+    if (this.#unixUnit !== null && Number(time) % 1 > 0) this.revealedUnit = this.#unixUnit
     if (this.#assumed !== undefined) return this.#assumed
     const value = Number(time)
     const unit = isNeeded || !Number.isInteger(value) ? unixUnitOf(value) : null
     this.isUnitAssumed = unit === null && !Number.isNaN(value)
+    if (this.isUnitAssumed && usual !== null && unixUnitOf(value) !== usual)
+      this.#unixUnit = unixUnitOf(value)
     return (this.#assumed = unit === null || (usual === null && !isNeeded) ? usual : unit)
   }
 

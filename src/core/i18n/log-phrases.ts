@@ -41,10 +41,23 @@ export const logPhrases = {
     '"{0}" 不是映射，应为 列=字段 或 列: 值=含义，例如 who=process 或 "status: 200=ok, 503=info"',
   'this file exists; to add to a mapping, name it with --mapping too.':
     '此文件已存在；如要补充已有的映射，请同时用 --mapping 指定它。',
-  'columns with these names, or a mapping that names them': '使用这些名称的列，或指明它们的映射',
-  'columns with these names, or a mapping such as {0}': '使用这些名称的列，或类似 {0} 的映射',
+  'columns with these names, or --map {0} (the columns are {1})':
+    '使用这些名称的列，或 --map {0}（现有的列：{1}）',
+  'a mapping that describes the log, such as {0}': '描述该日志的映射，例如 {0}',
+  'columns with these names, or --map {0}, with duration_ms in place of return for a duration (the columns are {1})':
+    '使用这些名称的列，或 --map {0}；若该列是时长，用 duration_ms 代替 return（现有的列：{1}）',
+  'The return times in this explanation include the clock skew of {0} ms.':
+    '本说明中的返回时间已包含 {0} ms 的时钟偏差。',
+  'The write of {0} by {1} was recorded as failed, which means that it had no effect.':
+    '{1} 对 {0} 的写入被记录为失败，即没有生效。',
+  'An update that returned the previous value is shown as a compare-and-set from that value.':
+    '返回旧值的更新显示为从该值出发的比较并交换。',
+  'Not decided: {0} returned true again in line {1}, with nothing left to change. If true means that it changed something, that is a violation. If it only means success, use {2}':
+    '无法判定：{0} 在第 {1} 行再次返回 true，但已没有可改变的内容。如果 true 表示它改变了状态，这就是违规；如果只表示成功，请使用 {2}',
+  '{0}, or else {1}': '{0}，或者 {1}',
   'every column that the mapping names (the columns are {0})': '映射中提到的每一列（现有的列：{0}）',
-  '{0} if {1} does, or {2} if none does': '{0}（如果 {1} 是该字段），或 {2}（如果都不是）',
+  '--map COLUMN={0} for the one that does, or COLUMN=ignore for each if none does':
+    '用 --map COLUMN={0} 指定该列；如果都不是，则对每列使用 COLUMN=ignore',
   'one (choose it with {0} or {1})': '一列（用 {0} 或 {1} 选定）',
   'invoke, return, ok, fail or info, or a translation such as {0}':
     'invoke、return、ok、fail 或 info，或类似 {0} 的转换',
@@ -53,7 +66,8 @@ export const logPhrases = {
   'the meaning {0} for a value of {1}': '{1} 的某个值被映射为 {0}',
   'ok, fail or info, or a column that holds f, type, key, value or output':
     'ok、fail 或 info，或者该列应是 f、type、key、value 或 output',
-  '{0} Operations can be renamed, for example with {1}': '{0}可以重命名操作，例如使用 {1}',
+  '{0} Operations can be renamed with {1}': '{0}可以用 {1} 重命名操作',
+  '{0} The log fits a model with {1}': '{0}使用 {1} 时，该日志符合某个模型',
   '{0} They may be in columns of their own, as with {1}': '{0}这两个值也可以各占一列，例如使用 {1}',
   'only the member {0} of this document was read': '只读取了此文档的成员 {0}',
   '{0} statements were grouped into {1} transactions': '{0} 条语句被组成 {1} 个事务',

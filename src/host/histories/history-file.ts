@@ -47,10 +47,14 @@ export type FileReading = Omit<HistoryReading, 'format'> & {
 
 /** A refusal of a text, with how far it was read. */
 export class UnreadableHistory extends Refusal {
+  readonly file: string
+  readonly problem: HistoryProblem
   readonly report: ReadingReport
 
   constructor(name: string, problem: HistoryProblem, report: ReadingReport) {
     super(phrase`${name}: ${problemText(problem)}`)
+    this.file = name
+    this.problem = problem
     this.report = report
   }
 }

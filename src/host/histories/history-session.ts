@@ -7,7 +7,7 @@ import type { BoundReached } from '../../core/check/budget.ts'
 import type { HistoryModel } from '../../core/check/history-check.ts'
 import { checkNamed, checkRecordedHistory, firstMisfit } from '../../core/check/check-history.ts'
 import { unlessNothingSucceeded } from '../../core/check/nothing-succeeded.ts'
-import { casColumnsAdvice, operationNamesAdvice } from '../../core/history/misfit-advice.ts'
+import { casColumnsAdvice } from '../../core/history/misfit-advice.ts'
 import {
   closestModel,
   fittingModels,
@@ -15,7 +15,6 @@ import {
   modelOf,
   usualChecks,
 } from '../../core/check/model-choice.ts'
-import { anything } from '../../core/check/objects/operation-shape.ts'
 import { historyModels } from '../../core/check/history-models.ts'
 import { isolationLevels, levelAsTyped } from '../../core/check/transactions/isolation-level.ts'
 import { brokenRecording } from '../../core/check/broken-recording.ts'
@@ -26,9 +25,10 @@ import { historyColumns, type HistoryColumns } from '../../core/history/history-
 import { Misreading } from '../../core/history/history-problem.ts'
 import { historySummary } from '../../core/history/history-summary.ts'
 import type { RecordedHistory, RecordedOperation } from '../../core/history/recorded-history.ts'
+import { repeatedChange } from '../../core/history/repeated-changes.ts'
 import { withStandardNames } from '../../core/history/standard-names.ts'
 import { phrase, type Sentence } from '../../core/model/sentence.ts'
-import type { Verdict } from '../../core/model/verdict.ts'
+import { noWitness, type Verdict } from '../../core/model/verdict.ts'
 import { readHistory, UnreadableHistory, type FileReading, type ReadProgress } from './history-file.ts'
 import { ended, memoryText } from './history-check.ts'
 import type {
@@ -44,6 +44,13 @@ import type { Chunks } from './history-text.ts'
 import { modelOfFile } from './model-module.ts'
 import { inMemory, inputsAt, streamInput, type HistoryInput } from './history-inputs.ts'
 import { overall } from './history-result.ts'
+import {
+  candidatesForMisfit,
+  sampleOf,
+  withColumnAdvice,
+  workingOptions,
+  type LogSample,
+} from './mapping-advice.ts'
 import { underEveryReading } from './other-readings.ts'
 import { textParsers } from './text-parsers.ts'
 
@@ -82,6 +89,8 @@ export class HistorySession {
   #historyBytes = 0
   #reading: Reading | null = null
   #alternatives: Alternatives | null = null
+  /** Of a log that fits no model, to try advice on. */
+  #sample: LogSample | null = null
 
   constructor(setup: HistorySessionSetup, notify: (progress: HistoryProgress) => void) {
     this.#setup = setup
@@ -116,7 +125,9 @@ export class HistorySession {
         if (error instanceof UnreadableHistory) this.#notify({ phase: 'refused', report: error.report })
         throw error
       })
-    let reading = await read({})
+    let reading = await read({}).catch(async (error: unknown) => {
+      throw error instanceof UnreadableHistory ? await withColumnAdvice(error, inputs, opening) : error
+    })
     const assumed: Ambiguity[] = []
     for (let round = 0; round < rereadingsMax; round++) {
       // Outcomes come first, because the results of failed operations mean nothing.
@@ -127,6 +138,7 @@ export class HistorySession {
     }
     const ambiguities = [...assumed, ...reading.ambiguities]
     this.#reading = reading
+    this.#sample = reading.fitting.length === 0 ? await sampleOf(inputs, opening) : null
     this.#alternatives = ambiguities.some(({ readings }) => readings.length > 1)
       ? { inputs: await Promise.all(inputs.map(inMemory)), opening, ambiguities }
       : null
@@ -257,7 +269,8 @@ export class HistorySession {
           this.#notify({ phase: 'judging', model: model.id, check, done, of: names.length, part })
         },
       })
-      const reported = unlessNothingSucceeded(verdict!, history.operations)
+      const supported = unlessNothingSucceeded(verdict!, history.operations)
+      const reported = request.modelFile === null ? unlessChangeRepeats(supported, reading) : supported
       if (isFinal) this.#notify({ phase: 'judged', verdict: reported })
       return reported
     })
@@ -292,7 +305,7 @@ export class HistorySession {
   async #models(reading: Reading, request: HistoryCheckSettings): Promise<HistoryModel[]> {
     const { model: wanted, modelFile } = request
     const history = historyFor(reading, request)
-    const ids = wanted === 'auto' ? this.#candidates(reading, request) : [wanted.toLowerCase()]
+    const ids = wanted === 'auto' ? await this.#candidates(reading, request) : [wanted.toLowerCase()]
     const models = modelFile === null ? ids.map(knownModel) : [await modelOfFile(modelFile)]
     const misfit = firstMisfit(history, models[0]!)
     if (misfit === null) return models
@@ -307,10 +320,21 @@ export class HistorySession {
       throw new Refusal(
         phrase`${problem} They may be in columns of their own, as with ${optionsText({ map })}`,
       )
-    throw new Refusal(modelFile === null ? withNamesAdvice(problem, reading, models[0]!) : problem)
+    throw new Refusal(modelFile === null ? await this.#withAdvice(problem, reading) : problem)
   }
 
-  #candidates(reading: Reading, request: HistoryCheckSettings): readonly string[] {
+  /** Adds the options under which the log fits a model. */
+  async #withAdvice(problem: Sentence, reading: Reading): Promise<Sentence> {
+    const { recorded, report } = reading
+    if (this.#sample === null || reading !== this.#reading) return problem
+    const advice = await workingOptions(this.#sample, candidatesForMisfit(recorded, report))
+    if (advice !== null) return phrase`${problem} The log fits a model with ${advice}`
+    const column = report.columns.find(({ field }) => field === 'f')?.name
+    if (column === undefined || report.format === 'edn' || report.format === 'run') return problem
+    return phrase`${problem} Operations can be renamed with ${optionsText({ values: { [column]: { NAME: 'OPERATION' } } })}`
+  }
+
+  async #candidates(reading: Reading, request: HistoryCheckSettings): Promise<readonly string[]> {
     const { history, fitting } = reading
     if (request.modelFile !== null) return []
     const suits = (model: HistoryModel): boolean =>
@@ -326,7 +350,7 @@ export class HistorySession {
     if (closest !== null) return [closest.id]
     const names = [...new Set(history.operations.map(({ f }) => f))].slice(0, 10).join(', ')
     const problem = phrase`${this.#name}: no model supports all its operations (${names}), expected those of one of ${historyModels.map(({ id }) => id).join(', ')}.`
-    throw new Refusal(withNamesAdvice(problem, reading, knownModel('kv')))
+    throw new Refusal(await this.#withAdvice(problem, reading))
   }
 
   #boundReached(untilMs: number, searchBytes: number): BoundReached | null {
@@ -410,21 +434,20 @@ function knownModel(id: string): HistoryModel {
   throw new Refusal(phrase`model: "${id}" does not exist, ${nearestKey(id, ids)}`)
 }
 
-/** Adds the option that renames operations, where names that no model knows look like those of a register. */
-function withNamesAdvice(
-  problem: Sentence,
-  { history, recorded, report }: Reading,
-  model: HistoryModel,
-): Sentence {
-  const column = report.columns.find(({ field }) => field === 'f')?.name
-  const isUnknown = (one: RecordedOperation): boolean =>
-    historyModels.every((other) => other.expected(one) !== null)
-  const names =
-    column === undefined
-      ? null
-      : operationNamesAdvice(recorded.operations.filter((_, at) => isUnknown(history.operations[at]!)))
-  if (names === null || model.begins !== anything) return problem
-  return phrase`${problem} Operations can be renamed, for example with ${optionsText({ values: { [column!]: names } })}`
+/** `ok` would ignore a result that contradicts it under one of its two usual meanings. */
+function unlessChangeRepeats(verdict: Verdict, { history, recorded, report, lines }: Reading): Verdict {
+  const column = report.columns.find(({ field }) => field === 'output')?.name
+  if (verdict.answer !== 'ok' || column === undefined || history.model !== null) return verdict
+  const repeated = repeatedChange(history.operations)
+  if (repeated === null) return verdict
+  const { f } = recorded.operations[repeated.index]!
+  const options = optionsText({ values: { [`${column}@${f}`]: { true: 'ok' } } })
+  return {
+    check: verdict.check,
+    answer: 'unknown',
+    sentence: phrase`Not decided: ${f} returned true again in line ${lines[repeated.index]!}, with nothing left to change. If true means that it changed something, that is a violation. If it only means success, use ${options}`,
+    witness: { ...noWitness, operations: [repeated.index] },
+  }
 }
 
 function levelOf(typed: string | null): string | null {

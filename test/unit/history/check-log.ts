@@ -54,3 +54,17 @@ export function readingsIn(text: string): { answer: string; mapping: Mapping }[]
     mapping: adviceIn(options!)[0]!,
   }))
 }
+
+/** Pastes the first advice of each refusal, until there is a verdict or only a template. */
+export async function followAdvice(
+  texts: string | readonly string[],
+): Promise<Checked & { readonly pastes: number; readonly isStuck: boolean }> {
+  let mapping: Mapping = {}
+  for (let pastes = 0; ; pastes++) {
+    const checked = await checkLog(texts, mapping)
+    const isAdvised = checked.answer === 'refused' && !/COLUMN|OPERATION/.test(checked.text)
+    const [advice] = isAdvised ? adviceIn(checked.text) : []
+    if (advice === undefined || pastes === 4) return { ...checked, pastes, isStuck: advice !== undefined }
+    mapping = withMapping(mapping, advice)
+  }
+}

@@ -411,7 +411,7 @@ describe('what is none is refused with the place', () => {
     ],
     [
       'process,f\n1,a',
-      '1:1 no column for call, return, expected columns with these names, or a mapping that names them',
+      '1:1 no column for call, return, expected columns with these names, or --map COLUMN=call,COLUMN=return, with duration_ms in place of return for a duration (the columns are "process", "f")',
     ],
     [
       'process,f,value,output,call,return\n1,read,,"x,1,2',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { isSoak } from '../../soak.ts'
-import { checkLog, readingsIn } from './check-log.ts'
+import { checkLog, followAdvice, readingsIn } from './check-log.ts'
 import { randomLog } from './random-log.ts'
 
 const logs = Array.from({ length: isSoak ? 3000 : 300 }, (_, seed) => ({ seed, ...randomLog(seed) }))
@@ -20,4 +20,16 @@ test('a log in a random dialect never gets the opposite verdict, and every offer
 test('a log in a random dialect gets its verdict with its mapping', async () => {
   for (const { seed, files, answer, mapping } of logs)
     expect((await checkLog(files, mapping)).answer, `seed ${seed}`).toBe(answer)
+})
+
+test('pasting the first advice for a log in a random dialect ends at its verdict or at unknown', async () => {
+  let advised = 0
+  for (const { seed, files, answer } of logs.slice(0, logs.length / 5)) {
+    const { pastes, isStuck, ...checked } = await followAdvice(files)
+    if (pastes === 0) continue
+    advised++
+    expect([answer, 'unknown'], `seed ${seed}: ${checked.text}`).toContain(checked.answer)
+    expect(isStuck, `seed ${seed}`).toBe(false)
+  }
+  expect(advised).toBeGreaterThan(logs.length / 30)
 })

@@ -36,6 +36,7 @@ export function findAmbiguities(
     ...(isSelfDescribing ? [] : [...resultAmbiguities(log), ...entryAmbiguity(log)]),
     ...parts.flatMap(({ orderAmbiguity }) => (parts.length === 1 ? (orderAmbiguity ?? []) : [])),
     ...timeAmbiguity(parts),
+    ...unitAmbiguity(parts),
     ...numberAmbiguity(parts),
   ]
 }
@@ -107,16 +108,24 @@ function timeAmbiguity([first]: readonly HistoryPart[]): Ambiguity[] {
   return [{ kind: 'order', question, readings, needsRereading: false }]
 }
 
+/** Whole nanoseconds were assumed for the first time, but a later one has a fraction. */
+function unitAmbiguity([first]: readonly HistoryPart[]): Ambiguity[] {
+  const [unit, column] = [first!.times?.revealedUnit ?? null, first!.columns?.columnOf('time')?.name]
+  if (unit === null || column === undefined) return []
+  const question = phrase`what the column ${quoted(column)} holds`
+  return [
+    { kind: 'order', question, readings: [{ map: { [column]: `time_${unit}` } }], needsRereading: true },
+  ]
+}
+
 function numberAmbiguity(parts: readonly HistoryPart[]): Ambiguity[] {
   const text = parts.find(({ respelledNumber }) => respelledNumber !== null)?.respelledNumber
   if (text === undefined || text === null) return []
   const question = phrase`whether ${text} and ${String(Number(text))} are one value`
+  // No program prints a number as `1e10`, but hashes look so.
+  const isHash = /^\d+e\d+$/.test(text)
+  const order = isHash ? (['text', 'value'] as const) : (['value', 'text'] as const)
   return [
-    {
-      kind: 'number',
-      question,
-      readings: [{ numbers: 'value' }, { numbers: 'text' }],
-      needsRereading: false,
-    },
+    { kind: 'number', question, readings: order.map((numbers) => ({ numbers })), needsRereading: isHash },
   ]
 }

@@ -4,7 +4,7 @@ import { phrase } from '../../model/sentence.ts'
 import { isAnnotation, isErrorName, nameWords } from '../field-names.ts'
 import { quoted } from '../history-problem.ts'
 import { otherValues, type Mapping } from '../mapping.ts'
-import { flagOf, isHttpStatus, outcomeNamed, soundsLikeFailure } from '../outcome-words.ts'
+import { flagOf, isHttpStatus, outcomeNamed, plainWord, soundsLikeFailure } from '../outcome-words.ts'
 import { standardName } from '../standard-names.ts'
 import { valueText } from '../value-translation.ts'
 import { counted, type Ambiguity, type ReadLog } from './ambiguity.ts'
@@ -43,6 +43,13 @@ export function outcomeAmbiguity(log: ReadLog, column: string): Ambiguity | null
     failures.length > 0
       ? [plain('info'), plain('fail')]
       : [isOutcomeColumn ? plain('info') : { map: { [column]: 'ignore' } }]
+  // HTTP tells a rejection (4xx) from a failure of the server, whose effect is unknown.
+  if (failures.length > 1 && failures.every(isHttpStatus))
+    readings.splice(
+      1,
+      0,
+      reading((text) => (meanings.get(text) === 'open' ? 'ok' : text.startsWith('4') ? 'fail' : 'info')),
+    )
   if (open.length > 0) {
     // Where no value is known to mean success, the commonest is tried first.
     const spared = having('success').length > 0 && open.length !== 2 ? [null] : [...open.slice(0, 2), null]
@@ -134,6 +141,9 @@ function meaningsOf(
       if (text === '')
         return (isSuccessFlag || spellsSuccess) && !isAnswered && texts.length > 0 ? 'open' : 'success'
       if (isHttp) return text.startsWith('2') ? 'success' : 'failure'
+      // Without an `ok` beside it, `info` is a log level.
+      if (plainWord(text) === 'info' && !isOutcomeColumn && !texts.some((one) => outcomeNamed(one) === 'ok'))
+        return 'success'
       if (soundsLikeFailure(text)) return isAnnotation(column) && !isError ? 'open' : 'failure'
       if (isError)
         return flag === false || /^(?:null|nil|<nil>|none|-)$/i.test(text)
@@ -141,6 +151,9 @@ function meaningsOf(
           : isAnswered
             ? 'open'
             : 'failure'
+      // The flag of an attempt is its result.
+      if (flag === true && [...byName.keys()].every((name) => name === 'acquire' || name === 'cas'))
+        return 'success'
       // An exit status of 0 is a success, so a number is a flag only under a name such as `ok`.
       if (areFlags && (isSuccessFlag || (isOutcomeColumn && !/\d/.test(text))))
         return flag ? 'success' : 'failure'

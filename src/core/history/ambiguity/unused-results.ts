@@ -3,7 +3,7 @@ import type { Json } from '../../base/json.ts'
 import { phrase } from '../../model/sentence.ts'
 import { isAnnotation } from '../field-names.ts'
 import { quoted } from '../history-problem.ts'
-import { otherValues, type Mapping } from '../mapping.ts'
+import { otherValues, withMapping, type Mapping } from '../mapping.ts'
 import type { OperationDraft } from '../operation-draft.ts'
 import { flagOf, isHttpStatus, outcomeNamed, soundsLikeFailure } from '../outcome-words.ts'
 import { valueText } from '../value-translation.ts'
@@ -39,39 +39,63 @@ export function resultAmbiguities(log: ReadLog): Ambiguity[] {
   return found.filter((one) => one !== null)
 }
 
-/** A column that was not read and has values for reads alone, none of which has a result. */
-export function readResultAmbiguity({ operations, names }: ReadLog, column: string): Ambiguity | null {
+/** A column that was not read and has values for reads alone, or flags for attempts alone, none of which has a result. */
+export function readResultAmbiguity(
+  { operations, names, columnsOf }: ReadLog,
+  column: string,
+): Ambiguity | null {
   const isFilled = ({ rest }: OperationDraft): boolean => valueText(rest?.[column]) !== ''
-  const fits = (one: OperationDraft): boolean =>
+  const fitsReads = (one: OperationDraft): boolean =>
     names.get(one.f) === 'read' ? one.output === null : !isFilled(one)
+  const fitsAttempts = (one: OperationDraft): boolean =>
+    !isFilled(one) ||
+    (['acquire', 'cas'].includes(names.get(one.f)!) &&
+      one.output === null &&
+      flagOf(valueText(one.rest![column])) !== null)
+  const areReads = operations.every(fitsReads)
   if (
     isAnnotation(column) ||
-    !operations.every(fits) ||
+    !(areReads || operations.every(fitsAttempts)) ||
     !operations.some((one) => one.outputKnown && isFilled(one))
   )
     return null
   return {
     kind: 'result',
     question: phrase`what the column ${quoted(column)} holds`,
-    readings: ['ignore', 'output'].map((target) => ({ map: { [column]: target } })),
+    readings: [
+      { map: { [column]: 'ignore' } },
+      { map: asOutputs([column, ...(areReads ? [] : columnsOf('output'))]) },
+    ],
     needsRereading: false,
   }
 }
 
-/** A column that was not read and has, for writes, values that other writes wrote. */
+/** A column that was not read and has, for writes and deletes, values that other writes wrote. */
 export function previousValueAmbiguity(log: ReadLog, column: string): Ambiguity | null {
   const filled = log.operations.filter(({ rest }) => valueText(rest?.[column]) !== '')
-  const f = filled[0]?.f
-  if (f === undefined || log.names.get(f) !== 'write') return null
-  if (filled.some((one) => one.f !== f)) return null
+  const updating = [...new Set(filled.map(({ f }) => f))]
+  if (filled.length === 0 || !filled.every((one) => mayReturnPrevious(log, one))) return null
   if (previousShare(filled, (one) => one.rest![column]!, writtenValues(log)) < 0.75) return null
-  const map = Object.fromEntries([column, ...log.columnsOf('output')].map((name) => [name, 'output']))
+  const map = asOutputs([column, ...log.columnsOf('output')])
+  const renamed = updating.reduce<Mapping>((all, f) => withMapping(all, renaming(log, f, 'get-and-set')), {
+    map,
+  })
   return {
     kind: 'result',
-    question: phrase`whether the column ${quoted(column)} holds the value that ${f} replaced`,
-    readings: [{ map: { [column]: 'ignore' } }, { map, ...renaming(log, f, 'get-and-set') }],
+    question: phrase`whether the column ${quoted(column)} holds the value that ${updating.join(', ')} replaced`,
+    readings: [{ map: { [column]: 'ignore' } }, renamed],
     needsRereading: false,
   }
+}
+
+function asOutputs(columns: readonly string[]): { [column: string]: string } {
+  return Object.fromEntries(columns.map((name) => [name, 'output']))
+}
+
+/** A delete that returns the previous value is a get-and-set of null. */
+function mayReturnPrevious({ names }: ReadLog, { f, input }: OperationDraft): boolean {
+  const name = names.get(f)
+  return name === 'write' || (name === 'delete' && input === null && ![...names.values()].includes('append'))
 }
 
 function ofUpdates(
@@ -98,12 +122,16 @@ function ofUpdates(
   })
   const unused = scoped({ [otherValues]: 'ok' })
   const renamed = (to: string): Mapping => renaming(log, f, to)
-  if (name === 'write' && previousShare(answered, ({ output }) => output, written()) >= 0.75) {
+  if (
+    mayReturnPrevious(log, answered[0]!) &&
+    previousShare(answered, ({ output }) => output, written()) >= 0.75
+  ) {
     // Small numbers may as well be revisions or counts of rows.
     const isCertain =
       texts.length >= evidenceMin || answered.every(({ output }) => typeof output === 'string')
     if (isCertain) return ambiguity(texts, [renamed('get-and-set')], true)
-    if (texts.length > 1 || answered.length < evidenceMin)
+    const isCount = name === 'delete' && texts.every((text) => flagOf(text) !== null)
+    if (!isCount && (texts.length > 1 || answered.length < evidenceMin))
       return ambiguity(texts, [unused, renamed('get-and-set')])
   }
   const isEcho = answered.every(({ input, output }) => output === (input ?? 1))

@@ -1,0 +1,38 @@
+/** The built-in models do not use the `true` of a delete or an add, which may mean "this changed something". */
+import { groupBy } from '../base/group-by.ts'
+import type { RecordedOperation } from './recorded-history.ts'
+
+/** The second of two operations that cannot both have changed their object, although both returned true; or null. */
+export function repeatedChange(operations: readonly RecordedOperation[]): RecordedOperation | null {
+  if (!operations.some(claimsChange)) return null
+  // Where writes return true as well, it is an acknowledgement.
+  if (operations.some(({ f, output }) => f === 'write' && output === true)) return null
+  const updates = operations.filter(({ f, outcome }) => f !== 'read' && outcome !== 'fail')
+  const isSet = !updates.some(({ f }) => f !== 'add' && f !== 'remove')
+  if (isSet && !operations.some(({ f, output }) => f === 'read' && Array.isArray(output))) return null
+  const objects = groupBy(updates, ({ key, input }) => JSON.stringify([key, isSet ? input : null]))
+  for (const own of objects.values())
+    for (const f of isSet ? ['add', 'remove'] : ['delete']) {
+      const repeated = firstRepeated(own, f)
+      if (repeated !== null) return repeated
+    }
+  return null
+}
+
+function claimsChange({ f, output }: RecordedOperation): boolean {
+  return output === true && (f === 'delete' || f === 'add' || f === 'remove')
+}
+
+/** `updates` are in order of call. Any other update that may lie between the two explains them. */
+function firstRepeated(updates: readonly RecordedOperation[], f: string): RecordedOperation | null {
+  const others = updates.filter((one) => one.f !== f)
+  let [next, othersEnd, earlierCall] = [0, -Infinity, -Infinity]
+  for (const one of updates) {
+    if (one.f !== f || !claimsChange(one)) continue
+    for (; next < others.length && others[next]!.call <= one.return; next++)
+      othersEnd = Math.max(othersEnd, others[next]!.return)
+    if (othersEnd < earlierCall) return one
+    earlierCall = one.call
+  }
+  return null
+}
