@@ -97,6 +97,10 @@ const disruptionGuard = record({
     needed: v.exactOptional(count),
     leaderWas: v.exactOptional(choice(['down', 'cut-off', 'deposed'])),
     inDoubt: v.exactOptional(names),
+    silent: v.exactOptional(names),
+    intervention: v.exactOptional(
+      record({ atUs: amount, how: text(40), type: v.exactOptional(text(1_000)) }),
+    ),
     challenger: v.exactOptional(text(40)),
     successor: v.exactOptional(text(40)),
     leaderlessUs: v.exactOptional(amount),

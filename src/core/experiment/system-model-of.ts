@@ -14,6 +14,7 @@ export function systemModelOf(experiment: Experiment, card: Card): SystemModel {
     nodes: cluster.nodes,
     needs: faultModel.needs?.(cluster) ?? null,
     hasLeader: leaderless !== true && leadsBriefly !== true,
+    isFailoverManual: cluster.config['failover'] === 'manual',
     isPinned: workload.targeting === 'home',
     recoveryUs: recoveryMs === null ? unknownSystem.recoveryUs : recoveryMs * 1000,
     retryUs: workload.policy.timeoutMs * 1000,

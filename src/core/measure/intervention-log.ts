@@ -1,6 +1,8 @@
 /** Counts the targets that each intervention of a run found. */
 import { jsonDifference } from '../base/json-difference.ts'
 import { meantOf, MessageRules } from '../fault/message-rules.ts'
+import { link, type Link } from '../fault/partition.ts'
+import type { Interference } from './disruption/interference.ts'
 import type { Handling, Intervention, InterventionAction } from '../model/intervention.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { MessagesInFlight } from '../trace/messages-in-flight.ts'
@@ -16,6 +18,8 @@ interface Entry {
   readonly atUs: number
   readonly action: InterventionAction
   matches: number
+  /** When and where an interception rule has matched. */
+  matched?: { readonly fromUs: number; untilUs: number; readonly links: Set<Link> }
   /** Its matches show only in events that a light recording omits. */
   readonly needsFullRecording: boolean
 }
@@ -65,6 +69,19 @@ export class InterventionLog {
     ].sort((a, b) => a.atUs - b.atUs)
   }
 
+  /** The interception rules that matched and can hold up a request. */
+  interferences(): Interference[] {
+    return this.#entries.flatMap(({ atUs, action, matched }, i) => {
+      if (action.kind !== 'intercept' || matched === undefined) return []
+      const { next: pattern, how } = action
+      if (how.kind === 'deliver' || how.kind === 'double') return []
+      const lastUs = matched.untilUs + (how.kind === 'delay' ? Math.round(how.byMs * 1000) : 0)
+      const untilUs = pattern.count === null || how.kind === 'hold' ? Infinity : lastUs
+      const rule = { atUs, how: how.kind, ...(pattern.type !== undefined && { type: pattern.type }) }
+      return { ...matched, id: `i${i + 1}`, untilUs, rule, pattern }
+    })
+  }
+
   #onIntervened({ deed: action, isVain, timeUs: atUs }: EventOf<'intervened'>): void {
     if (action.kind === 'administer') return
     const needsFullRecording = isVain !== true && (action.kind === 'intercept' || selectsSeveral(action))
@@ -103,7 +120,12 @@ export class InterventionLog {
     const isDroppedAtOnce = next.kind === 'dropped' && next.id === sent.id && next.timeUs === sent.timeUs
     if (isDroppedAtOnce && next.reason !== 'hand') return
     const how = this.#rules.rulingOn(sent)
-    if (how !== null) this.#entryOfRule.get(how)!.matches++
+    if (how === null) return
+    const entry = this.#entryOfRule.get(how)!
+    entry.matches++
+    entry.matched ??= { fromUs: sent.timeUs, untilUs: 0, links: new Set() }
+    entry.matched.untilUs = sent.timeUs + 1
+    entry.matched.links.add(link(sent.from, sent.to))
   }
 }
 

@@ -95,6 +95,10 @@ class RunMeter implements Meter {
   /** Invocation times of the operations in flight. */
   readonly #open = new Map<string, number>()
   readonly #leaders: Leadership[] = []
+  /** The latest leader, until it steps down or crashes. */
+  #incumbent: string | null = null
+  /** New epochs that a leader began without having lost its role. */
+  #renewals = 0
   #nowUs = 0
   #firstInvokedUs: number | null = null
   #lastCompletedUs = 0
@@ -175,6 +179,9 @@ class RunMeter implements Meter {
       case 'starved':
         this.#processorWaitMs = Math.max(this.#processorWaitMs, event.waitedUs / 1000)
         return
+      case 'crashed':
+        if (event.node === this.#incumbent) this.#incumbent = null
+        return
       case 'damaged':
         return this.#damage.damaged(event)
       case 'noted':
@@ -202,7 +209,12 @@ class RunMeter implements Meter {
     const series = this.#windows.series(this.#nowUs)
     const service = this.#service.service(this.#nowUs, this.#isWorkOver)
     const figures = availabilityFigures(service)
-    const disruptions = this.#disruptions.figures(service, this.#faults.suspects(), this.#nowUs)
+    const disruptions = this.#disruptions.figures(
+      service,
+      this.#faults.suspects(),
+      this.#interventions.interferences(),
+      this.#nowUs,
+    )
     const consistency = this.#consistency.snapshot(this.#finalReadsUs ?? this.#workUntilUs)
     const isWorking = this.#isWorkOver || this.#open.size > 0
     const workedUs = (isWorking ? this.#nowUs : this.#lastCompletedUs) - (this.#firstInvokedUs ?? 0)
@@ -220,7 +232,7 @@ class RunMeter implements Meter {
         this.#messages === null || this.#hidesNodeMessages || ended === 0 ? null : this.#messages / ended,
       attemptsPerOperation: this.#messages === null || ended === 0 ? null : this.#attempts / ended,
       leaders: [...this.#leaders],
-      leaderChanges: Math.max(0, this.#leaders.length - 1),
+      leaderChanges: Math.max(0, this.#leaders.length - 1 - this.#renewals),
       faults: this.#faults.reports(),
       ...(interventions.length > 0 && { interventions }),
       ...(this.#processorWaitMs > 0 && { processorWaitMs: this.#processorWaitMs }),
@@ -263,9 +275,13 @@ class RunMeter implements Meter {
   #onNoted({ node, note, timeUs }: EventOf<'noted'>): void {
     if (isRefusalNote(note)) this.#faults.commands.refused(note)
     if (note.kind === 'whole') this.#damage.whole(node)
-    if (!isRoleNote(note) || !note.leads) return
+    if (!isRoleNote(note)) return
+    const isIncumbent = node === this.#incumbent
+    if (note.leads || isIncumbent) this.#incumbent = note.leads ? node : null
+    if (!note.leads) return
     const last = this.#leaders.at(-1)
     if (last?.node === node && last.epoch === note.epoch) return
+    if (isIncumbent) this.#renewals++
     this.#leaders.push({ timeUs, node, epoch: note.epoch })
   }
 

@@ -118,11 +118,14 @@ export function finiteValue(id: MetricName, measures: Measures): number | null {
 }
 
 /** Of the faults that caused a disruption, the slowest. Null: there are none. Infinity: service did not return. */
-export function recoveryMsMax({ recoveries, downtimes }: Measures): number | null {
+export function recoveryMsMax({ recoveries, downtimes, disruptions }: Measures): number | null {
   if (downtimes.at(-1)?.isOpen === true) return Infinity
   const times = recoveries
     .filter(({ interrupted }) => interrupted)
     .map(({ recoveryMs }) => recoveryMs ?? Infinity)
+  for (const { evidence, isOpen, untilUs } of disruptions)
+    if (evidence.intervention !== undefined)
+      times.push(isOpen ? Infinity : (untilUs - evidence.intervention.atUs) / 1000)
   return times.length === 0 ? null : Math.max(...times)
 }
 

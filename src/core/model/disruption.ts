@@ -27,6 +27,7 @@ export const causes = [
   'byzantine',
   'clock',
   'reconfiguration',
+  'intervention',
   'recovery',
   'unexplained',
 ] as const
@@ -40,6 +41,10 @@ export interface Evidence {
   readonly role?: NeedRole
   /** They were running, but could not be reached. */
   readonly isCutOff?: true
+  /** The needed nodes that ran, but whose messages were all dropped. */
+  readonly silent?: readonly NodeId[]
+  /** The interception rule that took part: its time, its action and the type of message that it selects. */
+  readonly intervention?: { readonly atUs: number; readonly how: string; readonly type?: string }
   /** `no-quorum`: the sizes of the connected groups of running members, largest first, and the size needed. */
   readonly groups?: readonly number[]
   readonly needed?: number

@@ -1,7 +1,7 @@
 /** Puts a run's disruptions into words: when, who was affected, why, and what ended it. */
 import { lengthUs } from '../measure/availability/spans.ts'
 import type { FaultReport, Measures } from '../measure/measures.ts'
-import type { Cause, Disruption } from '../model/disruption.ts'
+import type { Cause, Disruption, Evidence } from '../model/disruption.ts'
 import { literal, sentence, type Sentence } from '../model/sentence.ts'
 import { duration } from './key-figures/key-figure.ts'
 import { nameList } from './name-list.ts'
@@ -14,6 +14,8 @@ export interface DisruptionRow extends Pick<Disruption, 'fromUs' | 'untilUs' | '
 }
 
 const rowsMax = 8
+/** A disruption that outlasts a repair by more did not end when it was made. */
+const endingLagUsMax = 750_000
 /** More keys or clients than this are counted. */
 const namedMax = 3
 
@@ -84,6 +86,22 @@ export function disruptionClause(disruption: Disruption, areFaultsNamed: boolean
   return sentence('disruption.clause', { effect, cause: causeOf(disruption) })
 }
 
+/** For the headline, if the longest outage runs through two disruptions and outlasts each. */
+export function outageClause({ downtimes, longestOutageMs, disruptions }: Measures): Sentence | null {
+  const outage = downtimes.find((one) => lengthUs(one) / 1000 === longestOutageMs)
+  if (outage === undefined || disruptions.some((one) => 1.2 * lengthUs(one) > lengthUs(outage))) return null
+  const [first, second, ...rest] = disruptions.filter(
+    (one) => one.fromUs < outage.untilUs && one.untilUs > outage.fromUs,
+  )
+  if (first === undefined || second === undefined || rest.length > 0) return null
+  if (first.cause === 'unexplained' || second.cause === 'unexplained') return null
+  return sentence('disruption.outage', {
+    time: duration(lengthUs(outage)),
+    first: causeOf(first),
+    second: causeOf(second),
+  })
+}
+
 function affectedOf({ affects, subjects, missed, timely }: Disruption): Sentence {
   if (affects === 'all' && timely > 0)
     return sentence('disruption.affected.some', { missed, count: missed + timely })
@@ -95,11 +113,23 @@ function affectedOf({ affects, subjects, missed, timely }: Disruption): Sentence
 }
 
 function causeOf(disruption: Disruption): Sentence {
-  const { inDoubt } = disruption.evidence
-  const cause = mainCauseOf(disruption)
+  const { inDoubt, intervention } = disruption.evidence
+  const main = mainCauseOf(disruption)
+  const cause =
+    intervention === undefined || disruption.cause === 'intervention'
+      ? main
+      : sentence('disruption.cause.after', { cause: main, intervention: interventionClause(intervention) })
   return inDoubt === undefined
     ? cause
     : sentence('disruption.cause.withDoubt', { cause, nodes: nameList(inDoubt) })
+}
+
+function interventionClause({ atUs, how, type }: NonNullable<Evidence['intervention']>): Sentence {
+  return sentence(`disruption.intervention.${type === undefined ? 'any' : 'typed'}`, {
+    seconds: (atUs / 1_000_000).toFixed(1),
+    action: sentence(`disruption.intervention.${how}`),
+    type: literal(type ?? ''),
+  })
 }
 
 function mainCauseOf({ cause, evidence, affects }: Disruption): Sentence {
@@ -108,6 +138,10 @@ function mainCauseOf({ cause, evidence, affects }: Disruption): Sentence {
   const say = (variant: string, values: Sentence['values'] = {}): Sentence =>
     sentence(`disruption.cause.${variant}`, { ...named, ...values })
   if (evidence.errors !== undefined) return say('errors', { errors: nameList(evidence.errors.map(literal)) })
+  if (cause === 'intervention' && evidence.intervention !== undefined)
+    return interventionClause(evidence.intervention)
+  if (evidence.silent !== undefined)
+    return say('no-quorum.silent', { groups: groups[0] ?? 0, needed, nodes: nameList(evidence.silent) })
   if (cause === 'no-quorum' && needed === 1) return say('node-down')
   if (cause === 'no-quorum')
     return say(groups.length > 1 ? cause : `${cause}.one`, { groups: nameList(groups) || 0, needed })
@@ -143,6 +177,9 @@ function endingOf(disruption: Disruption, faults: readonly FaultReport[]): Sente
   const report = ending.kind === 'healed' ? faults.find(({ fault }) => fault === ending.fault) : undefined
   if (report === undefined) return sentence(`disruption.ending.${ending.kind === 'open' ? 'open' : 'served'}`)
   const { kind, targets } = report
+  const lagUs = untilUs - (report.untilUs ?? untilUs)
+  if (lagUs > endingLagUsMax)
+    return sentence('disruption.ending.later', { time: duration(lagUs), kind: `fault.kind.${kind}` })
   if (kind === 'partition') return sentence('disruption.ending.partition')
   if (kind !== 'crash' && kind !== 'pause')
     return sentence('disruption.ending.healed', { kind: `fault.kind.${kind}` })

@@ -5,7 +5,7 @@ import { linkConditions } from '../model/link-condition.ts'
 import { briefReason, isAbortNote } from '../model/process-note.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Card } from '../protocol/contract.ts'
-import { costUs, disruptionClause, hasMechanism } from './disruption-rows.ts'
+import { costUs, disruptionClause, hasMechanism, outageClause } from './disruption-rows.ts'
 import type { KeyFigure } from './key-figures/key-figure.ts'
 import { isRuleOf, type BrokenPromise, type Contradiction } from './story-proof.ts'
 import { incidentClause, type Incident } from './incidents.ts'
@@ -43,10 +43,22 @@ export function headlineOf(run: AnalysedRun): readonly Sentence[] {
   if (abort !== undefined) return [sentence('external.aborted', { reason: briefReason(abort) })]
   const effect = effectClause(run)
   // A cause that takes several faults says more than a list or a count of them.
+  const key = effect[0]?.key
+  const { largest } = run
+  const blamed = run.incidents.filter(({ events }) =>
+    events.some(({ fault }) => largest?.faults.includes(fault)),
+  )
+  // That a leader was deposed does not say by what.
+  const needsFaults =
+    largest?.evidence.leaderWas === 'deposed' && blamed.length > 0 && blamed.length <= namedFaultsMax
   const isSelfContained =
-    effect[0]?.key === 'disruption.clause' &&
-    new Set(run.incidents.map(({ kind, nodes }) => `${kind} ${nodes.join()}`)).size > 1
-  const clauses = [...(isSelfContained ? [] : faultClauses(run)), ...effect]
+    key === 'disruption.outage' ||
+    (key === 'disruption.clause' &&
+      !needsFaults &&
+      (largest?.evidence.intervention !== undefined ||
+        new Set(run.incidents.map(({ kind, nodes }) => `${kind} ${nodes.join()}`)).size > 1))
+  const named = key === 'disruption.clause' && needsFaults ? { ...run, incidents: blamed } : run
+  const clauses = [...(isSelfContained ? [] : faultClauses(named)), ...effect]
   const problem = problemClause(run)
   if (problem !== null) return [...clauses, problem]
   return clauses.length > 2 ? clauses : [...clauses, ...successClause(run)]
@@ -59,14 +71,17 @@ function withSize(headline: Sentence, { measures }: AnalysedRun): Sentence {
 }
 
 /** The largest disruption, unless a key figure says more: the disruption is minor, or the trace shows no mechanism for it. */
-function effectClause({ figures, largest, incidents }: AnalysedRun): readonly Sentence[] {
+function effectClause({ figures, largest, incidents, measures }: AnalysedRun): readonly Sentence[] {
   const figure = figures.find(({ clause }) => clause !== undefined)
   if (largest === null) return figure === undefined ? [] : [figure.clause!]
   const isMinor = costUs(largest) < majorCostUs
   const yields =
     figure?.isAboutService === true ? figure.isMechanism === true && !hasMechanism(largest) : isMinor
   if (yields && figure !== undefined) return [figure.clause!]
-  return [disruptionClause(largest, incidents.length > 0 && incidents.length <= namedFaultsMax)]
+  return [
+    outageClause(measures!) ??
+      disruptionClause(largest, incidents.length > 0 && incidents.length <= namedFaultsMax),
+  ]
 }
 
 function faultClauses({ incidents, experiment, story, measures }: AnalysedRun): readonly Sentence[] {
@@ -111,9 +126,12 @@ function problemClause({ measures, verdicts }: AnalysedRun): Sentence | null {
   const count = measures.consistency.lostWrites ?? 0
   if (count > 0) return sentence('story.writesLost', { count })
   if (
-    [...measures.stalls, ...measures.disruptions.filter(({ faults }) => faults.length > 0)].some(
-      ({ isOpen }) => isOpen,
-    )
+    [
+      ...measures.stalls,
+      ...measures.disruptions.filter(
+        ({ faults, evidence }) => faults.length > 0 || evidence.intervention !== undefined,
+      ),
+    ].some(({ isOpen }) => isOpen)
   )
     return sentence('story.notRecovered')
   return verdicts?.some(({ answer }) => answer === 'unknown') ? sentence('story.undecided') : null

@@ -4,6 +4,7 @@ import { sayWhole, storyOf, type Story } from '../narrative/story.ts'
 import type { Phase } from '../narrative/story-phases.ts'
 import {
   disruptionTable,
+  listedFaultsMax,
   phaseRows,
   summaryText,
   unlistedNote,
@@ -52,11 +53,24 @@ export function accountOf(document: ReportDocument, language: Language): Account
       [...summary.lines.slice(1), ...unlistedNote(story, language), ...(left === null ? [] : [left])],
       language,
     ),
-    disruptions: story.disruptions.length === 0 ? null : disruptionTable(story, language),
+    disruptions: story.disruptions.length === 0 ? null : withFaults(story, incidents, language),
     moments: story.moments.map(({ atUs, sentence: said, tag }) => ({ atUs, text: whole(said), tag })),
     incidents,
     change: changeTable(story, incidents, language),
   }
+}
+
+/** The table of disruptions, each cause followed by the letters of its faults in the report. */
+function withFaults(story: Story, incidents: readonly NamedIncident[], language: Language): Table {
+  const [header, ...rows] = disruptionTable(story, language)
+  const named = rows.map(([time, affected, cause, ending], i) => {
+    const { faults } = story.disruptions[i]!
+    const own = incidents.filter(({ events }) => events.some(({ fault }) => faults.includes(fault)))
+    const names = own.slice(0, listedFaultsMax).map(({ letter, title }) => letter ?? title)
+    const list = [...names, ...(own.length > names.length ? ['…'] : [])].join(', ')
+    return [time!, affected!, list === '' ? cause! : `${cause} (${list})`, ending!]
+  })
+  return [header!, ...named]
 }
 
 /** Null: nothing was taken away. */

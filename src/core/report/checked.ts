@@ -1,6 +1,7 @@
 import { sentence, type Language, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { cardOf } from '../protocol/card-of.ts'
+import { clusterOf, servesWithout } from '../protocol/tolerance.ts'
 import { speak } from '../i18n/speak.ts'
 import { checkMeaning, verdictStatement } from '../i18n/verdict-text.ts'
 import { together } from './account.ts'
@@ -61,10 +62,14 @@ export function promiseText(
 }
 
 function toleranceText({ experiment }: ReportDocument, language: Language): string {
-  const { faultModel, title, external } = cardOf(experiment)
+  const card = cardOf(experiment)
+  const { faultModel, title, external } = card
   if (external?.hasUnknownFaultModel === true) return speak(sentence('external.noFaultModel'), language)
   const { nodes } = experiment
   const count = Math.max(0, faultModel.toleratedFailures(nodes))
-  const key = count === 0 ? 'report.toleratesNone' : 'report.tolerates'
+  // The settings can demand more nodes than the protocol does by default.
+  const cluster = clusterOf(card, nodes, experiment.config)
+  const isServed = servesWithout(card, cluster.nodes.slice(nodes - count), cluster)
+  const key = count === 0 || !isServed ? 'report.toleratesNone' : 'report.tolerates'
   return speak(sentence(key, { protocol: title, count, nodes }), language)
 }

@@ -24,18 +24,25 @@ import { storyOfRun } from '../recording/run-story.ts'
 
 /** Checks that a folded line names; the others are only counted. */
 const namedMax = 3
+const faultLinesMax = 100
 const indent = ' '.repeat(10)
 
 /** A run's result for the terminal: summary, violations, the other checks, figures and faults. */
 export function runLines(
   checked: CheckedRun,
   language: Language,
-  { verbose = false }: { readonly verbose?: boolean | undefined } = {},
+  {
+    verbose = false,
+    without,
+  }: { readonly verbose?: boolean | undefined; readonly without?: string | undefined } = {},
 ): string[] {
   const run = checked.record
   const { name, protocol, driver, seed } = run.experiment
   const mutant = injectedBugOf(run.experiment)
-  const summary = summaryText(storyOfRun(checked), language)
+  const story = storyOfRun(checked)
+  const left = without?.split(',').map((id) => id.trim()) ?? []
+  const disruptions = story.disruptions.map((row) => ({ ...row, faults: originalIds(row.faults, left) }))
+  const summary = summaryText({ ...story, disruptions }, language)
   // A Maelstrom program has no known fault model or visible replicas, and its run cannot be replayed.
   const isProgram = protocol === 'maelstrom'
   return [
@@ -44,7 +51,7 @@ export function runLines(
     summary.headline,
     ...summary.lines,
     ...summary.disruptions.map((row) => `  ${row}`),
-    ...rerunHint(run, language),
+    ...rerunHint(run, left, language),
     '',
     ...(verbose
       ? verdictsBySeverity(run).flatMap((one) => verdictLines(one, run.experiment, language))
@@ -62,13 +69,26 @@ export function runLines(
   ]
 }
 
-function rerunHint({ measures, experiment }: RunRecord, language: Language): string[] {
+/** A run without some faults numbers the rest anew, but `--without` takes the ids of the whole experiment. */
+function originalIds(ids: readonly string[], left: readonly string[]): readonly string[] {
+  const gaps = [...new Set(left)].map((id) => Number(id.slice(1))).sort((a, b) => a - b)
+  if (gaps.length === 0) return ids
+  return ids.map((id) => `f${gaps.reduce((n, gap) => (gap <= n ? n + 1 : n), Number(id.slice(1)))}`)
+}
+
+function rerunHint(
+  { measures, experiment }: RunRecord,
+  left: readonly string[],
+  language: Language,
+): string[] {
   const [largest] = byCost(
     measures.disruptions.filter(({ faults }) => faults.length > 0 && faults.length <= listedFaultsMax),
   )
   // A Maelstrom test has its own command.
   if (largest === undefined || cardOf(experiment).external !== undefined) return []
-  return [`  ${speak(sentence('disruption.rerun', { faults: largest.faults.join(',') }), language)}`]
+  return [
+    `  ${speak(sentence('disruption.rerun', { faults: [...left, ...originalIds(largest.faults, left)].join(',') }), language)}`,
+  ]
 }
 
 /** Violations in full; one line for the checks that held, one for those that do not apply, and one for each reason why checks are undecided. */
@@ -149,14 +169,18 @@ function faultLines({ experiment, measures, durationUs }: RunRecord, language: L
   const named = (kind: string, target: string): string =>
     `fault: ${wordOf(`fault.kind.${kind}`, language)} ${targetWords(target, language)}`
   return [
-    ...measures.faults.map((fault) => {
+    ...measures.faults.slice(0, faultLinesMax).map((fault) => {
       const refusals = refusalSentences(fault).map((one) => speak(one, language))
       const remark = refusals.length > 0 ? ` (${refusals.join('; ')})` : fault.inert ? ' (had no effect)' : ''
       const times = [fault.fromUs, fault.untilUs ?? durationUs].map((us) => (us / 1_000_000).toFixed(3))
       // Only a nemesis draws times that the user has not written down.
       const when = experiment.protocol === 'maelstrom' ? `, ${times.join('–')} s` : ''
-      return named(fault.kind, struckText(fault.kind, fault)) + when + remark
+      const aim = 'action' in fault ? targetText({ ...fault.action, atMs: 0, untilMs: null }) : ''
+      return named(fault.kind, struckText(fault.kind, fault) || aim) + when + remark
     }),
+    ...(measures.faults.length > faultLinesMax
+      ? [`fault: … (+${measures.faults.length - faultLinesMax}, --json)`]
+      : []),
     ...unreachedFaults(experiment.faults, measures.faults).map(
       (fault) =>
         `${named(fault.kind, targetText(fault))} at ${(fault.atMs / 1000).toFixed(1)} s (${wordOf('fault.unreached', language)})`,

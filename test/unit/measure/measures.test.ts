@@ -139,10 +139,12 @@ describe('downtime and recovery', () => {
     expect(measure(trace).recoveries[1]!.recoveryMs).toBe(600)
   })
 
-  it('counts recovery time from the injection even if the disruption began much later', () => {
+  it('does not blame a late request on a fault under which hundreds were timely', () => {
     const script = new TraceScript().steady('c1', 0, 5_000, 10).fault('f1', 1_000, null)
     script.operation('c1', 5_000, 5_150).steady('c1', 5_150, 6_000, 10)
-    expect(measure(script.trace()).recoveries[0]!.recoveryMs).toBe(5_150 - 1_000)
+    const { disruptions, recoveries } = measure(script.trace())
+    expect(disruptions).toMatchObject([{ cause: 'unexplained', faults: [] }])
+    expect(recoveries[0]!.recoveryMs).toBeNull()
   })
 
   it('blames an outage on the crash, not on a slight delay that was there all the time', () => {

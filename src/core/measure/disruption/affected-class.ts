@@ -31,6 +31,7 @@ export function affectedClass(
   const isOneKind = values(missed, kind).size === 1
   if (
     separates(kind, scope === 'keys' ? 1 : witnessesMin) ||
+    (missed.length >= witnessesMin && separates(kind, 1)) ||
     (scope === 'keys' && isOneKind && timely.length === 0)
   )
     return { affects: isReadOnly(missed[0]!.operation) ? 'reads' : 'writes', subjects: [] }

@@ -7,6 +7,7 @@ import type { TraceEvent } from '../../trace/event.ts'
 import type { Span } from '../availability/spans.ts'
 import type { FaultReport } from '../measures.ts'
 import type { Ending } from '../../model/disruption.ts'
+import { impairmentBy, type Interference } from './interference.ts'
 import { impairmentOf, noLinks, type Impairment } from './impairment.ts'
 
 export interface ClusterState extends Span {
@@ -46,18 +47,33 @@ export function changesState(event: TraceEvent, hasLeader: boolean): boolean {
   }
 }
 
+/** An interference begins or, without an impairment, ends. */
+interface Interfered {
+  readonly kind: 'interfered'
+  readonly timeUs: number
+  readonly id: string
+  readonly impairment: Impairment | null
+}
+
 export interface StateSources {
   readonly events: readonly TraceEvent[]
   /** The faults that may be blamed. */
   readonly faults: readonly FaultReport[]
   readonly nodes: readonly NodeId[]
+  readonly interferences: readonly Interference[]
   readonly deadlineUs: number
   readonly endUs: number
 }
 
 /** Consecutive intervals from time 0 to `endUs`. */
 export function clusterStates(sources: StateSources): ClusterState[] {
-  const { events, endUs } = sources
+  const { endUs, nodes } = sources
+  const edges = sources.interferences.flatMap((one): Interfered[] => [
+    { kind: 'interfered', timeUs: one.fromUs, id: one.id, impairment: impairmentBy(one, nodes) },
+    { kind: 'interfered', timeUs: Math.min(one.untilUs, endUs), id: one.id, impairment: null },
+  ])
+  const events =
+    edges.length === 0 ? sources.events : [...sources.events, ...edges].sort((a, b) => a.timeUs - b.timeUs)
   const fold = new StateFold(sources)
   const states: ClusterState[] = []
   const crashedUs = new Map<NodeId, number>()
@@ -100,10 +116,13 @@ class StateFold {
     this.#reports = new Map(sources.faults.map((report) => [report.fault, report]))
   }
 
-  see(event: TraceEvent): void {
+  see(event: TraceEvent | Interfered): void {
     if (event.kind === 'noted') return this.#onNoted(event.node, event.note)
     this.#impairments = null
-    if (event.kind === 'injected') this.#onInjected(event.fault)
+    if (event.kind === 'interfered') {
+      if (event.impairment === null) this.#active.delete(event.id)
+      else this.#active.set(event.id, event.impairment)
+    } else if (event.kind === 'injected') this.#onInjected(event.fault)
     else if (event.kind === 'healed') this.#onHealed(event.fault)
     else if (event.kind === 'paused') this.#paused.add(event.node)
     else if (event.kind === 'resumed') this.#paused.delete(event.node)

@@ -10,7 +10,7 @@ import { faultsOf, significantIn } from './obstacles.ts'
 import { homeOf } from './system-model.ts'
 
 /** Other faults count if they would have disrupted this share of an episode by themselves. */
-const preemptedShareMin = 1 / 3
+const preemptedShareMin = 1 / 2
 
 /** A degradation that was harmless until another disruption set it off, as in a metastable failure, has both as its faults. */
 export function addTriggers(
@@ -56,8 +56,10 @@ export function addPreempted(
     const before = history.states[history.indexAt(episode.fromUs - 1)]!
     const known = new Map<readonly Impairment[], readonly string[]>()
     const faults = new Set<string>()
+    // The wait for a first answer after the obstacle is no part of what another fault could have done instead.
+    const span = { fromUs: episode.fromUs, untilUs: episode.clearedUs ?? episode.untilUs }
     let coveredUs = 0
-    for (const state of history.during(episode)) {
+    for (const state of history.during(span)) {
       const others = cached(known, state.impairments, () =>
         sufficientIn(
           [...significantIn(state), ...state.masked].filter(isOther),
@@ -67,10 +69,10 @@ export function addPreempted(
         ),
       )
       if (others.length === 0) continue
-      coveredUs += Math.min(state.untilUs, episode.untilUs) - Math.max(state.fromUs, episode.fromUs)
+      coveredUs += Math.min(state.untilUs, span.untilUs) - Math.max(state.fromUs, episode.fromUs)
       for (const fault of others) faults.add(fault)
     }
-    if (coveredUs >= preemptedShareMin * lengthUs(episode)) addFaults(episode, [...faults])
+    if (coveredUs > preemptedShareMin * lengthUs(span)) addFaults(episode, [...faults])
   }
 }
 

@@ -16,6 +16,8 @@ import { changesState, clusterStates } from './cluster-states.ts'
 import type { Disruption, Ending, Evidence } from '../../model/disruption.ts'
 import { addPreempted, addTriggers } from './contributing-faults.ts'
 import { episodesOf, type Episode, type Request } from './episodes.ts'
+import { splitAtHandover } from './handovers.ts'
+import type { Interference } from './interference.ts'
 import { quorumTrack } from './quorum-track.ts'
 import { unexplained } from './strain.ts'
 import type { SystemModel } from './system-model.ts'
@@ -24,6 +26,8 @@ type Figures = Pick<Measures, 'disruptions' | 'readAvailability' | 'writeAvailab
 
 /** The first operations stand for the workload. */
 const sampleSize = 100
+/** A fault under which this many requests in a row met the deadline is not blamed for merely being active. */
+const harmlessCountMin = 40
 
 export class DisruptionLog {
   readonly #model: SystemModel
@@ -67,13 +71,25 @@ export class DisruptionLog {
   }
 
   /** `faults` are those that may be blamed. */
-  figures(service: Service | NotMeasurable, faults: readonly FaultReport[], endUs: number): Figures {
+  figures(
+    service: Service | NotMeasurable,
+    faults: readonly FaultReport[],
+    interferences: readonly Interference[],
+    endUs: number,
+  ): Figures {
     const events = this.#events
     const started = (): string[] => [
       ...new Set(events.flatMap((one) => (one.kind === 'started' ? one.node : []))),
     ]
     const nodes = this.#model.nodes.length > 0 ? this.#model.nodes : started()
-    const states = clusterStates({ events, faults, nodes, deadlineUs: this.#deadlineUs, endUs })
+    const states = clusterStates({
+      events,
+      faults,
+      interferences,
+      nodes,
+      deadlineUs: this.#deadlineUs,
+      endUs,
+    })
     const history = new ClusterHistory(states, { ...this.#model, nodes }, this.#sample)
     const quorum = quorumTrack(history)
     if (typeof service === 'string')
@@ -81,8 +97,21 @@ export class DisruptionLog {
     const { period, outages } = service
     const misses = this.#missesIn(period)
     const reports = new Map(faults.map((report, place) => [report.fault, { ...report, place }]))
-    const injectedUs = (fault: string): number => reports.get(fault)!.fromUs
-    const found = episodesOf(misses, history)
+    const injectedUs = (fault: string): number =>
+      (reports.get(fault) ?? interferences.find(({ id }) => id === fault)!).fromUs
+    const missesFromUs = misses.map(({ fromUs }) => fromUs)
+    const wasHarmless = (fault: string, timeUs: number): boolean => {
+      const fromUs = injectedUs(fault)
+      // A request that was in flight at the injection may be the first that it hit.
+      const firstUs = missesFromUs[countBefore(missesFromUs, fromUs - this.#deadlineUs)] ?? timeUs
+      const untilUs = Math.min(firstUs, timeUs)
+      const count = countBefore(this.#timelyUntilUs, untilUs) - countBefore(this.#timelyUntilUs, fromUs)
+      const persists = history.states[history.indexAt(timeUs)]!.impairments.some(
+        (one) => one.fault === fault && (one.isTotal || one.severity < 1),
+      )
+      return persists && count >= harmlessCountMin && untilUs - fromUs > this.#model.recoveryUs / 2
+    }
+    const found = episodesOf(misses, history, wasHarmless).flatMap((one) => splitAtHandover(one, history))
     for (const episode of found) {
       // A request that was in flight when the first fault began was not disrupted until then.
       const onsetUs = episode.explanation.faults.reduce(
@@ -104,17 +133,21 @@ export class DisruptionLog {
       const { fromUs, explanation } = episode
       const isOpen = this.#isOpen(episode, history, period)
       const timely = this.#timelyIn(episode)
+      const intervention = interferences.find(({ id }) => explanation.faults.includes(id))?.rule
+      const ending = endings.get(episode)!
       return {
         fromUs,
         untilUs: isOpen ? period.untilUs : episode.untilUs,
         isOpen,
         ...affectedClass(episode, timely),
         cause: explanation.cause,
-        evidence: evidenceOf(episode, history),
-        faults: explanation.faults.toSorted((a, b) => reports.get(a)!.place - reports.get(b)!.place),
+        evidence: { ...evidenceOf(episode, history), ...(intervention && { intervention }) },
+        faults: explanation.faults
+          .filter((id) => reports.has(id))
+          .sort((a, b) => reports.get(a)!.place - reports.get(b)!.place),
         missed: episode.misses.size,
         timely: timely.length,
-        ending: isOpen ? { kind: 'open' } : endings.get(episode)!,
+        ending: isOpen ? { kind: 'open' } : ending,
       }
     })
     const availabilityOf = (isRead: boolean): number | null => {

@@ -6,7 +6,7 @@ import { lengthUs, type Span } from '../availability/spans.ts'
 import type { ClusterHistory } from './cluster-history.ts'
 import type { Explanation } from '../../model/disruption.ts'
 import { Obstacles, type Obstacle } from './obstacles.ts'
-import { Strain } from './strain.ts'
+import { Strain, type HarmlessTest } from './strain.ts'
 import { homeOf } from './system-model.ts'
 
 /** A request from its invocation to its outcome, or to the end of the workload. */
@@ -35,9 +35,13 @@ export interface Episode {
 const gapUsMax = 1_000_000
 
 /** `misses` are in order of invocation. The result is in order of start. */
-export function episodesOf(misses: readonly Request[], history: ClusterHistory): Episode[] {
+export function episodesOf(
+  misses: readonly Request[],
+  history: ClusterHistory,
+  wasHarmless: HarmlessTest,
+): Episode[] {
   const obstacles = new Obstacles(history)
-  const strain = new Strain(history)
+  const strain = new Strain(history, wasHarmless)
   const { recoveryUs, retryUs } = history.model
   const obstructed = new Map<Obstacle, Episode>()
   const explained: Episode[] = []

@@ -18,6 +18,8 @@ export interface Impairment {
   readonly severity: number
   readonly nodes: readonly NodeId[]
   readonly links: ReadonlySet<Link>
+  /** Its nodes run, but nothing that they send arrives. */
+  readonly isSilent?: true
   /** For a partition that takes clients along with their home nodes: its sides. */
   readonly clientSides?: readonly (readonly NodeId[])[]
 }
@@ -65,6 +67,8 @@ export function impairmentOf(
   if (report.kind === 'slow-node')
     return degraded('overload', 1 + 2 * lateness(action?.kind === 'slow-node' ? action.stepMs : undefined))
   if (report.kind === 'slow-disk') return degraded('slow-disk', lateness(lateMs))
+  if (action?.kind === 'byzantine' && action.behaviour === 'mute')
+    return { ...degraded('byzantine', 100), isTotal: true, isSilent: true }
   if (report.kind === 'byzantine') return degraded('byzantine', 10)
   if (kind.group === 'clock') return degraded('clock', 0.1)
   return kind.group === 'order' ? degraded('reconfiguration', 0.2) : null

@@ -86,22 +86,33 @@ export class Obstacles {
         if (supply.unmet === null) return null
         const { role, members, count } = supply.unmet
         const connectivity = history.connectivity(state)
-        const blamed = culprits(totalIn(state), (some) => supplyOf(needs, some, null).unmet !== null)
+        // The request never gets as far as its later needs.
+        const reached = needs.slice(0, needs.indexOf(supply.unmet) + 1)
+        const blamed = culprits(totalIn(state), (some) => supplyOf(reached, some, null).unmet !== null)
         const isPartial = history
           .workloadNeeds(state)
           .some((other) => history.quorum(other, state).unmet === null)
         const common = { faults: faultsOf(blamed), scope: isPartial ? ('keys' as const) : null }
+        const silent = members.filter((node) => isSilent(node, state))
         if (role === 'quorum' && !supply.isCutOff) {
           const nodes = members.filter((node) => !connectivity.isUp(node))
           const groups = groupSizes(supply.unmet, connectivity)
-          return { ...common, cause: 'no-quorum', evidence: { nodes, groups, needed: count } }
+          return {
+            ...common,
+            cause: 'no-quorum',
+            evidence: { nodes, groups, needed: count, ...(silent.length > 0 && { silent }) },
+          }
         }
         const isOwner = role === 'owner' || role === 'participant' || role === 'publisher'
         const cause = supply.isCutOff ? 'partition' : isOwner ? 'owner-down' : 'node-down'
         return {
           ...common,
           cause,
-          evidence: { nodes: members, role, ...(supply.isCutOff && { isCutOff: true }) },
+          evidence: {
+            nodes: members,
+            role,
+            ...((supply.isCutOff || silent.length > 0) && { isCutOff: true }),
+          },
         }
       }),
     )
@@ -166,7 +177,7 @@ export class Obstacles {
     const isNamed = old !== null && (isOldOut || !isStuck)
     const leaderWas = !isNamed
       ? null
-      : !history.connectivity(seen).isUp(old)
+      : !history.connectivity(seen).isUp(old) && !isSilent(old, seen)
         ? 'down'
         : leaderOf(need, seen.roles) === old
           ? 'cut-off'
@@ -178,7 +189,12 @@ export class Obstacles {
       ...(before === undefined || old === null ? [] : this.#deposers(needs, old, before, start)),
       ...[...new Map(period.map((state) => [state.impairments, state])).values()].flatMap((state) => [
         // An election needs no particular node, but a failover that does not happen may be waiting for any.
-        ...(isStuck && need.role === 'server' && leaderlessUs > model.recoveryUs ? totalIn(state) : []),
+        ...(isStuck &&
+        need.role === 'server' &&
+        leaderlessUs > model.recoveryUs &&
+        model.isFailoverManual !== true
+          ? totalIn(state)
+          : []),
         ...culprits(totalIn(state), (some) => old !== null && !hubsOf(need, some, null).includes(old)),
         ...culprits(significantIn(state), (some) => supplyOf(needs, some, null).unmet !== null),
       ]),
@@ -275,6 +291,12 @@ export class Obstacles {
       return { cause: 'partition', faults, evidence: { nodes }, scope: 'clients' }
     })
   }
+}
+
+/** It runs, but nothing that it sends arrives. */
+function isSilent(node: NodeId, state: ClusterState): boolean {
+  const own = totalIn(state).filter(({ nodes }) => nodes.includes(node))
+  return own.length > 0 && own.every((one) => one.isSilent === true)
 }
 
 export function totalIn({ impairments }: ClusterState): Impairment[] {

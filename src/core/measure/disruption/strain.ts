@@ -11,11 +11,17 @@ import { faultsOf, significantIn, totalIn } from './obstacles.ts'
 
 export const unexplained: Explanation = { cause: 'unexplained', faults: [], evidence: { nodes: [] } }
 
+/** Whether the cluster had long served every request in time under that fault. */
+export type HarmlessTest = (fault: string, timeUs: number) => boolean
+
 export class Strain {
   readonly #history: ClusterHistory
   readonly #degradations = new Map<ClusterState, Map<readonly Need[], readonly Impairment[]>>()
 
-  constructor(history: ClusterHistory) {
+  readonly #wasHarmless: HarmlessTest
+
+  constructor(history: ClusterHistory, wasHarmless: HarmlessTest) {
+    this.#wasHarmless = wasHarmless
     this.#history = history
   }
 
@@ -38,7 +44,7 @@ export class Strain {
     return (
       this.#doubt(states) ??
       this.#takeover(span) ??
-      (state === undefined ? null : explanationBy(significantIn(state)))
+      (state === undefined ? null : this.#coinciding(significantIn(state), span))
     )
   }
 
@@ -48,11 +54,20 @@ export class Strain {
     const recent = history.during({ ...span, fromUs: span.fromUs - history.model.recoveryUs })
     const severe = recent.findLast((state) => significantIn(state).length > 0)
     if (severe !== undefined) {
-      const explanation = explanationBy(significantIn(severe))
+      const explanation = this.#coinciding(significantIn(severe), span)
+      if (explanation === null) return unexplained
       return severe.untilUs > span.fromUs ? explanation : { ...explanation, cause: 'recovery' }
     }
     const mild = history.during(span).find(({ impairments }) => impairments.length > 0)
-    return mild === undefined ? unexplained : explanationBy(mild.impairments)
+    return this.#coinciding(mild?.impairments ?? [], span) ?? unexplained
+  }
+
+  /** Where a request could have avoided the impairments, only timing links it to them: the misses began with them. */
+  #coinciding(impairments: readonly Impairment[], span: Span): Explanation | null {
+    const suspects = impairments.filter(
+      ({ fault }) => fault === null || !this.#wasHarmless(fault, span.fromUs),
+    )
+    return suspects.length === 0 ? null : explanationBy(suspects)
   }
 
   /** The impairments that would leave a need unmet if degraded nodes and links did not work at all. */
@@ -117,7 +132,7 @@ export class Strain {
 }
 
 /** The most severe degradation names the cause; nodes and links that are out only if there is none. */
-function explanationBy(blamed: readonly Impairment[]): Explanation {
+export function explanationBy(blamed: readonly Impairment[]): Explanation {
   const degraded = blamed.filter(({ isTotal }) => !isTotal)
   const { cause } = (degraded.length > 0 ? degraded : blamed).reduce((worst, one) =>
     one.severity > worst.severity ? one : worst,

@@ -9,6 +9,8 @@ export interface SystemModel {
   readonly needs: NeedsOf | null
   /** Whether one node may lead for long. */
   readonly hasLeader: boolean
+  /** Only an operator replaces a leader. */
+  readonly isFailoverManual?: boolean
   /** Each client asks only its home node. */
   readonly isPinned: boolean
   /** How long the protocol may take to serve again after a fault. */

@@ -51,6 +51,15 @@ function failover(run: MeasuredRun): readonly KeyFigure[] {
       const next = takeovers.find(({ node, timeUs }) => timeUs > incident.atUs && group.includes(node))
       if (next === undefined || next.node === old) continue
       if (next.timeUs > (incident.untilUs ?? Infinity) + aftermathUs) continue
+      const disruption = run.measures.disruptions.find(
+        ({ evidence, fromUs, untilUs }) =>
+          evidence.successor === next.node && fromUs <= next.timeUs && next.timeUs <= untilUs,
+      )
+      if (
+        disruption?.faults.length &&
+        !incident.events.some(({ fault }) => disruption.faults.includes(fault))
+      )
+        continue
       const figure = timeFigure('failoverMs', next.timeUs - incident.atUs, keyOf(run), {
         old,
         node: next.node,

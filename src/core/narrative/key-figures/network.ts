@@ -85,12 +85,8 @@ function unreliability({ card, measures }: MeasuredRun): readonly KeyFigure[] {
   const others = { duplicated: total('messagesDuplicated'), reordered: total('messagesReordered') }
   if (others.duplicated + others.reordered === 0)
     return lost === 0 ? [] : [countFigure('messagesLost', lost, 'figure.dropped')]
-  return [
-    countFigure(
-      'messagesLost',
-      lost,
-      card.sessions ? 'figure.unreliable.sessions' : 'figure.unreliable',
-      others,
-    ),
-  ]
+  const key = card.sessions ? 'figure.unreliable.sessions' : 'figure.unreliable'
+  // Beside other faults, a network that lost nothing explains nothing.
+  const isAside = lost === 0 && measures.faults.some(({ kind }) => kind !== 'duplicate' && kind !== 'reorder')
+  return [{ ...countFigure('messagesLost', lost, key, others), ...(isAside && { isImplied: true }) }]
 }

@@ -1,0 +1,29 @@
+/** Interventions that kept messages from arriving as sent, as impairments. */
+import type { Link } from '../../fault/partition.ts'
+import type { Evidence } from '../../model/disruption.ts'
+import type { NodeId } from '../../model/identity.ts'
+import type { MessagePattern } from '../../model/intervention.ts'
+import type { Span } from '../availability/spans.ts'
+import type { Impairment } from './impairment.ts'
+
+/** From an interception rule's first match to its last; to the end if it goes on matching or holds its messages. */
+export interface Interference extends Span {
+  /** Takes the place of a fault's id during the analysis. */
+  readonly id: string
+  readonly rule: NonNullable<Evidence['intervention']>
+  readonly pattern: MessagePattern
+  /** Those on which it matched. */
+  readonly links: ReadonlySet<Link>
+}
+
+export function impairmentBy(
+  { id, rule, pattern, links }: Interference,
+  nodes: readonly NodeId[],
+): Impairment {
+  const { type, members, count, from, to } = pattern
+  const isTotal =
+    count === null && type === undefined && members === undefined && ['drop', 'hold'].includes(rule.how)
+  const silent = isTotal && to === undefined ? nodes.filter((node) => node === from) : []
+  const severity = count === null ? 50 : 1
+  return { fault: id, cause: 'intervention', isTotal, severity, nodes: silent, links, isSilent: true }
+}

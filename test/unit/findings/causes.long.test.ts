@@ -1,0 +1,139 @@
+import { describe, expect, it } from 'vitest'
+import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
+import { completedExperiment } from '../../../src/core/experiment/experiment-of.ts'
+import { runMeterOptions } from '../../../src/core/experiment/run-checker.ts'
+import { measure } from '../../../src/core/measure/measures.ts'
+import { recoveryMsMax } from '../../../src/core/measure/metrics.ts'
+import { storyOf } from '../../../src/core/narrative/story.ts'
+import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
+import { summaryText } from '../../../src/core/narrative/summary-text.ts'
+import { cards } from '../../../src/core/protocol/cards.ts'
+import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
+import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { historyOf } from '../../../src/core/trace/history.ts'
+
+function run(protocol: string, file: { faults: object[]; [key: string]: unknown }) {
+  const card = cards.find(({ id }) => id === protocol)!
+  const defaults = { name: 'test', driver: 'simulated', durationSeconds: 4, workload: { ratePerSecond: 30 } }
+  const faults = file.faults.map((fault) => ({ untilMs: null, ...fault }))
+  const experiment = completedExperiment({ ...defaults, protocol, ...file, faults }, card)
+  const events: TraceEvent[] = []
+  const onEvent = (event: TraceEvent) => events.push(event)
+  const { measures, verdicts } = checkExperiment(experiment, { fingerprinted: false, onEvent })
+  const story = storyOf({
+    experiment,
+    story: summaryEvents(card, events),
+    endUs: events.at(-1)!.timeUs,
+    measures,
+    verdicts,
+    history: () => historyOf(events),
+  })
+  expect(JSON.stringify(summaryText(story, 'zh-CN'))).not.toMatch(/\{\w+[}:]|(figure|disruption)\.\w/)
+  /** The disruptions as they are found for a user's protocol, whose needs are unknown. */
+  const withoutNeeds = () => {
+    const options = runMeterOptions(experiment, protocolOf(experiment))
+    return measure(events, { ...options, system: { ...options.system!, needs: null } }).disruptions
+  }
+  return { ...measures, measures, summary: summaryText(story, 'en'), withoutNeeds }
+}
+
+const dropAll = (next: object, atMs: number) => ({
+  kind: 'intercept',
+  next: { ...next, count: null },
+  how: { kind: 'drop' },
+  atMs,
+})
+const electFirst = { kind: 'fire', node: 'n1', timer: 'election', atMs: 10 }
+
+describe('a node that runs but sends nothing', () => {
+  it('is no part of a PBFT quorum, and counts against f together with a crashed node', () => {
+    const faults = [
+      { kind: 'crash', atMs: 500, target: 'n3' },
+      { kind: 'byzantine', atMs: 1_000, behaviour: 'mute', target: 'n4' },
+    ]
+    const { disruptions, summary } = run('pbft', { faults, durationSeconds: 2, recording: 'light' })
+    expect(disruptions).toMatchObject([
+      { cause: 'no-quorum', faults: ['f1', 'f2'], evidence: { groups: [2], needed: 3, silent: ['n4'] } },
+    ])
+    expect(summary.lines.join()).toContain('more than the f = 1')
+  })
+
+  it('is no part of a Raft quorum when an intervention drops its messages', () => {
+    const faults = [{ kind: 'crash', atMs: 500, target: 'n3' }]
+    const deeds = [electFirst, dropAll({ from: 'n2' }, 1_000)]
+    const { disruptions } = run('raft', { nodes: 3, faults, deeds, durationSeconds: 2 })
+    expect(disruptions).toMatchObject([{ cause: 'no-quorum', faults: ['f1'], evidence: { silent: ['n2'] } }])
+  })
+})
+
+describe('a fault that changes nothing', () => {
+  const config = { mode: 'asynchronous', failover: 'manual' }
+  const faults = [
+    { kind: 'clog', atMs: 500, links: 'leader', untilMs: 3_500 },
+    { kind: 'crash', atMs: 1_000, target: 'leader' },
+  ]
+
+  it('is not blamed for a primary that nobody replaces', () => {
+    const { disruptions } = run('primary-backup', { config, faults, durationSeconds: 7 })
+    expect(disruptions).toMatchObject([{ cause: 'stuck-leader', faults: ['f2'] }])
+  })
+
+  it('does not start the failover time, and one promotion is one leader change', () => {
+    const promote = { kind: 'promote', atMs: 2_000, target: 'n2' }
+    const { summary, leaderChanges } = run('primary-backup', { config, faults: [...faults, promote] })
+    expect(summary.keyFigures['failoverMs']).toBeCloseTo(1_000, -2)
+    expect(leaderChanges).toBe(1)
+  })
+})
+
+describe('faults that follow each other', () => {
+  it('each have their own row, and the headline gives the whole outage', () => {
+    const faults = [
+      { kind: 'crash', atMs: 500, target: 'coordinator', untilMs: 2_500 },
+      { kind: 'crash', atMs: 1_600, target: 'n3', untilMs: 4_500 },
+    ]
+    const { disruptions, summary, longestOutageMs } = run('two-phase-commit', { faults, durationSeconds: 6 })
+    expect(disruptions.map((one) => one.faults)).toEqual([['f1'], ['f2']])
+    expect(summary.headline).toContain(`${(longestOutageMs / 1000).toFixed(1)} s`)
+  })
+
+  it('each name the cause while they last when the needs are unknown', () => {
+    const faults = [
+      { kind: 'crash', atMs: 500, target: 'coordinator', untilMs: 2_000 },
+      { kind: 'partition', shape: 'isolate', atMs: 1_000, target: 'n1', untilMs: 3_500 },
+    ]
+    const [first, second] = run('two-phase-commit', { faults, durationSeconds: 5 }).withoutNeeds()
+    expect(first).toMatchObject({ cause: 'node-down', untilUs: 2_000_000 })
+    expect(second).toMatchObject({ cause: 'partition', fromUs: 2_000_000, faults: ['f2'] })
+  })
+})
+
+describe('an intervention that drops every AppendEntries', () => {
+  it.each([5, 50])('is the cause, and %i clients see no recovery', (clients) => {
+    const { disruptions, summary, measures } = run('raft', {
+      nodes: 3,
+      durationSeconds: 3,
+      workload: { clients, ratePerSecond: 40 },
+      faults: [{ kind: 'crash', atMs: 500, target: 'n3', untilMs: 800 }],
+      deeds: [electFirst, dropAll({ type: 'AppendEntries' }, 1_500)],
+    })
+    expect(disruptions).toMatchObject([
+      { cause: 'intervention', affects: 'writes', faults: [], isOpen: true },
+    ])
+    expect(summary.headline).toMatch(/^Writes .* an intervention at 1.5 s dropped AppendEntries messages/)
+    expect(recoveryMsMax(measures)).toBe(Infinity)
+  })
+})
+
+describe('a miss without a structural reason', () => {
+  it('is unexplained if the only active fault had long been harmless', () => {
+    const { disruptions } = run('raft', {
+      nodes: 3,
+      recording: 'light',
+      faults: [{ kind: 'crash', atMs: 300, target: 'n3' }],
+      // A light recording does not show whether it matched.
+      deeds: [electFirst, dropAll({ type: 'AppendEntries' }, 3_000)],
+    })
+    expect(disruptions).toMatchObject([{ cause: 'unexplained', faults: [] }])
+  })
+})
