@@ -12,7 +12,7 @@ test('A campaign over loss and election timeout is stopped, and goes on after th
   await app.getByLabel(t('campaign.seeds')).fill('10000')
   await app.getByLabel(t('campaign.varyToo')).selectOption('config.electionTimeoutMs')
   await bench.button('campaign.start').click()
-  const marks = app.getByRole('img', { name: t('campaign.availability') }).locator('.mean')
+  const marks = app.getByRole('img', { name: /^Availability/ }).locator('.mean')
   await expect(marks).toHaveCount(9)
   await bench.button('campaign.stop').click()
   await expect(bench.button('bench.resume')).toBeVisible()
