@@ -16,7 +16,6 @@ import { fromRoot, root } from './repository.mjs'
 import { runTool } from './tool.mjs'
 
 const stampPath = fromRoot('out', '.built')
-const entries = ['main/index.js', 'main/server.js', 'main/cli.js', 'preload/index.cjs', 'renderer/index.html']
 const plugins = readdirSync(fromRoot('build')).filter((name) => name.endsWith('-plugin.ts'))
 const sources = [
   'src',
@@ -38,7 +37,7 @@ export async function build() {
   if (code !== 0) return code
   // The stamp carries the moment at which the build began, so that an edit during the build counts as newer.
   mkdirSync(dirname(stampPath), { recursive: true })
-  writeFileSync(stampPath, settings)
+  writeFileSync(stampPath, settings + builtFiles())
   utimesSync(stampPath, startedAt, startedAt)
   return 0
 }
@@ -72,10 +71,10 @@ export async function buildPage() {
   return code
 }
 
-/** Whether out/ is at least as new as everything that it was built from. */
+/** Whether out/ is complete, and at least as new as everything that it was built from. */
 export function isBuilt() {
-  if (!existsSync(stampPath) || readFileSync(stampPath, 'utf8') !== buildSettings()) return false
-  if (!entries.every((path) => existsSync(fromRoot('out', path)))) return false
+  if (!existsSync(stampPath) || readFileSync(stampPath, 'utf8') !== buildSettings() + builtFiles())
+    return false
   const builtAtMs = statSync(stampPath).mtimeMs
   return sources.every((path) => newestMs(fromRoot(path)) <= builtAtMs)
 }
@@ -95,6 +94,15 @@ function requireBundlerPath() {
 /** The bundle carries its commit and the web edition's address, so a change of either outdates it. */
 function buildSettings() {
   return headCommit() + (process.env.FAULTLINE_WEB_URL ?? '')
+}
+
+/** The stamp lists the build's files, so that a missing one outdates it. */
+function builtFiles() {
+  return ['main', 'preload', 'renderer']
+    .map((part) => fromRoot('out', part))
+    .filter(existsSync)
+    .flatMap((folder) => readdirSync(folder, { recursive: true }).sort())
+    .join('\n')
 }
 
 /** Empty outside a clone. */
