@@ -32,8 +32,14 @@ export function columnCandidates(report: ReadingReport, isOneOfSeveral: boolean)
   const each = (field: HistoryField, own: readonly Sample[]): Mapping[] =>
     own.map(({ name }) => ({ map: { [name]: field } }))
   const data = missing.find((field) => field === 'value' || field === 'output')
-  // A value tends to follow the columns that name its object.
-  if (data !== undefined) return each(data, free.filter(({ name }) => !isAnnotation(name)).toReversed())
+  if (data !== undefined) {
+    const named = free.filter(({ name }) => !isAnnotation(name))
+    // A key settles whether reads are stale, so it is advised only where the cells are addresses.
+    const paths = named.filter(({ cells }) => cells.every((cell) => /^(?:\w+:\/)?\/[^\s?]*$/.test(cell)))
+    const keys = data === 'value' && holding('key') === undefined ? each('key', paths) : []
+    // A value tends to follow the columns that name its object.
+    return combinations([[...keys, {}], each(data, named.toReversed())])
+  }
   const full = free.filter(({ cells, filled }) => filled.length === cells.length && cells.length > 0)
   const words = full.filter(({ cells }) => cells.every((cell) => /^:?\p{L}[\p{L}_ .-]*$/u.test(cell)))
   const verbs = words.filter(({ cells }) =>
@@ -56,7 +62,8 @@ export function columnCandidates(report: ReadingReport, isOneOfSeveral: boolean)
     )
   if ((holding('f') ?? holding('txn')) === undefined)
     choices.push(each('f', verbs.length > 0 ? verbs : words))
-  if (holding('process') === undefined && !isOneOfSeveral) choices.push(each('process', full))
+  const names = full.filter(({ cells }) => !cells.every((cell) => /^(?:true|false)$/i.test(cell)))
+  if (holding('process') === undefined && !isOneOfSeveral) choices.push(each('process', names))
   return choices.length === 0 ? [] : combinations(choices).slice(0, candidatesMax)
 }
 

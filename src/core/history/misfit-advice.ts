@@ -62,8 +62,8 @@ function statementKeys(operations: readonly RecordedOperation[], columns: readon
 
 /**
  * Higher for a reading in which more reads return what one write wrote. Between equals, clients run several operations and
- * read each other's values, which a request id or a key in the place of the process would not. It ignores the order of
- * the operations, so it does not favour a verdict.
+ * read each other's values, which a request id, a constant or a key in the place of the process would not, and
+ * objects have names. It ignores the order of the operations, so it does not favour a verdict.
  */
 export function plausibility(operations: readonly RecordedOperation[]): number {
   const steps = operations.flatMap(({ process, f, key, input, output }) => {
@@ -82,8 +82,15 @@ export function plausibility(operations: readonly RecordedOperation[]): number {
     else if (read.value === null) explained += deletes.length > 0 ? 0.5 : 0.25
     isShared ||= own !== undefined && own[0]!.process !== read.process
   }
-  const isRepeated = new Set(operations.map(({ process }) => process)).size < operations.length
-  return 4 * Math.round(100 * explained) + 2 * Number(isShared) + Number(isRepeated)
+  const processes = new Set(operations.map(({ process }) => process)).size
+  const isRepeated = processes < operations.length
+  const signs = [
+    isShared,
+    isRepeated,
+    isRepeated && processes > 1,
+    operations.some(({ key }) => key !== null),
+  ]
+  return signs.reduce((rank, sign) => 2 * rank + Number(sign), Math.round(100 * explained))
 }
 
 /** For a cas without `[from, to]`, the ignored columns that may hold the two. Null if it has none. */

@@ -11,6 +11,9 @@ export const logPhrases = {
   'unknown with {0}': '使用 {0} 时未知',
   'assumed {0}': '已假定 {0}',
   'assumed {0}; the other plausible readings are checked too': '已假定 {0}；其他合理的解读也会检查',
+  'whether the column {0} holds the written values': '列 {0} 是否为写入的值',
+  'This counterexample reads the log with {0}; every other plausible reading has one too.':
+    '此反例按 {0} 解读日志；其他每种合理的解读也都有反例。',
   'what the column {0} holds': '列 {0} 的含义',
   'what the column {0} says about the outcome ({1})': '列 {0} 表示怎样的操作结果（{1}）',
   'what the result of {0} in the column {1} means ({2})': '列 {1} 中 {0} 的返回值的含义（{2}）',

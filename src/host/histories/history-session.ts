@@ -203,7 +203,11 @@ export class HistorySession {
           return null
         const own = changesModel ? { ...request, model: 'auto', modelFile: null, checks: null } : request
         const [model] = await this.#models(reading, own)
-        return this.#check(reading, model!, own, endMs, false)
+        const verdicts = this.#check(reading, model!, own, endMs, false)
+        for (const verdict of verdicts.filter(({ answer }) => answer === 'illegal'))
+          if (verdict.witness.operations.length > 0)
+            this.#citedElsewhere.set(verdict.witness.operations, this.#cited([verdict], reading))
+        return verdicts
       } catch (error) {
         if (!(error instanceof Refusal)) throw error
         return error.message === memoryText(this.#setup.memoryMb)
@@ -371,9 +375,17 @@ export class HistorySession {
     return Atomics.load(this.#setup.cancelled, 0) !== 0
   }
 
+  /** By the indexes in a counterexample of another reading, its operations as that reading has them. */
+  readonly #citedElsewhere = new WeakMap<readonly number[], PlacedOperation[]>()
+
   /** The operations that the verdicts cite, but not all of a long order. */
-  #cited(verdicts: readonly Verdict[]): PlacedOperation[] {
-    const { operations } = this.#opened().history
+  #cited(verdicts: readonly Verdict[], reading = this.#opened()): PlacedOperation[] {
+    const { operations } = reading.history
+    const elsewhere = new Map(
+      verdicts
+        .flatMap(({ witness }) => this.#citedElsewhere.get(witness.operations) ?? [])
+        .map((one) => [one.index, one]),
+    )
     const cited = new Set<number>()
     for (const { witness } of verdicts) {
       for (const index of witness.operations) cited.add(index)
@@ -384,11 +396,10 @@ export class HistorySession {
       .sort((a, b) => a - b)
       .filter((index) => operations[index] !== undefined)
       .slice(0, 1000)
-      .map((index) => this.#placed(operations[index]!))
+      .map((index) => elsewhere.get(index) ?? this.#placed(operations[index]!, reading))
   }
 
-  #placed(operation: RecordedOperation): PlacedOperation {
-    const { lines, parts, files } = this.#reading!
+  #placed(operation: RecordedOperation, { lines, parts, files } = this.#opened()): PlacedOperation {
     const { index, process, f, key, input, output, outputKnown, call, return: end, outcome } = operation
     const file = parts.length === 0 ? {} : { file: files[parts[index]!]! }
     return {

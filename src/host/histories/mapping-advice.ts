@@ -81,6 +81,8 @@ export async function workingOptions(
   const bytes = inputs.reduce((sum, { bytesTotal }) => sum + bytesTotal!, 1)
   let trialsLeft = Math.max(depthMax, Math.min(trialsMax, trialBytesMax / bytes))
   const found = new Map<string, number>()
+  /** The options that leave out columns which may hold the values. */
+  const doubtful = new Set<string>()
   async function complete(mapping: Mapping, depth: number): Promise<void> {
     if (depth > depthMax || trialsLeft-- <= 0) return
     let further: readonly Mapping[] = []
@@ -94,8 +96,10 @@ export async function workingOptions(
       else if (
         brokenRecording(history) === null &&
         history.operations.some(({ outcome }) => outcome === 'ok')
-      )
+      ) {
         found.set(optionsText(mapping), plausibility(history.operations))
+        if (reading.ambiguities.some(({ kind }) => kind === 'value')) doubtful.add(optionsText(mapping))
+      }
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       if (error instanceof UnreadableHistory) further = columnCandidates(error.report, inputs.length > 1)
@@ -103,6 +107,7 @@ export async function workingOptions(
     for (const next of further) await complete(withMapping(mapping, next), depth + 1)
   }
   for (const candidate of candidates) await complete(candidate, 1)
+  if (doubtful.size < found.size) for (const text of doubtful) found.delete(text)
   const best = Math.max(...found.values())
   const [first, second] = [...found].flatMap(([text, own]) => (own === best ? [text] : []))
   return second === undefined ? (first ?? null) : phrase`${first!}, or else ${second}`

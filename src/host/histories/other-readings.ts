@@ -39,10 +39,8 @@ export async function underEveryReading(
       isComplete = false
       break
     }
-    const changesModel = open.some(({ readings }, at) =>
-      Object.values(readings[choice[at]!]!.map ?? {}).includes('transaction'),
-    )
-    const verdicts = await check(mappingOf(open, choice), changesModel)
+    const mapping = mappingOf(open, choice)
+    const verdicts = await check(mapping, columnsAs(mapping, 'transaction') > 0)
     if (verdicts !== null) results.push({ choice, verdicts })
   }
   return first.map((verdict) => agreed(verdict, open, results, isComplete))
@@ -80,6 +78,26 @@ function mappingOf(
   )
 }
 
+function columnsAs({ map = {} }: Mapping, target: string): number {
+  return Object.values(map).filter((own) => own === target).length
+}
+
+/** A counterexample that ignores a column may contradict it, so that of the reading which ignores the fewest is shown. */
+function bestFounded(verdict: Verdict, open: readonly Ambiguity[], results: readonly Result[]): Verdict {
+  const [best] = results
+    .flatMap(({ choice, verdicts }) => {
+      const [mapping, own] = [mappingOf(open, choice), verdicts.find(({ check }) => check === verdict.check)]
+      // Transactions have other indexes than the operations that are shown.
+      return own === undefined || columnsAs(mapping, 'transaction') > 0 ? [] : [{ mapping, own }]
+    })
+    .toSorted((a, b) => columnsAs(a.mapping, 'ignore') - columnsAs(b.mapping, 'ignore'))
+  const cited = ({ witness }: Verdict): string => JSON.stringify([witness.operations, witness.blocked])
+  if (best === undefined || cited(best.own) === cited(verdict)) return verdict
+  const { own, mapping } = best
+  const reading = phrase`This counterexample reads the log with ${optionsText(mapping)}; every other plausible reading has one too.`
+  return { ...own, witness: { ...own.witness, reasons: [...own.witness.reasons, reading] } }
+}
+
 function agreed(
   verdict: Verdict,
   open: readonly Ambiguity[],
@@ -88,7 +106,8 @@ function agreed(
 ): Verdict {
   const answerOf = ({ verdicts }: Result): Answer =>
     verdicts.find(({ check }) => check === verdict.check)?.answer ?? overall(verdicts)
-  if (isComplete && results.every((result) => answerOf(result) === verdict.answer)) return verdict
+  if (isComplete && results.every((result) => answerOf(result) === verdict.answer))
+    return verdict.answer === 'illegal' ? bestFounded(verdict, open, results) : verdict
   const differOnlyIn = (a: Result, b: Result, varied: number): boolean =>
     answerOf(a) !== answerOf(b) && a.choice.every((reading, at) => at === varied || reading === b.choice[at])
   const decisive = open.map((_, at) => results.some((a) => results.some((b) => differOnlyIn(a, b, at))))

@@ -7,7 +7,7 @@ import { scopeOf } from '../value-translation.ts'
 
 /** Something that a log leaves open. A verdict is definite only if every reading gives it. */
 export interface Ambiguity {
-  readonly kind: 'outcome' | 'result' | 'key' | 'transaction' | 'order' | 'number'
+  readonly kind: 'outcome' | 'result' | 'value' | 'key' | 'transaction' | 'order' | 'number'
   /** The end of "the verdict depends on …". */
   readonly question: Sentence
   /** Each settles the question. The history that is shown and checked first follows the first. */

@@ -13,6 +13,7 @@ import { hasValueMap, type Ambiguity, type ReadLog } from './ambiguity.ts'
 import { identityAmbiguity } from './identity-columns.ts'
 import { outcomeAmbiguity } from './outcome-columns.ts'
 import { previousValueAmbiguity, readResultAmbiguity, resultAmbiguities } from './unused-results.ts'
+import { valueAmbiguity } from './value-columns.ts'
 
 /** Everything that the files of a history leave open and the mapping does not settle. */
 export function findAmbiguities(
@@ -32,13 +33,27 @@ export function findAmbiguities(
     columns.flatMap(({ name, isKept }) => (isKept && !hasValueMap(mapping, name) ? [name] : [])),
   )
   return [
-    ...[...unread].flatMap((column) => columnAmbiguity(log, column) ?? []),
+    ...unreadAmbiguities(log, [...unread]),
     ...(isSelfDescribing ? [] : [...resultAmbiguities(log), ...entryAmbiguity(log)]),
     ...parts.flatMap(({ orderAmbiguity }) => (parts.length === 1 ? (orderAmbiguity ?? []) : [])),
     ...timeAmbiguity(parts),
     ...unitAmbiguity(parts),
     ...numberAmbiguity(parts),
   ]
+}
+
+/** The columns that may hold the values share one question, which includes their other meanings. */
+function unreadAmbiguities(log: ReadLog, unread: readonly string[]): Ambiguity[] {
+  const byColumn = new Map(unread.map((column) => [column, columnAmbiguity(log, column)]))
+  const value = valueAmbiguity(
+    log,
+    unread.filter((column) => byColumn.get(column)?.needsRereading !== true),
+  )
+  const claimed = Object.keys(value?.readings[0]!.map ?? {})
+  const others = unread.flatMap((column) => (claimed.includes(column) ? [] : (byColumn.get(column) ?? [])))
+  if (value === null) return others
+  const further = claimed.flatMap((column) => byColumn.get(column)?.readings.slice(1) ?? [])
+  return [{ ...value, readings: [...value.readings, ...further] }, ...others]
 }
 
 /** A column has one meaning, so all that it may mean is one question. */

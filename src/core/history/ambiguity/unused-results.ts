@@ -39,7 +39,7 @@ export function resultAmbiguities(log: ReadLog): Ambiguity[] {
   return found.filter((one) => one !== null)
 }
 
-/** A column that was not read and has values for reads alone, or flags for attempts alone, none of which has a result. */
+/** A column that was not read and has values for reads alone, or flags for attempts and releases alone, none of which has a result. */
 export function readResultAmbiguity(
   { operations, names, columnsOf }: ReadLog,
   column: string,
@@ -49,7 +49,7 @@ export function readResultAmbiguity(
     names.get(one.f) === 'read' ? one.output === null : !isFilled(one)
   const fitsAttempts = (one: OperationDraft): boolean =>
     !isFilled(one) ||
-    (['acquire', 'cas'].includes(names.get(one.f)!) &&
+    (['acquire', 'release', 'cas'].includes(names.get(one.f)!) &&
       one.output === null &&
       flagOf(valueText(one.rest![column])) !== null)
   const areReads = operations.every(fitsReads)
