@@ -7,5 +7,7 @@ import type { RecordedHistory } from '../history/recorded-history.ts'
 export function timeText(time: number, clock: RecordedHistory['clock'] = 'us'): string {
   if (!Number.isFinite(time)) return '?'
   if (clock === 'index') return `entry ${time}`
-  return `${(time / 1_000_000).toFixed(6).replace(/000$/, '')} s`
+  // A log in nanoseconds may be over within a few microseconds.
+  const digits = Math.abs(time) < 1000 ? 9 : 6
+  return `${(time / 1_000_000).toFixed(digits).replace(/(\.(?:\d{3})+?)(?:000)+$/, '$1')} s`
 }
