@@ -235,7 +235,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   },
   preload: { zones: ['contract'], packages: ['electron'] },
   server: {
-    zones: ['core/model', 'contract', 'platform', 'platform/node', 'host'],
+    zones: ['core/model', 'core/i18n', 'contract', 'platform', 'platform/node', 'host'],
     node: true,
     packages: ['ws'],
   },

@@ -5,6 +5,8 @@ import { resultsEdn } from '../../core/report/maelstrom-results.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { CheckedRun } from '../recording/recorded-run.ts'
 
+export { isHistoryEvent } from '../../core/report/maelstrom-history.ts'
+
 /** By name, each in pieces. `events`: those that pass `isHistoryEvent`. */
 export function maelstromFiles(
   { record, history }: CheckedRun,
