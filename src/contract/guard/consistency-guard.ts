@@ -13,6 +13,7 @@ export const consistencyGuard = record({
   staleReadAgeMsMean: figure,
   lostWrites: figure,
   lostAmount: figure,
+  overwrittenWrites: v.exactOptional(amount),
   divergentKeysMax: figure,
   divergentKeysAtEnd: figure,
   convergenceMs: figure,

@@ -20,6 +20,7 @@ export const metricWords: Words = wordsUnder(
     'name.staleReadAge': 'Max. staleness',
     'name.lostWrites': 'Lost writes',
     'name.lostAmount': 'Counter error',
+    'name.overwrittenWrites': 'Overwritten writes',
     'name.divergentKeys': 'Peak replication lag',
     'name.convergence': 'Convergence time',
     'name.inDoubt': 'Peak transactions in doubt',
@@ -58,6 +59,8 @@ export const metricWords: Words = wordsUnder(
       'The longest time from the acknowledgement of a write to the start of a read that missed it.',
     'about.lostWrites':
       'Acknowledged writes that the history proves lost. For counters: the fewest increments that explain the final value, charted at the final read.',
+    'about.overwrittenWrites':
+      'Acknowledged writes to registers that last-writer-wins discarded, as multi-primary nodes report. Once a register is written again, its history cannot show them as lost.',
     'about.lostAmount': 'The difference between the final counter values and the acknowledged increments.',
     'about.divergentKeys':
       'The most keys at one time on which running replicas were out of sync for 100 ms or after a restart, because one was behind or held a conflicting version. Lag is normal in a correct protocol; stale reads and lost writes show whether clients noticed.',
@@ -79,7 +82,8 @@ export const metricWords: Words = wordsUnder(
     'about.fail': 'Operations that definitely did not take effect, regular rejections included.',
     'about.info': 'Operations that timed out or are pending; they may have taken effect.',
     'about.divergentKeysAtEnd': 'Keys on which running replicas still differed at the last event of the run.',
-    'about.leaderChanges': 'How often a node became leader, not counting the first.',
+    'about.leaderChanges':
+      'How often a node became leader, not counting the first, nor a new epoch of a leader that kept its role.',
     'about.messages': 'Messages between nodes, heartbeats included, divided by the operations that ended.',
     'about.attempts':
       'Client requests, retries and redirects included, divided by the operations that ended.',
@@ -130,6 +134,7 @@ export const metricWords: Words = wordsUnder(
     'reason.overloaded': 'the machine was overloaded',
     'reason.light-recording': 'needs a full recording',
     'reason.protocol': 'no replica state to compare',
+    'reason.not-reported': 'no node reported any',
     'reason.no-commit': 'no atomic commit',
   },
   {
@@ -149,6 +154,7 @@ export const metricWords: Words = wordsUnder(
     'name.staleReadAge': '最大陈旧时长',
     'name.lostWrites': '丢失的写入',
     'name.lostAmount': '计数器偏差',
+    'name.overwrittenWrites': '被覆盖的写入',
     'name.divergentKeys': '复制滞后峰值',
     'name.convergence': '收敛时间',
     'name.inDoubt': '未决事务峰值',
@@ -182,6 +188,8 @@ export const metricWords: Words = wordsUnder(
     'about.staleReadAge': '从写入得到确认到未能看到它的读操作开始的最长时间。',
     'about.lostWrites':
       '历史可证明已丢失的已确认写入。对于计数器：能解释最终值的最少递增次数，绘制在最终读取的时刻。',
+    'about.overwrittenWrites':
+      '多主节点报告的、被最后写入者胜丢弃的已确认寄存器写入。寄存器再次被写入后，历史便无法表明它们已丢失。',
     'about.lostAmount': '计数器的最终值与已确认的递增之间的差。',
     'about.divergentKeys':
       '同一时刻运行中的副本之间未同步（持续 100 ms，或在重启之后）的键的最大数量，原因是某个副本落后或持有冲突的版本。正确的协议也会有滞后；客户端是否受到影响，要看陈旧读和丢失的写入。',
@@ -201,7 +209,7 @@ export const metricWords: Words = wordsUnder(
     'about.fail': '确定未生效的操作，包括正常的拒绝。',
     'about.info': '超时或尚未完成的操作；它们可能已经生效。',
     'about.divergentKeysAtEnd': '在运行的最后一个事件时，运行中的副本之间仍不相同的键。',
-    'about.leaderChanges': '节点成为领导者的次数，不含第一次。',
+    'about.leaderChanges': '节点成为领导者的次数，不含第一次，也不含领导者在任期间开始的新纪元。',
     'about.messages': '节点之间的消息数（含心跳）除以已结束的操作数。',
     'about.attempts': '客户端请求数（含重试和重定向）除以已结束的操作数。',
     'about.bytes': '每个操作的消息数乘以消息按 JSON 计算的平均大小。',
@@ -251,6 +259,7 @@ export const metricWords: Words = wordsUnder(
     'reason.overloaded': '本机过载',
     'reason.light-recording': '需要完整记录',
     'reason.protocol': '没有可比较的副本状态',
+    'reason.not-reported': '没有节点报告',
     'reason.no-commit': '没有原子提交',
   },
 )

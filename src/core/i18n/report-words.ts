@@ -96,6 +96,8 @@ export const reportWords: Words = {
     'report.decidedLate': 'Not computed: it would take more than {seconds} s.',
     'report.decidedOther': 'Not available: the replay differs from the recorded run.',
     'report.checked': 'Checks: {held} of {count} {count:guarantee|guarantees} held',
+    'report.checkedMore':
+      'Checks: {held} of {count} {count:guarantee|guarantees} held, and {others} {others:check|checks} that this configuration does not guarantee',
     'report.moreAt': 'And {count} more like it, at {at} s.',
     'report.moreBetween': 'And {count} more like it, from {from} s to {until} s.',
     'report.moreHold': '{count} more held: see “Checks in detail”.',
@@ -214,6 +216,7 @@ export const reportWords: Words = {
     'report.decidedLate': '未计算：耗时将超过 {seconds} 秒。',
     'report.decidedOther': '无法计算：重放与记录的运行不同。',
     'report.checked': '检查：{count} 项保证中有 {held} 项成立',
+    'report.checkedMore': '检查：{count} 项保证中有 {held} 项成立，另有 {others} 项此配置不保证的检查通过',
     'report.moreAt': '此类情况还有 {count} 处，在 {at} 秒。',
     'report.moreBetween': '此类情况还有 {count} 处，从 {from} 秒到 {until} 秒。',
     'report.moreHold': '另有 {count} 项成立，见“检查细节”。',

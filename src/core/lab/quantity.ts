@@ -28,7 +28,8 @@ const readers = {
   latencyP99Ms: ({ latencyMs }) => latencyMs?.p99 ?? null,
   messagesPerOperation: ({ messagesPerOperation }) => messagesPerOperation,
   attemptsPerOperation: ({ attemptsPerOperation }) => attemptsPerOperation,
-  leaderChanges: ({ leaderChanges }) => leaderChanges,
+  /** Unlike the metric, it counts a leader's own new epochs too: submissions were graded by this count. */
+  leaderChanges: ({ leaders }) => Math.max(0, leaders.length - 1),
   unnoticedRows: ({ damage }) => damage?.unnoticed ?? 0,
   /** From a mirror or from other nodes. */
   repairedRows: ({ damage }) => (damage === undefined ? 0 : damage.mirrored + damage.repaired),

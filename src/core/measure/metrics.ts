@@ -68,6 +68,13 @@ const table = {
     isAnomaly: true,
     isRelevant: hasLostAmount,
   },
+  overwrittenWrites: {
+    topic: 'consistency',
+    unit: 'count',
+    read: ({ consistency }) => consistency.overwrittenWrites ?? { reason: 'not-reported' },
+    isAnomaly: true,
+    isRelevant: ({ consistency }) => consistency.overwrittenWrites !== undefined,
+  },
   divergentKeys: consistency('keys', 'divergentKeys', 'divergentKeysMax'),
   convergence: {
     ...consistency('ms', 'divergentKeys', (totals) =>
@@ -141,7 +148,9 @@ function service(unit: Unit, read: Metric['read']): Metric {
 function consistency(
   unit: Unit,
   quantity: keyof Consistency['notMeasurable'],
-  value: Exclude<keyof Consistency, 'notMeasurable'> | ((totals: Consistency) => number | null),
+  value:
+    | Exclude<keyof Consistency, 'notMeasurable' | 'overwrittenWrites'>
+    | ((totals: Consistency) => number | null),
 ): Metric {
   return {
     topic: 'consistency',

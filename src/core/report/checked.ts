@@ -38,8 +38,13 @@ export function checkedOf(document: ReportDocument, language: Language): Checked
     .filter(({ applies }) => applies === false)
     .flatMap((one) => [stated(one), speak(one.sentence, language)])
   const more = held.length - reportedMax
+  const others = rest.filter(({ answer, check }) => answer === 'ok' && check !== 'liveness').length
   return {
-    title: say('checked', { held: held.length, count: promised.length }),
+    title: say(others === 0 ? 'checked' : 'checkedMore', {
+      held: held.length,
+      count: promised.length,
+      others,
+    }),
     held: [
       ...held.slice(0, reportedMax).map(stated),
       ...(more > 0 ? [say('moreHold', { count: more })] : []),

@@ -42,6 +42,12 @@ describe('a check over a number', () => {
     expect(said({ ...during, measure: 'leaderChanges', min: 1, max: 1 })).toMatch(/^\+/)
   })
 
+  test('counts a new epoch of the same leader as a leader change, as released labs did', () => {
+    const run = new RunStory().leads(10, 'n1', 1).leads(500, 'n2', 2).leads(600, 'n2', 3).run()
+    const check = { kind: 'measure', measure: 'leaderChanges', min: 2, max: 2 } as const
+    expect(evaluateChecks([check], run, run).passed).toBe(true)
+  })
+
   test('counts what nodes noted, of one node, about one, and in time', () => {
     const suspected = { kind: 'noted', note: 'suspected', min: 1 } as const
     expect(said(suspected)).toBe('+ Nodes logged “suspected”: 2.')

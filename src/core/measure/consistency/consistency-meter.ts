@@ -23,6 +23,7 @@ export class ConsistencyMeter {
   readonly #divergence: Divergence | null
   readonly #inDoubt: InDoubt | null
   readonly #isReplicaStateOmitted: boolean
+  readonly #countsOverwrites: boolean
   /** The last item of each series is the current window. */
   readonly #staleReads: number[] = [0]
   readonly #ageMs: (number | null)[] = [null]
@@ -33,12 +34,15 @@ export class ConsistencyMeter {
   #nowUs = 0
   #reads = 0
   #ageMsSum = 0
+  #overwrittenWrites = 0
 
   constructor({ workload, recording, replicas, hasAtomicCommit }: ConsistencyOptions, windowUs: number) {
     const dataType = workload === undefined ? null : dataTypes[workload]
     this.#windowUs = windowUs
     this.#clients = dataType === null ? null : new ClientAnomalies(dataType)
     this.#isReplicaStateOmitted = replicas !== undefined && recording === 'light'
+    // A light recording omits the notes that report them.
+    this.#countsOverwrites = recording !== 'light' && (workload === 'register' || workload === 'kv')
     this.#divergence = replicas === undefined || recording === 'light' ? null : new Divergence(replicas)
     this.#inDoubt = hasAtomicCommit === true ? new InDoubt() : null
   }
@@ -54,6 +58,8 @@ export class ConsistencyMeter {
     this.advance(timeUs)
     if (kind === 'invoked') return this.#clients?.invoked(event)
     if (kind === 'completed') return this.#onCompleted(event)
+    if (kind === 'noted' && event.note.kind === 'overwritten' && this.#countsOverwrites)
+      this.#overwrittenWrites++
     this.#divergence?.see(event)
     if (this.#inDoubt === null) return
     if (kind === 'noted') this.#inDoubt.noted(event)
@@ -82,6 +88,7 @@ export class ConsistencyMeter {
       staleReadAgeMsMean: staleReads === 0 ? null : this.#ageMsSum / staleReads,
       lostWrites: series.lostWrites && sumOf(series.lostWrites),
       lostAmount: amounts.length === 0 ? null : sumOf(amounts),
+      ...(this.#overwrittenWrites > 0 && { overwrittenWrites: this.#overwrittenWrites }),
       divergentKeysMax: series.divergentKeys && maxOf(series.divergentKeys),
       divergentKeysAtEnd: divergence && divergence.count,
       convergenceMs: convergenceUs === null ? null : convergenceUs / 1000,

@@ -17,6 +17,8 @@ export interface Consistency {
   readonly lostWrites: number | null
   /** Counters only: the distance of the final values from the acknowledged sums. */
   readonly lostAmount: number | null
+  /** Writes to registers that last-writer-wins discarded, as their nodes report. Absent if none was reported. */
+  readonly overwrittenWrites?: number
   /** Keys of which the running replicas held no common version for a whole window, or on which one restarted behind. */
   readonly divergentKeysMax: number | null
   readonly divergentKeysAtEnd: number | null

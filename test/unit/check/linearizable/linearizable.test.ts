@@ -81,7 +81,7 @@ describe('contradictions and their sentences', () => {
     )
     expect(verdict.answer).toBe('illegal')
     expect(english(verdict.sentence)).toBe(
-      'Stale read: the write of 2 to x was acknowledged at 0.030 s, but c3 read the older 1 at 0.040 s.',
+      'Stale read: the write of 2 to x was acknowledged at 0.030 s, but c3 still read 1 at 0.040 s.',
     )
     expect(verdict.witness.operations).toEqual([0, 1, 3])
     expect(verdict.witness.events).toHaveLength(6)
@@ -112,7 +112,7 @@ describe('contradictions and their sentences', () => {
     )
     expect(answer).toBe('illegal')
     expect(english(sentence)).toBe(
-      'Lost write: the write of 1 to x was acknowledged to c1 at 0.010 s, but is missing from the read by c2 at 0.020 s, which returned the older null.',
+      'Lost write: the write of 1 to x was acknowledged to c1 at 0.010 s, but is missing from the read by c2 at 0.020 s, which still returned null.',
     )
     expect(witness.operations).toEqual([0, 1])
     expect(english(witness.reasons.at(-2)!)).toBe('Once x held 1, null was never written again.')
@@ -267,7 +267,7 @@ describe('contradictions and their sentences', () => {
       .write('c1', 3, 60, 70)
       .read('c3', 9, 80, 90)
     const { sentence, witness } = verdictOf(script)
-    expect(english(sentence)).toContain('c3 read the older 1 at 0.040 s')
+    expect(english(sentence)).toContain('c3 still read 1 at 0.040 s')
     expect(witness).toMatchObject({ operations: [0, 1, 2], blocked: 2 })
   })
 
