@@ -110,7 +110,7 @@ const disruptionGuard = record({
   ending: v.variant('kind', [
     record({ kind: v.literal('healed'), fault: text(40) }),
     record({ kind: v.picklist(['leader', 'restarted']), node: text(40) }),
-    record({ kind: v.picklist(['served', 'open']) }),
+    record({ kind: v.picklist(['served', 'superseded', 'open']) }),
   ]),
 })
 

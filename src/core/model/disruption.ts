@@ -68,11 +68,11 @@ export interface Explanation {
   readonly evidence: Evidence
 }
 
-/** `served`: requests were served again, and the trace shows no event that made it so. */
+/** `served`: requests were served again, and the trace shows no event that made it so. `superseded`: a disruption of all requests took its place. */
 export type Ending =
   | { readonly kind: 'healed'; readonly fault: string }
   | { readonly kind: 'leader' | 'restarted'; readonly node: NodeId }
-  | { readonly kind: 'served' | 'open' }
+  | { readonly kind: 'served' | 'superseded' | 'open' }
 
 /** A period in which some class of requests kept failing or missing the deadline. */
 export interface Disruption extends Span, Explanation {

@@ -34,9 +34,7 @@ export function disruptionRows({ disruptions, faults }: Measures): DisruptionRow
         time: sentence('disruption.time', { from: seconds(one.fromUs), until: seconds(one.untilUs) }),
         affected: affectedOf(one),
         cause: causeOf(one),
-        ending: isSuperseded(one, disruptions)
-          ? sentence('disruption.ending.superseded')
-          : endingOf(one, faults),
+        ending: endingOf(one, faults),
       }
     })
 }
@@ -50,6 +48,24 @@ export function byCost(disruptions: readonly Disruption[]): Disruption[] {
 export function costUs(disruption: Disruption): number {
   const { missed, timely, affects } = disruption
   return lengthUs(disruption) * Math.max(missed / (missed + timely), affects === 'all' ? 0 : 0.25)
+}
+
+/** The disruption, extended over the adjoining ones in which its requests went on missing. `isAlike` selects among them. */
+export function unbroken(
+  disruption: Disruption,
+  all: readonly Disruption[],
+  isAlike: (other: Disruption) => boolean = () => true,
+): Disruption {
+  const hitsSame = ({ affects, subjects, timely }: Disruption): boolean =>
+    affects === 'all'
+      ? timely === 0
+      : affects === disruption.affects && String(subjects) === String(disruption.subjects)
+  const others = all.filter((one) => hitsSame(one) && isAlike(one))
+  let { fromUs, untilUs, isOpen } = disruption
+  for (const one of others)
+    if (one.fromUs <= untilUs && one.untilUs > untilUs) [untilUs, isOpen] = [one.untilUs, one.isOpen]
+  for (const one of others.toReversed()) if (one.untilUs >= fromUs) fromUs = Math.min(fromUs, one.fromUs)
+  return { ...disruption, fromUs, untilUs, isOpen }
 }
 
 /** Causes that only repeat the name of a fault. */
@@ -156,13 +172,6 @@ function mainCauseOf({ cause, evidence, affects }: Disruption): Sentence {
   return say(cause === 'partition' && affects === 'clients' ? 'partition.clients' : cause)
 }
 
-/** Nothing repaired it: a disruption of all requests took its place. */
-function isSuperseded({ ending, fromUs, untilUs }: Disruption, all: readonly Disruption[]): boolean {
-  const follows = (other: Disruption): boolean =>
-    other.fromUs > fromUs && other.fromUs <= untilUs && other.untilUs > untilUs
-  return ending.kind === 'served' && all.some((other) => other.affects === 'all' && follows(other))
-}
-
 function endingOf(disruption: Disruption, faults: readonly FaultReport[]): Sentence {
   const { ending, evidence, untilUs } = disruption
   const own = faults.filter(({ fault }) => disruption.faults.includes(fault))
@@ -175,7 +184,8 @@ function endingOf(disruption: Disruption, faults: readonly FaultReport[]): Sente
     })
   if ('node' in ending) return sentence(`disruption.ending.${ending.kind}`, { nodes: ending.node })
   const report = ending.kind === 'healed' ? faults.find(({ fault }) => fault === ending.fault) : undefined
-  if (report === undefined) return sentence(`disruption.ending.${ending.kind === 'open' ? 'open' : 'served'}`)
+  if (report === undefined)
+    return sentence(`disruption.ending.${ending.kind === 'healed' ? 'served' : ending.kind}`)
   const { kind, targets } = report
   const lagUs = untilUs - (report.untilUs ?? untilUs)
   if (lagUs > endingLagUsMax)

@@ -5,7 +5,7 @@ import { linkConditions } from '../model/link-condition.ts'
 import { briefReason, isAbortNote } from '../model/process-note.ts'
 import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Card } from '../protocol/contract.ts'
-import { costUs, disruptionClause, hasMechanism, outageClause } from './disruption-rows.ts'
+import { costUs, disruptionClause, hasMechanism, outageClause, unbroken } from './disruption-rows.ts'
 import type { KeyFigure } from './key-figures/key-figure.ts'
 import { isRuleOf, type BrokenPromise, type Contradiction } from './story-proof.ts'
 import { incidentClause, type Incident } from './incidents.ts'
@@ -78,9 +78,14 @@ function effectClause({ figures, largest, incidents, measures }: AnalysedRun): r
   const yields =
     figure?.isAboutService === true ? figure.isMechanism === true && !hasMechanism(largest) : isMinor
   if (yields && figure !== undefined) return [figure.clause!]
+  const whole = unbroken(
+    largest,
+    measures!.disruptions,
+    ({ cause, faults }) => cause === largest.cause && largest.faults.every((one) => faults.includes(one)),
+  )
   return [
     outageClause(measures!) ??
-      disruptionClause(largest, incidents.length > 0 && incidents.length <= namedFaultsMax),
+      disruptionClause(whole, incidents.length > 0 && incidents.length <= namedFaultsMax),
   ]
 }
 

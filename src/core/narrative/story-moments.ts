@@ -1,4 +1,5 @@
 /** Chooses the key moments of a run's summary. */
+import type { Measures } from '../measure/measures.ts'
 import type { Disruption } from '../model/disruption.ts'
 import type { NodeId } from '../model/identity.ts'
 import { isBlockedNote, isRoleNote } from '../model/note.ts'
@@ -6,6 +7,7 @@ import { sentence, type Sentence } from '../model/sentence.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { Card } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
+import { unbroken } from './disruption-rows.ts'
 import { eventSentences } from './event-sentences.ts'
 import type { KeyFigure } from './key-figures/key-figure.ts'
 import { answeredSentence, endUs, type BrokenPromise, type Contradiction } from './story-proof.ts'
@@ -41,6 +43,7 @@ interface Known {
   readonly incidents: readonly Incident[]
   readonly trouble: Incident | null
   readonly largest: Disruption | null
+  readonly measures: Measures | null
   readonly broken: readonly BrokenPromise[]
   readonly contradiction: Contradiction | null
   readonly figures: readonly KeyFigure[]
@@ -111,8 +114,9 @@ function courseMoments(known: Known): StoryMoment[] {
   // If a node returns as leader, its return comes first.
   if (back?.timeUs === next?.timeUs && back !== undefined) moments.push(momentOf(back, card))
   if (next !== null) moments.push(momentOf(next, card))
-  if (largest !== null && !largest.isOpen && largest.untilUs > incident.atUs)
-    moments.push(plain(largest.untilUs, sentence('story.served')))
+  const whole = largest && unbroken(largest, known.measures?.disruptions ?? [])
+  if (whole !== null && !whole.isOpen && whole.untilUs > incident.atUs)
+    moments.push(plain(whole.untilUs, sentence('story.served')))
   if (noticed !== undefined) moments.push(momentOf(noticed, card))
   if (released !== undefined) moments.push(momentOf(released, card))
   if (back !== undefined) moments.push(momentOf(back, card))

@@ -61,7 +61,7 @@ export function runLines(
     ...maelstromRows(run, language).map(
       ([figure, text]) => `${figure.replace(/^./, (first) => first.toLowerCase())}: ${text}`,
     ),
-    ...faultLines(run, language),
+    ...faultLines(run, left, language),
     ...interventionLines(run, language),
     ...(isProgram
       ? []
@@ -165,7 +165,12 @@ function figureList(figures: readonly Figure[], language: Language): string {
   return [...items.values()].map(({ names, text }) => `${names.join(', ')} ${text}`).join('; ')
 }
 
-function faultLines({ experiment, measures, durationUs }: RunRecord, language: Language): string[] {
+function faultLines(
+  { experiment, measures, durationUs }: RunRecord,
+  left: readonly string[],
+  language: Language,
+): string[] {
+  const cited = new Set(measures.disruptions.flatMap(({ faults }) => faults))
   const named = (kind: string, target: string): string =>
     `fault: ${wordOf(`fault.kind.${kind}`, language)} ${targetWords(target, language)}`
   return [
@@ -176,7 +181,8 @@ function faultLines({ experiment, measures, durationUs }: RunRecord, language: L
       // Only a nemesis draws times that the user has not written down.
       const when = experiment.protocol === 'maelstrom' ? `, ${times.join('–')} s` : ''
       const aim = 'action' in fault ? targetText({ ...fault.action, atMs: 0, untilMs: null }) : ''
-      return named(fault.kind, struckText(fault.kind, fault) || aim) + when + remark
+      const id = cited.has(fault.fault) ? ` [${originalIds([fault.fault], left).join()}]` : ''
+      return named(fault.kind, struckText(fault.kind, fault) || aim) + when + remark + id
     }),
     ...(measures.faults.length > faultLinesMax
       ? [`fault: … (+${measures.faults.length - faultLinesMax}, --json)`]

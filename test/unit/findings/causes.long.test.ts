@@ -34,7 +34,7 @@ function run(protocol: string, file: { faults: object[]; [key: string]: unknown 
     const options = runMeterOptions(experiment, protocolOf(experiment))
     return measure(events, { ...options, system: { ...options.system!, needs: null } }).disruptions
   }
-  return { ...measures, measures, summary: summaryText(story, 'en'), withoutNeeds }
+  return { ...measures, measures, story, summary: summaryText(story, 'en'), withoutNeeds }
 }
 
 const dropAll = (next: object, atMs: number) => ({
@@ -105,6 +105,77 @@ describe('faults that follow each other', () => {
     const [first, second] = run('two-phase-commit', { faults, durationSeconds: 5 }).withoutNeeds()
     expect(first).toMatchObject({ cause: 'node-down', untilUs: 2_000_000 })
     expect(second).toMatchObject({ cause: 'partition', fromUs: 2_000_000, faults: ['f2'] })
+  })
+})
+
+describe('a fault during another', () => {
+  it('is not blamed if the needs are unknown and requests miss before and after it', () => {
+    const faults = [
+      { kind: 'crash', atMs: 300, target: 'coordinator', untilMs: 5_500 },
+      { kind: 'crash', atMs: 2_000, target: 'n3', untilMs: 3_000 },
+    ]
+    const found = run('two-phase-commit', { faults, durationSeconds: 6 }).withoutNeeds()
+    expect(found).toMatchObject([{ cause: 'node-down', faults: ['f1'], evidence: { nodes: ['n1'] } }])
+  })
+
+  it('does not end the failure of writes when it makes reads fail too', () => {
+    const { disruptions, summary, story } = run('dynamo', {
+      nodes: 3,
+      config: { N: 3, R: 2, W: 3, sloppy: false },
+      workload: { kind: 'kv', ratePerSecond: 100, clients: 20, mix: { cas: 0 } },
+      faults: [
+        { kind: 'crash', atMs: 500, target: 'n2', untilMs: 3_500 },
+        { kind: 'crash', atMs: 2_500, target: 'n3', untilMs: 3_000 },
+      ],
+    })
+    expect(disruptions).toMatchObject([
+      { affects: 'writes', evidence: { needed: 3 }, ending: { kind: 'superseded' } },
+      { affects: 'all', evidence: { groups: [1], needed: 2 } },
+      { affects: 'writes' },
+    ])
+    expect(summary.headline).toMatch(/^Writes failed or were late for 3.0 s/)
+    const served = story.moments.find(({ sentence }) => sentence.key === 'story.served')
+    expect(served?.atUs).toBeGreaterThanOrEqual(3_500_000)
+  })
+
+  it('lists only the keys of its own shard', () => {
+    const { disruptions, summary } = run('sharding', {
+      durationSeconds: 6,
+      workload: { keys: 20, clients: 30, ratePerSecond: 100 },
+      faults: [
+        { kind: 'crash', atMs: 1_000, target: 'n2', untilMs: 3_000 },
+        { kind: 'pause', atMs: 2_000, target: 'n3', untilMs: 5_000 },
+      ],
+    })
+    const [first, second] = disruptions.map(({ subjects }) => subjects)
+    expect(second).not.toEqual([])
+    expect(second!.filter((key) => first!.includes(key))).toEqual([])
+    expect(summary.lines.join()).not.toContain('1 of 4 owners')
+  })
+
+  it('is blamed for stopping the new primary before the old one has stepped down', () => {
+    const { disruptions } = run('primary-backup', {
+      durationSeconds: 8,
+      config: { mode: 'asynchronous' },
+      faults: [
+        { kind: 'delay', atMs: 2_000, links: 'leader', meanMs: 800, untilMs: 4_000 },
+        { kind: 'crash', atMs: 3_000, target: 'leader', untilMs: 7_000 },
+      ],
+    })
+    expect(disruptions.at(-1)).toMatchObject({
+      cause: 'stuck-leader',
+      evidence: { leaderWas: 'down' },
+      ending: { kind: 'healed', fault: 'f2' },
+    })
+  })
+
+  it('that takes the quorum away is told apart from the failover', () => {
+    const faults = [
+      { kind: 'crash', atMs: 500, target: 'n3', untilMs: 2_000 },
+      { kind: 'pause', atMs: 1_000, target: 'n1' },
+    ]
+    const { summary } = run('raft', { nodes: 3, faults, deeds: [electFirst] })
+    expect(summary.lines.join()).toContain('including 1.0 s without a quorum')
   })
 })
 

@@ -45,6 +45,14 @@ function run(experiment: Experiment) {
 const recoverySeconds = ({ recoveries }: Measures): number =>
   Math.max(...recoveries.map(({ recoveryMs }) => recoveryMs ?? 0)) / 1000
 
+describe('a slow clock under last-writer-wins', () => {
+  it('overwrites as many writes as the nodes report', () => {
+    const { consistency, events } = run(experimentFile('slow-clock-drops-writes'))
+    const notes = events.filter((event) => event.kind === 'noted' && event.note.kind === 'overwritten')
+    expect(consistency.overwrittenWrites).toBe(notes.length)
+  })
+})
+
 describe('recovery time after a partial failure', () => {
   it('is 10 s when no write can succeed for 10 s, and reads stay available', () => {
     const { measures, disruptions, readAvailability, writeAvailability } = run(experimentFile('no-writes'))

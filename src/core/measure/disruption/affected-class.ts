@@ -8,7 +8,7 @@ import type { Episode, Request } from './episodes.ts'
 const witnessesMin = 4
 
 export function affectedClass(
-  { misses, scope, explanation }: Episode,
+  { misses, obstructed, scope, explanation }: Episode,
   timely: readonly Request[],
 ): Pick<Disruption, 'affects' | 'subjects'> {
   const missed = [...misses]
@@ -23,7 +23,7 @@ export function affectedClass(
     return isWitnessed && timely.every((request) => !of(request).some((value) => hit.has(value)))
   }
   const listed = (affects: 'keys' | 'clients'): Pick<Disruption, 'affects' | 'subjects'> => {
-    const hit = [...values(missed, affects === 'keys' ? keys : client)]
+    const hit = [...values(scope === 'keys' ? [...obstructed] : missed, affects === 'keys' ? keys : client)]
     return { affects, subjects: hit.sort((a, b) => a.length - b.length || (a < b ? -1 : 1)) }
   }
   if (scope === 'clients') return listed('clients')

@@ -16,7 +16,7 @@ import { changesState, clusterStates } from './cluster-states.ts'
 import type { Disruption, Ending, Evidence } from '../../model/disruption.ts'
 import { addPreempted, addTriggers } from './contributing-faults.ts'
 import { episodesOf, type Episode, type Request } from './episodes.ts'
-import { splitAtHandover } from './handovers.ts'
+import { splitAtHandover, withoutBystanders } from './handovers.ts'
 import type { Interference } from './interference.ts'
 import { quorumTrack } from './quorum-track.ts'
 import { unexplained } from './strain.ts'
@@ -111,7 +111,9 @@ export class DisruptionLog {
       )
       return persists && count >= harmlessCountMin && untilUs - fromUs > this.#model.recoveryUs / 2
     }
-    const found = episodesOf(misses, history, wasHarmless).flatMap((one) => splitAtHandover(one, history))
+    const found = episodesOf(misses, history, wasHarmless).flatMap((one) =>
+      splitAtHandover(withoutBystanders(one, history), history),
+    )
     for (const episode of found) {
       // A request that was in flight when the first fault began was not disrupted until then.
       const onsetUs = episode.explanation.faults.reduce(
@@ -164,7 +166,9 @@ export class DisruptionLog {
       return 1 - weightedUs(shares) / lengthUs(period)
     }
     return {
-      disruptions,
+      disruptions: disruptions.map((one) =>
+        isSuperseded(one, disruptions) ? { ...one, ending: { kind: 'superseded' } } : one,
+      ),
       readAvailability: availabilityOf(true),
       writeAvailability: availabilityOf(false),
       quorum,
@@ -232,6 +236,13 @@ export class DisruptionLog {
       )
     return persists && misses.size > 2 && timelyAfter <= (3 * this.#timelyIn(episode).length) / misses.size
   }
+}
+
+/** Nothing repaired it: a disruption of all requests took its place. */
+function isSuperseded({ ending, fromUs, untilUs }: Disruption, all: readonly Disruption[]): boolean {
+  const follows = (other: Disruption): boolean =>
+    other.fromUs > fromUs && other.fromUs <= untilUs && other.untilUs > untilUs
+  return ending.kind === 'served' && all.some((other) => other.affects === 'all' && follows(other))
 }
 
 /** No outage outlasts the disruptions that it overlaps. */

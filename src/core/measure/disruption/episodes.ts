@@ -27,6 +27,8 @@ export interface Episode {
   clearedUs: number | null
   scope: Obstacle['scope']
   misses: Set<Request>
+  /** Those of them that met an obstacle. The others may only have waited for an affected node in passing. */
+  readonly obstructed: Set<Request>
   /** Most requests met the deadline meanwhile. Known once all episodes are found. */
   isSporadic?: boolean
 }
@@ -51,6 +53,7 @@ export function episodesOf(
     for (const obstacle of met) {
       if (!obstructed.has(obstacle)) obstructed.set(obstacle, episodeAt(obstacle))
       obstructed.get(obstacle)!.misses.add(miss)
+      obstructed.get(obstacle)!.obstructed.add(miss)
     }
     for (const span of unobstructed(miss, met, retryUs)) {
       const explanation = strain.during(span, miss.operation)
@@ -62,6 +65,7 @@ export function episodesOf(
         clearedUs: null,
         scope: null,
         misses: new Set([miss]),
+        obstructed: new Set<Request>(),
       }
       ;(explanation === null ? rest : explained).push(episode)
     }
@@ -90,6 +94,7 @@ function episodeAt({ fromUs, untilUs, scope, cause, faults, evidence }: Obstacle
     clearedUs: untilUs,
     scope,
     misses: new Set(),
+    obstructed: new Set(),
   }
 }
 
@@ -227,8 +232,14 @@ function absorb(host: Episode, other: Episode): void {
     isSameKind &&
     String(host.explanation.evidence.nodes) !== String(other.explanation.evidence.nodes)
   const nodes = isPerRequest ? all : isMixed ? [] : evidence.nodes
-  host.explanation = { cause, faults, evidence: { ...evidence, nodes } }
+  // Where reads and writes both lack their quorum, the smaller one is what all of them lack.
+  const sizes = alike.flatMap(({ explanation: { evidence: one } }) =>
+    String(one.groups) === String(evidence.groups) ? (one.needed ?? []) : [],
+  )
+  const needed = sizes.length > 0 && { needed: Math.min(...sizes) }
+  host.explanation = { cause, faults, evidence: { ...evidence, nodes, ...needed } }
   host.scope = main.scope
   host.untilUs = Math.max(host.untilUs, other.untilUs)
   for (const miss of other.misses) host.misses.add(miss)
+  for (const miss of other.obstructed) host.obstructed.add(miss)
 }

@@ -1,9 +1,37 @@
-/** Splits an episode where the impairment that names its cause gives way to another of its faults. */
+/** Tells apart the faults of an episode that only timing links to it. */
 import { shortestOutageUs } from '../availability/outages.ts'
+import type { Span } from '../availability/spans.ts'
 import type { ClusterHistory } from './cluster-history.ts'
 import type { Episode } from './episodes.ts'
 import { explanationBy } from './strain.ts'
 
+/** Where the needs are unknown: leaves out a fault that came and went while requests missed before and after it under another. */
+export function withoutBystanders(episode: Episode, history: ClusterHistory): Episode {
+  const { cause, faults } = episode.explanation
+  if (history.model.needs !== null || cause === 'failover' || faults.length < 2) return episode
+  const states = history.during(episode)
+  const spans = faults.flatMap((fault) => {
+    const active = states.filter(({ impairments }) => impairments.some((one) => one.fault === fault))
+    return active.length === 0 ? [] : { fault, fromUs: active[0]!.fromUs, untilUs: active.at(-1)!.untilUs }
+  })
+  const misses = [...episode.misses]
+  const isSentIn = (fromUs: number, untilUs: number): boolean =>
+    misses.some((miss) => miss.fromUs >= fromUs && miss.fromUs < untilUs)
+  // A request that was sent just before a fault may have been its first victim.
+  const isBystander = (inner: Span): boolean =>
+    spans.some(
+      (outer) =>
+        isSentIn(outer.fromUs, inner.fromUs - history.model.retryUs) &&
+        isSentIn(inner.untilUs, outer.untilUs),
+    )
+  const bystanders = spans.filter(isBystander).map(({ fault }) => fault)
+  if (bystanders.length === 0) return episode
+  const kept = faults.filter((fault) => !bystanders.includes(fault))
+  const own = states.flatMap(({ impairments }) => impairments.filter(({ fault }) => kept.includes(fault!)))
+  return { ...episode, explanation: { ...explanationBy(own), faults: kept } }
+}
+
+/** Splits an episode where the impairment that names its cause gives way to another of its faults. */
 export function splitAtHandover(episode: Episode, history: ClusterHistory): Episode[] {
   const { cause, faults } = episode.explanation
   if (episode.clearedUs !== null || faults.length < 2) return [episode]

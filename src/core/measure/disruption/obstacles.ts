@@ -155,7 +155,9 @@ export class Obstacles {
     const led = shortage === null ? before : states[history.indexAt(shortage.fromUs - 1)]
     // The old leader may be a member no longer.
     const former = need.leader === true ? { ...need, members: model.nodes } : need
-    const old = leaderOf(need, start.roles) ?? (led === undefined ? null : leaderOf(former, led.roles))
+    const latest = leaderOf(need, start.roles) ?? (led === undefined ? null : leaderOf(former, led.roles))
+    const newer = shortage === null ? this.#newerLeader(need, first) : null
+    const old = newer?.node ?? latest
     const isResolved = after !== undefined && history.service(needs, after).unmet === null
     const successor = isResolved ? leaderOf(need, after.roles) : null
     const leaderlessUs = states[last]!.untilUs - start.fromUs
@@ -183,10 +185,12 @@ export class Obstacles {
           ? 'cut-off'
           : 'deposed'
     const epochOf = (node: NodeId): number => before?.roles.get(node)?.epoch ?? 0
-    const hasSteppedDown = old !== null && start.roles.has(old) && leaderOf(need, start.roles) === null
+    const hasSteppedDown =
+      newer === null && old !== null && start.roles.has(old) && leaderOf(need, start.roles) === null
     const challenger = hasSteppedDown ? need.members.find((node) => epochOf(node) > epochOf(old)) : undefined
     const blamed = [
-      ...(before === undefined || old === null ? [] : this.#deposers(needs, old, before, start)),
+      ...(before === undefined || latest === null ? [] : this.#deposers(needs, latest, before, start)),
+      ...(newer === null ? [] : this.#deposers(needs, newer.node, newer.state, start)),
       ...[...new Map(period.map((state) => [state.impairments, state])).values()].flatMap((state) => [
         // An election needs no particular node, but a failover that does not happen may be waiting for any.
         ...(isStuck &&
@@ -219,6 +223,20 @@ export class Obstacles {
       },
       scope: null,
     }
+  }
+
+  /** The leader of a higher epoch that had just stopped, if the one before state `first` only had yet to learn that it was replaced. */
+  #newerLeader(need: Need, first: number): { node: NodeId; state: ClusterState } | null {
+    const history = this.#history
+    const [before, start] = [history.states[first - 1], history.states[first]!]
+    const stale = before === undefined ? null : leaderOf(need, before.roles)
+    if (stale === null) return null
+    const state = history
+      .during({ fromUs: start.fromUs - history.model.recoveryUs, untilUs: start.fromUs })
+      .findLast(({ roles }) => leaderOf(need, roles) !== stale)
+    const node = state === undefined ? null : leaderOf(need, state.roles)
+    if (state === undefined || node === null || history.connectivity(start).isUp(node)) return null
+    return state.roles.get(node)!.epoch > before!.roles.get(stale)!.epoch ? { node, state } : null
   }
 
   /** The impairments that cost a leader its quorum or, failing that, those that touched it. */

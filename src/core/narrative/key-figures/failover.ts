@@ -4,6 +4,7 @@ import type { NodeId } from '../../model/identity.ts'
 import type { RoleNote } from '../../model/note.ts'
 import { hasStableLeader, type Incident } from '../incidents.ts'
 import {
+  duration,
   headlined,
   notesOf,
   timeFigure,
@@ -18,6 +19,8 @@ export const failoverFigures: FigureSource = {
   words: {
     en: {
       'figure.failover': 'Failover from {old} to {node} took {time}.',
+      'figure.failover.noQuorum':
+        'Failover from {old} to {node} took {time}, including {lost} without a quorum.',
       'figure.failover.election': 'Failover took {time}: {node} was elected to replace the leader {old}.',
       'figure.failover.manual':
         'Manual failover took {time}: {old} was not replaced until the operator promoted {node}.',
@@ -28,6 +31,7 @@ export const failoverFigures: FigureSource = {
     },
     'zh-CN': {
       'figure.failover': '从 {old} 到 {node} 的故障转移用时 {time}。',
+      'figure.failover.noQuorum': '从 {old} 到 {node} 的故障转移用时 {time}，其中 {lost} 不足法定人数。',
       'figure.failover.election': '故障转移用时 {time}：{node} 当选，接替领导者 {old}。',
       'figure.failover.manual': '手动故障转移用时 {time}：直到运维人员提升 {node}，{old} 才被接替。',
       'figure.failover.viewChange': '{time} 后，视图切换用 {node} 替换了主节点 {old}。',
@@ -60,8 +64,17 @@ function failover(run: MeasuredRun): readonly KeyFigure[] {
         !incident.events.some(({ fault }) => disruption.faults.includes(fault))
       )
         continue
-      const figure = timeFigure('failoverMs', next.timeUs - incident.atUs, keyOf(run), {
+      const lostUs = (run.measures.quorum ?? [])
+        .filter(({ state }) => state === 'lost')
+        .reduce(
+          (sum, one) =>
+            sum + Math.max(0, Math.min(one.untilUs, next.timeUs) - Math.max(one.fromUs, incident.atUs)),
+          0,
+        )
+      const key = lostUs > 0 ? 'figure.failover.noQuorum' : keyOf(run)
+      const figure = timeFigure('failoverMs', next.timeUs - incident.atUs, key, {
         old,
+        ...(lostUs > 0 && { lost: duration(lostUs) }),
         node: next.node,
       })
       return [

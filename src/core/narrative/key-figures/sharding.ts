@@ -26,7 +26,7 @@ export const shardingFigures: FigureSource = {
       'figure.placement.mod-n': 'hash mod n',
       'figure.placement.range': 'range partitioning',
       'figure.ownerDown':
-        'Sharding is not replication: with {count} of {owners} owners down, every client that asked for one of {count:its|their} keys had to wait, and availability was {share} %.',
+        'Sharding is not replication: with {count} of {owners} owners down, every client that asked for one of {count:its|their} keys had to wait, and availability was {share} % meanwhile.',
     },
     'zh-CN': {
       'figure.moved':
@@ -37,7 +37,7 @@ export const shardingFigures: FigureSource = {
       'figure.placement.mod-n': '哈希取模',
       'figure.placement.range': '范围分区',
       'figure.ownerDown':
-        '分片不是复制：{owners} 个所有者中有 {count} 个崩溃时，请求其键的客户端只能等待，可用性为 {share} %。',
+        '分片不是复制：{owners} 个所有者中有 {count} 个崩溃时，请求其键的客户端只能等待，其间可用性为 {share} %。',
     },
   },
 }
@@ -77,7 +77,15 @@ function ownerDown(run: MeasuredRun): readonly KeyFigure[] {
       configured.findLast(({ timeUs }) => timeUs <= incident.atUs)?.note.configuration.owners ?? []
     const down = incident.nodes.filter((node) => owners.includes(node))
     const availability = availabilityDuring(run.measures.series, incident)
-    if (down.length === 0 || availability === null) continue
+    // Another owner that stopped meanwhile would falsify both the count and the availability.
+    const isAlone = !run.incidents.some(
+      (other) =>
+        (other.kind === 'crash' || other.kind === 'pause') &&
+        other.nodes.some((node) => owners.includes(node) && !down.includes(node)) &&
+        other.atUs < (incident.untilUs ?? Infinity) &&
+        (other.untilUs ?? Infinity) > incident.atUs,
+    )
+    if (down.length === 0 || availability === null || !isAlone) continue
     const values = { owners: owners.length, share: percent(availability) }
     return [countFigure('ownersDown', down.length, 'figure.ownerDown', values)]
   }
