@@ -35,10 +35,16 @@ test('a report states the setup, defines its figures and leaves out checks that 
     expect.objectContaining({ check: 'PB2', answer: 'ok', applies: false }),
   )
   const { out } = await faultline('report', path, '--format', 'md')
-  expect(out).toContain('8 checks held')
-  expect(out).toContain('Checks: 6 of 6 guarantees held, and 2 checks that this configuration')
+  expect(out).toContain('Checks: 6 of 6 guarantees held')
   expect(out).toContain('Failover Durability (PB2) does not apply')
   expect(out).toMatch(/\| Delay .* 30\sms/)
   expect(out).toMatch(/\| Protocol settings \|.*asynchronous/i)
   expect(out).toMatch(/\| Availability \| The time in which a client was served/)
+})
+
+test('a report accounts for the checks that held without being guaranteed', async () => {
+  const { path } = await saved('cross-region-failover', '--without', 'f3')
+  const { out } = await faultline('report', path, '--format', 'md')
+  expect(out).toContain('8 checks held')
+  expect(out).toContain('Checks: 6 of 6 guarantees held, and 2 checks that this configuration')
 })

@@ -157,8 +157,9 @@ describe('a fault during another', () => {
     const { disruptions } = run('primary-backup', {
       durationSeconds: 8,
       config: { mode: 'asynchronous' },
+      workload: { kind: 'set', ratePerSecond: 60 },
       faults: [
-        { kind: 'delay', atMs: 2_000, links: 'leader', meanMs: 800, untilMs: 4_000 },
+        { kind: 'delay', atMs: 2_000, links: 'leader', meanMs: 800, jitterMs: 0, untilMs: 4_000 },
         { kind: 'crash', atMs: 3_000, target: 'leader', untilMs: 7_000 },
       ],
     })
