@@ -68,3 +68,25 @@ describe('a lock log with a flag for each attempt', () => {
     expect(advice.map(({ map }) => map)).toEqual([{ node: 'process' }])
   })
 })
+
+test.each([
+  ['00000', '40001'],
+  ['0', '1213'],
+])('write skew is unknown if one commit has the code %s and the other %s', async (success, error) => {
+  const log = (second: string): string =>
+    table(
+      'session,op,key,value,rc',
+      ...[
+        '1,BEGIN,,',
+        '2,BEGIN,,',
+        '1,SELECT,y,',
+        '2,SELECT,x,',
+        '1,UPDATE,x,1',
+        '2,UPDATE,y,2',
+        '1,COMMIT,,',
+      ].map((row) => `${row},${success}`),
+      `2,COMMIT,,,${second}`,
+    )
+  expect((await checkLog(log(error))).answer).toBe('unknown')
+  expect((await checkLog(log(success))).answer).toBe('illegal')
+})

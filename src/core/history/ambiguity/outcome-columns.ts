@@ -190,6 +190,8 @@ function mayBeCodes(column: string, tallies: ReadonlyMap<string, Tally>): boolea
   if (texts.every((text) => /^-?[\d.]+$/.test(text))) {
     const hasSuccess = texts.some((text) => Number(text) === 0) || texts.includes('1') || tallies.has('')
     if (!hasSuccess || !texts.every((text) => /^-?\d{1,5}$/.test(text))) return false
+    // Statements are merged into transactions by now, so even the code for success may occur only once.
+    if (texts.length === 2 && texts.some((text) => Number(text) === 0)) return true
   }
   const isRepeated = counts[0]! > 1 && (counts[0]! >= total / 5 || texts.length <= listedMax)
   return tallies.has('') || isRepeated || isAnnotation(column) || texts.every((text) => flagOf(text) !== null)
