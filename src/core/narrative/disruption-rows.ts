@@ -102,16 +102,16 @@ export function disruptionClause(disruption: Disruption, areFaultsNamed: boolean
   return sentence('disruption.clause', { effect, cause: causeOf(disruption) })
 }
 
-/** For the headline, if the longest outage runs through two disruptions and outlasts each. */
+/** For the headline, if the longest outage runs through several disruptions and outlasts each. */
 export function outageClause({ downtimes, longestOutageMs, disruptions }: Measures): Sentence | null {
   const outage = downtimes.find((one) => lengthUs(one) / 1000 === longestOutageMs)
   if (outage === undefined || disruptions.some((one) => 1.2 * lengthUs(one) > lengthUs(outage))) return null
   const [first, second, ...rest] = disruptions.filter(
     (one) => one.fromUs < outage.untilUs && one.untilUs > outage.fromUs,
   )
-  if (first === undefined || second === undefined || rest.length > 0) return null
+  if (first === undefined || second === undefined) return null
   if (first.cause === 'unexplained' || second.cause === 'unexplained') return null
-  return sentence('disruption.outage', {
+  return sentence(rest.length === 0 ? 'disruption.outage' : 'disruption.outage.more', {
     time: duration(lengthUs(outage)),
     first: causeOf(first),
     second: causeOf(second),

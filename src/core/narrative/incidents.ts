@@ -87,8 +87,17 @@ export function incidentsOf(story: readonly TraceEvent[], nodes: readonly NodeId
     const ends = events.flatMap(({ fault }) => healedUs.get(fault) ?? [])
     const struck = events.flatMap((event) => (faultKind === 'partition' ? cutOff(event) : event.targets))
     let atUs = timeUs
-    for (let i = played; i < story.length && story[i]!.timeUs < timeUs + soonUs; i++)
-      if (isFelt(story[i]!, struck)) atUs = story[i]!.timeUs
+    for (let i = played; i < story.length && story[i]!.timeUs < timeUs + soonUs; i++) {
+      const event = story[i]!
+      // From here on, a crash or pause of these nodes may be the work of the other fault.
+      if (
+        event.kind === 'injected' &&
+        !events.includes(event) &&
+        event.targets.some((node) => struck.includes(node))
+      )
+        break
+      if (isFelt(event, struck)) atUs = event.timeUs
+    }
     return {
       kind: faultKind,
       atUs,

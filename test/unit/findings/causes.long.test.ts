@@ -209,3 +209,31 @@ describe('a miss without a structural reason', () => {
     expect(disruptions).toMatchObject([{ cause: 'unexplained', faults: [] }])
   })
 })
+
+describe('a second fault on the same node', () => {
+  it('ends the time in which an isolated primary believes that it leads', () => {
+    const { summary } = run('primary-backup', {
+      config: { mode: 'asynchronous' },
+      faults: [
+        { kind: 'partition', shape: 'isolate', target: 'leader', atMs: 1_900, untilMs: 2_500 },
+        { kind: 'crash', target: 'leader', atMs: 2_000, untilMs: 3_500 },
+      ],
+    })
+    expect(JSON.stringify(summary)).not.toContain('still believed')
+  })
+
+  it('does not shorten the outage in the headline', () => {
+    const { summary, longestOutageMs } = run('raft', {
+      nodes: 3,
+      durationSeconds: 8,
+      deeds: [electFirst],
+      faults: [
+        { kind: 'crash', target: 'n2', atMs: 1_000 },
+        { kind: 'slow-node', target: 'n1', stepMs: 200, atMs: 2_000, untilMs: 6_000 },
+        { kind: 'crash', target: 'n1', atMs: 4_000, untilMs: 4_500 },
+      ],
+    })
+    expect(longestOutageMs).toBeGreaterThan(3_800)
+    expect(summary.headline).toContain(`for ${(longestOutageMs / 1000).toFixed(1)} s`)
+  })
+})

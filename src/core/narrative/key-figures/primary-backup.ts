@@ -80,7 +80,7 @@ function twoPrimaries(run: MeasuredRun): readonly KeyFigure[] {
   const next = roles.find(({ node, note }) => note.leads && node !== old)
   const steppedDown = roles.find(({ node, note }) => !note.leads && node === old)
   const crashed = run.story.find(
-    (event) => event.kind === 'crashed' && event.node === old && event.timeUs > isolation.atUs,
+    (event) => event.kind === 'crashed' && event.node === old && event.timeUs >= isolation.atUs,
   )
   const untilUs = Math.min(steppedDown?.timeUs ?? run.endUs, crashed?.timeUs ?? run.endUs)
   if (next === undefined || untilUs <= next.timeUs) return []
