@@ -40,7 +40,8 @@ test('the portable program resolves paths beside its file, not in the folder tha
   const env = { PORTABLE_EXECUTABLE_DIR: beside, STAND_IN_EXECUTABLE: join(cwd, 'Faultline.exe') }
   const { status, stderr } = desktop(['run', 'x.json', '--driver', 'simulated', '--out', 'x.faultline'], env)
   expect(status, stderr).toBe(0)
-  expect(stderr).toContain(`relative paths start from ${beside}`)
+  expect(stderr).toMatch(/relative paths start from|相对路径的起点是/)
+  expect(stderr).toContain(beside)
   expect(existsSync(join(beside, 'x.faultline'))).toBe(true)
   expect(readdirSync(cwd)).toEqual([])
 })

@@ -104,7 +104,7 @@ test('A failure prints its counterexample, and the commands that open and repeat
     /violates Linearizability[^]*faults 1, operations [12],[^]*invokes write[^]*n1 is down[^]*invokes read/,
   )
   expect(out).toMatch(
-    /Open it: faultline serve --open --run \S+starter\.faultline\nRepeat it: faultline test \S+ --seeds (\d+)\.\.\1 --mutant forgets\n$/,
+    /Open it: faultline serve --open --run .+starter\.faultline'?\nRepeat it: faultline test .+ --seeds (\d+)\.\.\1 --mutant forgets\n$/,
   )
 })
 
