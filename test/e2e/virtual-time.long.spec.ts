@@ -32,7 +32,9 @@ test('Virtual time stops, goes on one event at a time, and resumes at a higher s
   const stoppedAt = await bench.seconds()
   // The last marks arrive; then nothing moves, and nothing is drawn.
   await expect.poll(() => app.evaluate(picturesAsked)).toBe(0)
-  for (let i = 0; i < 5; i++) await bench.button('bench.step').click()
+  // The clock shows milliseconds, and one millisecond can hold a whole round of messages.
+  for (let steps = 0; steps < 100 && (await bench.seconds()) === stoppedAt; steps++)
+    await bench.button('bench.step').click()
   await expect.poll(() => bench.seconds()).toBeGreaterThan(stoppedAt)
   await expect(bench.phase).toHaveText(t('phase.paused'))
 
