@@ -4,7 +4,7 @@ import type { Card } from '../protocol/contract.ts'
 import { clusterOf } from '../protocol/tolerance.ts'
 import type { Experiment } from './experiment.ts'
 
-/** What the disruption analysis needs to know about an experiment's cluster and clients. */
+/** The model of an experiment's cluster and clients, for the disruption analysis. */
 export function systemModelOf(experiment: Experiment, card: Card): SystemModel {
   const { faultModel, leaderless, leadsBriefly } = card
   const { nodes, config, workload } = experiment

@@ -74,7 +74,7 @@ function unmapped(field: HistoryField, columns: readonly Column[]): MissingField
   }
 }
 
-/** What a refusal expects where no mapping is known to work. */
+/** A `--map` template for the error message, used when no mapping is known to work. */
 export function mappingTemplate(fields: readonly HistoryField[], columns: readonly Column[]): Sentence {
   const template = fields.map((field) => `COLUMN=${field}`).join(',')
   if (fields.includes('return'))

@@ -115,7 +115,7 @@ export interface ReadingReport {
   readonly notes: readonly Sentence[]
   /** The first `previewRowsMax` records. */
   readonly rows: readonly PreviewRow[]
-  /** What the file leaves open. */
+  /** Aspects of the file that have more than one plausible reading. */
   readonly ambiguities?: readonly Ambiguity[]
 }
 

@@ -37,7 +37,7 @@ export type Cause = (typeof causes)[number]
 export interface Evidence {
   /** The nodes that were missing or impaired; for `failover` and `stuck-leader`, the old leader. */
   readonly nodes: readonly NodeId[]
-  /** What the request needed them for. */
+  /** Their role in the request. */
   readonly role?: NeedRole
   /** They were running, but could not be reached. */
   readonly isCutOff?: true

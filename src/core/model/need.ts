@@ -2,7 +2,7 @@
 import type { NodeId } from './identity.ts'
 import type { Operation } from './operation.ts'
 
-/** What the members are to the request. `quorum`: interchangeable replicas. `node`: any node can take the request. */
+/** The members' role in a request. `quorum`: interchangeable replicas. `node`: any node can take the request. */
 export const needRoles = [
   'quorum',
   'node',

@@ -59,7 +59,7 @@ export class ValueTrails {
     return this.#crashesUs.get(node)
   }
 
-  /** Whether a message with the element is still on its way there. */
+  /** Whether a message with the element is still in flight to the node. */
   isInFlight(element: number, node: Address): boolean {
     return [...this.#inFlight.values()].some(
       ({ to, cargo }) =>

@@ -57,7 +57,7 @@ export class ClusterHistory {
     )
   }
 
-  /** Whether enough nodes are connected, whoever leads. */
+  /** Whether enough nodes are connected, regardless of the leader. */
   quorum(needs: readonly Need[], state: ClusterState): Supply {
     const known = cached(this.#quorums, state.impairments, () => new Map<readonly Need[], Supply>())
     return cached(known, needs, () => supplyOf(needs, this.connectivity(state), null))

@@ -1,4 +1,4 @@
-/** What each fault does to nodes and links, and who can still talk to whom. */
+/** The effect of each fault on nodes and links, and the connectivity that remains. */
 import { kindNamed } from '../../fault/kinds/index.ts'
 import { touchedLinks } from '../../fault/link-faults.ts'
 import { link, type Link } from '../../fault/partition.ts'

@@ -1,4 +1,4 @@
-/** What the disruption analysis knows about the system besides its trace. */
+/** The facts about a system that the disruption analysis needs besides its trace. */
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import { keysOf, type MemberChange, type Need, type NeedsOf } from '../../model/need.ts'
 import type { Operation } from '../../model/operation.ts'

@@ -2,7 +2,7 @@ import type { Json } from '../../../base/json.ts'
 import type { Model, Move, Outlook } from '../model.ts'
 import type { TimedOperation } from '../timed-operation.ts'
 
-/** What a number that an update returns is: the counter after the update, or before it. */
+/** Whether an update returns the counter's value after the update or before it. */
 export type CounterResults = 'after' | 'before'
 
 /** A number with `add` (by its argument), `increment` and `decrement` (by their argument or one), and `read`. */
