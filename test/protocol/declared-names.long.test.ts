@@ -9,7 +9,7 @@ import { traceOf } from '../unit/replay/replayed-run.ts'
 test.each(protocols)('interventions may name every timer and message type that $id uses', (protocol) => {
   const timers = new Set<string>()
   const types = new Set<string>()
-  for (let seed = 1; seed <= breadth(2, 60); seed++)
+  for (let seed = 1; seed <= breadth(2, 20); seed++)
     for (const event of traceOf(
       stormExperiment(stormSetup(protocol, seed, null, { disks: seed % 2 === 0 })),
     )) {

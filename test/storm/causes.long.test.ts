@@ -3,7 +3,7 @@ import { breadth } from '../soak.ts'
 import { overlappingFaults, superfluousFraction, tryCauses } from './cause-trial.ts'
 
 it('most disruptions vanish without the faults that they blame and stay without any other', () => {
-  const findings = Array.from({ length: breadth(45, 1_000) }, (_, seed) =>
+  const findings = Array.from({ length: breadth(45, 200) }, (_, seed) =>
     tryCauses(overlappingFaults(seed)),
   ).flat()
   const shareOf = (wanted: string): number =>

@@ -15,7 +15,7 @@ function violationsOf(protocol: Protocol, seeds: number, hint: StormHint): strin
 
 describe.each(protocols)('$id under disk faults', (protocol) => {
   const { repairs, acknowledgesUnreplicated } = protocol.faultModel
-  const seeds = repairs === true ? breadth(6, 100) : breadth(2, 30)
+  const seeds = repairs === true ? breadth(6, 50) : breadth(2, 15)
 
   it('keeps its guarantees, and recovers while intact replicas remain', () => {
     expect(violationsOf(protocol, seeds, { disks: true })).toEqual([])

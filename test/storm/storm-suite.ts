@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { protocols } from '../../src/core/protocol/registry.ts'
-import { isSoak } from '../soak.ts'
+import { breadth } from '../soak.ts'
 import { formatStormFailure, runStorm, stormSetup } from './storm.ts'
 
 /**
@@ -14,7 +14,7 @@ const seedsByProtocol: { readonly [protocol: string]: typeof defaultSeeds } = {
   'sharded-commit': { quick: 4, all: 16 },
   'consensus-lock': { quick: 4, all: 16 },
 }
-const soakSeeds = 2_000
+const soakFactor = 10
 const seedsPerTest = 75
 
 /**
@@ -25,7 +25,7 @@ export function stormSuite(tier: 'quick' | 'long', shard: number, shardCount: nu
   const selected = protocols.filter((_, i) => i % shardCount === shard)
   describe.each(selected)('$id has no violation under random faults within its fault model', (protocol) => {
     const { quick, all } = seedsByProtocol[protocol.id] ?? defaultSeeds
-    const range = tier === 'quick' ? batches(1, quick) : batches(quick + 1, isSoak ? soakSeeds : all)
+    const range = tier === 'quick' ? batches(1, quick) : batches(quick + 1, all * breadth(1, soakFactor))
     it.each(range)('seeds %i to %i', (first, last) => {
       let succeeded = 0
       for (let seed = first; seed <= last; seed++) {

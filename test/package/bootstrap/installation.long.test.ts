@@ -38,11 +38,14 @@ describe.skipIf(process.platform === 'win32')(`npm ${npmVersion} without Python,
     execFileSync('npm', ['install', `npm@${npmVersion}`, ...options], { stdio: 'pipe' })
   })
 
-  /** The real manifest and lock file, cut down to what the bundle needs. The soak run installs and builds everything. */
-  function realClone(editLock: (packages: Packages) => void) {
+  /**
+   * The real manifest and lock file, cut down to what the bundle needs. A complete clone has the sources instead of the
+   * bundle, so it installs everything, and its build replaces whatever a test writes to out/.
+   */
+  function realClone(editLock: (packages: Packages) => void, { isComplete = false } = {}) {
     const clone = new Clone()
     const [manifest, lock] = [readJson('package.json'), readJson('package-lock.json')]
-    if (!isSoak) {
+    if (!isComplete) {
       const neededPackages = /^$|^node_modules\/(better-sqlite3|node-addon-api)$/
       lock.packages = Object.fromEntries(
         Object.entries(lock.packages).filter(([path]) => neededPackages.test(path)),
@@ -56,7 +59,7 @@ describe.skipIf(process.platform === 'win32')(`npm ${npmVersion} without Python,
     for (const part of [
       '.npmrc',
       'resources',
-      ...(isSoak ? sources : ['out/main', 'out/renderer/index.html']),
+      ...(isComplete ? sources : ['out/main', 'out/renderer/index.html']),
     ])
       cpSync(join(rootFolder, part), clone.path(part), { recursive: true })
     // The user's registry, certificates and cache still apply.
@@ -82,6 +85,7 @@ describe.skipIf(process.platform === 'win32')(`npm ${npmVersion} without Python,
       // Remove the `gypfile` entry, as `npm install` does when it rewrites the lock file.
       const { clone, env } = realClone(
         (packages) => delete packages['node_modules/better-sqlite3']!['gypfile'],
+        { isComplete: isSoak },
       )
       const start = clone.run('npm', ['start'], { env })
       const address = await start.printed(/http:\/\/127\.0\.0\.1:\S+(?=\n)/)

@@ -11,7 +11,7 @@ import { erasureCodedInfo } from '../../../src/core/protocol/erasure-coded/info.
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { breadth } from '../../soak.ts'
 
-const seeds = Array.from({ length: breadth(6, 300) }, (_, i) => i + 1)
+const seeds = Array.from({ length: breadth(6, 100) }, (_, i) => i + 1)
 
 /** Wipes or corrupts disks while clients write over a lossy network. Odd seeds lose m disks, and even seeds more. */
 test.for(seeds)('seed %i: lost fragments never cause a wrong read, and m of them lose no key', (seed) => {

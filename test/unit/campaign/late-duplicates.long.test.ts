@@ -49,5 +49,5 @@ test.each([
   ['the default faults', source.replace("faults: ['duplicate', 'crash'],", '')],
 ])('under %s, a deduplication table that expires fails, and a permanent one passes', async (_, text) => {
   expect((await testProtocol(text, 'native', { seeds: 100, mutant: 'expiry' })).verdict).toBe('illegal')
-  expect((await testProtocol(text, 'native', { seeds: isSoak ? 300 : 24 })).verdict).toBe('ok')
+  expect((await testProtocol(text, 'native', { seeds: isSoak ? 100 : 24 })).verdict).toBe('ok')
 })

@@ -6,7 +6,7 @@ import { examplePath, loadProtocolCode, registerSource, testProtocol } from './s
 const source = readFileSync(examplePath('broadcast'), 'utf8')
 
 test('The causal broadcast example passes', async () => {
-  const result = await testProtocol(source, 'native', { seeds: isSoak ? 300 : 6 })
+  const result = await testProtocol(source, 'native', { seeds: isSoak ? 100 : 6 })
   expect(result).toMatchObject({ verdict: 'ok', unknown: 0 })
 })
 

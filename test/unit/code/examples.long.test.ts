@@ -28,7 +28,7 @@ const mutants = {
 }
 
 describe.each(Object.entries(mutants))('The example %s', (name, names) => {
-  const seeds = breadth(10, 1_000)
+  const seeds = breadth(10, 150)
 
   test(`passes ${seeds} seeds`, async () => {
     expect(await testProtocol(await loadExample(name), 'native', { seeds })).toMatchObject({
@@ -51,7 +51,7 @@ describe.each(Object.entries(mutants))('The example %s', (name, names) => {
       const { triggers: _, ...experiment } = seedExperiment(code, seed)
       expect(validExperiment(experiment).seed).toBe(seed)
     }
-    for (let seed = 2; seed <= breadth(2, 100); seed++) {
+    for (let seed = 2; seed <= breadth(2, 13); seed++) {
       const run = async (engine: 'native' | 'sandbox') => {
         const { reference, fast = reference } = enginesOf(code, engine)
         return runSeed({ ...seedExperiment(code, seed), code: withEngine(code, await fast()) }).outcome

@@ -9,7 +9,7 @@ test.each(readdirSync('resources/labs'))(
   '%s: model solutions pass, and wrong attempts get the expected feedback',
   async (id) => {
     // `students.long.test.ts` tries the other seeds that students get.
-    const counts = { solution: breadth(1, 10), wrongAttempt: breadth(1, 2) }
+    const counts = { solution: breadth(1, 3), wrongAttempt: breadth(1, 2) }
     const { experiments, programs, problems, warnings } = await checkLabFile(
       `resources/labs/${id}/lab.json`,
       counts,

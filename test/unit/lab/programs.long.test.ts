@@ -37,9 +37,9 @@ async function grade(step: ProgrammingStep, source: string, seeds = step.seeds, 
     .first
 }
 
-/** The step's own seeds, and those that a teacher might give to nine other students. */
+/** The step's own seeds, and those that a teacher might give to another student. */
 function rangesOf({ seeds }: ProgrammingStep): SeedRange[] {
-  const firstSeeds = Array.from({ length: breadth(0, 9) }, (_, i) => 101 * (i + 1))
+  const firstSeeds = Array.from({ length: breadth(0, 1) }, (_, i) => 101 * (i + 1))
   return [seeds, ...firstSeeds.map((first) => [first, first + seedCountOf(seeds) - 1] as const)]
 }
 

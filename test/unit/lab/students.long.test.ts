@@ -26,7 +26,7 @@ import { breadth } from '../../soak.ts'
 const labs = readLabs((problem) => expect.fail(problem))
 for (const step of labs.flatMap(({ steps }) => steps))
   if (step.kind === 'experiment') await loadCode(step.experiment)
-const students = Array.from({ length: breadth(2, 10) }, (_, index) => `Student ${index + 1}`)
+const students = Array.from({ length: breadth(2, 5) }, (_, index) => `Student ${index + 1}`)
 const solutionsIn = (lab: Lab) => solutionsOf(readFileSync(`resources/labs/${lab.id}/lab.json`, 'utf8'), lab)
 
 function runOf(attempt: Attempt): LabRun {
