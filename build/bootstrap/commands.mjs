@@ -16,7 +16,7 @@ export const commands = {
   test: (args) => runStages(args),
   'test:long': (args) => runStages(args, 'long'),
   'test:soak': soak,
-  check: (args) => runStages(['types', 'lint', 'tidy', 'unit', ...args]),
+  check: (args) => runStages(['types', 'lint', 'tidy', 'unit', ...args], 'check'),
   typecheck: types,
   lint,
   format,

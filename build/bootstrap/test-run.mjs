@@ -9,7 +9,7 @@ import { fromRoot, inScratch } from './repository.mjs'
 import { measureSlowdown } from './slowness.mjs'
 import { lint, types } from './source-checks.mjs'
 import { addTallies, emptyTally, tallyOfReport, formatTally } from './tally.mjs'
-import { testStages, tierOf } from './test-stages.mjs'
+import { testStages, tierFilter } from './test-stages.mjs'
 import { fileTimesOfReport, timeTable } from './test-times.mjs'
 import { runTool } from './tool.mjs'
 
@@ -144,8 +144,10 @@ function readAndSaveReport(kind, name, reportPath, code) {
 function hasTests(folder, tier) {
   const path = fromRoot('test', folder)
   if (!existsSync(path)) return false
+  const isInTier = tierFilter(tier)
+  // The configuration of Playwright chooses its own files, and has some in each tier.
   return readdirSync(path, { recursive: true }).some(
-    (file) => /\.(test|spec)\.ts$/.test(file) && tierOf(folder, file) === tier,
+    (file) => file.endsWith('.spec.ts') || (file.endsWith('.test.ts') && isInTier(join(folder, file))),
   )
 }
 

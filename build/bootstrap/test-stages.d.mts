@@ -1,1 +1,2 @@
-export function tierOf(folder: string, fileName: string): 'quick' | 'long'
+export function quickFiles(): string[]
+export function tierFilter(tier: string): (path: string) => boolean

@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { tierOf } from '../../build/bootstrap/test-stages.mjs'
 import { fileTimesOfReport, timeTable } from '../../build/bootstrap/test-times.mjs'
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-times-'))
@@ -39,13 +38,4 @@ test('the table lists every stage and the ten slowest files, slowest first', () 
     '11.0 s  f11',
   ])
   expect(lines.at(-1)).toBe('2.0 s  f2')
-})
-
-test.each([
-  ['unit', 'a.test.ts', 'quick'],
-  ['unit', 'a.long.test.ts', 'long'],
-  ['integration', 'a.test.ts', 'long'],
-  ['integration', 'a.quick.test.ts', 'quick'],
-])('test/%s/%s belongs to the %s tier', (name, file, tier) => {
-  expect(tierOf(name, file)).toBe(tier)
 })

@@ -1,0 +1,3 @@
+import { mutantSuite } from './mutant-suite.ts'
+
+mutantSuite('first')
