@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { runSeed } from '../../src/core/campaign/seed-runner.ts'
+import type { Protocol } from '../../src/core/protocol/contract.ts'
 import { protocolOf } from '../../src/core/protocol/protocol-of.ts'
 import { protocols } from '../../src/core/protocol/registry.ts'
 import { breadth } from '../soak.ts'
@@ -8,7 +9,7 @@ import { formatStormFailure, runStorm, stormExperiment, stormSetup } from './sto
 /** One triggered schedule and one that is drawn in advance, or 60 of each. */
 const firstSeeds = Array.from({ length: breadth(1, 60) }, (_, i) => 2 * i + 12)
 
-function violations(protocol, seed) {
+function violations(protocol: Protocol, seed: number) {
   const setup = stormSetup(protocol, seed, null, { generator: 3 })
   const { findings } = runStorm({ ...setup, fingerprinted: false })
   return findings.map((finding) => formatStormFailure(setup, finding))
