@@ -7,6 +7,7 @@ import { textFor } from '../text/catalogue-text.ts'
 import { HistoryParseError, describeValue, type TextLocation } from './history-problem.ts'
 import type { DraftHistory } from './operation-draft.ts'
 import { timeUnits, type TimeUnit } from './reading-report.ts'
+import type { FaultRecord } from './recorded-history.ts'
 import type { Members } from './record-fields.ts'
 
 export interface CollectionHeader {
@@ -18,6 +19,8 @@ export interface CollectionHeader {
   readonly order: DraftHistory['order']
   /** The unit of call and return times; null if they are positions in the log. */
   readonly unit: TimeUnit | null
+  /** The records of the nemesis, with times in microseconds if there is a unit. */
+  readonly faults: readonly FaultRecord[]
 }
 
 /** Returns the header, or null if the record is not a header. Throws a HistoryParseError for an invalid one. */
@@ -42,12 +45,26 @@ export function collectionHeaderOf(members: Members, location: TextLocation): Co
       textFor('history.found.order', { order: describeValue(order) }),
       textFor('history.expected.order'),
     )
+  const unit = timeUnits.find((candidate) => candidate === time) ?? null
   return {
     kind,
     model: typeof model === 'string' ? model : null,
     initial,
     isInitialKnown: initialKnown !== false,
     order,
-    unit: timeUnits.find((unit) => unit === time) ?? null,
+    unit,
+    faults: faultsOf(members['faults'], unit),
   }
+}
+
+/** A header may hold any other members, so `faults` counts only if it has the form that Faultline writes. */
+function faultsOf(list: Json | undefined, unit: TimeUnit | null): FaultRecord[] {
+  const scaled = (time: number): number =>
+    unit === 'ns' ? time / 1000 : time * { us: 1, ms: 1e3, s: 1e6 }[unit ?? 'us']
+  return (Array.isArray(list) ? (list as readonly Json[]) : []).flatMap((item) => {
+    const { f, value = null, call, return: end = call } = (item ?? {}) as Members
+    return typeof f === 'string' && typeof call === 'number' && typeof end === 'number'
+      ? [{ f, value, call: scaled(call), return: scaled(end) }]
+      : []
+  })
 }

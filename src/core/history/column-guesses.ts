@@ -25,7 +25,8 @@ export function columnCandidates(report: ReadingReport, isOneOfSeveral: boolean)
   const { columns, rows, missing, layout } = report
   const samples = columns.map(({ name, field, source }, index): ColumnSample => {
     const cells = rows.map((row) => (row.cells[index] === 'null' ? '' : row.cells[index]!))
-    return { name, field, isUnmapped: source === null, cells, filled: cells.filter((cell) => cell !== '') }
+    const isUnmapped = source === null || (field === 'node' && source !== 'map')
+    return { name, field, isUnmapped, cells, filled: cells.filter((cell) => cell !== '') }
   })
   const unmapped = samples.filter(({ isUnmapped }) => isUnmapped)
   const columnFor = (field: HistoryField): ColumnSample | undefined =>

@@ -60,6 +60,7 @@ export class CsvCells {
     if (field === 'key') return parseCellKey(cell, location, this.#parsers)
     if (field === 'process' || field === 'index')
       return /^(?:0|-?[1-9]\d{0,14})(?:\.0)?$/.test(cell) ? Number(cell) : cell
+    if (field === 'node') return cell
     if (field === 'f' || field === 'type' || field === 'outcome' || field === 'transaction') return cell
     const value = this.#parseValue(cell, location)
     if (!isRespelledNumber(cell, value)) return value

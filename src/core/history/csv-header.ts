@@ -24,6 +24,7 @@ export function findKnownHeader(
         cells.slice(0, 200).map((cell) => recogniseColumn(cell.trim(), layout, map).field),
       )
       fields.delete(null)
+      fields.delete('node')
       return fields.size >= fieldsMin
     }),
   )

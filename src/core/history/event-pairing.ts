@@ -6,7 +6,7 @@ import type { Ambiguity } from './ambiguity/ambiguity.ts'
 import { EventClock, regressionsMax } from './event-clock.ts'
 import { nemesis, type HistoryEvent } from './history-event.ts'
 import { HistoryParseError, describeValue, type TextLocation } from './history-problem.ts'
-import type { DraftHistory, OperationDraft } from './operation-draft.ts'
+import type { DraftHistory, FaultDraft, OperationDraft } from './operation-draft.ts'
 import { isRead, noteRenamedProcess } from './operation-repairs.ts'
 import type { ReadingNotes } from './reading-notes.ts'
 import { standardName } from './standard-names.ts'
@@ -62,7 +62,9 @@ export class EventPairing {
    * invalid.
    */
   #firstUnmatched: TextLocation | null = null
-  #nemesisEntries = 0
+  /** The entries of the nemesis. One without a time has that of the entry before it. */
+  readonly #faults: { f: string; value: Json; position: number; timeUs: number }[] = []
+  #lastTimeUs = 0
   #skippedCompletions = 0
   /**
    * Whether every completion so far directly followed its invocation. `#lastInvoked` is the operation that the last
@@ -78,7 +80,7 @@ export class EventPairing {
   }
 
   get nemesisEntries(): number {
-    return this.#nemesisEntries
+    return this.#faults.length
   }
 
   get completionsLeftOut(): number {
@@ -152,8 +154,9 @@ export class EventPairing {
   observe(event: HistoryEvent): void {
     this.#checkIndex(event)
     const position = this.#entries++
+    this.#lastTimeUs = event.timeUs ?? this.#lastTimeUs
     if (event.process === nemesis) {
-      this.#nemesisEntries++
+      this.#faults.push({ f: event.f ?? nemesis, value: event.value, position, timeUs: this.#lastTimeUs })
       return
     }
     const timeUs = this.#clock.observe(event)
@@ -178,8 +181,13 @@ export class EventPairing {
     const clock = areTimesUsable && this.#invocations > 0 ? 'us' : 'index'
     if (clock === 'index' && this.#invocations > 0) this.#usePositions()
     if (this.isByTimes) operations.sort((a, b) => a.call - b.call)
+    const faults = this.#faults.map(({ f, value, position, timeUs }): FaultDraft => {
+      const time = clock === 'us' ? timeUs : position
+      return { f, value, call: time, return: time }
+    })
     return {
       operations,
+      faults,
       clock,
       order: this.#firstUnmatched === null || this.#invocations > 0 ? 'realtime' : 'completions',
     }
@@ -257,6 +265,7 @@ export class EventPairing {
     operation.outcome = event.type === 'invoke' ? 'info' : event.type
     if (event.rest !== undefined) operation.rest = { ...operation.rest, ...event.rest }
     operation.isImplied = event.isImplied === true
+    operation.node = event.node ?? operation.node
     if (event.type === 'info') {
       this.#processStates.set(name, { retired: event.location.line, mayContinue: operation.isImplied })
       return
@@ -296,6 +305,7 @@ export class EventPairing {
       call,
       return: end,
       outcome: 'info',
+      node: event.node,
       line: location.line,
       rest,
       isImplied: false,

@@ -32,10 +32,12 @@ const synonyms: { readonly [layout in RecordLayout]: Synonyms } = {
   events: { ...common, type: 'event phase', time: 'timestamp ts' },
 }
 
+const node = 'nodeid nodename host hostname server serverid'
+
 /** Names that stand for a field only where no other column does. */
 const weakSynonyms: { readonly [layout in RecordLayout]: Synonyms } = {
-  operations: { f: 'type kind event', call: 'time timestamp ts', output: 'resp res ret' },
-  events: { type: 'kind', output: 'resp res ret' },
+  operations: { f: 'type kind event', call: 'time timestamp ts', output: 'resp res ret', node },
+  events: { type: 'kind', output: 'resp res ret', node },
 }
 
 /** The names that `history/1` uses for two fields. They count as standard names. */
@@ -92,7 +94,7 @@ function nestedColumn(name: string, layout: RecordLayout): ReadColumn {
     ((outer === 'process' || outer === 'f') && /\.(?:id|name)$/i.test(name))
   // A reply may repeat the key or the operation of its request.
   const isRepeated = outer === 'output' && (inner.field === 'key' || inner.field === 'f')
-  const field = isOuter ? outer : isRepeated ? null : inner.field
+  const field = isOuter ? outer : isRepeated || inner.field === 'node' ? null : inner.field
   return { name, field, unit: inner.unit, source: field === null ? null : 'synonym' }
 }
 

@@ -6,7 +6,7 @@ import { collectionHeaderOf, type CollectionHeader } from './collection-line.ts'
 import type { CsvCells } from './csv-cells.ts'
 import { EventPairing, type EventOrder } from './event-pairing.ts'
 import { eventTypeNamed, layoutOf, mappedTarget, recogniseColumn } from './field-names.ts'
-import { eventOf, type RecordContext } from './history-event.ts'
+import { eventOf, nemesis, type RecordContext } from './history-event.ts'
 import type { HistoryPart } from './history-part.ts'
 import {
   HistoryParseError,
@@ -19,7 +19,7 @@ import { noteMergedKeys, unwrapEntries, unwrapKeys, type Keyed } from './indepen
 import { optionsText, type ValueMaps } from './mapping.ts'
 import { absentFields, mappingTemplate, findMissingField } from './missing-fields.ts'
 import { isMap, NestedFields } from './nested-fields.ts'
-import type { DraftHistory, OperationDraft } from './operation-draft.ts'
+import type { DraftHistory, FaultDraft, OperationDraft } from './operation-draft.ts'
 import { operationOf } from './operation-record.ts'
 import { renameBusyProcesses, sortByCall, takeResultsFromValues } from './operation-repairs.ts'
 import { isOutcome } from './outcome-names.ts'
@@ -54,6 +54,7 @@ export interface BuilderOptions {
 export class HistoryBuilder {
   readonly #options: BuilderOptions
   readonly #operations: OperationDraft[] = []
+  readonly #faults: FaultDraft[] = []
   #context: RecordContext | null = null
   #isExport = false
   /** Whether the error for missing fields is deferred until there are enough records to preview. */
@@ -128,6 +129,7 @@ export class HistoryBuilder {
       notes: this.notes,
       needsUnit: clockSkewMs > 0,
       process: part?.name ?? null,
+      nodes: new Map(),
     }
     if (Object.keys(values).length > 0) this.#translation = new ValueTranslation(values, columns)
     columns.declare(names, location)
@@ -166,7 +168,9 @@ export class HistoryBuilder {
     const normalizedFields = this.#isExport ? withPlainArguments(fields, location) : fields
     const operation = operationOf(normalizedFields, location, this.#operations.length, this.header, context)
     if (fields.transaction !== undefined) operation.transaction = fields.transaction
-    this.#operations.push(operation)
+    const { process, f, input: value, call, return: end } = operation
+    if (process === nemesis) this.#faults.push({ f, value, call, return: end === Infinity ? call : end })
+    else this.#operations.push(operation)
   }
 
   /** Ends the input and returns the operations in call order. */
@@ -222,7 +226,10 @@ export class HistoryBuilder {
 
   #readHeader(members: Members, location: TextLocation | TextRecord): boolean {
     this.header = collectionHeaderOf(members, location)
-    if (this.header !== null) return true
+    if (this.header !== null) {
+      for (const fault of this.header.faults) this.#faults.push({ ...fault })
+      return true
+    }
     const name = recordListOf(members, this.#options.map)
     if (name === undefined) return false
     const { kind: model, accounts } = reportedWorkload(members)
@@ -235,6 +242,7 @@ export class HistoryBuilder {
         isInitialKnown: true,
         order: 'realtime',
         unit: 'us',
+        faults: [],
       }
     else
       this.notes.add('document', location.line, () =>
@@ -302,7 +310,7 @@ export class HistoryBuilder {
     if (order === 'realtime')
       renameBusyProcesses(grouped, this.notes, this.#options.lenient || grouped !== operations)
     const isTimed = times.isTimed || (this.header?.unit ?? null) !== null
-    return { operations: grouped, clock: isTimed ? 'us' : 'index', order }
+    return { operations: grouped, faults: this.#faults, clock: isTimed ? 'us' : 'index', order }
   }
 }
 

@@ -32,6 +32,7 @@ export interface HistoryEvent {
   readonly isImplied?: boolean
   readonly rest?: Fields['rest']
   readonly transaction?: Json | undefined
+  readonly node?: string | undefined
 }
 
 export const nemesis = 'nemesis'
@@ -45,6 +46,8 @@ export interface RecordContext {
   readonly needsUnit: boolean
   /** The process of records that name none. */
   readonly process: string | null
+  /** The node names seen so far, so that operations share one copy of each. */
+  readonly nodes: Map<Json, string>
 }
 
 /** Converts a record to an event. Throws a HistoryParseError if it is not one. */
@@ -79,7 +82,14 @@ export function eventOf(fields: Fields, location: TextLocation, context: RecordC
     isImplied: type !== fields.type,
     rest: fields.rest,
     transaction: fields.transaction,
+    node: nodeOf(fields, context),
   }
+}
+
+/** Returns the name of a record's node, if it has one. */
+export function nodeOf({ node = null }: Fields, { nodes }: RecordContext): string | undefined {
+  if (node === null || node === '' || typeof node === 'object') return undefined
+  return nodes.get(node) ?? nodes.set(node, String(node)).get(node)
 }
 
 /** Returns the operation's name. It may be a number, since Go programs often number their operations. */

@@ -52,7 +52,7 @@ export interface HistoryReadResult {
 
 /** The entries of the text that are not operations. */
 export interface SkippedEntries {
-  /** Events of the nemesis. */
+  /** Events of the nemesis, which the history keeps as its `faults`. */
   readonly nemesis: number
   /** Log lines that are not events. */
   readonly lines: number
@@ -327,7 +327,9 @@ export class HistoryReader {
     requireMappedColumns(files, this.#options)
     const operations = mergedOperations(files)
     const { clock, order, times, columns } = files[0]!
-    if (columns?.layout === 'operations' || (files.length > 1 && clock === 'us')) times!.setOrigin(operations)
+    const faults = files.flatMap((file) => file.faults).sort((a, b) => a.call - b.call)
+    if (columns?.layout === 'operations' || (files.length > 1 && clock === 'us'))
+      times!.setOrigin(operations, faults)
     const lines = new Uint32Array(operations.length)
     operations.forEach((operation, index) => {
       operation.index = index
@@ -347,6 +349,7 @@ export class HistoryReader {
       initial: header?.initial ?? (isStringStore ? '' : null),
       isInitialGuessed: header?.isInitialKnown !== true && !isStringStore,
       model: header?.model ?? null,
+      ...(faults.length > 0 && { faults }),
       ...(clockSkewMs > 0 && { clockSkew: clockSkewMs * 1000 }),
     }
     const { timeFallsLine, isByTimes } = pairing

@@ -30,10 +30,15 @@ export function eventOfLogLine(record: TextRecord): HistoryEvent | null {
     type: type as HistoryEvent['type'],
     process: isClient ? processName(Number(process), location) : nemesis,
     f: f!,
-    value: hasValue ? (readFirstEdn(rest) ?? null) : null,
+    value: hasValue ? (readFirstEdn(rest) ?? null) : isClient ? null : freeText(rest.text),
     output: null,
     key: undefined,
     timeUs: null,
     index: null,
   }
+}
+
+function freeText(text: string): string | null {
+  const trimmed = text.trim()
+  return trimmed === '' || trimmed === 'nil' ? null : trimmed
 }

@@ -91,7 +91,9 @@ export class NestedFields {
     if (field === null && holdsOutcome) return true
     const hasKey = !this.#hasKey && inner.includes('key')
     // Jepsen's `value` is what an operation adds, sends or writes.
-    return path === 'value' ? hasKey && isRegister && (holdsValue || !inner.includes(null)) : hasKey
+    return path === 'value'
+      ? hasKey && isRegister && (holdsValue || inner.every((member) => member !== null && member !== 'node'))
+      : hasKey
   }
 
   #fieldOf(name: string): HistoryField | null {

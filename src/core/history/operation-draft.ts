@@ -1,5 +1,5 @@
 import type { Json } from '../base/json.ts'
-import type { RecordedOperation } from './recorded-history.ts'
+import type { FaultRecord, RecordedOperation } from './recorded-history.ts'
 
 /** An operation while its history is being read; `index` and the key of a tuple are set when all are known. */
 export type OperationDraft = { -readonly [name in keyof RecordedOperation]: RecordedOperation[name] } & {
@@ -15,10 +15,14 @@ export type OperationDraft = { -readonly [name in keyof RecordedOperation]: Reco
   part?: number
 }
 
+/** A record of the nemesis, whose times may still be shifted. */
+export type FaultDraft = { -readonly [name in keyof FaultRecord]: FaultRecord[name] }
+
 /** The result of a format's reader at the end of the text. */
 export interface DraftHistory {
   /** The operations in call order. */
   readonly operations: OperationDraft[]
+  readonly faults: readonly FaultDraft[]
   readonly clock: 'us' | 'index'
   readonly order: 'realtime' | 'completions' | 'session'
 }

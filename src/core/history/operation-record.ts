@@ -8,6 +8,7 @@ import type { CollectionHeader } from './collection-line.ts'
 import { withoutReadResults, withReadPlaceholders } from './event-pairing.ts'
 import {
   argumentOf,
+  nodeOf,
   parseOutcome,
   operationNameOf,
   processName,
@@ -79,6 +80,7 @@ export function operationOf(
     call: start,
     return: returned,
     outcome,
+    node: nodeOf(fields, context),
     line: location.line,
     rest: fields.rest,
     // A client that logs the time of its timeout may continue afterwards, so that outcome counts as implied.

@@ -26,6 +26,7 @@ export type HistoryField =
   | 'duration'
   | 'expected'
   | 'transaction'
+  | 'node'
 
 /** The fields that a column can be mapped to, in the order in which to offer them. */
 export const layoutFields: { readonly [layout in RecordLayout]: readonly HistoryField[] } = {
@@ -41,6 +42,7 @@ export const layoutFields: { readonly [layout in RecordLayout]: readonly History
     'duration',
     'outcome',
     'transaction',
+    'node',
     'txn',
     'outputKnown',
   ],
@@ -56,6 +58,7 @@ export const layoutFields: { readonly [layout in RecordLayout]: readonly History
     'time',
     'index',
     'transaction',
+    'node',
   ],
 }
 

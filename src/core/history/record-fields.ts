@@ -158,7 +158,7 @@ export class RecordFields {
     else if ((bound.source === 'map' && column.source === 'map') || isNestedPair(bound, column))
       bound.isShared = column.isShared = true
     else {
-      const loses = rank(bound) > rank(column) || column.isGuess
+      const loses = rank(bound) > rank(column) || column.isGuess || field === 'node'
       this.#unbind(column)
       return loses ? null : bound
     }

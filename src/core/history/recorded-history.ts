@@ -28,6 +28,17 @@ export interface RecordedOperation {
   readonly return: number
   /** `fail` certainly did not happen; `info` may take effect at any time after its call, or never. */
   readonly outcome: Outcome
+  /** The node that the client sent it to, if the history says. */
+  readonly node?: string | undefined
+}
+
+/** A record of the nemesis as it was written, such as `start-partition`. Its times are on the operations' clock. */
+export interface FaultRecord {
+  readonly f: string
+  readonly value: Json
+  readonly call: number
+  /** Equal to `call` unless the record has an end of its own. */
+  readonly return: number
 }
 
 /** A whole history, from a Faultline run or from a file. */
@@ -52,4 +63,6 @@ export interface RecordedHistory {
   readonly clockSkew?: number
   /** The model that the file declares, or null. */
   readonly model: string | null
+  /** The records of the nemesis in order of time, if there are any. No verdict depends on them. */
+  readonly faults?: readonly FaultRecord[]
 }

@@ -89,6 +89,7 @@ function transactionOf(group: readonly OperationDraft[], needsCommit: boolean): 
         ? Infinity
         : group.reduce((end, statement) => Math.max(end, endTimeOf(statement)), -Infinity),
     outcome,
+    node: group.every(({ node }) => node === group[0]!.node) ? group[0]!.node : undefined,
     rest: Object.assign({}, ...group.map(({ rest }) => rest)) as OperationDraft['rest'],
   }
 }

@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts'
 import { textFor } from '../text/catalogue-text.ts'
 import { HistoryParseError, quoted, describeValue, type TextLocation } from './history-problem.ts'
-import type { OperationDraft } from './operation-draft.ts'
+import type { FaultDraft, OperationDraft } from './operation-draft.ts'
 import type { ReadingNotes } from './reading-notes.ts'
 import { timeUnits, type TimeUnit } from './reading-report.ts'
 
@@ -127,7 +127,7 @@ export class TimeScale {
    * Sets the origin of the operations' times. Restores the file's own origin if a double holds the resulting times
    * exactly; otherwise shifts the times so that none is negative.
    */
-  setOrigin(operations: readonly OperationDraft[]): void {
+  setOrigin(operations: readonly OperationDraft[], faults: readonly FaultDraft[]): void {
     if (this.#base === null) return
     const divisor = (this.isTimed ? 1000n : 10n ** 9n) * subunitsPerNs
     const base = Number(this.#base / divisor)
@@ -138,10 +138,11 @@ export class TimeScale {
       this.#base % divisor === 0n &&
       operations.every((op) => isExact(op.call) && isExact(op.return))
     const shift = isRestored ? base : -operations.reduce((min, { call }) => Math.min(min, call), 0)
-    for (const op of operations) {
-      op.call += shift
-      op.return += shift
-    }
+    for (const records of [operations, faults])
+      for (const record of records) {
+        record.call += shift
+        record.return += shift
+      }
   }
 
   #checkConsistent(

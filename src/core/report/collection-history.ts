@@ -10,6 +10,7 @@ export function* collectionHistory({
   initial,
   isInitialGuessed,
   model,
+  faults,
 }: RecordedHistory): Generator<string> {
   const isTransactional = operations.every(
     // In the `txn` format one list is both request and reply, so it is used only if the two match.
@@ -21,6 +22,7 @@ export function* collectionHistory({
   )
   const kind = isTransactional ? 'txn' : 'linearizability'
   const time = clock === 'us' ? 'ns' : 'index'
+  const timeOf = (instant: number): number => (clock === 'us' ? nanoseconds(instant) : instant)
   yield line({
     format: 'history/1',
     kind,
@@ -29,15 +31,27 @@ export function* collectionHistory({
     ...(isInitialGuessed === true ? { initialKnown: false } : {}),
     order,
     time,
+    faults: faults?.map((fault) => ({ ...fault, call: timeOf(fault.call), return: timeOf(fault.return) })),
   })
-  const timeOf = (time: number): number => (clock === 'us' ? nanoseconds(time) : time)
-  for (const { process, f, key, input, output, outputKnown, call, return: end, outcome } of operations) {
+  for (const {
+    process,
+    f,
+    key,
+    input,
+    output,
+    outputKnown,
+    call,
+    return: end,
+    outcome,
+    node,
+  } of operations) {
     const processNumber = /^p(0|[1-9]\d{0,14})$/.exec(process)?.[1]
     const times = { call: timeOf(call), return: Number.isFinite(end) ? timeOf(end) : null }
     const common = {
       process: processNumber === undefined ? process : Number(processNumber),
       ...times,
       status: outcome,
+      node,
     }
     if (isTransactional) yield line({ ...common, txn: outcome === 'ok' ? output : input })
     else

@@ -34,17 +34,25 @@ export const independentKeysNote = textFor('history.independentKeysHint')
 
 /** The lines, each with its line break. */
 export function* ednHistory(history: RecordedHistory): Generator<string> {
-  const { operations, clock, order } = history
+  const { operations, clock, order, faults = [] } = history
   const processes = new ProcessNumbers(operations)
   const hasKeys = operations.some(({ key }) => key !== null)
   // If an operation starts at the instant that the previous one of its process ends, the event order alone would lose
   // their concurrency with others, so times are written too.
   const hasTimes = clock === 'us' || (order === 'realtime' && hasTies(operations))
-  let index = 0
+  let [index, next] = [0, 0]
+  function* faultsBefore(time: number): Generator<string> {
+    for (; next < faults.length && faults[next]!.call < time; next++) {
+      const { f, value, call } = faults[next]!
+      const at = hasTimes ? `, :time ${Math.round(call * 1000)}` : ''
+      yield `{:index ${index++}, :type :info, :process :nemesis, :f ${ednName(f)}, :value ${ednValue(value)}${at}}\n`
+    }
+  }
   for (const { operation, ends } of order === 'completions' ? completions(operations) : entries(operations)) {
     const type = ends ? typeOf(operation) : 'invoke'
     const value = valueText(operation, type === 'ok')
     const time = ends && Number.isFinite(operation.return) ? operation.return : operation.call
+    yield* faultsBefore(time)
     const members = [
       `:index ${index++}`,
       `:type :${type}`,
@@ -52,9 +60,11 @@ export function* ednHistory(history: RecordedHistory): Generator<string> {
       `:f ${ednName(operation.f)}`,
       `:value ${hasKeys ? `[${ednValue(operation.key)} ${value}]` : value}`,
       ...(hasTimes ? [`:time ${Math.round(time * 1000)}`] : []),
+      ...(operation.node === undefined ? [] : [`:node ${ednValue(operation.node)}`]),
     ]
     yield `{${members.join(', ')}}\n`
   }
+  yield* faultsBefore(Infinity)
 }
 
 function hasTies(operations: readonly RecordedOperation[]): boolean {

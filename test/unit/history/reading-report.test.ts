@@ -50,7 +50,7 @@ describe('a missing field is an error when another column may hold it', () => {
 })
 
 test.each([
-  ['{:process 0 :type :invoke :f :write :value 1 :node "n1"}', 'columns that were ignored: "node"'],
+  ['{:process 0 :type :invoke :f :write :value 1 :note "a"}', 'columns that were ignored: "note"'],
   ['{"client":0,"type":"invoke","f":"write","value":1}', 'columns recognised by synonym: "client" → process'],
   [`${header},key\n0,read,,,0,1,1\n0,read,,,2,3,"""1"""`, 'the keys 1 and "1" count as one key'],
   ['process,f,call,return,callNs\n0,acquire,0,1,77', 'columns that were ignored: "callNs"'],
