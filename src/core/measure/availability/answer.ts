@@ -18,3 +18,13 @@ export function isAnswer({ outcome, reason }: Pick<EventOf<'completed'>, 'outcom
   if (outcome !== 'fail') return outcome === 'ok'
   return decisions.has(reason) || reason?.startsWith(maelstromConflict) === true
 }
+
+/** `onTime`: answered within the deadline. `slow`: answered after it. `unanswered`: everything else. */
+export type RequestState = 'onTime' | 'slow' | 'unanswered'
+
+export type RequestCounts = { readonly [state in RequestState]: number }
+
+export function requestState(isAnswered: boolean, latencyUs: number, deadlineUs: number): RequestState {
+  if (!isAnswered) return 'unanswered'
+  return latencyUs > deadlineUs ? 'slow' : 'onTime'
+}

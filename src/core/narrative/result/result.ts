@@ -1,0 +1,49 @@
+/** The three answers about a run: was the data safe, were clients served, and why? docs/verdicts.md has the definitions. */
+import type { RequestCounts } from '../../measure/availability/answer.ts'
+import type { Span } from '../../measure/availability/spans.ts'
+import type { ClientId } from '../../model/identity.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
+
+export interface Result {
+  readonly data: DataAnswer
+  readonly service: ServiceAnswer
+  readonly why: WhyAnswer
+}
+
+/** An answer's words. Every figure and name in them is also a field of the answer. */
+export interface Wording {
+  /** A short sentence that answers the question: `Not for 0.6 s.` */
+  readonly lead: CatalogueText
+  /** One more sentence. */
+  readonly detail: CatalogueText | null
+}
+
+export interface DataAnswer extends Wording {
+  readonly state: 'lost' | 'wrong' | 'unknown' | 'safe'
+  /** The ids of the safety checks that were violated, or else of those that are undecided, or else of those that held. */
+  readonly checks: readonly string[]
+  /** Whether checks were violated, and the settings guarantee none of them. */
+  readonly allowed: boolean
+  /** Lower bounds; null if they could not be measured. */
+  readonly lostWrites: number | null
+  readonly staleReads: number | null
+  /** The keys whose value the nodes could no longer read from their disks. */
+  readonly lostKeys: readonly string[]
+}
+
+/** The counts are those of all requests of the workload, start-up included. */
+export interface ServiceAnswer extends Wording, RequestCounts {
+  readonly state: 'overloaded' | 'unknown' | 'outage' | 'paused' | 'partial' | 'slow' | 'served'
+  readonly deadlineMs: number | null
+  /** The period that cost most client time; for `outage` and `paused`, no request was answered in it. */
+  readonly period: (Span & { readonly isOpen: boolean }) | null
+  /** The clients that the answer names. */
+  readonly clients: readonly ClientId[]
+}
+
+/** Explains the data answer if that is `lost` or `wrong`, and otherwise the service answer. */
+export interface WhyAnswer extends Wording {
+  readonly state: 'unknown' | 'inferred' | 'nothing' | 'no-fault' | 'one' | 'together' | 'either'
+  /** The ids of the faults that the answer names. */
+  readonly faults: readonly string[]
+}
