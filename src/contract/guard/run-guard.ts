@@ -1,5 +1,6 @@
 import * as v from 'valibot'
-import { affectedClasses, causes, quorumStates } from '../../core/model/disruption.ts'
+import { inferenceReasons } from '../../core/model/blame.ts'
+import { affectedClasses, causes, clientCauses, quorumStates } from '../../core/model/disruption.ts'
 import { needRoles } from '../../core/model/need.ts'
 import { maelstromServices } from '../../core/model/maelstrom-settings.ts'
 import type { Json } from '../../core/base/json.ts'
@@ -84,6 +85,16 @@ const downtimes = v.array(record({ fromUs: amount, untilUs: amount, isOpen: flag
 const span = { fromUs: amount, untilUs: amount }
 const names = v.array(text(1_000))
 
+function blameGuard<const E extends v.ObjectEntries>(remainder: E) {
+  return record({
+    method: choice(['rerun', 'inferred']),
+    sets: v.array(names),
+    reason: v.exactOptional(choice(inferenceReasons)),
+    without: v.exactOptional(v.array(record({ fault: text(100), ...remainder }))),
+    dependsOnTiming: v.exactOptional(v.literal(true)),
+  })
+}
+
 const disruptionGuard = record({
   ...span,
   isOpen: flag(),
@@ -91,6 +102,9 @@ const disruptionGuard = record({
   subjects: names,
   cause: choice(causes),
   faults: names,
+  // Earlier releases stored no blame.
+  blame: v.optional(blameGuard({ outageUs: amount, missed: count }), { method: 'inferred', sets: [] }),
+  isWeakened: v.exactOptional(v.literal(true)),
   evidence: record({
     nodes: names,
     role: v.exactOptional(choice(needRoles)),
@@ -107,6 +121,9 @@ const disruptionGuard = record({
     challenger: v.exactOptional(text(40)),
     successor: v.exactOptional(text(40)),
     leaderlessUs: v.exactOptional(amount),
+    elections: v.exactOptional(count),
+    clients: v.exactOptional(names),
+    activities: v.exactOptional(v.array(choice(clientCauses))),
     errors: v.exactOptional(v.array(v.string())),
     processorWait: v.exactOptional(record({ requests: count, longestUs: amount })),
   }),
@@ -114,7 +131,7 @@ const disruptionGuard = record({
   late: v.exactOptional(count),
   timely: count,
   ending: v.variant('kind', [
-    record({ kind: v.literal('healed'), fault: text(40) }),
+    record({ kind: v.literal('healed'), fault: text(40), nodes: v.exactOptional(names) }),
     record({ kind: v.picklist(['leader', 'restarted']), node: text(40) }),
     record({ kind: v.picklist(['served', 'superseded', 'timeout', 'open']) }),
   ]),
@@ -148,6 +165,7 @@ export const measuresGuard = record({
   longestOutageMs: amount,
   stalls: downtimes,
   disruptions: v.array(disruptionGuard),
+  dataBlame: v.exactOptional(blameGuard({ count })),
   readAvailability: v.nullable(fraction),
   writeAvailability: v.nullable(fraction),
   quorum: v.nullable(

@@ -1,5 +1,6 @@
 /** The results of the disruption analysis. docs/metrics.md has the definitions. */
-import type { NodeId } from './identity.ts'
+import type { Blame, ServiceRemainder } from './blame.ts'
+import type { ClientId, NodeId } from './identity.ts'
 import type { NeedRole } from './need.ts'
 
 interface Span {
@@ -29,17 +30,37 @@ export const causes = [
   'reconfiguration',
   'intervention',
   'recovery',
+  'backoff',
+  'open-breaker',
+  'unreachable-node',
   'unexplained',
 ] as const
 export type Cause = (typeof causes)[number]
 
-/** The facts behind a cause. */
+/** What a client does while the cluster could serve it. */
+export const clientCauses = [
+  'backoff',
+  'open-breaker',
+  'unreachable-node',
+] as const satisfies readonly Cause[]
+export type ClientCause = (typeof clientCauses)[number]
+
+/**
+ * The facts behind a cause. Each holds throughout the disruption's period unless it says otherwise; a fact that does not
+ * is left out. A node is _stopped_ if it is crashed or paused.
+ */
 export interface DisruptionEvidence {
-  /** The nodes that were missing or impaired; for `failover` and `stuck-leader`, the old leader. */
+  /**
+   * The nodes that the cause is about: they were stopped (`no-quorum`, `owner-down`, `node-down`), unreachable
+   * (`isCutOff`), degraded, or blocked (`in-doubt` without `role`). For `failover` and `stuck-leader`, the old leader. For
+   * a `partition` that affects `clients`, the only nodes to which each of them had links in both directions. For a
+   * client's cause, the nodes whose answer it awaited in vain, and that were stopped, cut off from it, or cut off from a
+   * majority at some time of that attempt.
+   */
   readonly nodes: readonly NodeId[]
   /** The role of `nodes` in the request. */
   readonly role?: NeedRole
-  /** Set if `nodes` were running but unreachable. */
+  /** Set if `nodes` could not be reached by the nodes that take requests or, without `role`, if the clients reached only `nodes`. */
   readonly isCutOff?: true
   /** The needed nodes that ran, but whose messages were all dropped. */
   readonly silent?: readonly NodeId[]
@@ -53,53 +74,75 @@ export interface DisruptionEvidence {
    * then describes only a part of the period.
    */
   readonly largestGroup?: { readonly min: number; readonly max: number }
-  /** The nodes that were in doubt meanwhile, unless `nodes` names them. */
+  /** The nodes that were in doubt at some time of the period, unless `nodes` names them. */
   readonly inDoubt?: readonly NodeId[]
-  /** `failover` and `stuck-leader`: the state of the old leader. */
+  /** `failover` and `stuck-leader`: the state of the old leader when the cluster was left without a working one. */
   readonly leaderWas?: 'down' | 'cut-off' | 'deposed'
-  /** `failover`: the node whose higher epoch made the leader step down. */
+  /** `failover`: the node that began the higher epoch into which the leader stepped down. */
   readonly challenger?: NodeId
-  /** `failover`: the next leader, and the time without a working one. */
+  /** `failover`: the leader at the end of the period, and the time without a working one. */
   readonly successor?: NodeId
   readonly leaderlessUs?: number
+  /** `failover`: how often a node began to lead within the period. If it is set, there may have been leaders meanwhile. */
+  readonly elections?: number
+  /**
+   * A client's cause: each of `clients` spent at least 80 % of its wait in the period on `activities`. The first activity
+   * took the most time and is the cause.
+   */
+  readonly clients?: readonly ClientId[]
+  readonly activities?: readonly ClientCause[]
   /** `unexplained`: the errors of a Maelstrom program, if it replied with one to every missed request. */
   readonly errors?: readonly string[]
   /** `unexplained`: how many missed requests the machine's waits for a processor account for, and the longest wait. */
   readonly processorWait?: { readonly requests: number; readonly longestUs: number }
 }
 
-export interface DisruptionExplanation {
+/** What the trace shows about a disruption. The weakest statement is `unexplained` without nodes. */
+export interface Statement {
   readonly cause: Cause
-  /** The ids of the faults that caused the disruption, in order of injection. */
-  readonly faults: readonly string[]
   readonly evidence: DisruptionEvidence
+  /** Set if a more specific statement failed its test against the trace or the re-runs. */
+  readonly isWeakened?: true
 }
 
 /**
- * `served`: requests were served again, and the trace shows no event that made it so. `superseded`: a disruption of all requests took its place.
- * `timeout`: its last request gave up waiting, and no repair coincides with that.
+ * The event that ended a disruption, at most 100 ms before its end. `healed`: `nodes` restarted or resumed with it.
+ * `served`: the trace shows no such event. `superseded`: another disruption took its place. `timeout`: its last request
+ * failed after the deadline.
  */
 export type DisruptionEnding =
-  | { readonly kind: 'healed'; readonly fault: string }
+  | { readonly kind: 'healed'; readonly fault: string; readonly nodes?: readonly NodeId[] }
   | { readonly kind: 'leader' | 'restarted'; readonly node: NodeId }
   | { readonly kind: 'served' | 'superseded' | 'timeout' | 'open' }
 
-/** A period in which some class of requests kept failing or missing the deadline. */
-export interface Disruption extends Span, DisruptionExplanation {
+/** A period in which requests were slow or unanswered, and throughout which one statement holds. */
+export interface Disruption extends Span, Statement {
   /** Whether the disruption was still going on when the workload ended. */
   readonly isOpen: boolean
+  /** The class to which all missed requests belong. */
   readonly affects: AffectedClass
-  /** For `keys` and `clients`, the keys or clients with a failed request. */
+  /** For `clients`, the clients of the missed requests. For `keys`, their keys that lacked the nodes that they need. */
   readonly subjects: readonly string[]
-  /** Requests that failed or were late. */
+  /**
+   * The slow or unanswered requests that waited for this cause at some time of the period. A request may count in
+   * several disruptions.
+   */
   readonly missed: number
   /**
    * The number of missed requests that were answered late or were still waiting at the end. Omitted if it is unknown.
    */
   readonly late?: number
-  /** Requests of any class that met the deadline meanwhile. */
+  /** Requests of any class that were sent and answered on time within the period. */
   readonly timely: number
   readonly ending: DisruptionEnding
+  /** The faults of all sets of `blame`, in order of injection. */
+  readonly faults: readonly string[]
+  readonly blame: Blame<ServiceRemainder>
+}
+
+/** The explanation of a missed request. */
+export interface DisruptionExplanation extends Statement {
+  readonly faults: readonly string[]
 }
 
 /** `partial`: only some operations have the nodes that they need. `no-leader`: a quorum exists, without a working leader. */

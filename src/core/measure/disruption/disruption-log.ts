@@ -2,6 +2,7 @@
  * Finds a run's disruptions and their causes. The requests show when something was wrong and for whom; the cluster's
  * states show why. It reads only events that a light recording has.
  */
+import { inferredBlame } from '../../model/blame.ts'
 import type { ClientId } from '../../model/identity.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
 import type { TraceEvent } from '../../trace/event.ts'
@@ -166,6 +167,9 @@ export class DisruptionLog {
       const processorWait =
         cause === 'unexplained' &&
         processorWaitEvidence(episode.misses, this.#processorWaits, this.#deadlineUs)
+      const blamed = explanation.faults
+        .filter((id) => reports.has(id))
+        .sort((a, b) => reports.get(a)!.place - reports.get(b)!.place)
       return {
         fromUs,
         untilUs: isOpen ? period.untilUs : episode.untilUs,
@@ -177,9 +181,8 @@ export class DisruptionLog {
           ...(intervention && { intervention }),
           ...(processorWait && { processorWait }),
         },
-        faults: explanation.faults
-          .filter((id) => reports.has(id))
-          .sort((a, b) => reports.get(a)!.place - reports.get(b)!.place),
+        faults: blamed,
+        blame: inferredBlame(blamed),
         missed: episode.misses.size,
         // A request without a reason was still waiting when the workload ended.
         late: [...episode.misses].filter((item) => item.isAnswered || item.reason === undefined).length,

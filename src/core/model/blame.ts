@@ -1,0 +1,41 @@
+/** Which faults caused a disruption or harmed the data. docs/metrics.md has the definitions. */
+
+/**
+ * Why blame is only inferred. `not-reproduced`: a re-run with all faults did not show the effect again, or a node threw.
+ */
+export const inferenceReasons = ['not-simulated', 'over-budget', 'interrupted', 'not-reproduced'] as const
+export type InferenceReason = (typeof inferenceReasons)[number]
+
+/** `Remainder` is what a re-run leaves of the effect. */
+export interface Blame<Remainder> {
+  readonly method: 'rerun' | 'inferred'
+  /**
+   * Each set of faults reproduces the effect without the other faults, and no smaller part of it does. `[[]]`: it also
+   * happens without any fault. Inferred blame has one set, or none if no fault is suspected.
+   */
+  readonly sets: readonly (readonly string[])[]
+  /** `inferred`: absent if no re-run was asked for, as in a campaign or while the run goes on. */
+  readonly reason?: InferenceReason
+  /** `rerun`: the result of leaving out a single fault, for each fault for which that was tried. */
+  readonly without?: readonly ({ readonly fault: string } & Remainder)[]
+  /** `rerun`: set if re-runs with other message delays and timeouts give other sets. */
+  readonly dependsOnTiming?: true
+}
+
+/** What a re-run leaves of a disruption. */
+export interface ServiceRemainder {
+  /** The longest outage that overlaps the disruption's period, in its whole length; 0 if there is none. */
+  readonly outageUs: number
+  /** The slow or unanswered requests of any class that overlap the period. */
+  readonly missed: number
+}
+
+/** What a re-run leaves of the harm to the data. */
+export interface DataRemainder {
+  /** The number of anomalies of the same kind, such as lost writes; 1 for a violation that has no count. */
+  readonly count: number
+}
+
+export function inferredBlame(faults: readonly string[]): Blame<never> {
+  return { method: 'inferred', sets: faults.length === 0 ? [] : [faults] }
+}
