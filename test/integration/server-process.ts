@@ -11,8 +11,8 @@ export type ServerProcess = Awaited<ReturnType<typeof startServer>>
  * Starts the built server on a data folder, and kills it after the test. `ask` calls a route and rejects with its error;
  * `errors` is the standard error so far.
  */
-export async function startServer(folder: string, env = process.env) {
-  const child = spawn(process.execPath, [...serverProgram, '--data', folder], { env })
+export async function startServer(folder: string, env = process.env, program = serverProgram) {
+  const child = spawn(process.execPath, [...program, '--data', folder], { env })
   const closed = once(child, 'close')
   onTestFinished(async () => {
     child.kill('SIGKILL')

@@ -52,7 +52,7 @@ test('a misspelled preset exits with 1 and a suggestion', async () => {
   })
 })
 
-test('labs check grades a submission of the latest release in a zip archive', async () => {
+test('labs check grades a submission of an earlier release in a zip archive', async () => {
   vi.stubEnv('FAULTLINE_DATA', scratchFolder())
   onTestFinished(() => void vi.unstubAllEnvs())
   const submission = readFileSync(join(releasedFixtures, '28ac5f2d/hand-ins/leader-dies.handin'))

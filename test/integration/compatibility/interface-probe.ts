@@ -48,6 +48,19 @@ const commands = [
   'report @28ac5f2d/external/etcd.faultline --format json',
   'test @28ac5f2d/protocols/one-primary.ts --seeds 1 --json',
   'test @28ac5f2d/protocols/one-primary.ts --seeds 20 --mutant forgets --json',
+  'run @001e295a/experiments/regions.json --json',
+  'report @001e295a/runs/regions.faultline --format json',
+  'report @001e295a/runs/triggered.faultline --format json',
+  'campaign --resume @001e295a/campaigns/placements.campaign --json',
+  'check @001e295a/mappings/requests.jsonl --mapping @001e295a/mappings/mapping.json --json',
+  'check @001e295a/mappings/hosts --clock-skew 20ms --json',
+  'labs check @001e295a/hand-ins/own-figures.handin --labs @001e295a/labs --seeds 1 --json',
+  'test @001e295a/protocols/ordered/ordered.ts --seeds 1 --json',
+  'shrink @001e295a/protocols/counterexample.faultline --out @shrunk.faultline --json',
+  'explore @ok.faultline --at 2.5 --steps 1 --json',
+  'storms raft --seeds 1 --json',
+  'theory --json',
+  'theory availability --set n=5 --set p=0.9 --json',
 ]
 
 /** Below these keys, the names are a run's data or a protocol's internals. */

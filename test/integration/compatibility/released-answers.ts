@@ -7,6 +7,7 @@ import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
 import type { Json } from '../../../src/core/base/json.ts'
 import type { DisplaySnapshot } from '../../../src/core/debug/replay/display-snapshot.ts'
 import type { ReportDocument } from '../../../src/core/report/document.ts'
+import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
 import { faultlineJson } from '../../bundle.ts'
 import { unpack } from '../../unit/released-files.ts'
@@ -15,7 +16,12 @@ import { unpack } from '../../unit/released-files.ts'
 export interface Expected {
   readonly runs: Record<
     string,
-    { readonly report: object; readonly moment?: object; readonly branches?: object[] }
+    {
+      readonly report: object
+      readonly moment?: object
+      readonly branches?: object[]
+      readonly sites?: readonly string[]
+    }
   >
   readonly experiments: Record<string, 'ok' | 'illegal'>
   readonly handIns: readonly string[]
@@ -30,6 +36,9 @@ export interface Expected {
     readonly teacherPoints?: object
   }
   readonly campaign?: object
+  readonly campaigns?: Record<string, object>
+  readonly checks?: readonly { readonly words: readonly string[]; readonly result: object }[]
+  readonly store?: { readonly latest: string; readonly workload: string; readonly run: object }
   readonly link?: object
   readonly reports?: Record<string, object>
   readonly interrupted?: Record<string, object>
@@ -65,6 +74,10 @@ export function digestOf(value: unknown): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 16)
 }
 
+export function answersOf(verdicts: readonly Pick<Verdict, 'check' | 'answer'>[]): object {
+  return Object.fromEntries(verdicts.map(({ check, answer }) => [check, answer]))
+}
+
 export async function reportOf(run: string): Promise<object> {
   const { name, fingerprint, durationUs, measures, verdicts, history } = await faultlineJson<ReportDocument>(
     'report',
@@ -77,7 +90,7 @@ export async function reportOf(run: string): Promise<object> {
     fingerprint,
     durationUs,
     operations: measures.operations,
-    verdicts: Object.fromEntries(verdicts.map(({ check, answer }) => [check, answer])),
+    verdicts: answersOf(verdicts),
     history: digestOf(
       history.map((one) => [one.client, one.operation, one.callUs, one.returnUs, one.outcome, one.value]),
     ),

@@ -1,19 +1,35 @@
-/** What every release stored: runs, a data folder, experiments, submissions, labs, a model, a campaign and a link. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+/** What every release stored: runs, a data folder, experiments, submissions, labs, models, mappings, campaigns and links. */
+import { existsSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { firstRelease, releases, secondRelease } from '../../../src/core/lab/revision.ts'
+import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
-import { faultline, faultlineJson } from '../../bundle.ts'
+import { cliProgram, faultline, faultlineJson } from '../../bundle.ts'
 import { isSoak } from '../../soak.ts'
+import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 import { releasedFixtures } from '../../unit/released-files.ts'
 import { releasedCopy } from '../../unit/released-fixtures.ts'
 import { startServer } from '../server-process.ts'
-import { expectedIn, momentOf, reportOf, unpackedForSuite, type Expected } from './released-answers.ts'
+import {
+  answersOf,
+  expectedIn,
+  momentOf,
+  reportOf,
+  unpackedForSuite,
+  type Expected,
+} from './released-answers.ts'
 
 /** A larger set of the first two releases, in the same layout. It is not part of a clone. */
 const fullSet = fileURLToPath(new URL('../../../../shared/released', import.meta.url))
+
+/** The measures of campaigns whose definition has changed since each release. */
+const redefinedSince: Record<string, readonly string[]> = {
+  [secondRelease]: ['availability', 'recoveryMs'],
+  '28ac5f2d': ['recoveryMs'],
+  '001e295a': [],
+}
 
 describe.each(releases)('the fixtures of release %s', (release) =>
   releasedDataTests(releasedFixtures, release),
@@ -35,8 +51,7 @@ test('a clock fault in a run of format 1 still breaks the lease when it is run a
 
 function releasedDataTests(set: string, release: string): void {
   const released = join(set, release)
-  // The second release wrote campaigns of format 1, the third of format 2.
-  const earlierDefinition = release === secondRelease ? ['availability', 'recoveryMs'] : ['recoveryMs']
+  const earlierDefinition = redefinedSince[release] ?? []
   const expected = expectedIn(released)
   const at = unpackedForSuite(released)
 
@@ -48,6 +63,15 @@ function releasedDataTests(set: string, release: string): void {
       expect(await momentOf(run)).toEqual(moment ?? expect.objectContaining({ n1: expect.anything() }))
       expect(await faultlineJson('branches', run, '--json')).toMatchObject({ branches })
       expect(await faultline('causes', run, '500')).toMatchObject({ code: 0 })
+    },
+  )
+
+  test.each(Object.entries(expected.runs).filter(([, { sites }]) => sites !== undefined))(
+    '%s has its sites',
+    async (name, { sites = [] }) => {
+      expect(await faultlineJson('report', at('runs', name), '--format', 'json')).toMatchObject({
+        measures: { sites: sites.map((site) => ({ name: site })) },
+      })
     },
   )
 
@@ -74,6 +98,39 @@ function releasedDataTests(set: string, release: string): void {
   test('the custom model finds its violation', async () => {
     const model = ['--model', at('model', 'bounded-counter.mjs')]
     expect(await faultline('check', at('model', 'history.jsonl'), ...model)).toMatchObject({ code: 2 })
+  })
+
+  test.each(expected.checks ?? [])('check $words has its verdicts', async ({ words, result }) => {
+    const parameters = words.map((word) => (word.startsWith('mappings/') ? at(word) : word))
+    const { code, out } = await faultline('check', ...parameters, '--json')
+    const { verdicts } = JSON.parse(out) as { verdicts: Verdict[] }
+    expect({ code, verdicts: answersOf(verdicts) }).toEqual(result)
+  })
+
+  const { store } = expected
+  if (store !== undefined)
+    test('the latest Maelstrom test is served, and a new test joins its store', async () => {
+      symlinkSync(at('store', store.latest), at('store', 'latest'), 'junction')
+      const program = [...cliProgram, 'maelstrom', 'serve', '--store', at('store')]
+      const { address, ask } = await startServer(scratchFolder(), process.env, program)
+      expect(await ask('runs.open', address.hash.replace('#run=', ''))).toMatchObject(store.run)
+
+      const { code, out, err } = await faultline(
+        ...`maelstrom test -w ${store.workload} --nodes n1 --time-limit 0.5 --rate 30`.split(' '),
+        ...['--store', at('store'), '--bin', process.execPath, '--', at('external', 'echo.mjs')],
+      )
+      expect(code, out + err).toBe(0)
+      const added = basename(realpathSync(at('store', 'latest')))
+      expect(readdirSync(at('store', store.workload)).sort()).toEqual(
+        [basename(store.latest), added, 'latest'].sort(),
+      )
+    })
+
+  test.each(Object.entries(expected.campaigns ?? {}))('%s shows its stored means', async (name, means) => {
+    expect(await faultlineJson('campaign', '--resume', at('campaigns', name), '--json')).toMatchObject({
+      ...means,
+      earlierDefinition,
+    })
   })
 
   const { campaign, link: linked } = expected
