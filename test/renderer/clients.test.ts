@@ -1,6 +1,6 @@
 import { flushPromises } from '@vue/test-utils'
 import { expect, test } from 'vitest'
-import { clientSides } from '../../src/core/fault/client-sides.ts'
+import { clientSides } from '../../src/core/fault/link-faults.ts'
 import { useClientLinks } from '../../src/renderer/panels/topology/use-client-links.ts'
 import { useMessagesInFlight } from '../../src/renderer/panels/topology/use-messages-in-flight.ts'
 import { useSelection } from '../../src/renderer/stores/run/selection.ts'

@@ -1,6 +1,6 @@
 import type { Prng } from '../base/prng.ts'
 import type { Fault, FaultAction, FaultKind } from '../model/fault.ts'
-import type { ClientId, NodeId } from '../model/identity.ts'
+import type { NodeId } from '../model/identity.ts'
 import { Supervision, type RestartPlan } from '../recovery/supervision.ts'
 import type { SupervisorSettings } from '../recovery/supervisor.ts'
 import type { TraceEventBody } from '../trace/event.ts'
@@ -11,8 +11,9 @@ import { kindOfFault } from './kinds/index.ts'
 import type { ActionOf, ActiveFault, ActiveFaultData, FaultContext } from './kinds/fault-definition.ts'
 import type { NetworkRule, RuleCounts } from './network.ts'
 import { resolveTarget, type NodeStatus } from './selector.ts'
-import { targetedSite, type Site } from '../model/sites.ts'
-import { boundaryLinks } from './site-links.ts'
+import type { Topology } from '../model/sites.ts'
+import { chooseSides, type Sides } from './partition.ts'
+import { scopeOf } from './scope.ts'
 
 /** The supervisor's setup. The driver passes each restart plan to `restartPlanned` when it is due. */
 export interface SupervisorSetup {
@@ -27,8 +28,7 @@ export class FaultDirector {
   readonly #active = new Map<string, ActiveFault>()
   readonly #actuator: Actuator
   readonly #prng: Prng
-  readonly #homes: ReadonlyMap<ClientId, NodeId>
-  readonly #sites: readonly Site[]
+  readonly #topology: Topology
   readonly #emit: (event: TraceEventBody) => void
   readonly #supervision: Supervision | null
   #count = 0
@@ -36,16 +36,13 @@ export class FaultDirector {
   constructor(
     actuator: Actuator,
     prng: Prng,
-    homes: ReadonlyMap<ClientId, NodeId>,
+    topology: Topology,
     emit: (event: TraceEventBody) => void,
     supervisor: SupervisorSetup | null = null,
-    /** The sites, with every client listed. */
-    sites: readonly Site[] = [],
   ) {
     this.#actuator = actuator
     this.#prng = prng
-    this.#homes = homes
-    this.#sites = sites
+    this.#topology = topology
     this.#emit = emit
     this.#supervision = supervisor === null ? null : this.#supervise(supervisor)
   }
@@ -61,8 +58,9 @@ export class FaultDirector {
     const cluster = this.#actuator.cluster()
     const selector =
       'target' in fault && fault.target !== undefined ? fault.target : 'links' in fault ? fault.links : null
-    const targets = selector === null ? [] : resolveTarget(selector, cluster, this.#prng, this.#sites)
-    const { rule, sides = [] } = this.#networkOf(fault, targets, cluster)
+    const targets =
+      selector === null ? [] : resolveTarget(selector, cluster, this.#prng, this.#topology.sites)
+    const { rule, sides } = this.#networkOf(fault, targets, cluster)
     const active = this.#activate(id, { fault, sinceUs: nowUs, targets, sides }, rule)
     // The events give the fault's start and end, which may differ from the schedule if it is healed manually.
     const { atMs: _, untilMs: __, ...action } = fault
@@ -230,16 +228,14 @@ export class FaultDirector {
     fault: FaultAction,
     targets: readonly NodeId[],
     cluster: readonly NodeStatus[],
-  ): { readonly rule: NetworkRule | null; readonly sides?: ActiveFaultData['sides'] } {
-    const nodes = cluster.map(({ node }) => node)
-    const linkContext = { targets, nodes, homes: this.#homes, prng: this.#prng, cluster, sites: this.#sites }
-    const kind = kindOfFault(fault.kind)
-    const network = kind.network?.(fault, linkContext) ?? { rule: null }
-    const site = 'links' in fault ? targetedSite(fault.links, this.#sites) : undefined
-    if (site === undefined || network.rule === null) return network
-    return {
-      rule: { ...network.rule, links: boundaryLinks(site, this.#sites, kind.acceptsClientLinks === true) },
-    }
+  ): { readonly rule: NetworkRule | null; readonly sides: Sides } {
+    const topology = this.#topology
+    const sides =
+      fault.kind === 'partition' ? chooseSides(fault, targets, cluster, this.#prng, topology.sites) : []
+    const effect = kindOfFault(fault.kind).network?.(fault) ?? null
+    if (effect === null) return { rule: null, sides }
+    const { links } = scopeOf({ kind: fault.kind, action: fault, targets, sides }, topology)
+    return { rule: { ...effect, links }, sides }
   }
 }
 

@@ -1,9 +1,8 @@
-import { prng } from '../base/prng.ts'
-import type { NodeId } from '../model/identity.ts'
-import { legacyNotation, shapeOf, sidesOf, type Injection } from '../trace/injection.ts'
+import type { ClientId, NodeId } from '../model/identity.ts'
+import { topologyOf, type Topology } from '../model/sites.ts'
 import { findFaultKind } from './kinds/index.ts'
-import { resolvePartition, linksOf, type Link } from './partition.ts'
-import { siteNameOf } from '../model/sites.ts'
+import { link, type Link } from './partition.ts'
+import { scopeOf, type RecordedFault } from './scope.ts'
 
 /** The effects of the active faults on the links between nodes, for display. */
 export interface LinkFaults {
@@ -11,9 +10,6 @@ export interface LinkFaults {
   readonly lossy: ReadonlySet<Link>
   readonly slow: ReadonlySet<Link>
 }
-
-/** An active fault as recorded in the trace. */
-export type RecordedFault = Injection & { readonly kind: string }
 
 export function linkFaults(activeFaults: readonly RecordedFault[], nodes: readonly NodeId[]): LinkFaults {
   const cut = new Set<Link>()
@@ -31,28 +27,23 @@ export function linkFaults(activeFaults: readonly RecordedFault[], nodes: readon
   return { cut, lossy, slow }
 }
 
-/** The directed links between nodes that a fault affects; none for node faults. */
+/** The directed links between nodes that a fault of the network affects; none for node faults. */
 export function affectedLinks(fault: RecordedFault, nodes: readonly NodeId[]): readonly Link[] {
-  const targetType = findFaultKind(fault.kind)?.targetType
-  if (targetType === 'sides') return partitionedLinks(fault, nodes)
-  if (targetType !== 'links') return []
-  const target = legacyNotation(fault)
-  const links = linksOf(target, fault.targets, nodes)
-  if (siteNameOf(target) === null) return links
-  const withinSite = linksOf('all', [], fault.targets)
-  return links.filter((link) => !withinSite.includes(link))
+  return findFaultKind(fault.kind)?.targetType === 'nodes'
+    ? []
+    : scopeOf(fault, topologyOf(nodes, [], {})).links
 }
 
-/**
- * Returns the links that a partition cuts. Randomly drawn sides are taken from the record; other shapes are recomputed
- * from their targets.
- */
-function partitionedLinks(fault: RecordedFault, nodes: readonly NodeId[]): readonly Link[] {
-  const shape = shapeOf(fault) ?? 'groups'
-  const partition = {
-    kind: 'partition',
-    shape: shape === 'halves' ? 'groups' : shape,
-    groups: sidesOf(fault),
-  } as const
-  return resolvePartition(partition, fault.targets, nodes, new Map(), prng(1, 'picture')).links
+/** The nodes that a client can still talk to, for each client that a partition cuts off from some node. */
+export function clientSides(
+  activeFaults: readonly RecordedFault[],
+  topology: Topology,
+): Map<ClientId, NodeId[]> {
+  const { nodes, homes } = topology
+  const partitions = activeFaults.filter(({ kind }) => kind === 'partition')
+  const cut = new Set(partitions.flatMap((fault) => scopeOf(fault, topology).links))
+  const reachable = (client: ClientId): NodeId[] =>
+    nodes.filter((node) => !cut.has(link(client, node)) && !cut.has(link(node, client)))
+  const sides = [...homes.keys()].map((client) => [client, reachable(client)] as const)
+  return new Map(sides.filter(([, side]) => side.length < nodes.length))
 }

@@ -14,11 +14,11 @@ import { corruptMessage } from './message-corruption.ts'
 import { checksumOf, type Checksum } from './checksum.ts'
 import { link, type Link } from './partition.ts'
 
-/**
- * A fault on a resolved set of links, as plain data that can be posted to another thread. `cut` drops all messages, as
- * in a partition. `clog` holds them until the fault ends.
- */
-export type NetworkRule = { readonly links: readonly Link[] } & (
+/** A fault on a resolved set of links, as plain data that can be posted to another thread. */
+export type NetworkRule = { readonly links: readonly Link[] } & LinkEffect
+
+/** `cut` drops all messages, as in a partition. `clog` holds them until the fault ends. */
+export type LinkEffect =
   | { readonly kind: 'cut' }
   | { readonly kind: 'loss'; readonly probability: number }
   | { readonly kind: 'delay'; readonly meanUs: number; readonly jitterUs: number; readonly isTailed?: true }
@@ -27,7 +27,6 @@ export type NetworkRule = { readonly links: readonly Link[] } & (
   | { readonly kind: 'clog' }
   | { readonly kind: 'duplicate'; readonly probability: number; readonly lateUs?: number }
   | { readonly kind: 'reorder'; readonly probability: number; readonly windowUs: number }
-)
 
 /** The numbers of messages that a rule affected. */
 export interface RuleCounts {

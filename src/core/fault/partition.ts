@@ -1,7 +1,9 @@
 import type { Prng } from '../base/prng.ts'
 import { unreachable } from '../base/unreachable.ts'
-import type { Address, ClientId, NodeId } from '../model/identity.ts'
-import { clientLinks, type FaultAction, type LinkTarget } from '../model/fault.ts'
+import type { FaultAction } from '../model/fault.ts'
+import { without, type Address, type NodeId } from '../model/identity.ts'
+import { targetedSite, type Site } from '../model/sites.ts'
+import { resolveGroups, type NodeStatus } from './selector.ts'
 
 /** A directed link, `n1>n2`. */
 export type Link = string
@@ -10,119 +12,50 @@ export function link(from: Address, to: Address): Link {
   return `${from}>${to}`
 }
 
-export interface Partition {
-  readonly links: Link[]
-  /** The sides of the partition. The order matters for ring and one-way partitions. */
-  readonly sides: readonly (readonly NodeId[])[]
-}
+export type PartitionAction = FaultAction & { readonly kind: 'partition' }
 
-/**
- * The directed links that a partition cuts. `targets` are its resolved target nodes; `homes` gives each client's
- * home node.
- */
-export function resolvePartition(
-  partition: FaultAction & { kind: 'partition' },
+/** The sides of a partition. The order matters for ring, bridge and one-way partitions. */
+export type Sides = readonly (readonly NodeId[])[]
+
+/** Places the nodes on the sides of a partition that begins now. `targets` are its resolved target nodes. */
+export function chooseSides(
+  partition: PartitionAction,
   targets: readonly NodeId[],
-  nodes: readonly NodeId[],
-  homes: ReadonlyMap<ClientId, NodeId>,
+  cluster: readonly NodeStatus[],
   prng: Prng,
-): Partition {
-  const clients = partition.clients === 'home' ? homes : new Map<ClientId, NodeId>()
+  sites: readonly Site[],
+): Sides {
+  const nodes = cluster.map(({ node }) => node)
+  // A site may hold only clients, so its side keeps its place without nodes.
+  const occupied = (sides: Sides): Sides =>
+    namesSite(partition, sites) ? sides : sides.filter((side) => side.length > 0)
   switch (partition.shape) {
     case 'halves': {
-      const shuffled = prng.shuffle(nodes)
-      const minority = Math.floor((nodes.length - 1) / 2)
-      return partitionBetween(
-        [inOrder(nodes, shuffled.slice(0, minority)), inOrder(nodes, shuffled.slice(minority))],
-        clients,
-      )
+      const minority = prng.shuffle(nodes).slice(0, Math.floor((nodes.length - 1) / 2))
+      return occupied([nodes.filter((node) => minority.includes(node)), without(nodes, minority)])
     }
     case 'isolate':
-      return partitionBetween([[...targets], nodes.filter((node) => !targets.includes(node))], clients)
-    case 'one-way': {
-      const others = nodes.filter((node) => !targets.includes(node))
-      const links = targets.flatMap((target) => others.map((other) => link(other, target)))
-      return { links, sides: [others, targets] }
-    }
+      return occupied([targets, without(nodes, targets)])
+    case 'one-way':
+      return [without(nodes, targets), targets]
     case 'bridge': {
       const half = Math.floor(nodes.length / 2)
-      const [left, bridge, right] = [nodes.slice(0, half), nodes.slice(half, half + 1), nodes.slice(half + 1)]
-      return { links: partitionBetween([left, right], clients).links, sides: [left, bridge, right] }
+      return [nodes.slice(0, half), nodes.slice(half, half + 1), nodes.slice(half + 1)]
     }
     case 'ring':
-      return ring(nodes)
+      return [nodes]
     case 'groups': {
-      const groups = (partition.groups ?? []).map((group) => group.filter((node) => nodes.includes(node)))
-      const ungrouped = nodes.filter((node) => !groups.some((group) => group.includes(node)))
-      return partitionBetween([...groups, ...ungrouped.map((node) => [node])], clients)
+      const groups = resolveGroups(partition.groups ?? [], cluster, prng, sites)
+      return occupied([...groups, ...without(nodes, groups.flat()).map((node) => [node])])
     }
     default:
       return unreachable(partition.shape)
   }
 }
 
-/** The directed links that a link target names. Only `clients` names clients' links. Unknown names match no link. */
-export function linksOf(
-  target: LinkTarget,
-  targets: readonly NodeId[],
-  nodes: readonly NodeId[],
-  clients: Iterable<ClientId> = [],
-): Link[] {
-  if (target === clientLinks)
-    return [...clients].flatMap((client) => nodes.flatMap((node) => [link(client, node), link(node, client)]))
-  const pairs = nodes.flatMap((from) =>
-    nodes.filter((to) => to !== from).map((to): [NodeId, NodeId] => [from, to]),
-  )
-  const chosen = pairs.filter(([from, to]) => {
-    if (target === 'all') return true
-    if (target === link(from, to) || target === `${from}-${to}` || target === `${to}-${from}`) return true
-    return targets.includes(from) || targets.includes(to)
-  })
-  return chosen.map(([from, to]) => link(from, to))
-}
-
-/** The links that a partition cuts between its sides, given the side of each client that it affects. */
-export function linksBetweenSides(
-  sides: readonly (readonly NodeId[])[],
-  clientSides: ReadonlyMap<ClientId, number>,
-  isOneWay: boolean,
-): Link[] {
-  const members = sides.map((side, i) => [
-    ...side,
-    ...[...clientSides].filter(([, index]) => index === i).map(([client]) => client),
-  ])
-  return members.flatMap((side, i) =>
-    members.flatMap((other, j) =>
-      i === j || (isOneWay && i > j) ? [] : side.flatMap((from) => other.map((to) => link(from, to))),
-    ),
-  )
-}
-
-function partitionBetween(
-  sides: readonly (readonly NodeId[])[],
-  homes: ReadonlyMap<ClientId, NodeId>,
-): Partition {
-  const nonEmpty = sides.filter((side) => side.length > 0)
-  const clientSides = new Map(
-    [...homes].map(([client, home]) => [client, nonEmpty.findIndex((side) => side.includes(home))]),
-  )
-  return { links: linksBetweenSides(nonEmpty, clientSides, false), sides: nonEmpty }
-}
-
-/** Jepsen's majorities ring: in circular order each node keeps its nearest neighbours, just enough for a majority. */
-function ring(nodes: readonly NodeId[]): Partition {
-  const count = nodes.length
-  const reach = Math.ceil(Math.floor(count / 2) / 2)
-  const links: Link[] = []
-  for (let i = 0; i < count; i++) {
-    for (let j = 0; j < count; j++) {
-      const distance = Math.min(Math.abs(i - j), count - Math.abs(i - j))
-      if (distance > reach) links.push(link(nodes[i]!, nodes[j]!))
-    }
-  }
-  return { links, sides: [nodes] }
-}
-
-function inOrder(nodes: readonly NodeId[], chosen: readonly NodeId[]): NodeId[] {
-  return nodes.filter((node) => chosen.includes(node))
+/** Whether a partition's sides are given by sites. */
+export function namesSite({ shape, target, groups = [] }: PartitionAction, sites: readonly Site[]): boolean {
+  const names =
+    shape === 'groups' ? groups.flat() : shape === 'isolate' || shape === 'one-way' ? [target] : []
+  return names.some((name) => targetedSite(name, sites) !== undefined)
 }

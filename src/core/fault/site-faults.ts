@@ -1,7 +1,7 @@
 import type { Fault } from '../model/fault.ts'
 import { targetedSite, type Site } from '../model/sites.ts'
 import { kindOfFault } from './kinds/index.ts'
-import { namesSite } from './site-links.ts'
+import { namesSite } from './partition.ts'
 
 /**
  * Restates faults on sites as faults on nodes that are at least as harmful, for the analyses that classify a schedule

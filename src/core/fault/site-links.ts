@@ -1,8 +1,8 @@
-/** The links between sites: their latencies, and the links that a fault on a site affects. */
+/** The links between sites: their latencies, and the side of a partition on which each site's clients are. */
 import type { FaultAction } from '../model/fault.ts'
 import type { Address, ClientId, NodeId } from '../model/identity.ts'
 import { oneWayMsBetween, targetedSite, withAllClients, type Placement, type Site } from '../model/sites.ts'
-import { link, linksBetweenSides, type Link } from './partition.ts'
+import { link, type Link } from './partition.ts'
 
 /** The latency of each directed link between sites, in whole microseconds. Links within a site are left out. */
 export function siteLatenciesUs(
@@ -20,13 +20,6 @@ export function siteLatenciesUs(
         latencies.set(id, latencyUs)
     }
   return latencies
-}
-
-/** The links between a site and the other sites, in both directions. */
-export function boundaryLinks(site: Site, sites: readonly Site[], includesClients: boolean): Link[] {
-  const endsOf = includesClients ? membersOf : ({ nodes }: Site): readonly Address[] => nodes
-  const outside = sites.filter((other) => other !== site).flatMap(endsOf)
-  return [...linksFrom(endsOf(site), outside), ...linksFrom(outside, endsOf(site))]
 }
 
 /**
@@ -50,29 +43,6 @@ export function siteSidesOf(
     return sides.findIndex((side) => site.nodes.every((node) => side.includes(node)))
   }
   return new Map(sites.flatMap((site) => (sideOf(site) < 0 ? [] : [[site.name, sideOf(site)]])))
-}
-
-/** The links that a partition that names a site cuts, including those of the sites' clients. */
-export function sitePartitionLinks(
-  partition: FaultAction & { kind: 'partition' },
-  sides: readonly (readonly NodeId[])[],
-  sites: readonly Site[],
-): Link[] {
-  const siteSides = siteSidesOf(partition, sides, sites)
-  const clientSides = sites.flatMap(({ name, clients }) =>
-    clients.map((client) => [client, siteSides.get(name) ?? -1] as const),
-  )
-  return linksBetweenSides(sides, new Map(clientSides), partition.shape === 'one-way')
-}
-
-/** Whether a partition's sides are given by sites. */
-export function namesSite(
-  { shape, target, groups = [] }: FaultAction & { kind: 'partition' },
-  sites: readonly Site[],
-): boolean {
-  const names =
-    shape === 'groups' ? groups.flat() : shape === 'isolate' || shape === 'one-way' ? [target] : []
-  return names.some((name) => targetedSite(name, sites) !== undefined)
 }
 
 function membersOf({ nodes, clients }: Site): Address[] {

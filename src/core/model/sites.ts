@@ -19,6 +19,24 @@ export interface Placement {
   readonly latencies?: readonly SiteLatency[] | undefined
 }
 
+/** The nodes and clients of a run, and where they are. */
+export interface Topology {
+  readonly nodes: readonly NodeId[]
+  /** Every client, with its home node. */
+  readonly homes: ReadonlyMap<ClientId, NodeId>
+  /** The sites, with every client listed. */
+  readonly sites: readonly Site[]
+}
+
+export function topologyOf(
+  nodes: readonly NodeId[],
+  clients: readonly ClientId[],
+  placement: Placement,
+): Topology {
+  const homes = new Map(clients.map((client) => [client, nearestHomeOf(client, nodes, placement)]))
+  return { nodes, homes, sites: withAllClients(placement.sites, nodes, clients) }
+}
+
 export const sitesMax = 12
 /** With its prefix, a site's name must fit in a fault's target. */
 export const siteNameLengthMax = 32

@@ -48,7 +48,7 @@ import {
 import { standInAuthenticator } from './stand-in-authenticator.ts'
 import { simulatedActuator } from './simulated-actuator.ts'
 import { streamsOf, SimulatedNode, type SimulatedEnvironment } from './simulated-node.ts'
-import { nearestHomeOf, withAllClients } from '../model/sites.ts'
+import { topologyOf } from '../model/sites.ts'
 import { siteLatenciesUs } from '../fault/site-links.ts'
 import { siteSettleUs } from './site-settle-time.ts'
 
@@ -119,11 +119,11 @@ export class Simulation {
       },
     }
     this.#nodes = new Map(nodes.map((self) => [self, this.#newNode(self, nodes, environment)]))
-    const homes = new Map(clients.map((client) => [client, nearestHomeOf(client, nodes, setup)]))
+    const topology = topologyOf(nodes, clients, setup)
     const contract = clientContractOf(protocol, setup)
     const pool = createPool(setup.workload.policy, nodes, prng(seed, 'pool'))
     this.#clients = new Map(
-      [...homes].map(([id, home], index) => {
+      [...topology.homes].map(([id, home], index) => {
         const client = new SimulatedClient(
           {
             id,
@@ -159,10 +159,9 @@ export class Simulation {
         hasOwnConnections: setup.protocol.external?.carriesMessages === false,
       },
       prng(seed, 'faults'),
-      homes,
+      topology,
       (unsequenced) => this.#emit(unsequenced),
       this.#supervisor(nodes),
-      withAllClients(setup.sites, nodes, clients),
     )
     this.#interventions = new Interventions({
       eventQueue: this.#eventQueue,

@@ -2,7 +2,7 @@
 import { UserError } from '../../contract/user-error.ts'
 import type { RunCauses } from '../../contract/run.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
-import { nodeIdsOf, type NodeId } from '../../core/model/identity.ts'
+import { clientIds, nodeIdsOf, type NodeId } from '../../core/model/identity.ts'
 import type { Language } from '../../core/text/language.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { Causality, type RelatedEvents } from '../../core/debug/replay/causality.ts'
@@ -14,6 +14,7 @@ import { formatText, formatKey } from '../../core/text/format.ts'
 import type { RunFile } from '../recording/run-file.ts'
 import { checkTimeInRun, replayForDisplay } from './run-snapshot.ts'
 import type { ReplayOptions, WrittenRun } from './replayed-run.ts'
+import { topologyOf } from '../../core/model/sites.ts'
 
 /** The number of events analysed on each side of the given one, a few tenths of a second of work. */
 const marginEvents = 25_000
@@ -30,7 +31,10 @@ export async function runCauses(
     throw new UserError(textFor('run.unknownEvent', { seq, last: length }))
   const eventAt = (position: number): TraceEvent => file.events(position - 1, 1)[0]!
   const last = Math.min(length, seq + marginEvents)
-  const causality = new Causality(nodeIdsOf(file.record.experiment))
+  const { experiment } = file.record
+  const causality = new Causality(
+    topologyOf(nodeIdsOf(experiment), clientIds(experiment.workload.clients), experiment),
+  )
   const observer: ReplayOptions['observer'] = {
     fromUs: eventAt(Math.max(1, seq - marginEvents)).timeUs,
     observe: (event, current) => causality.observe(event, current.causesOf(event)),

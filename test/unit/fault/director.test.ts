@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
+import { topologyOf } from '../../../src/core/model/sites.ts'
 import type { Actuator } from '../../../src/core/fault/actuator.ts'
 import { FaultDirector } from '../../../src/core/fault/director.ts'
 import type { Fault } from '../../../src/core/model/fault.ts'
@@ -54,7 +55,9 @@ beforeEach(() => {
     { node: 'n2', up: true, leads: true, epoch: 4 },
     { node: 'n3', up: true, leads: false, epoch: 4 },
   ]
-  director = new FaultDirector(actuator, prng(1, 'faults'), new Map(), (event) => events.push(event))
+  director = new FaultDirector(actuator, prng(1, 'faults'), topologyOf(['n1', 'n2', 'n3'], [], {}), (event) =>
+    events.push(event),
+  )
 })
 
 describe('the fault director', () => {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { prng } from '../../../src/core/base/prng.ts'
-import { resolvePartition, linksOf } from '../../../src/core/fault/partition.ts'
+import { chooseSides } from '../../../src/core/fault/partition.ts'
+import { scopeOf } from '../../../src/core/fault/scope.ts'
 import type { FaultAction } from '../../../src/core/model/fault.ts'
 
 const fiveNodes = ['n1', 'n2', 'n3', 'n4', 'n5']
@@ -15,7 +16,10 @@ function blockedLinks(
   nodes = fiveNodes,
 ): Set<string> {
   const action = { kind: 'partition', shape: 'halves', ...partition } as FaultAction & { kind: 'partition' }
-  return new Set(resolvePartition(action, targets, nodes, homeNodes, prng(1, 'test')).links)
+  const cluster = nodes.map((node) => ({ node, up: true, leads: false, epoch: 0 }))
+  const sides = chooseSides(action, targets, cluster, prng(1, 'test'), [])
+  const topology = { nodes, homes: homeNodes, sites: [] }
+  return new Set(scopeOf({ kind: 'partition', action, targets, sides }, topology).links)
 }
 
 /** Returns, for each node, the number of nodes it can exchange messages with, including itself. */
@@ -89,6 +93,12 @@ describe('a partition', () => {
 })
 
 test('a link target names one link both ways, one way, all links, or all of a node', () => {
+  const linksOf = (links: string, targets: string[], nodes: string[]): string[] => [
+    ...scopeOf(
+      { kind: 'loss', action: { kind: 'loss', links, probability: 1 }, targets, sides: [] },
+      { nodes, homes: homeNodes, sites: [] },
+    ).links,
+  ]
   expect(linksOf('n1-n2', [], fiveNodes).sort()).toEqual(['n1>n2', 'n2>n1'])
   expect(linksOf('n1>n2', [], fiveNodes)).toEqual(['n1>n2'])
   expect(linksOf('all', [], fiveNodes)).toHaveLength(20)

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faultKinds } from '../../../src/core/fault/kinds/index.ts'
-import { linkFaults, affectedLinks, type RecordedFault } from '../../../src/core/fault/link-faults.ts'
+import { linkFaults, affectedLinks } from '../../../src/core/fault/link-faults.ts'
+import type { RecordedFault } from '../../../src/core/fault/scope.ts'
 import { selectors, type PartitionShape } from '../../../src/core/model/fault.ts'
 import { describeEvent as describeAnyEvent } from '../../../src/core/narrative/describe-event.ts'
 import type { Language } from '../../../src/core/text/language.ts'

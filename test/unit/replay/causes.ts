@@ -1,9 +1,10 @@
 import { expect } from 'vitest'
-import { isClient, nodeIds } from '../../../src/core/model/identity.ts'
+import { isClient, clientIds, nodeIds } from '../../../src/core/model/identity.ts'
 import { Causality } from '../../../src/core/debug/replay/causality.ts'
 import { nodeOf } from '../../../src/core/debug/replay/difference.ts'
 import { Replayer, type ReplaySetup } from '../../../src/core/debug/replay/replayer.ts'
 import type { EventKind, EventOf, TraceEvent } from '../../../src/core/trace/event.ts'
+import { topologyOf } from '../../../src/core/model/sites.ts'
 
 /** The event kinds that are inputs of a node. A live node takes its first step on `woke`. */
 const inputKinds: readonly EventKind[] = ['delivered', 'fired', 'administered', 'started', 'woke', 'synced']
@@ -15,7 +16,7 @@ const outputs: readonly EventKind[] = ['sent', 'wrote', 'noted']
  */
 export function causalityOf(setup: ReplaySetup, trace: readonly TraceEvent[]): Causality {
   const replayer = new Replayer(setup)
-  const causality = new Causality(nodeIds(setup.nodes))
+  const causality = new Causality(topologyOf(nodeIds(setup.nodes), clientIds(setup.workload.clients), setup))
   const unexplained: TraceEvent[] = []
   for (const event of trace) {
     replayer.observe(event)

@@ -4,6 +4,7 @@ import { isClient, type ClientId, type NodeId } from '../../model/identity.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 import { ExternalCauses } from './external-causes.ts'
 import type { Causes } from './replayed-node.ts'
+import type { Topology } from '../../model/sites.ts'
 
 /** The causes or consequences of an event, in trace order. */
 export interface RelatedEvents {
@@ -52,8 +53,8 @@ export class Causality {
   readonly #externalCauses: ExternalCauses
   #hasEnded = false
 
-  constructor(nodes: readonly NodeId[]) {
-    this.#externalCauses = new ExternalCauses(nodes)
+  constructor(topology: Topology) {
+    this.#externalCauses = new ExternalCauses(topology)
   }
 
   /** Adds the next event. `stepCauses` holds its causes if a node's step produced it. */

@@ -2,7 +2,8 @@
 import { diskFaults, faultKinds, findFaultKind, kindOfFault } from '../../fault/kinds/index.ts'
 import { selectMessages } from '../../fault/message-rules.ts'
 import type { Link } from '../../fault/partition.ts'
-import { affectedLinks } from '../../fault/link-faults.ts'
+import { scopeOf } from '../../fault/scope.ts'
+import type { Topology } from '../../model/sites.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { EventOf, TraceEvent } from '../../trace/event.ts'
 
@@ -13,7 +14,7 @@ interface ActiveFault {
 
 /** Tracks faults, interventions, crashes and restarts as causes. */
 export class ExternalCauses {
-  readonly #nodes: readonly NodeId[]
+  readonly #topology: Topology
   readonly #faults = new Map<string, ActiveFault>()
   /** The `seq` of each injected admin command that no node has received yet, by command kind. */
   readonly #commands = new Map<string, number>()
@@ -22,8 +23,8 @@ export class ExternalCauses {
   /** The latest intervention on a message, by id, or on a timer, by a key such as `n1 election`. */
   readonly #interventions = new Map<number | string, number>()
 
-  constructor(nodes: readonly NodeId[]) {
-    this.#nodes = nodes
+  constructor(topology: Topology) {
+    this.#topology = topology
   }
 
   /** The `seq` of the event's causes; 0 stands for an event before the first one seen. */
@@ -71,7 +72,7 @@ export class ExternalCauses {
   observe(event: TraceEvent, inFlight: ReadonlyMap<number, EventOf<'sent'>>): void {
     const { kind, seq } = event
     if (kind === 'injected') {
-      const links = new Set(affectedLinks({ ...event, kind: event.faultKind }, this.#nodes))
+      const links = new Set(scopeOf({ ...event, kind: event.faultKind }, this.#topology).links)
       this.#faults.set(event.fault, { event, links })
       const command = findFaultKind(event.faultKind)?.command
       if (command !== undefined) this.#commands.set(command, seq)
@@ -107,12 +108,8 @@ export class ExternalCauses {
     if (reason === 'stale') return asList(this.#incarnations.get(from))
     const kinds = reason === 'loss' ? ['loss', 'corrupt', 'bandwidth'] : ['partition', 'byzantine']
     const candidates = [...this.#faults.values()].filter(({ event }) => kinds.includes(event.faultKind))
-    const onLink = candidates.filter(
-      ({ event, links }) =>
-        links.has(`${from}>${to}`) || (event.faultKind === 'byzantine' && event.targets.includes(from)),
-    )
-    // A fault never lists a client's links, which are cut together with the links of the client's node. So all
-    // candidates count if none lists this link.
+    const onLink = candidates.filter(({ links }) => links.has(`${from}>${to}`))
+    // The notation of earlier releases omits some links, so all candidates count if none lists this one.
     const matched = onLink.length > 0 ? onLink : candidates
     return matched.length > 0 ? matched.map(({ event }) => event.seq) : [0]
   }

@@ -1,4 +1,3 @@
-import { linksOf } from '../partition.ts'
 import type { FaultDefinition } from './fault-definition.ts'
 
 declare module '../../model/fault.ts' {
@@ -18,11 +17,8 @@ export const bandwidth: FaultDefinition<'bandwidth'> = {
   // The queueing delay depends on the load, so it has no known bound.
   degradation: () => ({ lateMs: Infinity }),
   draw: ({ random, links }) => ({ links: links(), kilobytesPerSecond: random.integer(2, 50) }),
-  network: ({ links, kilobytesPerSecond }, { targets, nodes }) => ({
-    rule: {
-      kind: 'bandwidth',
-      links: linksOf(links, targets, nodes),
-      bytesPerSecond: kilobytesPerSecond * 1000,
-    },
+  network: ({ kilobytesPerSecond }) => ({
+    kind: 'bandwidth',
+    bytesPerSecond: kilobytesPerSecond * 1000,
   }),
 }

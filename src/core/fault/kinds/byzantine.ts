@@ -1,6 +1,5 @@
 import { byzantineBehaviours, defaultByzantineDelayMs } from '../../model/fault.ts'
 import { byzantineCountsOf } from '../byzantine.ts'
-import { link } from '../partition.ts'
 import { millisecondsField, type FaultDefinition } from './fault-definition.ts'
 
 declare module '../../model/fault.ts' {
@@ -33,13 +32,9 @@ export const byzantine: FaultDefinition<'byzantine'> = {
     return { target, behaviour, ...(behaviour === 'slow' ? { delayMs: random.integer(20, 200) } : {}) }
   },
   /** `mute` and `slow` are rules on the node's outgoing links, including those to clients. */
-  network({ behaviour, delayMs = defaultByzantineDelayMs }, { targets, nodes, homes }) {
-    const links = targets.flatMap((from) =>
-      [...nodes, ...homes.keys()].filter((to) => to !== from).map((to) => link(from, to)),
-    )
-    if (behaviour === 'mute') return { rule: { kind: 'cut', links } }
-    if (behaviour !== 'slow') return null
-    return { rule: { kind: 'delay', links, meanUs: Math.round(delayMs * 1000), jitterUs: 0 } }
+  network({ behaviour, delayMs = defaultByzantineDelayMs }) {
+    if (behaviour === 'mute') return { kind: 'cut' }
+    return behaviour === 'slow' ? { kind: 'delay', meanUs: Math.round(delayMs * 1000), jitterUs: 0 } : null
   },
   /** Applies the behaviours of all active faults, except those that the network implements. */
   applyActive(node, { actuator, activeFaults }) {

@@ -1,4 +1,3 @@
-import { linksOf } from '../partition.ts'
 import type { FaultDefinition } from './fault-definition.ts'
 
 declare module '../../model/fault.ts' {
@@ -14,7 +13,5 @@ export const clog: FaultDefinition<'clog'> = {
   relatedTo: 'delay',
   degradation: () => ({ lostShare: 1 }),
   draw: ({ links }) => ({ links: links() }),
-  network: ({ links }, { targets, nodes }) => ({
-    rule: { kind: 'clog', links: linksOf(links, targets, nodes) },
-  }),
+  network: () => ({ kind: 'clog' }),
 }

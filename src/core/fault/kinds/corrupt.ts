@@ -1,5 +1,4 @@
 import { checksums, type Checksum } from '../checksum.ts'
-import { linksOf } from '../partition.ts'
 import { probability, type FaultDefinition } from './fault-definition.ts'
 
 declare module '../../model/fault.ts' {
@@ -27,7 +26,5 @@ export const corrupt: FaultDefinition<'corrupt'> = {
   degradation: ({ probability }) => ({ lostShare: probability }),
   countsAs: ({ checksum }) => (checksum === 'crc32' ? 'loss' : 'corrupt'),
   draw: ({ links, probability }) => ({ links: links(), probability }),
-  network: ({ links, probability, checksum = 'none' }, { targets, nodes }) => ({
-    rule: { kind: 'corrupt', links: linksOf(links, targets, nodes), probability, checksum },
-  }),
+  network: ({ probability, checksum = 'none' }) => ({ kind: 'corrupt', probability, checksum }),
 }

@@ -1,4 +1,3 @@
-import { linksOf } from '../partition.ts'
 import { millisecondsField, type FaultField, type FaultDefinition } from './fault-definition.ts'
 
 declare module '../../model/fault.ts' {
@@ -36,13 +35,10 @@ export const delay: FaultDefinition<'delay'> = {
     meanMs: random.integer(1, 120),
     jitterMs: random.integer(0, 60),
   }),
-  network: ({ links, meanMs, jitterMs, spread: chosen }, { targets, nodes, homes }) => ({
-    rule: {
-      kind: 'delay',
-      links: linksOf(links, targets, nodes, homes.keys()),
-      meanUs: Math.round(meanMs * 1000),
-      jitterUs: Math.round(jitterMs * 1000),
-      ...(chosen === 'tail' && { isTailed: true }),
-    },
+  network: ({ meanMs, jitterMs, spread: chosen }) => ({
+    kind: 'delay',
+    meanUs: Math.round(meanMs * 1000),
+    jitterUs: Math.round(jitterMs * 1000),
+    ...(chosen === 'tail' && { isTailed: true }),
   }),
 }

@@ -1,4 +1,3 @@
-import { linksOf } from '../partition.ts'
 import { millisecondsField, probability, type FaultDefinition } from './fault-definition.ts'
 
 declare module '../../model/fault.ts' {
@@ -13,12 +12,9 @@ export const duplicate: FaultDefinition<'duplicate'> = {
   targetType: 'links',
   fields: [probability, millisecondsField('lateMs', 1, null)],
   draw: ({ links, probability }) => ({ links: links(), probability }),
-  network: ({ links, probability, lateMs = 1 }, { targets, nodes }) => ({
-    rule: {
-      kind: 'duplicate',
-      links: linksOf(links, targets, nodes),
-      probability,
-      lateUs: Math.max(1, Math.round(lateMs * 1000)),
-    },
+  network: ({ probability, lateMs = 1 }) => ({
+    kind: 'duplicate',
+    probability,
+    lateUs: Math.max(1, Math.round(lateMs * 1000)),
   }),
 }

@@ -1,14 +1,12 @@
 import type { Prng } from '../../base/prng.ts'
-import type { ClientId, NodeId } from '../../model/identity.ts'
+import type { NodeId } from '../../model/identity.ts'
 import type { Fault, FaultAction, FaultKind, LinkTarget, Target } from '../../model/fault.ts'
 import type { AdminCommand } from '../../model/input.ts'
 import type { FaultEffect } from '../../trace/fault-effect.ts'
 import type { Actuator } from '../actuator.ts'
 import type { ByzantineCounts } from '../byzantine.ts'
-import type { NetworkRule } from '../network.ts'
-import type { Partition } from '../partition.ts'
-import type { Site } from '../../model/sites.ts'
-import type { NodeStatus } from '../selector.ts'
+import type { LinkEffect } from '../network.ts'
+import type { Sides } from '../partition.ts'
 
 export type ActionOf<K extends FaultKind> = Extract<FaultAction, { readonly kind: K }>
 
@@ -73,7 +71,7 @@ export interface ActiveFaultData<A extends FaultAction = Fault> {
   readonly sinceUs: number
   /** The nodes to which its selector resolved. `sides` are the sides of a partition. */
   readonly targets: readonly NodeId[]
-  readonly sides: Partition['sides']
+  readonly sides: Sides
 }
 
 /** An active fault with the counters of its effects so far. */
@@ -86,18 +84,6 @@ export interface ActiveFault<A extends FaultAction = Fault> extends ActiveFaultD
   turnCount: number
   writesLost: number
   commandsGiven: number
-}
-
-/** The context in which a network fault resolves its links. */
-export interface LinkContext {
-  readonly targets: readonly NodeId[]
-  readonly nodes: readonly NodeId[]
-  /** Each client's home node. */
-  readonly homes: ReadonlyMap<ClientId, NodeId>
-  readonly cluster: readonly NodeStatus[]
-  /** The sites, with every client listed. */
-  readonly sites: readonly Site[]
-  readonly prng: Prng
 }
 
 /** The context of a fault's callbacks: the actuator, the cluster's state and the other active faults. */
@@ -172,11 +158,8 @@ export interface FaultDefinition<K extends FaultKind = FaultKind> {
   countsAs?(fault: ActionOf<K>): FaultKind
   /** Draws a random fault of this kind, without its times. */
   draw(sources: FaultSources): Omit<ActionOf<K>, 'kind'>
-  /** Returns the network rule that applies while the fault is active, or null. */
-  network?(
-    fault: ActionOf<K>,
-    context: LinkContext,
-  ): { readonly rule: NetworkRule; readonly sides?: Partition['sides'] } | null
+  /** Returns what the network does on the fault's links (`scopeOf`) while it is active, or null. */
+  network?(fault: ActionOf<K>): LinkEffect | null
   /**
    * Defined if the fault affects its targets one after another, each for `forMs` with `gapMs` between them. Other
    * faults affect all targets at once, until they end.

@@ -1,4 +1,3 @@
-import { linksOf } from '../partition.ts'
 import { probability, type FaultDefinition } from './fault-definition.ts'
 
 declare module '../../model/fault.ts' {
@@ -14,7 +13,5 @@ export const loss: FaultDefinition<'loss'> = {
   fields: [probability],
   degradation: ({ probability }) => ({ lostShare: probability }),
   draw: ({ links, probability }) => ({ links: links(), probability }),
-  network: ({ links, probability }, { targets, nodes, homes }) => ({
-    rule: { kind: 'loss', links: linksOf(links, targets, nodes, homes.keys()), probability },
-  }),
+  network: ({ probability }) => ({ kind: 'loss', probability }),
 }

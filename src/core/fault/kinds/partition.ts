@@ -1,9 +1,6 @@
 import { siteNameOf } from '../../model/sites.ts'
-import { resolvePartition } from '../partition.ts'
-import { isSelector, resolveGroups } from '../selector.ts'
-import { namesSite, sitePartitionLinks } from '../site-links.ts'
+import { isSelector } from '../selector.ts'
 import type { FaultDefinition } from './fault-definition.ts'
-import { without } from '../../model/identity.ts'
 
 declare module '../../model/fault.ts' {
   interface FaultSettings {
@@ -28,20 +25,7 @@ export const partition: FaultDefinition<'partition'> = {
     const clients = random.chance(0.5) ? 'home' : 'everywhere'
     return { shape, target: random.chance(0.6) ? 'leader' : 'random', clients }
   },
-  network(fault, { targets, nodes, homes, prng, cluster, sites }) {
-    const groups = fault.shape === 'groups' ? resolveGroups(fault.groups ?? [], cluster, prng, sites) : []
-    if (!namesSite(fault, sites)) {
-      const { links, sides } = resolvePartition({ ...fault, groups }, targets, nodes, homes, prng)
-      return { rule: { kind: 'cut', links }, sides }
-    }
-    // A site may hold only clients, so a side without nodes keeps its place.
-    const others = without(nodes, fault.shape === 'groups' ? groups.flat() : targets)
-    const isOneWay = fault.shape === 'one-way'
-    const twoSides = isOneWay ? [others, targets] : [targets, others]
-    const sides = fault.shape === 'groups' ? [...groups, ...others.map((node) => [node])] : twoSides
-    const links = sitePartitionLinks(fault, sides, sites)
-    return { rule: { kind: 'cut', links }, sides }
-  },
+  network: () => ({ kind: 'cut' }),
   effect: ({ sinceUs, sides }, nowUs, { hasOwnConnections }) =>
     hasOwnConnections === true && sides.filter((side) => side.length > 0).length > 1
       ? { partitionedUs: nowUs - sinceUs }

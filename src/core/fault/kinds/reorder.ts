@@ -1,4 +1,3 @@
-import { linksOf } from '../partition.ts'
 import { millisecondsField, probability, type FaultDefinition } from './fault-definition.ts'
 
 declare module '../../model/fault.ts' {
@@ -23,12 +22,9 @@ export const reorder: FaultDefinition<'reorder'> = {
     probability,
     windowMs: random.integer(1, 150),
   }),
-  network: ({ links, probability, windowMs }, { targets, nodes, homes }) => ({
-    rule: {
-      kind: 'reorder',
-      links: linksOf(links, targets, nodes, homes.keys()),
-      probability,
-      windowUs: Math.max(1, Math.round(windowMs * 1000)),
-    },
+  network: ({ probability, windowMs }) => ({
+    kind: 'reorder',
+    probability,
+    windowUs: Math.max(1, Math.round(windowMs * 1000)),
   }),
 }

@@ -1,13 +1,14 @@
 /** The effect of each fault on nodes and links, and the connectivity that remains. */
 import { findFaultKind } from '../../fault/kinds/index.ts'
-import { affectedLinks, type RecordedFault } from '../../fault/link-faults.ts'
-import { link, type Link } from '../../fault/partition.ts'
+import { affectedLinks } from '../../fault/link-faults.ts'
+import type { RecordedFault } from '../../fault/scope.ts'
+import { link, namesSite, type Link } from '../../fault/partition.ts'
 import { clientLinks } from '../../model/fault.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Need } from '../../model/need.ts'
 import { shapeOf } from '../../trace/injection.ts'
 import type { Cause } from '../../model/disruption.ts'
-import { namesSite, siteSidesOf } from '../../fault/site-links.ts'
+import { siteSidesOf } from '../../fault/site-links.ts'
 import type { Site } from '../../model/sites.ts'
 import type { Origin } from './system-model.ts'
 

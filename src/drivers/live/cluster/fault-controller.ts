@@ -16,7 +16,7 @@ import type { RunAlarms } from './run-alarm.ts'
 import type { RunClock } from './run-clock.ts'
 import type { SharedState } from './shared-state.ts'
 import type { SwitchCommand } from './thread-message.ts'
-import { nearestHomeOf, withAllClients, type Placement } from '../../../core/model/sites.ts'
+import { topologyOf, type Placement } from '../../../core/model/sites.ts'
 
 export interface FaultControllerSetup {
   readonly handles: readonly NodeHandle[]
@@ -48,14 +48,12 @@ export class FaultController {
       placement,
       emit,
     } = setup
-    const homes = new Map(clients.map((client) => [client, nearestHomeOf(client, nodes, placement)]))
     this.#director = new FaultDirector(
       this.#actuator(),
       prng(seed, 'faults'),
-      homes,
+      topologyOf(nodes, clients, placement),
       emit,
       this.#supervisor(),
-      withAllClients(placement.sites, nodes, clients),
     )
   }
 

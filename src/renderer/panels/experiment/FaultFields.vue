@@ -15,7 +15,7 @@ import { settingsOf, toDisplayNumber } from '../../../core/fault/fault-settings.
 import { linkEnds, targetOf, withSetting, withShape } from '../../stores/experiment/fault-edits.ts'
 import { offeredSelectors } from '../../stores/experiment/fault-targets.ts'
 import { siteTarget } from '../../../core/model/sites.ts'
-import { namesSite } from '../../../core/fault/site-links.ts'
+import { namesSite } from '../../../core/fault/partition.ts'
 
 /** The targets and settings of a fault of any kind. With a `path`, the fault is part of the draft. */
 const { action, path } = defineProps<{ action: FaultAction; path?: string }>()

@@ -1,8 +1,8 @@
 /** The side of the partition on which each client is. */
 import { computed, type ComputedRef } from 'vue'
-import { clientSides } from '../../../core/fault/client-sides.ts'
+import { clientSides } from '../../../core/fault/link-faults.ts'
 import { clientIds, type ClientId, type NodeId } from '../../../core/model/identity.ts'
-import { nearestHomeOf, withAllClients } from '../../../core/model/sites.ts'
+import { topologyOf } from '../../../core/model/sites.ts'
 import { useWorkbench } from '../../stores/run/workbench.ts'
 
 /** The nodes that each client reaches, its home node first. Clients that reach every node are absent. */
@@ -10,13 +10,9 @@ export function useClientSides(): ComputedRef<ReadonlyMap<ClientId, readonly Nod
   const workbench = useWorkbench()
   return computed(() => {
     const { experiment, ids: nodes, faults } = workbench
-    const clients = clientIds(experiment.workload.clients)
-    const homes = new Map(clients.map((client) => [client, nearestHomeOf(client, nodes, experiment)]))
-    const sides = clientSides(faults, {
-      nodes,
-      homes,
-      sites: withAllClients(experiment.sites, nodes, clients),
-    })
+    const topology = topologyOf(nodes, clientIds(experiment.workload.clients), experiment)
+    const { homes } = topology
+    const sides = clientSides(faults, topology)
     for (const [client, side] of sides)
       side.sort((a, b) => Number(b === homes.get(client)) - Number(a === homes.get(client)))
     return sides

@@ -1,7 +1,8 @@
 /** Builds node frames from the events of a recorded run. */
 import type { RoleShape } from '../../../core/model/node-view.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
-import { linkFaults, type RecordedFault } from '../../../core/fault/link-faults.ts'
+import { linkFaults } from '../../../core/fault/link-faults.ts'
+import type { RecordedFault } from '../../../core/fault/scope.ts'
 import type { Link } from '../../../core/fault/partition.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
