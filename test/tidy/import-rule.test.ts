@@ -163,3 +163,20 @@ test('an import cycle between zones is reported with its path', () => {
     'zones import each other in a ring: core/model -> core/trace -> core/fault -> core/model',
   ])
 })
+
+test.each([
+  "export * from '../host/host.ts'",
+  "type Host = import('../host/host.ts').Host",
+  'await import(`../host/host.ts`)',
+])('an offence is reported with its line, after non-ASCII text: %s', (statement) => {
+  const text = `// ${'分布式系统'.repeat(20)}\n\n${statement}\n\n\n`
+  expect(importOffences([{ path: 'src/renderer/main.ts', text }], importTable)).toEqual([
+    expect.stringMatching(/^src\/renderer\/main\.ts:3 /),
+  ])
+})
+
+test('a file with a syntax error is reported instead of being skipped', () => {
+  expect(() => importOffences([{ path: 'src/host/a.ts', text: 'import {' }], importTable)).toThrow(
+    'src/host/a.ts',
+  )
+})

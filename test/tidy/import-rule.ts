@@ -1,17 +1,7 @@
 import { posix } from 'node:path'
-import ts from 'typescript'
 import { sharedProtocolFolders, nestedProtocols, type ZoneRule } from './import-table.ts'
+import { importsOf, type Import } from './imports.ts'
 import type { SourceText } from './repository.ts'
-import { nodesOf, locationOf } from './syntax.ts'
-
-interface Import {
-  readonly location: string
-  readonly from: string
-  readonly specifier: string
-  readonly typesOnly: boolean
-  /** Whether it is a dynamic `import()`. */
-  readonly isDynamic: boolean
-}
 
 /** Reports every import that the table does not allow. */
 export function importOffences(
@@ -101,54 +91,6 @@ export function zoneOf(path: string): string | undefined {
 /** The folder of a file of the renderer; undefined for other files. */
 export function rendererFolderOf(path: string): string | undefined {
   return path.startsWith('src/renderer/') ? posix.dirname(path) : undefined
-}
-
-function importsOf(file: SourceText): Import[] {
-  const found: Import[] = []
-  for (const node of nodesOf(file)) {
-    const specifier = specifierOf(node)
-    if (specifier === undefined) continue
-    found.push({
-      location: locationOf(file, node),
-      from: file.path,
-      specifier: specifier.text,
-      typesOnly: isTypesOnly(node),
-      isDynamic: ts.isCallExpression(node),
-    })
-  }
-  return found
-}
-
-/** Returns the specifier of an import or export statement, an `import()`, or a `new URL(…, import.meta.url)`. */
-function specifierOf(node: ts.Node): ts.StringLiteralLike | undefined {
-  if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) return asText(node.moduleSpecifier)
-  if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) return asText(node.argument.literal)
-  if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword) {
-    return asText(node.arguments[0])
-  }
-  if (ts.isNewExpression(node) && node.expression.getText() === 'URL') {
-    const [file, base] = node.arguments ?? []
-    const isSource = /^\.{1,2}\/.*\.[jt]s$/.test(asText(file)?.text ?? '')
-    return isSource && base?.getText() === 'import.meta.url' ? asText(file) : undefined
-  }
-  return undefined
-}
-
-function asText(node: ts.Node | undefined): ts.StringLiteralLike | undefined {
-  return node !== undefined && ts.isStringLiteralLike(node) ? node : undefined
-}
-
-function isTypesOnly(node: ts.Node): boolean {
-  if (ts.isImportTypeNode(node)) return true
-  if (ts.isExportDeclaration(node)) return node.isTypeOnly
-  if (!ts.isImportDeclaration(node)) return false
-  const clause = node.importClause
-  if (clause === undefined) return false
-  if (clause.phaseModifier === ts.SyntaxKind.TypeKeyword) return true
-  const names = clause.namedBindings
-  return clause.name === undefined && names !== undefined && ts.isNamedImports(names)
-    ? names.elements.length > 0 && names.elements.every((element) => element.isTypeOnly)
-    : false
 }
 
 function offencesOfImport(found: Import, table: Readonly<Record<string, ZoneRule>>): string[] {

@@ -1,16 +1,15 @@
-import { parse as parseComponent } from '@vue/compiler-sfc'
 import ts from 'typescript'
 import type { SourceText } from './repository.ts'
+import { scriptOf } from './script.ts'
 
 const parsed = new WeakMap<SourceText, ts.SourceFile>()
 const flattened = new WeakMap<SourceText, readonly ts.Node[]>()
 
-/** Returns the syntax tree of a file. For a Vue file it parses the script block and keeps the original line numbers. */
+/** Returns the syntax tree of a file. */
 export function syntaxOf(file: SourceText): ts.SourceFile {
   const cached = parsed.get(file)
   if (cached !== undefined) return cached
-  const text = file.path.endsWith('.vue') ? scriptOf(file) : file.text
-  const tree = ts.createSourceFile(file.path, text, ts.ScriptTarget.ES2023, true, ts.ScriptKind.TS)
+  const tree = ts.createSourceFile(file.path, scriptOf(file), ts.ScriptTarget.ES2023, true, ts.ScriptKind.TS)
   parsed.set(file, tree)
   return tree
 }
@@ -41,12 +40,6 @@ export function locationOf(file: SourceText, node: ts.Node): string {
 /** Returns the 1-based line number of a position in the file. */
 export function lineOf(file: SourceText, position: number): number {
   return syntaxOf(file).getLineAndCharacterOfPosition(position).line + 1
-}
-
-function scriptOf(file: SourceText): string {
-  const { descriptor } = parseComponent(file.text, { filename: file.path })
-  const block = descriptor.scriptSetup ?? descriptor.script
-  return block === null ? '' : '\n'.repeat(block.loc.start.line - 1) + block.content
 }
 
 export function lineCountOf({ text }: SourceText): number {
