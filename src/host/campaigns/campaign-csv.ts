@@ -11,22 +11,28 @@ import { cellSettingsOf } from './cells.ts'
 
 type Field = string | number
 
+interface MeasureColumn {
+  readonly name: string
+  readonly measure: CampaignMeasure
+}
+
 /** One row per cell: its settings and counts, then each measure's mean, 95 % confidence interval and sample size. */
 export function cellsCsv(file: CampaignFile): string {
+  const columns = measureColumns(file)
   const header = [
     ...settingColumns(file),
     'runs',
     'failed',
     'neverRecovered',
-    ...measureColumns(file).flatMap((name) => ['mean', 'low', 'high', 'n'].map((part) => `${name}_${part}`)),
+    ...columns.flatMap(({ name }) => ['mean', 'low', 'high', 'n'].map((part) => `${name}_${part}`)),
   ]
   const rows = campaignResult(file).cells.map(({ settings, runs, failed, neverRecovered, measures }) => [
     ...settingFields(settings, file),
     runs,
     failed,
     neverRecovered ?? '',
-    ...campaignMeasures.flatMap((name): Field[] => {
-      const interval = measures[name]
+    ...columns.flatMap(({ measure }): Field[] => {
+      const interval = measures[measure]
       if (interval === null) return ['', '', '', 0]
       return [interval.mean, interval.low ?? '', interval.high ?? '', interval.runs]
     }),
@@ -36,6 +42,7 @@ export function cellsCsv(file: CampaignFile): string {
 
 /** One row per run: its settings, seed, verdict, violated checks and measures. */
 export function runsCsv(file: CampaignFile): string {
+  const columns = measureColumns(file)
   const header = [
     ...settingColumns(file),
     'seed',
@@ -43,7 +50,7 @@ export function runsCsv(file: CampaignFile): string {
     'violations',
     'allowedViolations',
     'neverRecovered',
-    ...measureColumns(file),
+    ...columns.map(({ name }) => name),
   ]
   const rows = cellSettingsOf(file.plan).flatMap((settings, cell) => {
     const fields = settingFields(settings, file)
@@ -56,7 +63,7 @@ export function runsCsv(file: CampaignFile): string {
         violatedChecks(run, true),
         violatedChecks(run, false),
         file.format === 1 ? '' : Number(run.neverRecovered),
-        ...campaignMeasures.map((name) => run.measures[name] ?? ''),
+        ...columns.map(({ measure }) => run.measures[measure] ?? ''),
       ])
   })
   return csvText([header, ...rows])
@@ -78,13 +85,14 @@ function settingFields(settings: readonly Setting[], { deadlineMs }: CampaignFil
 }
 
 /**
- * Returns the column names of the measures. A measure stored under an earlier definition gets a suffix, so that it is
- * not mistaken for the current measure.
+ * The measures' columns. A measure stored under an earlier definition keeps its column, and is repeated at the end with
+ * a suffix that marks it.
  */
-function measureColumns({ earlierDefinition }: CampaignFile): string[] {
-  const nameOf = (measure: CampaignMeasure): string =>
-    earlierDefinition.includes(measure) ? `${measure}EarlierDefinition` : measure
-  return campaignMeasures.map(nameOf)
+function measureColumns({ earlierDefinition }: CampaignFile): MeasureColumn[] {
+  return [
+    ...campaignMeasures.map((measure) => ({ name: measure, measure })),
+    ...earlierDefinition.map((measure) => ({ name: `${measure}EarlierDefinition`, measure })),
+  ]
 }
 
 function violatedChecks({ violations }: StoredSeedResult, isGuaranteed: boolean): string {

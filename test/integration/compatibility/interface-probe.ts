@@ -4,6 +4,7 @@
  */
 import { copyFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { parse } from 'csv-parse/sync'
 import type { runCommandLine } from '../../../src/cli/command-line.ts'
 
 type Ask = (route: string, ...parameters: readonly unknown[]) => Promise<unknown>
@@ -15,7 +16,7 @@ export interface Checkout {
   readonly channels: readonly string[]
 }
 
-/** For each subject, the words that a program may rely on: flags, ids, JSON paths or an exit code. */
+/** For each subject, the words that a program may rely on: flags, ids, JSON paths, CSV columns or an exit code. */
 export type Observations = Record<string, string[]>
 
 /** A word that starts with `@` is a file in the scratch folder. */
@@ -63,6 +64,22 @@ const commands = [
   'theory availability --set n=5 --set p=0.9 --json',
 ]
 
+/** The campaigns that the releases stored, whose tables have different columns. */
+const campaigns = [
+  '6c409736/campaigns/finished',
+  '28ac5f2d/campaigns/finished',
+  '001e295a/campaigns/finished',
+  '001e295a/campaigns/placements',
+]
+
+const csvCommands = [
+  ...campaigns.flatMap((name) =>
+    ['--csv', '--csv-runs'].map((flag) => `campaign --resume @${name}.campaign ${flag}`),
+  ),
+  'report @ok.faultline --format csv',
+  'labs check @28ac5f2d/hand-ins/one-primary.handin --labs @28ac5f2d/labs --seeds 1 --csv',
+]
+
 /** Below these keys, the names are a run's data or a protocol's internals. */
 const opaque = new Set(['values', 'memory', 'tables', 'message', 'note', 'event', 'events', 'byKind'])
 
@@ -71,16 +88,20 @@ export async function observe(checkout: Checkout, folder: string): Promise<Obser
   const seen: Observations = { routes: [...checkout.channels] }
   await observeHelp(checkout, [], seen)
   writeFileSync(join(folder, 'pending.edn'), '{:type :invoke, :process 0, :f :write, :value 1}\n')
+  const wordsOf = (command: string): string[] =>
+    command.split(' ').map((word) => (word.startsWith('@') ? join(folder, word.slice(1)) : word))
   for (const command of commands) {
-    const words = command
-      .split(' ')
-      .map((word) => (word.startsWith('@') ? join(folder, word.slice(1)) : word))
+    const words = wordsOf(command)
     const { code, out } = await execute(checkout, words)
     // An earlier release lacks some of the commands.
     if (out === '' && !command.includes('no-such')) continue
     const value: unknown = out === '' ? null : JSON.parse(out)
     seen[command] = [`exit=${code}`, ...new Set(pathsOf(value))]
     if (words.length === 2 && out !== '') seen[`ids of ${words[0]!}`] = idsOf(value)
+  }
+  for (const command of csvCommands) {
+    const [header] = parse((await execute(checkout, wordsOf(command))).out, { bom: true, to: 1 })
+    if (header !== undefined) seen[command] = header
   }
   await observeRoutes(await checkout.start(join(folder, 'new-data')), folder, seen)
   return seen

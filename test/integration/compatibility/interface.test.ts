@@ -24,7 +24,7 @@ const documented: Record<string, Observations> = {
   [secondRelease]: { 'labs check @hand-ins/two-phase-commit-blocks --json': ['exit=2'] },
 }
 
-test('the commands, flags, ids, JSON keys, exit codes and routes of every release still exist', async () => {
+test('the commands, flags, ids, JSON keys, CSV columns, exit codes and routes of every release still exist', async () => {
   const folder = scratchFolder()
   unpackReleases(folder)
   vi.stubEnv('FAULTLINE_DATA', join(folder, 'new-data'))

@@ -173,4 +173,9 @@ async function checkServed(
     if (value !== undefined) expect(await ask(route), route).toMatchObject(value)
   if (campaign === undefined) return
   expect(await ask('campaigns.get')).toMatchObject({ result: { ...campaign, earlierDefinition } })
+  // interface.test.ts pins the columns that the command prints.
+  for (const [format, flag] of Object.entries({ cells: '--csv', runs: '--csv-runs' })) {
+    const { out } = await faultline('campaign', '--resume', join(dataFolder, 'last.campaign'), flag)
+    expect(await ask('campaigns.export', format)).toMatchObject({ content: out })
+  }
 }

@@ -1,5 +1,8 @@
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
 import { cellsCsv, runsCsv } from '../../../src/host/campaigns/campaign-csv.ts'
+import { releasedCopy } from '../released-fixtures.ts'
 import { smallCampaign, rowsOf } from './small-campaign.ts'
 
 test("a cell's row has its mean and Student's t interval, and leaves a missing measure empty", () => {
@@ -23,3 +26,23 @@ test.each([cellsCsv, runsCsv])('formula-like text is escaped, and negative numbe
   const rows = rowsOf(csv(smallCampaign(null, { path: 'name', values: ['=SUM(1,"2")', -5] })))
   expect([rows[0]!.name, rows.at(-1)!.name]).toEqual([`'=SUM(1,"2")`, '-5'])
 })
+
+test.each([
+  ['cells', cellsCsv, ['_mean', '_low', '_high', '_n']],
+  ['runs', runsCsv, ['']],
+])(
+  'in the table of %s, a redefined measure keeps its columns and is repeated with a mark',
+  (_, csv, parts) => {
+    const file = CampaignFile.resume(join(releasedCopy('28ac5f2d', 'campaigns'), 'finished.campaign'))
+    const rows = rowsOf(csv(file))
+    file.close()
+    const current = Object.keys(rowsOf(csv(smallCampaign(null)))[0]!)
+    expect(Object.keys(rows[0]!).slice(0, current.length)).toEqual(current)
+    expect(current.join()).not.toContain('EarlierDefinition')
+    for (const part of parts) {
+      const values = rows.map((row) => row[`recoveryMs${part}`])
+      expect(values.some(Boolean)).toBe(true)
+      expect(rows.map((row) => row[`recoveryMsEarlierDefinition${part}`])).toEqual(values)
+    }
+  },
+)
