@@ -2,6 +2,7 @@
 import { sqliteErrorMessage, memoryDatabase, openDatabase } from '#platform/database.ts'
 import { pathExists, remove } from '#platform/files.ts'
 import { appVersion, buildId } from '#platform/shipped.ts'
+import { areMeasuresCurrent, measuresVersion, redefinedSince } from '../../core/measure/definitions.ts'
 import { campaignMeasures, type CampaignMeasure } from '../../core/measure/metric-keys.ts'
 import type { CampaignPlan, SeedResult } from '../../contract/campaign.ts'
 import { campaignGuard } from '../../contract/guard/campaign-guard.ts'
@@ -15,13 +16,11 @@ import { recordedExperiment } from '../recording/recording-guard.ts'
 /** "FLTC" in ASCII. */
 const applicationId = 0x464c5443
 /**
- * SQLite's `user_version`, which format 1 left at 0. Raise it when a column changes its meaning. A new measure needs no new
+ * SQLite's `user_version`, which format 1 left at 0. It rises when a column changes its meaning. A new measure needs no new
  * format: columns are read by name, and a missing one reads as null.
  */
-const format = 3
+const format = measuresVersion
 const checkpointMs = 250
-const redefinedInFormat2: readonly CampaignMeasure[] = ['availability', 'recoveryMs']
-const redefinedInFormat3: readonly CampaignMeasure[] = ['recoveryMs']
 const numberColumns = ['neverRecovered', ...campaignMeasures]
 
 export interface StoredSeedResult extends SeedResult {
@@ -56,14 +55,14 @@ export class CampaignFile {
   get isOfThisBuild(): boolean {
     return (
       this.versions === buildId() &&
-      this.format === format &&
+      areMeasuresCurrent(this.format) &&
       ['sites', ...numberColumns].every((name) => this.#columns.has(name))
     )
   }
 
   /** The measures that this file holds under an earlier definition. */
   get earlierDefinition(): readonly CampaignMeasure[] {
-    return this.format === 1 ? redefinedInFormat2 : this.format === 2 ? redefinedInFormat3 : []
+    return redefinedSince(this.format)
   }
 
   /** The availability deadline that all cells share, if there is one. */

@@ -5,6 +5,7 @@ import { canonicalJson } from '../../core/base/canonical-json.ts'
 import type { Json } from '../../core/base/json.ts'
 import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
+import { measuresVersion } from '../../core/measure/definitions.ts'
 import { nodeIdsOf, type NodeId } from '../../core/model/identity.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
@@ -81,6 +82,7 @@ export class RunDraft {
       experiment: canonicalText(experiment),
       verdicts: JSON.stringify(verdicts),
       measures: JSON.stringify(measures),
+      measuresVersion,
       ...(parent === undefined ? {} : { parent: JSON.stringify(parent) }),
       ...(shrunk === undefined ? {} : { shrunk: JSON.stringify(shrunk) }),
     })
@@ -171,7 +173,7 @@ export function checkLength(actual: number, expected: number): void {
   if (actual !== expected) throw new UserError(textFor('runFile.truncated', { actual, expected }))
 }
 
-type Meta = (name: string, fallback?: string) => string
+export type Meta = (name: string, fallback?: string) => string
 
 /** Returns a lookup for the `meta` table. A missing name without a fallback throws a `UserError`. */
 export function metaOf(database: Database): Meta {

@@ -146,6 +146,8 @@ export function writeRunFile(path: string, run: TracedRun, pageCountMax?: number
 /** A run file that is open for reading. */
 export interface RunFile {
   readonly record: RunRecord
+  /** Whether the measures were computed from the trace, because the stored ones have other definitions. */
+  readonly isRemeasured: boolean
   /** Read from the file on each iteration. */
   readonly trace: Trace
   /** The events after `seq`, read lazily. */
@@ -195,11 +197,12 @@ export function openRunFile(path: string, validation?: 'trusting'): RunFile {
   }
   try {
     const content = withFileErrors(() => contentOf(database, version))
+    const { isRemeasured, ...assessment } = withFileErrors(() =>
+      storedMeasures({ path, version, database, content }),
+    )
     const file: RunFile = {
-      record: {
-        ...content.record,
-        ...withFileErrors(() => storedMeasures({ path, version, database, content })),
-      },
+      record: { ...content.record, ...assessment },
+      isRemeasured,
       trace: {
         length: content.eventCount,
         [Symbol.iterator]: () => iterateWithFileErrors(() => content.store().trace, path),

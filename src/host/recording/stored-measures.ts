@@ -1,17 +1,17 @@
 /** Reads the metrics that are stored in a run file. */
-import { record, wholeNumber } from '../../contract/guard/field.ts'
+import { isObject, record, wholeNumber } from '../../contract/guard/field.ts'
 import { validateWith } from '../../contract/guard/validate.ts'
 import { measuresGuard } from '../../contract/guard/run-guard.ts'
 import { withLostWrite } from '../../core/check/run/lost-write-verdict.ts'
+import { areMeasuresCurrent } from '../../core/measure/definitions.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import { createMeter } from '../../core/measure/meter.ts'
 import type { Database } from '../../platform/database.ts'
 import { runMeterOptions, type RunAssessment } from '../../core/experiment/run-checker.ts'
-import { metaOf, type RunContent } from './run-content.ts'
+import { withoutUnconfirmedLostWrites } from '../../core/experiment/overloaded-measures.ts'
+import { metaOf, type Meta, type RunContent } from './run-content.ts'
 import { withApplicability } from '../../core/experiment/applicability.ts'
 
-/** Earlier run file formats define availability differently and have no consistency measures. */
-const currentSinceFormat = 3
 const cachedMax = 200
 const count = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 const countsGuard = record({ ok: count, fail: count, info: count })
@@ -25,25 +25,34 @@ interface OpenFile {
   readonly content: RunContent
 }
 
+export interface StoredAssessment extends RunAssessment {
+  readonly isRemeasured: boolean
+}
+
 /**
- * Returns the measures and verdicts of a run file. For an earlier format, the measures are recomputed from the trace
- * and cached, and the verdicts' anomalies are renamed to match. The file is not changed.
+ * Returns the measures and verdicts of a run file. If the file has other definitions, the measures are recomputed from
+ * the trace and cached, and the verdicts' anomalies are renamed to match. The file is not changed.
  */
-export function storedMeasures({ path, version, database, content }: OpenFile): RunAssessment {
+export function storedMeasures({ path, version, database, content }: OpenFile): StoredAssessment {
   const meta = metaOf(database)
-  const stored: unknown = version >= currentSinceFormat ? JSON.parse(meta('measures')) : null
-  if (version >= currentSinceFormat && !lacksDisruptions(stored))
-    return { verdicts: content.record.verdicts, measures: validateWith(measuresGuard, stored, 'measures') }
+  if (areMeasuresCurrent(measuresVersionOf(version, meta))) {
+    const measures = validateWith(measuresGuard, JSON.parse(meta('measures')), 'measures')
+    return { verdicts: content.record.verdicts, measures, isRemeasured: false }
+  }
   const key = `${meta('contentHash')} ${path}`
   const assessment = recomputed.get(key) ?? remeasured(content, version === 1 ? recordedCounts(database) : {})
   if (recomputed.size >= cachedMax) recomputed.clear()
   recomputed.set(key, assessment)
-  return assessment
+  return { ...assessment, isRemeasured: true }
 }
 
-/** Detects measures from before disruptions were recorded. Those also define recovery time differently. */
-function lacksDisruptions(stored: unknown): boolean {
-  return typeof stored === 'object' && stored !== null && 'recoveries' in stored && !('disruptions' in stored)
+/** Releases up to 0.3.0 stored no version. Versions 2 and 3 share run format 3, and only version 3 has disruptions. */
+function measuresVersionOf(runFormat: number, meta: Meta): number {
+  if (runFormat < 3) return 1
+  const stored = meta('measuresVersion', '')
+  if (stored !== '') return Number(stored)
+  const measures: unknown = JSON.parse(meta('measures'))
+  return isObject(measures) && 'disruptions' in measures ? 3 : 2
 }
 
 /**
@@ -64,6 +73,6 @@ function remeasured(content: RunContent, recorded: Partial<Measures>): RunAssess
       verdicts.map((verdict) => withLostWrite(verdict, () => meter.lostWrites())),
       experiment,
     ),
-    measures: { ...meter.snapshot(), ...recorded },
+    measures: withoutUnconfirmedLostWrites({ ...meter.snapshot(), ...recorded }, verdicts),
   }
 }

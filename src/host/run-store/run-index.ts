@@ -14,7 +14,8 @@ import { appVersion, buildId } from '#platform/shipped.ts'
 import { reasonOf, UserError } from '../../contract/user-error.ts'
 import type { RunSummary } from '../../contract/run.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
-import { readFormatVersion, formatVersion } from '../recording/run-file.ts'
+import type { RunFile } from '../recording/run-file.ts'
+import { summarizeAndClose } from './file-summary.ts'
 
 export interface IndexEntry {
   readonly summary: RunSummary | null
@@ -23,17 +24,17 @@ export interface IndexEntry {
 }
 
 /**
- * The summaries of a library's runs. A run of an earlier format is summarized from its whole trace, which takes seconds,
+ * The summaries of a library's runs. A run with outdated measures is measured from its whole trace, which takes seconds,
  * so those summaries are also cached in a folder. The cache is disposable: any failure to use it is a miss.
  */
 export class RunIndex {
   readonly #folder: string
-  readonly #summarize: (path: string) => RunSummary
+  readonly #open: (path: string) => RunFile
   readonly #entries = new Map<string, { readonly key: string; readonly entry: IndexEntry }>()
 
-  constructor(cacheFolder: string, summarize: (path: string) => RunSummary) {
+  constructor(cacheFolder: string, open: (path: string) => RunFile) {
     this.#folder = cacheFolder
-    this.#summarize = summarize
+    this.#open = open
   }
 
   /** `revealed`: the labs whose injected bug a summary may name. */
@@ -64,17 +65,17 @@ export class RunIndex {
   }
 
   #summary(id: string, path: string, fileKey: string): RunSummary {
-    const format = tryOrNull(() => readFormatVersion(path))
-    if (format === null || format === formatVersion) return this.#summarize(path)
-    const key = `${appVersion()} ${buildId()} ${fileSize(path)} ${fileKey}`
-    const file = joinPath(this.#folder, `${id}.json`)
-    const cached = tryOrNull(() => JSON.parse(readText(file)) as { key: string; summary: RunSummary })
-    if (cached?.key === key) return cached.summary
-    const summary = this.#summarize(path)
-    tryOrNull(() => {
-      makeFolder(this.#folder)
-      writeAtomically(file, JSON.stringify({ key, summary }))
-    })
+    const key = (): string => `${appVersion()} ${buildId()} ${fileSize(path)} ${fileKey}`
+    const cacheFile = joinPath(this.#folder, `${id}.json`)
+    const cached = tryOrNull(() => JSON.parse(readText(cacheFile)) as { key: string; summary: RunSummary })
+    if (cached !== null && cached.key === key()) return cached.summary
+    const file = this.#open(path)
+    const summary = summarizeAndClose(file)
+    if (file.isRemeasured)
+      tryOrNull(() => {
+        makeFolder(this.#folder)
+        writeAtomically(cacheFile, JSON.stringify({ key: key(), summary }))
+      })
     return summary
   }
 }

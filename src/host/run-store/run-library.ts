@@ -61,7 +61,7 @@ import type { SeedRange } from '../../core/lab/program.ts'
 import { gradeSubmission } from '../labs/submission-grading.ts'
 import { submittedRun } from '../labs/submitted-run.ts'
 import { narrativeOfRecord } from '../recording/run-narrative.ts'
-import { summarizeAndClose, withResolvedOrigins } from './file-summary.ts'
+import { withResolvedOrigins } from './file-summary.ts'
 import { labRun } from './lab-run.ts'
 import { RunImporter } from './run-importer.ts'
 import { RunIndex, type IndexEntry } from './run-index.ts'
@@ -102,7 +102,7 @@ export class RunLibrary {
     this.#notify = notify
     this.#debugService = fileDebugService(parentFolder(folders.runs))
     this.#index = new RunIndex(joinPath(parentFolder(folders.runs), 'summary-cache'), (path) =>
-      summarizeAndClose(this.#read(path)),
+      this.#read(path),
     )
     this.#analyses = new RunAnalyses(notify)
     this.#importer = new RunImporter(

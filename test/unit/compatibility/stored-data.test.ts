@@ -15,12 +15,16 @@ import { writeAtomically } from '../../../src/platform/node/files.ts'
 import { CampaignFile } from '../../../src/host/campaigns/campaign-file.ts'
 import { parseSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { parseLab } from '../../../src/host/labs/lab-file.ts'
-import { summarizeAndClose } from '../../../src/host/run-store/file-summary.ts'
 import { RunLibrary } from '../../../src/host/run-store/run-library.ts'
 import { RunIndex } from '../../../src/host/run-store/run-index.ts'
 import { convertJournal } from '../../../src/host/recording/legacy-journal.ts'
 import { findUnfinishedRuns } from '../../../src/host/recording/unfinished-runs.ts'
-import { openRunFile, RunFileWriter } from '../../../src/host/recording/run-file.ts'
+import {
+  openRunFile,
+  readRunFile,
+  RunFileWriter,
+  writeRunFile,
+} from '../../../src/host/recording/run-file.ts'
 import { SettingsStore } from '../../../src/host/settings.ts'
 import { parseExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
@@ -110,21 +114,31 @@ describe('a migration that was killed', () => {
   })
 })
 
-test('an old run is summarized once across starts, until it changes or its secret is revealed', () => {
-  const path = join(releasedCopy(secondRelease, 'runs'), 'raft-simulated.faultline')
-  const [original, cache] = [readFileSync(path), scratchFolder()]
-  const summarize = vi.fn((file: string) => summarizeAndClose(openRunFile(file, 'trusting')))
-  const start = (...revealed: string[]): unknown => new RunIndex(cache, summarize).entry('a', path, revealed)
-  const first = start()
-  expect(start()).toEqual(first)
-  expect(summarize).toHaveBeenCalledTimes(1)
-  writeFileSync(join(cache, 'a.json'), '{')
-  expect(start()).toEqual(first)
-  utimesSync(path, 1, 1)
-  start()
-  start('a-lab')
-  expect(summarize).toHaveBeenCalledTimes(4)
-  expect(readFileSync(path).equals(original)).toBe(true)
+test.each([secondRelease, '28ac5f2d'])(
+  'a run of release %s is summarized once across starts, until it changes or its secret is revealed',
+  (release) => {
+    const path = join(releasedCopy(release, 'runs'), 'raft-simulated.faultline')
+    const [original, cache] = [readFileSync(path), scratchFolder()]
+    const open = vi.fn((file: string) => openRunFile(file, 'trusting'))
+    const start = (...revealed: string[]): unknown => new RunIndex(cache, open).entry('a', path, revealed)
+    const first = start()
+    expect(start()).toEqual(first)
+    expect(open).toHaveBeenCalledTimes(1)
+    writeFileSync(join(cache, 'a.json'), '{')
+    expect(start()).toEqual(first)
+    utimesSync(path, 1, 1)
+    start()
+    start('a-lab')
+    expect(open).toHaveBeenCalledTimes(4)
+    expect(readFileSync(path).equals(original)).toBe(true)
+  },
+)
+
+test('the summary of a run with current measures is not cached', () => {
+  const [cache, path] = [scratchFolder(), join(scratchFolder(), 'a.faultline')]
+  writeRunFile(path, readRunFile(join(releasedCopy(firstRelease, 'runs'), 'raft-simulated.faultline')))
+  expect(new RunIndex(cache, openRunFile).entry('a', path, [])).toMatchObject({ summary: { id: 'a' } })
+  expect(readdirSync(cache)).toEqual([])
 })
 
 describe('an interrupted command', () => {

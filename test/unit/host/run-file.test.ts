@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from
 import { join } from 'node:path'
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
+import { contentHash, metaOf } from '../../../src/host/recording/run-content.ts'
 import {
   dropExtras,
   writeExtras,
@@ -11,6 +12,7 @@ import {
   writeNotes,
   writeRunFile,
 } from '../../../src/host/recording/run-file.ts'
+import { openDatabase } from '../../../src/platform/node/database.ts'
 import { sampleRun } from './sample-run.ts'
 import { scratchFolder } from './scratch-folder.ts'
 
@@ -43,6 +45,21 @@ describe('a run file', () => {
     expect(file.events(10, 5).map((event) => event.seq)).toEqual([11, 12, 13, 14, 15])
     file.close()
   })
+
+  test.each([-1, 0, 1])(
+    'is measured again unless its definitions are current (versions differ by %d)',
+    (offset) => {
+      writeRunFile(path, { ...run, measures: { ...run.measures, leaderChanges: 99 } })
+      const database = openDatabase(path, { mode: 'change' })
+      const stored = Number(metaOf(database)('measuresVersion'))
+      database.run("UPDATE meta SET value = ? WHERE name = 'measuresVersion'", String(stored + offset))
+      database.run("UPDATE meta SET value = ? WHERE name = 'contentHash'", contentHash(database))
+      database.close()
+      const { measures, verdicts } = readRunFile(path)
+      expect(measures).toEqual(offset === 0 ? { ...run.measures, leaderChanges: 99 } : run.measures)
+      expect(verdicts).toEqual(run.verdicts)
+    },
+  )
 
   test('is not changed by being opened', () => {
     writeRunFile(path, run)

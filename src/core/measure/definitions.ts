@@ -1,0 +1,24 @@
+/** The versions of the measures' definitions. Runs and campaigns store the version under which they were measured. */
+import { campaignMeasures, type CampaignMeasure } from './metric-keys.ts'
+
+/**
+ * To redefine any measure, add a row that lists the campaign measures affected, which may be none. Stored runs are then
+ * measured again from their trace. Stored campaigns have no traces, so those measures are marked.
+ */
+const versions: readonly { readonly version: number; readonly redefined: readonly CampaignMeasure[] }[] = [
+  { version: 2, redefined: ['availability', 'recoveryMs'] },
+  { version: 3, redefined: ['recoveryMs'] },
+]
+
+/** Also the format number of campaign files. */
+export const measuresVersion = Math.max(...versions.map(({ version }) => version))
+
+export function areMeasuresCurrent(storedVersion: number): boolean {
+  return storedVersion === measuresVersion
+}
+
+/** The campaign measures that have another definition now than in that version, in the order of their columns. */
+export function redefinedSince(storedVersion: number): CampaignMeasure[] {
+  const later = versions.filter(({ version }) => version > storedVersion)
+  return campaignMeasures.filter((name) => later.some(({ redefined }) => redefined.includes(name)))
+}
