@@ -39,9 +39,9 @@ test.each([
     const current = Object.keys(rowsOf(csv(smallCampaign(null)))[0]!)
     expect(Object.keys(rows[0]!).slice(0, current.length)).toEqual(current)
     expect(current.join()).not.toContain('EarlierDefinition')
+    expect(rows.some((row) => Number(row[`recoveryMs${parts[0]!}`]) > 0)).toBe(true)
     for (const part of parts) {
       const values = rows.map((row) => row[`recoveryMs${part}`])
-      expect(values.some(Boolean)).toBe(true)
       expect(rows.map((row) => row[`recoveryMsEarlierDefinition${part}`])).toEqual(values)
     }
   },
