@@ -266,6 +266,7 @@ export class EventPairing {
     if (event.rest !== undefined) operation.rest = { ...operation.rest, ...event.rest }
     operation.isImplied = event.isImplied === true
     operation.node = event.node ?? operation.node
+    if (event.isFinal === true) operation.isFinal = true
     if (event.type === 'info') {
       this.#processStates.set(name, { retired: event.location.line, mayContinue: operation.isImplied })
       return
@@ -310,6 +311,7 @@ export class EventPairing {
       rest,
       isImplied: false,
     }
+    if (event.isFinal === true) draft.isFinal = true
     if (transaction !== undefined) draft.transaction = transaction
     return draft
   }

@@ -6,7 +6,7 @@ import { collectionHeaderOf, type CollectionHeader } from './collection-line.ts'
 import type { CsvCells } from './csv-cells.ts'
 import { EventPairing, type EventOrder } from './event-pairing.ts'
 import { eventTypeNamed, layoutOf, mappedTarget, recogniseColumn } from './field-names.ts'
-import { eventOf, nemesis, type RecordContext } from './history-event.ts'
+import { eventOf, isFinal, nemesis, type RecordContext } from './history-event.ts'
 import type { HistoryPart } from './history-part.ts'
 import {
   HistoryParseError,
@@ -167,6 +167,7 @@ export class HistoryBuilder {
     if (context.columns.layout === 'events') return this.pairing.observe(eventOf(fields, location, context))
     const normalizedFields = this.#isExport ? withPlainArguments(fields, location) : fields
     const operation = operationOf(normalizedFields, location, this.#operations.length, this.header, context)
+    if (isFinal(fields)) operation.isFinal = true
     if (fields.transaction !== undefined) operation.transaction = fields.transaction
     const { process, f, input: value, call, return: end } = operation
     if (process === nemesis) this.#faults.push({ f, value, call, return: end === Infinity ? call : end })

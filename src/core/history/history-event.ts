@@ -33,6 +33,7 @@ export interface HistoryEvent {
   readonly rest?: Fields['rest']
   readonly transaction?: Json | undefined
   readonly node?: string | undefined
+  readonly isFinal?: boolean
 }
 
 export const nemesis = 'nemesis'
@@ -83,7 +84,12 @@ export function eventOf(fields: Fields, location: TextLocation, context: RecordC
     rest: fields.rest,
     transaction: fields.transaction,
     node: nodeOf(fields, context),
+    isFinal: isFinal(fields),
   }
+}
+
+export function isFinal({ final }: Fields): boolean {
+  return final === true || final === 1
 }
 
 /** Returns the name of a record's node, if it has one. */

@@ -27,6 +27,7 @@ export type HistoryField =
   | 'expected'
   | 'transaction'
   | 'node'
+  | 'final'
 
 /** The fields that a column can be mapped to, in the order in which to offer them. */
 export const layoutFields: { readonly [layout in RecordLayout]: readonly HistoryField[] } = {
@@ -43,6 +44,7 @@ export const layoutFields: { readonly [layout in RecordLayout]: readonly History
     'outcome',
     'transaction',
     'node',
+    'final',
     'txn',
     'outputKnown',
   ],
@@ -59,6 +61,7 @@ export const layoutFields: { readonly [layout in RecordLayout]: readonly History
     'index',
     'transaction',
     'node',
+    'final',
   ],
 }
 

@@ -30,6 +30,8 @@ export interface RecordedOperation {
   readonly outcome: Outcome
   /** The node that the client sent it to, if the history says. */
   readonly node?: string | undefined
+  /** Set on a read that the test made at its end, after the system had recovered, as with Jepsen's `:final? true`. */
+  readonly isFinal?: true
 }
 
 /** A record of the nemesis as it was written, such as `start-partition`. Its times are on the operations' clock. */
