@@ -44,6 +44,7 @@ export function* collectionHistory({
     return: end,
     outcome,
     node,
+    isFinal,
   } of operations) {
     const processNumber = /^p(0|[1-9]\d{0,14})$/.exec(process)?.[1]
     const times = { call: timeOf(call), return: Number.isFinite(end) ? timeOf(end) : null }
@@ -52,6 +53,7 @@ export function* collectionHistory({
       ...times,
       status: outcome,
       node,
+      final: isFinal,
     }
     if (isTransactional) yield line({ ...common, txn: outcome === 'ok' ? output : input })
     else

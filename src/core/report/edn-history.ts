@@ -61,6 +61,7 @@ export function* ednHistory(history: RecordedHistory): Generator<string> {
       `:value ${hasKeys ? `[${ednValue(operation.key)} ${value}]` : value}`,
       ...(hasTimes ? [`:time ${Math.round(time * 1000)}`] : []),
       ...(operation.node === undefined ? [] : [`:node ${ednValue(operation.node)}`]),
+      ...(operation.isFinal === true ? [':final? true'] : []),
     ]
     yield `{${members.join(', ')}}\n`
   }

@@ -10,7 +10,7 @@ const jepsen = `
 {:process 0 :type :invoke :f :write :value 1 :time 1000 :node "n1"}
 {:process :nemesis :type :info :f :start-partition :value [:isolated {"n1" #{"n2"}}] :time 2000}
 {:process 0 :type :ok :f :write :value 1 :time 3000}
-{:process 1 :type :invoke :f :read :value nil :time 4000}
+{:process 1 :type :invoke :f :read :value nil :time 4000 :final? true}
 {:process 1 :type :ok :f :read :value 1 :time 5000 :node "n2"}
 {:process :nemesis :type :info :f :stop-partition :value :network-healed :time 6000}`
 const faults = [
@@ -56,8 +56,9 @@ describe('the records of the nemesis', () => {
 test.each([
   ['history/1', collectionHistory],
   ['EDN', ednHistory],
-])('an export as %s keeps nodes and faults', (_, write) => {
+])('an export as %s keeps nodes, faults and final reads', (_, write) => {
   const text = [...write(read(jepsen))].join('')
   expect(nodes(text)).toEqual(['n1', 'n2'])
   expect(read(text).faults).toEqual(faults)
+  expect(read(text).operations.map(({ isFinal }) => isFinal)).toEqual([undefined, true])
 })
