@@ -7,7 +7,6 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
-  renameSync,
   statSync,
   symlinkSync,
 } from 'node:fs'
@@ -18,7 +17,7 @@ import { textFor, type CatalogueText } from '../core/text/catalogue-text.ts'
 import { isHistoryEvent, maelstromFiles } from '../host/run-store/maelstrom-files.ts'
 import type { CheckedRun } from '../host/recording/recorded-run.ts'
 import type { RunOptions } from '../host/run/run-experiment.ts'
-import { remove } from '../platform/node/files.ts'
+import { move, remove } from '../platform/node/files.ts'
 
 export type RunEvent = Parameters<NonNullable<RunOptions['onEvent']>>[0]
 
@@ -155,7 +154,7 @@ export class TestFolder {
       const isWindows = process.platform === 'win32'
       symlinkSync(isWindows ? resolve(this.path) : relative(folder, this.path), temporary, 'junction')
       if (isWindows) remove(latest)
-      renameSync(temporary, latest)
+      move(temporary, latest)
       return latest
     } catch (error) {
       this.#onProblem(textFor('process.cannotWrite', { root: latest, code: codeOf(error) }))

@@ -270,7 +270,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
     packages: ['@jitl/quickjs-wasmfile-release-sync', 'quickjs-emscripten-core', 'sucrase'],
   },
   'drivers/live/cluster': {
-    zones: core,
+    zones: [...core, 'platform'],
     dynamic: ['drivers/code'],
     node: true,
     packages: ['better-sqlite3'],

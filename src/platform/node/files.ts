@@ -6,17 +6,13 @@ import {
   createReadStream,
   existsSync,
   fsyncSync,
-  lstatSync,
   mkdirSync,
   openSync,
   readdirSync,
   readFileSync,
   readSync,
   realpathSync,
-  renameSync,
-  rmdirSync,
   statSync,
-  unlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { chmod, copyFile, open } from 'node:fs/promises'
@@ -24,9 +20,11 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { diskProblem, withDiskErrors } from '../disk-problem.ts'
 import type { FileWriter } from '../file.ts'
-import { retryWhileBusy } from './busy-retry.ts'
+import { move, remove } from './busy-retry.ts'
 import { provideLocales } from './locales.ts'
 import { isRunning } from './process-state.ts'
+
+export { move, remove }
 
 // This module's errors need the message catalogue.
 provideLocales()
@@ -57,7 +55,7 @@ export function prepareReplacement(path: string): string {
   try {
     for (const name of readdirSync(dirname(path))) {
       const [, target, ownerPid] = /^(.*)\.(\d+)\.writing(?:-journal)?$/.exec(name) ?? []
-      if (target === basename(path) && !isRunning(Number(ownerPid))) unlinkSync(join(dirname(path), name))
+      if (target === basename(path) && !isRunning(Number(ownerPid))) remove(join(dirname(path), name))
     }
   } catch {
     // Leftovers do no harm, and the write itself reports an unusable folder.
@@ -86,24 +84,6 @@ export function modifiedAtMs(path: string): number {
 
 export function listFolder(folder: string): string[] {
   return readdirSync(folder)
-}
-
-/** Renames a file, replacing the target. */
-export function move(from: string, to: string): void {
-  retryWhileBusy(() => renameSync(from, to))
-}
-
-/** Removes a file or folder if it exists. */
-export function remove(path: string): void {
-  // Not rmSync: on Windows, Node 23.0 to 24.13.0 aborts or deletes nothing if the path is not ASCII (nodejs/node#56049).
-  try {
-    const isDirectory = lstatSync(path).isDirectory()
-    if (isDirectory) for (const name of readdirSync(path)) remove(join(path, name))
-    retryWhileBusy(() => (isDirectory ? rmdirSync(path) : unlinkSync(path)))
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException
-    if (code !== 'ENOENT' && code !== 'ENOTDIR') throw error
-  }
 }
 
 /** Creates a folder and its missing parents. */

@@ -1,4 +1,4 @@
-import {
+import fs, {
   chmodSync,
   existsSync,
   mkdirSync,
@@ -7,8 +7,10 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
+import { databaseFile, wipeDatabase } from '../../../src/drivers/live/cluster/data-folder.ts'
 import { retryWhileBusy } from '../../../src/platform/node/busy-retry.ts'
 import { remove, writeAtomically } from '../../../src/platform/node/files.ts'
 import { Uploads } from '../../../src/host/run-store/uploads.ts'
@@ -75,6 +77,23 @@ test('A brief lock is waited for, but a denied permission is not', () => {
     expect(operation).toHaveBeenCalledTimes(2)
   }
   expect(() => retryWhileBusy(failingOnce('EPERM'), 'linux')).toThrow('EPERM')
+})
+
+test("Wiping a node's disk waits for a brief lock on its database", () => {
+  const folder = scratchFolder()
+  writeFileSync(databaseFile(folder, 'n1'), '')
+  const unlink = vi.spyOn(fs, 'unlinkSync').mockImplementationOnce(() => {
+    throw Object.assign(new Error('EBUSY'), { code: 'EBUSY' })
+  })
+  syncBuiltinESMExports()
+  try {
+    wipeDatabase(folder, 'n1')
+    expect(unlink).toHaveBeenCalledTimes(2)
+  } finally {
+    unlink.mockRestore()
+    syncBuiltinESMExports()
+  }
+  expect(readdirSync(folder)).toEqual([])
 })
 
 test('Removing a folder does not follow links, and may be repeated', () => {

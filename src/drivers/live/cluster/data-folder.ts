@@ -1,6 +1,7 @@
 /** The folder with the nodes' SQLite files. */
-import { existsSync, mkdirSync, unlinkSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { remove } from '#platform/busy-retry.ts'
 import type { NodeId } from '../../../core/model/identity.ts'
 
 /** The database file of a node. */
@@ -29,8 +30,5 @@ export function prepareFolder(folder: string, nodes: readonly NodeId[]): void {
 
 /** Deletes a node's database, for a disk wipe. */
 export function wipeDatabase(folder: string, node: NodeId): void {
-  for (const suffix of ['', '-wal', '-shm']) {
-    const file = databaseFile(folder, node) + suffix
-    if (existsSync(file)) unlinkSync(file)
-  }
+  for (const suffix of ['', '-wal', '-shm']) remove(databaseFile(folder, node) + suffix)
 }
