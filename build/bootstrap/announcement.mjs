@@ -1,6 +1,7 @@
 /** Prints a short progress message to stderr, because stdout belongs to the program that the bootstrap starts. */
 export function announce(english, chinese = english) {
-  process.stderr.write(`faultline: ${localize(english, chinese)}\n`)
+  // Unlike the stream, the console ignores a closed pipe and a full disk.
+  console.error('%s', `faultline: ${localize(english, chinese)}`)
 }
 
 /** Returns the text in the language of the system's locale. */

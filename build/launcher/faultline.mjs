@@ -20,7 +20,12 @@ if (parseInt(process.versions.node, 10) < 20) {
 async function start(args) {
   if (args[0] === '--version' || args[0] === '-V') {
     const { readRelease } = await import('./release.mjs')
-    console.log(readRelease().version)
+    process.stdout.on('error', ({ code }) => {
+      if (code === 'EPIPE') return
+      console.error(`faultline: standard output is incomplete / 标准输出不完整 (${code})`)
+      process.exitCode = 1
+    })
+    process.stdout.write(`${readRelease().version}\n`)
   } else {
     const { launch } = await import('./launch.mjs')
     process.exitCode = await launch(args)

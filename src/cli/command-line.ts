@@ -160,7 +160,7 @@ export async function createProgram(
 }
 
 /** Finds `--language` before parsing, because the help and the parser's own errors need it. */
-function findLanguage(parameters: readonly string[]): Language {
+export function findLanguage(parameters: readonly string[]): Language {
   const words = parameters.flatMap((word) => (word.startsWith('--language=') ? word.split('=') : word))
   const index = words.lastIndexOf('--language')
   return (index === -1 ? null : languageOf(words[index + 1] ?? '')) ?? 'en'

@@ -2,5 +2,6 @@
 import { resolveChunksDirectly } from '../platform/node/chunk-resolution.ts'
 
 resolveChunksDirectly(import.meta.url)
+const { runProcess } = await import('../platform/node/exit.ts')
 const { runInProcess } = await import('./process.ts')
-process.exitCode = await runInProcess(process.argv.slice(2))
+await runProcess(() => runInProcess(process.argv.slice(2)))

@@ -1,11 +1,11 @@
-import { runCommandLine } from './command-line.ts'
+import { exitProcess, setOutputLanguage } from '../platform/node/exit.ts'
+import { findLanguage, runCommandLine } from './command-line.ts'
 import { exitCodes } from './exit-code.ts'
 import { processTerminal } from './terminal.ts'
 
 /** Runs one command on this process's streams and signals, and returns its exit code. */
 export function runInProcess(args: readonly string[]): Promise<number> {
-  // A closed pipe (`| head`) is not an error.
-  process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : 1))
+  setOutputLanguage(findLanguage(args))
   const controller = new AbortController()
   // A single Ctrl+C often arrives twice (from the terminal and from npm), so a repeated signal forces an exit only
   // after three seconds.
@@ -13,7 +13,7 @@ export function runInProcess(args: readonly string[]): Promise<number> {
   // `disconnect` fires when the parent process closes its IPC channel, which also cancels the command.
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP', 'disconnect'] as const)
     process.on(name, () => {
-      if (performance.now() - abortedAtMs > 3_000) process.exit(exitCodes.stopped)
+      if (performance.now() - abortedAtMs > 3_000) void exitProcess(exitCodes.stopped, { isForced: true })
       abortedAtMs = Math.min(abortedAtMs, performance.now())
       controller.abort()
     })

@@ -1,3 +1,5 @@
+import { writeOutput } from '../platform/node/exit.ts'
+
 /** A command's output streams: one for its result, and one for progress. */
 export interface Terminal {
   /** Writes the result to standard output. */
@@ -14,7 +16,7 @@ export interface Terminal {
 export type RawTerminal = Omit<Terminal, 'err'> & { readonly tell: Terminal['err'] }
 
 export const processTerminal: RawTerminal = {
-  out: (text) => void process.stdout.write(text),
+  out: writeOutput,
   tell: (text) => void process.stderr.write(text),
   isInteractive: process.stderr.isTTY === true,
 }

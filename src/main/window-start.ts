@@ -2,6 +2,7 @@ import { app, dialog, protocol } from 'electron'
 import { mkdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { withDiskErrors } from '../platform/disk-problem.ts'
+import { exitProcess } from '../platform/node/exit.ts'
 import { keepHeapsSmall } from '../platform/node/memory.ts'
 import { openDesktopApp } from './desktop-app.ts'
 import { pageScheme } from './page-address.ts'
@@ -57,5 +58,5 @@ function useDataFolder(path: string): void {
 function fail(error: unknown): void {
   const message = error instanceof Error ? error.message : String(error)
   if (!reportStart(`failed ${message}`)) dialog.showErrorBox('Faultline', message)
-  app.exit(1)
+  void exitProcess(1)
 }

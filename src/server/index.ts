@@ -1,5 +1,6 @@
 /** The entry of the browser shell: serves the host on loopback and prints its address on one line. */
 import { UserError } from '../contract/user-error.ts'
+import { runProcess } from '../platform/node/exit.ts'
 import { provideLocales } from '../platform/node/locales.ts'
 import { serve } from './serve.ts'
 
@@ -10,10 +11,13 @@ for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP', 'disconnect'] as const)
   process.once(name, () => controller.abort())
 process.channel?.unref()
 
-try {
-  await serve(process.argv.slice(2), controller.signal)
-} catch (error) {
-  if (!(error instanceof UserError)) throw error
-  process.stderr.write(`faultline: ${error.message}\n`)
-  process.exitCode = 1
-}
+await runProcess(async () => {
+  try {
+    await serve(process.argv.slice(2), controller.signal)
+    return 0
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error
+    process.stderr.write(`faultline: ${error.message}\n`)
+    return 1
+  }
+})

@@ -1,8 +1,10 @@
 import { once } from 'node:events'
+import { setTimeout } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { formatText } from '../core/text/format.ts'
 import { nearestLanguage } from '../core/text/language.ts'
 import { textFor } from '../core/text/catalogue-text.ts'
+import { describeFatalErrors, writeOutput } from '../platform/node/exit.ts'
 import { defaultDataFolder } from '../platform/node/folders.ts'
 import { keepHeapsSmall } from '../platform/node/memory.ts'
 import { rendererFolder } from '../platform/node/shipped.ts'
@@ -15,17 +17,13 @@ import { fatalErrorMessage } from './uncaught-error.ts'
 /** Closing waits for threads to end. Exiting without them loses nothing, because a run in progress is in its journal. */
 const closeMsMax = 10_000
 
-/** Serves the app on loopback and prints its address, which opens `runFile` if there is one. Ends the process when the signal aborts; throws if it cannot start. */
+/** Serves the app on loopback and prints its address, which opens `runFile` if there is one. Returns after the signal aborts; throws if it cannot start. */
 export async function serve(args: readonly string[], signal: AbortSignal, runFile?: string): Promise<void> {
   const { port, shouldOpenBrowser, dataFolder } = parseServerArguments(args)
   // The limit set in engine-flags.mjs is meant for this thread only; worker threads set their own.
   setFlagsFromString('--max-semi-space-size=0')
   keepHeapsSmall()
-  process.on('uncaughtException', (error) => {
-    const message = fatalErrorMessage(error)
-    if (message === null) return
-    process.stderr.write(message, () => process.exit(1))
-  })
+  describeFatalErrors(fatalErrorMessage)
 
   const language = nearestLanguage(Intl.DateTimeFormat().resolvedOptions().locale)
   const host = await createHost({ dataFolder: dataFolder ?? defaultDataFolder(), shell: 'browser', language })
@@ -35,13 +33,10 @@ export async function serve(args: readonly string[], signal: AbortSignal, runFil
   }
   const fragment = runFile === undefined ? '' : `#run=${await host.openRun(runFile).catch(closeAndRethrow)}`
   const server = await startAppServer(host, { port, pages: rendererFolder }).catch(closeAndRethrow)
-  process.stdout.write(`Faultline is at ${server.address}${fragment}\n`)
+  writeOutput(`Faultline is at ${server.address}${fragment}\n`)
   if (shouldOpenBrowser && !signal.aborted && !(await openBrowser(server.invitation + fragment)))
     process.stderr.write(`${formatText(textFor('server.noBrowser'), language)}\n`)
   if (!signal.aborted) await once(signal, 'abort')
-  setTimeout(() => process.exit(), closeMsMax)
-  await server
-    .close()
-    .then(() => host.close())
-    .finally(() => process.exit())
+  const closing = server.close().then(() => host.close())
+  await Promise.race([closing.catch(console.error), setTimeout(closeMsMax)])
 }

@@ -80,6 +80,13 @@ test('the exit code reflects the verdict after a custom model has started the wa
   expect(status, stderr).toBe(2)
 })
 
+test("a user's protocol runs without a display, although nothing but its compilation is pending", () => {
+  const protocol = join(resourcesFolder, 'protocols/starter.ts')
+  const args = ['run', protocol, '--driver', 'simulated', '--duration', '2s']
+  const { status, stderr } = desktop(args, { STAND_IN_SYSTEM: 'linux-server' })
+  expect(status, stderr).toBe(0)
+})
+
 describe.skipIf(process.platform === 'win32')('without Node.js on PATH', () => {
   test("a JavaScript sample runs on the app's own runtime, also with the empty standard input of Windows", () => {
     const executable = join(cwd, 'Faultline')

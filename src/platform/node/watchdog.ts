@@ -58,7 +58,9 @@ function watchMainThread(): Int32Array {
     const { workerData, parentPort } = require('node:worker_threads')
     parentPort.on('message', () => undefined)
     ;(${pollCalls.toString()})(workerData, ${pollsMax}, () => {
-      require('node:fs').writeSync(2, ${JSON.stringify(message)})
+      try {
+        require('node:fs').writeSync(2, ${JSON.stringify(message)})
+      } catch {}
       setTimeout(() => process.kill(process.pid, 'SIGKILL'), 5000)
       try {
         const session = new (require('node:inspector').Session)()

@@ -11,7 +11,7 @@ import { serveCalls, createCaller } from '../../../src/platform/worker-call.ts'
 import { portOf } from './line.ts'
 import { checkTemplate, menuItemAt, type MenuItem } from './menu.ts'
 import type { ScreenCalls } from './program.ts'
-import { abort } from './system.ts'
+import { abort, exitAtOnce } from './system.ts'
 
 const port = portOf(process)
 /** Calls the process that provides the screen. */
@@ -99,11 +99,16 @@ class App extends EventEmitter {
     this.#isQuitting = windows.size === 0 && emitPreventable(this, 'will-quit')
     if (this.#isQuitting) this.exit(0)
   }
-  /** Before `ready` this is C's exit(), whose destructors can abort under a running thread (shell/browser/browser.cc). */
-  exit(code = 0): void {
-    if (!this.#isReady && threadCount > 0) abort(`exit() with ${threadCount} running threads`)
-    this.emit('quit', {}, code)
-    process.exit(code)
+  /**
+   * Before `ready` this is C's exit(), which emits no event, and whose destructors can abort under a running thread
+   * (shell/browser/browser.cc).
+   */
+  exit(code = 0): never {
+    if (this.#isReady) {
+      this.emit('quit', {}, code)
+      process.emit('exit', code)
+    } else if (threadCount > 0) abort(`exit() with ${threadCount} running threads`)
+    return exitAtOnce(code)
   }
   onWindowGone(): void {
     if (windows.size > 0 || this.#isQuitting) return
@@ -299,7 +304,13 @@ const calls = {
 export type AppCalls = typeof calls
 serveCalls(port, calls)
 
+// The next two follow lib/browser/init.ts.
+process.exit = (code) => app.exit(Number(code ?? process.exitCode ?? 0))
+process.on('uncaughtException', (error) => {
+  if (process.listenerCount('uncaughtException') === 1)
+    dialog.showErrorBox('A JavaScript error occurred in the main process', String(error.stack))
+})
 // Electron only logs a warning; the tests treat it as a bug in the app.
 process.on('unhandledRejection', (error) => void callScreen('say', `nobody caught: ${String(error)}`))
 // Exit when the screen's process disconnects.
-process.on('disconnect', () => process.exit(1))
+process.on('disconnect', () => exitAtOnce(1))

@@ -8,7 +8,7 @@ import { registerHooks } from 'node:module'
 import { basename, dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type * as electron from './electron.ts'
-import { imitateSystem } from './system.ts'
+import { imitateSystem, joinAppCode, startChromium } from './system.ts'
 
 imitateSystem(process.env.STAND_IN_SYSTEM, process.argv.slice(3))
 process.execPath = process.env.STAND_IN_EXECUTABLE ?? process.execPath
@@ -30,5 +30,6 @@ registerHooks({
 const { app } = (await import(standIn)) as typeof electron
 const { main } = JSON.parse(readFileSync(join(appPath, 'package.json'), 'utf8')) as { main: string }
 app.setAppPath(appPath, isPackaged)
-await import(pathToFileURL(join(appPath, main)).href)
+await joinAppCode(() => import(pathToFileURL(join(appPath, main)).href))
+startChromium(process.env.STAND_IN_SYSTEM)
 app.becomeReady()
