@@ -14,6 +14,8 @@ export const consistencyGuard = record({
   lostWrites: optionalAmount,
   lostAmount: optionalAmount,
   overwrittenWrites: v.exactOptional(amount),
+  lostKeys: v.exactOptional(v.array(v.string())),
+  unreadKeys: v.exactOptional(v.array(v.string())),
   divergentKeysMax: optionalAmount,
   divergentKeysAtEnd: optionalAmount,
   convergenceMs: optionalAmount,

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { inferenceReasons } from '../../core/model/blame.ts'
 import { affectedClasses, causes, clientCauses, quorumStates } from '../../core/model/disruption.ts'
+import { impactKinds } from '../../core/measure/availability/impact.ts'
 import { needRoles } from '../../core/model/need.ts'
 import { maelstromServices } from '../../core/model/maelstrom-settings.ts'
 import type { Json } from '../../core/base/json.ts'
@@ -139,8 +140,17 @@ const disruptionGuard = record({
 
 const latencyMs = v.nullable(record({ p50: amount, p95: amount, p99: amount, mean: amount, max: amount }))
 
+const requestCounts = { onTime: count, slow: count, unanswered: count }
+
 export const measuresGuard = record({
   operations: record({ ok: count, fail: count, info: count }),
+  requests: record({
+    ...requestCounts,
+    reads: record(requestCounts),
+    writes: record(requestCounts),
+    refusal: v.nullable(v.string()),
+  }),
+  impact: v.nullable(record({ ...span, isOpen: flag(), kind: choice(impactKinds), clients: names })),
   throughputPerSecond: amount,
   latencyMs,
   sites: v.exactOptional(
@@ -163,6 +173,7 @@ export const measuresGuard = record({
   uptime: v.nullable(fraction),
   downtimes,
   longestOutageMs: amount,
+  longestUnservedMs: amount,
   stalls: downtimes,
   disruptions: v.array(disruptionGuard),
   dataBlame: v.exactOptional(blameGuard({ count })),
@@ -228,6 +239,7 @@ export const measuresGuard = record({
     latencyP99Ms: series,
     latencyBins: v.array(record({ first: count, end: count, p50: amount, p95: amount, p99: amount })),
     availability: series,
+    requests: record({ onTime: counts, slow: counts, unanswered: counts }),
     ...consistencySeries,
     bands: v.array(record({ ...fault, fromUs: amount, untilUs: amount })),
   }),

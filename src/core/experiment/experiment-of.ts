@@ -73,9 +73,11 @@ function completeWorkload(
   protocol: ProtocolInfo,
   placement: Placement,
 ): WorkloadSettings {
+  const kind = partial.kind ?? protocol.workloads[0] ?? workloadDefaults.kind
+  const rejectsCas = protocol.rejectsCas === true && (kind === 'register' || kind === 'kv')
   return {
     ...workloadDefaults,
-    kind: protocol.workloads[0] ?? workloadDefaults.kind,
+    kind,
     // The final reads of an eventually consistent protocol must reach every node.
     ...(protocol.code?.manifest.consistency === 'eventual' && {
       clients: Math.max(workloadDefaults.clients, ...protocol.code.manifest.nodes),
@@ -83,7 +85,7 @@ function completeWorkload(
     ...partial,
     mix: {
       ...workloadDefaults.mix,
-      ...((protocol.rejectsCas === true || protocol.code?.manifest.workload === 'register') && { cas: 0 }),
+      ...((rejectsCas || protocol.code?.manifest.workload === 'register') && { cas: 0 }),
       ...partial.mix,
     },
     policy: completePolicy(partial.policy ?? {}, placement),

@@ -9,10 +9,12 @@ import { enforcedLiveness } from './budget/liveness.ts'
 import { checkSetup } from './run-setup.ts'
 import type { Measures } from '../measure/measures.ts'
 import { createMeter, meterOptions, type Baseline, type Meter, type MeterOptions } from '../measure/meter.ts'
+import { clientIds, nodeIdsOf } from '../model/identity.ts'
 import { maelstromSettings } from '../model/maelstrom-settings.ts'
 import type { AbortNote } from '../model/process-note.ts'
+import { topologyOf } from '../model/sites.ts'
 import type { Verdict } from '../model/verdict.ts'
-import type { Protocol } from '../protocol/contract.ts'
+import { completeConfig, type Protocol } from '../protocol/contract.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { HistoryOperation } from '../trace/history.ts'
@@ -40,6 +42,10 @@ export function runMeterOptions(
     ...meterOptions(experiment, baseline),
     consistency: consistencyOptions(experiment, protocol),
     system: systemModelOf(experiment, protocol),
+    topology: topologyOf(nodeIdsOf(experiment), clientIds(experiment.workload.clients), experiment),
+    ...(protocol.shardLeaders !== undefined && {
+      shardLeaders: protocol.shardLeaders(completeConfig(protocol.configFields, experiment.config)),
+    }),
     hidesNodeMessages: protocol.external?.carriesMessages === false,
     ...(maelstrom !== undefined && { maelstrom }),
   }

@@ -23,6 +23,8 @@ const readers: { readonly [name in Exclude<LabMeasure, keyof typeof labMetrics>]
   /** Operations that were acknowledged or refused, of all that were invoked. */
   definitePercent: ({ operations: { ok, fail, info } }) =>
     percent((ok + fail) / Math.max(1, ok + fail + info)),
+  /** Unlike the metric, this includes slow answers, because submissions were graded by this length. */
+  outageMs: ({ longestUnservedMs }) => longestUnservedMs,
   uptimePercent: ({ uptime }) => percent(uptime),
   operations: ({ operations: { ok, fail, info } }) => ok + fail + info,
   /** Unlike the metric, this also counts a leader's own new epochs, because submissions were graded by this count. */

@@ -8,6 +8,7 @@ import { campaignMeasures, type CampaignMeasure } from './metric-keys.ts'
 const versions: readonly { readonly version: number; readonly redefined: readonly CampaignMeasure[] }[] = [
   { version: 2, redefined: ['availability', 'recoveryMs'] },
   { version: 3, redefined: ['recoveryMs'] },
+  { version: 4, redefined: ['availability', 'outages', 'longestOutageMs', 'recoveryMs'] },
 ]
 
 /** Also the format number of campaign files. */

@@ -3,8 +3,7 @@ import type { EventOf } from '../trace/event.ts'
 import { isInert } from '../trace/fault-effect.ts'
 import { legacyNotation, injectionOf } from '../trace/injection.ts'
 import { CommandLog } from './command-log.ts'
-import type { Disruption } from '../model/disruption.ts'
-import type { FaultBand, FaultReport, Recovery } from './measures.ts'
+import type { FaultBand, FaultReport } from './measures.ts'
 
 /** The faults of a run in order of injection. */
 export class FaultLog {
@@ -81,22 +80,6 @@ export class FaultLog {
       return (
         'action' in report && report.action.kind === 'delay' && 2000 * report.action.meanMs >= this.#timeoutUs
       )
-    })
-  }
-
-  /**
-   * Returns each fault's recovery time, from its injection to the end of the last disruption that it caused. Link
-   * conditions and faults without effect have no recovery time.
-   */
-  recoveries(disruptions: readonly Disruption[]): Recovery[] {
-    const endsUs = new Map<string, number>()
-    for (const { faults, untilUs, isOpen } of disruptions)
-      for (const fault of faults)
-        endsUs.set(fault, Math.max(endsUs.get(fault) ?? 0, isOpen ? Infinity : untilUs))
-    return this.#faults.map(({ fault, kind, fromUs: injectedUs, inert }) => {
-      const endUs = inert === true || this.isLinkCondition(fault) ? undefined : endsUs.get(fault)
-      const recoveryMs = endUs === undefined || endUs === Infinity ? null : (endUs - injectedUs) / 1000
-      return { fault, kind, injectedUs, interrupted: endUs !== undefined, recoveryMs }
     })
   }
 }

@@ -2,6 +2,8 @@ import type { NodeId } from '../model/identity.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { FaultEffect } from '../trace/fault-effect.ts'
 import type { Injection } from '../trace/injection.ts'
+import type { Impact } from './availability/impact.ts'
+import type { Requests, RequestSeries } from './availability/request-log.ts'
 import type { NotMeasurable } from './availability/service-log.ts'
 import type { Consistency, ConsistencySeries } from './consistency/consistency.ts'
 import type { CommandRejection } from './command-log.ts'
@@ -19,6 +21,10 @@ import type { SiteMeasures } from './site-measures.ts'
 export interface Measures {
   /** The operations by outcome; one still open at the end is `info`. The final reads are not counted. */
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number }
+  /** The same operations by whether they were answered within `deadlineMs`. */
+  readonly requests: Requests
+  /** How clients were served worst; null if every request after start-up was on time, or if `availability` is null. */
+  readonly impact: Impact | null
   /** Acknowledged operations per second, from the first invocation to the end of the workload. */
   readonly throughputPerSecond: number
   /** The latency of acknowledged operations, at most 0.4 % above the true value; null when there are none. */
@@ -40,16 +46,18 @@ export interface Measures {
   readonly rejections: number
   /** The fraction of the measured time outside of outages. Null if `availability` is null. */
   readonly uptime: number | null
-  /** Outages: no client was served within the deadline. */
+  /** Outages: the stalls in which answers had stopped, and were not merely slow. */
   readonly downtimes: readonly Downtime[]
   readonly longestOutageMs: number
-  /** The parts of outages in which no client got even a late answer. Liveness is checked against these. */
+  /** The longest period in which no client was served on time. */
+  readonly longestUnservedMs: number
+  /** Periods in which clients waited and none got an answer. Liveness is checked against these. */
   readonly stalls: readonly Downtime[]
   /** In order of start. Empty if `availability` is null. */
   readonly disruptions: readonly Disruption[]
   /** The blame for lost or wrong data. Omitted if the data was not harmed, or if no re-run was asked for. */
   readonly dataBlame?: Blame<DataRemainder>
-  /** The probability that a read sent at a random time meets the deadline; null without reads or `availability`. */
+  /** The availability that the reads alone show; null without reads or `availability`. */
   readonly readAvailability: number | null
   readonly writeAvailability: number | null
   /** Null if the nodes that the protocol needs are unknown. */
@@ -93,12 +101,11 @@ export interface Latency {
   readonly max: number
 }
 
-/** A period in which clients waited and none was served. */
+/** A period within the workload phase. */
 export interface Downtime {
   readonly fromUs: number
-  /** The next operation served, or the end of the trace. */
   readonly untilUs: number
-  /** True when the trace ended first. */
+  /** True when the workload ended first. */
   readonly isOpen: boolean
 }
 
@@ -108,7 +115,7 @@ export interface Recovery {
   readonly injectedUs: number
   /** Whether the fault is among the causes of a disruption. */
   readonly interrupted: boolean
-  /** From the injection to the end of its last disruption; null: there was none, or it never ended. */
+  /** The longest unbroken period of its disruptions; null: there was none, or one never ended. */
   readonly recoveryMs: number | null
 }
 
@@ -143,6 +150,7 @@ export interface Series extends ConsistencySeries {
   readonly latencyBins: readonly LatencyBin[]
   /** 0 to 1. */
   readonly availability: readonly (number | null)[]
+  readonly requests: RequestSeries
   readonly bands: readonly FaultBand[]
 }
 

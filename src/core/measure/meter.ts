@@ -4,9 +4,13 @@ import type { Intervention } from '../model/intervention.ts'
 import { linkConditions } from '../model/link-condition.ts'
 import type { MaelstromWorkload } from '../model/maelstrom-settings.ts'
 import { isCommandRejectedNote, isRoleNote } from '../model/note.ts'
+import type { Topology } from '../model/sites.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { isAnswer } from './availability/answer.ts'
 import { availabilityFigures, availabilitySeries } from './availability/availability.ts'
+import { ClientGroups } from './availability/client-groups.ts'
+import { impactOf } from './availability/impact.ts'
+import { RequestLog } from './availability/request-log.ts'
 import { ServiceLog } from './availability/service-log.ts'
 import { ConsistencyMeter, type ConsistencyOptions } from './consistency/consistency-meter.ts'
 import { DamageCounter } from './damage-count.ts'
@@ -18,6 +22,7 @@ import { InterventionLog } from './intervention-log.ts'
 import { TrafficCounter } from './maelstrom-traffic.ts'
 import type { Leadership, Measures } from './measures.ts'
 import { metrics } from './metrics.ts'
+import { recoveriesOf } from './recovery.ts'
 import { Windows } from './windows.ts'
 import { SiteMeter } from './site-measures.ts'
 
@@ -46,6 +51,10 @@ export interface MeterOptions extends Partial<Baseline> {
   readonly consistency?: ConsistencyOptions
   /** If omitted, disruptions are explained only by causes that hold for any protocol. */
   readonly system?: SystemModel
+  /** If omitted, the faults are taken to treat all clients alike. */
+  readonly topology?: Topology
+  /** For a cluster whose shards have their own leaders: their role, and the number of shards. */
+  readonly shardLeaders?: { readonly role: string; readonly count: number }
   /** If set, messages are also counted as Maelstrom counts them. */
   readonly maelstrom?: MaelstromWorkload
 }
@@ -88,6 +97,8 @@ class RunMeter implements Meter {
   readonly #deadlineMs: number
   readonly #hidesNodeMessages: boolean
   readonly #windows: Windows
+  readonly #requests: RequestLog
+  readonly #groups: ClientGroups
   readonly #service: ServiceLog
   readonly #faults: FaultLog
   readonly #interventions: InterventionLog
@@ -95,14 +106,16 @@ class RunMeter implements Meter {
   readonly #consistency: ConsistencyMeter
   readonly #sites: SiteMeter
   readonly #latency = new Histogram()
-  /** Invocation times of the operations in flight. */
-  readonly #open = new Map<string, number>()
   readonly #leaders: Leadership[] = []
   /** The latest leader, until it steps down or crashes. */
   #currentLeader: string | null = null
   /** New epochs that a leader began without having lost its role. */
   #renewals = 0
+  readonly #shardLeaders: MeterOptions['shardLeaders']
+  /** The node and epoch of each leadership of a shard. */
+  readonly #shardTenures = new Set<string>()
   #nowUs = 0
+  #lastEventUs = 0
   #firstInvokedUs: number | null = null
   #lastCompletedUs = 0
   #operations = { ok: 0, fail: 0, info: 0 }
@@ -134,10 +147,13 @@ class RunMeter implements Meter {
     this.#sites = new SiteMeter(system.sites ?? [])
     this.#faults = new FaultLog(linkConditionCount, system.timeoutUs)
     this.#disruptions = new DisruptionLog(system, deadlineMs * 1000)
-    this.#service = new ServiceLog({
-      deadlineUs: deadlineMs * 1000,
-      startupUsMax: startupMsMax === null ? null : startupMsMax * 1000,
-    })
+    this.#shardLeaders = options.shardLeaders
+    this.#requests = new RequestLog(deadlineMs * 1000, windowUs)
+    this.#groups = new ClientGroups(options.topology ?? null, system.isPinned)
+    this.#service = new ServiceLog(
+      { deadlineUs: deadlineMs * 1000, startupUsMax: startupMsMax === null ? null : startupMsMax * 1000 },
+      this.#groups,
+    )
   }
 
   observe(event: TraceEvent): void {
@@ -146,6 +162,7 @@ class RunMeter implements Meter {
     const isTraffic = kind === 'sent' || kind === 'delivered' || kind === 'fired'
     if (isTraffic) this.#consistency.advance(timeUs)
     else this.#consistency.observe(event)
+    this.#lastEventUs = timeUs
     this.#nowUs = Math.min(timeUs, this.#workUntilUs)
     this.#windows.advance(this.#nowUs)
     // An operation that completes at the last instant is within the workload phase, but an operation that begins at
@@ -160,13 +177,13 @@ class RunMeter implements Meter {
       case 'invoked':
         if (this.#isWorkOver) return
         this.#firstInvokedUs ??= event.timeUs
-        this.#open.set(`${event.client}/${event.op}`, event.timeUs)
-        return this.#service.sent(event.client, event.timeUs)
+        return this.#service.sent(event.client, event.timeUs, this.#requests.invoked(event))
       case 'completed':
         return this.#onCompleted(event)
       case 'injected':
         this.#windows.faultsChanged()
         this.#faults.injected(event)
+        this.#groups.injected(event)
         if (!this.#faults.isLinkCondition(event.fault)) this.#service.faultInjected(event.timeUs)
         return
       case 'intervened':
@@ -176,6 +193,7 @@ class RunMeter implements Meter {
         return this.#faults.commands.administered(event)
       case 'healed':
         this.#windows.faultsChanged()
+        this.#groups.healed(event)
         return this.#faults.healed(event)
       case 'sent':
         this.#messages ??= 0
@@ -212,14 +230,13 @@ class RunMeter implements Meter {
     const damage = this.#damage.count
     const interventions = this.#interventions.reports(this.#workUntilUs)
     const ended = ok + fail + info
-    const overdue = [...this.#open.values()].filter(
-      (sentUs) => this.#nowUs - sentUs > this.#deadlineMs * 1000,
-    )
-    const countedRequests = ended + overdue.length
-    const series = this.#windows.series(this.#nowUs)
+    const misses = this.#requests.misses(this.#lastEventUs)
+    const requests = this.#requests.totals(misses)
+    const countedRequests = requests.onTime + requests.slow + requests.unanswered
+    const load = this.#windows.series(this.#nowUs)
     const service = this.#service.service(this.#nowUs, this.#isWorkOver)
     const figures = availabilityFigures(service)
-    const sites = this.#sites.snapshot(service, this.#service.clients)
+    const sites = this.#sites.snapshot(service)
     const disruptions = this.#disruptions.figures(
       service,
       this.#faults.suspects(),
@@ -227,10 +244,21 @@ class RunMeter implements Meter {
       this.#nowUs,
     )
     const consistency = this.#consistency.snapshot(this.#finalReadsUs ?? this.#workUntilUs)
-    const isWorking = this.#isWorkOver || this.#open.size > 0
+    const isWorking = this.#isWorkOver || this.#requests.pendingCount > 0
     const workloadUs = (isWorking ? this.#nowUs : this.#lastCompletedUs) - (this.#firstInvokedUs ?? 0)
+    const faults = this.#faults.reports()
+    const series = {
+      ...load,
+      ...consistency.series,
+      availability: availabilitySeries(service, load.windowUs, load.throughput.length),
+      requests: this.#requests.series(misses, load.throughput.length),
+      bands: this.#faults.bands(this.#nowUs),
+    }
+    const shardLeaderChanges = Math.max(0, this.#shardTenures.size - (this.#shardLeaders?.count ?? 0))
     return {
-      operations: { ok, fail, info: info + this.#open.size },
+      operations: { ok, fail, info: info + this.#requests.pendingCount },
+      requests,
+      impact: impactOf(service, misses, requests, this.#deadlineMs * 1000),
       throughputPerSecond: workloadUs > 0 ? (this.#okInTime * 1_000_000) / workloadUs : 0,
       latencyMs: latencyMsOf(this.#latency),
       ...figures,
@@ -238,13 +266,13 @@ class RunMeter implements Meter {
       deadlineMs: this.#deadlineMs,
       rejections: this.#servedCount - ok,
       served: countedRequests === 0 ? null : this.#servedCount / countedRequests,
-      recoveries: this.#faults.recoveries(disruptions.disruptions),
+      recoveries: recoveriesOf({ ...figures, ...disruptions, faults, series }),
       messagesPerOperation:
         this.#messages === null || this.#hidesNodeMessages || ended === 0 ? null : this.#messages / ended,
       attemptsPerOperation: this.#messages === null || ended === 0 ? null : this.#attempts / ended,
       leaders: [...this.#leaders],
-      leaderChanges: Math.max(0, this.#leaders.length - 1 - this.#renewals),
-      faults: this.#faults.reports(),
+      leaderChanges: Math.max(0, this.#leaders.length - 1 - this.#renewals) + shardLeaderChanges,
+      faults,
       ...(sites.length > 0 && { sites }),
       ...(interventions.length > 0 && { interventions }),
       ...(this.#processorWaitMs > 0 && { processorWaitMs: this.#processorWaitMs }),
@@ -254,12 +282,7 @@ class RunMeter implements Meter {
         folded: Object.fromEntries(this.#folds.map(({ key, fold }) => [key, fold.value()])),
       }),
       consistency: consistency.totals,
-      series: {
-        ...series,
-        ...consistency.series,
-        availability: availabilitySeries(service, series.windowUs, series.throughput.length),
-        bands: this.#faults.bands(this.#nowUs),
-      },
+      series,
     }
   }
 
@@ -269,12 +292,10 @@ class RunMeter implements Meter {
   }
 
   #onCompleted(event: EventOf<'completed'>): void {
-    const { client, op, outcome, timeUs } = event
-    const name = `${client}/${op}`
-    const invokedUs = this.#open.get(name)
-    if (invokedUs === undefined) return
-    this.#open.delete(name)
-    const latencyUs = timeUs - invokedUs
+    const { client, outcome, timeUs } = event
+    const request = this.#requests.completed(event)
+    if (request === null) return
+    const latencyUs = timeUs - request.fromUs
     const served = isAnswer(event)
     this.#operations[outcome]++
     if (outcome === 'ok') {
@@ -284,7 +305,7 @@ class RunMeter implements Meter {
     if (served) this.#servedCount++
     if (this.#isWorkOver) return
     this.#lastCompletedUs = timeUs
-    this.#service.completed(client, { fromUs: invokedUs, untilUs: timeUs }, served)
+    this.#service.completed(client, request, request.isRead, served)
     if (outcome !== 'ok') return
     this.#okInTime++
     this.#windows.acknowledged(latencyUs)
@@ -295,6 +316,7 @@ class RunMeter implements Meter {
     if (isCommandRejectedNote(note)) this.#faults.commands.refused(note)
     this.#damage.noted(event)
     if (!isRoleNote(note)) return
+    if (note.role === this.#shardLeaders?.role) this.#shardTenures.add(`${node} ${note.epoch}`)
     const isIncumbent = node === this.#currentLeader
     if (note.leads || isIncumbent) this.#currentLeader = note.leads ? node : null
     if (!note.leads) return

@@ -3,6 +3,7 @@
  * A metric's name has the message key `metric.name.<id>`, and its definition `metric.about.<id>`.
  */
 import type { TraceEvent } from '../trace/event.ts'
+import type { RequestState } from './availability/answer.ts'
 import type { Consistency } from './consistency/consistency.ts'
 import type { Latency, Measures } from './measures.ts'
 
@@ -84,13 +85,14 @@ const table = {
     jsonKey: 'writeAvailability',
   },
   deadline: { topic: 'availability', unit: 'ms', read: ({ deadlineMs }) => deadlineMs, isSetting: true },
+  onTime: requestMetric('onTime'),
+  slow: requestMetric('slow'),
+  unanswered: requestMetric('unanswered'),
   outages: { ...serviceMetric('count', ({ downtimes }) => downtimes.length), campaignKey: 'outages' },
   longestOutage: {
     ...serviceMetric('ms', ({ longestOutageMs }) => longestOutageMs),
     jsonKey: 'longestOutageMs',
     campaignKey: 'longestOutageMs',
-    labKey: 'outageMs',
-    labDefault: 0,
   },
   disruptions: serviceMetric('count', ({ disruptions }) => disruptions.length),
   recovery: { ...serviceMetric('ms', recoveryMsMax), jsonKey: 'recoveryMs', campaignKey: 'recoveryMs' },
@@ -116,6 +118,13 @@ const table = {
     ...consistency('count', 'lostWrites', 'lostAmount'),
     isAnomaly: true,
     isRelevant: hasLostAmount,
+  },
+  lostKeys: {
+    topic: 'consistency',
+    unit: 'count',
+    read: ({ consistency }) => consistency.lostKeys?.length ?? { reason: 'not-reported' },
+    isAnomaly: true,
+    isRelevant: ({ consistency }) => consistency.lostKeys !== undefined,
   },
   overwrittenWrites: {
     topic: 'consistency',
@@ -221,8 +230,8 @@ export function finiteValue(id: MetricName, measures: Measures): number | null {
  * The longest recovery among the faults that caused a disruption. Null if there are none; Infinity if service did not
  * resume.
  */
-export function recoveryMsMax({ recoveries, downtimes, disruptions }: Measures): number | null {
-  if (downtimes.at(-1)?.isOpen === true) return Infinity
+export function recoveryMsMax({ recoveries, impact, disruptions }: Measures): number | null {
+  if (impact?.kind === 'outage' && impact.isOpen) return Infinity
   const times = recoveries
     .filter(({ interrupted }) => interrupted)
     .map(({ recoveryMs }) => recoveryMs ?? Infinity)
@@ -266,7 +275,7 @@ function consistency(
   unit: Unit,
   quantity: keyof Consistency['notMeasurable'],
   value:
-    | Exclude<keyof Consistency, 'notMeasurable' | 'overwrittenWrites'>
+    | Exclude<keyof Consistency, 'notMeasurable' | 'overwrittenWrites' | 'lostKeys' | 'unreadKeys'>
     | ((totals: Consistency) => number | null),
 ): BasicMetric {
   return {
@@ -294,6 +303,15 @@ function loadMetric(unit: Unit, read: Metric['read']): BasicMetric {
     topic: 'throughput',
     unit,
     read: (measures) => (hasRequests(measures) ? read(measures) : { reason: 'no-requests' }),
+  }
+}
+
+function requestMetric(state: RequestState): BasicMetric {
+  return {
+    topic: 'availability',
+    unit: 'count',
+    read: ({ requests }) => requests[state],
+    isRelevant: hasRequests,
   }
 }
 

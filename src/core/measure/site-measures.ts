@@ -1,8 +1,8 @@
 /** The service that the clients of each site got. */
 import type { ClientId } from '../model/identity.ts'
 import type { Site } from '../model/sites.ts'
+import { availabilityOf } from './availability/availability.ts'
 import type { NotMeasurable, Service } from './availability/service-log.ts'
-import { lengthUs, totalUs } from './availability/spans.ts'
 import { Histogram, latencyMsOf } from './histogram.ts'
 import type { Measures } from './measures.ts'
 
@@ -26,22 +26,22 @@ export class SiteMeter {
     this.#latencies.get(client)?.add(latencyUs)
   }
 
-  /** `measuredClients` are the clients of `service.unserved`, in its order. */
-  snapshot(service: Service | NotMeasurable, measuredClients: readonly ClientId[]): SiteMeasures[] {
+  snapshot(service: Service | NotMeasurable): SiteMeasures[] {
     return this.#sites.map((site) => {
       const histogram = this.#latencies.get(site.clients[0] ?? '')
-      const unserved =
-        typeof service === 'string'
-          ? []
-          : service.unserved.filter((_, i) => site.clients.includes(measuredClients[i]!))
       return {
         ...site,
-        availability:
-          typeof service === 'string' || unserved.length === 0
-            ? null
-            : 1 - totalUs(unserved.flat()) / (unserved.length * lengthUs(service.period)),
+        availability: typeof service === 'string' ? null : availabilityAt(site, service),
         latencyMs: histogram === undefined ? null : latencyMsOf(histogram),
       }
     })
   }
+}
+
+function availabilityAt({ clients }: Site, { waits, unserved, period }: Service): number | null {
+  const measured = [...waits.keys()]
+  return availabilityOf(
+    unserved.filter((_, i) => clients.includes(measured[i]!)),
+    period,
+  )
 }

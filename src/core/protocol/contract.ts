@@ -282,6 +282,8 @@ export interface ProtocolInfo {
   readonly roleNames?: { readonly leader: RoleName; readonly follower: RoleName }
   /** True if no node ever leads, so that a fault on `leader` has no target. */
   readonly leaderless?: boolean
+  /** If each shard has a leader besides the cluster's: the role that these note, and the number of shards. */
+  shardLeaders?(config: Config): { readonly role: string; readonly count: number }
   /** True if it rejects compare-and-set, which an experiment's default workload then leaves out. */
   readonly rejectsCas?: true
   /** True if its node views report `locks`. */

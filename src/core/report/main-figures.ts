@@ -4,6 +4,7 @@ import { figureOf, isRelevant, type Figure } from './metric-figures.ts'
 
 /** In order of preference. */
 const consistencyIds = [
+  'lostKeys',
   'inDoubt',
   'inDoubtTime',
   'staleReads',

@@ -22,7 +22,11 @@ export function budgetOutcome(
   const answers = verdicts.flatMap((verdict) =>
     verdict.promised === false || verdict === liveness ? [] : [verdict.answer],
   )
-  const longestUs = Math.max(0, ...measures.downtimes.map(({ fromUs, untilUs }) => untilUs - fromUs))
+  const isStalled = liveness.answer === 'illegal' || verdictReason(liveness) === 'host-overloaded'
+  const longestUs = Math.max(
+    0,
+    ...(isStalled ? measures.stalls : measures.downtimes).map(({ fromUs, untilUs }) => untilUs - fromUs),
+  )
   const outcome = (isKept: boolean | null, key: string): BudgetOutcome => ({
     isKept,
     sentence: textFor(`budget.outcome.${key}`, { seconds: (longestUs / 1_000_000).toFixed(1) }),

@@ -1,35 +1,59 @@
 import type { Downtime, Measures } from '../measures.ts'
-import type { NotMeasurable, Service } from './service-log.ts'
-import { lengthUs, totalUs, type Span } from './spans.ts'
+import { shortestOutageUs } from './outages.ts'
+import type { NotMeasurable, Service, Unserved } from './service-log.ts'
+import { coveredBy, lengthUs, totalUs, type Span } from './spans.ts'
 
 type AvailabilityFigures = Pick<
   Measures,
-  'availability' | 'notMeasurable' | 'startupMs' | 'uptime' | 'downtimes' | 'longestOutageMs' | 'stalls'
+  | 'availability'
+  | 'readAvailability'
+  | 'writeAvailability'
+  | 'notMeasurable'
+  | 'startupMs'
+  | 'uptime'
+  | 'downtimes'
+  | 'longestOutageMs'
+  | 'longestUnservedMs'
+  | 'stalls'
 >
 
-/** Availability (served time over total time, averaged over the clients) and the outages behind it. */
+/** Availability and the outages behind it. */
 export function availabilityFigures(service: Service | NotMeasurable): AvailabilityFigures {
   if (typeof service === 'string')
     return {
       availability: null,
+      readAvailability: null,
+      writeAvailability: null,
       notMeasurable: service,
       startupMs: null,
       uptime: null,
       downtimes: [],
       longestOutageMs: 0,
+      longestUnservedMs: 0,
       stalls: [],
     }
   const { period, unserved, outages, stalls } = service
   const downtime = (span: Span): Downtime => ({ ...span, isOpen: span.untilUs === period.untilUs })
+  const longestMs = (spans: readonly Span[]): number =>
+    spans.reduce((longest, span) => Math.max(longest, lengthUs(span)), 0) / 1000
+  const unservedByAll = coveredBy(unserved.flat(), unserved.length)
   return {
-    availability: 1 - totalUs(unserved.flat()) / (unserved.length * lengthUs(period)),
+    availability: availabilityOf(unserved, period),
+    readAvailability: availabilityOf(service.unservedReads, period),
+    writeAvailability: availabilityOf(service.unservedWrites, period),
     notMeasurable: null,
     startupMs: period.fromUs / 1000,
     uptime: 1 - totalUs(outages) / lengthUs(period),
     downtimes: outages.map(downtime),
-    longestOutageMs: outages.reduce((longest, outage) => Math.max(longest, lengthUs(outage)), 0) / 1000,
+    longestOutageMs: longestMs(outages),
+    longestUnservedMs: longestMs(unservedByAll.filter((span) => lengthUs(span) > shortestOutageUs)),
     stalls: stalls.map(downtime),
   }
+}
+
+/** Served time over total time, averaged over the clients; null without clients. */
+export function availabilityOf(unserved: Unserved, period: Span): number | null {
+  return unserved.length === 0 ? null : 1 - totalUs(unserved.flat()) / (unserved.length * lengthUs(period))
 }
 
 /** Availability in each of `count` windows from time 0; null for a window outside the measured period. */

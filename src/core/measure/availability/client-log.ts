@@ -9,6 +9,8 @@ export interface Wait extends Span {
   readonly idleFromUs: number | null
   /** No request met the deadline between the previous wait and this one. */
   readonly continues: boolean
+  /** One of its requests was in flight for longer than the deadline, and was not merely refused. */
+  readonly isBlocked: boolean
 }
 
 /** The waits of one client, which has at most one request in flight. Timely requests take no memory. */
@@ -18,11 +20,12 @@ export class ClientLog {
   hasMetDeadline = false
   #waits: Wait[] = []
   /** The period that covers all requests that have failed since the last answer. */
-  #failures: Span | null = null
+  #failures: (Span & Pick<Wait, 'isBlocked'>) | null = null
   #wasLate = false
 
-  failed(sentUs: number, nowUs: number): void {
-    this.#failures = { fromUs: this.#failures?.fromUs ?? sentUs, untilUs: nowUs }
+  failed(sentUs: number, nowUs: number, isLate: boolean): void {
+    const { fromUs = sentUs, isBlocked = false } = this.#failures ?? {}
+    this.#failures = { fromUs, untilUs: nowUs, isBlocked: isBlocked || isLate }
   }
 
   answered(sentUs: number, nowUs: number, isLate: boolean): void {
@@ -52,12 +55,18 @@ export class ClientLog {
   }
 
   #lateWait(sentUs: number, untilUs: number): Wait {
-    return { fromUs: this.#failures?.fromUs ?? sentUs, untilUs, idleFromUs: null, continues: this.#wasLate }
+    return {
+      fromUs: this.#failures?.fromUs ?? sentUs,
+      untilUs,
+      idleFromUs: null,
+      continues: this.#wasLate,
+      isBlocked: true,
+    }
   }
 
   #failedWait(untilUs: number): Wait | null {
     if (this.#failures === null) return null
-    const { fromUs, untilUs: idleFromUs } = this.#failures
-    return { fromUs, untilUs, idleFromUs, continues: this.#wasLate }
+    const { fromUs, untilUs: idleFromUs, isBlocked } = this.#failures
+    return { fromUs, untilUs, idleFromUs, continues: this.#wasLate, isBlocked }
   }
 }

@@ -1,7 +1,17 @@
 import type { ClientId } from '../../model/identity.ts'
-import { ClientLog } from './client-log.ts'
-import { shortestOutageUs, stallsOf, unservedSpans, type ResponseGap } from './outages.ts'
-import { coveredBy, lengthUs, type Span } from './spans.ts'
+import type { ClientGroups } from './client-groups.ts'
+import { ClientLog, type Wait } from './client-log.ts'
+import {
+  blockedCount,
+  isWaitingIn,
+  outagesOf,
+  shortestOutageUs,
+  stallsOf,
+  unservedSpans,
+  type ResponseGap,
+  type Waiting,
+} from './outages.ts'
+import { lengthUs, union, type Span } from './spans.ts'
 
 /**
  * The reason why availability cannot be measured: no client sent a request (`no-requests`), or the run ended before two
@@ -9,16 +19,22 @@ import { coveredBy, lengthUs, type Span } from './spans.ts'
  */
 export type NotMeasurable = 'no-requests' | 'too-short'
 
+/** For each client that sent such requests, the disjoint spans in which they were slow or unanswered. */
+export type Unserved = readonly (readonly Span[])[]
+
 /** The periods in which clients were and were not served. docs/metrics.md has the definition. */
 export interface Service {
   /** From the end of start-up to the end of the workload. */
   readonly period: Span
-  /** One list of disjoint spans for each client. */
-  readonly unserved: readonly (readonly Span[])[]
-  /** No client was served within the deadline. */
-  readonly outages: readonly Span[]
-  /** No client got any answer, timely or late. */
+  /** The clients that have sent a request, in the order of `unserved`, each with its periods without an answer. */
+  readonly waits: ReadonlyMap<ClientId, readonly Wait[]>
+  readonly unserved: Unserved
+  readonly unservedReads: Unserved
+  readonly unservedWrites: Unserved
+  /** Clients waited, and none got any answer. */
   readonly stalls: readonly Span[]
+  /** The stalls in which answers had stopped, and were not merely slow. */
+  readonly outages: readonly Span[]
 }
 
 export interface ServiceLimits {
@@ -33,51 +49,48 @@ export interface ServiceLimits {
  */
 export class ServiceLog {
   readonly #limits: ServiceLimits
-  readonly #clients = new Map<ClientId, ClientLog>()
-  #gaps: ResponseGap[] = []
+  readonly #groups: ClientGroups
+  readonly #all = new RequestClass()
+  readonly #reads = new RequestClass()
+  readonly #writes = new RequestClass()
   #firstRequestUs = Infinity
   #firstFaultUs = Infinity
   #firstAnswerUs = Infinity
-  #lastAnswerUs = 0
   #answerCount = 0
   /** The end of start-up; null until the first answer. */
   #startUs: number | null = null
 
-  constructor(limits: ServiceLimits) {
+  constructor(limits: ServiceLimits, groups: ClientGroups) {
     this.#limits = limits
-  }
-
-  /** The clients that have sent a request, in the order of `Service.unserved`. */
-  get clients(): ClientId[] {
-    return [...this.#clients.keys()]
+    this.#groups = groups
   }
 
   faultInjected(timeUs: number): void {
     this.#firstFaultUs = Math.min(this.#firstFaultUs, timeUs)
   }
 
-  sent(client: ClientId, timeUs: number): void {
+  sent(client: ClientId, timeUs: number, isRead: boolean): void {
     this.#firstRequestUs = Math.min(this.#firstRequestUs, timeUs)
-    if (!this.#clients.has(client)) this.#clients.set(client, new ClientLog())
-    this.#clients.get(client)!.pendingSinceUs = timeUs
+    for (const requests of this.#classesOf(isRead)) requests.logOf(client).pendingSinceUs = timeUs
   }
 
-  completed(client: ClientId, { fromUs, untilUs: nowUs }: Span, isAnswered: boolean): void {
-    const log = this.#clients.get(client)!
+  completed(client: ClientId, { fromUs, untilUs: nowUs }: Span, isRead: boolean, isAnswered: boolean): void {
     const { deadlineUs } = this.#limits
-    log.pendingSinceUs = null
+    const classes = this.#classesOf(isRead)
     if (isAnswered) this.#answerCount++
     const isTimely = isAnswered && nowUs - fromUs <= deadlineUs
-    log.hasMetDeadline ||= isTimely
+    for (const requests of classes) {
+      const log = requests.logOf(client)
+      log.pendingSinceUs = null
+      log.hasMetDeadline ||= isTimely
+    }
     if (isAnswered && this.#startUs === null) this.#onFirstAnswer(nowUs, isTimely ? fromUs : nowUs)
-    else if (!isTimely && this.#isPartOfStartup(fromUs, nowUs)) return this.#startAt(nowUs)
+    else if (!isTimely && this.#isPartOfStartup(fromUs, nowUs)) return this.#startAt(nowUs, 'discard')
     const sentUs = Math.max(fromUs, this.#startUs ?? 0)
-    if (!isAnswered) return log.failed(sentUs, nowUs)
     const isLate = nowUs - sentUs > deadlineUs
-    log.answered(sentUs, nowUs, isLate)
-    if (nowUs - this.#lastAnswerUs > shortestOutageUs)
-      this.#gaps.push({ fromUs: this.#lastAnswerUs, untilUs: nowUs, endsLate: isLate })
-    this.#lastAnswerUs = nowUs
+    for (const requests of classes)
+      if (isAnswered) requests.answered(client, sentUs, nowUs, isLate)
+      else requests.logOf(client).failed(sentUs, nowUs, isLate)
   }
 
   /**
@@ -85,38 +98,69 @@ export class ServiceLog {
    * served yet never will.
    */
   service(nowUs: number, isOver: boolean): Service | NotMeasurable {
-    if (this.#clients.size === 0) return 'no-requests'
+    if (this.#all.clients.size === 0) return 'no-requests'
     const { deadlineUs, startupUsMax } = this.#limits
     const period = { fromUs: this.#startUs ?? this.#firstRequestUs, untilUs: nowUs }
-    const logs = [...this.#clients.values()]
-    const waits = logs.map((log) => log.waits(period, deadlineUs))
-    const hasMisses = waits.some(({ length }) => length > 0)
+    const all = this.#all.waiting(period, this.#groups, deadlineUs)
+    const { waits } = all
+    const hasMisses = [...waits.values()].some(({ length }) => length > 0)
     if (lengthUs(period) <= 0 || (!hasMisses && this.#answerCount < 2)) return 'too-short'
     if (this.#startUs === null) {
       if (!isOver && nowUs <= (startupUsMax ?? 0)) return 'too-short'
-      return { period, unserved: waits.map(() => [period]), outages: [period], stalls: [period] }
+      const never = ({ clients }: RequestClass): Unserved => [...clients].map(() => [period])
+      return {
+        period,
+        waits,
+        unserved: never(this.#all),
+        unservedReads: never(this.#reads),
+        unservedWrites: never(this.#writes),
+        stalls: [period],
+        outages: [period],
+      }
     }
-    const current = { fromUs: this.#lastAnswerUs, untilUs: nowUs, endsLate: false }
-    const stalls = stallsOf([...this.#gaps, current], waits, deadlineUs)
-    const unserved = waits.map((clientWaits, i) => {
+    const reads = this.#reads.waiting(period, this.#groups, deadlineUs)
+    const writes = this.#writes.waiting(period, this.#groups, deadlineUs)
+    const outages = outagesOf(all, [reads, writes], deadlineUs)
+    // A client that waits for a write sends no read. One waiting read is therefore evidence enough during an outage,
+    // and none is needed if no client was free to send one.
+    const isEvident = (outage: Span, kind: Waiting): boolean =>
+      isWaitingIn(outage, kind) || blockedCount(outage, all) === waits.size
+    const withOutages = (kind: Waiting): Waiting => ({
+      ...kind,
+      stalls: union([...kind.stalls, ...outages.filter((outage) => isEvident(outage, kind))]),
+    })
+    return {
+      period,
+      waits,
+      unserved: this.#unserved(this.#all, all, period),
+      unservedReads: this.#unserved(this.#reads, withOutages(reads), period),
+      unservedWrites: this.#unserved(this.#writes, withOutages(writes), period),
+      stalls: all.stalls,
+      outages,
+    }
+  }
+
+  #classesOf(isRead: boolean): readonly RequestClass[] {
+    return [this.#all, isRead ? this.#reads : this.#writes]
+  }
+
+  #unserved(requests: RequestClass, { waits, stalls }: Waiting, period: Span): Unserved {
+    return [...waits].map(([client, clientWaits]) => {
       // A client that missed the deadline even before the first fault, and never met it, was not served while idle either.
       const isNeverServed =
-        !logs[i]!.hasMetDeadline && (clientWaits[0]?.fromUs ?? Infinity) < this.#firstFaultUs
+        !requests.logOf(client).hasMetDeadline && (clientWaits[0]?.fromUs ?? Infinity) < this.#firstFaultUs
       return isNeverServed ? [period] : unservedSpans(clientWaits, stalls)
     })
-    const outages = coveredBy(unserved.flat(), waits.length).filter(
-      (span) => lengthUs(span) > shortestOutageUs,
-    )
-    return { period, unserved, outages, stalls }
   }
 
   #onFirstAnswer(nowUs: number, servedFromUs: number): void {
     const { startupUsMax } = this.#limits
     this.#firstAnswerUs = nowUs
-    if (startupUsMax === null) this.#startUs = this.#lastAnswerUs = this.#firstRequestUs
-    else if (servedFromUs <= Math.max(this.#firstFaultUs, startupUsMax)) this.#startAt(servedFromUs)
+    if (startupUsMax === null) this.#startAt(this.#firstRequestUs, 'keep')
+    else if (servedFromUs <= Math.max(this.#firstFaultUs, startupUsMax))
+      this.#startAt(servedFromUs, 'discard')
     // A fault kept the cluster from starting.
-    else this.#startUs = this.#lastAnswerUs = Math.max(this.#firstRequestUs, this.#firstFaultUs)
+    else this.#startAt(Math.max(this.#firstRequestUs, this.#firstFaultUs), 'keep')
   }
 
   /** Clients find the first leader one by one, and shards elect theirs at different times. */
@@ -126,9 +170,45 @@ export class ServiceLog {
     return sentUs < this.#firstAnswerUs || nowUs <= startupUsMax
   }
 
-  #startAt(timeUs: number): void {
-    this.#startUs = this.#lastAnswerUs = timeUs
+  #startAt(timeUs: number, earlierWaits: 'keep' | 'discard'): void {
+    this.#startUs = timeUs
+    for (const requests of [this.#all, this.#reads, this.#writes]) {
+      requests.lastAnswerUs = timeUs
+      if (earlierWaits === 'discard') requests.clear()
+    }
+  }
+}
+
+/** The waits and the response gaps of all requests, of the reads or of the writes. */
+class RequestClass {
+  readonly clients = new Map<ClientId, ClientLog>()
+  lastAnswerUs = 0
+  #gaps: ResponseGap[] = []
+
+  logOf(client: ClientId): ClientLog {
+    let log = this.clients.get(client)
+    if (log === undefined) this.clients.set(client, (log = new ClientLog()))
+    return log
+  }
+
+  answered(client: ClientId, sentUs: number, nowUs: number, isLate: boolean): void {
+    this.logOf(client).answered(sentUs, nowUs, isLate)
+    if (nowUs - this.lastAnswerUs > shortestOutageUs)
+      this.#gaps.push({ fromUs: this.lastAnswerUs, untilUs: nowUs, endsLate: isLate })
+    this.lastAnswerUs = nowUs
+  }
+
+  clear(): void {
     this.#gaps = []
-    for (const log of this.#clients.values()) log.clear()
+    for (const log of this.clients.values()) log.clear()
+  }
+
+  waiting(period: Span, groups: ClientGroups, deadlineUs: number): Waiting {
+    const waits = new Map([...this.clients].map(([client, log]) => [client, log.waits(period, deadlineUs)]))
+    const current = { fromUs: this.lastAnswerUs, untilUs: period.untilUs, endsLate: false }
+    return {
+      waits,
+      stalls: waits.size === 0 ? [] : stallsOf([...this.#gaps, current], waits, groups, deadlineUs),
+    }
   }
 }

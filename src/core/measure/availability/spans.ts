@@ -1,3 +1,5 @@
+import { countWhile } from '../../base/count-while.ts'
+
 /** The half-open time interval [fromUs, untilUs). */
 export interface Span {
   readonly fromUs: number
@@ -41,4 +43,12 @@ export function countBefore(timesUs: ArrayLike<number>, timeUs: number): number 
     else high = middle
   }
   return low
+}
+
+/** Of sorted, disjoint spans, those that share some time with `span`. */
+export function overlapping<T extends Span>(spans: readonly T[], { fromUs, untilUs }: Span): T[] {
+  return spans.slice(
+    countWhile(spans, (item) => item.untilUs <= fromUs),
+    countWhile(spans, (item) => item.fromUs < untilUs),
+  )
 }

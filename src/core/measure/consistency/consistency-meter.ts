@@ -7,6 +7,7 @@ import type { Consistency, ConsistencySeries, NotMeasurable } from './consistenc
 import { Divergence } from './divergence.ts'
 import { InDoubt } from './in-doubt.ts'
 import type { Loss } from './key-history.ts'
+import { UnreadableKeys } from './unreadable-keys.ts'
 
 /** The experiment's properties that the meter needs. A quantity whose option is absent is not measurable. */
 export interface ConsistencyOptions {
@@ -22,6 +23,7 @@ export class ConsistencyMeter {
   readonly #clients: ClientAnomalies | null
   readonly #divergence: Divergence | null
   readonly #inDoubt: InDoubt | null
+  readonly #unreadable = new UnreadableKeys()
   readonly #isReplicaStateOmitted: boolean
   readonly #countsOverwrites: boolean
   /** The last item of each series is the current window. */
@@ -56,8 +58,12 @@ export class ConsistencyMeter {
   observe(event: TraceEvent): void {
     const { kind, timeUs } = event
     this.advance(timeUs)
-    if (kind === 'invoked') return this.#clients?.invoked(event)
+    if (kind === 'invoked') {
+      this.#unreadable.invoked(event)
+      return this.#clients?.invoked(event)
+    }
     if (kind === 'completed') return this.#onCompleted(event)
+    if (kind === 'noted') this.#unreadable.noted(event)
     if (kind === 'noted' && event.note.kind === 'overwritten' && this.#countsOverwrites)
       this.#overwrittenWrites++
     this.#divergence?.observe(event)
@@ -81,6 +87,7 @@ export class ConsistencyMeter {
     const staleReads = sumOf(this.#staleReads)
     const amounts = losses.flatMap(({ amount }) => amount ?? [])
     const convergenceUs = divergence?.convergenceUs ?? null
+    const { lostKeys, unreadKeys } = this.#unreadable.snapshot(workUntilUs)
     const totals: Consistency = {
       reads: this.#clients && this.#reads,
       staleReads: series.staleReads && staleReads,
@@ -89,6 +96,8 @@ export class ConsistencyMeter {
       lostWrites: series.lostWrites && sumOf(series.lostWrites),
       lostAmount: amounts.length === 0 ? null : sumOf(amounts),
       ...(this.#overwrittenWrites > 0 && { overwrittenWrites: this.#overwrittenWrites }),
+      ...(lostKeys.length > 0 && { lostKeys }),
+      ...(unreadKeys.length > 0 && { unreadKeys }),
       divergentKeysMax: series.divergentKeys && maxOf(series.divergentKeys),
       divergentKeysAtEnd: divergence && divergence.count,
       convergenceMs: convergenceUs === null ? null : convergenceUs / 1000,
@@ -120,6 +129,7 @@ export class ConsistencyMeter {
   }
 
   #onCompleted(event: EventOf<'completed'>): void {
+    this.#unreadable.completed(event)
     const observation = this.#clients?.completed(event) ?? null
     if (observation === null) return
     this.#reads++

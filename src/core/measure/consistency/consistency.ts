@@ -22,6 +22,10 @@ export interface Consistency {
    * reported.
    */
   readonly overwrittenWrites?: number
+  /** The keys with an acknowledged write whose value a node reported as lost. Omitted if there are none. */
+  readonly lostKeys?: readonly string[]
+  /** The keys with an acknowledged write of which every final read failed. Omitted if there are none. */
+  readonly unreadKeys?: readonly string[]
   /**
    * The peak number of divergent keys. A key is divergent if its running replicas held no common version for a whole
    * window, or if a replica restarted with an outdated version.

@@ -2,7 +2,6 @@
 import { keysOf } from '../../model/need.ts'
 import { isReadOnly, type Operation } from '../../model/operation.ts'
 import type { Disruption } from '../../model/disruption.ts'
-import type { KindEffect } from '../availability/availability-by-kind.ts'
 import type { ClusterHistory } from './cluster-history.ts'
 import type { Episode, ClientRequestSpan } from './episodes.ts'
 
@@ -59,27 +58,6 @@ export function affectedClass(
   if (scope === 'keys' || (mayAffectSomeKeys && separates(keys, missedRequestsMin)))
     return listAffected('keys')
   return separates(client, 2) ? listAffected('clients') : { affects: 'all', subjects: [] }
-}
-
-/**
- * Returns the effect of a disruption on reads or on writes. A disruption of all requests still counts as sparing a kind
- * if no request of that kind missed and several were on time.
- */
-export function effectOnKind(
-  isRead: boolean,
-  affects: Disruption['affects'],
-  { misses }: Episode,
-  timely: readonly ClientRequestSpan[],
-): KindEffect['effect'] {
-  if (affects === 'reads' || affects === 'writes')
-    return (affects === 'reads') === isRead ? 'singled-out' : 'spared'
-  const isOfKind = ({ operation }: ClientRequestSpan): boolean => isReadOnly(operation) === isRead
-  const isSpared =
-    affects === 'all' &&
-    misses.size >= missedRequestsMin &&
-    ![...misses].some(isOfKind) &&
-    timely.filter(isOfKind).length >= missedRequestsMin
-  return isSpared ? 'spared' : 'alike'
 }
 
 /** Returns the keys whose required nodes were unavailable. The other keys of a failed transaction are not included. */

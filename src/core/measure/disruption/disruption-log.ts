@@ -4,15 +4,14 @@
  */
 import { inferredBlame } from '../../model/blame.ts'
 import type { ClientId } from '../../model/identity.ts'
-import { isReadOnly, type Operation } from '../../model/operation.ts'
+import type { Operation } from '../../model/operation.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { isAnswer } from '../availability/answer.ts'
-import { availabilityOfKind } from '../availability/availability-by-kind.ts'
 import { shortestOutageUs } from '../availability/outages.ts'
 import type { NotMeasurable, Service } from '../availability/service-log.ts'
 import { countBefore, lengthUs, union, type Span } from '../availability/spans.ts'
 import type { FaultReport, Measures } from '../measures.ts'
-import { affectedClass, effectOnKind } from './affected-class.ts'
+import { affectedClass } from './affected-class.ts'
 import { ClusterHistory } from './cluster-history.ts'
 import { changesState, clusterStates } from './cluster-states.ts'
 import type { Disruption, DisruptionEnding } from '../../model/disruption.ts'
@@ -31,7 +30,7 @@ import { quorumTrack } from './quorum-track.ts'
 import { unexplained } from './degradation-analyzer.ts'
 import type { SystemModel } from './system-model.ts'
 
-type Figures = Pick<Measures, 'disruptions' | 'readAvailability' | 'writeAvailability' | 'quorum'>
+type Figures = Pick<Measures, 'disruptions' | 'quorum'>
 
 /** The number of initial operations that are taken as a sample of the workload. */
 const sampleSize = 100
@@ -105,8 +104,7 @@ export class DisruptionLog {
     })
     const history = new ClusterHistory(states, { ...this.#model, nodes }, this.#sample)
     const quorum = quorumTrack(history)
-    if (typeof service === 'string')
-      return { disruptions: [], readAvailability: null, writeAvailability: null, quorum }
+    if (typeof service === 'string') return { disruptions: [], quorum }
     const { period, outages } = service
     const misses = this.#missesIn(period)
     const reports = new Map(faults.map((report, index) => [report.fault, { ...report, place: index }]))
@@ -190,23 +188,10 @@ export class DisruptionLog {
         ending: isOpen ? { kind: 'open' } : ending,
       }
     })
-    const availabilityOf = (isRead: boolean): number | null => {
-      const isOfClass = ({ operation }: ClientRequestSpan): boolean => isReadOnly(operation) === isRead
-      if (!this.#timely.some(isOfClass) && !misses.some(isOfClass)) return null
-      return availabilityOfKind(
-        service,
-        disruptions.map((item, i) => ({
-          ...item,
-          effect: effectOnKind(isRead, item.affects, episodes[i]!, this.#timelyIn(episodes[i]!)),
-        })),
-      )
-    }
     return {
       disruptions: disruptions.map((item) =>
         isSuperseded(item, disruptions) ? { ...item, ending: { kind: 'superseded' } } : item,
       ),
-      readAvailability: availabilityOf(true),
-      writeAvailability: availabilityOf(false),
       quorum,
     }
   }

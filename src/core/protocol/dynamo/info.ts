@@ -93,6 +93,7 @@ export const dynamoInfo: ProtocolInfo = {
   configFields,
   longLinkDefaults: (oneWayMs) => ({ timeoutMs: Math.max(60, timeoutMsFor(oneWayMs)) }),
   workloads: ['siblings', 'register', 'kv'],
+  rejectsCas: true,
   sessions: false,
   leaderless: true,
   restMs: (config) =>

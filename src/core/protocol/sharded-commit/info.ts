@@ -137,6 +137,7 @@ export const shardedCommitInfo: ProtocolInfo = {
   // commit.
   tables: tablesWithin(['c', 's1', 's2', 's3', 's4'], raftInfo.tables),
   log: { holds: 'transactions' },
+  shardLeaders: (config) => ({ role: 'sharded-commit.role.shardLeader', count: Number(config['shards']) }),
   formation: ({ nodes, config }) => ({ groups: groupsOf(nodes, config) }),
   configProblem(config, nodes) {
     const [size, heartbeat, election] = ['groupSize', 'heartbeatMs', 'electionTimeoutMs'].map((name) =>

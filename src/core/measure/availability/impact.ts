@@ -1,0 +1,104 @@
+/** Finds, from the requests alone, the way in which a run's clients were served worst. */
+import type { ClientId } from '../../model/identity.ts'
+import type { Downtime } from '../measures.ts'
+import type { RequestCounts } from './answer.ts'
+import type { Miss, Requests } from './request-log.ts'
+import type { NotMeasurable, Service } from './service-log.ts'
+import { lengthUs, overlapping, totalUs, union, type Span } from './spans.ts'
+
+export const impactKinds = ['outage', 'clients', 'reads', 'writes', 'sustained', 'scattered'] as const
+
+/**
+ * - `outage`: answers stopped. The period is the longest outage.
+ * - `clients`: a few clients bore most of the cost. The period is the longest that one of them went without an answer.
+ * - `reads`, `writes`: mostly that kind of request missed the deadline.
+ * - `sustained`: the period has most of the cost, and clients were unserved for most of it.
+ * - `scattered`: none of these.
+ *
+ * The cost is the time for which clients were unserved. Unless stated, the period is the stretch that cost most.
+ */
+export interface Impact extends Downtime {
+  readonly kind: (typeof impactKinds)[number]
+  /** For `clients`, those whose longest time without an answer was at least half the period. */
+  readonly clients: readonly ClientId[]
+}
+
+/** Clients wait on after an outage, until their timeouts expire, so its share of the cost need not be a majority. */
+const outageShareMin = 1 / 3
+const mostShareMin = 3 / 4
+/** One kind of request is singled out if at least this many missed, at this multiple of the other kind's rate. */
+const kindThreshold = { count: 10, factor: 4 }
+
+/** Null if every request after start-up was on time. */
+export function impactOf(
+  service: Service | NotMeasurable,
+  allMisses: readonly Miss[],
+  { reads, writes }: Requests,
+  deadlineUs: number,
+): Impact | null {
+  if (typeof service === 'string') return null
+  const { period, unserved, outages } = service
+  const misses = missesAfterStartup(allMisses, period, deadlineUs)
+  if (misses.length === 0 && outages.length === 0) return null
+  const impact = (kind: Impact['kind'], span: Span, clients: readonly ClientId[] = []): Impact => ({
+    kind,
+    fromUs: span.fromUs,
+    untilUs: span.untilUs,
+    isOpen: span.untilUs === period.untilUs,
+    clients,
+  })
+  const costUs = (span: Span): number => totalUs(unserved.flatMap((spans) => overlapping(spans, span)))
+  const stretch = maxBy(union([...unserved.flat(), ...misses]), costUs) ?? misses[0]!
+  const singledOut = isSingledOut(reads, writes) ? 'reads' : isSingledOut(writes, reads) ? 'writes' : null
+  const inOutages = misses.filter((miss) => overlapping(outages, miss).length > 0)
+  if (singledOut !== null && 2 * inOutages.length < misses.length) return impact(singledOut, stretch)
+  const outageUs = totalUs(overlapping(outages, stretch))
+  if (outageUs > 0 && outageUs * unserved.length >= outageShareMin * costUs(stretch))
+    return impact('outage', maxBy(outages, lengthUs)!)
+  const stranded = strandedClients(service)
+  if (stranded !== null) return impact('clients', stranded.wait, stranded.clients)
+  const isSustained =
+    costUs(stretch) >= Math.max(mostShareMin * costUs(period), (unserved.length * lengthUs(stretch)) / 2)
+  return impact(isSustained ? 'sustained' : 'scattered', stretch)
+}
+
+/** The misses that start-up does not account for, cut to the measured period. */
+function missesAfterStartup(misses: readonly Miss[], period: Span, deadlineUs: number): Span[] {
+  return misses
+    .filter(
+      ({ state, fromUs, untilUs }) =>
+        fromUs >= period.fromUs || untilUs - period.fromUs > (state === 'slow' ? deadlineUs : 0),
+    )
+    .map(({ fromUs, untilUs }) => ({
+      fromUs: Math.max(fromUs, period.fromUs),
+      untilUs: Math.min(untilUs, period.untilUs),
+    }))
+}
+
+/** The clients that waited longest, if they are not all clients and bore most of the cost. */
+function strandedClients({ waits, unserved }: Service): { clients: ClientId[]; wait: Span } | null {
+  const wait = maxBy([...waits.values()].flat(), lengthUs)
+  if (wait === undefined) return null
+  const isStranded = [...waits.values()].map((own) =>
+    own.some((item) => 2 * lengthUs(item) >= lengthUs(wait)),
+  )
+  const costUs = totalUs(unserved.filter((_, i) => isStranded[i]).flat())
+  if (!isStranded.includes(false) || costUs < mostShareMin * totalUs(unserved.flat())) return null
+  const clients = [...waits.keys()].filter((_, i) => isStranded[i])
+  return { clients: clients.sort((a, b) => a.length - b.length || (a < b ? -1 : 1)), wait }
+}
+
+function isSingledOut(kind: RequestCounts, other: RequestCounts): boolean {
+  const missed = ({ slow, unanswered }: RequestCounts): number => slow + unanswered
+  const rate = (counts: RequestCounts): number => missed(counts) / (missed(counts) + counts.onTime)
+  return missed(kind) >= kindThreshold.count && rate(kind) >= kindThreshold.factor * rate(other)
+}
+
+function maxBy<T>(items: readonly T[], valueOf: (item: T) => number): T | undefined {
+  let best: { item: T; value: number } | undefined
+  for (const item of items) {
+    const value = valueOf(item)
+    if (best === undefined || value > best.value) best = { item, value }
+  }
+  return best?.item
+}

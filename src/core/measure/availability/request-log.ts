@@ -1,0 +1,116 @@
+/** Classifies the requests of the workload as on time, slow or unanswered. */
+import type { ClientId } from '../../model/identity.ts'
+import { isReadOnly } from '../../model/operation.ts'
+import type { EventOf } from '../../trace/event.ts'
+import { isAnswer, requestState, type RequestCounts, type RequestState } from './answer.ts'
+import type { Span } from './spans.ts'
+
+/** All requests of the workload, start-up included. One that is pending within the deadline is not counted yet. */
+export interface Requests extends RequestCounts {
+  readonly reads: RequestCounts
+  readonly writes: RequestCounts
+  /** The reason, if every unanswered request was refused with the same one. */
+  readonly refusal: string | null
+}
+
+/** For each window, the on-time requests that were sent in it, and the others that were waiting in it. */
+export type RequestSeries = { readonly [state in RequestState]: readonly number[] }
+
+export interface Request extends Span {
+  readonly client: ClientId
+  readonly isRead: boolean
+}
+
+/** A request that was not on time. */
+export interface Miss extends Request {
+  readonly state: Exclude<RequestState, 'onTime'>
+  readonly refusal: string | null
+}
+
+export class RequestLog {
+  readonly #deadlineUs: number
+  readonly #windowUs: number
+  readonly #pending = new Map<string, Omit<Request, 'untilUs'>>()
+  readonly #misses: Miss[] = []
+  readonly #onTime = { reads: 0, writes: 0 }
+  readonly #onTimeByWindow: number[] = []
+
+  constructor(deadlineUs: number, windowUs: number) {
+    this.#deadlineUs = deadlineUs
+    this.#windowUs = windowUs
+  }
+
+  get pendingCount(): number {
+    return this.#pending.size
+  }
+
+  /** Returns whether the request is a read. */
+  invoked({ client, op, operation, timeUs }: EventOf<'invoked'>): boolean {
+    const isRead = isReadOnly(operation)
+    this.#pending.set(`${client}/${op}`, { client, isRead, fromUs: timeUs })
+    return isRead
+  }
+
+  /** Returns the request that ended; null if it is not one of the workload. */
+  completed(event: EventOf<'completed'>): Request | null {
+    const name = `${event.client}/${event.op}`
+    const pending = this.#pending.get(name)
+    if (pending === undefined) return null
+    this.#pending.delete(name)
+    const { client, isRead, fromUs } = pending
+    const request = { client, isRead, fromUs, untilUs: event.timeUs }
+    const state = requestState(isAnswer(event), event.timeUs - fromUs, this.#deadlineUs)
+    if (state === 'onTime') {
+      const window = Math.floor(fromUs / this.#windowUs)
+      while (this.#onTimeByWindow.length <= window) this.#onTimeByWindow.push(0)
+      this.#onTimeByWindow[window]!++
+      this.#onTime[isRead ? 'reads' : 'writes']++
+    } else this.#misses.push({ ...request, state, refusal: event.outcome === 'fail' ? event.reason : null })
+    return request
+  }
+
+  /** The misses so far, with the requests that are overdue at `nowUs`. */
+  misses(nowUs: number): Miss[] {
+    const overdue = [...this.#pending.values()].filter(({ fromUs }) => nowUs - fromUs > this.#deadlineUs)
+    return [
+      ...this.#misses,
+      ...overdue.map((item): Miss => ({ ...item, untilUs: nowUs, state: 'unanswered', refusal: null })),
+    ]
+  }
+
+  totals(misses: readonly Miss[]): Requests {
+    const reads = { onTime: this.#onTime.reads, slow: 0, unanswered: 0 }
+    const writes = { onTime: this.#onTime.writes, slow: 0, unanswered: 0 }
+    for (const { isRead, state } of misses) (isRead ? reads : writes)[state]++
+    const refusals = new Set(
+      misses.flatMap(({ state, refusal }) => (state === 'unanswered' ? [refusal] : [])),
+    )
+    return {
+      onTime: reads.onTime + writes.onTime,
+      slow: reads.slow + writes.slow,
+      unanswered: reads.unanswered + writes.unanswered,
+      reads,
+      writes,
+      refusal: refusals.size === 1 ? [...refusals][0]! : null,
+    }
+  }
+
+  series(misses: readonly Miss[], count: number): RequestSeries {
+    const waiting = (state: Miss['state']): number[] => {
+      const changes = new Int32Array(count + 1)
+      for (const miss of misses) {
+        if (miss.state !== state) continue
+        const first = Math.min(count - 1, Math.floor(miss.fromUs / this.#windowUs))
+        changes[first]!++
+        changes[Math.min(count, Math.max(first + 1, Math.ceil(miss.untilUs / this.#windowUs)))]!--
+      }
+      let sum = 0
+      return Array.from(changes.subarray(0, count), (change) => (sum += change))
+    }
+    return {
+      onTime: Array.from({ length: count }, (_, i) => this.#onTimeByWindow[i] ?? 0),
+      slow: waiting('slow'),
+      unanswered: waiting('unanswered'),
+    }
+  }
+}

@@ -1,0 +1,75 @@
+/** Finds the keys with an acknowledged write that could no longer be read. No check of the history sees these. */
+import { keysOf } from '../../model/need.ts'
+import { isFragmentNote } from '../../model/note.ts'
+import { isReadOnly, type Operation } from '../../model/operation.ts'
+import type { EventOf } from '../../trace/event.ts'
+
+/** The reasons with which nodes refuse a read because the value is gone. */
+const lossReasons: ReadonlySet<string | null> = new Set([
+  'too few fragments are left',
+  'a version was lost with its disks',
+])
+
+export interface Unreadable {
+  /** Keys that a node reported as lost, even if they were written again later. */
+  readonly lostKeys: readonly string[]
+  /** Keys that final reads asked for, all in vain. */
+  readonly unreadKeys: readonly string[]
+}
+
+export class UnreadableKeys {
+  readonly #pending = new Map<string, Pick<EventOf<'invoked'>, 'operation' | 'timeUs'>>()
+  readonly #written = new Set<string>()
+  readonly #lost = new Set<string>()
+  /** The invocation of each key's latest read, and of its latest successful one. The key null stands for all keys. */
+  readonly #askedUs = new Map<string | null, number>()
+  readonly #readUs = new Map<string | null, number>()
+
+  invoked(event: EventOf<'invoked'>): void {
+    const { client, op, operation, timeUs } = event
+    this.#pending.set(`${client}/${op}`, event)
+    for (const key of readKeys(operation)) this.#askedUs.set(key, timeUs)
+  }
+
+  completed({ client, op, outcome, reason }: EventOf<'completed'>): void {
+    const name = `${client}/${op}`
+    const pending = this.#pending.get(name)
+    if (pending === undefined) return
+    this.#pending.delete(name)
+    const { operation, timeUs } = pending
+    if (outcome === 'fail' && lossReasons.has(reason)) for (const key of keysOf(operation)) this.#lose(key)
+    if (outcome !== 'ok') return
+    for (const key of writtenKeys(operation)) this.#written.add(key)
+    for (const key of readKeys(operation)) this.#readUs.set(key, Math.max(timeUs, this.#readUs.get(key) ?? 0))
+  }
+
+  noted({ note }: EventOf<'noted'>): void {
+    if (isFragmentNote(note) && note.kind === 'unrecoverable') this.#lose(note.key)
+  }
+
+  /** Final reads are invoked at `workUntilUs` or later. */
+  snapshot(workUntilUs: number): Unreadable {
+    const isFinal = (timesUs: ReadonlyMap<string | null, number>, key: string): boolean =>
+      Math.max(timesUs.get(key) ?? -1, timesUs.get(null) ?? -1) >= workUntilUs
+    return {
+      lostKeys: [...this.#lost].sort(),
+      unreadKeys: [...this.#written]
+        .filter((key) => isFinal(this.#askedUs, key) && !isFinal(this.#readUs, key))
+        .sort(),
+    }
+  }
+
+  #lose(key: string): void {
+    if (this.#written.has(key)) this.#lost.add(key)
+  }
+}
+
+function readKeys(operation: Operation): readonly (string | null)[] {
+  if (operation.f === 'read-balances') return [null]
+  return isReadOnly(operation) ? keysOf(operation) : []
+}
+
+function writtenKeys(operation: Operation): readonly string[] {
+  if (operation.f === 'txn') return operation.steps.flatMap(([f, key]) => (f === 'r' ? [] : key))
+  return isReadOnly(operation) ? [] : keysOf(operation)
+}
