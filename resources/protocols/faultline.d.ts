@@ -175,8 +175,43 @@ export interface HistoryResult {
  */
 export function checkHistory(history: string | readonly object[], options?: HistoryOptions): Promise<HistoryResult>
 
+/** Was the data safe, were clients served, and why? Each `text` is the answer in English. */
+export interface RunResult {
+  data: {
+    state: 'lost' | 'wrong' | 'unknown' | 'safe'
+    text: string
+    /** The ids of the violated safety checks, or else of the undecided ones, or else of those that held. */
+    checks: readonly string[]
+    /** Whether checks were violated, and the settings guarantee none of them. */
+    allowed: boolean
+    /** Lower bounds; null if they cannot be measured. */
+    lostWrites: number | null
+    staleReads: number | null
+    lostKeys: readonly string[]
+  }
+  service: {
+    state: 'overloaded' | 'unknown' | 'outage' | 'paused' | 'partial' | 'slow' | 'served'
+    text: string
+    /** The requests that were answered within `deadlineMs`, after it, and not at all. */
+    onTime: number
+    slow: number
+    unanswered: number
+    deadlineMs: number | null
+    /** The period that the answer is about, in microseconds since the start. */
+    period: { fromUs: number; untilUs: number; isOpen: boolean } | null
+    clients: readonly string[]
+  }
+  why: {
+    state: 'unknown' | 'inferred' | 'nothing' | 'no-fault' | 'one' | 'together' | 'either'
+    text: string
+    /** The ids of the faults that the answer names: `f1` is the first that was injected. */
+    faults: readonly string[]
+  }
+}
+
 export interface ExperimentResult {
   answer: 'ok' | 'illegal' | 'unknown'
+  result: RunResult
   fingerprint: string
   /** `promised` is false for a check that the protocol does not claim to pass. It does not count towards `answer`. */
   verdicts: (CheckVerdict & { promised: boolean })[]

@@ -69,7 +69,8 @@ export async function runAndPrint(
 ): Promise<number> {
   const { launch, onEvent } = command
   if (command.out !== undefined) checkRunOutputPath(command.out)
-  if (launch === undefined) terminal.err(`${budgetLine(experiment, command.language)}\n`)
+  if (launch === undefined && command.verbose === true)
+    terminal.err(`${budgetLine(experiment, command.language)}\n`)
   let aborted: CatalogueText | null = null
   let stopped: NodesStopped | null = null
   const trace: TraceEvent[] = []
@@ -117,7 +118,8 @@ export async function runAndPrint(
   if (command.json === true)
     printJson(terminal, { ...result, ...(isShortened && { endedEarlyAtSeconds: durationSeconds }) })
   else {
-    const isListed = result.answer === 'illegal' && trace.length === run.eventCount
+    const hasDetails = command.verbose === true || experiment.protocol === 'maelstrom'
+    const isListed = hasDetails && result.answer === 'illegal' && trace.length === run.eventCount
     const steps = isListed ? await violationLines(run, trace, command.language) : []
     terminal.out(`${[...runLines(run, command.language, command), ...steps].map(escapeLine).join('\n')}\n`)
   }

@@ -1,3 +1,5 @@
+import { widthOf } from '../core/text/display-width.ts'
+
 /** Pads cells so that each column is as wide as its widest cell. */
 export function textTable(
   lines: readonly (readonly string[])[],
@@ -9,9 +11,4 @@ export function textTable(
     return align === 'left' ? cell + padding : padding + cell
   }
   return lines.map((line) => line.map(padded).join('  ').trimEnd())
-}
-
-/** Chinese characters and punctuation take two columns of a terminal. */
-function widthOf(text: string): number {
-  return text.replace(/[\p{Script=Han}\u3000-\u303f\uff01-\uff60]/gu, '  ').length
 }

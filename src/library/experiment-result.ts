@@ -4,6 +4,11 @@ import { isObject } from '../contract/guard/field.ts'
 import { UserError } from '../contract/user-error.ts'
 import { checkExperiment } from '../core/experiment/check-experiment.ts'
 import { driverCapabilities } from '../core/experiment/experiment.ts'
+import { resultText } from '../core/narrative/result/result-text.ts'
+import { resultOf } from '../core/narrative/run-summary.ts'
+import { summaryFilter } from '../core/narrative/summary-events.ts'
+import { protocolInfoOf } from '../core/protocol/protocol-info-of.ts'
+import type { TraceEvent } from '../core/trace/event.ts'
 import { formatText } from '../core/text/format.ts'
 import { problemAt, textFor } from '../core/text/catalogue-text.ts'
 import { overallAnswer } from '../core/report/document.ts'
@@ -17,9 +22,18 @@ export async function experimentResult(file: object): Promise<ExperimentResult> 
   if (!driverCapabilities[experiment.driver].isDeterministic)
     throw new UserError(problemAt('driver', textFor('source.simulatedOnly')))
   await loadCode(experiment)
-  const { verdicts, measures, fingerprint } = checkExperiment(experiment)
+  const narratedEvents: TraceEvent[] = []
+  const isInSummary = summaryFilter(protocolInfoOf(experiment))
+  let endUs = 0
+  const { verdicts, measures, fingerprint } = checkExperiment(experiment, {
+    onEvent(event) {
+      endUs = event.timeUs
+      if (isInSummary(event)) narratedEvents.push(event)
+    },
+  })
   return {
     answer: overallAnswer(verdicts),
+    result: resultText(resultOf({ experiment, measures, verdicts, narratedEvents, endUs }), 'en'),
     fingerprint,
     verdicts: verdicts.map(({ check, answer, sentence, promised, applies }) => ({
       check,

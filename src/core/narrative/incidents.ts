@@ -6,7 +6,7 @@ import { isRoleNote } from '../model/note.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
-import { bridgeSidesOf, legacyNotation, shapeOf, sidesOf, namedSites } from '../trace/injection.ts'
+import { legacyNotation, shapeOf, sidesOf, namedSites } from '../trace/injection.ts'
 import { clusterAfter, clusterAtStart, type ClusterAtTime } from '../trace/playback.ts'
 import { nameList } from './name-list.ts'
 import { narrate } from './narration.ts'
@@ -156,46 +156,14 @@ function leads({ note }: EventOf<'noted'>): boolean {
   return isRoleNote(note) && note.leads
 }
 
-/** A headline clause such as `n5 crashed`. `count` is the cluster size. */
-export function incidentClause(incident: Incident, count: number): CatalogueText {
-  const onSites = siteClause(incident, 'story.had')
-  if (onSites !== null) return onSites
-  const fault = nodeClause(incident, count)
-  const names = siteNamesOf(incident)
-  // The name of a link includes those of its sites.
-  if (names.length === 0 || cutLinkOf(incident.events) !== null) return fault
-  return textFor('story.had.site.at', { fault, sites: nameList(names), count: names.length })
-}
-
-function nodeClause({ kind, nodes, events }: Incident, count: number): CatalogueText {
-  const values = { nodes: nameList(nodes), count: nodes.length }
-  if (isOneWay(events) && nodes.length > 0) return textFor('story.had.oneWay', values)
-  if (events.every((event) => bridgeSidesOf(event) !== null)) return textFor('story.had.bridge')
-  if (events.every((event) => shapeOf(event) === 'ring')) return textFor('story.had.ring')
-  const link = cutLinkOf(events)
-  if (link !== null) return textFor('story.had.link', { link })
-  if (kind === 'crash' && nodes.length === count) return textFor('story.had.crash.all')
-  if (!isNamingNodes(kind)) return textFor(`story.had.${kind}`)
-  if (nodes.length === 0) return textFor(`story.had.${kind === 'partition' ? 'split' : 'nobody'}`)
-  return textFor(`story.had.${kind}`, values)
-}
-
-/** The link of an incident that is the loss of all messages on one link; otherwise null. */
-function cutLinkOf(events: Incident['events']): string | null {
-  const [link, ...others] = events.map((event) => ('action' in event ? event.action : null))
-  return link?.kind === 'loss' && link.probability === 1 && /[->]/.test(link.links) && others.length === 0
-    ? link.links
-    : null
-}
-
 /** The sites of an incident; none unless each of its faults names a site. */
-function siteNamesOf({ events }: Incident): readonly string[] {
+export function siteNamesOf({ events }: Incident): readonly string[] {
   const names = events.map(namedSites)
   return names.some(({ length }) => length === 0) ? [] : [...new Set(names.flat())]
 }
 
 /** Describes a partition or a crash by the names of its sites; null for other incidents. */
-function siteClause(incident: Incident, prefix: 'story' | 'story.had'): CatalogueText | null {
+export function siteClause(incident: Incident, prefix: 'story' | 'story.had'): CatalogueText | null {
   const { kind, nodes, events } = incident
   const names = siteNamesOf(incident)
   if (names.length === 0) return null
@@ -216,14 +184,7 @@ function siteClause(incident: Incident, prefix: 'story' | 'story.had'): Catalogu
   return null
 }
 
-/** Whether the clause of this kind of fault names the nodes that it hit. */
-function isNamingNodes(name: string): boolean {
-  const kind = findFaultKind(name)
-  if (kind === undefined || name === 'random-failures') return false
-  return kind.targetType !== 'links' && kind.group !== 'order' && kind.turns === undefined
-}
-
-function isOneWay(events: Incident['events']): boolean {
+export function isOneWay(events: Incident['events']): boolean {
   return events.every((event) => event.faultKind === 'partition' && shapeOf(event) === 'one-way')
 }
 

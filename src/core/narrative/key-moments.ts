@@ -8,7 +8,6 @@ import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
-import { extendOverAdjacent } from './disruption-rows.ts'
 import { describeEvent } from './describe-event.ts'
 import type { KeyFigure } from './key-figures/key-figure.ts'
 import { describeOutcome, endUs, type ViolatedCheck, type Contradiction } from './summary-violations.ts'
@@ -112,7 +111,7 @@ function nodesNamedIn({ sentence: text }: Verdict, nodes: readonly NodeId[]): re
 
 /** The fault, its detection, the failover, the resumption of service and the recovery. */
 function mainFaultMoments(context: SummaryContext): KeyMoment[] {
-  const { info, nodes, largest } = context
+  const { info, nodes, measures } = context
   const incident = findMainIncident(context)
   if (incident === null) return []
   const hasLeader = hasStableLeader(info)
@@ -124,9 +123,9 @@ function mainFaultMoments(context: SummaryContext): KeyMoment[] {
   if (recovered?.timeUs === newLeader?.timeUs && recovered !== undefined)
     moments.push(momentOf(recovered, info))
   if (newLeader !== null) moments.push(momentOf(newLeader, info))
-  const extended = largest && extendOverAdjacent(largest, context.measures?.disruptions ?? [])
-  if (extended !== null && !extended.isOpen && extended.untilUs > incident.atUs)
-    moments.push(untaggedMoment(extended.untilUs, textFor('story.served')))
+  const impact = measures?.impact
+  if (impact?.kind === 'outage' && !impact.isOpen && impact.untilUs > incident.atUs)
+    moments.push(untaggedMoment(impact.untilUs, textFor('story.served')))
   if (firstReaction !== undefined) moments.push(momentOf(firstReaction, info))
   if (unblocked !== undefined) moments.push(momentOf(unblocked, info))
   if (recovered !== undefined) moments.push(momentOf(recovered, info))

@@ -21,7 +21,7 @@ export interface NarratedRun {
   readonly measures: Measures | null
   /** The verdicts, or null if the run has not been checked yet. */
   readonly verdicts: readonly Verdict[] | null
-  /** Called only for a counterexample and for figures that count results. The headline never depends on it. */
+  /** Called only for a counterexample and for figures that count results or latencies. The result never depends on it. */
   readonly history: () => readonly HistoryOperation[]
   /** The operations of the counterexample, for a caller that does not have the whole history. */
   readonly counterexample?: readonly HistoryOperation[]
@@ -32,6 +32,7 @@ export interface NarratedRun {
 /** The fields of an `Experiment` that a summary reads. Its name is not one of them: presets get no special text. */
 export interface NarratedExperiment extends Placement {
   readonly protocol: string
+  readonly driver: string
   readonly nodes: number
   readonly config: Config
   readonly workload: WorkloadSettings

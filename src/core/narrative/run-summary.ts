@@ -4,17 +4,16 @@ import type { Disruption } from '../model/disruption.ts'
 import { injectedBugOf } from '../model/intervention.ts'
 import { nodeIdsOf } from '../model/identity.ts'
 import type { Language } from '../text/language.ts'
-import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import { completeConfig, mutantKey, type ProtocolInfo } from '../protocol/contract.ts'
-import { headlineOf } from './headline.ts'
 import type { KeyFigure } from './key-figures/key-figure.ts'
 import { keyFiguresOf } from './key-figures/key-figures.ts'
 import { violationOf } from './key-figures/violation.ts'
 import { formatText } from '../text/format.ts'
 import { momentsOf, type KeyMoment } from './key-moments.ts'
 import { byCost, disruptionRows, type DisruptionRow } from './disruption-rows.ts'
-import { describeRecovery, describeService, describeSites } from './summary-service.ts'
+import { describeService, describeSites } from './summary-service.ts'
 import { phasesOf, type Phase } from './summary-phases.ts'
 import {
   violatedChecks,
@@ -31,11 +30,14 @@ import {
   type Incident,
 } from './incidents.ts'
 import type { NarratedExperiment, NarratedRun } from './narrated-run.ts'
+import { dataAnswer } from './result/data-answer.ts'
+import type { Result } from './result/result.ts'
+import { serviceAnswer } from './result/service-answer.ts'
+import { whyAnswer } from './result/why-answer.ts'
 
 /** A run's summary, as shown by the workbench, the list of runs, reports and the command line. */
 export interface RunNarrative {
-  /** The clauses of one sentence; see `formatHeadline`. */
-  readonly headline: readonly CatalogueText[]
+  readonly result: Result
   /** The violation, the injected bug, the key figures, and the counterexample or the service that clients got. */
   readonly lines: readonly CatalogueText[]
   readonly figures: readonly KeyFigure[]
@@ -78,7 +80,7 @@ export function summarizeRun(input: NarratedRun): RunNarrative {
     figures: [...violation.figures, ...analysis.figures],
     disruptions,
     unlistedCount: (measures?.disruptions.length ?? 0) - disruptions.length,
-    headline: headlineOf({ ...run, ...analysis, largest }),
+    result: resultOf(input),
     lines: [
       ...violation.lines,
       ...describeInjectedBug(info, experiment),
@@ -86,11 +88,17 @@ export function summarizeRun(input: NarratedRun): RunNarrative {
       ...counterexampleLines,
       ...(measures === null || violations.length > 0
         ? []
-        : [...describeService(measures), ...describeSites(measures), ...describeRecovery(measures)]),
+        : [...describeService(measures), ...describeSites(measures)]),
     ],
-    phases: measures === null ? [] : phasesOf(measures, incidents),
+    phases: measures === null ? [] : phasesOf(measures, incidents, run.history),
     moments: momentsOf({ ...run, ...analysis, largest }),
   }
+}
+
+/** The three answers, which need no history. */
+export function resultOf(run: Omit<NarratedRun, 'history'>): Result {
+  const answers = { data: dataAnswer(run), service: serviceAnswer(run) }
+  return { ...answers, why: whyAnswer(run, answers) }
 }
 
 /** The last fault of the largest disruption, else the first of the run; faults present from the start come last. */
@@ -121,19 +129,6 @@ function describeInjectedBug(info: ProtocolInfo, experiment: NarratedExperiment)
   const name = injectedBugOf(experiment)
   if (name === null || experiment.secret !== undefined || !info.names.mutant.includes(name)) return []
   return [textFor('story.bug', { name, description: textFor(mutantKey(info, name)) })]
-}
-
-/** Joins the clauses into one sentence. */
-export function formatHeadline(clauses: readonly CatalogueText[], language: Language): string {
-  const [first = '', ...others] = clauses.map((clause, index) =>
-    formatText(clause, language, { initial: index === 0 ? 'upper' : 'lower', fullStop: false }),
-  )
-  const text = others.reduce<CatalogueText>(
-    (before, second, index) =>
-      textFor(index === others.length - 1 ? 'text.lastClause' : 'text.clauses', { first: before, second }),
-    verbatim(first),
-  )
-  return formatText(textFor('text.sentence', { text }), language)
 }
 
 /** Formats a line of a summary: with a final period, and with short times. */

@@ -1,6 +1,8 @@
 /** Divides a run into phases before, during and after its faults. */
+import { overlapping } from '../measure/availability/spans.ts'
 import type { Measures, Series } from '../measure/measures.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import type { HistoryOperation } from '../trace/history.ts'
 import { sum } from './key-figures/key-figure.ts'
 import type { Incident } from './incidents.ts'
 
@@ -8,7 +10,7 @@ import type { Incident } from './incidents.ts'
 export interface Phase {
   readonly title: CatalogueText
   readonly answersPerSecond: number
-  /** The median of the windows' median latencies; null: no operation succeeded. */
+  /** The median latency of the operations that succeeded in the phase; null if none did. */
   readonly waitMs: number | null
   /** The ids of the faults that were active in the phase. */
   readonly faults: readonly string[]
@@ -30,44 +32,44 @@ const periodsMax = 3
  * Returns the phases before, during, between and after the faults. If service stopped exactly once, that outage is a
  * phase of its own. Phases shorter than a window are left out, and the result is empty if fewer than two remain.
  */
-export function phasesOf({ series, stalls }: Measures, incidents: readonly Incident[]): readonly Phase[] {
-  const endUs = series.throughput.length * series.windowUs
+export function phasesOf(
+  measures: Measures,
+  incidents: readonly Incident[],
+  history: () => readonly HistoryOperation[],
+): readonly Phase[] {
+  const { series, downtimes, startupMs } = measures
+  const endUs = workloadEndUs(measures)
   const periods = faultPeriodsOf(incidents, endUs)
+  const operations = periods.length === 0 ? [] : history()
+  if (operations.length === 0) return []
   const phase = (
     title: CatalogueText,
     atUs: number,
     untilUs: number,
     faults: readonly string[] = [],
   ): Phase[] => {
-    const rates = valuesDuring(series, series.throughput, { atUs, untilUs })
-    const waitMs = latencyMsDuring(series, { atUs, untilUs })
-    return rates.length === 0 ? [] : [{ title, answersPerSecond: sum(rates) / rates.length, waitMs, faults }]
+    if (untilUs - atUs < series.windowUs) return []
+    const latenciesUs = latenciesUsDuring(operations, { atUs, untilUs })
+    const answersPerSecond = (latenciesUs.length * 1_000_000) / (untilUs - atUs)
+    return [{ title, answersPerSecond, waitMs: medianMs(latenciesUs), faults }]
   }
-  const startUs =
-    Math.max(
-      0,
-      series.throughput.findIndex((rate) => rate > 0),
-    ) * series.windowUs
   const phases = [
-    ...phase(textFor('story.phase.before'), startUs, periods[0]?.atUs ?? endUs),
+    ...phase(textFor('story.phase.before'), (startupMs ?? 0) * 1000, periods[0]!.atUs),
     ...periods.flatMap((period, i) => {
       const { atUs, untilUs } = period
       const next = periods[i + 1]
       const faults = period.incidents.flatMap(({ events }) => events.map(({ fault }) => fault))
-      const stall =
-        stalls.length === 1 &&
-        periods.length === 1 &&
-        stalls[0]!.untilUs > atUs &&
-        stalls[0]!.fromUs < untilUs
-          ? stalls[0]!
-          : null
-      const resumedUs = stall?.untilUs ?? atUs
+      const [outage] =
+        downtimes.length === 1 && periods.length === 1
+          ? overlapping(downtimes, { fromUs: atUs, untilUs })
+          : []
+      const resumedUs = outage?.untilUs ?? atUs
       const after = textFor(next === undefined ? 'story.phase.after' : 'story.phase.between')
       return [
-        ...(stall === null
+        ...(outage === undefined
           ? []
           : [
-              ...phase(titleOf(period), atUs, stall.fromUs, faults),
+              ...phase(titleOf(period), atUs, outage.fromUs, faults),
               { title: textFor('story.phase.nobody'), answersPerSecond: 0, waitMs: null, faults },
             ]),
         ...phase(titleOf(period), resumedUs, untilUs, faults),
@@ -78,34 +80,45 @@ export function phasesOf({ series, stalls }: Measures, incidents: readonly Incid
   return phases.length < 2 ? [] : phases
 }
 
-/** Returns the mean availability during the span, from 0 to 1, or null if no window of the span was measured. */
-export function availabilityDuring(series: Series, span: Span): number | null {
-  const availabilities = valuesDuring(series, series.availability, span)
-  return availabilities.length === 0 ? null : sum(availabilities) / availabilities.length
+/** To the window. */
+export function workloadEndUs({ series }: Measures): number {
+  return series.throughput.length * series.windowUs
 }
 
-/** The median of the windows' median latencies. */
-export function latencyMsDuring(series: Series, span: Span): number | null {
-  const medians = valuesDuring(series, series.latencyP50Ms, span).sort((a, b) => a - b)
-  return medians[Math.floor(medians.length / 2)] ?? null
-}
-
-/** The values of the windows that lie entirely within the span. */
-function valuesDuring(
-  { windowUs }: Series,
-  values: readonly (number | null)[],
+/** Returns the mean availability of the windows within the span, from 0 to 1, or null if none was measured. */
+export function availabilityDuring(
+  { windowUs, availability }: Series,
   { atUs, untilUs }: Span,
-): number[] {
-  return values
+): number | null {
+  const values = availability
     .slice(Math.ceil(atUs / windowUs), Math.floor((untilUs ?? Infinity) / windowUs))
     .filter((value) => value !== null)
+  return values.length === 0 ? null : sum(values) / values.length
+}
+
+/** The median latency of the operations that succeeded during the span. */
+export function latencyMsDuring(operations: readonly HistoryOperation[], span: Span): number | null {
+  return medianMs(latenciesUsDuring(operations, span))
+}
+
+function latenciesUsDuring(operations: readonly HistoryOperation[], { atUs, untilUs }: Span): number[] {
+  return operations
+    .filter(
+      ({ outcome, returnUs }) => outcome === 'ok' && returnUs! >= atUs && returnUs! < (untilUs ?? Infinity),
+    )
+    .map(({ callUs, returnUs }) => returnUs! - callUs)
+}
+
+function medianMs(latenciesUs: readonly number[]): number | null {
+  const sorted = Float64Array.from(latenciesUs).sort()
+  return sorted.length === 0 ? null : sorted[(sorted.length - 1) >> 1]! / 1000
 }
 
 function faultPeriodsOf(incidents: readonly Incident[], endUs: number): readonly FaultPeriod[] {
   const periods: FaultPeriod[] = []
   for (const incident of incidents) {
     const last = periods.at(-1)
-    const untilUs = incident.untilUs ?? endUs
+    const untilUs = Math.min(incident.untilUs ?? endUs, endUs)
     if (last === undefined || incident.atUs > last.untilUs)
       periods.push({ atUs: incident.atUs, untilUs, incidents: [incident] })
     else {

@@ -1,32 +1,12 @@
 /** Describes the success rate and availability of a run, for its summary. */
-import { coveredBy, totalUs, union } from '../measure/availability/spans.ts'
 import type { Measures } from '../measure/measures.ts'
-import { recoveryMsMax } from '../measure/metrics.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { duration, percent } from './key-figures/key-figure.ts'
 
-/** With less normal service than this, the recovery time is close to the length of the disruptions. */
-const undisruptedUsMin = 1_000_000
 /** If availability and the share of successful operations differ by this much, the summary says what availability measures. */
 const shareGapMin = 0.2
-
-/** Explains a recovery time that includes normal service, as after a fault that mattered only with a later one. */
-export function describeRecovery(measures: Measures): readonly CatalogueText[] {
-  const longestMs = recoveryMsMax(measures)
-  const slowest = measures.recoveries.find(({ recoveryMs }) => recoveryMs === longestMs)
-  if (longestMs === null || slowest === undefined) return []
-  const recoveryUs = longestMs * 1000
-  const span = { fromUs: slowest.injectedUs, untilUs: slowest.injectedUs + recoveryUs }
-  const undisruptedUs = recoveryUs - totalUs(coveredBy([span, ...union(measures.disruptions)], 2))
-  if (undisruptedUs < undisruptedUsMin) return []
-  return [
-    textFor('story.recovery', {
-      time: duration(recoveryUs),
-      seconds: (span.fromUs / 1_000_000).toFixed(1),
-      undisrupted: duration(undisruptedUs),
-    }),
-  ]
-}
+/** A smaller difference between read and write availability is mostly chance. */
+const kindGapMin = 0.1
 
 /** Describes the availability and median latency of each site with clients, if there are several. */
 export function describeSites({ sites = [] }: Measures): readonly CatalogueText[] {
@@ -63,9 +43,8 @@ export function describeService(measures: Measures): readonly CatalogueText[] {
   const first = textFor(`story.answered.${variant}`, { count, ok, rejections })
   if (availability === null || ok === 0 || (availability === 1 && ok === count)) return [first]
   const share = percent(availability)
-  const differs = measures.disruptions.some(({ affects }) => affects === 'reads' || affects === 'writes')
   const suffix = Math.abs(ok / count - availability) >= shareGapMin ? '.defined' : ''
-  if (reads === null || writes === null || !differs)
+  if (reads === null || writes === null || Math.abs(reads - writes) < kindGapMin)
     return [first, textFor(`story.availability${suffix}`, { share })]
   return [
     first,

@@ -3,10 +3,12 @@ import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatText } from '../text/format.ts'
 import type { Phase } from './summary-phases.ts'
-import { formatSummaryLine, formatHeadline, type RunNarrative } from './run-summary.ts'
+import { formatSummaryLine, type RunNarrative } from './run-summary.ts'
+import { formatHeadline } from './result/result-text.ts'
 
 /** A run's summary in one language, as the workbench, reports and the command line show it. */
 export interface SummaryText {
+  /** The three questions with their short answers. */
   readonly headline: string
   readonly lines: readonly string[]
   /** One sentence for each of the largest disruptions, with the ids of its faults. */
@@ -24,9 +26,9 @@ export interface SummaryText {
 export const listedFaultsMax = 12
 
 export function summaryText(summary: RunNarrative, language: Language): SummaryText {
-  const { headline, lines, figures, phases } = summary
+  const { result, lines, figures, phases } = summary
   return {
-    headline: formatHeadline(headline, language),
+    headline: formatHeadline(result, language),
     lines: lines.map((line) => formatSummaryLine(line, language)),
     disruptions: disruptionLines(summary, language),
     keyFigures: Object.fromEntries(figures.map(({ name, value }) => [name, value])),

@@ -120,7 +120,7 @@ const missedWriteAnomalies: ReadonlySet<AnomalyKind> = new Set([
   'resurrected',
 ])
 
-function anomalyOf(verdict: Verdict, violations: readonly ViolatedCheck[]): AnomalyKind {
+export function anomalyOf(verdict: Verdict, violations: readonly ViolatedCheck[]): AnomalyKind {
   // Linearizability shows only that a read lacks an element; the set checker knows whether it ever returned.
   const isSetAnomaly = verdictReason(verdict) === 'missing-element'
   const setVerdict = isSetAnomaly

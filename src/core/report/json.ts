@@ -14,7 +14,7 @@ import { reportedBudget } from './budget-text.ts'
  * last, operation by operation, because that of a long run would exceed the string limit.
  */
 export function* renderJson(document: ReportDocument, language: Language): Generator<string> {
-  const { title, lead, course, moments, summary } = reportOverviewOf(document, language)
+  const { title, lead, course, moments, summary, result } = reportOverviewOf(document, language)
   const { story: _told, summaryEvents: _counted, proof: _shown, verdicts, history, ...rest } = document
   const withText = (verdict: Verdict): object => ({
     ...verdict,
@@ -28,6 +28,7 @@ export function* renderJson(document: ReportDocument, language: Language): Gener
     format: 1,
     labels: documentLabels(document),
     budget: reportedBudget(document, language),
+    result,
     text,
     summary,
     ...rest,

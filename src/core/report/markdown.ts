@@ -32,7 +32,7 @@ export function renderMarkdown(document: ReportDocument, language: Language): st
   const headers = (names: readonly string[]): string[] =>
     names.map((name) => (name === '' ? '' : label(name, language)))
   const { experiment, notes } = document
-  const { title, lead, course, disruptions, moments, phases, incidents } = reportOverviewOf(
+  const { title, answers, course, disruptions, moments, phases, incidents } = reportOverviewOf(
     document,
     language,
   )
@@ -41,7 +41,8 @@ export function renderMarkdown(document: ReportDocument, language: Language): st
   const finalReads = finalReadsNote(document, language)
   const needsExperimentFile = document.situation?.isUnchanged !== true
   return [
-    `# ${markdownLine(title)}\n\n**${markdownLine(lead)}**\n`,
+    `# ${markdownLine(title)}\n\n`,
+    ...answers.map(({ text }) => `- **${markdownLine(text)}**\n`),
     `\n${markdownLine(verdictSummary(document, language))}\n`,
     ...labelLines(document, language).map((line) => `\n> ${markdownLine(line)}\n`),
     renderAbout(document, language),

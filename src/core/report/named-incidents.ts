@@ -1,13 +1,8 @@
 import type { Language } from '../text/language.ts'
 import { formatText } from '../text/format.ts'
-import {
-  initialPeriodUs,
-  incidentClause,
-  incidentsOf,
-  withoutLinkConditions,
-  type Incident,
-} from '../narrative/incidents.ts'
+import { initialPeriodUs, incidentsOf, withoutLinkConditions, type Incident } from '../narrative/incidents.ts'
 import { nodesOf, workUntilUs, type ReportDocument } from './document.ts'
+import { incidentTitle } from './incident-title.ts'
 
 /** An incident as a report names it, in its pictures and tables alike. */
 export interface NamedIncident extends Incident {
@@ -25,7 +20,7 @@ export function namedIncidents(document: ReportDocument, language: Language): re
     const isCondition = !incident.events.some((event) => faults.has(event))
     const spansWholeRun =
       isCondition || (incident.atUs < initialPeriodUs && (incident.untilUs ?? endUs) >= endUs)
-    const title = formatText(incidentClause(incident, nodes.length), language)
+    const title = formatText(incidentTitle(incident, nodes.length), language)
     return { ...incident, letter: spansWholeRun ? null : letterOf(count++), title }
   })
 }

@@ -2,6 +2,13 @@ import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatText, formatKey } from '../text/format.ts'
 import { formatSummaryLine, summarizeRun, type RunNarrative } from '../narrative/run-summary.ts'
+import {
+  questionAndAnswer,
+  questions,
+  resultText,
+  toneOfAnswer,
+  type ResultText,
+} from '../narrative/result/result-text.ts'
 import type { Phase } from '../narrative/summary-phases.ts'
 import {
   disruptionTable,
@@ -19,9 +26,12 @@ import { namedIncidents, type NamedIncident } from './named-incidents.ts'
 export interface ReportOverview {
   readonly title: string
   readonly summary: SummaryText
-  /** The summary's headline and first line. */
+  readonly result: ResultText
+  /** Each question with its answer. */
+  readonly answers: readonly { readonly text: string; readonly tone: ReturnType<typeof toneOfAnswer> }[]
+  /** The answers as one paragraph. */
   readonly lead: string
-  /** The summary's other lines and, for a shrunk run, its size compared with the original. */
+  /** The summary's lines and, for a shrunk run, its size compared with the original. */
   readonly course: string
   /** Null without disruptions. */
   readonly disruptions: Table | null
@@ -45,25 +55,23 @@ export function reportOverviewOf(document: ReportDocument, language: Language): 
   const incidents = namedIncidents(document, language)
   const formatLine = (text: CatalogueText): string => formatSummaryLine(text, language)
   const summary = summaryText(runSummary, language)
-  // The first line adds the time to a headline that only names the violated check.
-  const check = runSummary.headline[0]?.values.name
-  const isHeadlineRepeated =
-    typeof check === 'object' &&
-    summary.lines[0]?.toLowerCase().includes(formatText(check, language).toLowerCase()) === true
+  const { result } = runSummary
+  const answers = questions.map((question) => ({
+    text: questionAndAnswer(question, result[question], language),
+    tone: toneOfAnswer(result, question),
+  }))
   const shrinkNote = describeShrinking(document, language)
   return {
     title: document.situation?.title[language] ?? document.name,
     summary,
+    result: resultText(result, language),
+    answers,
     lead: joinSentences(
-      [...(isHeadlineRepeated ? [] : [summary.headline]), ...summary.lines.slice(0, 1)],
+      answers.map(({ text }) => text),
       language,
     ),
     course: joinSentences(
-      [
-        ...summary.lines.slice(1),
-        ...unlistedNote(runSummary, language),
-        ...(shrinkNote === null ? [] : [shrinkNote]),
-      ],
+      [...summary.lines, ...unlistedNote(runSummary, language), ...(shrinkNote === null ? [] : [shrinkNote])],
       language,
     ),
     disruptions: runSummary.disruptions.length === 0 ? null : withFaults(runSummary, incidents, language),

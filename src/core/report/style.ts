@@ -12,7 +12,7 @@ main { max-width: 768px; margin: 0 auto; padding: 32px 24px; }
 p, ol, figure { margin: 0; }
 h1 { margin: 24px 0 0; font-size: 26px; line-height: 34px; } h2 { margin: 0 0 4px; font-size: 13px; } h3 { margin: 0 0 2px; font-size: 13px; }
 header { display: flex; gap: 16px; justify-content: space-between; color: var(--dim); font-size: 11px; } .product { color: var(--ink); font-weight: 600; }
-.lead { margin: 8px 0 20px; font-size: 16px; line-height: 24px; }
+.lead { margin: 8px 0 20px; font-size: 16px; line-height: 24px; } .answer-good { color: var(--ok); } .answer-warning { color: var(--unknown); } .answer-bad { color: var(--bad); }
 section { margin: 24px 0 0; }
 .label { margin: 0 0 12px; padding: 2px 8px; border-left: 3px solid var(--second); font-weight: 600; } .label::first-letter { text-transform: uppercase; }
 .asked, .checked { display: grid; gap: 24px 32px; } .asked { grid-template-columns: repeat(auto-fit, minmax(160px, 1fr)); margin-top: 0; padding: 12px 0; border: solid var(--ink); border-width: 1px 0; } .checked { grid-template-columns: 3fr 2fr; }
@@ -35,7 +35,7 @@ svg text { fill: var(--ink); font-size: 11px; } svg .tick { fill: var(--dim); } 
 .grid { stroke: var(--line); } .axis { stroke: var(--ink); } .band, .trouble { fill: var(--band); } .trouble-box { fill: var(--band); stroke: var(--ink); }
 .series { fill: currentColor; } .series .line { fill: none; stroke: currentColor; stroke-width: 1.4; } .series .area { opacity: 0.14; }
 .metric { padding-top: 6px; border-top: 1px solid var(--line); break-inside: avoid; } .metric dl { display: flex; flex-wrap: wrap; gap: 0 24px; margin: 0; } .metric dl > div { display: flex; gap: 6px; } .metric dt, .metric p { color: var(--dim); font-size: 11px; } .metric dd { margin: 0; font-weight: 600; }
-.lane { stroke: var(--strong); } .lane.leads { stroke: var(--ink); stroke-width: 4; } .lane.down, .lane.paused { stroke: var(--ink); stroke-width: 1.5; stroke-dasharray: 1.5 4; } .waits { fill: url(#waits); stroke: var(--ink); stroke-width: 0.8; } .hatch { fill: var(--dim); } .hatch-ground { fill: var(--paper); } .answered { fill: var(--dim); }
+.lane { stroke: var(--strong); } .lane.leads { stroke: var(--ink); stroke-width: 4; } .lane.down, .lane.paused { stroke: var(--ink); stroke-width: 1.5; stroke-dasharray: 1.5 4; } .waits { fill: url(#waits); stroke: var(--ink); stroke-width: 0.8; } .hatch { fill: var(--dim); } .hatch-ground { fill: var(--paper); } .answered { fill: var(--dim); } .unanswered { fill: var(--paper); stroke: var(--bad); stroke-width: 1.2; }
 .bar { fill: var(--band); stroke: var(--ink); } .bar.info { stroke-dasharray: 4 3; } .bar.fail { stroke: var(--strong); }
 .step { fill: var(--ink); } .step .arrow { stroke: var(--ink); } .idle { stroke-dasharray: 3 3; } .step.marked, .step.marked text { fill: var(--bad); font-weight: 600; } .step.marked .arrow { stroke: var(--bad); } .step .value { paint-order: stroke; stroke: var(--paper); stroke-width: 3px; } .step.marked .value { stroke: var(--band); }
 .node { fill: var(--paper); stroke: var(--ink); stroke-width: 1.6; } .node.hit { stroke-dasharray: 5 3; stroke-width: 2.4; }

@@ -1,3 +1,4 @@
+import { isAnswer, requestState, type RequestState } from '../measure/availability/answer.ts'
 import { clientIds, type ClientId, type NodeId } from '../model/identity.ts'
 import type { Language } from '../text/language.ts'
 import { blockagesOf } from '../trace/blockages.ts'
@@ -132,11 +133,12 @@ function clientRows(document: ReportDocument, x: Scale, top: number, language: L
   const giveUpUs = experiment.workload.policy.giveUpMs * 1000
   const endUs = workUntilUs(document)
   for (const operation of history) {
-    const { client, outcome, callUs, returnUs } = operation
+    const { client, callUs, returnUs } = operation
     if (callUs >= endUs) continue
     // An indeterminate operation is drawn until the client's timeout.
     const untilUs = returnUs ?? callUs + giveUpUs
-    rows[rowOf.get(client) ?? -1]?.add(callUs, untilUs, outcome !== 'ok' || untilUs - callUs > limitUs)
+    const state = requestState(isAnswer(operation), untilUs - callUs, limitUs)
+    rows[rowOf.get(client) ?? -1]?.add(callUs, untilUs, state)
   }
   const height = count * clientHeight
   const drawn = rows.map((row, i) => row.render(top + i * clientHeight)).join('')
@@ -149,6 +151,8 @@ export function longWaitUs({ measures }: ReportDocument): number {
   return measures.deadlineMs * 1000
 }
 
+const barStyles = { onTime: 'answered', slow: 'waits', unanswered: 'unanswered' }
+
 interface Bar {
   readonly from: number
   until: number
@@ -157,25 +161,27 @@ interface Bar {
 /** One client's bars. Indistinguishable ones are merged, so that a long run takes no more space than a short one. */
 class Row {
   readonly #x: Scale
-  readonly #bars = { answered: [] as Bar[], waits: [] as Bar[] }
+  readonly #bars = { onTime: [] as Bar[], slow: [] as Bar[], unanswered: [] as Bar[] }
 
   constructor(x: Scale) {
     this.#x = x
   }
 
-  add(fromUs: number, untilUs: number, isLate: boolean): void {
+  add(fromUs: number, untilUs: number, state: RequestState): void {
     const from = this.#x(fromUs)
     const until = Math.max(from + 1.5, this.#x(untilUs))
-    const bars = isLate ? this.#bars.waits : this.#bars.answered
+    const bars = this.#bars[state]
     const last = bars.at(-1)
     if (last !== undefined && from - last.until < 0.5) last.until = Math.max(last.until, until)
     else bars.push({ from, until })
   }
 
   render(y: number): string {
-    return (['answered', 'waits'] as const)
-      .flatMap((style) =>
-        this.#bars[style].map(({ from, until }) => rectangle(style, from, y, until - from, clientHeight - 3)),
+    return (['onTime', 'slow', 'unanswered'] as const)
+      .flatMap((state) =>
+        this.#bars[state].map(({ from, until }) =>
+          rectangle(barStyles[state], from, y, until - from, clientHeight - 3),
+        ),
       )
       .join('')
   }

@@ -13,9 +13,9 @@ import type { TraceEvent } from '../../core/trace/event.ts'
 import type { HistoryOperation } from '../../core/trace/history.ts'
 import type { Trace } from '../../core/trace/trace.ts'
 import { formatText } from '../../core/text/format.ts'
-import { formatHeadline } from '../../core/narrative/run-summary.ts'
+import { formatHeadline } from '../../core/narrative/result/result-text.ts'
+import { resultOf } from '../../core/narrative/run-summary.ts'
 import { originOf } from './run-origin.ts'
-import { narrativeOfRecord } from './run-narrative.ts'
 
 /** The fingerprint of a run that was interrupted. */
 export const interruptedFingerprint = 'interrupted'
@@ -81,7 +81,7 @@ export function summaryOf(run: RunRecord, eventCount: number, majorEvents: Itera
   const decisive = verdicts.find((verdict) => verdict.answer === answer)
   const formatFinding = (language: Language): string =>
     decisive === undefined ? '' : formatText(decisive.sentence, language)
-  const { headline } = narrativeOfRecord(run, majorEvents, [])
+  const result = resultOf({ ...run, narratedEvents: [...majorEvents], endUs: run.durationUs })
   const origin = originOf(run, ok + fail + info)
   return {
     id: run.id,
@@ -99,7 +99,7 @@ export function summaryOf(run: RunRecord, eventCount: number, majorEvents: Itera
     consistency: measures.consistency,
     answer,
     outageUs: Math.max(0, ...measures.downtimes.map(({ fromUs, untilUs }) => untilUs - fromUs)),
-    headline: inAllLanguages((language) => formatHeadline(headline, language)),
+    headline: inAllLanguages((language) => formatHeadline(result, language)),
     sentence: inAllLanguages(formatFinding),
     ...(overallTone(verdicts) === 'unpromised' ? { promised: false } : {}),
     ...(origin && { origin }),

@@ -20,7 +20,8 @@ export function narrativeOfRecord(
   majorEvents: Iterable<TraceEvent>,
   operations: Iterable<TraceEvent>,
 ): RunNarrative {
-  return summarize(record, majorEvents, () => historyOf(operations))
+  let history: readonly HistoryOperation[] | undefined
+  return summarize(record, majorEvents, () => (history ??= historyOf(operations)))
 }
 
 function summarize(

@@ -3,7 +3,6 @@ import { unreachedFaults } from '../../core/fault/unreached-faults.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { Topic } from '../../core/measure/metrics.ts'
 import { isLivenessCheck } from '../../core/model/check-table.ts'
-import { injectedBugOf } from '../../core/model/intervention.ts'
 import type { Language } from '../../core/text/language.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import { listedToneOf, type Verdict } from '../../core/model/verdict.ts'
@@ -23,6 +22,7 @@ import { formatTarget } from '../../core/i18n/target-label.ts'
 import { checkName, verdictLabel } from '../../core/i18n/verdict-text.ts'
 import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
 import { narrativeOfRun } from '../recording/run-narrative.ts'
+import { resultLines } from './result-lines.ts'
 import { siteTable } from '../../core/report/site-figures.ts'
 
 /** The number of checks that a grouped line names; the others are only counted. */
@@ -30,7 +30,10 @@ const checkNamesMax = 3
 const faultLinesMax = 100
 const indent = ' '.repeat(10)
 
-/** A run's result for the terminal: summary, violations, the other checks, figures and faults. */
+/**
+ * A run's output for the terminal: its result, and with `verbose` the summary, checks, figures and faults. A Maelstrom
+ * test always has those, because its figures are what it is run for.
+ */
 export function runLines(
   checked: CheckedRun,
   language: Language,
@@ -40,21 +43,20 @@ export function runLines(
   }: { readonly verbose?: boolean | undefined; readonly without?: string | undefined } = {},
 ): string[] {
   const run = checked.record
-  const { name, protocol, driver, seed } = run.experiment
-  const mutant = injectedBugOf(run.experiment)
   const runSummary = narrativeOfRun(checked)
+  // A Maelstrom program has no known fault model or visible replicas, and its run cannot be replayed.
+  const isProgram = run.experiment.protocol === 'maelstrom'
+  if (!verbose && !isProgram) return resultLines(run, runSummary.result, language)
   const omittedIds = without?.split(',').map((id) => id.trim()) ?? []
   const disruptions = runSummary.disruptions.map((row) => ({
     ...row,
     faults: originalIds(row.faults, omittedIds),
   }))
   const summary = summaryText({ ...runSummary, disruptions }, language)
-  // A Maelstrom program has no known fault model or visible replicas, and its run cannot be replayed.
-  const isProgram = protocol === 'maelstrom'
   return [
-    `${name}: ${protocol}${mutant === null ? '' : ` (${mutant})`}, ${driver}, seed ${seed}`,
+    ...resultLines(run, runSummary.result, language, true),
+    '',
     ...labelLines(run, language).map((label) => `warning: ${label}`),
-    summary.headline,
     ...summary.lines,
     ...summary.disruptions.map((row) => `  ${row}`),
     ...rerunHint(run, omittedIds, language),

@@ -18,6 +18,7 @@ import { budgetText, reportedBudget } from '../../core/report/budget-text.ts'
 import { injectionTargetText } from '../../core/trace/injection.ts'
 import { refusalTexts } from '../../core/i18n/refusal-text.ts'
 import { formatText } from '../../core/text/format.ts'
+import { resultText } from '../../core/narrative/result/result-text.ts'
 import { summaryText } from '../../core/narrative/summary-text.ts'
 import { checkName, verdictStatement } from '../../core/i18n/verdict-text.ts'
 import type { CheckedRun, RunRecord } from '../recording/recorded-run.ts'
@@ -38,6 +39,7 @@ export function runResult(checked: CheckedRun, language: Language) {
   const run = checked.record
   const { experiment, measures, fingerprint } = run
   const info = protocolInfoOf(experiment)
+  const narrative = narrativeOfRun(checked)
   return {
     name: experiment.name,
     protocol: experiment.protocol,
@@ -46,10 +48,11 @@ export function runResult(checked: CheckedRun, language: Language) {
     seed: experiment.seed,
     fingerprint,
     answer: runAnswer(run),
+    result: resultText(narrative.result, language),
     unsafe: documentLabels(run).some(({ kind }) => kind === 'unsafe'),
     labels: labelLines(run, language),
     budget: reportedBudget(run, language),
-    summary: summaryText(narrativeOfRun(checked), language),
+    summary: summaryText(narrative, language),
     ...figuresOf(measures),
     ...(measures.maelstrom !== undefined && { maelstrom: maelstromFigures(run) }),
     faults: measures.faults.map((fault) => ({

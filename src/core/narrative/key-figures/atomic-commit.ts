@@ -5,7 +5,7 @@ import type { ThreePhaseNote } from '../../protocol/three-phase-commit/messages.
 import { blockagesOf } from '../../trace/blockages.ts'
 import {
   countFigure,
-  withHeadline,
+  withEvents,
   notesOf,
   timeFigure,
   type FigureSource,
@@ -23,9 +23,7 @@ function splits(run: MeasuredRun): readonly KeyFigure[] {
   const split = notesOf<ThreePhaseNote>(run)('split')
   const count = new Set(split.map(({ note }) => note.txid)).size
   if (count === 0) return []
-  return [
-    withHeadline(countFigure('splitTransactions', count, 'figure.split'), 'figure.split.clause', split[0]),
-  ]
+  return [withEvents(countFigure('splitTransactions', count, 'figure.split'), split[0])]
 }
 
 function blocking({ narratedEvents, endUs }: MeasuredRun): readonly KeyFigure[] {
@@ -33,9 +31,7 @@ function blocking({ narratedEvents, endUs }: MeasuredRun): readonly KeyFigure[] 
   if (blockages.length === 0) return []
   const longestUs = blockages.reduce((max, { fromUs, untilUs }) => Math.max(max, untilUs - fromUs), 0)
   const count = new Set(blockages.map(({ about }) => about)).size
-  return [
-    withHeadline(timeFigure('inDoubtMsMax', longestUs, 'figure.blocked', { count }), 'figure.blocked.clause'),
-  ]
+  return [timeFigure('inDoubtMsMax', longestUs, 'figure.blocked', { count })]
 }
 
 function termination(run: MeasuredRun): readonly KeyFigure[] {
@@ -44,5 +40,5 @@ function termination(run: MeasuredRun): readonly KeyFigure[] {
   const count = new Set(decided.map(({ note }) => note.txid)).size
   if (count === 0) return []
   const figure = countFigure('terminatedTransactions', count, 'figure.terminated')
-  return [withHeadline(figure, 'figure.terminated.clause', decided[0], notes('terminating')[0])]
+  return [withEvents(figure, decided[0], notes('terminating')[0])]
 }

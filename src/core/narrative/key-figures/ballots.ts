@@ -3,7 +3,7 @@ import type { Note } from '../../model/effect.ts'
 import {
   countFigure,
   duration,
-  withHeadline,
+  withEvents,
   notesOf,
   sum,
   type FigureSource,
@@ -41,11 +41,5 @@ function duelFigures(run: MeasuredRun): readonly KeyFigure[] {
   const fromUs = livelocks[0]?.fromUs ?? run.incidents[0]?.atUs ?? 0
   const keyEvents = preempted.filter(({ timeUs }) => timeUs >= fromUs).slice(0, 2)
   const figure = countFigure('preemptions', preempted.length, key, { time })
-  return [
-    withHeadline(
-      { ...figure, isMechanism: true },
-      isLivelock ? 'figure.duel.livelock.clause' : 'figure.duel.clause',
-      ...keyEvents,
-    ),
-  ]
+  return [withEvents(figure, ...keyEvents)]
 }

@@ -5,7 +5,7 @@ import { nameList } from '../name-list.ts'
 import { describeLoss } from './anomalies.ts'
 import {
   countFigure,
-  withHeadline,
+  withEvents,
   notesOf,
   type FigureSource,
   type KeyFigure,
@@ -50,9 +50,8 @@ function overwrites(run: MeasuredRun): readonly KeyFigure[] {
     nodes: nameList([...new Set(skewed.map(({ node }) => node))].sort()),
   }
   return [
-    withHeadline(
+    withEvents(
       countFigure('overwrittenWrites', notes.length, 'figure.overwritten.skewed', values),
-      'figure.overwritten.clause',
       skewed[0],
     ),
   ]

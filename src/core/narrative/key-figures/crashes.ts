@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../trace/event.ts'
 import { totalUs } from '../../measure/availability/spans.ts'
 import {
   countFigure,
-  withHeadline,
+  withEvents,
   timeFigure,
   type FigureSource,
   type KeyFigure,
@@ -28,7 +28,7 @@ function supervision({ narratedEvents }: MeasuredRun): readonly KeyFigure[] {
     key,
     giveUp && { node: giveUp.node, deaths: giveUp.deaths },
   )
-  return [withHeadline(figure, `${key}.clause`, giveUp, restarts[0])]
+  return [withEvents(figure, giveUp, restarts[0])]
 }
 
 function quorum({ info, nodes, incidents, narratedEvents, measures }: MeasuredRun): readonly KeyFigure[] {
@@ -56,7 +56,7 @@ function quorum({ info, nodes, incidents, narratedEvents, measures }: MeasuredRu
     crashes,
     nodes: nodes.length,
   })
-  return [withHeadline(figure, 'figure.quorum.kept.clause')]
+  return [figure]
 }
 
 function peakDownCount(narratedEvents: readonly TraceEvent[]): number {

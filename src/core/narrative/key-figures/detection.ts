@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../trace/event.ts'
 import { nameList } from '../name-list.ts'
 import {
   countFigure,
-  withHeadline,
+  withEvents,
   sum,
   timeFigure,
   type FigureSource,
@@ -61,10 +61,7 @@ function detection({ experiment, config, narratedEvents, incidents }: MeasuredRu
     rounds: rounds.length,
     node: nameList([...new Set(slow)]),
   })
-  return [
-    withHeadline(accuracy, 'figure.suspicions.clause', falseSuspicions[0]?.event),
-    ...detectionTime(suspicions),
-  ]
+  return [withEvents(accuracy, falseSuspicions[0]?.event), ...detectionTime(suspicions)]
 }
 
 function detectionTime(suspicions: readonly SuspicionStart[]): readonly KeyFigure[] {

@@ -1,12 +1,6 @@
 /** Key figures for damaged rows: their outcome, and which protection made the difference. */
 import { protectionOf } from '../../disk/protection.ts'
-import {
-  countFigure,
-  withHeadline,
-  type FigureSource,
-  type KeyFigure,
-  type MeasuredRun,
-} from './key-figure.ts'
+import { countFigure, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
 
 export const diskFigures: FigureSource = {
   figures: damage,
@@ -20,7 +14,7 @@ function damage(run: MeasuredRun): readonly KeyFigure[] {
     const count = run.measures.damage?.[outcome] ?? 0
     if (count === 0) return []
     const key = `figure.rows.${variantOf(outcome, run) ?? outcome}`
-    return [withHeadline(countFigure(`${outcome}Rows`, count, key), `figure.rows.${outcome}.clause`)]
+    return [countFigure(`${outcome}Rows`, count, key)]
   })
 }
 

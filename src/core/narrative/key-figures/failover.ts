@@ -5,7 +5,7 @@ import type { RoleNote } from '../../model/note.ts'
 import { hasStableLeader, type Incident } from '../incidents.ts'
 import {
   duration,
-  withHeadline,
+  withEvents,
   notesOf,
   timeFigure,
   type FigureSource,
@@ -40,7 +40,8 @@ function failover(run: MeasuredRun): readonly KeyFigure[] {
         !incident.events.some(({ fault }) => disruption.faults.includes(fault))
       )
         continue
-      const lostUs = (run.measures.quorum ?? [])
+      // In other families the Quorum track also covers nodes that take no part in the election.
+      const lostUs = (run.info.family === 'consensus' ? (run.measures.quorum ?? []) : [])
         .filter(({ state }) => state === 'lost')
         .reduce(
           (sum, span) =>
@@ -53,11 +54,7 @@ function failover(run: MeasuredRun): readonly KeyFigure[] {
         ...(lostUs > 0 && { lost: duration(lostUs) }),
         node: next.node,
       })
-      return [
-        run.incidents.length > 1
-          ? { ...figure, events: [next] }
-          : withHeadline(figure, 'figure.failover.clause', next),
-      ]
+      return [withEvents(figure, next)]
     }
   }
   return []

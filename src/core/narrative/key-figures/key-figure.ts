@@ -13,14 +13,8 @@ export interface KeyFigure {
   readonly name: string
   readonly value: number
   readonly sentence: CatalogueText
-  /** A short form for the headline. It must not depend on the history, which the list of runs does not read. */
-  readonly clause?: CatalogueText
   /** The figure's sentence is not shown, because a disruption's row or another figure already reports the same. */
   readonly isImplied?: true
-  /** The figure explains how a degraded network delayed requests, which the disruption's cause does not. */
-  readonly isMechanism?: true
-  /** Copied from the figure's source. */
-  readonly isAboutService?: true
   /** The key events behind the figure, most important first; they become the summary's thumbnails. */
   readonly events?: readonly TraceEvent[]
 }
@@ -75,17 +69,9 @@ export function timeFigure(
   return { name, value: us / 1000, sentence: textFor(key, { ...values, time: duration(us) }) }
 }
 
-/** Adds a headline clause, which gets the same values as the figure's sentence, and the key events that exist. */
-export function withHeadline(
-  figure: KeyFigure,
-  key: string,
-  ...events: readonly (TraceEvent | undefined)[]
-): KeyFigure {
-  return {
-    ...figure,
-    clause: textFor(key, figure.sentence.values),
-    events: events.filter((event) => event !== undefined),
-  }
+/** Adds the key events that exist. */
+export function withEvents(figure: KeyFigure, ...events: readonly (TraceEvent | undefined)[]): KeyFigure {
+  return { ...figure, events: events.filter((event) => event !== undefined) }
 }
 
 /** `0.8 ms`, `452 ms`, `4.2 s`. */

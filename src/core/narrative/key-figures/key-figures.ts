@@ -13,11 +13,7 @@ export function keyFiguresOf(run: MeasuredRun): readonly KeyFigure[] {
   )
   const figures = sourcesFor(run.info)
     .filter(({ isAboutService }) => !(isAboutService && isUnsafe))
-    .flatMap((source) =>
-      source
-        .figures(run)
-        .map((figure): KeyFigure => ({ ...figure, ...(source.isAboutService && { isAboutService: true }) })),
-    )
+    .flatMap((source) => source.figures(run))
     .filter((figure, _, all) => all.find(({ name }) => name === figure.name) === figure)
   const shown = figures.filter(({ isImplied }) => isImplied !== true).slice(0, figuresMax)
   return figures.filter((figure) => figure.isImplied === true || shown.includes(figure))

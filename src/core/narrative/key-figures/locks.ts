@@ -3,7 +3,7 @@ import type { LockNote } from '../../protocol/consensus-lock/messages.ts'
 import type { LeaseLockNote } from '../../protocol/lease-lock/messages.ts'
 import {
   countFigure,
-  withHeadline,
+  withEvents,
   notesOf,
   type FigureSource,
   type KeyFigure,
@@ -22,7 +22,7 @@ function fencing(run: MeasuredRun): readonly KeyFigure[] {
   if (first === undefined) return []
   const { token, highest } = first.note
   const figure = countFigure('fencedRequests', fenced.length, 'figure.fenced', { token, highest })
-  return [withHeadline(figure, 'figure.fenced.clause', first)]
+  return [withEvents(figure, first)]
 }
 
 /** A worker writes after its lease has expired, and its release then finds another worker's lease. */
@@ -36,7 +36,7 @@ function overlaps(run: MeasuredRun): readonly KeyFigure[] {
   if (first === undefined) return []
   const key = run.config['variant'] === 'fencing' ? 'figure.overlaps' : 'figure.overlaps.unfenced'
   const figure = countFigure('overlappingHolders', new Set(releases.map(({ note }) => note.by)).size, key)
-  return [withHeadline(figure, 'figure.overlaps.clause', lateWrites.get(first.note.by), first)]
+  return [withEvents(figure, lateWrites.get(first.note.by), first)]
 }
 
 function lostSessions(run: MeasuredRun): readonly KeyFigure[] {
@@ -45,5 +45,5 @@ function lostSessions(run: MeasuredRun): readonly KeyFigure[] {
   const sessions = new Set(notes('expired').map(({ note }) => note.session))
   if (sessions.size === 0) return []
   const figure = countFigure('expiredSessions', sessions.size, 'figure.sessions')
-  return [withHeadline(figure, 'figure.sessions.clause', notes('expired')[0], notes('sessionLost')[0])]
+  return [withEvents(figure, notes('expired')[0], notes('sessionLost')[0])]
 }

@@ -1,10 +1,9 @@
 /** Key figures for the effect of a partition, a slow node or an unreliable network on clients. */
 import { textFor } from '../../text/catalogue-text.ts'
-import { availabilityDuring, latencyMsDuring } from '../summary-phases.ts'
+import { availabilityDuring, latencyMsDuring, workloadEndUs } from '../summary-phases.ts'
 import {
   countFigure,
   duration,
-  withHeadline,
   percent,
   sum,
   timeFigure,
@@ -24,15 +23,15 @@ function partition({ measures, incidents }: MeasuredRun): readonly KeyFigure[] {
   const value = availabilityDuring(measures.series, incident)
   if (value === null) return []
   const text = textFor('figure.partition', { share: percent(value) })
-  return [withHeadline({ name: 'partitionAvailability', value, sentence: text }, 'figure.partition.clause')]
+  return [{ name: 'partitionAvailability', value, sentence: text }]
 }
 
-function slowness({ info, nodes, measures, incidents }: MeasuredRun): readonly KeyFigure[] {
+function slowness({ info, nodes, measures, incidents, history }: MeasuredRun): readonly KeyFigure[] {
   const [incident] = incidents
   if (incidents.length !== 1 || !['delay', 'slow-node', 'slow-disk'].includes(incident!.kind)) return []
   const { atUs, nodes: slow, leaders } = incident!
-  const beforeMs = latencyMsDuring(measures.series, { atUs: 0, untilUs: atUs })
-  const duringMs = latencyMsDuring(measures.series, incident!)
+  const beforeMs = latencyMsDuring(history(), { atUs: 0, untilUs: atUs })
+  const duringMs = latencyMsDuring(history(), { atUs, untilUs: incident!.untilUs ?? workloadEndUs(measures) })
   if (beforeMs === null || duringMs === null) return []
   const isFollower =
     info.family === 'consensus' &&
@@ -48,7 +47,7 @@ function slowness({ info, nodes, measures, incidents }: MeasuredRun): readonly K
     isFollower ? 'figure.slow.follower' : 'figure.slow',
     values,
   )
-  return [withHeadline(figure, 'figure.slow.clause')]
+  return [figure]
 }
 
 function unreliability({ info, measures }: MeasuredRun): readonly KeyFigure[] {

@@ -1,7 +1,7 @@
 /** Key figures for the load that retries add, in experiments that change the clients' timeout or backoff. */
 import { textFor } from '../../text/catalogue-text.ts'
 import { siteClientTimeouts } from '../../workload/policy/client-policy.ts'
-import { withHeadline, type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
+import { type FigureSource, type KeyFigure, type MeasuredRun } from './key-figure.ts'
 
 export const retryFigures: FigureSource = {
   isAboutService: true,
@@ -23,10 +23,5 @@ function amplification({ experiment, measures }: MeasuredRun): readonly KeyFigur
   if (retries === 0 || policy.hedgeAfterMs !== null) return []
   const key = backOff.kind === 'none' ? 'figure.retries' : 'figure.retries.backoff'
   const text = textFor(key, { attempts: value.toFixed(1) })
-  return [
-    withHeadline(
-      { name: 'attemptsPerOperation', value, sentence: text, isMechanism: true },
-      'figure.retries.clause',
-    ),
-  ]
+  return [{ name: 'attemptsPerOperation', value, sentence: text }]
 }

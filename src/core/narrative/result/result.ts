@@ -1,5 +1,5 @@
 /** The three answers about a run: was the data safe, were clients served, and why? docs/verdicts.md has the definitions. */
-import type { RequestCounts } from '../../measure/availability/answer.ts'
+import type { Requests } from '../../measure/availability/request-log.ts'
 import type { Span } from '../../measure/availability/spans.ts'
 import type { ClientId } from '../../model/identity.ts'
 import type { CatalogueText } from '../../text/catalogue-text.ts'
@@ -20,6 +20,8 @@ export interface Wording {
 
 export interface DataAnswer extends Wording {
   readonly state: 'lost' | 'wrong' | 'unknown' | 'safe'
+  /** The number that `lead` states: of lost writes or keys, of stale reads, or of checks. 1 for another anomaly; 0 if safe. */
+  readonly count: number
   /** The ids of the safety checks that were violated, or else of those that are undecided, or else of those that held. */
   readonly checks: readonly string[]
   /** Whether checks were violated, and the settings guarantee none of them. */
@@ -32,12 +34,12 @@ export interface DataAnswer extends Wording {
 }
 
 /** The counts are those of all requests of the workload, start-up included. */
-export interface ServiceAnswer extends Wording, RequestCounts {
+export interface ServiceAnswer extends Wording, Requests {
   readonly state: 'overloaded' | 'unknown' | 'outage' | 'paused' | 'partial' | 'slow' | 'served'
   readonly deadlineMs: number | null
-  /** The period that cost most client time; for `outage` and `paused`, no request was answered in it. */
+  /** The period of `Measures.impact`. For `outage` and `paused`, no request was answered in it. */
   readonly period: (Span & { readonly isOpen: boolean }) | null
-  /** The clients that the answer names. */
+  /** The clients that the answer names or counts. One of them had no answer throughout `period`. */
   readonly clients: readonly ClientId[]
 }
 

@@ -3,7 +3,10 @@ import { textFor } from '../../text/catalogue-text.ts'
 import type { NarratedRun } from '../narrated-run.ts'
 import type { Result, WhyAnswer } from './result.ts'
 
-export function whyAnswer({ measures }: NarratedRun, { data, service }: Omit<Result, 'why'>): WhyAnswer {
+export function whyAnswer(
+  { measures }: Omit<NarratedRun, 'history'>,
+  { data, service }: Omit<Result, 'why'>,
+): WhyAnswer {
   const answer = (state: WhyAnswer['state'], faults: readonly string[] = []): WhyAnswer => ({
     state,
     faults,

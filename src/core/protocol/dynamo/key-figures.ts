@@ -3,7 +3,7 @@ import type { DynamoNote } from './messages.ts'
 import { describeCircumstances } from '../../narrative/key-figures/circumstances.ts'
 import {
   countFigure,
-  withHeadline,
+  withEvents,
   notesOf,
   type FigureSource,
   type KeyFigure,
@@ -21,7 +21,7 @@ function hints(run: MeasuredRun): readonly KeyFigure[] {
   const [hinted, handedOff] = [notes('hinted'), notes('handedOff')]
   if (hinted.length === 0) return []
   const figure = countFigure('hintedWrites', hinted.length, 'figure.hints', { handoffs: handedOff.length })
-  return [withHeadline(figure, 'figure.hints.clause', hinted[0], handedOff[0])]
+  return [withEvents(figure, hinted[0], handedOff[0])]
 }
 
 /** Reports stale reads despite R + W > N, in a run that used fallback nodes. */
@@ -30,12 +30,7 @@ function sloppyQuorums(run: MeasuredRun): readonly KeyFigure[] {
   const when = describeCircumstances(run, 'staleReads')
   const isOverlapping = Number(config['R']) + Number(config['W']) > Number(config['N'])
   if (when === null || !isOverlapping || notesOf<DynamoNote>(run)('hinted').length === 0) return []
-  return [
-    withHeadline(
-      countFigure('staleReads', measures.consistency.staleReads!, 'figure.quorums.sloppy', { when }),
-      'figure.quorums.clause',
-    ),
-  ]
+  return [countFigure('staleReads', measures.consistency.staleReads!, 'figure.quorums.sloppy', { when })]
 }
 
 /** Sloppy quorums need not overlap, whatever their sizes. */
@@ -47,5 +42,5 @@ function quorums({ config, measures }: MeasuredRun): readonly KeyFigure[] {
   const key = isOverlapping ? 'figure.quorums.strict' : 'figure.quorums.weak'
   // Overlapping quorums do not explain stale reads.
   if (staleReads > 0 && isOverlapping) return []
-  return [withHeadline(countFigure('staleReads', staleReads, key, sizes), 'figure.quorums.clause')]
+  return [countFigure('staleReads', staleReads, key, sizes)]
 }

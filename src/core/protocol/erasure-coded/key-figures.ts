@@ -3,7 +3,7 @@ import {
   countFigure,
   notesOf,
   sum,
-  withHeadline,
+  withEvents,
   type FigureSource,
   type KeyFigure,
   type MeasuredRun,
@@ -25,7 +25,7 @@ function lostKeys(run: MeasuredRun): readonly KeyFigure[] {
   const figure = countFigure('unrecoverableKeys', keys.size, 'figure.erasure.lost', {
     k: notes[0]!.note.needed,
   })
-  return [withHeadline(figure, 'figure.erasure.lost.clause', notes[0])]
+  return [withEvents(figure, notes[0])]
 }
 
 function repairTraffic(run: MeasuredRun): readonly KeyFigure[] {
@@ -34,14 +34,14 @@ function repairTraffic(run: MeasuredRun): readonly KeyFigure[] {
   const fetchedBytes = sum(notes.map(({ note }) => note.fetchedBytes))
   const values = { fragments: notes.length, bytes: sum(notes.map(({ note }) => note.bytes)) }
   const figure = countFigure('repairBytes', fetchedBytes, 'figure.erasure.repair', values)
-  return [withHeadline(figure, 'figure.erasure.repair.clause', notes[0], notes.at(-1))]
+  return [withEvents(figure, notes[0], notes.at(-1))]
 }
 
 function degradedReads(run: MeasuredRun): readonly KeyFigure[] {
   const notes = notesOf<ErasureNote>(run)('degraded')
   if (notes.length === 0) return []
   const figure = countFigure('degradedReads', notes.length, 'figure.erasure.degraded')
-  return [withHeadline(figure, 'figure.erasure.degraded.clause', notes[0])]
+  return [withEvents(figure, notes[0])]
 }
 
 /** For a value that fits its block. It includes the padding to a multiple of k, but no labels or checksums. */

@@ -2,7 +2,7 @@
 import type { PubSubNote } from './messages.ts'
 import {
   countFigure,
-  withHeadline,
+  withEvents,
   notesOf,
   sum,
   type FigureSource,
@@ -20,7 +20,7 @@ function missed(run: MeasuredRun): readonly KeyFigure[] {
   const gaps = notesOf<PubSubNote>(run)('missed')
   const count = sum(gaps.map(({ note }) => note.upTo - note.from + 1))
   if (count === 0) return []
-  return [withHeadline(countFigure('missedEntries', count, 'figure.missed'), 'figure.missed.clause', gaps[0])]
+  return [withEvents(countFigure('missedEntries', count, 'figure.missed'), gaps[0])]
 }
 
 function caughtUp(run: MeasuredRun): readonly KeyFigure[] {
@@ -28,7 +28,5 @@ function caughtUp(run: MeasuredRun): readonly KeyFigure[] {
   const count = sum(fetches.map(({ note }) => note.count))
   if (count === 0) return []
   const largest = fetches.reduce((a, b) => (b.note.count > a.note.count ? b : a))
-  return [
-    withHeadline(countFigure('fetchedEntries', count, 'figure.caughtUp'), 'figure.caughtUp.clause', largest),
-  ]
+  return [withEvents(countFigure('fetchedEntries', count, 'figure.caughtUp'), largest)]
 }

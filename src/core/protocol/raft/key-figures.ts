@@ -2,7 +2,7 @@
 import type { RoleNote } from '../../model/note.ts'
 import {
   countFigure,
-  withHeadline,
+  withEvents,
   notesOf,
   type FigureSource,
   type KeyFigure,
@@ -36,5 +36,5 @@ function preVotes(run: MeasuredRun): readonly KeyFigure[] {
   const attempts = roles.filter(({ note }) => note.role === 'raft.role.preCandidate')
   if (isDeposed || attempts.length < preVotesMin) return []
   const figure = countFigure('failedPreVotes', attempts.length, 'figure.preVotes', { node: leader.node })
-  return [withHeadline(figure, 'figure.preVotes.clause', attempts[0])]
+  return [withEvents(figure, attempts[0])]
 }

@@ -4,7 +4,7 @@ import type { ShardingNote } from './messages.ts'
 import { availabilityDuring } from '../../narrative/summary-phases.ts'
 import {
   countFigure,
-  withHeadline,
+  withEvents,
   notesOf,
   percent,
   type FigureSource,
@@ -40,9 +40,7 @@ function rebalancing(run: MeasuredRun): readonly KeyFigure[] {
     ideal: percent(Math.abs(to - from) / Math.max(from, to)),
     placement: textFor(`figure.placement.${run.config['placement']}`),
   })
-  return [
-    withHeadline(figure, second === undefined ? 'figure.moved.clause' : 'figure.moved.first', first, second),
-  ]
+  return [withEvents(figure, first, second)]
 }
 
 function ownerDown(run: MeasuredRun): readonly KeyFigure[] {

@@ -51,7 +51,7 @@ const nameOf = (view: StageView): string => t(`stage.${view === 'cluster' && isL
     <header class="head" :class="{ slim: hasMetrics }">
       <SummaryHeader
         v-if="stage.view === 'summary' && workbench.mode !== 'empty' && workbench.phase !== 'failed'"
-        class="stage-caption headline"
+        class="stage-caption answers"
       />
       <MetricsHead v-else-if="hasMetrics" class="controls" />
       <CaptionLines v-else class="stage-caption" />
@@ -120,9 +120,12 @@ const nameOf = (view: StageView): string => t(`stage.${view === 'cluster' && isL
   font-weight: 600;
 }
 
-/* A run's headline does not change, so it may take the room that it needs. */
-.headline > :deep(strong) {
-  display: block;
+/* A run's answers do not change, so they may take the room that they need. */
+.answers > :deep(dl) {
+  display: grid;
+  grid-template-columns: auto 1fr;
+  column-gap: 12px;
+  margin-block: 6px 2px;
 }
 
 .stage-caption > :deep(span) {

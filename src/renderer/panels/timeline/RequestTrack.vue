@@ -4,7 +4,7 @@ import { computed, ref, useId } from 'vue'
 import { clientIds } from '../../../core/model/identity.ts'
 import { axisEdgesPx } from '../../kit/time-axis.ts'
 import { t } from '../../kit/text.ts'
-import { pendingCounts, type Request } from './requests.ts'
+import { pendingCounts, stateOf, type Request } from './requests.ts'
 import { updateIntervalMs, useRequests } from './use-requests.ts'
 import { useTimeView } from '../../stores/run/time-view.ts'
 import type { TimelineRun } from '../../stores/run/timeline-run.ts'
@@ -38,8 +38,6 @@ const height = computed(() => (isFolded.value ? 28 : Math.max(18, clients.value.
 /** In pixels: a stretched view box would distort the hatch. */
 const x = (us: number): number => Math.max(0, Math.min(1, view.fractionOf(us))) * lanePx.value
 const endOf = ({ untilUs }: Request): number => untilUs ?? Math.max(nowUs.value, view.span.fromUs)
-const isLateOrFailed = (request: Request): boolean =>
-  endOf(request) - request.fromUs > deadlineUs.value || (request.outcome !== null && request.outcome !== 'ok')
 
 function pathOf(subset: readonly Request[]): string {
   const rows = new Map(clients.value.map((client, row) => [client, 4.5 + row * rowPx.value]))
@@ -54,10 +52,11 @@ function pathOf(subset: readonly Request[]): string {
 const shown = computed(() =>
   (requests.value ?? []).filter((request) => view.isShown(request.fromUs, endOf(request))),
 )
-const timelyPath = computed(() =>
-  isFolded.value ? '' : pathOf(shown.value.filter((request) => !isLateOrFailed(request))),
-)
-const latePath = computed(() => (isFolded.value ? '' : pathOf(shown.value.filter(isLateOrFailed))))
+const byState = computed(() => {
+  const groups = { onTime: [] as Request[], slow: [] as Request[], unanswered: [] as Request[] }
+  for (const request of shown.value) groups[stateOf(request, nowUs.value, deadlineUs.value)].push(request)
+  return groups
+})
 const pendingCountPath = computed(() => {
   if (!isFolded.value || requests.value === null) return ''
   const steps = pendingCounts(requests.value)
@@ -67,7 +66,12 @@ const pendingCountPath = computed(() => {
 const description = computed(() =>
   requests.value === null
     ? t('tracks.tooMany')
-    : t('tracks.requests', { count: shown.value.length, late: shown.value.filter(isLateOrFailed).length }),
+    : t('tracks.requests', {
+        onTime: byState.value.onTime.length,
+        slow: byState.value.slow.length,
+        unanswered: byState.value.unanswered.length,
+        deadline: run.measures?.deadlineMs ?? '–',
+      }),
 )
 </script>
 
@@ -90,8 +94,9 @@ const description = computed(() =>
       </pattern>
       <path v-if="isFolded" class="crowd" :d="pendingCountPath" />
       <template v-else>
-        <path class="soon" :d="timelyPath" />
-        <path class="late" :d="latePath" :fill="`url(#${hatchId})`" />
+        <path class="soon" :d="pathOf(byState.onTime)" />
+        <path class="late" :d="pathOf(byState.slow)" :fill="`url(#${hatchId})`" />
+        <path class="unanswered" :d="pathOf(byState.unanswered)" />
       </template>
     </svg>
   </div>
@@ -109,6 +114,11 @@ const description = computed(() =>
 
 .late {
   stroke: var(--text-soft);
+}
+
+.unanswered {
+  fill: var(--violation-ground);
+  stroke: var(--violation);
 }
 
 .crowd {

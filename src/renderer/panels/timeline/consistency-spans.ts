@@ -27,8 +27,10 @@ export function consistencySpans(
   const { windowUs, staleReads, lostWrites, inDoubt } = series
   const firstUs = (subset: readonly Verdict[]): number => Math.min(...subset.map(({ atUs }) => atUs ?? 0))
   const notHeld = verdicts.filter(({ answer }) => answer !== 'ok')
-  // A counter's final value proves that increments were lost, but not when.
-  const unverifiedUs = verdicts.length === 0 || (consistency.lostAmount ?? 0) > 0 ? 0 : firstUs(notHeld)
+  // A counter's final value and an unreadable key show that data was lost, but not when.
+  const hasUntimedLoss =
+    (consistency.lostAmount ?? 0) > 0 || (consistency.lostKeys ?? consistency.unreadKeys) !== undefined
+  const unverifiedUs = verdicts.length === 0 || hasUntimedLoss ? 0 : firstUs(notHeld)
   const violatedUs = Math.min(
     ...notHeld.flatMap(({ answer, promised, atUs }) =>
       answer === 'illegal' && promised !== false ? (atUs ?? []) : [],

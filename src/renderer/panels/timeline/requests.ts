@@ -1,5 +1,5 @@
 /** Pairs invocations with completions for the request track. */
-import type { Outcome } from '../../../core/model/operation.ts'
+import { isAnswer, requestState, type RequestState } from '../../../core/measure/availability/answer.ts'
 import type { ClientId } from '../../../core/model/identity.ts'
 import type { TraceEvent } from '../../../core/trace/event.ts'
 
@@ -9,7 +9,7 @@ export interface Request {
   readonly fromUs: number
   /** Null while it is pending. */
   readonly untilUs: number | null
-  readonly outcome: Outcome | null
+  readonly isAnswered: boolean
 }
 
 /** The requests invoked in these events, in invocation order. */
@@ -19,14 +19,24 @@ export function requestsOf(events: readonly TraceEvent[]): Request[] {
   for (const event of events) {
     if (event.kind === 'invoked') {
       indexByOp.set(`${event.client} ${event.op}`, requests.length)
-      requests.push({ client: event.client, fromUs: event.timeUs, untilUs: null, outcome: null })
+      requests.push({ client: event.client, fromUs: event.timeUs, untilUs: null, isAnswered: false })
     } else if (event.kind === 'completed') {
       const index = indexByOp.get(`${event.client} ${event.op}`)
       if (index !== undefined)
-        requests[index] = { ...requests[index]!, untilUs: event.timeUs, outcome: event.outcome }
+        requests[index] = { ...requests[index]!, untilUs: event.timeUs, isAnswered: isAnswer(event) }
     }
   }
   return requests
+}
+
+/** A pending request is on time until the deadline has passed, and unanswered from then on. */
+export function stateOf(
+  { fromUs, untilUs, isAnswered }: Request,
+  nowUs: number,
+  deadlineUs: number,
+): RequestState {
+  if (untilUs !== null) return requestState(isAnswered, untilUs - fromUs, deadlineUs)
+  return nowUs - fromUs > deadlineUs ? 'unanswered' : 'onTime'
 }
 
 /** The number of pending requests, at each time at which it changes. */

@@ -1,0 +1,139 @@
+/** Answers "Was the data safe?", and claims no more than was checked. */
+import { checkName } from '../../i18n/verdict-text.ts'
+import type { Consistency } from '../../measure/consistency/consistency.ts'
+import { checkInfoOf } from '../../model/check-table.ts'
+import type { WorkloadId } from '../../model/operation.ts'
+import { briefReason, isAbortNote } from '../../model/process-note.ts'
+import type { Verdict } from '../../model/verdict.ts'
+import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import type { NarratedRun } from '../narrated-run.ts'
+import { anomalyOf, clientVisibleViolation, violatedChecks } from '../summary-violations.ts'
+import type { DataAnswer } from './result.ts'
+
+type CheckedRun = Pick<NarratedRun, 'experiment' | 'measures' | 'verdicts' | 'narratedEvents'>
+type Statement = Pick<DataAnswer, 'state' | 'count' | 'lead' | 'detail'>
+
+const withoutData: readonly WorkloadId[] = ['members', 'broadcast', 'echo', 'unique-ids']
+/** Their final reads list every write. In the others, a later write can hide a lost one. */
+const collections: readonly WorkloadId[] = ['set', 'or-set', 'list-append', 'log']
+/** A subscriber may lack what the publisher has, and a sum does not tell a lost increment from a repeated decrement. */
+const lossKeys: { readonly [kind in WorkloadId]?: string } = {
+  log: 'lost.entries',
+  counter: 'lost.increments',
+}
+const freshnessChecks = ['linearizable', 'strict-serializable']
+
+/** Whether the check is about data or a protocol's state, and not about service. */
+export function isSafetyCheck({ check }: Verdict): boolean {
+  return !['liveness', 'availability'].includes(checkInfoOf(check).kind)
+}
+
+export function dataAnswer(run: CheckedRun): DataAnswer {
+  const safety = (run.verdicts ?? []).filter((verdict) => isSafetyCheck(verdict) && verdict.applies !== false)
+  const violated = safety.filter(({ answer }) => answer === 'illegal')
+  const undecided = safety.filter(({ answer }) => answer === 'unknown')
+  const { lostWrites = null, staleReads = null, lostKeys = [] } = run.measures?.consistency ?? {}
+  const allowed = violated.length > 0 && violated.every(({ promised }) => promised === false)
+  const statement = harmOf(run, violated) ?? doubtOf(run, safety, undecided) ?? safetyOf(run, safety)
+  return {
+    ...statement,
+    ...(allowed && { detail: textFor('data.allowed') }),
+    checks: ([violated, undecided].find(({ length }) => length > 0) ?? safety).map(({ check }) => check),
+    allowed,
+    lostWrites,
+    staleReads,
+    lostKeys,
+  }
+}
+
+function harmOf({ experiment, measures }: CheckedRun, violated: readonly Verdict[]): Statement | null {
+  const info = protocolInfoOf(experiment)
+  const violations = violatedChecks(info, violated)
+  const seen = clientVisibleViolation(violations)
+  const anomaly = seen === null ? null : anomalyOf(seen, violations)
+  const main = seen ?? violated.find(({ promised }) => promised !== false) ?? violated[0]
+  const violation =
+    main === undefined ? null : textFor('data.violated', { name: checkName(main.check, info) })
+  const harm = (state: 'lost' | 'wrong', key: string, count: number, detail = violation): Statement => ({
+    state,
+    count,
+    lead: textFor(`data.${key}`, { count }),
+    detail,
+  })
+  const consistency: Partial<Consistency> = measures?.consistency ?? {}
+  const { overwrittenWrites = 0, lostKeys = [], unreadKeys = [], staleReads } = consistency
+  const lost = consistency.lostWrites ?? 0
+  const { kind } = experiment.workload
+  if (overwrittenWrites > lost)
+    return harm('lost', 'overwritten', overwrittenWrites, textFor('data.overwritten.detail'))
+  if (lost > 0) {
+    const key = lossKeys[kind] ?? (collections.includes(kind) ? 'lost' : 'lost.atLeast')
+    return harm('lost', key, lost, violation ?? textFor('data.lost.detail', { count: lost }))
+  }
+  if (anomaly === 'lost') return harm('lost', 'lost.atLeast', 1)
+  if (lostKeys.length > 0) return harm('lost', 'lostKeys', lostKeys.length, textFor('data.lostKeys.detail'))
+  if (unreadKeys.length > 0 && (measures?.damage?.unrepaired ?? 0) > 0)
+    return harm('lost', 'unreadable', unreadKeys.length, textFor('data.unreadable.detail'))
+  if (violation === null) return null
+  if (anomaly === 'stale' && staleReads) return harm('wrong', 'stale', staleReads)
+  if (anomaly === null)
+    return harm('wrong', withoutData.includes(kind) ? 'checks.noData' : 'checks', violated.length)
+  const lead = textFor('data.anomaly', { anomaly: textFor(`story.headline.${anomaly}`) })
+  return { state: 'wrong', count: 1, lead, detail: violation }
+}
+
+function doubtOf(
+  { experiment, measures, narratedEvents }: CheckedRun,
+  safety: readonly Verdict[],
+  undecided: readonly Verdict[],
+): Statement | null {
+  const doubt = (key: string, count: number, detail: CatalogueText | null = null): Statement => ({
+    state: 'unknown',
+    count,
+    lead: textFor(`data.${key}`, { count }),
+    detail,
+  })
+  const [abort] = narratedEvents.flatMap((event) =>
+    event.kind === 'noted' && isAbortNote(event.note) ? event.note : [],
+  )
+  if (abort !== undefined)
+    return doubt('unknown', 0, textFor('external.aborted', { reason: briefReason(abort) }))
+  if (safety.length === 0) return doubt('unchecked', 0)
+  const [first] = undecided
+  if (first !== undefined) {
+    const name = checkName(first.check, protocolInfoOf(experiment))
+    return doubt(
+      'undecided',
+      undecided.length,
+      textFor('data.undecided.detail', { name, reason: first.sentence }),
+    )
+  }
+  const { unreadKeys = [] } = measures?.consistency ?? {}
+  return unreadKeys.length === 0 ? null : doubt('unread', unreadKeys.length, textFor('data.unread.detail'))
+}
+
+function safetyOf({ experiment, measures }: CheckedRun, held: readonly Verdict[]): Statement {
+  const { kind } = experiment.workload
+  const count = held.length
+  if (withoutData.includes(kind))
+    return {
+      state: 'safe',
+      count: 0,
+      lead: textFor('data.none'),
+      detail: textFor('data.none.detail', { count }),
+    }
+  const { lostWrites = null, staleReads = null } = measures?.consistency ?? {}
+  const isFresh = held.some(({ check, promised }) => freshnessChecks.includes(check) && promised !== false)
+  const lead = lostWrites === null ? 'held' : isFresh || collections.includes(kind) ? 'safe' : 'noLossFound'
+  const mayBeStale =
+    protocolInfoOf(experiment).restMs !== undefined ||
+    held.some(({ check, promised }) => promised === false && checkInfoOf(check).kind === 'history')
+  const reads = staleReads ? 'stale' : isFresh ? 'fresh' : mayBeStale ? 'unpromised' : 'noneStale'
+  return {
+    state: 'safe',
+    count: 0,
+    lead: textFor(`data.${lead}`, { count }),
+    detail: staleReads === null ? null : textFor(`data.reads.${reads}`, { count: staleReads }),
+  }
+}

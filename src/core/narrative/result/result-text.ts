@@ -1,0 +1,60 @@
+/** Formats the three answers in one language. */
+import { textFor } from '../../text/catalogue-text.ts'
+import { formatKey, formatText } from '../../text/format.ts'
+import type { Language } from '../../text/language.ts'
+import type { Result, Wording } from './result.ts'
+
+export const questions = ['data', 'service', 'why'] as const satisfies readonly (keyof Result)[]
+
+/** The answers as the JSON and the library give them. */
+export type ResultText = {
+  readonly [question in keyof Result]: Omit<Result[question], keyof Wording> & { readonly text: string }
+}
+
+export function resultText({ data, service, why }: Result, language: Language): ResultText {
+  const withText = <Answer extends Wording & { readonly state: string }>({
+    lead,
+    detail,
+    ...facts
+  }: Answer) => ({
+    ...facts,
+    text: answerText({ lead, detail }, language),
+  })
+  return { data: withText(data), service: withText(service), why: withText(why) }
+}
+
+export function answerText({ lead, detail }: Wording, language: Language): string {
+  return (detail === null ? [lead] : [lead, detail])
+    .map((text) => formatText(text, language, { fullStop: true, shortTimes: true }))
+    .join(formatKey('text.sentenceSeparator', language))
+}
+
+/** `Served? Not for 0.6 s.` */
+export function questionAndAnswer(question: keyof Result, answer: Wording, language: Language): string {
+  const values = { question: textFor(`result.question.${question}`), answer: answerText(answer, language) }
+  return formatText(textFor('result.answered', values), language)
+}
+
+/** The three questions with their short answers, on one line. */
+export function formatHeadline(result: Result, language: Language): string {
+  return questions
+    .map((question) => {
+      const { state, lead, detail } = result[question]
+      // "Unknown" says nothing without its reason.
+      const isBare = question === 'data' && state === 'unknown'
+      return questionAndAnswer(question, { lead, detail: isBare ? detail : null }, language)
+    })
+    .join(formatKey('text.sentenceSeparator', language))
+}
+
+/** How good an answer is, for its colour and mark. `neutral`: an explanation. */
+export function toneOfAnswer(
+  result: Result,
+  question: keyof Result,
+): 'good' | 'warning' | 'bad' | 'unknown' | 'neutral' {
+  const { state } = result[question]
+  if (state === 'unknown' || state === 'overloaded') return 'unknown'
+  if (state === 'safe' || state === 'served' || state === 'nothing') return 'good'
+  if (question === 'why') return 'neutral'
+  return question === 'data' || state === 'outage' || result.service.unanswered > 0 ? 'bad' : 'warning'
+}

@@ -1,0 +1,98 @@
+/** Answers "Were clients served?" from the requests alone. */
+import type { RequestCounts } from '../../measure/availability/answer.ts'
+import type { Impact } from '../../measure/availability/impact.ts'
+import { lengthUs } from '../../measure/availability/spans.ts'
+import type { Measures } from '../../measure/measures.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { duration } from '../key-figures/key-figure.ts'
+import { nameList } from '../name-list.ts'
+import type { NarratedRun } from '../narrated-run.ts'
+import type { ServiceAnswer } from './result.ts'
+
+type Statement = Pick<ServiceAnswer, 'state' | 'lead' | 'detail'>
+
+/** More clients than this are only counted. */
+const namedMax = 3
+const none: RequestCounts = { onTime: 0, slow: 0, unanswered: 0 }
+
+export function serviceAnswer({
+  experiment,
+  measures,
+}: Pick<NarratedRun, 'experiment' | 'measures'>): ServiceAnswer {
+  const impact = measures?.impact ?? null
+  return {
+    ...(measures === null
+      ? { state: 'unknown', lead: textFor('service.unknown'), detail: null }
+      : statementOf(measures, experiment.driver === 'live')),
+    ...(measures?.requests ?? { ...none, reads: none, writes: none, refusal: null }),
+    deadlineMs: measures?.deadlineMs ?? null,
+    period: impact && { fromUs: impact.fromUs, untilUs: impact.untilUs, isOpen: impact.isOpen },
+    clients: impact?.clients ?? [],
+  }
+}
+
+function statementOf(measures: Measures, canBeSimulated: boolean): Statement {
+  const { requests, impact, deadlineMs, processorWaitMs, notMeasurable } = measures
+  const { onTime, slow, unanswered } = requests
+  const values = { onTime, slow, unanswered, deadline: textFor('story.milliseconds', { value: deadlineMs }) }
+  const statement = (state: Statement['state'], lead: string, detail = `${lead}.detail`): Statement => ({
+    state,
+    lead: textFor(`service.${lead}`, values),
+    detail: textFor(`service.${detail}`, values),
+  })
+  const isAllOnTime = slow + unanswered === 0
+  if (notMeasurable === 'no-requests') return statement('unknown', 'noRequests')
+  if (isAllOnTime && onTime > 0) return statement('served', 'served')
+  const tally = `tally.${unanswered === 0 ? 'slow' : slow > 0 ? 'both' : onTime > 0 ? 'unanswered' : 'none'}`
+  if (processorWaitMs !== undefined)
+    return {
+      state: 'overloaded',
+      lead: textFor('service.overloaded', { time: seconds(processorWaitMs * 1000) }),
+      detail: textFor(`service.overloaded.${canBeSimulated ? 'simulate' : 'retry'}`),
+    }
+  if (notMeasurable !== null) return statement('unknown', 'unknown', 'tooShort')
+  if (impact === null) return statement('served', 'afterStartup', tally)
+  const { state, lead } = impactStatement(impact, measures)
+  const { refusal } = requests
+  const isRefused = state === 'partial' && refusal !== null
+  const detail = isRefused
+    ? textFor('service.tally.refused', { ...values, refusal })
+    : textFor(`service.${tally}`, values)
+  return { state, lead, detail }
+}
+
+function impactStatement(impact: Impact, { requests, downtimes }: Measures): Omit<Statement, 'detail'> {
+  const { kind, clients, isOpen } = impact
+  const time = seconds(lengthUs(impact))
+  const statement = (state: Statement['state'], key: string, values: CatalogueText['values']) => ({
+    state,
+    lead: textFor(`service.${key}`, values),
+  })
+  if (kind === 'outage') {
+    if (isOpen) return statement('outage', 'outage.open', { time: seconds(impact.fromUs) })
+    const state = requests.unanswered > 0 ? 'outage' : 'paused'
+    return statement(state, downtimes.length > 1 ? 'outages' : 'outage', { time, count: downtimes.length })
+  }
+  if (kind === 'clients') {
+    const count = clients.length
+    const key = count === 1 ? 'client' : count > namedMax ? 'clients.many' : 'clients'
+    return statement('partial', key, { clients: nameList(clients.slice(0, namedMax)), count, time })
+  }
+  if (kind === 'reads' || kind === 'writes') {
+    const count = total(requests[kind])
+    return statement('partial', kind, { missed: count - requests[kind].onTime, count })
+  }
+  if (requests.unanswered > 0)
+    return statement('partial', 'partial', { onTime: requests.onTime, count: total(requests) })
+  if (kind === 'sustained') return statement('slow', 'slow', { time })
+  return statement('slow', 'slow.atTimes', {})
+}
+
+function total({ onTime, slow, unanswered }: RequestCounts): number {
+  return onTime + slow + unanswered
+}
+
+/** `0.6 s`; in milliseconds only if that would be less than 0.1 s. */
+export function seconds(us: number): CatalogueText {
+  return us < 100_000 ? duration(us) : textFor('story.seconds', { value: (us / 1_000_000).toFixed(1) })
+}

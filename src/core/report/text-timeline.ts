@@ -1,0 +1,219 @@
+/** A run's faults, requests and anomalies on one time axis, drawn in characters. */
+import type { Experiment } from '../experiment/experiment.ts'
+import { targetText } from '../fault/target-text.ts'
+import { unreachedFaults } from '../fault/unreached-faults.ts'
+import { formatTarget } from '../i18n/target-label.ts'
+import type { Span } from '../measure/availability/spans.ts'
+import type { FaultReport, Measures } from '../measure/measures.ts'
+import type { Verdict } from '../model/verdict.ts'
+import { isSafetyCheck } from '../narrative/result/data-answer.ts'
+import type { Result } from '../narrative/result/result.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import { padToWidth, widthOf, wrapToWidth } from '../text/display-width.ts'
+import { formatKey, formatText } from '../text/format.ts'
+import type { Language } from '../text/language.ts'
+import { injectionLabel } from '../trace/injection.ts'
+
+interface DrawnRun {
+  readonly experiment: Experiment
+  readonly measures: Measures
+  readonly verdicts: readonly Verdict[]
+  readonly durationUs: number
+}
+
+interface Row {
+  readonly label: string
+  readonly marks: string
+  readonly legend: readonly string[]
+}
+
+const columns = 48
+const labelWidthMax = 20
+/** Further faults share one row. */
+const faultRowsMax = 5
+const tickCountMax = 4
+
+/** The rows, then the axis with `footer` beside it. No line is wider than `width`. */
+export function timelineLines(
+  run: DrawnRun,
+  result: Result,
+  {
+    language,
+    width,
+    footer,
+  }: { readonly language: Language; readonly width: number; readonly footer: string },
+): string[] {
+  const axis = new Axis(Math.min(run.durationUs, run.experiment.durationSeconds * 1_000_000))
+  const rows = [
+    ...faultRows(run, result, axis, language),
+    requestRow(run.measures, axis, language),
+    consistencyRow(run, result, axis, language),
+    { label: '', marks: axis.ticks(language), legend: [footer] },
+  ].map((row) => ({ ...row, label: wrapToWidth(row.label, labelWidthMax, 1)[0]! }))
+  const labelWidth = Math.max(...rows.map(({ label }) => widthOf(label))) + 2
+  const indent = labelWidth + columns + 2
+  return rows.flatMap(({ label, marks, legend }) =>
+    packed(legend, width - indent, language).map((line, i) =>
+      (padToWidth(i === 0 ? padToWidth(label, labelWidth) + marks : '', indent) + line).trimEnd(),
+    ),
+  )
+}
+
+class Axis {
+  readonly #endUs: number
+
+  constructor(endUs: number) {
+    this.#endUs = Math.max(1, endUs)
+  }
+
+  /** Each layer covers the earlier ones. A span gets at least one column, and one after the end gets the last. */
+  draw(layers: readonly (readonly [mark: string, spans: readonly Span[]])[]): string {
+    const marks = Array.from({ length: columns }, () => ' ')
+    for (const [mark, spans] of layers)
+      for (const { fromUs, untilUs } of spans) {
+        const first = Math.min(columns - 1, Math.floor((fromUs * columns) / this.#endUs))
+        marks.fill(mark, first, Math.max(first + 1, Math.ceil((untilUs * columns) / this.#endUs)))
+      }
+    return marks.join('')
+  }
+
+  /** Round times from 0, each starting at its column, and the end at the right edge. */
+  ticks(language: Language): string {
+    const endSeconds = this.#endUs / 1_000_000
+    const magnitude = 10 ** Math.floor(Math.log10(endSeconds / tickCountMax))
+    const step = [1, 2, 4, 5, 10].map((n) => n * magnitude).find((n) => n * tickCountMax >= endSeconds)!
+    const label = (seconds: number): string =>
+      formatText(textFor('terminal.tick', { seconds: Number(seconds.toPrecision(4)) }), language)
+    const end = label(endSeconds)
+    let line = ''
+    for (let i = 0; i < tickCountMax; i++) {
+      const longer = padToWidth(line, Math.round((i * step * columns) / endSeconds)) + label(i * step)
+      if (widthOf(longer + end) < columns) line = longer
+    }
+    return padToWidth(line, columns - widthOf(end)) + end
+  }
+}
+
+function faultRows(
+  { experiment, measures }: DrawnRun,
+  { why }: Result,
+  axis: Axis,
+  language: Language,
+): Row[] {
+  const text = (key: string, values?: CatalogueText['values']): string =>
+    formatText(textFor(key, values), language)
+  const spanOf = ({ fromUs, untilUs }: FaultReport): Span => ({ fromUs, untilUs: untilUs ?? Infinity })
+  const named = new Set(why.faults)
+  const { faults, interventions = [] } = measures
+  const ranked = faults.toSorted((a, b) => Number(named.has(b.fault)) - Number(named.has(a.fault)))
+  const others = new Set(faults.length > faultRowsMax ? ranked.slice(faultRowsMax - 1) : [])
+  const rows = faults
+    .filter((report) => !others.has(report))
+    .map((report): Row => {
+      const planned = 'action' in report ? targetText({ ...report.action, atMs: 0, untilMs: null }) : ''
+      const kind = text(`fault.kind.${report.kind}`)
+      const target = formatTarget(injectionLabel(report.kind, report) || planned, language)
+      const label = `${kind} ${target}`.trim()
+      const isTooLong = widthOf(label) > labelWidthMax
+      const remarks =
+        report.inert === true ? [text(report.refusals ? 'terminal.refused' : 'terminal.inert')] : []
+      return {
+        label: isTooLong ? kind : label,
+        marks: axis.draw([[named.has(report.fault) ? '=' : '-', [spanOf(report)]]]),
+        legend: [...(isTooLong ? [target] : []), ...remarks],
+      }
+    })
+  if (others.size > 0) {
+    const spans = (isNamed: boolean): Span[] =>
+      [...others].filter(({ fault }) => named.has(fault) === isNamed).map(spanOf)
+    const marks = axis.draw([
+      ['-', spans(false)],
+      ['=', spans(true)],
+    ])
+    rows.push({ label: text('terminal.moreFaults', { count: others.size }), marks, legend: [] })
+  }
+  const unreached = unreachedFaults(experiment.faults, faults).length
+  if (unreached > 0)
+    rows.push({
+      label: text('terminal.faults', { count: unreached }),
+      marks: '',
+      legend: [text('terminal.unreached')],
+    })
+  if (interventions.length > 0) {
+    const marks = axis.draw([['^', interventions.map(({ atUs }) => ({ fromUs: atUs, untilUs: atUs }))]])
+    rows.push({ label: text('terminal.interventions', { count: interventions.length }), marks, legend: [] })
+  }
+  return rows
+}
+
+function requestRow({ requests, series, deadlineMs }: Measures, axis: Axis, language: Language): Row {
+  const layer = (counts: readonly number[]): Span[] => windowsWith(counts, series.windowUs)
+  const { onTime, slow, unanswered } = series.requests
+  const deadline = textFor('story.milliseconds', { value: deadlineMs })
+  const legend = (['onTime', 'slow', 'unanswered'] as const)
+    .filter((state) => state === 'onTime' || requests[state] > 0)
+    .map((state) => textFor(`terminal.${state}`, { count: requests[state], deadline }))
+  return {
+    label: formatKey('terminal.requests', language),
+    marks: axis.draw([
+      ['.', layer(onTime)],
+      ['~', layer(slow)],
+      ['x', layer(unanswered)],
+    ]),
+    legend: legend.map((item) => formatText(item, language)),
+  }
+}
+
+/** The row is blank where nothing is known: without a complete check, and for a loss that has no time. */
+function consistencyRow(
+  { measures, verdicts }: DrawnRun,
+  { data }: Result,
+  axis: Axis,
+  language: Language,
+): Row {
+  const { series, consistency } = measures
+  const isLost = data.state === 'lost'
+  const lost = isLost ? windowsWith(series.lostWrites ?? [], series.windowUs) : []
+  const stale = windowsWith(series.staleReads ?? [], series.windowUs)
+  const violations = verdicts
+    .filter(
+      (verdict) => verdict.answer === 'illegal' && isSafetyCheck(verdict) && lost.length + stale.length === 0,
+    )
+    .flatMap(({ atUs }) => (atUs === undefined ? [] : { fromUs: atUs, untilUs: atUs }))
+  const legend = [
+    ...(lost.length > 0 ? [textFor('terminal.lost', { count: consistency.lostWrites! })] : []),
+    ...(stale.length > 0 ? [textFor('terminal.stale', { count: consistency.staleReads! })] : []),
+    ...(violations.length > 0 ? [textFor('terminal.violation')] : []),
+  ]
+  const isComplete =
+    data.state === 'safe' || (data.state !== 'unknown' && legend.length > 0 && isLost === lost.length > 0)
+  return {
+    label: formatKey('terminal.consistency', language),
+    marks: axis.draw([
+      ['.', isComplete ? [{ fromUs: 0, untilUs: Infinity }] : []],
+      ['s', stale],
+      ['L', lost],
+      ['!', violations],
+    ]),
+    legend: (legend.length > 0 ? legend : [textFor(`terminal.data.${data.state}`)]).map((item) =>
+      formatText(item, language),
+    ),
+  }
+}
+
+function windowsWith(counts: readonly number[], windowUs: number): Span[] {
+  return counts.flatMap((count, i) =>
+    count > 0 ? { fromUs: i * windowUs, untilUs: (i + 1) * windowUs } : [],
+  )
+}
+
+/** Fills lines with whole items. There is always one line. */
+function packed(items: readonly string[], width: number, language: Language): string[] {
+  const lines = ['']
+  for (const item of items) {
+    const last = lines.pop()!
+    const longer = last === '' ? item : last + formatKey('metric.comma', language) + item
+    lines.push(...(last === '' || widthOf(longer) <= width ? [longer] : [last, item]))
+  }
+  return lines.map((line) => wrapToWidth(line, width, 1)[0]!)
+}

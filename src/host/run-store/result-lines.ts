@@ -1,0 +1,102 @@
+/** A run's result for the terminal: the three answers, the violated checks and a timeline. */
+import { verdictLabel } from '../../core/i18n/verdict-text.ts'
+import { injectedBugOf } from '../../core/model/intervention.ts'
+import type { Verdict } from '../../core/model/verdict.ts'
+import { isSafetyCheck } from '../../core/narrative/result/data-answer.ts'
+import { answerText, questions, toneOfAnswer } from '../../core/narrative/result/result-text.ts'
+import type { Result } from '../../core/narrative/result/result.ts'
+import { protocolInfoOf } from '../../core/protocol/protocol-info-of.ts'
+import { labelLines } from '../../core/report/table.ts'
+import { timelineLines } from '../../core/report/text-timeline.ts'
+import { verdictsBySeverity } from '../../core/report/verdict-summary.ts'
+import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { padToWidth, widthOf, wrapToWidth } from '../../core/text/display-width.ts'
+import { formatKey, formatText } from '../../core/text/format.ts'
+import type { Language } from '../../core/text/language.ts'
+import type { RunRecord } from '../recording/recorded-run.ts'
+
+const width = 100
+/** Counterexamples and warnings are cut to fit this height. The names of violated checks never are. */
+const height = 15
+const counterexampleLinesMax = 3
+const detailLinesMax = 2
+
+const marks = { good: '✓', warning: '~', bad: '✗', unknown: '?', neutral: '!' }
+const serviceMarks: { readonly [state: string]: string } = { paused: '‖', partial: '◐' }
+
+/** `hasDetails`: the details follow, so that nothing points to `--verbose`. */
+export function resultLines(
+  run: RunRecord,
+  result: Result,
+  language: Language,
+  hasDetails = false,
+): string[] {
+  const footer = hasDetails ? '' : formatKey('terminal.details', language)
+  const head = [titleLine(run, language), ...answerLines(result, language)]
+  const timeline = timelineLines(run, result, { language, width, footer })
+  const warnings = labelLines(run, language)
+  const spare = (...blocks: readonly (readonly string[])[]): number =>
+    height - [head, timeline, ...blocks].flat().length
+  const checks = checkLines(run, spare(warnings), language)
+  const linesEach = Math.max(1, Math.floor(spare(checks) / warnings.length))
+  const notes = [...checks, ...warnings.flatMap((text) => hanging('! ', text, linesEach))]
+  return [...head, ...notes, ...(spare(notes) > 0 ? [''] : []), ...timeline]
+}
+
+function titleLine({ experiment }: RunRecord, language: Language): string {
+  const { name, protocol, driver, seed } = experiment
+  const bug = injectedBugOf(experiment)
+  const values = { protocol, driver: formatKey(`report.driver.${driver}`, language), seed, bug: bug ?? '' }
+  const setup = formatText(textFor(bug === null ? 'terminal.setup' : 'terminal.setup.bug', values), language)
+  return wrapToWidth(name, Math.max(20, width - widthOf(setup)), 1)[0]! + setup
+}
+
+function answerLines(result: Result, language: Language): string[] {
+  const labels = questions.map((question) => formatKey(`result.question.${question}`, language))
+  const labelWidth = Math.max(...labels.map(widthOf)) + 2
+  return questions.flatMap((question, i) => {
+    const answer = result[question]
+    const mark = serviceMarks[answer.state] ?? marks[toneOfAnswer(result, question)]
+    const prefix = `${mark} ${padToWidth(labels[i]!, labelWidth)}`
+    const whole = hanging(prefix, answerText(answer, language))
+    if (whole.length === 1 || answer.detail === null) return whole
+    const sentence = (lead: CatalogueText): string => answerText({ lead, detail: null }, language)
+    return [
+      ...hanging(prefix, sentence(answer.lead)),
+      ...hanging(' '.repeat(widthOf(prefix)), sentence(answer.detail), detailLinesMax),
+    ]
+  })
+}
+
+/**
+ * Every violated check, and an undecided one that sets the exit code but is no part of the answer about data. As many
+ * as fit get their counterexample, the guaranteed ones first, and the others are named together.
+ */
+function checkLines(run: RunRecord, room: number, language: Language): string[] {
+  const info = protocolInfoOf(run.experiment)
+  const listed = verdictsBySeverity(run).filter(
+    (verdict) =>
+      verdict.answer === 'illegal' ||
+      (verdict.answer === 'unknown' && !isSafetyCheck(verdict) && run.verdicts.includes(verdict)),
+  )
+  const nameOf = (verdict: Verdict): string => formatText(verdictLabel(verdict, info), language)
+  const shown = listed.length <= room ? listed : listed.slice(0, Math.max(1, room - 2))
+  const others = listed.slice(shown.length).map(nameOf).join(formatKey('result.separator', language))
+  const rest = others === '' ? [] : hanging('✗ ', others)
+  const lines: string[] = []
+  for (const [i, verdict] of shown.entries()) {
+    const text = textFor('result.explained', { label: nameOf(verdict), clause: verdict.sentence })
+    const free = room - rest.length - lines.length - (shown.length - 1 - i)
+    const mark = verdict.answer === 'illegal' ? '✗ ' : '? '
+    const linesMax = Math.max(1, Math.min(counterexampleLinesMax, free))
+    lines.push(...hanging(mark, formatText(text, language, { shortTimes: true }), linesMax))
+  }
+  return [...lines, ...rest]
+}
+
+function hanging(prefix: string, text: string, linesMax?: number): string[] {
+  const indent = widthOf(prefix)
+  return wrapToWidth(text, width - indent, linesMax).map(
+    (line, i) => (i === 0 ? prefix : ' '.repeat(indent)) + line,
+  )
+}
