@@ -1,7 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
 import { textFor, verbatim } from '../../src/core/text/catalogue-text.ts'
-import { formatHeadline, summarizeRun } from '../../src/core/narrative/run-summary.ts'
+import { formatHeadline } from '../../src/core/narrative/result/result-text.ts'
+import { summarizeRun } from '../../src/core/narrative/run-summary.ts'
 import { summaryEvents } from '../../src/core/narrative/summary-events.ts'
 import { protocolInfoOf } from '../../src/core/protocol/protocol-info-of.ts'
 import type { TraceEvent } from '../../src/core/trace/event.ts'
@@ -152,15 +153,17 @@ test('the headline of an aborted run gives the reason, without the last lines', 
     start: async () => context.abort('n1', reason),
   }))
   const events = summaryEvents(protocolInfoOf(experiment), trace)
-  const { headline } = summarizeRun({
+  const { result } = summarizeRun({
     ...checkRun(experiment, trace),
     experiment,
     narratedEvents: events,
     endUs: 0,
     history: () => [],
   })
-  expect(formatHeadline(headline, 'en')).toBe('The run was aborted. Node n1 exited with code 7.')
-  expect(formatHeadline(headline, 'zh-CN')).toBe('运行已中止。节点 n1 已退出，退出码为 7。')
+  expect(formatHeadline(result, 'en')).toContain(
+    'Unknown. The run was aborted. Node n1 exited with code 7. Served?',
+  )
+  expect(formatHeadline(result, 'zh-CN')).toContain('运行已中止。节点 n1 已退出，退出码为 7。得到服务了吗？')
 })
 
 test('the command in an experiment is not used', async () => {

@@ -16,7 +16,9 @@ export function wrapToWidth(text: string, width: number, linesMax = Infinity): s
   while (widthOf(rest) > width) {
     if (lines.length + 1 >= linesMax) return [...lines, `${prefixOfWidth(rest, width - 1).trimEnd()}…`]
     const fitting = prefixOfWidth(rest, width)
-    const line = /^.+(?:(?= )|[\p{Script=Han}，。：；、](?=[^，。：；、）]))/su.exec(fitting)?.[0] ?? fitting
+    // The character after the line decides whether it may end there.
+    const ahead = rest.slice(0, fitting.length + 1)
+    const line = /^.+(?:(?= )|[\p{Script=Han}，。：；、](?=[^，。：；、）]))/su.exec(ahead)?.[0] ?? fitting
     lines.push(line.trimEnd())
     rest = rest.slice(line.length).trimStart()
   }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { budgetOf } from '../../../src/core/experiment/all-faults.ts'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
-import { formatHeadline, formatSummaryLine, summarizeRun } from '../../../src/core/narrative/run-summary.ts'
+import { formatSummaryLine, summarizeRun } from '../../../src/core/narrative/run-summary.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { withSettings } from '../../../src/host/campaigns/setting.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
@@ -89,8 +89,9 @@ describe('faults', () => {
     const served = events.filter(({ outcome, timeUs }) => outcome === 'ok' && timeUs > 4.1e6 && timeUs < 9e6)
     expect(served).toEqual([])
     expect(measures.disruptions.map(({ cause }) => cause)).toContain('no-quorum')
-    expect(formatHeadline(summary().headline, 'en')).toContain(`Site ${name} was lost (n1 and n2 crashed)`)
-    expect(formatHeadline(summary().headline, 'zh-CN')).toContain(`站点 ${name}`)
+    const [{ sentence }] = summary().moments
+    expect(formatSummaryLine(sentence, 'en')).toBe(`Site ${name} is lost, with n1 and n2.`)
+    expect(formatSummaryLine(sentence, 'zh-CN')).toContain(`站点 ${name}`)
   })
 
   test('an isolated site takes its clients with it, even if it has no nodes', () => {
@@ -103,7 +104,7 @@ describe('faults', () => {
     expect(inNorth).toBeLessThan(0.65)
     expect(measures.availability).toBeCloseTo((2 + inNorth) / 3, 9)
     expect(measures.disruptions).toMatchObject([{ cause: 'partition', subjects: ['c3'] }])
-    expect(formatHeadline(summary().headline, 'en')).toContain('Site north was isolated')
+    expect(summary().result.service).toMatchObject({ state: 'partial', clients: ['c3'] })
     expect(
       summary()
         .lines.map((line) => formatSummaryLine(line, 'en'))

@@ -14,7 +14,10 @@ describe.each(['full', 'light'] as const)('in a %s recording', (recording) => {
   test('the second of two simultaneous removals is refused and has no effect', async () => {
     const run = await runExperiment({ ...twoRemovals, recording })
     expect(run.measures.faults.map(({ inert }) => inert)).toEqual([false, true])
-    expect(runLines(asChecked(run), 'en').filter((line) => line.startsWith('fault:'))).toEqual([
+    expect(runLines(asChecked(run), 'en').filter((line) => line.endsWith('was refused'))).toHaveLength(1)
+    expect(
+      runLines(asChecked(run), 'en', { verbose: true }).filter((line) => line.startsWith('fault:')),
+    ).toEqual([
       'fault: Remove member n4',
       'fault: Remove member n5 (refused: another membership change was in progress)',
     ])

@@ -34,12 +34,13 @@ test.each([
   const document = documentOf(file)
   file.close()
   for (const language of ['en', 'zh-CN'] as const) {
-    const { summary } = runResult(asChecked(run), language)
+    const { summary, result } = runResult(asChecked(run), language)
     expect(summaryText(library.narrative(run.id), language)).toEqual(summary)
     expect(library.list()[0]!.headline[language]).toBe(summary.headline)
     const reportText = reportOverviewOf(document, language)
     expect(reportText.summary).toEqual(summary)
-    for (const line of [summary.headline, ...summary.lines])
+    expect(reportText.result).toEqual(result)
+    for (const line of [...Object.values(result).map(({ text }) => text), ...summary.lines])
       expect(reportText.lead + reportText.course).toContain(line)
   }
 })

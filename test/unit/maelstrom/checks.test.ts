@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { checkRun } from '../../../src/core/experiment/run-checker.ts'
 import type { Json } from '../../../src/core/base/json.ts'
 import type { Operation, Outcome } from '../../../src/core/model/operation.ts'
-import { formatHeadline, summarizeRun } from '../../../src/core/narrative/run-summary.ts'
+import { resultText } from '../../../src/core/narrative/result/result-text.ts'
+import { resultOf } from '../../../src/core/narrative/run-summary.ts'
 import { maelstromFigures } from '../../../src/core/report/maelstrom-figures.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
-import { historyOf } from '../../../src/core/trace/history.ts'
 import {
   maelstromExperiment,
   type MaelstromOptions,
@@ -32,16 +32,10 @@ function checkCalls(options: MaelstromOptions, calls: readonly Call[]) {
   })
   const experiment = maelstromExperiment({ timeLimit: 1, recoveryTime: 1, ...options })
   const run = checkRun(experiment, events)
-  const { headline } = summarizeRun({
-    ...run,
-    experiment,
-    narratedEvents: [],
-    endUs: 3_000_000,
-    history: () => historyOf(events),
-  })
+  const result = resultOf({ ...run, experiment, narratedEvents: [], endUs: 3_000_000 })
   return {
     run,
-    headline: formatHeadline(headline, 'en'),
+    data: resultText(result, 'en').data.text,
     answers: Object.fromEntries(run.verdicts.map(({ check, answer }) => [check, answer])),
   }
 }
@@ -130,7 +124,7 @@ test.each<[string, MaelstromOptions, Call[]]>([
     ],
   ],
   [
-    'Too few operations succeeded.',
+    'No data is stored.',
     { workload: 'unique-ids', availability: 1 },
     [
       [1, generate, 7],
@@ -138,8 +132,8 @@ test.each<[string, MaelstromOptions, Call[]]>([
     ],
   ],
   ['A reply differs from its request.', { workload: 'echo' }, [[1, { f: 'echo', value: 'a' }, 'b']]],
-])('the headline names the violation: %s', (headline, options, calls) => {
-  expect(checkCalls(options, calls).headline).toBe(headline)
+])('the answer about data is: %s', (text, options, calls) => {
+  expect(checkCalls(options, calls).data).toContain(text)
 })
 
 describe('committed offsets', () => {
@@ -177,10 +171,10 @@ describe('committed offsets', () => {
     expect(checkCalls({ workload: 'kafka' }, [...log, ...calls]).answers['committed-offsets']).toBe(answer)
   })
 
-  test('the headline distinguishes a skipped offset from a lost message', () => {
-    const headline = (call: Call): string => checkCalls({ workload: 'kafka' }, [...log, call]).headline
-    expect(headline(listed(20, { k: 1 }))).toBe('A committed offset skips an uncommitted message.')
-    expect(headline(polled(20, 1, 10, 11))).toBe('An acknowledged write was lost.')
+  test('the answer distinguishes a skipped offset from a lost message', () => {
+    const data = (call: Call): string => checkCalls({ workload: 'kafka' }, [...log, call]).data
+    expect(data(listed(20, { k: 1 }))).toContain('A committed offset skips an uncommitted message.')
+    expect(data(polled(20, 1, 10, 11))).toContain('No, at least 1 write lost.')
   })
 
   test('the counterexample is the skipped send, the highest commit and the listing', () => {

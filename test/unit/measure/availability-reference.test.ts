@@ -32,7 +32,7 @@ function randomHistory(seed: number): Request[][] {
 }
 
 /** The definition in docs/metrics.md, evaluated for every client and millisecond. */
-function unservedCounts(history: Request[][]): number[] {
+function unservedCounts(history: Request[][]) {
   const isWaiting = (requests: Request[], at: number) => {
     const lastAnswer =
       requests.findLast(({ until, result }) => result !== 'failed' && until <= at)?.until ?? 0
@@ -61,16 +61,34 @@ function unservedCounts(history: Request[][]): number[] {
       return false
     return isWaiting(requests, at)
   }
-  return Array.from(
+  const counts = Array.from(
     { length: endMs },
     (_, at) => history.filter((requests) => isUnserved(requests, at)).length,
   )
+  return { counts, stalls }
+}
+
+/** Whether the stall ends with a slow answer, and two of its client's neighbouring answers took half as long. */
+function isAmongSlowAnswers(history: Request[][], { from, until }: { from: number; until: number }): boolean {
+  const requests = history.find((own) => own.some((item) => item.until === until))!
+  const answers = requests.filter(({ result }) => result !== 'failed')
+  const at = answers.findIndex((item) => item.until === until)
+  // The wait for an answer begins with the first request after the previous one.
+  const waitMs = (i: number) => answers[i]!.until - requests[requests.indexOf(answers[i - 1]!) + 1]!.from
+  const neighbours = [-1, 1].flatMap((step) => {
+    const indexes = [at, at + step, at + 2 * step]
+    const end = indexes.findIndex((i) => answers[i]?.result !== 'late')
+    return indexes.slice(1, end < 0 ? 3 : end)
+  })
+  const length = until - from
+  return length <= 10 * deadlineMs && neighbours.filter((i) => 2 * waitMs(i) >= length).length >= 2
 }
 
 const sum = (values: number[]) => values.reduce((a, b) => a + b, 0)
 
 it('availability, its series, outages and success rate agree with a naive reference', () => {
   let outageCount = 0
+  let slowStallCount = 0
   for (let seed = 1; seed <= 150; seed++) {
     const history = randomHistory(seed)
     const script = new TraceScript().at(endMs, { kind: 'resumed', node: 'n1' })
@@ -79,15 +97,27 @@ it('availability, its series, outages and success rate agree with a naive refere
         script.operation(`c${client + 1}`, from, until, result === 'failed' ? 'info' : 'ok')
     const measures = measure(script.trace(), { deadlineMs, workUntilUs: endMs * 1000 })
 
-    const counts = unservedCounts(history)
+    const { counts, stalls } = unservedCounts(history)
     const availabilityOf = (part: number[]) => 1 - sum(part) / (part.length * history.length)
     expect(measures.availability, `seed ${seed}`).toBeCloseTo(availabilityOf(counts), 9)
     expect(measures.series.availability).toHaveLength(endMs / 100)
     for (const [i, value] of measures.series.availability.entries())
       expect(value, `seed ${seed}`).toBeCloseTo(availabilityOf(counts.slice(100 * i, 100 * i + 100)), 9)
     const timeline = counts.map((count) => (count === history.length ? 'x' : ' ')).join('')
-    const outages = [...timeline.matchAll(/x{101,}/g)].map(({ index, 0: run }) => [index, index + run.length])
-    expect(measures.downtimes.map(({ fromUs, untilUs }) => [fromUs / 1000, untilUs / 1000])).toEqual(outages)
+    const unservedMs = [...timeline.matchAll(/x{101,}/g)].map(([run]) => run.length)
+    expect(measures.longestUnservedMs).toBe(Math.max(0, ...unservedMs))
+    const spans = (found: typeof measures.stalls) =>
+      found.map(({ fromUs, untilUs }) => ({ from: fromUs / 1000, until: untilUs / 1000 }))
+    const outages = stalls.filter((stall) => !isAmongSlowAnswers(history, stall))
+    expect(spans(measures.stalls), `seed ${seed}`).toEqual(stalls)
+    expect(spans(measures.downtimes), `seed ${seed}`).toEqual(outages)
+    const count = (wanted: string) => history.flat().filter(({ result }) => result === wanted).length
+    expect(measures.requests).toMatchObject({
+      onTime: count('timely'),
+      slow: count('late'),
+      unanswered: count('failed'),
+    })
+    slowStallCount += stalls.length - outages.length
     const requests = history.flat()
     expect(measures.served).toBe(
       requests.filter(({ result }) => result !== 'failed').length / requests.length,
@@ -95,4 +125,5 @@ it('availability, its series, outages and success rate agree with a naive refere
     outageCount += outages.length
   }
   expect(outageCount).toBeGreaterThan(100)
+  expect(slowStallCount).toBeGreaterThan(10)
 })

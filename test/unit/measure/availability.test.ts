@@ -30,13 +30,27 @@ describe('availability of a scripted history', () => {
     expect(failingWith('insufficient funds')).toMatchObject({ availability: 1, served: 1 })
   })
 
-  it('counts the idle time between late responses as downtime but not as a stall', () => {
+  it('counts the idle time between slow answers as unserved, but not as a stall or an outage', () => {
     const script = new TraceScript().steady('c1', 0, 1_000, 10)
     for (let at = 1_000; at < 4_000; at += 1_000) script.operation('c1', at, at + 200)
-    const { availability, downtimes, stalls } = measureScript(script, 4_000)
+    const { availability, downtimes, stalls, longestUnservedMs } = measureScript(script, 4_000)
     expect(availability).toBe(0.25)
-    expect(downtimes).toEqual([{ fromUs: 1_000_000, untilUs: 4_000_000, isOpen: true }])
+    expect([downtimes, longestUnservedMs]).toEqual([[], 3_000])
     expect(stalls.map(({ fromUs, untilUs }) => untilUs - fromUs)).toEqual([200_000, 200_000, 200_000])
+  })
+
+  it('counts two outages in a row as outages, and not as slow answers', () => {
+    const script = new TraceScript().steady('c1', 0, 1_000, 10).operation('c1', 1_000, 1_500)
+    script.operation('c1', 1_500, 2_000).steady('c1', 2_000, 3_000, 10)
+    expect(measureScript(script, 3_000).downtimes.map(({ fromUs }) => fromUs)).toEqual([1_000_000, 1_500_000])
+  })
+
+  it('counts a stall as an outage if it is much longer than the slow answers around it', () => {
+    const script = new TraceScript().steady('c1', 0, 1_000, 10).steady('c1', 1_000, 2_000, 200)
+    script.operation('c1', 2_000, 2_600).steady('c1', 2_600, 3_600, 200)
+    expect(measureScript(script, 3_600).downtimes).toEqual([
+      { fromUs: 2_000_000, untilUs: 2_600_000, isOpen: false },
+    ])
   })
 
   it('excludes start-up, even when a harmless fault precedes it', () => {

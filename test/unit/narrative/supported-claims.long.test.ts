@@ -4,7 +4,8 @@ import { budgetOutcome } from '../../../src/core/experiment/budget/budget-outcom
 import { checkLiveness } from '../../../src/core/experiment/budget/liveness.ts'
 import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
 import type { Measures } from '../../../src/core/measure/measures.ts'
-import { formatHeadline, formatSummaryLine, summarizeRun } from '../../../src/core/narrative/run-summary.ts'
+import { recoveryMsMax } from '../../../src/core/measure/metrics.ts'
+import { formatSummaryLine, summarizeRun } from '../../../src/core/narrative/run-summary.ts'
 import { summaryEvents } from '../../../src/core/narrative/summary-events.ts'
 import { explain } from '../../../src/core/protocol/primary-backup/explain.ts'
 import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
@@ -28,10 +29,7 @@ function run(file: object) {
   }
   const summary = summarizeRun(narrated)
   const text = (language: Language = 'en') =>
-    [
-      formatHeadline(summary.headline, language),
-      ...summary.lines.map((line) => formatSummaryLine(line, language)),
-    ].join(' ')
+    summary.lines.map((line) => formatSummaryLine(line, language)).join(' ')
   return { ...narrated, narrated, summary, text }
 }
 
@@ -54,8 +52,10 @@ test('A run in which one site goes unserved does not claim that every client was
   const outcome = (given: Measures, language: Language) =>
     formatText(budgetOutcome(budget, given, verdicts).sentence, language)
   const unserved = { ...partial, availability: 0.75 }
-  expect(outcome(unserved, 'en')).toMatch(/some went unserved for a time: availability was 75\.0 %\.$/)
-  expect(outcome(unserved, 'zh-CN')).toContain('75.0 %')
+  expect(outcome(unserved, 'en')).toMatch(
+    /some requests were slow or unanswered: availability was 75\.0 %\.$/,
+  )
+  expect(outcome(unserved, 'zh-CN')).toContain('75.0%')
   expect(outcome({ ...partial, availability: 1 }, 'en')).toMatch(/there was no outage\.$/)
 })
 
@@ -88,28 +88,15 @@ describe('Retries are not reported', () => {
     expect(measures.disruptions).toEqual([])
     expect(measures.attemptsPerOperation).toBeGreaterThan(1.05)
     expect(text()).not.toMatch(/retrie/)
-    expect(text()).toMatch(/^Messages were delayed at site north,/)
-    expect(text('zh-CN')).toMatch(/^消息延迟（站点 north）/)
   })
 })
 
-test('The summary says so if the recovery time includes time without a disruption', () => {
+test('The recovery time counts from the last of the faults that an outage needed', () => {
   const crash = (target, atMs) => ({ kind: 'crash', target, atMs, untilMs: 5000 })
   const file = { protocol: 'raft', nodes: 3, durationSeconds: 7, workload: { ratePerSecond: 10 } }
-  const staggered = run({ ...file, faults: [crash('follower', 1000), crash('leader', 4000)] })
-  expect(staggered.text()).toMatch(
-    /The recovery time of 4\.\d s counts from the fault at 1\.0 s .* includes (2\.9|3\.0) s without a disruption\./,
-  )
-  expect(staggered.text('zh-CN')).toContain('从 1.0 秒时的故障算起')
-  expect(run({ ...file, faults: [crash('all', 4000)] }).text()).not.toContain('recovery time')
-})
-
-test('The headline does not deny a loss if last-writer-wins discarded an acknowledged write', () => {
-  const { narrated, measures, text } = run({ protocol: 'raft', durationSeconds: 2 })
-  expect(text()).toContain('no acknowledged write was lost')
-  const consistency = { ...measures.consistency, overwrittenWrites: 1 }
-  const { headline } = summarizeRun({ ...narrated, measures: { ...measures, consistency } })
-  expect(formatHeadline(headline, 'en')).toBe('No fault was injected, and safety held.')
+  const { measures } = run({ ...file, faults: [crash('follower', 1000), crash('leader', 4000)] })
+  const [{ untilUs }] = measures.downtimes
+  expect(Math.abs(recoveryMsMax(measures) - (untilUs / 1000 - 4000))).toBeLessThan(200)
 })
 
 test.each([

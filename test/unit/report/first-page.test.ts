@@ -41,7 +41,7 @@ describe('The report of a coordinator crash after Prepare', () => {
   test('begins with the verdict and the disruptions', () => {
     expect(text.title).toBe('2PC: coordinator crash after Prepare')
     expect(text.lead).toMatch(
-      /^n1 crashed twice, .* the coordinator n1 was not running, with n2.* blocked in doubt, and safety held\./,
+      /^Data safe\? Yes, all \d+ checks held\. Served\? Not for 4\.\d s \(longest of 2 outages\)\. .* Why\? /,
     )
     expect(text.disruptions!.map((row) => row[3])).toEqual([
       'End',
@@ -57,7 +57,7 @@ describe('The report of a coordinator crash after Prepare', () => {
       '4.4 n2 is in doubt: it voted yes on T1-50 and has no decision. a4 stays locked.',
       '8.0 n1 restarts with only what is on its disk.',
       '8.1 n3 learns from n1 that T1-50 aborted, after 4.2 s in doubt.',
-      '8.5 Requests are served again.',
+      '8.2 Requests are answered again.',
       '10.0 n1, the coordinator, crashes.',
       '13.1 n3 learns from n1 that T2-33 aborted, after 3.2 s in doubt.',
     ])
@@ -166,11 +166,16 @@ describe('The report before the data section fits about three printed pages', ()
   })
 })
 
-test('The lead of a report on a violated invariant names it once, with its time', async () => {
+test('A report on a violated invariant leads with the answers, and then gives the first violation with its time', async () => {
   const document = await documentOfPreset('overwritten-entry')
+  expect(
+    reportOverviewOf(document, 'en')
+      .answers.map(({ tone }) => tone)
+      .slice(0, 2),
+  ).toEqual(['bad', 'bad'])
   for (const language of ['en', 'zh-CN'] as const) {
-    const { lead } = reportOverviewOf(document, language)
+    const { lead, course } = reportOverviewOf(document, language)
     expect(lead.match(/R9/g), lead).toHaveLength(1)
-    expect(lead).toMatch(/\d\.\d{3}/)
+    expect(course).toMatch(/^[^;；]*R9[^;；]*\d\.\d{3}|^[^;；]*\d\.\d{3}[^;；]*R9/)
   }
 })

@@ -65,6 +65,9 @@ export function sampleDocument(): ReportDocument {
     ],
     measures: {
       operations: { ok: 3, fail: 1, info: 1 },
+      requests: { ...measure([]).requests, onTime: 3, unanswered: 2 },
+      impact: { kind: 'scattered', fromUs: 3000, untilUs: 4500, isOpen: false, clients: [] },
+      longestUnservedMs: 0,
       throughputPerSecond: 6,
       latencyMs: { p50: 0.5, p95: 1, p99: 2, max: 3, mean: 0.7 },
       availability: 0.8,

@@ -52,7 +52,8 @@ function harmOf({ experiment, measures }: CheckedRun, violated: readonly Verdict
   const violations = violatedChecks(info, violated)
   const seen = clientVisibleViolation(violations)
   const anomaly = seen === null ? null : anomalyOf(seen, violations)
-  const main = seen ?? violated.find(({ promised }) => promised !== false) ?? violated[0]
+  const main =
+    seen ?? (violations.find(({ verdict }) => verdict.promised !== false) ?? violations[0])?.verdict
   const violation =
     main === undefined ? null : textFor('data.violated', { name: checkName(main.check, info) })
   const harm = (state: 'lost' | 'wrong', key: string, count: number, detail = violation): Statement => ({

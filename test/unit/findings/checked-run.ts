@@ -1,0 +1,19 @@
+import { isAnswer } from '../../../src/core/measure/availability/answer.ts'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { runLines } from '../../../src/host/run-store/run-lines.ts'
+import { runResult } from '../../../src/host/run-store/run-result.ts'
+import { runExperiment } from '../../../src/host/run/run-experiment.ts'
+
+/** Runs an experiment, and returns its output beside the requests of its workload, taken from the history. */
+export async function outputOf(experiment: Experiment) {
+  const run = await runExperiment({ ...experiment, driver: 'simulated' })
+  const json = runResult(run, 'en')
+  const requests = run.history
+    .filter(({ callUs }) => callUs < experiment.durationSeconds * 1e6)
+    .map((item) => {
+      const latencyMs = item.returnUs === null ? Infinity : (item.returnUs - item.callUs) / 1000
+      const state = !isAnswer(item) ? 'unanswered' : latencyMs > json.deadlineMs ? 'slow' : 'onTime'
+      return { ...item, latencyMs, state }
+    })
+  return { ...json, run, requests, lines: (language = 'en', flags = {}) => runLines(run, language, flags) }
+}

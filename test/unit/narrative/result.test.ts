@@ -1,0 +1,211 @@
+import { describe, expect, test } from 'vitest'
+import { formatHeadline, resultText } from '../../../src/core/narrative/result/result-text.ts'
+import { resultOf } from '../../../src/core/narrative/run-summary.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { outputOf } from '../findings/checked-run.ts'
+import { experimentFile } from '../findings/experiment-file.ts'
+import { preset } from '../replay/replayed-run.ts'
+
+const run = (file: object) =>
+  outputOf(validExperiment({ name: 'result', protocol: 'raft', nodes: 3, durationSeconds: 3, ...file }))
+const crashAll = { kind: 'crash', target: 'all', atMs: 1000 }
+
+const healthy = await run({})
+const { record } = healthy.run
+
+/** The result of the healthy run with other measures or verdicts. */
+function resultWith({ consistency = {}, measures = {}, ...change }) {
+  const changed = {
+    ...record.measures,
+    ...measures,
+    consistency: { ...record.measures.consistency, ...consistency },
+  }
+  return resultText(
+    resultOf({ ...record, measures: changed, narratedEvents: [], endUs: 3e6, ...change }),
+    'en',
+  )
+}
+
+describe('Data', () => {
+  test('is safe with fresh reads if a linearizable protocol passes its checks', () => {
+    expect(healthy.result.data).toMatchObject({
+      state: 'safe',
+      text: 'Yes, 0 writes lost. Every read saw the latest write.',
+    })
+  })
+
+  test.each([
+    [
+      'dynamo',
+      'register',
+      /^Yes, no lost write was found\. No read was stale, but fresh reads are not guaranteed\.$/,
+    ],
+    ['multi-primary', 'counter', /^Yes, no lost write was found\. .*(not guaranteed|no check forbids)\.$/],
+    ['membership', 'members', /^No data is stored\. All \d+ checks held\.$/],
+    ['two-phase-commit', 'bank', /^Yes, all \d+ checks held\.$/],
+  ])('of %s with the workload %s claims only what was checked', async (protocol, kind, text) => {
+    const { data } = (await run({ protocol, workload: { kind } })).result
+    expect(data.state).toBe('safe')
+    expect(data.text).toMatch(text)
+  })
+
+  test.each(['full', 'light'])('is lost if keys cannot be decoded, in a %s recording', async (recording) => {
+    const { result, requests, verdicts } = await outputOf({
+      ...preset('erasure-coded-three-losses'),
+      recording,
+    })
+    const refused = requests.filter(({ reason }) => reason === 'too few fragments are left')
+    expect(verdicts.filter(({ answer }) => answer === 'illegal')).toEqual([])
+    expect(result.data.state).toBe('lost')
+    expect(refused.length).toBeGreaterThan(0)
+    for (const { operation } of refused) expect(result.data.lostKeys).toContain(operation.key)
+    if (recording === 'full') expect(result.data.text).toMatch(/^No, 6 keys lost\./)
+  })
+
+  test('is lost if one wipe follows writes that two nodes missed', async () => {
+    expect((await outputOf(experimentFile('degraded-write-lost'))).result.data.state).toBe('lost')
+  })
+
+  test('is lost if the only disk stays damaged and nothing can be read back', async () => {
+    const { result, run: checked } = await outputOf(preset('rot-checksum'))
+    const endUs = checked.record.experiment.durationSeconds * 1e6
+    expect(checked.history.filter(({ callUs, outcome }) => callUs >= endUs && outcome === 'ok')).toEqual([])
+    expect(result.data).toMatchObject({ state: 'lost', text: expect.stringContaining('unreadable') })
+  })
+
+  test('counts the acknowledged additions that the last reads miss, and says that the settings allow it', async () => {
+    const { result, run: checked } = await outputOf(preset('github-failover'))
+    const acknowledged = checked.history.filter(({ outcome }) => outcome === 'ok')
+    const lastRead = (key: string) =>
+      acknowledged.findLast(({ operation }) => operation.f === 'read-set' && operation.key === key).value
+    const lost = acknowledged.filter(
+      ({ operation: { f, key, element } }) => f === 'add' && !lastRead(key).includes(element),
+    )
+    expect(result.data).toMatchObject({
+      state: 'lost',
+      allowed: true,
+      text: `No, ${lost.length} writes lost. The settings allow this.`,
+    })
+  })
+
+  test('is wrong, not lost, if reads are stale', async () => {
+    const { data } = (await outputOf(preset('dynamo-weak-quorums'))).result
+    expect(data).toMatchObject({ state: 'wrong', text: expect.stringMatching(/^No, \d+ stale reads\./) })
+  })
+
+  test.each([
+    [
+      'writes that last-writer-wins discarded',
+      { consistency: { overwrittenWrites: 2 } },
+      'lost',
+      /^No, 2 writes discarded/,
+    ],
+    ['a loss that no check saw', { consistency: { lostWrites: 2 } }, 'lost', /^No, at least 2 writes lost/],
+    ['no final reads', { consistency: { lostWrites: null } }, 'safe', /^Yes, all \d+ checks held/],
+    ['final reads that failed', { consistency: { unreadKeys: ['x'] } }, 'unknown', /1 key not read back/],
+    ['no verdicts yet', { verdicts: null }, 'unknown', /nothing has been checked/],
+    [
+      'an undecided check',
+      { verdicts: [{ ...record.verdicts[0], answer: 'unknown' }] },
+      'unknown',
+      /^Unknown, 1 check not decided\. Linearizability: /,
+    ],
+    [
+      'a violated invariant',
+      { verdicts: [{ ...record.verdicts[0], check: 'R1', answer: 'illegal', kind: 'invariant' }] },
+      'wrong',
+      /\(R1\) was violated/,
+    ],
+    [
+      'violated liveness',
+      { verdicts: [...record.verdicts, { ...record.verdicts[0], check: 'liveness', answer: 'illegal' }] },
+      'safe',
+      /^Yes/,
+    ],
+  ])('with %s', (_, change, state, text) => {
+    expect(resultWith(change).data).toMatchObject({ state, text: expect.stringMatching(text) })
+  })
+})
+
+describe('Service', () => {
+  test.each([
+    ['paused', { faults: [{ ...crashAll, untilMs: 1500 }] }],
+    [
+      'outage',
+      { faults: [{ ...crashAll, untilMs: 2000 }], workload: { policy: { timeoutMs: 200, giveUpMs: 400 } } },
+    ],
+    ['paused', { faults: [{ ...crashAll, untilMs: 1500 }], workload: { clients: 1 } }],
+    ['paused', { faults: [{ ...crashAll, untilMs: 1500 }], recording: 'light' }],
+  ])('is %s if no request is answered in the stated period (%#)', async (state, file) => {
+    const { result, requests, longestOutageMs } = await run(file)
+    const { period, text } = result.service
+    const count = (wanted: string) => requests.filter((item) => item.state === wanted).length
+    expect(result.service).toMatchObject({
+      state,
+      onTime: count('onTime'),
+      slow: count('slow'),
+      unanswered: count('unanswered'),
+    })
+    const answers = requests.filter((item) => item.state !== 'unanswered').map(({ returnUs }) => returnUs)
+    expect(answers.filter((atUs) => atUs > period.fromUs && atUs < period.untilUs)).toEqual([])
+    expect(answers).toContain(period.untilUs)
+    expect(longestOutageMs).toBeGreaterThan(400)
+    expect(text).toMatch(new RegExp(`^Not for ${(longestOutageMs / 1000).toFixed(1)} s.* 100 ms`))
+  })
+
+  test('says since when an outage has lasted that did not end', async () => {
+    const { service } = (await run({ faults: [{ ...crashAll, untilMs: null }] })).result
+    expect(service).toMatchObject({ state: 'outage', text: expect.stringMatching(/^Not since 1\.[01] s\./) })
+  })
+
+  test('does not say that all were on time if some waited for the first election', async () => {
+    const { result, requests } = await run({ workload: { ratePerSecond: 100 } })
+    const slow = requests.filter(({ state }) => state === 'slow').length
+    expect(slow).toBeGreaterThan(1)
+    expect(result.service).toMatchObject({ state: 'served', slow })
+    expect(result.service.text).toBe(
+      `Yes, after start-up. ${slow} requests slow (over 100 ms), none unanswered.`,
+    )
+  })
+
+  test('is unknown, like the data, without a request', async () => {
+    const { result, requests } = await run({
+      durationSeconds: 1,
+      workload: { clients: 1, ratePerSecond: 0.1 },
+    })
+    expect(requests).toEqual([])
+    expect(result.service).toMatchObject({
+      state: 'unknown',
+      text: 'Unknown, 0 requests. No client sent anything.',
+    })
+  })
+
+  test('leads with an overloaded host, and blames no fault then', async () => {
+    const { record: crashed } = (await run({ faults: [{ ...crashAll, untilMs: 1500 }] })).run
+    const experiment = { ...crashed.experiment, driver: 'live' }
+    const { service, why } = resultWith({
+      experiment,
+      measures: { ...crashed.measures, processorWaitMs: 3000 },
+    })
+    expect(service).toMatchObject({
+      state: 'overloaded',
+      text: 'Unknown: this computer stalled for 3.0 s. Run it simulated instead.',
+    })
+    expect(why).toMatchObject({ state: 'unknown', faults: [] })
+  })
+
+  test('is not called overloaded if every request was on time', () => {
+    const requests = { ...record.measures.requests, slow: 0, unanswered: 0 }
+    expect(resultWith({ measures: { requests, processorWaitMs: 3000 } }).service.state).toBe('served')
+  })
+})
+
+test('The headline asks and answers the three questions in both languages', () => {
+  const result = resultOf({ ...record, narratedEvents: [], endUs: 3e6 })
+  expect(formatHeadline(result, 'en')).toMatch(
+    /^Data safe\? Yes, 0 writes lost\. Served\? Yes, .*\. Why\? .*\.$/,
+  )
+  expect(formatHeadline(result, 'zh-CN')).toMatch(
+    /^数据安全吗？安全，0 次写入丢失。得到服务了吗？是.*。为什么？.*。$/,
+  )
+})
