@@ -56,6 +56,8 @@ export function eventOf(fields: Fields, location: TextLocation, context: RecordC
   const { process = null, output = null, key, time = null, index = null } = fields
   const { columns, times } = context
   const type = typeOf(fields, location, context)
+  // Jepsen's `time` counts nanoseconds from the start of the test, and its second second looks like Unix seconds.
+  const mayBeJepsens = columns.columnOf('time')?.source === 'name' && (index !== null || Number(time) < 1e12)
   if (index !== null && !Number.isInteger(index))
     throw new HistoryParseError(
       location,
@@ -75,7 +77,7 @@ export function eventOf(fields: Fields, location: TextLocation, context: RecordC
         ? null
         : times.read(
             time,
-            columns.unitOf('time') ?? times.unitFor(time, 'ns', context.needsUnit),
+            columns.unitOf('time') ?? times.unitFor(time, 'ns', context.needsUnit || !mayBeJepsens),
             'time',
             location,
           ),

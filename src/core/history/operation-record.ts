@@ -100,10 +100,12 @@ function intervalOf(
   const timeOf = (field: 'call' | 'return'): number | null => {
     const time = fields[field] ?? null
     if (time === null) return null
-    const isNeeded = header === null && (needsUnit || columns.unitOf('duration') !== null)
+    // A duration without a unit can be added only to a time without one.
+    const hasPlainDuration = columns.columnOf('duration')?.unit === null
+    const mayBeUnix = header === null && (needsUnit || !hasPlainDuration)
     return times.read(
       time,
-      columns.unitOf(field) ?? header?.unit ?? times.unitFor(time, null, isNeeded),
+      columns.unitOf(field) ?? header?.unit ?? times.unitFor(time, null, mayBeUnix),
       field,
       location,
     )

@@ -55,17 +55,17 @@ export class TimeScale {
 
   /**
    * Infers the unit of a column that names none, from its first time. If that time is a plausible Unix time, and it has
-   * a fraction or `isUnitRequired` is set, returns the unit of that Unix time. Otherwise returns `defaultUnit`.
+   * a fraction or `mayBeUnix` is set, returns the unit of that Unix time. Otherwise returns `defaultUnit`.
    */
-  unitFor(time: Json, defaultUnit: TimeUnit | null, isUnitRequired: boolean): TimeUnit | null {
+  unitFor(time: Json, defaultUnit: TimeUnit | null, mayBeUnix: boolean): TimeUnit | null {
     if (this.#unixUnit !== null && Number(time) % 1 > 0) this.correctedUnit = this.#unixUnit
     if (this.#assumed !== undefined) return this.#assumed
     const value = Number(time)
-    const unit = isUnitRequired || !Number.isInteger(value) ? unixUnitOf(value) : null
+    const unit = mayBeUnix || !Number.isInteger(value) ? unixUnitOf(value) : null
     this.isUnitAssumed = unit === null && !Number.isNaN(value)
     if (this.isUnitAssumed && defaultUnit !== null && unixUnitOf(value) !== defaultUnit)
       this.#unixUnit = unixUnitOf(value)
-    return (this.#assumed = unit === null || (defaultUnit === null && !isUnitRequired) ? defaultUnit : unit)
+    return (this.#assumed = unit === null || (defaultUnit === null && !mayBeUnix) ? defaultUnit : unit)
   }
 
   /** Converts a duration to the scale of the times that were read; null if only one of the two has a known unit. */
@@ -128,12 +128,13 @@ export class TimeScale {
    * exactly; otherwise shifts the times so that none is negative.
    */
   setOrigin(operations: readonly OperationDraft[], faults: readonly FaultDraft[]): void {
-    if (this.#base === null) return
+    if (this.#base === null && this.#baseNumber === null) return
     const divisor = (this.isTimed ? 1000n : 10n ** 9n) * subunitsPerNs
-    const base = Number(this.#base / divisor)
+    const base = Number((this.#base ?? 0n) / divisor)
     const isExact = (time: number): boolean =>
       time === Infinity || (Number.isInteger(time) && Number.isSafeInteger(time + base))
     const isRestored =
+      this.#base !== null &&
       this.#unit !== 'ns' &&
       this.#base % divisor === 0n &&
       operations.every((op) => isExact(op.call) && isExact(op.return))

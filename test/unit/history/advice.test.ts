@@ -86,7 +86,7 @@ test('a choice between two result columns is suggested when the second column fi
 })
 
 test('Unix times are detected as seconds even when the first has no fraction', async () => {
-  expect((await applySuggestions(messages(2))).text).toContain('ts=time_s')
+  expect((await applySuggestions(messages(2))).text).toContain('b wrote 3: invoked at 0.500 s')
 })
 
 test.each([

@@ -93,7 +93,7 @@ test('wall-clock times are exact, and keep their origin when a double can repres
   }
   expect(times('_ms', '1766650000000', '1766650000001')).toEqual([1766650000000000, 1766650000001000])
   expect(times('_s', '1766650000.000000001', '1766650000.000000003')).toEqual([0, 0.002])
-  expect(times('', '1766650000000000001', '1766650000000000003')).toEqual([0, 2])
+  expect(times('', '1766650000000000001', '1766650000000000003')).toEqual([0, 0.002])
 })
 
 test('a process id written as a float is read as an integer', () => {
