@@ -1,3 +1,4 @@
+import { escapeCharacter } from '../core/text/control-characters.ts'
 import type { RawTerminal, Terminal } from './terminal.ts'
 
 /** Escapes all control characters in a line, because names may come from untrusted files. */
@@ -16,8 +17,4 @@ export function escapingTerminal(terminal: RawTerminal): Terminal {
     err: (text) => terminal.tell(escapeText(text)),
     isInteractive: terminal.isInteractive,
   }
-}
-
-function escapeCharacter(character: string): string {
-  return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
 }

@@ -1,9 +1,10 @@
 /** Escapes text so that CommonMark and GitHub's extensions render it as it was written. */
+import { escapeControls } from '../text/control-characters.ts'
 
 /** For a heading, a table cell, a list item or a paragraph. Line breaks become spaces. */
 export function markdownLine(text: string): string {
   return (
-    text
+    escapeControls(text)
       .replace(/[\r\n]+/g, ' ')
       // Leading spaces would start a code block.
       .trim()

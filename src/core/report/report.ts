@@ -1,5 +1,6 @@
 import { unreachable } from '../base/unreachable.ts'
 import type { Language } from '../text/language.ts'
+import { escapeControls } from '../text/control-characters.ts'
 import { formatText } from '../text/format.ts'
 import { renderCsv, seriesText } from './csv.ts'
 import type { ReportDocument } from './document.ts'
@@ -41,7 +42,7 @@ function partsOf(document: ReportDocument, format: ReportFormat, language: Langu
     case 'html':
       return [renderHtml(document, language)]
     case 'md':
-      return [renderMarkdown(document, language)]
+      return [escapeControls(renderMarkdown(document, language))]
     case 'json':
       return renderJson(document, language)
     case 'csv':

@@ -1,11 +1,12 @@
 /** SVG helpers shared by the report's figures. Colours come from its style sheet by class. */
+import { escapeControls } from '../text/control-characters.ts'
 
 /** The width of the printed text column, so that text in a figure has the same size as the text around it. */
 export const pictureWidth = 720
 
 /** Escapes text for HTML and SVG. */
 export function escapeHtml(raw: string): string {
-  return raw
+  return escapeControls(raw)
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')

@@ -153,3 +153,17 @@ test('the overall answer is the worst verdict, and unknown when there is none', 
   expect(overallAnswer([verdict('ok'), verdict('unknown')])).toBe('unknown')
   expect(overallAnswer([verdict('unknown'), verdict('illegal')])).toBe('illegal')
 })
+
+test.each(['html', 'md'] as const)(
+  'the %s report shows the control characters of a name as escapes',
+  (format) => {
+    const experiment = {
+      ...document.experiment,
+      name: 'plain \u001B[31mred',
+      notes: 'bell \u0007\nnext \u009B',
+    }
+    const report = renderReport({ ...document, experiment }, format, 'en')
+    expect(report).not.toMatch(/(?![\n\t])\p{Cc}/u)
+    expect(report).toContain('u001b')
+  },
+)
