@@ -100,12 +100,15 @@ export async function runCommandLine(
   signal?: AbortSignal,
 ): Promise<number> {
   let code: number = exitCodes.ok
-  const program = await createProgram(parameters, {
+  const context = {
     terminal: escapingTerminal(terminal),
     signal,
-    end: (exitCode) => (code = exitCode),
-  })
-  program.hook('preAction', () => {
+    end: (exitCode: number) => (code = exitCode),
+  }
+  const program = await createProgram(parameters, context)
+  const started: Command[] = []
+  program.hook('preAction', (_, command) => {
+    started.push(command)
     const { data } = program.opts<{ data?: string }>()
     if (data !== undefined) process.env.FAULTLINE_DATA = data
   })
@@ -122,11 +125,41 @@ export async function runCommandLine(
       return exitCodes.stopped
     }
     // Commander also throws after --help and --version.
-    if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.badInput
+    if (error instanceof CommanderError) {
+      if (isUnknownName(error.message))
+        context.terminal.err(await unknownNameError(error, program, context, findLanguage(parameters)))
+      return error.exitCode === 0 ? exitCodes.ok : exitCodes.badInput
+    }
     if (!(error instanceof UserError)) throw error
-    warnUser(error.sentence)
+    const { wrongInputError } = await import('./wrong-command.ts')
+    warnUser((started[0] && wrongInputError(started[0])) ?? error.sentence)
     return exitCodes.badInput
   }
+}
+
+function isUnknownName(message: string): boolean {
+  return /^error: unknown (?:command|option) /.test(message)
+}
+
+/** Commander's error, with a lead to the right command before its suggestion by spelling. */
+async function unknownNameError(
+  { code, message }: CommanderError,
+  program: Command,
+  context: Omit<CommandContext, 'program'>,
+  language: Language,
+): Promise<string> {
+  const { unknownCommandLead, unknownOptionLead } = await import('./wrong-command.ts')
+  const command = program.commands.find((candidate) => candidate.name() === program.args[0])
+  const word = /'(.*)'/.exec(message)?.[1] ?? ''
+  const lead =
+    command === undefined
+      ? unknownCommandLead(program.args)
+      : code === 'commander.unknownOption' && command.commands.length === 0
+        ? await unknownOptionLead(word, command, (await createProgram([], context)).commands)
+        : null
+  const [first, ...spelling] = parserError(message, language).split('\n')
+  const leads = lead === null ? [] : [escapeLine(formatText(lead.text, language))]
+  return `${[first, ...leads, ...(lead?.isCertain === true ? [] : spelling)].join('\n')}\n`
 }
 
 /** Creates the parser and registers only the commands that these arguments may need. */
@@ -144,7 +177,8 @@ export async function createProgram(
     .configureOutput({
       writeOut: (text) => context.terminal.out(text),
       writeErr: (text) => context.terminal.err(text),
-      outputError: (text, write) => write(parserError(text, language)),
+      // `runCommandLine` reports an unknown name, because finding a lead needs modules that are imported on demand.
+      outputError: (text, write) => (isUnknownName(text) ? undefined : write(parserError(text, language))),
     })
   // The overview and the suggestions for a misspelled command need every group.
   const matchingGroups = commandGroups.filter(([names]) => names.includes(parameters[0] ?? ''))

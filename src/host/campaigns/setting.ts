@@ -1,4 +1,5 @@
 /** Applies a campaign's settings to an experiment. */
+import { experimentGuard } from '../../contract/guard/experiment-guard.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { prng } from '../../core/base/prng.ts'
 import { withRandomSchedule } from '../../core/campaign/random-schedule.ts'
@@ -54,6 +55,7 @@ export function withSettings(experiment: Experiment, settings: readonly Override
   const fieldSettings = settings.filter(
     ({ path }) => path !== 'protocol' && path !== 'placement' && !Object.hasOwn(linkFaultSettings, path),
   )
+  for (const { path } of fieldSettings) requireSection(path, experiment)
   const adapted = withSitesAdapted(
     fieldSettings.reduce(withSetting, withProtocol(experiment, protocolId)),
     experiment,
@@ -67,6 +69,26 @@ export function withSettings(experiment: Experiment, settings: readonly Override
   return faults.length === 0
     ? changed
     : validExperiment({ ...changed, faults: [...changed.faults, ...faults] })
+}
+
+/** Returns the full path of the setting with this name, in any letter case, or null. */
+export function settingPathOf(name: string, experiment: Experiment): string | null {
+  const { entries } = experimentGuard
+  const paths = [
+    ...Object.keys({ ...entries, ...linkFaultSettings }),
+    ...protocolInfoOf(experiment).configFields.map((field) => `config.${field.name}`),
+    ...Object.keys(entries.workload.wrapped.entries).map((key) => `workload.${key}`),
+  ]
+  return paths.find((path) => path.split('.').at(-1)!.toLowerCase() === name.toLowerCase()) ?? null
+}
+
+/** Throws a `UserError` for a setting of the protocol or the workload that is named without its section. */
+function requireSection(path: string, experiment: Experiment): void {
+  if (!/^\w+$/.test(path) || Object.hasOwn(experimentGuard.entries, path)) return
+  const suggestion = settingPathOf(path, experiment)
+  if (suggestion === null) return
+  const hint = textFor('validation.didYouMean', { suggestion })
+  throw new UserError(problemAt(path, textFor('validation.unknownKey', { hint })))
 }
 
 /** The experiment with the random faults of its seed, if `swarm` or a generator asks for them. */
