@@ -1,7 +1,6 @@
 /** The text output of `faultline test`. */
 import { formatText } from '../core/text/format.ts'
 import { checkName } from '../core/i18n/verdict-text.ts'
-import { isSameAnomaly } from '../core/model/verdict-reason.ts'
 import { sequenceLines } from '../core/narrative/sequence/sequence-text.ts'
 import type { Language } from '../core/text/language.ts'
 import { problemAt, textFor } from '../core/text/catalogue-text.ts'
@@ -80,6 +79,6 @@ function changedAnomalyLines(
   outcome: Outcome,
   language: Language,
 ): string[] {
-  if (sizes === null || (sentence !== null && isSameAnomaly(sentence, outcome.finding!.sentence))) return []
+  if (sizes === null || sentence?.key === outcome.finding!.sentence.key) return []
   return [sentenceLine(outcome, language), formatText(textFor('source.anomalyChanged'), language)]
 }

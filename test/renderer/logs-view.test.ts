@@ -14,6 +14,7 @@ import { useSession } from '../../src/renderer/stores/run/session.ts'
 import { fakeApp, type FakeApp } from './fake-app.ts'
 import { mounted, installApp } from './mounted.ts'
 import { experiment, frame, nodeFrame, state, summary, trace } from './samples.ts'
+import { requestCells } from '../../src/core/model/operation-text.ts'
 
 beforeEach(() => {
   // A test's page has no layout.
@@ -31,7 +32,12 @@ beforeEach(() => {
 })
 
 const committed: LogRow = { index: 1, epoch: '1', text: 'no-op', status: 'applied' }
-const uncommitted: LogRow = { index: 2, epoch: '1', text: 'write x 44 (c4#14)', status: 'tentative' }
+const uncommitted: LogRow = {
+  index: 2,
+  epoch: '1',
+  ...requestCells('write x 44', { client: 'c4', seq: 14 }),
+  status: 'tentative',
+}
 
 function nodeWithLog(node: string, log: readonly LogRow[]): NodeFrame {
   return { ...nodeFrame(node), view: { ...nodeFrame(node).view!, log } }

@@ -11,6 +11,7 @@ import { choice, mapOf, numberWithin, problem, record, describeValue, text, whol
 import { validateWith } from './validate.ts'
 import { operationGuard } from './operation-guard.ts'
 import { catalogueTextGuard } from './run-guard.ts'
+import { unknownReasons, violationKinds } from '../../core/model/finding.ts'
 
 const count = wholeNumber(0, Number.MAX_SAFE_INTEGER)
 const address = text(40, 1)
@@ -89,6 +90,7 @@ const members = {
   },
   monitored: {
     answer: choice(['ok', 'illegal', 'unknown']),
+    finding: v.exactOptional(choice([...violationKinds, ...unknownReasons])),
     sentence: catalogueTextGuard,
     atUs: position.timeUs,
     workloadEndUs: position.timeUs,

@@ -6,7 +6,8 @@ import type { Json } from '../../core/base/json.ts'
 import type { ShrunkFrom } from '../../core/debug/shrink/shrink.ts'
 import type { Measures } from '../../core/measure/measures.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
-import type { Verdict } from '../../core/model/verdict.ts'
+import type { StoredVerdict } from '../../core/model/earlier-verdicts.ts'
+import { stepKinds, unknownReasons, violationKinds } from '../../core/model/finding.ts'
 import type { RunAbout } from '../../core/report/run-about.ts'
 import type { FaultEffect } from '../../core/trace/fault-effect.ts'
 import { parentGuard } from './branch-guard.ts'
@@ -35,23 +36,30 @@ const json = v.unknown() as v.GenericSchema<unknown, Json>
 
 /** A localisable text whose values may be nested texts, up to `depth` levels. */
 function nestedTextGuard(depth: number): v.GenericSchema<unknown, CatalogueText> {
+  return record(textEntries(depth))
+}
+
+function textEntries(depth: number) {
   const value = v.union(
     [v.string(), v.number(), ...(depth === 0 ? [] : [nestedTextGuard(depth - 1)])],
     (issue) => problem('validation.notStringOrNumber', { input: describeValue(issue.input) }),
   )
-  return record({ key: text(10_000), values: mapOf(value) })
+  return { key: text(10_000), values: mapOf(value) }
 }
 
-export const catalogueTextGuard = nestedTextGuard(8)
+const textDepthMax = 8
+
+export const catalogueTextGuard = nestedTextGuard(textDepthMax)
 
 const verdict = record({
   check: text(100, 1),
   answer: choice(['ok', 'illegal', 'unknown']),
+  kind: v.exactOptional(choice([...violationKinds, ...unknownReasons, 'invariant-held'])),
   sentence: catalogueTextGuard,
   witness: record({
     events: counts,
     operations: counts,
-    reasons: list(catalogueTextGuard, 10_000),
+    reasons: list(record({ kind: v.exactOptional(choice(stepKinds)), ...textEntries(textDepthMax) }), 10_000),
     data: json,
     order: v.exactOptional(counts),
     blocked: v.exactOptional(count),
@@ -70,7 +78,7 @@ const verdict = record({
   promised: v.exactOptional(v.literal(false)),
   applies: v.exactOptional(v.literal(false)),
   atUs: v.exactOptional(count),
-}) satisfies v.GenericSchema<unknown, Verdict>
+}) satisfies v.GenericSchema<unknown, StoredVerdict>
 
 /** The set of counters depends on the release that wrote the file. */
 const effect = mapOf(amount) as unknown as v.GenericSchema<unknown, FaultEffect>

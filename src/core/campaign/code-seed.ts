@@ -8,7 +8,6 @@ import { codeExperiment } from '../experiment/code-experiment.ts'
 import { truncateExperiment } from '../experiment/truncate-experiment.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import { isRoleNote } from '../model/note.ts'
-import { verdictReason } from '../model/verdict-reason.ts'
 import { literal, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import { runSeed, type SeedOutcome, type SeedRun } from './seed-runner.ts'
@@ -146,7 +145,7 @@ async function outcomeOf(
 /** A handler's exception or an overrun ends the simulation early, and so explains the outcome better than any check. */
 function withHandlerFailure({ outcome, violations }: SeedRun, monitor: SeedMonitor): SeedOutcome {
   const { fingerprint, experiment } = outcome
-  const thrown = violations.find((candidate) => verdictReason(candidate) === 'exception')
+  const thrown = violations.find((candidate) => candidate.kind === 'exception')
   if (thrown !== undefined) {
     const line = thrown.check === 'exception' ? (monitor.exception?.line ?? null) : null
     const finding = { check: 'exception', sentence: thrown.sentence, ...(line !== null && { line }) }

@@ -2,7 +2,6 @@
 import type { ExperimentCheckOptions } from '../experiment/check-experiment.ts'
 import type { Experiment } from '../experiment/experiment.ts'
 import type { RunAssessment } from '../experiment/run-checker.ts'
-import { verdictReason } from '../model/verdict-reason.ts'
 import type { Answer, Verdict } from '../model/verdict.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import { checkSchedule } from './triggers/check-schedule.ts'
@@ -44,14 +43,13 @@ export function runSeed(schedule: Schedule, options: ExperimentCheckOptions = {}
   const guaranteed = assessment.verdicts.filter(({ promised }) => promised !== false)
   const violations = guaranteed.filter(({ answer }) => answer === 'illegal')
   const undecided = guaranteed.filter(({ answer }) => answer === 'unknown')
-  const first =
-    violations[0] ?? undecided.find((verdict) => verdictReason(verdict) !== 'no-evidence') ?? undecided[0]
+  const first = violations[0] ?? undecided.find((verdict) => verdict.kind !== 'no-evidence') ?? undecided[0]
   const outcome: SeedOutcome = {
     verdict: first?.answer ?? 'ok',
     finding: first === undefined ? null : { check: first.check, sentence: first.sentence },
     fingerprint,
     experiment,
-    ...(first?.answer === 'unknown' && verdictReason(first) === 'no-evidence' && { lacksEvidence: true }),
+    ...(first?.answer === 'unknown' && first.kind === 'no-evidence' && { lacksEvidence: true }),
   }
   return { ...assessment, outcome, violations, undecided }
 }

@@ -9,7 +9,6 @@ import { formatText } from '../text/format.ts'
 import { shortestDefaultDeadlineMs } from '../measure/meter.ts'
 import type { Outcome } from '../model/operation.ts'
 import type { Language } from '../text/language.ts'
-import { verdictReason } from '../model/verdict-reason.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { requiredService } from '../simulator/liveness-requirements.ts'
 import { withRandomSchedule } from './random-schedule.ts'
@@ -73,7 +72,7 @@ export function runStorm(setup: StormSetup, language: Language = 'en'): StormOut
     },
   })
   // Only the metrics can tell a stale read from a lost write.
-  const needsMetrics = searched.violations.some((verdict) => verdictReason(verdict) === 'stale-read')
+  const needsMetrics = searched.violations.some((verdict) => verdict.kind === 'stale-read')
   const { outcome, violations, undecided } = needsMetrics ? runSeed(experiment, options) : searched
   const timeOf = ({ atUs }: Verdict): number => atUs ?? Number.MAX_VALUE
   return {

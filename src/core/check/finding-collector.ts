@@ -1,13 +1,12 @@
 import type { Json } from '../base/json.ts'
-import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { noWitness, type Verdict } from '../model/verdict.ts'
+import { noWitness, type VerdictDetails } from '../model/verdict.ts'
+import { omittedFindings, type Conclusion, type Finding } from '../model/finding.ts'
 
 /** A verdict without the name of the check that made it. */
-export type CheckResult = Omit<Verdict, 'check'>
+export type CheckResult = Conclusion & Omit<VerdictDetails, 'check'>
 
 /** A violation, with the smallest set of operations that proves it. */
-export interface CheckFinding {
-  readonly sentence: CatalogueText
+export interface CheckFinding extends Finding {
   readonly operations: readonly { readonly index: number }[]
 }
 
@@ -64,25 +63,19 @@ export class FindingCollector<Kind extends string, Example = CheckFinding> {
    * Returns a result whose message is the most severe finding, with the others as reasons; `fallback` if there is no
    * finding of a reported kind.
    */
-  toResult(
-    this: FindingCollector<Kind>,
-    fallback: { answer: 'ok' | 'unknown'; sentence: CatalogueText },
-    data: Json,
-  ): CheckResult {
+  toResult(this: FindingCollector<Kind>, fallback: Exclude<Conclusion, Finding>, data: Json): CheckResult {
     const findings = this.kinds.flatMap((kind) => this.#examples.get(kind)!.map(({ describe }) => describe()))
     const [first, ...others] = findings
     if (first === undefined) return { ...fallback, witness: { ...noWitness, data } }
     const omitted = this.count(...this.kinds) - findings.length
     return {
       answer: 'illegal',
+      kind: first.kind,
       sentence: first.sentence,
       witness: {
         events: [],
         operations: [...new Set(first.operations.map((item) => item.index))].sort((a, b) => a - b),
-        reasons: [
-          ...others.map((item) => item.sentence),
-          ...(omitted > 0 ? [textFor('check.more', { count: omitted })] : []),
-        ],
+        reasons: [...others.map((item) => item.sentence), ...(omitted > 0 ? [omittedFindings(omitted)] : [])],
         data,
       },
     }

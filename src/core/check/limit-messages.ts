@@ -1,25 +1,25 @@
-import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { unreachable } from '../base/unreachable.ts'
 import type { LimitReached, CheckBudget } from './check-budget.ts'
+import { undecided, type Undecided } from '../model/finding.ts'
 
-/** Returns the message that says which limit ended a check without an answer. */
-export function limitReachedText(budget: CheckBudget): CatalogueText {
+/** Says which limit ended a check without an answer. */
+export function limitReached(budget: CheckBudget): Undecided {
   switch (budget.stopped) {
     case 'cancelled':
-      return textFor('check.cancelled', { steps: budget.steps })
+      return undecided('cancelled', 'check.cancelled', { steps: budget.steps })
     case 'time':
-      return textFor('check.bound.time', { steps: budget.steps })
+      return undecided('limit', 'check.bound.time', { steps: budget.steps })
     case 'memory':
-      return textFor('check.bound.memory', { steps: budget.steps })
+      return undecided('limit', 'check.bound.memory', { steps: budget.steps })
     case 'steps':
     case null:
-      return textFor('check.bound', { steps: budget.stepsMax })
+      return undecided('limit', 'check.bound', { steps: budget.stepsMax })
     default:
       return unreachable(budget.stopped)
   }
 }
 
-/** The message for a check that its caller had to terminate. */
-export function terminatedText(bound: LimitReached): CatalogueText {
-  return textFor(`check.ended.${bound}`)
+/** The answer of a check that its caller had to terminate. */
+export function terminated(bound: LimitReached): Undecided {
+  return undecided(bound === 'cancelled' ? 'cancelled' : 'limit', `check.ended.${bound}`)
 }

@@ -1,8 +1,8 @@
 import { checkInfoOf } from '../model/check-table.ts'
 import { isReadOnly, type Outcome } from '../model/operation.ts'
-import { textFor } from '../text/catalogue-text.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { HistoryOperation } from '../trace/history.ts'
+import { undecided } from '../model/finding.ts'
 
 /**
  * Turns `ok` into `unknown` if no operation succeeded, or if no operation of a kind that the check requires succeeded.
@@ -14,8 +14,11 @@ export function markUnknownIfNothingSucceeded(
   if (verdict.answer !== 'ok') return verdict
   if (operations.some(({ outcome }) => outcome === 'ok')) return markUnknownIfCountIsZero(verdict)
   const count = operations.length
-  const reason = count === 0 ? textFor('check.nothing-asked') : textFor('check.nothing-succeeded', { count })
-  return { ...verdict, answer: 'unknown', sentence: reason }
+  const reason =
+    count === 0
+      ? undecided('incomplete-history', 'check.nothing-asked')
+      : undecided('no-evidence', 'check.nothing-succeeded', { count })
+  return { ...verdict, ...reason }
 }
 
 function markUnknownIfCountIsZero(verdict: Verdict): Verdict {
@@ -23,7 +26,7 @@ function markUnknownIfCountIsZero(verdict: Verdict): Verdict {
   const [, missing] =
     Object.entries(checkInfoOf(verdict.check).requiredCounts ?? {}).find(([name]) => counts[name] === 0) ?? []
   if (missing === undefined) return verdict
-  return { ...verdict, answer: 'unknown', sentence: textFor(`check.unserved.${missing}`) }
+  return { ...verdict, ...undecided('no-evidence', `check.unserved.${missing}`) }
 }
 
 /**
@@ -33,7 +36,7 @@ function markUnknownIfCountIsZero(verdict: Verdict): Verdict {
 export function markUnknownIfUnserved(verdict: Verdict, history: readonly HistoryOperation[]): Verdict {
   const missing = verdict.answer === 'ok' ? findUnservedKind(history) : null
   if (missing === null) return verdict
-  return { ...verdict, answer: 'unknown', sentence: textFor(`check.unserved.${missing}`) }
+  return { ...verdict, ...undecided('no-evidence', `check.unserved.${missing}`) }
 }
 
 function findUnservedKind(history: readonly HistoryOperation[]): 'reads' | 'updates' | 'values' | null {

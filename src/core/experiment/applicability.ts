@@ -22,10 +22,9 @@ export function withApplicability(
   return verdicts.map((verdict) => {
     const settings = switchedOff[verdict.check]
     if (typeof settings !== 'string' || verdict.answer === 'illegal') return verdict
-    return {
-      ...verdict,
-      applies: false,
-      sentence: textFor('result.switchedOff', { settings: literal(settings) }),
-    }
+    const sentence = textFor('result.switchedOff', { settings: literal(settings) })
+    if (verdict.answer === 'unknown') return { ...verdict, applies: false, sentence }
+    const { kind: _, ...passed } = verdict
+    return { ...passed, applies: false, sentence }
   })
 }

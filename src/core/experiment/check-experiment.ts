@@ -1,5 +1,5 @@
 import type { Baseline } from '../measure/meter.ts'
-import { textFor } from '../text/catalogue-text.ts'
+import { verbatim } from '../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../model/verdict.ts'
 import type { Protocol } from '../protocol/contract.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
@@ -69,5 +69,12 @@ export function checkExperiment(
 function assertionVerdict(error: unknown, atUs: number): Verdict {
   const { message, stack = message } = error instanceof Error ? error : new Error(String(error))
   const witness = { ...noWitness, data: { rule: 'assertion', stack } }
-  return { check: 'assertion', answer: 'illegal', sentence: textFor(message), witness, atUs }
+  return {
+    check: 'assertion',
+    answer: 'illegal',
+    kind: 'assertion',
+    sentence: verbatim(message),
+    witness,
+    atUs,
+  }
 }

@@ -1,16 +1,16 @@
 import { diskStopReasons } from '../disk/disk-fault-state.ts'
 import { untoleratedFaults } from '../fault/untolerated-faults.ts'
-import { verdictReason } from '../model/verdict-reason.ts'
 import { textFor } from '../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../model/verdict.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { ByzantineNodes } from '../trace/byzantine-nodes.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
+import { earlierConclusion } from '../model/earlier-verdicts.ts'
+import { undecided, type Conclusion } from '../model/finding.ts'
 
-const undecided: Verdict = {
+const unfinished: Verdict = {
   check: 'liveness',
-  answer: 'unknown',
-  sentence: textFor('liveness.undecided'),
+  ...undecided('no-evidence', 'liveness.undecided'),
   witness: noWitness,
 }
 
@@ -20,7 +20,7 @@ export class LivenessCollector {
    * Null unless the fault model includes Byzantine nodes. Under such a model, no message may make an honest node stop.
    */
   readonly #byzantine: ByzantineNodes | null
-  #liveness: Verdict | null = undecided
+  #liveness: Verdict | null = unfinished
   #stopped: Verdict | null = null
 
   constructor(info: ProtocolInfo) {
@@ -48,6 +48,7 @@ export class LivenessCollector {
     return {
       check: 'assertion',
       answer: 'illegal',
+      kind: 'assertion',
       sentence: textFor('trace.stopped', { node, reason }),
       witness: { ...noWitness, events: [seq] },
       atUs: timeUs,
@@ -57,14 +58,12 @@ export class LivenessCollector {
 
 /** The verdict in the last event of a trace: unknown if the run did not reach its end, null if nothing was required. */
 export function monitoredLiveness(last: TraceEvent | undefined): Verdict | null {
-  if (last?.kind !== 'monitored') return undecided
-  const { answer, sentence: finding, atUs } = last
-  if (verdictReason(last) === 'not-required') return null
-  return {
-    check: 'liveness',
-    answer,
-    sentence: finding,
-    witness: noWitness,
-    ...(answer === 'illegal' && { atUs }),
-  }
+  if (last?.kind !== 'monitored') return unfinished
+  const { answer, finding: kind, sentence, atUs } = last
+  const conclusion =
+    kind === undefined
+      ? earlierConclusion(answer, sentence, 'unavailability')
+      : ({ answer, kind, sentence } as Conclusion)
+  if (conclusion.kind === 'not-required') return null
+  return { check: 'liveness', ...conclusion, witness: noWitness, ...(answer === 'illegal' && { atUs }) }
 }

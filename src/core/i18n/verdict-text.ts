@@ -1,7 +1,6 @@
 /** Names, labels and statements for checks and their verdicts. */
 import { checkInfoOf, isLivenessCheck } from '../model/check-table.ts'
 import { propertyKeys } from '../model/property-keys.ts'
-import { verdictReason } from '../model/verdict-reason.ts'
 import { textFor, verbatim, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Verdict } from '../model/verdict.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
@@ -53,7 +52,7 @@ export function verdictStatement(verdict: Verdict, protocolInfo: CheckProtocol):
 
 /** Whether this is the liveness verdict of an experiment in which outages of any length are allowed. */
 export function isNotRequired(verdict: Verdict): boolean {
-  return verdictReason(verdict) === 'not-required'
+  return verdict.kind === 'not-required'
 }
 
 /** The last part of the catalogue keys that word a verdict's outcome. */
@@ -80,7 +79,7 @@ function remarkOf({ check, answer, promised }: Verdict): CatalogueText | null {
 
 /** Lost writes, with their amount where the checker determined it. */
 function lossOf(verdict: Verdict): CatalogueText | null {
-  if (verdictReason(verdict) !== 'lost-write') return null
+  if (verdict.kind !== 'lost-write') return null
   const { check } = verdict
   const { data } = verdict.witness
   const { loss } = checkInfoOf(check)

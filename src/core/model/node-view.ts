@@ -1,5 +1,5 @@
 import type { Json } from '../base/json.ts'
-import type { NodeId } from './identity.ts'
+import type { ClientId, NodeId } from './identity.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 
 /** The shape in which the topology draws a role. The label comes from `role`. */
@@ -24,11 +24,17 @@ export interface LogRow {
   readonly index: number | string
   /** Term, ballot or state, as text. */
   readonly epoch: string
+  /** How far the entry has come within its epoch, such as `prepared`. */
+  readonly phase?: string
   readonly text: string
+  /** The client's request that the row holds, with the text of its operation. */
+  readonly request?: { readonly client: ClientId; readonly seq: number; readonly text: string }
   readonly status: 'tentative' | 'decided' | 'applied'
   /** Set if the row is not yet durable. */
   readonly isVolatile?: true
 }
+
+export type RequestCells = Pick<LogRow, 'text' | 'request'>
 
 /** A node's state for display, in the same shape for every protocol. */
 export interface NodeView {

@@ -8,6 +8,7 @@ import {
   type TransactionStep,
   type WorkloadId,
 } from './operation.ts'
+import type { RequestCells } from './node-view.ts'
 
 /** An operation in the notation of the field: `write x 5`, `cas x 3→5`, `append x 5 · r y`. */
 export function operationText(operation: Operation): string {
@@ -115,22 +116,13 @@ function parseValue(text: string | undefined): Json | undefined {
   }
 }
 
-/** An operation with its client and sequence number: `write x 5 (c4#17)`. */
-export function requestText(
+/** A log row's request. Its text has the client and sequence number: `write x 5 (c4#17)`. */
+export function requestCells(
   operation: Operation | string,
   { client, seq }: { readonly client: ClientId; readonly seq: number },
-): string {
-  return `${typeof operation === 'string' ? operation : operationText(operation)} (${client}#${seq})`
-}
-
-/** Splits a text from `requestText` into its parts. For any other text, `client` is null. */
-export function parseRequestText(text: string): {
-  readonly what: string
-  readonly client: ClientId | null
-  readonly op: number
-} {
-  const [, what = text, client = null, op] = /^(.*) \((c\d+)#(\d+)\)$/.exec(text) ?? []
-  return { what, client, op: Number(op ?? 0) }
+): RequestCells {
+  const text = typeof operation === 'string' ? operation : operationText(operation)
+  return { text: `${text} (${client}#${seq})`, request: { client, seq, text } }
 }
 
 /**

@@ -4,6 +4,7 @@ import type { Json } from '../base/json.ts'
 import { unreachable } from '../base/unreachable.ts'
 import { openingBalances } from './bank.ts'
 import type { Operation, Reply, TransactionStep, WorkloadId } from './operation.ts'
+import { decided } from './rejection.ts'
 
 /** The replicated state machine behind every protocol that orders commands: values by key. Deterministic. */
 export interface Store {
@@ -133,9 +134,8 @@ function executeStep(store: Store, step: TransactionStep): TransactionStep {
 function transfer(store: Store, { from, to, amount }: Operation & { f: 'transfer' }): Reply {
   const source = store.values.get(from)
   const target = store.values.get(to)
-  if (typeof source !== 'number' || typeof target !== 'number')
-    return { kind: 'rejected', reason: 'no such account' }
-  if (source < amount) return { kind: 'rejected', reason: 'insufficient funds' }
+  if (typeof source !== 'number' || typeof target !== 'number') return decided('no such account')
+  if (source < amount) return decided('insufficient funds')
   store.values.set(from, source - amount)
   store.values.set(to, (store.values.get(to) as number) + amount)
   return done(null)

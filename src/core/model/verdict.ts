@@ -1,8 +1,11 @@
 import type { Json } from '../base/json.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
+import type { Conclusion, Step } from './finding.ts'
 
 /** A violation: its explanation, and the `seq` of the trace events that prove it, in ascending order. */
 export interface Violation {
+  /** Default: `invariant`. */
+  readonly kind?: 'exception'
   readonly sentence: CatalogueText
   readonly events: readonly number[]
   /** When it happened, if that was before the check found it. */
@@ -12,14 +15,13 @@ export interface Violation {
 export type Answer = 'ok' | 'illegal' | 'unknown'
 
 /**
- * The result of one check. `sentence` states what was checked and found; for `unknown` it names the bound that was
- * reached. `witness` is the counterexample, and is never empty for `illegal`.
+ * The result of one check. `witness` is the counterexample, and is never empty for `illegal`.
  */
-export interface Verdict {
+export type Verdict = Conclusion & VerdictDetails
+
+export interface VerdictDetails {
   /** `linearizable`, `set`, `bank`, `durable-before-send`, `R1` … */
   readonly check: string
-  readonly answer: Answer
-  readonly sentence: CatalogueText
   readonly witness: Witness
   /** False if the protocol does not guarantee this property with these settings, so that a violation is not a bug. */
   readonly promised?: false
@@ -35,7 +37,7 @@ export interface Witness {
   /** The history indexes of the smallest contradictory set of operations, ascending. */
   readonly operations: readonly number[]
   /** The steps of the explanation, one sentence each. */
-  readonly reasons: readonly CatalogueText[]
+  readonly reasons: readonly Step[]
   /** The numbers behind the sentence, in machine-readable form. */
   readonly data: Json
   /** The longest valid order of operations, as history indexes from first to last. */

@@ -4,7 +4,6 @@ import { isLivenessCheck } from '../model/check-table.ts'
 import type { Disruption } from '../model/disruption.ts'
 import { linkConditions } from '../model/link-condition.ts'
 import { briefReason, isAbortNote } from '../model/process-note.ts'
-import type { AnomalyKind } from '../model/verdict-reason.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import {
@@ -22,6 +21,7 @@ import { incidentClause, type Incident } from './incidents.ts'
 import type { NarratedRun } from './narrated-run.ts'
 import { checkName } from '../i18n/verdict-text.ts'
 import { namedSites } from '../trace/injection.ts'
+import type { ViolationKind } from '../model/finding.ts'
 
 interface AnalysedRun extends NarratedRun {
   readonly info: ProtocolInfo
@@ -91,12 +91,10 @@ export function headlineOf(run: AnalysedRun): readonly CatalogueText[] {
   return clauses.length > 2 ? clauses : [...clauses, ...successClause(run)]
 }
 
-function anomalyClause(anomaly: AnomalyKind, { measures }: AnalysedRun): CatalogueText {
+function anomalyClause(anomaly: ViolationKind, { measures }: AnalysedRun): CatalogueText {
   const { lostWrites, staleReads } = measures?.consistency ?? {}
-  const count = (anomaly === 'lost' ? lostWrites : anomaly === 'stale' ? staleReads : null) ?? 0
-  return count > 1
-    ? textFor(`story.headline.${anomaly}.many`, { count })
-    : textFor(`story.headline.${anomaly}`)
+  const count = (anomaly === 'lost-write' ? lostWrites : anomaly === 'stale-read' ? staleReads : null) ?? 0
+  return count > 1 ? textFor(`violation.${anomaly}.many`, { count }) : textFor(`violation.${anomaly}`)
 }
 
 interface EffectClause {

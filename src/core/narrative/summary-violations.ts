@@ -1,6 +1,5 @@
 /** The violations of a run, and the operations that demonstrate them. */
 import { checkInfoOf } from '../model/check-table.ts'
-import { anomalyKind, stepKind, verdictReason, type AnomalyKind } from '../model/verdict-reason.ts'
 import type { HistoryOperation } from '../trace/history.ts'
 import type { Verdict } from '../model/verdict.ts'
 import { briefAnswerText, itemsShownMax, resultOf } from '../model/brief-answer.ts'
@@ -8,6 +7,7 @@ import { isReadOnly } from '../model/operation.ts'
 import { operationText } from '../model/operation-text.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
+import type { ViolationKind } from '../model/finding.ts'
 
 /** A violated guarantee. */
 export interface ViolatedCheck {
@@ -37,12 +37,16 @@ export function clientVisibleViolation(violations: readonly ViolatedCheck[]): Ve
   const worst = guaranteed.length > 0 ? guaranteed : clientVisible
   // A lost write also violates linearizability or convergence. The checker that reports it as lost is preferred,
   // because it names the anomaly.
-  return worst.find((verdict) => anomalyOf(verdict, []) === 'lost') ?? worst[0] ?? null
+  return (
+    worst.find((verdict) => verdict.kind === 'lost-write' || verdict.kind === 'lost-message') ??
+    worst[0] ??
+    null
+  )
 }
 
 /** The client operations that show a violation. */
 export interface Contradiction {
-  readonly anomaly: AnomalyKind
+  readonly anomaly: ViolationKind
   readonly lines: readonly CatalogueText[]
   /** The impossible response, and the earlier one that it contradicts. */
   readonly seen: HistoryOperation | null
@@ -61,8 +65,8 @@ export function contradictionOf(
   return {
     anomaly,
     lines: [
-      verdict.witness.reasons.find((step) => stepKind(step) === 'missing-write') ?? verdict.sentence,
-      ...verdict.witness.reasons.filter((step) => stepKind(step) === 'message-trail').slice(0, 1),
+      verdict.witness.reasons.find((step) => step.kind === 'missing-write') ?? verdict.sentence,
+      ...verdict.witness.reasons.filter((step) => step.kind === 'message-trail').slice(0, 1),
     ],
     seen,
     before: seen === null || !missedWriteAnomalies.has(anomaly) ? null : contradictedBy(seen, ordered),
@@ -113,18 +117,22 @@ function contradictedBy(
 }
 
 /** Anomalies in which a read contradicts one earlier operation. */
-const missedWriteAnomalies: ReadonlySet<AnomalyKind> = new Set([
-  'lost',
-  'stale',
-  'nonMonotonic',
-  'resurrected',
+const missedWriteAnomalies: ReadonlySet<ViolationKind> = new Set([
+  'lost-write',
+  'lost-message',
+  'stale-read',
+  'missing-element',
+  'overwritten-value',
+  'non-monotonic-read',
+  'resurrected-value',
 ])
 
-function anomalyOf(verdict: Verdict, violations: readonly ViolatedCheck[]): AnomalyKind {
+function anomalyOf(verdict: Verdict, violations: readonly ViolatedCheck[]): ViolationKind {
   // Linearizability shows only that a read lacks an element; the set checker knows whether it ever returned.
-  const isSetAnomaly = verdictReason(verdict) === 'missing-element'
+  const isSetAnomaly = verdict.kind === 'missing-element'
   const setVerdict = isSetAnomaly
     ? violations.find((other) => other.verdict.check === 'set')?.verdict
     : undefined
-  return anomalyKind(setVerdict ?? verdict)
+  const named = setVerdict ?? verdict
+  return named.answer === 'illegal' ? named.kind : 'contradiction'
 }

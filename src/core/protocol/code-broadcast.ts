@@ -9,6 +9,7 @@ import type { Violation } from '../model/verdict.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ClusterContext, InvariantFold } from '../trace/invariant.ts'
 import { BroadcastRecorder, type BroadcastEvent, type BroadcastHistory } from './code-broadcast-history.ts'
+import { undecided } from '../model/finding.ts'
 
 /** A violation, or else the number of cases that could have been one. Without such a case the answer is unknown. */
 export type BroadcastResult = Violation | number
@@ -61,7 +62,7 @@ export function broadcastFold(
     },
     conclusion: () =>
       count === 0
-        ? { answer: 'unknown', sentence: textFor(`broadcast.unknown.${check}`) }
+        ? undecided('incomplete-history', `broadcast.unknown.${check}`)
         : { answer: 'ok', sentence: textFor(`broadcast.ok.${check}`, { count }) },
   }
 }

@@ -19,6 +19,7 @@ import { exceptionText } from './code-explain.ts'
 import { raftRulesFold } from './code-raft-rules.ts'
 import { validityFold } from './code-validity.ts'
 import { DurableClaims } from './durable-claims.ts'
+import { undecided } from '../model/finding.ts'
 
 const excerptLength = 6
 
@@ -58,7 +59,7 @@ function exceptionFold(code: ProtocolCode): InvariantFold {
     observe(event) {
       const note = noteOf(event)
       if (event.kind !== 'noted' || note?.kind !== 'exception') return null
-      return { sentence: exceptionText(note, event.node, code), events: [event.seq] }
+      return { kind: 'exception', sentence: exceptionText(note, event.node, code), events: [event.seq] }
     },
     subscription: { notes: ['exception'] },
     end: () => null,
@@ -136,7 +137,7 @@ function viewFold(code: ProtocolCode, name: string, nodes: readonly NodeId[]): I
         if (engine.call('holds', name, views, logs)) return null
       } catch (error) {
         if (!(error instanceof CodeError)) throw error
-        return { sentence: exceptionText(error.failure, null, code), events: [event.seq] }
+        return { kind: 'exception', sentence: exceptionText(error.failure, null, code), events: [event.seq] }
       }
       const viewsText = views.map(({ id, ...view }) => `${id} ${truncate(JSON.stringify(view))}`).join(', ')
       const values = { name: literal(name), views: literal(viewsText) }
@@ -151,7 +152,7 @@ function viewFold(code: ProtocolCode, name: string, nodes: readonly NodeId[]): I
     end: () => null,
     conclusion: () =>
       engine === null
-        ? { answer: 'unknown', sentence: textFor('code.invariant.unchecked', { name: literal(name) }) }
+        ? { ...undecided('unsupported', 'code.invariant.unchecked', { name: literal(name) }) }
         : { answer: 'ok', sentence: textFor('code.invariant.ok', { name: literal(name), count }) },
   }
 }

@@ -20,6 +20,7 @@ import type { Input } from '../model/input.ts'
 import type { Message } from '../model/message.ts'
 import type { NodeView } from '../model/node-view.ts'
 import type { Protocol } from './contract.ts'
+import { textFor } from '../text/catalogue-text.ts'
 
 /** Wraps a detector's message between nodes of another protocol. `said` is the wrapped message. */
 export interface DetectorEnvelope extends Message {
@@ -137,6 +138,6 @@ const incarnationRule: Protocol['durability'][number] = {
   missing(message, disk) {
     const { said } = message as DetectorEnvelope
     if (said.type === 'Heartbeat' || readIncarnation(disk) >= said.incarnation) return null
-    return `incarnation ${said.incarnation}`
+    return textFor('durable-state.incarnation', { a: said.incarnation })
   },
 }

@@ -1,4 +1,3 @@
-import { stepKind } from '../model/verdict-reason.ts'
 import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { toneOf, type Answer } from '../model/verdict.ts'
@@ -11,6 +10,7 @@ import { violatedChecks } from '../narrative/summary-violations.ts'
 import { checkDefinition, verdictStatement } from '../i18n/verdict-text.ts'
 import { joinSentences } from './report-overview.ts'
 import { witnessOperations, type ReportDocument } from './document.ts'
+import type { Step } from '../model/finding.ts'
 
 /** The counterexample of one violated check. */
 export interface ReportedCounterexample {
@@ -66,8 +66,8 @@ export function counterexamplesOf(
       ),
       // The heading already names the invariant.
       reasons: witness.reasons
-        .filter((step) => stepKind(step) !== 'rule' && step.key !== finding.key)
-        .filter((step) => stepKind(step) !== 'omitted-findings' || similar.length === 0)
+        .filter((step) => step.kind !== 'rule' && step.key !== finding.key)
+        .filter((step) => step.kind !== 'omitted-findings' || similar.length === 0)
         .map((reason) => formatText(reason, language, { shortTimes: true })),
       operations: witnessOperations(document, verdict),
       events: events.map((event) => {
@@ -82,13 +82,10 @@ export function counterexamplesOf(
 }
 
 /** A checker that lists findings repeats the same sentence, so all after the first are summarized in one line. */
-function summarizeSimilar(
-  finding: CatalogueText,
-  reasons: readonly CatalogueText[],
-): readonly CatalogueText[] {
+function summarizeSimilar(finding: CatalogueText, reasons: readonly Step[]): readonly CatalogueText[] {
   const similar = reasons.filter(({ key }) => key === finding.key)
   if (similar.length === 0) return []
-  const omitted = Number(reasons.find((step) => stepKind(step) === 'omitted-findings')?.values['count'] ?? 0)
+  const omitted = Number(reasons.find((step) => step.kind === 'omitted-findings')?.values['count'] ?? 0)
   const count = similar.length + omitted
   const times = similar.map(({ values }) => Number.parseFloat(values['time'] as string)).sort((a, b) => a - b)
   // A time range can be given only if every finding has a time.

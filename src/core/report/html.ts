@@ -1,4 +1,3 @@
-import { verdictReason } from '../model/verdict-reason.ts'
 import type { Language } from '../text/language.ts'
 import { textFor } from '../text/catalogue-text.ts'
 import { isBlockedNote } from '../model/note.ts'
@@ -277,7 +276,7 @@ function verdictList(document: ReportDocument, language: Language): string {
   const held: string[] = []
   for (const [i, [check, answer, finding]] of verdictsTable(document, language).entries()) {
     const verdict = verdicts[i]!
-    if (verdictReason(verdict) === 'invariant-held') held.push(`<li>${escapeHtml(finding)}</li>`)
+    if (verdict.kind === 'invariant-held') held.push(`<li>${escapeHtml(finding)}</li>`)
     else
       rows.push(
         `<tr><td class="mono">${escapeHtml(check)}</td><td class="word ${listedToneOf(verdict)}">${escapeHtml(answer)}</td><td>${escapeHtml(finding)}</td></tr>`,

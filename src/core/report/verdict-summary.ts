@@ -1,6 +1,5 @@
 import { livenessOf, reportedVerdicts } from '../experiment/budget/liveness.ts'
 import { isLivenessCheck } from '../model/check-table.ts'
-import { verdictReason } from '../model/verdict-reason.ts'
 import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { listedToneOf, type Verdict } from '../model/verdict.ts'
@@ -65,5 +64,5 @@ export function verdictsTable(
 /** A verdict's statement, followed by the checker's own finding unless that only repeats it. */
 export function verdictTexts(verdict: Verdict, experiment: ProtocolChoice): CatalogueText[] {
   const statement = verdictStatement(verdict, protocolInfoOf(experiment))
-  return verdictReason(verdict) === 'invariant-held' ? [statement] : [statement, verdict.sentence]
+  return verdict.kind === 'invariant-held' ? [statement] : [statement, verdict.sentence]
 }

@@ -5,14 +5,14 @@
 import type { NodeStatusView } from '../driver/node-status.ts'
 import type { RunSetup } from '../driver/setup.ts'
 import { isDamaging } from '../fault/kinds/index.ts'
-import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import type { Answer } from '../model/verdict.ts'
+import { textFor } from '../text/catalogue-text.ts'
 import type { EventOf, TraceEvent } from '../trace/event.ts'
 import { convergenceUs, requiredService } from './liveness-requirements.ts'
 import { ServiceCheck } from './service-check.ts'
 import { asNodeFaults } from '../fault/site-faults.ts'
+import { findingOf, undecided, type Conclusion, type Undecided } from '../model/finding.ts'
 
-type Result = Pick<EventOf<'monitored'>, 'kind' | 'answer' | 'sentence' | 'atUs'>
+type Result = Pick<EventOf<'monitored'>, 'kind' | 'answer' | 'finding' | 'sentence' | 'atUs'>
 
 const pollUs = 20_000
 
@@ -52,37 +52,49 @@ export class LivenessMonitor {
     const { problem, isRestored } = this.#service
     this.#service = null
     const wait = isRestored ? null : this.#documentedWait(nodes())
-    if (isRestored) this.#result = resultOf('ok', textFor('liveness.restored'), nowUs)
-    else if (problem !== null && wait === null) this.#result = resultOf('illegal', problem, nowUs)
-    else this.#result = resultOf('unknown', wait ?? textFor('liveness.undecided'), nowUs)
+    if (isRestored) this.#result = resultOf({ answer: 'ok', sentence: textFor('liveness.restored') }, nowUs)
+    else if (problem !== null && wait === null)
+      this.#result = resultOf({ answer: 'illegal', kind: 'unavailability', sentence: problem }, nowUs)
+    else this.#result = resultOf(wait ?? undecided('no-evidence', 'liveness.undecided'), nowUs)
   }
 
   /** The result at the end of the run. */
   end(nowUs: number, nodes: () => readonly NodeStatusView[]): Result {
     const service = this.#result
     if (this.quietUs === 0 || service?.answer === 'illegal')
-      return service ?? resultOf('unknown', textFor('liveness.unbounded.service'), nowUs)
-    return divergenceOf(nodes(), nowUs) ?? service ?? resultOf('ok', textFor('liveness.converged'), nowUs)
+      return service ?? resultOf(undecided('not-required', 'liveness.unbounded.service'), nowUs)
+    return (
+      divergenceOf(nodes(), nowUs) ??
+      service ??
+      resultOf({ answer: 'ok', sentence: textFor('liveness.converged') }, nowUs)
+    )
   }
 
   /**
    * Names a node that is blocked on a lost peer in a state that the protocol's fault model allows; null if there is
    * none.
    */
-  #documentedWait(nodes: readonly NodeStatusView[]): CatalogueText | null {
+  #documentedWait(nodes: readonly NodeStatusView[]): Undecided | null {
     const { protocol, faults } = this.#setup
     if (!faults.some((fault) => fault.untilMs === null || isDamaging(fault))) return null
     for (const { node, view } of nodes) {
       const state = view?.trouble
       if (state && protocol.faultModel.waits?.includes(state.key))
-        return textFor('liveness.waits', { node, state })
+        return undecided('blocked', 'liveness.waits', { node, state })
     }
     return null
   }
 }
 
-function resultOf(answer: Answer, finding: CatalogueText, atUs: number): Result {
-  return { kind: 'monitored', answer, sentence: finding, atUs }
+function resultOf(conclusion: Conclusion, atUs: number): Result {
+  const { answer, sentence } = conclusion
+  return {
+    kind: 'monitored',
+    answer,
+    ...(conclusion.answer !== 'ok' && { finding: conclusion.kind }),
+    sentence,
+    atUs,
+  }
 }
 
 /** A violation if the members' decided prefixes differ. */
@@ -92,5 +104,5 @@ function divergenceOf(nodes: readonly NodeStatusView[], nowUs: number): Result |
   )
   if (new Set(members.map(({ decided }) => decided)).size < 2) return null
   const counts = members.map(({ node, decided }) => `${node} ${decided}`).join(', ')
-  return resultOf('illegal', textFor('liveness.diverged', { counts }), nowUs)
+  return resultOf({ answer: 'illegal', ...findingOf('divergence', 'liveness.diverged', { counts }) }, nowUs)
 }

@@ -2,7 +2,6 @@
  * The types that a message can declare for an argument, as in `{reason, key}`. Traces and run files hold such values
  * as plain strings, and a run's fingerprint covers them, so the type is in the message and not in the value.
  */
-import { messagesIn } from './catalogue.ts'
 import { textFor, type CatalogueText } from './catalogue-text.ts'
 
 /** Converts a value to the text to print. `digits` is the precision of seconds under the style `shortTimes`, else null. */
@@ -23,8 +22,6 @@ export const argumentTypes: { readonly [name: string]: ArgumentType } = {
     digits !== null && /^\d{4,}$/.test(value)
       ? textFor('text.seconds', { value: Number((Number(value) / 1000).toPrecision(2)) })
       : textFor('text.milliseconds', { value }),
-  /** The state that a `DurabilityRule` misses. Verdicts store it in English. */
-  durableState: (value) => parseEnglish(value, messagesIn('durable-state', 'en')) ?? value,
   /** Transaction ids. */
   txid: txidText,
   /** The name of a checked object, from `objectName`. Counters are named c1, c2, … like clients, and get a label. */
@@ -35,16 +32,6 @@ export const argumentTypes: { readonly [name: string]: ArgumentType } = {
   },
   /** An operation of a workload, from `operationText`, with the same label. */
   operation: (value) => value.replace(/^(read|increment) (?=c\d+\b)/, '$1 key '),
-}
-
-/** The first of these English messages, which have plain arguments only, that gives this string. */
-function parseEnglish(value: string, messages: ReadonlyMap<string, string>): CatalogueText | null {
-  for (const [key, message] of messages) {
-    const pattern = message.replaceAll(/[()]/g, '\\$&').replaceAll(/\{(\w+)\}/g, '(?<$1>.+?)')
-    const values = new RegExp(`^${pattern}$`).exec(value)?.groups
-    if (values !== undefined) return textFor(key, { ...values })
-  }
-  return null
 }
 
 const exactTime = /^-?\d+\.\d{6} s$/

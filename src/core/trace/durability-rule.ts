@@ -1,6 +1,7 @@
 import type { DiskImage } from '../model/durable.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { Message } from '../model/message.ts'
+import type { CatalogueText } from '../text/catalogue-text.ts'
 
 /** A durable-before-send rule: the state that must be on the sender's disk when such a message leaves. */
 export interface DurabilityRule {
@@ -10,8 +11,7 @@ export interface DurabilityRule {
   readonly rule: string
   /**
    * Null if the disk holds the state that the message depends on, otherwise a description of the missing state.
-   * `disk` is the sender's durable data at that moment. The description is in English; it is shown in other languages
-   * if it has the form of a message in resources/locales/en/durable-state.json.
+   * `disk` is the sender's durable data at that moment.
    */
-  missing(message: Message, disk: DiskImage, sender: NodeId, to: string): string | null
+  missing(message: Message, disk: DiskImage, sender: NodeId, to: string): CatalogueText | null
 }

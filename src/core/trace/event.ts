@@ -11,6 +11,7 @@ import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { Answer } from '../model/verdict.ts'
 import type { FaultEffect } from './fault-effect.ts'
 import type { Injection } from './injection.ts'
+import type { UnknownReason, ViolationKind } from '../model/finding.ts'
 
 /**
  * The reason why a message was not delivered. `cut`: a partition dropped it. `loss`: it was lost at random. `down`: the
@@ -151,6 +152,8 @@ export type TraceEventBody =
   | {
       readonly kind: 'monitored'
       readonly answer: Answer
+      /** The kind of violation, or the reason for `unknown`. Releases up to 0.3.0 did not record it. */
+      readonly finding?: ViolationKind | UnknownReason
       readonly sentence: CatalogueText
       readonly atUs: number
       /** The time at which the prolonged workload ended and the final reads began. */

@@ -1,8 +1,9 @@
 import type { Json } from '../base/json.ts'
 import type { NodeId } from '../model/identity.ts'
 import type { WorkloadId } from '../model/operation.ts'
-import type { Verdict, Violation } from '../model/verdict.ts'
+import type { Violation } from '../model/verdict.ts'
 import type { EventKind, TraceEvent } from './event.ts'
+import type { Conclusion, Finding } from '../model/finding.ts'
 
 /** A cluster-wide invariant, checked as a fold over the trace. */
 export interface Invariant {
@@ -27,7 +28,7 @@ export interface InvariantFold {
    * Returns the fold's own verdict if there is no violation. By default, the verdict is that the invariant held in all
    * events.
    */
-  conclusion?(): Pick<Verdict, 'answer' | 'sentence'>
+  conclusion?(): Exclude<Conclusion, Finding>
 }
 
 /** The events that a fold checks: by event kind, by the type of a sent message, or by the kind of a note. */

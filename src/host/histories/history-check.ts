@@ -3,7 +3,7 @@ import { threadMemoryLimitMb } from '#platform/memory.ts'
 import { sharedNumber, startThread } from '#platform/threads.ts'
 import { UserError } from '../../contract/user-error.ts'
 import type { LimitReached } from '../../core/check/check-budget.ts'
-import { terminatedText } from '../../core/check/limit-messages.ts'
+import { terminated } from '../../core/check/limit-messages.ts'
 import { defaultChecks } from '../../core/check/history/check-history.ts'
 import { findModel } from '../../core/check/history/model-choice.ts'
 import type { HistoryColumns } from '../../core/history/history-columns.ts'
@@ -355,5 +355,5 @@ function missingVerdicts(
 
 /** The verdict of a check that had to be terminated. */
 export function terminatedVerdict(check: string, bound: LimitReached): Verdict {
-  return { check, answer: 'unknown', sentence: terminatedText(bound), witness: noWitness }
+  return { check, ...terminated(bound), witness: noWitness }
 }

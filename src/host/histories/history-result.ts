@@ -1,7 +1,6 @@
 import type { HistoryModelInfo } from '../../contract/history.ts'
 import { historyModels } from '../../core/check/history/history-models.ts'
 import type { Json } from '../../core/base/json.ts'
-import { verdictReason } from '../../core/model/verdict-reason.ts'
 import { hasMessage } from '../../core/text/catalogue.ts'
 import { inAllLanguages, type Language } from '../../core/text/language.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -43,6 +42,7 @@ function verdictJson(verdict: Verdict, language: Language) {
   return {
     check,
     answer,
+    ...(answer !== 'ok' && { kind: verdict.kind }),
     statement: formatText(verdictStatement(verdict, null), language),
     sentence: formatText(sentence, language),
     witness: {
@@ -68,10 +68,7 @@ export function checkLines(
       agreeing.length === 0 ? [] : [textFor('logFormat.otherModelsAgree', { models: agreeing.join(', ') })],
       language,
     ),
-    ...noteLines(
-      verdicts.some((verdict) => verdictReason(verdict) === 'busy-process') ? [busyNote] : [],
-      language,
-    ),
+    ...noteLines(verdicts.some((verdict) => verdict.kind === 'busy-process') ? [busyNote] : [], language),
     ...verdicts.flatMap((verdict) => {
       const { check, answer, statement, sentence, witness } = verdictJson(verdict, language)
       // A checker may list the edges among its reasons too.

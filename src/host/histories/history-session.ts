@@ -57,6 +57,7 @@ import {
 } from './mapping-advice.ts'
 import { checkAllReadings } from './other-readings.ts'
 import { textParsers } from './text-parsers.ts'
+import { undecided } from '../../core/model/finding.ts'
 
 export interface HistorySessionSetup {
   /** A shared flag that the parent thread sets to cancel. */
@@ -537,8 +538,7 @@ function unknownIfChangeRepeats(
   const options = optionsText({ values: { [`${column}@${f}`]: { true: 'ok' } } })
   return {
     check: verdict.check,
-    answer: 'unknown',
-    sentence: textFor('logFormat.ambiguousTrueResult', { f, line: lines[repeated.index]!, options }),
+    ...undecided('ambiguous', 'logFormat.ambiguousTrueResult', { f, line: lines[repeated.index]!, options }),
     witness: { ...noWitness, operations: [repeated.index] },
   }
 }

@@ -7,6 +7,7 @@ import { optionsText, withMapping, type Mapping } from '../../core/history/mappi
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { noWitness, type Answer, type Verdict } from '../../core/model/verdict.ts'
 import { overallHistoryAnswer } from './history-result.ts'
+import { undecided } from '../../core/model/finding.ts'
 
 /** The index of the chosen reading for each ambiguity. */
 type Choice = readonly number[]
@@ -160,10 +161,9 @@ function combineVerdicts(
   const question = questions.reduce((a, b) => textFor('logFormat.andOn', { first: a, second: b }))
   return {
     check: verdict.check,
-    answer: 'unknown',
-    sentence: isComplete
-      ? textFor('logFormat.verdictDepends', { question })
-      : textFor('logFormat.verdictMayDepend', { question }),
+    ...(isComplete
+      ? undecided('ambiguous', 'logFormat.verdictDepends', { question })
+      : undecided('ambiguous', 'logFormat.verdictMayDepend', { question })),
     witness: {
       ...noWitness,
       reasons: listed.map(([text, { answer }]): CatalogueText => answerWith(answer, text)),

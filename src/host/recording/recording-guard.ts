@@ -13,6 +13,7 @@ import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { findProtocolInfo, knownProtocolIds } from '../../core/protocol/protocol-info-of.ts'
 import type { TraceEvent } from '../../core/trace/event.ts'
 import type { RunRecord } from './recorded-run.ts'
+import { withKinds } from '../../core/model/earlier-verdicts.ts'
 
 /**
  * The complete experiment of a recorded run. Settings that this version would refuse are kept, since an earlier one
@@ -44,7 +45,8 @@ export type StoredRecord = Omit<RunRecord, 'measures'>
 
 export function recordedRun(value: { readonly [member in keyof StoredRecord]: unknown }): StoredRecord {
   const { experiment, ...rest } = value
-  return { experiment: recordedExperiment(experiment), ...validateWith(runRecordGuard, rest) }
+  const record = { experiment: recordedExperiment(experiment), ...validateWith(runRecordGuard, rest) }
+  return { ...record, verdicts: record.verdicts.map(withKinds) }
 }
 
 /** Validates events in sequence, and throws a `UserError` at the first that is malformed or out of order. */

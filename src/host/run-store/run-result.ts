@@ -108,6 +108,7 @@ function verdictResult(verdict: Verdict, info: ProtocolInfo, language: Language)
     check,
     name: formatText(checkName(check, info), language),
     answer,
+    ...(answer !== 'ok' && { kind: verdict.kind }),
     promised: promised !== false,
     ...(applies === false && { applies }),
     statement: formatText(verdictStatement(verdict, info), language),

@@ -347,13 +347,18 @@ describe('durability rules with an older row on disk', () => {
 
   it("LL-2: an earlier holder's lease does not satisfy the rule for a new grant", () => {
     const granted = { lock: 'x', owner: 'n3.1.2', token: 2 }
-    expect(missing('Granted', granted, { leases: { owner: null, token: 1 } })).toContain('n3.1.2')
+    expect(missing('Granted', granted, { leases: { owner: null, token: 1 } })).toMatchObject({
+      values: { a: 'n3.1.2' },
+    })
     expect(missing('Granted', granted, { leases: { owner: 'n4.1.1', token: 3 } })).toBeNull()
   })
 
   it('LL-6: an earlier version does not satisfy the rule for a new write', () => {
     const stored = { key: 'x', id: 7, version: 2 }
-    expect(missing('Stored', stored, { cells: { value: 1, highest: 1, version: 1 } })).toBe('version 2 of x')
+    expect(missing('Stored', stored, { cells: { value: 1, highest: 1, version: 1 } })).toEqual({
+      key: 'durable-state.version',
+      values: { a: 2, b: 'x' },
+    })
     expect(missing('Stored', stored, { cells: { value: 1, highest: 1, version: 2 } })).toBeNull()
   })
 })

@@ -139,6 +139,9 @@ describe('the trace of a group', () => {
     disk.get('g2.hardState')!.set('current', { term: 3, votedFor: null })
     const rule = nested.durability((inner) => inner).find(({ message }) => message === 'Raft.Heartbeat')!
     expect(rule.missing(nested.wrap('g2', heartbeat), disk, 'n4', 'n5')).toBeNull()
-    expect(rule.missing(nested.wrap('g1', heartbeat), disk, 'n4', 'n5')).toContain('currentTerm 3')
+    expect(rule.missing(nested.wrap('g1', heartbeat), disk, 'n4', 'n5')).toMatchObject({
+      key: 'durable-state.term',
+      values: { a: 3 },
+    })
   })
 })

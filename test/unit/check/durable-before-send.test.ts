@@ -6,6 +6,7 @@ import { row, type DurableWrite } from '../../../src/core/model/durable.ts'
 import type { Message } from '../../../src/core/model/message.ts'
 import type { Verdict } from '../../../src/core/model/verdict.ts'
 import { english, HistoryScript } from './history-script.ts'
+import { verbatim } from '../../../src/core/text/catalogue-text.ts'
 
 /** A Promise message may be sent only when its term is on disk. */
 const setup: CheckSetup = {
@@ -21,7 +22,7 @@ const setup: CheckSetup = {
       missing(message: Message, disk) {
         const { term } = message as Message & { term: number }
         const durableTerm = Number(row(disk, 'meta', 'term') ?? 0)
-        return durableTerm >= term ? null : `term ${term}, the disk holds ${durableTerm}`
+        return durableTerm >= term ? null : verbatim(`term ${term}, the disk holds ${durableTerm}`)
       },
     },
   ],

@@ -17,7 +17,7 @@ it('the result reports the most severe kind of finding first, and counts the fin
   expect(witness.reasons).toEqual([
     findingAt(1)().sentence,
     findingAt(2)().sentence,
-    textFor('check.more', { count: 2 }),
+    { kind: 'omitted-findings', ...textFor('check.more', { count: 2 }) },
   ])
 })
 

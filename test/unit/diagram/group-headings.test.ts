@@ -18,10 +18,9 @@ function split(text: string) {
     action: { kind: 'partition', shape: 'groups', groups: sides },
   }
 }
-const shaped = (shape: string, targets: string[] = []) => ({
-  kind: 'partition',
+const shaped = (shape: string, sides: string, targets: string[] = []) => ({
+  ...split(sides),
   targets,
-  sides: [],
   action: { kind: 'partition', shape },
 })
 
@@ -72,21 +71,21 @@ test.each([
   [
     'a bridge',
     raft,
-    [shaped('bridge')],
+    [shaped('bridge', 'n1 n2|n3|n4 n5')],
     [],
     ['ok: 3 of 3 needed: with n3', 'ok: has 5, needs 3: bridge', 'ok: 3 of 3 needed: with n3'],
   ],
   [
     'a bridge that has crashed',
     raft,
-    [shaped('bridge')],
+    [shaped('bridge', 'n1 n2|n3|n4 n5')],
     ['n3'],
     ['lost: 2 of 3 needed', 'lost: no node running', 'lost: 2 of 3 needed'],
   ],
   [
     'a one-way partition',
     raft,
-    [shaped('one-way', ['n2'])],
+    [shaped('one-way', 'n1 n3 n4 n5|n2', ['n2'])],
     [],
     ['ok: has 4, needs 3', 'lost: 1 of 3 needed: sends, but cannot receive'],
   ],

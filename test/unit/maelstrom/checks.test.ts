@@ -137,7 +137,7 @@ test.each<[string, MaelstromOptions, Call[]]>([
       [3, generate, null, 'fail'],
     ],
   ],
-  ['A reply differs from its request.', { workload: 'echo' }, [[1, { f: 'echo', value: 'a' }, 'b']]],
+  ['A reply does not fit its request.', { workload: 'echo' }, [[1, { f: 'echo', value: 'a' }, 'b']]],
 ])('the headline names the violation: %s', (headline, options, calls) => {
   expect(checkCalls(options, calls).headline).toBe(headline)
 })
@@ -179,8 +179,8 @@ describe('committed offsets', () => {
 
   test('the headline distinguishes a skipped offset from a lost message', () => {
     const headline = (call: Call): string => checkCalls({ workload: 'kafka' }, [...log, call]).headline
-    expect(headline(listed(20, { k: 1 }))).toBe('A committed offset skips an uncommitted message.')
-    expect(headline(polled(20, 1, 10, 11))).toBe('An acknowledged write was lost.')
+    expect(headline(listed(20, { k: 1 }))).toBe('A message was skipped.')
+    expect(headline(polled(20, 1, 10, 11))).toBe('An acknowledged message was lost.')
   })
 
   test('the counterexample is the skipped send, the highest commit and the listing', () => {

@@ -1,11 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation, WorkloadId } from '../../../src/core/model/operation.ts'
-import {
-  parseRequestText,
-  requestText,
-  parseOperation,
-  operationText,
-} from '../../../src/core/model/operation-text.ts'
+import { requestCells, parseOperation, operationText } from '../../../src/core/model/operation-text.ts'
 
 describe('An operation typed as text', () => {
   const operations: readonly [WorkloadId, Operation][] = [
@@ -34,8 +29,9 @@ describe('An operation typed as text', () => {
   )
 })
 
-test("A log entry's text yields its client and sequence number, and other texts yield none", () => {
-  const text = requestText({ f: 'write', key: 'x', value: '(c1#2)' }, { client: 'c4', seq: 17 })
-  expect(parseRequestText(text)).toEqual({ what: 'write x "(c1#2)"', client: 'c4', op: 17 })
-  expect(parseRequestText('no-op')).toEqual({ what: 'no-op', client: null, op: 0 })
+test("A log row names its request's client and sequence number, whatever the value looks like", () => {
+  expect(requestCells({ f: 'write', key: 'x', value: '(c1#2)' }, { client: 'c4', seq: 17 })).toEqual({
+    text: 'write x "(c1#2)" (c4#17)',
+    request: { client: 'c4', seq: 17, text: 'write x "(c1#2)"' },
+  })
 })

@@ -7,7 +7,7 @@ test('A report draws each period of a partition with its stopped nodes and what 
   const document = sampleDocument()
   expect(renderPartitions(document, 'en')).toBe('')
   const partition = {
-    ...injected({ kind: 'partition', shape: 'isolate', target: 'n3' }, ['n3']),
+    ...injected({ kind: 'partition', shape: 'isolate', target: 'n3' }, ['n3'], [['n3'], ['n1', 'n2']]),
     fault: 'f2',
     timeUs: 200_000,
   }

@@ -37,7 +37,7 @@ export function checkRecordedHistory(
   const decide = (name: string, { createBudget, progress }: CheckContext): Verdict => {
     const check = findCheck(model, name)
     assert(check !== undefined, `The model ${model.id} has no check ${name}.`)
-    if (problem !== null) return { check: name, answer: 'unknown', sentence: problem, witness: noWitness }
+    if (problem !== null) return { check: name, ...problem, witness: noWitness }
     const run = (historyCheck: HistoryCheck, checked: RecordedHistory): Verdict =>
       historyCheck({ history: checked, budget: createBudget(), progress, extraOptions })
     const { withoutRealTime } = checkInfoOf(name)

@@ -5,6 +5,7 @@ import type { RecordedHistory, RecordedOperation } from '../../history/recorded-
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import { valueText } from '../../history/value-translation.ts'
+import { undecided, type Undecided } from '../../model/finding.ts'
 
 /** The maximum number of alternative initial values to try. */
 const candidatesMax = 3
@@ -29,7 +30,10 @@ export function retryWithOtherInitialValues(
       value: canonicalJson(overallBest.history.initial),
       initial: canonicalJson(history.initial),
     }
-    return [unknownVerdict(verdict, textFor('check.other-beginning', values)), history]
+    return [
+      unknownVerdict(verdict, undecided('unknown-initial-value', 'check.other-beginning', values)),
+      history,
+    ]
   }
   const { keysRefuted = [] } = (verdict.witness.data ?? {}) as { readonly keysRefuted?: readonly string[] }
   const byKey = groupBy(history.operations, ({ key }) => valueText(key))
@@ -40,7 +44,7 @@ export function retryWithOtherInitialValues(
     const best = findBestAttempt(check(keyHistory), keyHistory, otherInitialValues(keyHistory), check)
     if (best.verdict.answer !== 'ok') return withAssumption(best, history)
   }
-  const reason = textFor('logFormat.needsInitialValues')
+  const reason = undecided('unknown-initial-value', 'logFormat.needsInitialValues')
   return [unknownVerdict(verdict, reason), history]
 }
 
@@ -80,8 +84,8 @@ function withAssumption({ verdict, history }: Attempt, guessed: RecordedHistory)
   ]
 }
 
-function unknownVerdict({ check, sentence: found, witness }: Verdict, reason: Verdict['sentence']): Verdict {
-  return { check, answer: 'unknown', sentence: reason, witness: { ...witness, reasons: [found] } }
+function unknownVerdict({ check, sentence: found, witness }: Verdict, reason: Undecided): Verdict {
+  return { check, ...reason, witness: { ...witness, reasons: [found] } }
 }
 
 /**

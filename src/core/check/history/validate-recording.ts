@@ -1,13 +1,13 @@
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
 import { timeText } from '../time-text.ts'
+import { undecided, type Undecided } from '../../model/finding.ts'
 
 /**
  * Checks that a history is well-formed: each operation has a unique index and a call time and returns after its
  * call, an acknowledged one has a return, and a process has one operation outstanding. Returns the first violated
  * condition with its operation, or null. One pass, in call order.
  */
-export function validateRecording({ operations, clock, order }: RecordedHistory): CatalogueText | null {
+export function validateRecording({ operations, clock, order }: RecordedHistory): Undecided | null {
   const busyUntil = new Map<string, number>()
   let seenIndexes: Set<number> | null = null
   for (let position = 0; position < operations.length; position++) {
@@ -16,10 +16,12 @@ export function validateRecording({ operations, clock, order }: RecordedHistory)
     if (seenIndexes === null && op.index !== position)
       seenIndexes = new Set(operations.slice(0, position).map(({ index }) => index))
     if (seenIndexes?.has(op.index) === true)
-      return textFor('check.assumption.duplicate-index', { index: op.index })
+      return undecided('malformed-history', 'check.assumption.duplicate-index', { index: op.index })
     seenIndexes?.add(op.index)
-    if (Number.isNaN(op.call)) return textFor('check.assumption.no-call', { index: op.index })
-    if (Number.isNaN(op.return)) return textFor('check.assumption.no-return', { index: op.index })
+    if (Number.isNaN(op.call))
+      return undecided('malformed-history', 'check.assumption.no-call', { index: op.index })
+    if (Number.isNaN(op.return))
+      return undecided('malformed-history', 'check.assumption.no-return', { index: op.index })
     // Without recorded call times, the times are only positions in an order.
     if (order !== 'realtime') continue
     const problem = validateTimes(op, clock) ?? validateNoOverlap(op, clock, busyUntil.get(op.process))
@@ -29,20 +31,25 @@ export function validateRecording({ operations, clock, order }: RecordedHistory)
   return null
 }
 
-function validateTimes(op: RecordedOperation, clock: RecordedHistory['clock']): CatalogueText | null {
+function validateTimes(op: RecordedOperation, clock: RecordedHistory['clock']): Undecided | null {
   const { index, call, outcome } = op
-  if (!Number.isFinite(call)) return textFor('check.assumption.no-call', { index })
-  if (outcome === 'ok' && !Number.isFinite(op.return)) return textFor('check.assumption.no-return', { index })
+  if (!Number.isFinite(call)) return undecided('malformed-history', 'check.assumption.no-call', { index })
+  if (outcome === 'ok' && !Number.isFinite(op.return))
+    return undecided('malformed-history', 'check.assumption.no-return', { index })
   if (op.return >= call) return null
   const values = { index, call: timeText(call, clock), return: timeText(op.return, clock) }
-  return textFor('check.assumption.return-before-call', values)
+  return undecided('malformed-history', 'check.assumption.return-before-call', values)
 }
 
 function validateNoOverlap(
   { index, process, call }: RecordedOperation,
   clock: RecordedHistory['clock'],
   busyUntil = -Infinity,
-): CatalogueText | null {
+): Undecided | null {
   if (busyUntil <= call) return null
-  return textFor('check.assumption.busy-process', { index, client: process, time: timeText(call, clock) })
+  return undecided('busy-process', 'check.assumption.busy-process', {
+    index,
+    client: process,
+    time: timeText(call, clock),
+  })
 }

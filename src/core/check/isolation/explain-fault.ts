@@ -4,9 +4,18 @@ import { noWitness } from '../../model/verdict.ts'
 import type { Transactions } from '../transactions/transaction.ts'
 import type { IsolationDescriber } from './isolation-describer.ts'
 import type { ReadFault, RepeatedWrite } from './read-faults.ts'
+import { omittedFindings, undecided, type ViolationKind } from '../../model/finding.ts'
 
 /** The number of anomalies that are listed individually. The data counts them all. */
 const faultsReportedMax = 20
+
+const violationKinds: { readonly [kind in ReadFault['kind']]: ViolationKind } = {
+  'never-written': 'unwritten-value',
+  aborted: 'dirty-read',
+  intermediate: 'dirty-read',
+  'own-write': 'contradiction',
+  'own-future': 'future-read',
+}
 
 /**
  * Returns the verdict for reads that no order can explain. The first read gives the message, and the others are listed
@@ -28,15 +37,14 @@ export function faultVerdict(
   return {
     check,
     answer: 'illegal',
+    kind: violationKinds[first!.kind],
     sentence: explanations[0]!,
     witness: {
       ...noWitness,
       operations: [...new Set(operations)].sort((a, b) => a - b),
       reasons: [
         ...explanations.slice(1),
-        ...(faults.length > faultsReportedMax
-          ? [textFor('check.more', { count: faults.length - faultsReportedMax })]
-          : []),
+        ...(faults.length > faultsReportedMax ? [omittedFindings(faults.length - faultsReportedMax)] : []),
       ],
       data: { faults: faults.length, kind: first?.kind ?? null },
     },
@@ -72,10 +80,12 @@ export function repeatedWriteVerdict(
   const operations = isInitialValue ? [owner[second]!] : [owner[first]!, owner[second]!]
   return {
     check,
-    answer: 'unknown',
-    sentence: isInitialValue
-      ? textFor('isolation.repeated-beginning', values)
-      : textFor('isolation.repeated-write', { ...values, first: describer.transaction(owner[first]!) }),
+    ...(isInitialValue
+      ? undecided('ambiguous', 'isolation.repeated-beginning', values)
+      : undecided('ambiguous', 'isolation.repeated-write', {
+          ...values,
+          first: describer.transaction(owner[first]!),
+        })),
     witness: { ...noWitness, operations: [...new Set(operations)].sort((a, b) => a - b) },
   }
 }

@@ -1,6 +1,6 @@
 import { textFor } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
-import { limitReachedText } from '../limit-messages.ts'
+import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import type { HistoryCheckInput } from '../history/history-check.ts'
 import { transactionsOf, type Transactions } from '../transactions/transaction.ts'
@@ -69,9 +69,8 @@ function createCheck(
     const recorded = transactionsOf(history, 'register')
     const transactions = constraint === 'nothing' ? withoutSessions(recorded) : recorded
     const describer = new IsolationDescriber(history, transactions)
-    const unknownVerdict = { check: level, answer: 'unknown', witness: noWitness } as const
     if (!budget.spend(1 + Math.ceil(transactions.owner.length / readsPerStep))) {
-      return { ...unknownVerdict, sentence: limitReachedText(budget) }
+      return { check: level, ...limitReached(budget), witness: noWitness }
     }
     const writers = versionWriters(transactions)
     if (writers.repeated !== null)
@@ -133,7 +132,7 @@ function totalOrderCheck(rules: OrderRules) {
     const { choices, isMinimal } = minimizeChoices(problem, found.choices, budget)
     const message = textFor('isolation.choices', { level, count: choices.length })
     const witness = explainChoices(problem, choices, isMinimal, describer)
-    return { check: level, answer: 'illegal', sentence: message, witness }
+    return { check: level, answer: 'illegal', kind: 'contradiction', sentence: message, witness }
   }
 }
 
@@ -165,6 +164,7 @@ function checkRepeatable({ level, reads, describer }: LevelCheckContext): Verdic
   return {
     check: level,
     answer: 'illegal',
+    kind: 'non-repeatable-read',
     sentence: textFor('isolation.unrepeatable', {
       reader: describer.transaction(reader),
       key: describer.key(found.key),
@@ -194,7 +194,7 @@ function cycleVerdict({ level, describer, budget }: LevelCheckContext, graph: Cy
   const cycle = shortCycleOf(reads.count * nodesPerTransaction, edges, budget)
   const { chain, count, witness } = explainCycle(graph, describer, cycle)
   const message = textFor('isolation.cycle', { level, count, chain })
-  return { check: level, answer: 'illegal', sentence: message, witness }
+  return { check: level, answer: 'illegal', kind: 'dependency-cycle', sentence: message, witness }
 }
 
 function limitVerdict(
@@ -202,5 +202,5 @@ function limitVerdict(
   data: { readonly choices: number; readonly conflicts: number } | null,
 ): Verdict {
   const witness = { ...noWitness, data }
-  return { check: level, answer: 'unknown', sentence: limitReachedText(budget), witness }
+  return { check: level, ...limitReached(budget), witness }
 }

@@ -1,17 +1,18 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { asText } from './models/list.ts'
 import { precedes } from './precedence.ts'
 import type { ExplainContext } from './explain-context.ts'
 import type { TimedOperation } from './timed-operation.ts'
+import { findingOf, type Finding } from '../../model/finding.ts'
 
 /** Returns the message for a violation on an append-only list or string, or null. */
-export function explainList(context: ExplainContext, core: readonly TimedOperation[]): CatalogueText | null {
+export function explainList(context: ExplainContext, core: readonly TimedOperation[]): Finding | null {
   const reads = core.filter((op) => op.f === 'read')
   const updates = core.filter((op) => op.f !== 'read')
   const [read, other] = reads
   if (read === undefined || updates.some((op) => op.f !== 'append')) return null
-  if (core.length === 1) return textFor('objects.list.impossible', { ...readValues(context, read) })
+  if (core.length === 1)
+    return findingOf('contradiction', 'objects.list.impossible', { ...readValues(context, read) })
   if (core.length === 2 && other !== undefined) return explainTwoReads(context, read, other)
   if (core.length === 2) return explainReadAndAppend(context, read, updates[0]!)
   return core.length === 3 && updates.length === 2 ? explainWrongOrder(context, read, updates) : null
@@ -21,11 +22,11 @@ function readValues({ key, formatTime }: ExplainContext, read: TimedOperation): 
   return { reader: read.processName, key, time: formatTime(read.return) }
 }
 
-function explainTwoReads(context: ExplainContext, a: TimedOperation, b: TimedOperation): CatalogueText {
+function explainTwoReads(context: ExplainContext, a: TimedOperation, b: TimedOperation): Finding {
   const [short, long] = lengthOf(a) < lengthOf(b) ? [a, b] : [b, a]
   const { key, formatTime } = context
   if (textOf(long).startsWith(textOf(short)) && precedes(long, short)) {
-    return textFor('objects.list.shrunk', {
+    return findingOf('non-monotonic-read', 'objects.list.shrunk', {
       reader: short.processName,
       other: long.processName,
       key,
@@ -33,7 +34,7 @@ function explainTwoReads(context: ExplainContext, a: TimedOperation, b: TimedOpe
       time2: formatTime(long.return),
     })
   }
-  return textFor('objects.list.forked', {
+  return findingOf('contradiction', 'objects.list.forked', {
     ...readValues(context, a),
     other: b.processName,
     time2: formatTime(b.return),
@@ -44,7 +45,7 @@ function explainReadAndAppend(
   context: ExplainContext,
   read: TimedOperation,
   append: TimedOperation,
-): CatalogueText | null {
+): Finding | null {
   const { key, formatTime } = context
   const values = {
     reader: read.processName,
@@ -53,13 +54,13 @@ function explainReadAndAppend(
     element: canonicalJson(append.input),
   }
   if (precedes(append, read))
-    return textFor('objects.list.missing', {
+    return findingOf('missing-element', 'objects.list.missing', {
       ...values,
       time: formatTime(read.call),
       time2: formatTime(append.return),
     })
   if (!precedes(read, append)) return null
-  return textFor('objects.list.early', {
+  return findingOf('future-read', 'objects.list.early', {
     ...values,
     time: formatTime(read.return),
     time2: formatTime(append.call),
@@ -71,11 +72,11 @@ function explainWrongOrder(
   context: ExplainContext,
   read: TimedOperation,
   appends: readonly TimedOperation[],
-): CatalogueText | null {
+): Finding | null {
   const [a, b] = appends as [TimedOperation, TimedOperation]
   const [first, second] = precedes(a, b) ? [a, b] : [b, a]
   if (!precedes(first, second)) return null
-  return textFor('objects.list.order', {
+  return findingOf('wrong-order', 'objects.list.order', {
     ...readValues(context, read),
     first: canonicalJson(first.input),
     second: canonicalJson(second.input),

@@ -1,11 +1,11 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { precedes } from './precedence.ts'
 import type { ExplainContext } from './explain-context.ts'
 import type { TimedOperation } from './timed-operation.ts'
+import { findingOf, type Finding } from '../../model/finding.ts'
 
 /** Returns the message for a violation on a queue, or null. */
-export function explainQueue(context: ExplainContext, core: readonly TimedOperation[]): CatalogueText | null {
+export function explainQueue(context: ExplainContext, core: readonly TimedOperation[]): Finding | null {
   const { key, formatTime } = context
   const enqueues = core.filter((op) => op.f === 'enqueue')
   const dequeues = core.filter((op) => op.f === 'dequeue')
@@ -21,7 +21,7 @@ export function explainQueue(context: ExplainContext, core: readonly TimedOperat
       time2: formatTime(empty.return),
       elements,
     }
-    return enqueues.length === 0 ? null : textFor('objects.queue.not-empty', values)
+    return enqueues.length === 0 ? null : findingOf('missing-element', 'objects.queue.not-empty', values)
   }
   const values = {
     who: dequeue.processName,
@@ -29,9 +29,9 @@ export function explainQueue(context: ExplainContext, core: readonly TimedOperat
     element: canonicalJson(dequeue.output),
     time: formatTime(dequeue.return),
   }
-  if (core.length === 1) return textFor('objects.queue.from-nowhere', values)
+  if (core.length === 1) return findingOf('unwritten-value', 'objects.queue.from-nowhere', values)
   if (second !== undefined && canonicalJson(second.output) === values.element && enqueues.length < 2)
-    return textFor('objects.queue.twice', {
+    return findingOf('duplicate-element', 'objects.queue.twice', {
       ...values,
       other: second.processName,
       time2: formatTime(second.return),
@@ -39,7 +39,7 @@ export function explainQueue(context: ExplainContext, core: readonly TimedOperat
   const [enqueue] = enqueues
   // Two dequeues may conflict without an enqueue, if the initial elements came out in the wrong order.
   if (core.length === 2 && enqueue !== undefined && precedes(dequeue, enqueue))
-    return textFor('objects.queue.early', {
+    return findingOf('future-read', 'objects.queue.early', {
       ...values,
       other: enqueue.processName,
       time2: formatTime(enqueue.call),
@@ -52,7 +52,7 @@ function explainFifoViolation(
   { key, formatTime }: ExplainContext,
   enqueues: readonly TimedOperation[],
   dequeues: readonly TimedOperation[],
-): CatalogueText | null {
+): Finding | null {
   const dequeueOf = ({ input }: TimedOperation): TimedOperation | undefined =>
     dequeues.find((op) => canonicalJson(op.output) === canonicalJson(input))
   const [a, b] = enqueues
@@ -70,8 +70,8 @@ function explainFifoViolation(
     time3: formatTime(dequeue.return),
   }
   const firstDequeue = dequeueOf(first)
-  if (firstDequeue === undefined) return textFor('objects.queue.lost', values)
-  return textFor('objects.queue.overtaken', {
+  if (firstDequeue === undefined) return findingOf('lost-message', 'objects.queue.lost', values)
+  return findingOf('wrong-order', 'objects.queue.overtaken', {
     ...values,
     other: firstDequeue.processName,
     time4: formatTime(firstDequeue.call),

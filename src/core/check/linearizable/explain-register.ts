@@ -1,15 +1,12 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ExplainContext } from './explain-context.ts'
 import { precedes } from './precedence.ts'
 import type { TimedOperation } from './timed-operation.ts'
+import { findingOf, type Finding } from '../../model/finding.ts'
 
 /** Returns the message for a violation that matches a known pattern, or null. */
-export function explainRegister(
-  context: ExplainContext,
-  core: readonly TimedOperation[],
-): CatalogueText | null {
+export function explainRegister(context: ExplainContext, core: readonly TimedOperation[]): Finding | null {
   if (core.length === 1) return explainUnwrittenRead(context, core[0]!)
   const pairMessage = core.length === 2 ? explainPair(context, core[0]!, core[1]!) : null
   return pairMessage ?? explainWrongCasFailure(context, core) ?? explainStaleRead(context, core)
@@ -22,7 +19,7 @@ export function explainRegister(
 export function explainWindow(
   { key, formatTime }: ExplainContext,
   core: readonly TimedOperation[],
-): CatalogueText | null {
+): Finding | null {
   const readers = core.filter((op) => valueReadBy(op) !== null)
   const reader = readers.at(-1)
   if (reader === undefined) return null
@@ -38,7 +35,7 @@ export function explainWindow(
       (valueWrittenBy(op) === value && other !== undefined && precedes(op, other)),
   )
   if (other === undefined || !isSimple) return null
-  return textFor('linearizable.not-since', {
+  return findingOf('overwritten-value', 'linearizable.not-since', {
     reader: reader.processName,
     value,
     key,
@@ -79,10 +76,10 @@ export function withMissedWrite(
   return isNewer ? core.map((op) => (op === newer ? write : op)) : core
 }
 
-function explainUnwrittenRead({ key, formatTime }: ExplainContext, op: TimedOperation): CatalogueText | null {
+function explainUnwrittenRead({ key, formatTime }: ExplainContext, op: TimedOperation): Finding | null {
   const seen = valueReadBy(op)
   if (seen === null) return null
-  return textFor('linearizable.never-written', {
+  return findingOf('unwritten-value', 'linearizable.never-written', {
     reader: op.processName,
     value: seen,
     key,
@@ -97,14 +94,14 @@ function explainPair(
   { key, formatTime }: ExplainContext,
   a: TimedOperation,
   b: TimedOperation,
-): CatalogueText | null {
+): Finding | null {
   for (const [read, write] of [
     [a, b],
     [b, a],
   ] as const) {
     const value = valueReadBy(read)
     if (value !== null && valueWrittenBy(write) === value && precedes(read, write)) {
-      return textFor('linearizable.read-before-write', {
+      return findingOf('future-read', 'linearizable.read-before-write', {
         reader: read.processName,
         value,
         key,
@@ -115,7 +112,7 @@ function explainPair(
     }
   }
   if (a.f === 'cas' && b.f === 'cas' && valueReadBy(a) !== null && valueReadBy(a) === valueReadBy(b)) {
-    return textFor('linearizable.taken-twice', {
+    return findingOf('lost-update', 'linearizable.taken-twice', {
       first: a.processName,
       second: b.processName,
       value: valueReadBy(a)!,
@@ -132,7 +129,7 @@ function explainPair(
 function explainWrongCasFailure(
   { key, formatTime }: ExplainContext,
   core: readonly TimedOperation[],
-): CatalogueText | null {
+): Finding | null {
   const [failedCas, ...rest] = core.filter((op) => op.f === 'cas' && op.certain && op.output === false)
   if (failedCas === undefined || rest.length > 0) return null
   const value = canonicalJson((failedCas.input as readonly Json[])[0]!)
@@ -146,7 +143,7 @@ function explainWrongCasFailure(
     time: formatTime(failedCas.call),
     time2: formatTime(failedCas.return),
   }
-  return textFor('linearizable.refused-wrongly', values)
+  return findingOf('contradiction', 'linearizable.refused-wrongly', values)
 }
 
 /**
@@ -157,7 +154,7 @@ function explainWrongCasFailure(
 function explainStaleRead(
   { key, operations, formatTime }: ExplainContext,
   core: readonly TimedOperation[],
-): CatalogueText | null {
+): Finding | null {
   if (core.length > 3) return null
   for (const reader of core) {
     const value = valueReadBy(reader)
@@ -178,8 +175,12 @@ function explainStaleRead(
       time2: formatTime(newer.return),
     }
     if (valueWrittenBy(newer) === null)
-      return textFor('linearizable.went-back', { ...values, other: newer.processName })
-    return textFor(isFinalValue(operations, reader) ? 'linearizable.lost-write' : 'linearizable.stale-read', {
+      return findingOf('non-monotonic-read', 'linearizable.went-back', {
+        ...values,
+        other: newer.processName,
+      })
+    const kind = isFinalValue(operations, reader) ? 'lost-write' : 'stale-read'
+    return findingOf(kind, `linearizable.${kind}`, {
       ...values,
       writer: newer.processName,
     })

@@ -1,17 +1,17 @@
 import type { Json } from '../../base/json.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { precedes } from './precedence.ts'
 import type { ExplainContext } from './explain-context.ts'
 import type { TimedOperation } from './timed-operation.ts'
+import { findingOf, type Finding } from '../../model/finding.ts'
 
 /** Returns the message for a violation that matches a known pattern, or null. */
-export function explainSet(context: ExplainContext, core: readonly TimedOperation[]): CatalogueText | null {
+export function explainSet(context: ExplainContext, core: readonly TimedOperation[]): Finding | null {
   const { key, formatTime } = context
   const reads = core.filter((op) => op.f !== 'add')
   const [read, other] = reads
   if (read === undefined || core.length > 2 || core.some((op) => op.f === 'remove')) return null
   if (core.length === 1) {
-    return textFor('linearizable.set.impossible', {
+    return findingOf('contradiction', 'linearizable.set.impossible', {
       reader: read.processName,
       key,
       time: formatTime(read.return),
@@ -26,14 +26,14 @@ export function explainSet(context: ExplainContext, core: readonly TimedOperatio
     element: JSON.stringify(add.input),
   }
   if (precedes(add, read)) {
-    return textFor('linearizable.set.missing', {
+    return findingOf('missing-element', 'linearizable.set.missing', {
       ...values,
       time: formatTime(read.call),
       time2: formatTime(add.return),
     })
   }
   if (!precedes(read, add)) return null
-  return textFor('linearizable.set.early', {
+  return findingOf('future-read', 'linearizable.set.early', {
     ...values,
     time: formatTime(read.return),
     time2: formatTime(add.call),
@@ -44,14 +44,14 @@ function explainMissingElement(
   { key, formatTime }: ExplainContext,
   a: TimedOperation,
   b: TimedOperation,
-): CatalogueText | null {
+): Finding | null {
   const [before, after] = precedes(a, b) ? [a, b] : [b, a]
   const remaining = new Set((after.output as readonly Json[]).map((element) => JSON.stringify(element)))
   const missing = (before.output as readonly Json[])
     .map((element) => JSON.stringify(element))
     .find((element) => !remaining.has(element))
   if (missing === undefined || !precedes(before, after)) return null
-  return textFor('linearizable.set.gone', {
+  return findingOf('missing-element', 'linearizable.set.gone', {
     reader: after.processName,
     other: before.processName,
     key,

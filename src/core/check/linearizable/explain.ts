@@ -1,5 +1,4 @@
 import type { Json } from '../../base/json.ts'
-import { verdictReason } from '../../model/verdict-reason.ts'
 import { callUserFunction, CustomModelError } from './custom-model.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { KeyCounterexample } from './key-counterexample.ts'
@@ -13,9 +12,10 @@ import type { ExplainContext } from './explain-context.ts'
 import type { SequentialObject } from './sequential-object.ts'
 import type { ConflictCore } from './shrink.ts'
 import type { TimedOperation } from './timed-operation.ts'
+import { findingOf, type Finding } from '../../model/finding.ts'
 
 export interface Explanation {
-  readonly headline: CatalogueText
+  readonly headline: Finding
   /** A sentence for each operation of the counterexample, followed by the contradiction. */
   readonly reasons: readonly CatalogueText[]
 }
@@ -47,11 +47,15 @@ export function explain(
 function genericHeadline(
   { key, formatTime }: ExplainContext,
   operations: readonly TimedOperation[],
-): CatalogueText {
+): Finding {
   const [op, ...others] = operations
   return op !== undefined && others.length === 0
-    ? textFor('linearizable.no-order.alone', { who: op.processName, key, time: formatTime(op.return) })
-    : textFor('linearizable.no-order', { count: operations.length, key })
+    ? findingOf('contradiction', 'linearizable.no-order.alone', {
+        who: op.processName,
+        key,
+        time: formatTime(op.return),
+      })
+    : findingOf('contradiction', 'linearizable.no-order', { count: operations.length, key })
 }
 
 /** The maximum number of operations that are listed individually. */
@@ -61,7 +65,7 @@ function patternHeadline(
   object: SequentialObject,
   context: ExplainContext,
   { operations, since }: ConflictCore,
-): CatalogueText | null {
+): Finding | null {
   if (since !== undefined) return explainWindow(context, operations)
   if (object.kind === 'register') return explainRegister(context, operations)
   if (object.kind === 'set') return explainSet(context, operations)
@@ -73,11 +77,11 @@ function patternHeadline(
 
 /** Returns the message that says why no order is valid. */
 function explainConclusion(
-  headline: CatalogueText,
+  { kind, sentence: headline }: Finding,
   context: ExplainContext,
   { operations, isMinimal, since }: ConflictCore,
 ): CatalogueText {
-  if (verdictReason({ sentence: headline }) === 'mutex-violated') return textFor('objects.mutex.because')
+  if (kind === 'mutual-exclusion') return textFor('objects.mutex.because')
   const count = operations.length
   if (since !== undefined && isMinimal) {
     const messageKey = since === -Infinity ? 'linearizable.because.from-start' : 'linearizable.because.since'

@@ -4,7 +4,7 @@ import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { RecordedHistory } from '../../history/recorded-history.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { CheckBudget } from '../check-budget.ts'
-import { limitReachedText } from '../limit-messages.ts'
+import { limitReached } from '../limit-messages.ts'
 import { timeText } from '../time-text.ts'
 import { validateHistory } from './validate-history.ts'
 import type { Decision } from './decision.ts'
@@ -15,6 +15,7 @@ import type { ExplainContext } from './explain-context.ts'
 import { decide, type SequentialObject } from './sequential-object.ts'
 import { checkTied, type OperationsByKey, type TiedInput } from './tied-history.ts'
 import { operationsByKey, type TimedOperation } from './timed-operation.ts'
+import { undecided } from '../../model/finding.ts'
 
 export interface LinearizableOptions {
   /** `register`: every key is a register, initially null. `set`: a grow-only set, initially empty. */
@@ -46,7 +47,7 @@ export function checkLinearizable(
 ): Verdict {
   const check = 'linearizable'
   const problem = validateHistory(history)
-  if (problem !== null) return { check, answer: 'unknown', sentence: problem, witness: noWitness }
+  if (problem !== null) return { check, ...problem, witness: noWitness }
   const object: SequentialObject =
     options.object === 'set' ? { kind: 'set', initial: [] } : { kind: 'register', initial: null }
   const verdict = checkObjects(object, operationsByKey(history), options)
@@ -107,8 +108,7 @@ function checkByTimes(
     if (decision.answer !== 'ok' && formatTime === null)
       return {
         check,
-        answer: 'unknown',
-        sentence: textFor('check.process-order.undecided'),
+        ...undecided('inconclusive', 'check.process-order.undecided'),
         witness: noWitness,
       }
     if (decision.answer === 'illegal') violatedKeys.push({ key, operations, decision })
@@ -120,7 +120,7 @@ function checkByTimes(
   if (violatedKeys.length > 0) return illegalVerdict(object, violatedKeys, budget, formatTime!)
   if (undecidedKeys.length > 0) {
     const witness = { ...noWitness, data: { keysUndecided: undecidedKeys, steps: budget.steps } }
-    return { check, answer: 'unknown', sentence: limitReachedText(budget), witness }
+    return { check, ...limitReached(budget), witness }
   }
   return okVerdict(count, keys.size, count > orderLengthMax ? null : mergeOrders(orders))
 }
@@ -184,7 +184,7 @@ function illegalVerdict(
   return {
     check: 'linearizable',
     answer: 'illegal',
-    sentence: headline,
+    ...headline,
     witness: {
       events: [],
       operations: counterexample.operations.map((item) => item.index).sort((a, b) => a - b),

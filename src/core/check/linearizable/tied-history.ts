@@ -1,13 +1,14 @@
 /** The operations of each key, in call order. */
 import { textFor } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
-import { limitReachedText } from '../limit-messages.ts'
+import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { ProcessTies, withTieReason, type Retimed } from '../process-ties.ts'
 import { modelOf } from './model-of.ts'
 import { decide, type SequentialObject } from './sequential-object.ts'
 import { searchWithTies, type KeyedOperation, type TiedResult } from './tied-search.ts'
 import type { TimedOperation } from './timed-operation.ts'
+import { undecided } from '../../model/finding.ts'
 
 export type OperationsByKey = ReadonlyMap<string, readonly TimedOperation[]>
 
@@ -117,19 +118,19 @@ function simplestVerdict(verdict: Verdict, { keys, budget, checkByTimes }: TiedI
 function searchVerdict(result: TiedResult, { budget, formatTime, okVerdictFor }: TiedInput): Verdict {
   if (result.answer === 'ok') return okVerdictFor(result.order)
   if (result.answer === 'unknown') {
-    const undecided = textFor('check.process-order.undecided')
-    const reason = budget.stopped === null ? undecided : limitReachedText(budget)
+    const unordered = undecided('inconclusive', 'check.process-order.undecided')
+    const reason = budget.stopped === null ? unordered : limitReached(budget)
     return {
       check,
-      answer: 'unknown',
-      sentence: reason,
-      witness: { ...noWitness, reasons: reason === undecided ? [] : [undecided] },
+      ...reason,
+      witness: { ...noWitness, reasons: reason === unordered ? [] : [unordered.sentence] },
     }
   }
   const { index, f, processName, key, return: end } = result.blocked
   return withTieReason({
     check,
     answer: 'illegal',
+    kind: 'contradiction',
     sentence: textFor('check.process-order.violated', { index, f, who: processName, time: formatTime(end) }),
     witness: {
       ...noWitness,

@@ -41,6 +41,7 @@ export function checkCommittedOffsets(history: readonly HistoryOperation[], budg
         if (next === undefined || next.offset >= listed) continue
         const values = { client: listing.client, key, listed, skipped: next.offset }
         findings.push({
+          kind: 'skipped-message',
           sentence:
             commit === undefined
               ? textFor('committed-offsets.uncommitted', values)

@@ -9,6 +9,7 @@ import type { HistoryOperation } from '../../trace/history.ts'
 import { withEvents } from '../workload/workload-check.ts'
 import { overloadedVerdict, unknownVerdict, type MaelstromInput } from './maelstrom-input.ts'
 import { explainMissing, type MissingElement } from './missing-value.ts'
+import { undecided, type Step } from '../../model/finding.ts'
 
 export interface FinalRead {
   readonly node: NodeId
@@ -65,6 +66,7 @@ export function checkNodesConverged(reads: readonly FinalRead[], input: Maelstro
     {
       check: 'converged',
       answer: 'illegal',
+      kind: 'divergence',
       sentence: missingElementsText('converged.nodeLacks', worst),
       witness: { events: [], operations, reasons: distinct, data },
     },
@@ -86,7 +88,11 @@ export function withLossExplanation(
     readsWithoutElement.find(({ read }) => verdict.witness.operations.includes(read.index)) ??
     readsWithoutElement.at(-1)
   if (from === undefined) return verdict
-  const reasons = [...describeMissing({ element, from }, reads, input), ...verdict.witness.reasons]
+  const trail = describeMissing({ element, from }, reads, input)
+  const reasons = [
+    ...trail.map((step): Step => ({ kind: 'message-trail', ...step })),
+    ...verdict.witness.reasons,
+  ]
   return { ...verdict, witness: { ...verdict.witness, reasons } }
 }
 
@@ -124,7 +130,10 @@ export function markUnknownIfUnread(
       ? textFor('external.noClient', { node })
       : textFor('external.finalReadFailed', { node, result: literal(read.reason ?? read.outcome) })
   })
-  const reason = textFor('converged.unread', { nodes: unread.join(', '), count: unread.length })
+  const reason = undecided('no-evidence', 'converged.unread', {
+    nodes: unread.join(', '),
+    count: unread.length,
+  })
   return unknownVerdict(verdict.check, reason, reasons, verdict.witness.data)
 }
 

@@ -28,6 +28,7 @@ import {
   type MaelstromInput,
 } from './maelstrom-input.ts'
 import { checkUnseen } from './unseen-messages.ts'
+import { undecided } from '../../model/finding.ts'
 
 /** Adds a reason that lists the node of each client mentioned in a violation, since the checkers name only clients. */
 export function withClientNodes(verdict: Verdict, { history, nodes }: MaelstromInput): Verdict {
@@ -69,7 +70,7 @@ function requiringFinalReads(
   return (input, check) => {
     const reads = finalNodeReads(input)
     return reads.length === 0
-      ? unknownVerdict(check, textFor('external.noFinalReads'))
+      ? unknownVerdict(check, undecided('incomplete-history', 'external.noFinalReads'))
       : checker(reads, input)
   }
 }
@@ -113,12 +114,18 @@ export function checkEcho(input: MaelstromInput): Verdict {
         sent,
         result: literal(op.reason ?? outcome),
       })
-      return [{ sentence: message, operations: [op] }]
+      return [{ kind: 'unavailability', sentence: message, operations: [op] }]
     }
     const received = canonicalJson(value)
     return received === sent
       ? []
-      : [{ sentence: textFor('echo.differs', { client, sent, received }), operations: [op] }]
+      : [
+          {
+            kind: 'wrong-reply',
+            sentence: textFor('echo.differs', { client, sent, received }),
+            operations: [op],
+          },
+        ]
   })
   const definite = findings.filter(({ operations }) => !isDelayedByOverload(operations[0]!, input))
   const count = history.filter(({ outcome }) => outcome === 'ok').length
@@ -155,7 +162,7 @@ function checkInitialReads(
     const values = { node: homeOf(op.client, nodes), key: read[1], value: canonicalJson(read[2]) }
     const message = textFor('external.never-written', values)
     return verdictOfFindings(check, history, budget, () => ({
-      findings: [{ sentence: message, operations: [op] }],
+      findings: [{ kind: 'unwritten-value', sentence: message, operations: [op] }],
       ok: message,
       data: null,
     }))

@@ -1,11 +1,12 @@
 import type { NodeId } from '../../model/identity.ts'
 import type { WorkloadId } from '../../model/operation.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import type { MaelstromChecks } from '../run/check-setup.ts'
 import type { ProcessMonitor } from './process-monitor.ts'
+import { undecided, type Undecided } from '../../model/finding.ts'
 
 /** The input of the checks of a Maelstrom test. */
 export interface MaelstromInput extends MaelstromChecks {
@@ -24,14 +25,19 @@ export function isDelayedByOverload({ outcome, callUs }: HistoryOperation, input
 
 /** Turns a violation that overload may have caused into `unknown`, and keeps its explanation. */
 export function overloadedVerdict({ check, sentence: found, witness }: Verdict): Verdict {
-  return unknownVerdict(check, textFor('external.overloaded'), [found, ...witness.reasons], witness.data)
+  return unknownVerdict(
+    check,
+    undecided('host-overloaded', 'external.overloaded'),
+    [found, ...witness.reasons],
+    witness.data,
+  )
 }
 
 export function unknownVerdict(
   check: string,
-  message: CatalogueText,
+  message: Undecided,
   reasons: readonly CatalogueText[] = [],
   data: Verdict['witness']['data'] = null,
 ): Verdict {
-  return { check, answer: 'unknown', sentence: message, witness: { ...noWitness, reasons, data } }
+  return { check, ...message, witness: { ...noWitness, reasons, data } }
 }

@@ -11,6 +11,7 @@ import {
   unknownVerdict,
   type MaelstromInput,
 } from './maelstrom-input.ts'
+import { undecided } from '../../model/finding.ts'
 
 /**
  * Maelstrom's availability check, plus Jepsen's rule that every kind of operation must succeed at least once: a program
@@ -39,6 +40,7 @@ export function checkOkFraction(input: MaelstromInput): Verdict {
     const lowVerdict: Verdict = {
       check,
       answer: 'illegal',
+      kind: 'unavailability',
       sentence: textFor('ok-fraction.low', values),
       witness,
     }
@@ -51,13 +53,15 @@ export function checkOkFraction(input: MaelstromInput): Verdict {
   if (neverSucceeded !== undefined)
     return unknownVerdict(
       check,
-      textFor('ok-fraction.never', { f: neverSucceeded.operation.f }),
+      undecided('incomplete-history', 'ok-fraction.never', { f: neverSucceeded.operation.f }),
       [describeFailure(neverSucceeded)],
       data,
     )
   const dead = findDeadNodes(history, input)
   if (dead.size > 0) {
-    const reason = textFor('ok-fraction.deadNodes', { nodes: [...dead.keys()].join(', ') })
+    const reason = undecided('incomplete-history', 'ok-fraction.deadNodes', {
+      nodes: [...dead.keys()].join(', '),
+    })
     return unknownVerdict(check, reason, [describeFailure([...dead.values()][0]!)], data)
   }
   const message = textFor(workload === 'kv' ? 'ok-fraction.okResults' : 'ok-fraction.ok', { ok, count })

@@ -47,5 +47,8 @@ export function checkUnseen(
     reader: homeOf(poll.client, nodes),
   })
   const witness = { ...noWitness, operations: [send.index, poll.index], data }
-  return withEvents({ check: 'log', answer: 'illegal', sentence: message, witness }, history)
+  return withEvents(
+    { check: 'log', answer: 'illegal', kind: 'lost-message', sentence: message, witness },
+    history,
+  )
 }

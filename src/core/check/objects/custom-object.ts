@@ -1,4 +1,3 @@
-import { textFor } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
 import type { HistoryCheck, HistoryModel } from '../history/history-check.ts'
@@ -10,6 +9,7 @@ import {
   type CustomOperation,
 } from '../linearizable/custom-model.ts'
 import { objectModel } from './object-model.ts'
+import { undecided } from '../../model/finding.ts'
 
 /**
  * Adapts a user's model for checking histories. The model must have passed `validateCustomModel`. A failure in one of
@@ -79,9 +79,9 @@ function modelErrorVerdict(check: string, { name }: CustomModel, modelError: Cus
   const values = { model: name, part: modelError.part, problem: modelError.message }
   const reason =
     modelError.index === null
-      ? textFor('custom.broken', values)
-      : textFor('custom.broken-at', { ...values, index: modelError.index })
-  return { check, answer: 'unknown', sentence: reason, witness: noWitness }
+      ? undecided('unsupported', 'custom.broken', values)
+      : undecided('unsupported', 'custom.broken-at', { ...values, index: modelError.index })
+  return { check, ...reason, witness: noWitness }
 }
 
 function validateOperation(model: CustomModel, operation: RecordedOperation): string | null {

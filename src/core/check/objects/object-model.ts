@@ -1,6 +1,5 @@
 import type { Json } from '../../base/json.ts'
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
-import { textFor } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { HistoryCheck, HistoryModel } from '../history/history-check.ts'
 import { checkObjects } from '../linearizable/linearizable.ts'
@@ -8,6 +7,7 @@ import { recordedObjects } from '../linearizable/recorded-objects.ts'
 import type { SequentialObject } from '../linearizable/sequential-object.ts'
 import { checkSequential } from '../sequential/sequential.ts'
 import { validateShape, type OperationShape } from './operation-shape.ts'
+import { undecided } from '../../model/finding.ts'
 
 /** The definition of an object type against which histories can be checked. */
 export interface ObjectSpec extends Pick<HistoryModel, 'initialShape' | 'normalize'> {
@@ -49,7 +49,6 @@ export function objectModel(spec: ObjectSpec): HistoryModel {
 
 const noRealTimeVerdict: Verdict = {
   check: 'linearizable',
-  answer: 'unknown',
-  sentence: textFor('sequential.no-real-time'),
+  ...undecided('no-real-time', 'sequential.no-real-time'),
   witness: noWitness,
 }

@@ -1,7 +1,7 @@
-import { textFor } from '../../text/catalogue-text.ts'
 import { isAbortNote, type AbortNote } from '../../model/process-note.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { TraceEvent } from '../../trace/event.ts'
+import { undecided } from '../../model/finding.ts'
 
 export function abortNoteOf(event: TraceEvent): AbortNote | null {
   return event.kind === 'noted' && isAbortNote(event.note) ? event.note : null
@@ -12,6 +12,6 @@ export function abortNoteOf(event: TraceEvent): AbortNote | null {
  */
 export function markUnknownIfAborted(verdict: Verdict, abort: AbortNote | null): Verdict {
   if (abort === null || verdict.answer === 'illegal') return verdict
-  const reason = textFor('external.aborted', { reason: abort.reason })
-  return { ...verdict, answer: 'unknown', sentence: reason, witness: noWitness }
+  const reason = undecided('aborted-run', 'external.aborted', { reason: abort.reason })
+  return { ...verdict, ...reason, witness: noWitness }
 }

@@ -35,7 +35,7 @@ function checkDecree(key: string, group: readonly HistoryOperation[]): HistoryFi
       other: other.client,
       value2: canonicalJson(other.value),
     })
-    return [{ sentence: message, operations: [first, other] }]
+    return [{ kind: 'disagreement', sentence: message, operations: [first, other] }]
   }
   const proposed = group.some(
     ({ operation, outcome, callUs }) =>
@@ -44,5 +44,7 @@ function checkDecree(key: string, group: readonly HistoryOperation[]): HistoryFi
       callUs <= first.returnUs! &&
       canonicalJson(operation.value) === canonicalJson(first.value),
   )
-  return proposed ? [] : [{ sentence: textFor('agreement.nobody', values), operations: [first] }]
+  return proposed
+    ? []
+    : [{ kind: 'unwritten-value', sentence: textFor('agreement.nobody', values), operations: [first] }]
 }

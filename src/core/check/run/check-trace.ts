@@ -1,5 +1,4 @@
 /** Prepares the trace of a run for the dispatcher. */
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import { historyOf, type HistoryOperation } from '../../trace/history.ts'
 import type { Trace } from '../../trace/trace.ts'
@@ -12,6 +11,7 @@ import { withMissingWrite } from './missing-write.ts'
 import { runBuiltInCheck } from './run-checkers.ts'
 import { TraceMonitor } from './trace-monitor.ts'
 import { markUnknownIfNothingSucceeded, markUnknownIfUnserved } from '../vacuous-pass.ts'
+import { undecided, type Undecided } from '../../model/finding.ts'
 
 export interface CheckOptions extends Omit<DispatchOptions, 'pollLimits'> {
   /** Polled periodically. Once it returns true, every unfinished check answers `unknown`. */
@@ -48,9 +48,9 @@ export function checkTrace(
       invariantVerdicts = checkInvariants(setup, invariants, events, budget, progress)
     const invariantVerdict = invariantVerdicts.findLast((verdict) => verdict.check === check)
     if (invariantVerdict !== undefined) return invariantVerdict
-    if (isCancelled()) return unknownVerdict(check, textFor('check.cancelled', { steps: 0 }))
+    if (isCancelled()) return unknownVerdict(check, undecided('cancelled', 'check.cancelled', { steps: 0 }))
     if (!applicable.includes(check))
-      return unknownVerdict(check, textFor('check.not-fitting', { name: check }))
+      return unknownVerdict(check, undecided('unsupported', 'check.not-fitting', { name: check }))
     return runBuiltInCheck(check, { setup, trace: events, history, monitor, budget, progress })
   }
   const runCheck = (check: string, context: CheckContext): Verdict => {
@@ -94,8 +94,8 @@ function isGuaranteed(name: string, { promises, workload, copies }: CheckSetup):
   )
 }
 
-function unknownVerdict(check: string, reason: CatalogueText): Verdict {
-  return { check, answer: 'unknown', sentence: reason, witness: noWitness }
+function unknownVerdict(check: string, reason: Undecided): Verdict {
+  return { check, ...reason, witness: noWitness }
 }
 
 function monitorProcesses({ maelstrom, workload }: CheckSetup, trace: Trace): ProcessMonitor | null {

@@ -1,5 +1,4 @@
 import { homeOf, type NodeId } from '../../model/identity.ts'
-import { textFor } from '../../text/catalogue-text.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { CheckBudget } from '../check-budget.ts'
@@ -7,6 +6,7 @@ import { finalReads } from './findings.ts'
 import { checkConvergedHistory } from '../workload/converged-history.ts'
 import { checkRunHistory } from '../workload/workload-check.ts'
 import { workloadObjects } from '../workload/workload-object.ts'
+import { undecided } from '../../model/finding.ts'
 
 /**
  * Checks that after the last update and a quiet period, every client reads the same at its home node. Values that
@@ -32,6 +32,9 @@ export function checkConverged(
   const read = homeNodesOf(finalReads(history))
   const unreadNodes = [...homeNodesOf(history)].filter((node) => !read.has(node))
   if (unreadNodes.length === 0) return verdict
-  const reason = textFor('converged.unread', { nodes: unreadNodes.join(', '), count: unreadNodes.length })
-  return { ...verdict, answer: 'unknown', sentence: reason }
+  const reason = undecided('no-evidence', 'converged.unread', {
+    nodes: unreadNodes.join(', '),
+    count: unreadNodes.length,
+  })
+  return { ...verdict, ...reason }
 }

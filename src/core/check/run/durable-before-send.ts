@@ -6,10 +6,12 @@ import type { Trace } from '../../trace/trace.ts'
 import { ByzantineNodes } from '../../trace/byzantine-nodes.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import type { CheckSetup } from './check-setup.ts'
-import { limitReachedText } from '../limit-messages.ts'
+import { limitReached } from '../limit-messages.ts'
 import { eventsPerReport, isLightRecording, lightRecordingVerdict } from './recording.ts'
 import { ShadowDisk } from './shadow-disk.ts'
 import { timeText } from '../time-text.ts'
+import { formatText } from '../../text/format.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
 
 const check = 'durable-before-send'
 
@@ -29,8 +31,7 @@ export function checkDurableBeforeSend(
   let eventCount = 0
   for (const event of trace) {
     if (++eventCount % eventsPerReport === 0) progress(eventCount / trace.length)
-    if (!budget.spend())
-      return { check, answer: 'unknown', sentence: limitReachedText(budget), witness: noWitness }
+    if (!budget.spend()) return { check, ...limitReached(budget), witness: noWitness }
     if (fold.observe(event)) break
   }
   return fold.verdict
@@ -88,7 +89,7 @@ export class DurabilityFold {
 function violationVerdict(
   event: EventOf<'sent'>,
   rule: DurabilityRule,
-  missing: string,
+  missing: CatalogueText,
   unsyncedWrites: readonly EventOf<'wrote'>[],
 ): Verdict {
   const values = {
@@ -102,6 +103,7 @@ function violationVerdict(
   return {
     check,
     answer: 'illegal',
+    kind: 'sent-before-durable',
     sentence: textFor('durable-before-send.violated', values),
     witness: {
       events: [...unsyncedWrites.map((write) => write.seq), event.seq],
@@ -113,7 +115,12 @@ function violationVerdict(
           time: timeText(write.timeUs),
         })
       }),
-      data: { node: event.from, message: event.message.type, rule: rule.rule, missing },
+      data: {
+        node: event.from,
+        message: event.message.type,
+        rule: rule.rule,
+        missing: formatText(missing, 'en'),
+      },
     },
     atUs: event.timeUs,
   }

@@ -1,17 +1,17 @@
 import type { Json } from '../../base/json.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import type { CatalogueText } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import { isReadOnly } from '../../model/operation.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
-import { limitReachedText } from '../limit-messages.ts'
+import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { FindingCollector } from '../finding-collector.ts'
 import { validateHistory } from '../linearizable/validate-history.ts'
 import { withEvents } from '../workload/workload-check.ts'
+import { undecided, type Finding } from '../../model/finding.ts'
 
 /** A violation, with the operations that prove it. */
-export interface HistoryFinding {
-  readonly sentence: CatalogueText
+export interface HistoryFinding extends Finding {
   readonly operations: readonly HistoryOperation[]
 }
 
@@ -33,12 +33,10 @@ export function verdictOfFindings(
   } | null,
 ): Verdict {
   const problem = validateHistory(history)
-  if (problem !== null) return { check, answer: 'unknown', sentence: problem, witness: noWitness }
-  if (!budget.spend(history.length))
-    return { check, answer: 'unknown', sentence: limitReachedText(budget), witness: noWitness }
+  if (problem !== null) return { check, ...problem, witness: noWitness }
+  if (!budget.spend(history.length)) return { check, ...limitReached(budget), witness: noWitness }
   const found = find()
-  if (found === null)
-    return { check, answer: 'unknown', sentence: textFor('check.no-last-reads'), witness: noWitness }
+  if (found === null) return { check, ...undecided('no-evidence', 'check.no-last-reads'), witness: noWitness }
   const collector = new FindingCollector(['violation'], findingsMax)
   for (const finding of found.findings) collector.add('violation', () => finding)
   return withEvents(

@@ -1,12 +1,13 @@
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict, type Violation } from '../../model/verdict.ts'
 import type { EventKind, TraceEvent } from '../../trace/event.ts'
 import type { Invariant, InvariantFold, Topics } from '../../trace/invariant.ts'
 import type { Trace } from '../../trace/trace.ts'
-import { limitReachedText } from '../limit-messages.ts'
+import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import type { CheckSetup } from './check-setup.ts'
 import { eventsPerReport, isLightRecording, lightRecordingVerdict } from './recording.ts'
+import type { Step, Undecided } from '../../model/finding.ts'
 
 /**
  * Folds all of the protocol's invariants over the trace in a single pass, because a long trace is read from disk. Each
@@ -27,7 +28,7 @@ export function checkInvariants(
     if (!budget.spend()) break
     folds.observe(event)
   }
-  return folds.verdicts(budget.stopped === null ? null : limitReachedText(budget))
+  return folds.verdicts(budget.stopped === null ? null : limitReached(budget))
 }
 
 interface RunningFold {
@@ -104,7 +105,7 @@ export class InvariantFolds {
   }
 
   /** Returns one verdict per invariant. `stopped` is the reason why some events were not checked, or null. */
-  verdicts(stopped: CatalogueText | null = null): Verdict[] {
+  verdicts(stopped: Undecided | null = null): Verdict[] {
     return this.#folds.map(({ invariant, fold, violation, atUs }) => {
       const found = violation ?? (stopped === null ? fold.end() : null)
       if (found !== null)
@@ -114,10 +115,16 @@ export class InvariantFolds {
           found.atUs ?? (violation === null ? (this.#last?.timeUs ?? 0) : atUs),
         )
       const { id: check, rule } = invariant
-      if (stopped !== null) return { check, answer: 'unknown', sentence: stopped, witness: noWitness }
+      if (stopped !== null) return { check, ...stopped, witness: noWitness }
       if (fold.conclusion !== undefined) return { check, ...fold.conclusion(), witness: noWitness }
       const values = { id: check, rule, events: this.#eventCount }
-      return { check, answer: 'ok', sentence: textFor('invariant.ok', values), witness: noWitness }
+      return {
+        check,
+        answer: 'ok',
+        kind: 'invariant-held',
+        sentence: textFor('invariant.ok', values),
+        witness: noWitness,
+      }
     })
   }
 }
@@ -125,7 +132,14 @@ export class InvariantFolds {
 function violationVerdict({ id: check, rule }: Invariant, violation: Violation, atUs: number): Verdict {
   const events = [...violation.events].sort((a, b) => a - b)
   // A user's invariant belongs to no numbered rule.
-  const reasons = rule === check ? [] : [textFor('invariant.rule', { rule })]
+  const reasons: Step[] = rule === check ? [] : [{ kind: 'rule', ...textFor('invariant.rule', { rule }) }]
   const witness = { events, operations: [], reasons, data: { rule } }
-  return { check, answer: 'illegal', sentence: violation.sentence, witness, atUs }
+  return {
+    check,
+    answer: 'illegal',
+    kind: violation.kind ?? 'invariant',
+    sentence: violation.sentence,
+    witness,
+    atUs,
+  }
 }

@@ -1,8 +1,5 @@
-import { verdictReason } from '../../model/verdict-reason.ts'
 import type { Verdict } from '../../model/verdict.ts'
-
-const staleReadKey = 'linearizable.stale-read'
-const lostWriteKey = 'linearizable.lost-write'
+import { findingOf } from '../../model/finding.ts'
 
 /**
  * Labels a register anomaly as a stale read or a lost write, consistently with the run's metrics. The metrics know more
@@ -11,11 +8,12 @@ const lostWriteKey = 'linearizable.lost-write'
  */
 export function withLostWrite(verdict: Verdict, lostWrites: () => ReadonlySet<number>): Verdict {
   const { sentence, witness } = verdict
-  const reason = verdictReason(verdict)
-  if (verdict.check !== 'linearizable' || (reason !== 'stale-read' && reason !== 'lost-write')) return verdict
+  if (verdict.check !== 'linearizable' || (verdict.kind !== 'stale-read' && verdict.kind !== 'lost-write'))
+    return verdict
   // The operations of this counterexample do not overlap, and the last two are the missed write and the read. Each has
   // two events, so the write's invocation is fourth from the end.
   const write = witness.events.toSorted((a, b) => a - b).at(-4)
   if (write === undefined) return verdict
-  return { ...verdict, sentence: { ...sentence, key: lostWrites().has(write) ? lostWriteKey : staleReadKey } }
+  const kind = lostWrites().has(write) ? 'lost-write' : 'stale-read'
+  return { ...verdict, ...findingOf(kind, `linearizable.${kind}`, sentence.values) }
 }

@@ -1,5 +1,4 @@
 import { operationText } from '../../model/operation-text.ts'
-import { verdictReason } from '../../model/verdict-reason.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
@@ -12,7 +11,7 @@ const untimedChecks = ['log', 'or-set', 'siblings']
 
 /** Adds a first reason that states when the missing write was acknowledged and when the read missed it. */
 export function withMissingWrite(verdict: Verdict, history: readonly HistoryOperation[]): Verdict {
-  const isMissed = verdictReason(verdict) === 'lost-write' || verdictReason(verdict) === 'stale-read'
+  const isMissed = verdict.kind === 'lost-write' || verdict.kind === 'stale-read'
   if (!isMissed || !untimedChecks.includes(verdict.check)) return verdict
   const { witness } = verdict
   const write = history[witness.operations[0]!]!
@@ -24,5 +23,8 @@ export function withMissingWrite(verdict: Verdict, history: readonly HistoryOper
     time: timeText(read.callUs),
     time2: timeText(write.returnUs ?? Infinity),
   })
-  return { ...verdict, witness: { ...witness, reasons: [reason, ...witness.reasons] } }
+  return {
+    ...verdict,
+    witness: { ...witness, reasons: [{ kind: 'missing-write', ...reason }, ...witness.reasons] },
+  }
 }

@@ -5,6 +5,13 @@ import type { HistoryOperation } from '../../trace/history.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { groupByKey, finalReads, verdictOfFindings, type HistoryFinding } from './findings.ts'
 
+const violationKinds = {
+  lost: 'lost-write',
+  stale: 'stale-read',
+  resurrected: 'resurrected-value',
+  unexpected: 'unwritten-value',
+} as const
+
 /** Whether the final reads must or must not contain an element; null if both are allowed. */
 interface Expectation {
   readonly present: boolean | null
@@ -61,10 +68,11 @@ function checkRead(
   const expected = expectations.get(key) ?? new Map<number, Expectation>()
   const found = new Set((read.value as readonly Json[]).map(Number))
   const createFinding = (
-    name: string,
+    name: keyof typeof violationKinds,
     element: number,
     operations: readonly HistoryOperation[],
   ): HistoryFinding => ({
+    kind: violationKinds[name],
     sentence: textFor(`or-set.${name}`, { reader: read.client, key, element }),
     operations: [...operations, read],
   })

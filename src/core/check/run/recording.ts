@@ -1,7 +1,7 @@
-import { textFor } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { EventKind, TraceEvent } from '../../trace/event.ts'
 import type { Trace } from '../../trace/trace.ts'
+import { undecided } from '../../model/finding.ts'
 
 /** Events that only a full recording holds. Any active node has fired a timer, written or sent. */
 const fullKinds: readonly EventKind[] = ['sent', 'delivered', 'dropped', 'fired', 'wrote', 'synced']
@@ -17,7 +17,7 @@ export function isFullRecordingEvent({ kind }: TraceEvent): boolean {
 }
 
 export function lightRecordingVerdict(check: string): Verdict {
-  return { check, answer: 'unknown', sentence: textFor('check.light'), witness: noWitness }
+  return { check, ...undecided('light-recording', 'check.light'), witness: noWitness }
 }
 
 /** A check that iterates over a trace reports its progress after this many events. */

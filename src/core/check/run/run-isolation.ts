@@ -1,6 +1,5 @@
 import { toRecordedHistory } from '../../history/recorded-operation.ts'
 import type { WorkloadId } from '../../model/operation.ts'
-import { textFor } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { CheckBudget } from '../check-budget.ts'
@@ -8,6 +7,7 @@ import { findUnsupportedOperation } from '../history/check-history.ts'
 import { validateHistory } from '../linearizable/validate-history.ts'
 import { listAppendModel, rwRegisterModel } from '../transactions/transaction-models.ts'
 import { withEvents } from '../workload/workload-check.ts'
+import { undecided } from '../../model/finding.ts'
 
 /**
  * Checks a run's transactions against the isolation level named by `check`, with the checker for imported histories. A
@@ -25,8 +25,9 @@ export function checkIsolationLevel(
   const unsupported = findUnsupportedOperation(recorded, model)
   const problem =
     validateHistory(history) ??
-    (unsupported && textFor('check.assumption.wrong-answer', { index: unsupported.index, f: 'txn' }))
-  if (problem !== null) return { check, answer: 'unknown', sentence: problem, witness: noWitness }
+    (unsupported &&
+      undecided('malformed-history', 'check.assumption.wrong-answer', { index: unsupported.index, f: 'txn' }))
+  if (problem !== null) return { check, ...problem, witness: noWitness }
   const verdict = model.checks['transactions']!({
     history: recorded,
     budget,

@@ -1,11 +1,17 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
-import { verdictReason } from '../../model/verdict-reason.ts'
 import { textFor } from '../../text/catalogue-text.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { groupByKey, finalReads, verdictOfFindings, type HistoryFinding } from './findings.ts'
+
+const violationKinds = {
+  lost: 'lost-write',
+  stale: 'stale-read',
+  resurrected: 'resurrected-value',
+  unexpected: 'unwritten-value',
+} as const
 
 type Put = HistoryOperation & { readonly operation: { readonly f: 'put' } }
 
@@ -23,7 +29,7 @@ export function checkSiblings(history: readonly HistoryOperation[], budget: Chec
     const lost = [
       ...new Set(
         findings.flatMap((finding) =>
-          verdictReason(finding) === 'lost-write' ? [finding.sentence.values['value'] as string] : [],
+          finding.kind === 'lost-write' ? [finding.sentence.values['value'] as string] : [],
         ),
       ),
     ]
@@ -72,10 +78,11 @@ function checkRead(
   const found = new Set(valuesOf(read))
   const { key } = read.operation
   const createFinding = (
-    name: string,
+    name: keyof typeof violationKinds,
     value: string,
     others: readonly HistoryOperation[],
   ): HistoryFinding => ({
+    kind: violationKinds[name],
     sentence: textFor(`siblings.${name}`, {
       reader: read.client,
       key,

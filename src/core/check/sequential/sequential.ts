@@ -1,7 +1,7 @@
 import { textFor } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { RecordedHistory } from '../../history/recorded-history.ts'
-import { limitReachedText } from '../limit-messages.ts'
+import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { modelOf } from '../linearizable/model-of.ts'
 import { decide, type SequentialObject } from '../linearizable/sequential-object.ts'
@@ -35,8 +35,7 @@ export function checkSequential(
   const processes = processesOf(keys)
   const count = processes.operations.length
   const values = { count, keys: keys.size, processes: processes.chains.length }
-  if (!budget.spend(count))
-    return { check, answer: 'unknown', sentence: limitReachedText(budget), witness: noWitness }
+  if (!budget.spend(count)) return { check, ...limitReached(budget), witness: noWitness }
   if (order === 'realtime' && isLinearizable(object, keys, processes, budget))
     return { check, answer: 'ok', sentence: textFor('sequential.linearizable', values), witness: noWitness }
   const constraints = object.kind === 'register' ? inferKnownOrder(object, processes, budget) : []
@@ -55,10 +54,16 @@ export function checkSequential(
     case 'illegal': {
       const operations = processes.operations.flatMap(({ certain, index }) => (certain ? [index] : []))
       const witness = { ...noWitness, operations, data: { isMinimal: false } }
-      return { check, answer: 'illegal', sentence: textFor('sequential.no-order', values), witness }
+      return {
+        check,
+        answer: 'illegal',
+        kind: 'contradiction',
+        sentence: textFor('sequential.no-order', values),
+        witness,
+      }
     }
     default:
-      return { check, answer: 'unknown', sentence: limitReachedText(budget), witness: noWitness }
+      return { check, ...limitReached(budget), witness: noWitness }
   }
 }
 
@@ -101,7 +106,13 @@ function inferKnownOrder(
       ...noWitness,
       operations: positions.map((position) => processes.operations[position]!.index),
     }
-    return { check, answer: 'illegal', sentence: textFor('sequential.unwritten', values), witness }
+    return {
+      check,
+      answer: 'illegal',
+      kind: 'unwritten-value',
+      sentence: textFor('sequential.unwritten', values),
+      witness,
+    }
   }
   const found = saturateOrder(processes, reads, budget)
   if (found === null) return []
@@ -121,6 +132,7 @@ function cycleVerdict(
   return {
     check,
     answer: 'illegal',
+    kind: 'dependency-cycle',
     sentence: textFor('sequential.circle', { count: cycleRequirements.length }),
     witness: {
       ...noWitness,

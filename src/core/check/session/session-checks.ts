@@ -1,7 +1,7 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
-import { limitReachedText } from '../limit-messages.ts'
+import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import type { HistoryCheck, HistoryCheckInput } from '../history/history-check.ts'
 import { addCausal } from '../isolation/causal.ts'
@@ -18,6 +18,7 @@ import { causalPattern } from './causal-pattern.ts'
 import { asTransactions, findNonRegisterOperation } from './single-operations.ts'
 import { splitSessions } from './split-sessions.ts'
 import { monotonicReads, readYourWrites } from './version-order.ts'
+import { undecided, type Undecided, type ViolationKind } from '../../model/finding.ts'
 
 /** The number of operations that count as one step of the budget. */
 const operationsPerStep = 64
@@ -53,11 +54,11 @@ function createCheck(check: string, checker: (context: SessionCheckContext) => V
   return ({ history, budget }: HistoryCheckInput): Verdict => {
     const unsupported = findNonRegisterOperation(history)
     if (unsupported !== null)
-      return unknownVerdict(check, textFor('session.foreign', { check, f: unsupported.f }))
+      return unknownVerdict(check, undecided('unsupported', 'session.foreign', { check, f: unsupported.f }))
     const transactions = transactionsOf(asTransactions(history), 'register')
     const describer = new IsolationDescriber(history, transactions)
     if (!budget.spend(1 + Math.ceil(transactions.owner.length / operationsPerStep))) {
-      return unknownVerdict(check, limitReachedText(budget))
+      return unknownVerdict(check, limitReached(budget))
     }
     const writers = versionWriters(transactions)
     if (writers.repeated !== null)
@@ -66,7 +67,7 @@ function createCheck(check: string, checker: (context: SessionCheckContext) => V
     if (faults.length > 0) {
       const verdict = faultVerdict(check, faults, transactions, describer)
       // A read of an unwritten value violates only causal consistency. The session guarantees do not cover it.
-      return check === 'causal' ? verdict : { ...verdict, answer: 'unknown' }
+      return check === 'causal' ? verdict : { ...verdict, answer: 'unknown', kind: 'inconclusive' }
     }
     const reads = readRegisters(transactions, writers)
     return checker({ check, reads, describer, initial: canonicalJson(history.initial), budget })
@@ -102,7 +103,7 @@ function checkWritesFollowReads(context: SessionCheckContext): Verdict {
 function visibilityVerdict(context: SessionCheckContext, readsFirst: boolean): Verdict {
   const { reads, edges } = splitSessions(context.reads, readsFirst)
   if (!addCausal(reads, edges, context.budget))
-    return unknownVerdict(context.check, limitReachedText(context.budget))
+    return unknownVerdict(context.check, limitReached(context.budget))
   if (!isCyclic(graphOf(reads.count, edges))) return okVerdict(context)
   const cycle = shortCycleOf(reads.count, edges, context.budget)
   return cycleVerdict(context, `session.${context.check}`, { reads, nodesPerTransaction: 1, edges }, cycle)
@@ -120,7 +121,10 @@ function prerequisiteFailedVerdict(
   prerequisite: string,
   reason: CatalogueText,
 ): Verdict {
-  const verdict = unknownVerdict(check, textFor('session.needs', { check, needed: prerequisite }))
+  const verdict = unknownVerdict(
+    check,
+    undecided('unsupported', 'session.needs', { check, needed: prerequisite }),
+  )
   return { ...verdict, witness: { ...noWitness, reasons: [reason] } }
 }
 
@@ -128,7 +132,7 @@ function checkCausal(context: SessionCheckContext): Verdict {
   const { check, reads, budget } = context
   const edges = knownEdges(reads, 1)
   const knownEdgeCount = edges.count
-  if (!addCausal(reads, edges, budget)) return unknownVerdict(check, limitReachedText(budget))
+  if (!addCausal(reads, edges, budget)) return unknownVerdict(check, limitReached(budget))
   if (!isCyclic(graphOf(reads.count, edges))) return okVerdict(context)
   const { pattern, cycle } = causalPattern(reads.count, edges, knownEdgeCount, budget)
   const verdict = cycleVerdict(
@@ -138,6 +142,11 @@ function checkCausal(context: SessionCheckContext): Verdict {
     cycle,
   )
   return { ...verdict, witness: { ...verdict.witness, data: { judged: 'causal convergence', pattern } } }
+}
+
+const violationKinds: { readonly [check: string]: ViolationKind } = {
+  'read-your-writes': 'stale-read',
+  'monotonic-reads': 'non-monotonic-read',
 }
 
 /** `messageKey` selects the violation's message, which describes the read in the cycle that shows it. */
@@ -161,7 +170,8 @@ function cycleVerdict(
     values['newer'] = describer.writtenValue(newer, key)
     values['writer'] = describer.transaction(newer)
   }
-  return { check, answer: 'illegal', sentence: textFor(messageKey, values), witness }
+  const kind = violationKinds[check] ?? 'dependency-cycle'
+  return { check, answer: 'illegal', kind, sentence: textFor(messageKey, values), witness }
 }
 
 function okVerdict({ check, reads }: SessionCheckContext): Verdict {
@@ -174,6 +184,6 @@ function okVerdict({ check, reads }: SessionCheckContext): Verdict {
   }
 }
 
-function unknownVerdict(check: string, reason: CatalogueText): Verdict {
-  return { check, answer: 'unknown', sentence: reason, witness: noWitness }
+function unknownVerdict(check: string, reason: Undecided): Verdict {
+  return { check, ...reason, witness: noWitness }
 }

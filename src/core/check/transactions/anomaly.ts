@@ -1,3 +1,4 @@
+import type { ViolationKind } from '../../model/finding.ts'
 /**
  * The kinds of cycles, the most severe first:
  * - G0: write-write dependencies only.
@@ -111,4 +112,19 @@ export function impliedAnomalies(found: Iterable<Anomaly>): Set<Anomaly> {
   const all = new Set(found)
   for (const anomaly of all) for (const implied of directImplications[anomaly] ?? []) all.add(implied)
   return all
+}
+
+const violationKinds: { readonly [name in Anomaly]?: ViolationKind } = {
+  G1a: 'dirty-read',
+  G1b: 'dirty-read',
+  'dirty-update': 'dirty-read',
+  'future-read': 'future-read',
+  'unexpected-read': 'unwritten-value',
+  'duplicate-elements': 'duplicate-element',
+  'lost-update': 'lost-update',
+  ...Object.fromEntries(cycleVariants.flatMap(cycleNames).map((name) => [name, 'dependency-cycle'])),
+}
+
+export function violationKindOf(anomaly: Anomaly): ViolationKind {
+  return violationKinds[anomaly] ?? 'contradiction'
 }

@@ -1,11 +1,10 @@
 import type { RecordedHistory } from '../../history/recorded-history.ts'
-import { verdictReason } from '../../model/verdict-reason.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
-import { limitReachedText } from '../limit-messages.ts'
+import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { analyse, type Analysis } from './analysis.ts'
-import type { Anomaly } from './anomaly.ts'
+import { violationKindOf, type Anomaly } from './anomaly.ts'
 import type { AnomalyExample } from './anomaly-collector.ts'
 import {
   impliedLevels,
@@ -19,6 +18,7 @@ import {
 import { isDecidedByCycles, type LevelSearch } from './level-search.ts'
 import { noAssumptions, type OrderAssumptions } from './register-order.ts'
 import { aborted } from './transaction.ts'
+import { undecided, type Undecided } from '../../model/finding.ts'
 
 export interface TransactionsOptions {
   /** The required level. If null, the strongest level that the recording can refute is used. */
@@ -55,7 +55,7 @@ export function checkTransactions(
   const level = requestedLevel === null ? strongestFor(history.order) : isolationLevel(requestedLevel)
   if (level === null) {
     const values = { level: requestedLevel!, levels: isolationLevels.join(', ') }
-    return unknownVerdict(textFor('transactions.no-such-level', values))
+    return unknownVerdict(undecided('unsupported', 'transactions.no-such-level', values))
   }
   const { order } = history
   const analysis = analyse(
@@ -67,20 +67,20 @@ export function checkTransactions(
     kind === 'list' || isInitialKnown === true,
   )
   const violation = provenAnomalies(analysis).find((item) => isRefuted(level, [item]))
-  const unknownReason = violation === undefined ? unknownReasonText(analysis, order, level, budget) : null
+  const unknownReason = violation === undefined ? reasonForUnknown(analysis, order, level, budget) : null
   const usableSearch = search !== undefined && isSearchable(analysis, order) ? search : null
   // A read of an unwritten value is an anomaly if sessions are recorded from the first write on, as in session
   // histories. The search decides that case.
   const isUndecided =
-    violation === undefined &&
-    (unknownReason === null || verdictReason({ sentence: unknownReason }) === 'unwritten-value')
+    violation === undefined && (unknownReason === null || unknownReason.kind === 'unknown-initial-value')
   const needsSearch = isUndecided && search !== undefined && !isDecidedByCycles(level, order)
   // The requested level is searched first, so that it gets the whole budget.
   const searchResult = needsSearch ? (usableSearch?.decide(level) ?? null) : null
   const data = dataOf(analysis, order, level, usableSearch)
   if (violation !== undefined) return illegalVerdict(analysis, history, violation, level, data)
   if (searchResult !== null) return searchVerdict(searchResult, level, data)
-  const reason = unknownReason ?? (needsSearch ? textFor('transactions.undecided', { level }) : null)
+  const reason =
+    unknownReason ?? (needsSearch ? undecided('inconclusive', 'transactions.undecided', { level }) : null)
   if (reason !== null) return { ...unknownVerdict(reason), witness: { ...noWitness, data } }
   const messageKey = analysis.unorderedKeyCount > 0 ? 'transactions.ok.partly' : 'transactions.ok'
   const { count, dependencies, keysOpen } = data
@@ -118,8 +118,8 @@ function searchVerdict(found: Verdict, level: IsolationLevel, data: Transactions
   const { answer, witness } = found
   const values = { ...found.sentence.values, level }
   return {
+    ...found,
     check,
-    answer,
     // A level that holds because a stronger one does is reported under its own name.
     sentence: answer === 'ok' ? textFor(found.sentence.key, values) : found.sentence,
     witness: {
@@ -137,28 +137,36 @@ function strongestFor(order: RecordedHistory['order']): IsolationLevel {
 }
 
 /** The reason why the verdict is unknown although no anomaly was found, or null. */
-function unknownReasonText(
+function reasonForUnknown(
   { writers, describer, transactions, collector, dependencies, isFinished }: Analysis,
   order: RecordedHistory['order'],
   level: IsolationLevel,
   budget: CheckBudget,
-): CatalogueText | null {
-  if (!isFinished) return limitReachedText(budget)
+): Undecided | null {
+  if (!isFinished) return limitReached(budget)
   if (writers.repeated !== null) {
     const { version, transactionIds } = writers.repeated
     const key = transactions.key.find(
       (_, s) => transactions.owner[s] === transactionIds[1] && transactions.version[s] === version,
     )
-    return textFor('transactions.repeated-write', {
+    return undecided('ambiguous', 'transactions.repeated-write', {
       first: describer.transaction(transactionIds[0]),
       second: describer.transaction(transactionIds[1]),
       value: describer.version(version),
       key: describer.key(key ?? 0),
     })
   }
-  if (collector.has('unexpected-read')) return collector.example('unexpected-read').sentence
-  if (!impliedLevels(strongestFor(order)).has(level)) return textFor('transactions.no-times', { level })
-  return dependencies === 0 && hasWriteConflict(transactions) ? textFor('transactions.no-order') : null
+  if (collector.has('unexpected-read'))
+    return {
+      answer: 'unknown',
+      kind: 'unknown-initial-value',
+      sentence: collector.example('unexpected-read').sentence,
+    }
+  if (!impliedLevels(strongestFor(order)).has(level))
+    return undecided('no-real-time', 'transactions.no-times', { level })
+  return dependencies === 0 && hasWriteConflict(transactions)
+    ? undecided('incomplete-history', 'transactions.no-order')
+    : null
 }
 
 /** Whether two transactions wrote the same key, so that there is something to be ordered. */
@@ -243,6 +251,7 @@ function illegalVerdict(
   return {
     check,
     answer: 'illegal',
+    kind: violationKindOf(violation),
     sentence: main.sentence,
     witness: {
       events: [],
@@ -284,6 +293,6 @@ function findMatchingCycle(
   )
 }
 
-function unknownVerdict(reason: CatalogueText): Verdict {
-  return { check, answer: 'unknown', sentence: reason, witness: noWitness }
+function unknownVerdict(reason: Undecided): Verdict {
+  return { check, ...reason, witness: noWitness }
 }

@@ -1,7 +1,6 @@
 import type { Json } from '../../base/json.ts'
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { RecordedHistory } from '../../history/recorded-history.ts'
-import { verdictReason } from '../../model/verdict-reason.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryCheck, HistoryCheckInput } from '../history/history-check.ts'
 import { LevelSearch } from './level-search.ts'
@@ -18,7 +17,7 @@ export const registerCheck: HistoryCheck = (input) => {
   const { history } = input
   if (history.isInitialGuessed !== true) return checkRegisters(input, true)
   const verdict = checkRegisters(input, false)
-  if (verdictReason(verdict) !== 'unwritten-value') return verdict
+  if (verdict.kind !== 'unknown-initial-value') return verdict
   const assumed = withUnwrittenAsInitial(history)
   const isRuledOut =
     assumed === null || checkRegisters({ ...input, history: assumed }, true).answer === 'illegal'

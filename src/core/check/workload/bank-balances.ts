@@ -3,6 +3,7 @@ import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { FindingCollector } from '../finding-collector.ts'
 import { workloadCheck } from './workload-check.ts'
+import { undecided, type ViolationKind } from '../../model/finding.ts'
 
 /** A violation in the balances of a single read. */
 export type BalanceViolation =
@@ -34,6 +35,13 @@ export function findBalanceViolation(
 export type BankBalances = Readonly<Record<string, Json | undefined>>
 type Kind = BalanceViolation['kind'] | 'foreign'
 
+export const bankViolationKinds: { readonly [kind in Kind]: ViolationKind } = {
+  total: 'wrong-balance',
+  negative: 'wrong-balance',
+  missing: 'wrong-reply',
+  foreign: 'wrong-reply',
+}
+
 /**
  * Jepsen's `bank`: every read shows all accounts, none negative, with the same total as the opening balances (or as
  * the first read, if the history has none). It does not check which transfers a read reflects.
@@ -52,6 +60,7 @@ export const bankBalances = workloadCheck('bank', false, ({ operations, initial,
     const values = { reader: op.process, time: formatTime(op.return) }
     const report = (kind: Kind, message: CatalogueText): void =>
       findings.add(kind, () => ({
+        kind: bankViolationKinds[kind],
         sentence: message,
         operations: counterexampleOf(kind, op, isBalances(initial) ? op : reads[0]!),
       }))
@@ -65,7 +74,7 @@ export const bankBalances = workloadCheck('bank', false, ({ operations, initial,
   const counts = { readings: reads.length, accounts: accounts.length, total: expected }
   const fallback =
     reads.length === 0
-      ? ({ answer: 'unknown', sentence: textFor('bank.no-reading') } as const)
+      ? ({ ...undecided('incomplete-history', 'bank.no-reading') } as const)
       : ({ answer: 'ok', sentence: textFor('bank.sheets-ok', counts) } as const)
   return findings.toResult(fallback, {
     ...counts,

@@ -2,13 +2,14 @@ import { countWhile } from '../../base/count-while.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { noWitness } from '../../model/verdict.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
-import { limitReachedText } from '../limit-messages.ts'
+import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { findUncoveredAccount, applyTransfer, type BankRead, type BankTransfer } from './bank-ledger.ts'
 import { searchBankOrder } from './bank-order.ts'
-import { isBalances, findBalanceViolation, type BankBalances } from './bank-balances.ts'
+import { bankViolationKinds, isBalances, findBalanceViolation, type BankBalances } from './bank-balances.ts'
 import type { CheckResult } from '../finding-collector.ts'
 import { unknownResult, type WorkloadInput } from './workload-check.ts'
+import { findingOf, undecided, type Finding, type ViolationKind } from '../../model/finding.ts'
 
 /** A bank's history: its reads, its possible transfers and its definitely failed ones. */
 interface BankHistory {
@@ -37,10 +38,10 @@ export function checkBankHistory(input: WorkloadInput, opening: BankBalances): C
   const malformed = operations.find((op) => isCompletedRead(op) && !hasExactAccounts(op.output, accounts))
   if (malformed !== undefined) {
     const values = { reader: malformed.process, time: timeOf(malformed, formatTime) }
-    return illegalResult(textFor('bank.malformed', values), [malformed])
+    return illegalResult(findingOf('wrong-reply', 'bank.malformed', values), [malformed])
   }
   const bank = parseBankHistory(input, accounts, opening)
-  if (bank.readings.length === 0) return unknownResult(textFor('bank.no-reading'))
+  if (bank.readings.length === 0) return unknownResult(undecided('incomplete-history', 'bank.no-reading'))
   for (const read of bank.readings) {
     const result = checkBalances(bank, read)
     if (result !== null) return result
@@ -48,11 +49,13 @@ export function checkBankHistory(input: WorkloadInput, opening: BankBalances): C
   for (const read of bank.readings) {
     const result = checkRange(bank, read)
     if (result !== null) return result
-    if (!budget.spend()) return unknownResult(limitReachedText(budget))
+    if (!budget.spend()) return unknownResult(limitReached(budget))
   }
   return (
     checkOrder(bank, budget) ??
-    unknownResult(budget.stopped === null ? textFor('bank.overdrafts') : limitReachedText(budget))
+    unknownResult(
+      budget.stopped === null ? undecided('inconclusive', 'bank.overdrafts') : limitReached(budget),
+    )
   )
 }
 
@@ -123,7 +126,7 @@ function checkBalances(
   const fault = findBalanceViolation(source.output as BankBalances, accounts, expected)
   if (fault === null) return null
   const values = { reader: source.process, time: timeOf(source, formatTime), ...fault }
-  return illegalResult(textFor(`bank.${fault.kind}`, values), [source])
+  return illegalResult(findingOf(bankViolationKinds[fault.kind], `bank.${fault.kind}`, values), [source])
 }
 
 /**
@@ -204,7 +207,12 @@ function outOfRangeVerdict(
     suspects.push(failed)
     reasons.push(textFor('bank.reason.failed', transferValues(bank, failed)))
   }
-  const key = lost !== undefined ? 'bank.lost' : failed !== undefined ? 'bank.failed-visible' : 'bank.range'
+  const [kind, key]: [ViolationKind, string] =
+    lost !== undefined
+      ? ['missing-transfer', 'bank.lost']
+      : failed !== undefined
+        ? ['dirty-read', 'bank.failed-visible']
+        : ['wrong-balance', 'bank.range']
   const counterexample = [
     ...(before === null ? [] : [before]),
     ...requiredHere,
@@ -213,7 +221,7 @@ function outOfRangeVerdict(
     read,
   ]
   return illegalResult(
-    textFor(key, {
+    findingOf(kind, key, {
       ...values,
       ...range,
       ...(suspects[0] === undefined ? {} : transferValues(bank, suspects[0])),
@@ -256,9 +264,8 @@ function checkOrder(bank: BankHistory, budget: CheckBudget): CheckResult | null 
           balances: bank.accounts.map((account, i) => `${account} ${balances[i]}`).join(', '),
         }),
       )
-      const message = textFor('bank.order', { count: reads.length })
       return illegalResult(
-        message,
+        findingOf('contradiction', 'bank.order', { count: reads.length }),
         reads.map(({ source }) => source),
         reasons,
       )
@@ -290,7 +297,7 @@ function minimizeReads(bank: BankHistory, placed: number, budget: CheckBudget): 
 }
 
 function illegalResult(
-  message: CatalogueText,
+  finding: Finding,
   operations: readonly RecordedOperation[],
   reasons: readonly CatalogueText[] = [],
 ): CheckResult {
@@ -298,7 +305,7 @@ function illegalResult(
   const indexes = sortedUnique(operations.map(({ index }) => index))
   return {
     answer: 'illegal',
-    sentence: message,
+    ...finding,
     witness: { events: [], operations: indexes, reasons, data: { operations: indexes } },
   }
 }

@@ -1,9 +1,9 @@
 import type { Json } from '../../base/json.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
-import { textFor } from '../../text/catalogue-text.ts'
 import { isBalances, type BankBalances } from './bank-balances.ts'
 import { checkBankHistory } from './bank-history.ts'
 import { unknownResult, workloadCheck } from './workload-check.ts'
+import { undecided } from '../../model/finding.ts'
 
 /**
  * The check of `checkBankHistory` for any bank: each read reflects exactly the transfers before it. The opening
@@ -13,9 +13,11 @@ export const bankOrder = workloadCheck('bank-order', true, (input) => {
   const { operations, initial } = input
   const malformed = operations.find((op) => op.f === 'transfer' && !isTransfer(op.input))
   if (malformed !== undefined)
-    return unknownResult(textFor('bank.strange-transfer', { index: malformed.index }))
+    return unknownResult(undecided('malformed-history', 'bank.strange-transfer', { index: malformed.index }))
   const opening = isBalances(initial) ? initial : findOpeningBalances(operations)
-  return opening === null ? unknownResult(textFor('bank.no-opening')) : checkBankHistory(input, opening)
+  return opening === null
+    ? unknownResult(undecided('unknown-initial-value', 'bank.no-opening'))
+    : checkBankHistory(input, opening)
 })
 
 function findOpeningBalances(operations: readonly RecordedOperation[]): BankBalances | null {

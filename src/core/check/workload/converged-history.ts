@@ -2,12 +2,13 @@ import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { amountOf } from '../linearizable/models/counter.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 import { noFinalReads } from './counter-bounds.ts'
 import { FindingCollector, type CheckFinding, type CheckResult } from '../finding-collector.ts'
 import { isRead, finalReadsOf } from './final-reads.ts'
 import { workloadCheck } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
+import { undecided, type Undecided } from '../../model/finding.ts'
 
 const examplesMax = 5
 
@@ -40,7 +41,7 @@ interface FinalReadGroup {
  */
 export function checkConvergedHistory(objects: readonly FinalReadGroup[]): CheckResult {
   const findings = new FindingCollector<'differ'>(['differ'])
-  let unknownReason: CatalogueText | null = null
+  let unknownReason: Undecided | null = null
   const compared = objects.filter(({ reads }) => new Set(reads.map((op) => op.process)).size > 1)
   if (compared.length === 0) return noFinalReads()
   for (const { name, reads, late } of compared) {
@@ -50,14 +51,14 @@ export function checkConvergedHistory(objects: readonly FinalReadGroup[]): Check
     const other = others.find((op) => !isExplainedBy(late, comparableValue(first), comparableValue(op)))
     if (other !== undefined) findings.add('differ', () => differenceFinding(name, first, other))
     else if (others.length > 0)
-      unknownReason ??= textFor('converged.late', {
+      unknownReason ??= undecided('ambiguous', 'converged.late', {
         key: name,
         first: first.process,
         other: others[0]!.process,
       })
   }
   const data = { keys: compared.length, findings: findings.count('differ') }
-  if (unknownReason !== null) return findings.toResult({ answer: 'unknown', sentence: unknownReason }, data)
+  if (unknownReason !== null) return findings.toResult(unknownReason, data)
   return findings.toResult(
     { answer: 'ok', sentence: textFor('converged.ok', { keys: compared.length }) },
     data,
@@ -108,7 +109,7 @@ function differenceFinding(key: string, first: RecordedOperation, other: Recorde
     difference !== null && (difference['count'] !== 0 || difference['count2'] !== 0)
       ? textFor('converged.lack', { ...names, ...difference })
       : textFor('converged.differ', { ...names, value: canonicalJson(left), value2: canonicalJson(right) })
-  return { sentence: message, operations: [first, other] }
+  return { kind: 'divergence', sentence: message, operations: [first, other] }
 }
 
 /** Counts the elements that each of two replicas has and the other lacks, with a few examples. */

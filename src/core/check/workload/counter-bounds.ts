@@ -1,9 +1,9 @@
-import { textFor } from '../../text/catalogue-text.ts'
 import type { CheckResult } from '../finding-collector.ts'
 import { checkCounterHistory } from './counter-history.ts'
 import { finalReadsOf } from './final-reads.ts'
 import { unknownResult, workloadCheck } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
+import { undecided } from '../../model/finding.ts'
 
 /** Jepsen's `counter` check: every read must lie within the bounds. */
 export const counterBounds = workloadCheck('counter', true, (input) => checkCounterHistory(input))
@@ -21,5 +21,5 @@ export const counterFinalReads = workloadCheck('counter', true, (input) => {
 })
 
 export function noFinalReads(): CheckResult {
-  return unknownResult(textFor('check.no-last-reads'))
+  return unknownResult(undecided('no-evidence', 'check.no-last-reads'))
 }

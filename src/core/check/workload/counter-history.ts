@@ -1,12 +1,13 @@
 import { countWhile } from '../../base/count-while.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { amountOf as changeOf } from '../linearizable/models/counter.ts'
 import { FindingCollector, type CheckFinding, type CheckResult } from '../finding-collector.ts'
 import { finalReadsOf } from './final-reads.ts'
 import { unknownResult, type WorkloadInput } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
+import { findingOf, undecided, type Finding } from '../../model/finding.ts'
 
 type Kind = 'low' | 'high' | 'apart'
 
@@ -29,7 +30,7 @@ export function checkCounterHistory(
   for (const { name, operations: counterOperations } of workloadObjects(operations, 'workload.the-counter')) {
     const updates = new CounterUpdates(counterOperations, typeof initial === 'number' ? initial : 0)
     if (!Number.isSafeInteger(updates.sizes))
-      return unknownResult(textFor('counter.too-large', { sizes: updates.sizes }))
+      return unknownResult(undecided('unsupported', 'counter.too-large', { sizes: updates.sizes }))
     acknowledged += updates.acknowledged
     const checkedReads = counterOperations.filter((op) => isCompletedRead(op) && shouldCheck(op))
     checked += checkedReads.length
@@ -50,7 +51,7 @@ export function checkCounterHistory(
     }
   }
   const data = { acknowledged, reads: checked, outOfBounds: findings.count('low', 'high', 'apart') }
-  if (checked === 0) return unknownResult(textFor('counter.unread'))
+  if (checked === 0) return unknownResult(undecided('incomplete-history', 'counter.unread'))
   const ok = textFor('counter.ok', { acknowledged, reads: checked })
   return findings.toResult({ answer: 'ok', sentence: ok }, data)
 }
@@ -88,16 +89,19 @@ function reportIfOutOfBounds(
     high,
     off: found < low ? low - found : found - high,
   }
-  function sentenceOf(): CatalogueText {
+  function describe(): Finding {
     const observed = { ...values, time: formatTime(read.return) }
-    if (kind === 'high') return textFor('counter.extra', observed)
-    if (updates.isSubsetSum(read) === false) return textFor('counter.no-subset', observed)
+    if (kind === 'high') return findingOf('wrong-count', 'counter.extra', observed)
+    if (updates.isSubsetSum(read) === false) return findingOf('wrong-count', 'counter.no-subset', observed)
     // A decrement that was applied twice looks like a missing increment.
-    if (updates.mayFollowDecrement(read)) return textFor('counter.below', observed)
-    return textFor(isLost ? 'counter.lost' : 'counter.stale', { ...values, time: formatTime(read.call) })
+    if (updates.mayFollowDecrement(read)) return findingOf('wrong-count', 'counter.below', observed)
+    const missed = { ...values, time: formatTime(read.call) }
+    return isLost
+      ? findingOf('lost-write', 'counter.lost', missed)
+      : findingOf('stale-read', 'counter.stale', missed)
   }
   findings.add(kind, () => ({
-    sentence: sentenceOf(),
+    ...describe(),
     operations: kind === 'low' ? [read, ...updates.proveTooLow(read)] : [read, ...updates.proveTooHigh(read)],
   }))
   return true
@@ -118,7 +122,7 @@ function unreachableSumFinding(
     sum: updates.acknowledgedSum,
     count: uncertain.length,
   }
-  return { sentence: textFor('counter.apart', values), operations: [read, ...uncertain] }
+  return { kind: 'wrong-count', sentence: textFor('counter.apart', values), operations: [read, ...uncertain] }
 }
 
 /** One counter's definite and possible updates, with their sums at any time. */

@@ -4,8 +4,14 @@ import { FindingCollector, type CheckFinding } from '../finding-collector.ts'
 import { holdsOf } from './mutual-exclusion.ts'
 import { workloadCheck, type WorkloadInput } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
+import { findingOf } from '../../model/finding.ts'
 
-type Kind = 'token-fell' | 'token-twice' | 'use-late'
+const violationKinds = {
+  'token-fell': 'wrong-order',
+  'token-twice': 'duplicate-id',
+  'use-late': 'stale-token',
+} as const
+type Kind = keyof typeof violationKinds
 
 /** An operation and the token that it received or presented. */
 interface TokenOperation {
@@ -106,5 +112,8 @@ function createFinding(
     token2: current.token,
     time2: formatTime(kind === 'token-twice' ? current.source.return : current.source.call),
   }
-  return { sentence: textFor(`fencing.${kind}`, values), operations: [before.source, current.source] }
+  return {
+    ...findingOf(violationKinds[kind], `fencing.${kind}`, values),
+    operations: [before.source, current.source],
+  }
 }

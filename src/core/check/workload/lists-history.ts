@@ -6,8 +6,15 @@ import { FindingCollector, type CheckResult } from '../finding-collector.ts'
 import { isRead } from './final-reads.ts'
 import type { WorkloadInput } from './workload-check.ts'
 import { workloadObjects, type WorkloadObject } from './workload-object.ts'
+import { findingOf } from '../../model/finding.ts'
 
-type Kind = 'lost' | 'unexpected' | 'duplicate' | 'order'
+const violationKinds = {
+  lost: 'lost-write',
+  unexpected: 'unwritten-value',
+  duplicate: 'duplicate-element',
+  order: 'wrong-order',
+} as const
+type Kind = keyof typeof violationKinds
 
 /**
  * Checks topics that are read whole: every acknowledged append is in every final read (`isFinalRead`), no value is
@@ -88,6 +95,6 @@ function report(
 ): void {
   collector.add(kind, () => {
     const values = { reader: read.process, writer: operations[0]!.process, key: name, value }
-    return { sentence: textFor(`log.${kind}`, values), operations }
+    return { ...findingOf(violationKinds[kind], `log.${kind}`, values), operations }
   })
 }

@@ -1,11 +1,12 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 import { objectName } from '../../text/argument-types.ts'
 import { FindingCollector, type CheckFinding } from '../finding-collector.ts'
 import { workloadCheck } from './workload-check.ts'
 import { textOf } from './workload-object.ts'
+import { undecided, type Undecided } from '../../model/finding.ts'
 
 type MicroOperation = readonly [string, Json, Json]
 
@@ -25,7 +26,7 @@ interface GroupRead {
  */
 export const longFork = workloadCheck('long-fork', false, ({ operations, budget }) => {
   const findings = new FindingCollector<'fork'>(['fork'])
-  let ambiguous: CatalogueText | null = null
+  let ambiguous: Undecided | null = null
   const groups = new Map<string, GroupRead[]>()
   let reads = 0
   for (const op of operations) {
@@ -50,9 +51,7 @@ export const longFork = workloadCheck('long-fork', false, ({ operations, budget 
   }
   const values = { reads, groups: groups.size }
   const fallback =
-    ambiguous === null
-      ? ({ answer: 'ok', sentence: textFor('long-fork.ok', values) } as const)
-      : ({ answer: 'unknown', sentence: ambiguous } as const)
+    ambiguous === null ? ({ answer: 'ok', sentence: textFor('long-fork.ok', values) } as const) : ambiguous
   return findings.toResult(fallback, { ...values, forks: findings.count('fork') })
 })
 
@@ -80,12 +79,12 @@ function seesAllOf(larger: GroupRead, smaller: GroupRead): boolean {
  * Describes two ordered reads that saw different values of a key, or returns null. The key was then written more than
  * once, so the check's assumption does not hold.
  */
-function describeValueConflict(smaller: GroupRead, larger: GroupRead): CatalogueText | null {
+function describeValueConflict(smaller: GroupRead, larger: GroupRead): Undecided | null {
   const keyIndex = smaller.values.findIndex(
     (value, index) => value !== null && canonicalJson(value) !== canonicalJson(larger.values[index]!),
   )
   if (keyIndex < 0) return null
-  return textFor('long-fork.two-values', {
+  return undecided('ambiguous', 'long-fork.two-values', {
     key: objectName(smaller.keys[keyIndex]!),
     first: smaller.source.process,
     value: canonicalJson(smaller.values[keyIndex]!),
@@ -107,5 +106,9 @@ function forkFinding(smaller: GroupRead, larger: GroupRead): CheckFinding {
     other: larger.source.process,
     key2: objectName(smaller.keys[extra]!),
   }
-  return { sentence: textFor('long-fork.fork', values), operations: [smaller.source, larger.source] }
+  return {
+    kind: 'contradiction',
+    sentence: textFor('long-fork.fork', values),
+    operations: [smaller.source, larger.source],
+  }
 }

@@ -132,6 +132,7 @@ function overlapFinding(
   }
   const messageName = first.release === null ? 'kept' : 'overlap'
   return {
+    kind: 'mutual-exclusion',
     sentence: textFor(`mutual-exclusion.${messageName}`, {
       ...values,
       ...(first.release === null ? {} : { time3: formatTime(first.until) }),

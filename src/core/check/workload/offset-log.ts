@@ -4,6 +4,7 @@ import { textFor } from '../../text/catalogue-text.ts'
 import { FindingCollector, type CheckFinding } from '../finding-collector.ts'
 import { Topics, type TopicEntry, type Topic, type TopicStep } from './topic.ts'
 import { workloadCheck } from './workload-check.ts'
+import { findingOf, undecided } from '../../model/finding.ts'
 
 const kinds = [
   'lost',
@@ -78,7 +79,7 @@ export const offsetLog = workloadCheck('log', false, ({ operations, budget }) =>
   return findings.toResult(
     example === undefined
       ? { answer: 'ok', sentence: textFor('offset-log.complete', values) }
-      : { answer: 'unknown', sentence: textFor('offset-log.unobserved', { ...values, ...example }) },
+      : { ...undecided('incomplete-history', 'offset-log.unobserved', { ...values, ...example }) },
     { ...values, ...counts },
   )
 })
@@ -124,6 +125,7 @@ function checkOrigins(topic: Topic, findings: FindingCollector<Kind>): void {
       const { source } = entry
       const values = { key: topic.name, value: topic.textOf(entry.value), reader: source.process }
       return {
+        kind: 'unwritten-value',
         sentence: textFor('offset-log.unexpected', values),
         operations: send === undefined ? [source] : [send, source],
       }
@@ -187,12 +189,27 @@ function skipFinding(topic: Topic, before: TopicEntry, entry: TopicEntry): Check
   const found = pairFinding('poll-skip', topic, before, entry)
   const values = { value3: topic.textOf(skippedEntry!.value), offset3: skippedEntry!.offset }
   return {
+    kind: found.kind,
     sentence: { ...found.sentence, values: { ...found.sentence.values, ...values } },
     operations: [...found.operations, skippedEntry!.source],
   }
 }
 
-function pairFinding(name: string, topic: Topic, first: TopicEntry, other: TopicEntry): CheckFinding {
+const violationKinds = {
+  lost: 'lost-message',
+  'poll-back': 'non-monotonic-read',
+  duplicate: 'duplicate-element',
+  'send-back': 'wrong-order',
+  'poll-skip': 'skipped-message',
+  inconsistent: 'contradiction',
+} as const
+
+function pairFinding(
+  name: keyof typeof violationKinds,
+  topic: Topic,
+  first: TopicEntry,
+  other: TopicEntry,
+): CheckFinding {
   const values = {
     key: topic.name,
     who: first.source.process,
@@ -202,5 +219,8 @@ function pairFinding(name: string, topic: Topic, first: TopicEntry, other: Topic
     value2: topic.textOf(other.value),
     offset2: other.offset,
   }
-  return { sentence: textFor(`offset-log.${name}`, values), operations: [first.source, other.source] }
+  return {
+    ...findingOf(violationKinds[name], `offset-log.${name}`, values),
+    operations: [first.source, other.source],
+  }
 }

@@ -3,11 +3,12 @@ import { countWhile } from '../../base/count-while.ts'
 import type { Json } from '../../base/json.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import { FindingCollector, type CheckResult } from '../finding-collector.ts'
+import { FindingCollector, type CheckFinding, type CheckResult } from '../finding-collector.ts'
 import { quantiles } from './quantiles.ts'
 import { setElements, type SetElements } from './set-elements.ts'
 import type { WorkloadInput } from './workload-check.ts'
 import { workloadObjects } from './workload-object.ts'
+import { findingOf, undecided } from '../../model/finding.ts'
 
 export interface SetCheckOptions {
   /** Whether a read may miss an element that was known before it began, if a later read has it again. */
@@ -17,6 +18,15 @@ export interface SetCheckOptions {
 }
 
 type Kind = 'lost' | 'unexpected' | 'gone' | 'duplicate' | 'stale'
+
+const violationKinds = {
+  lost: 'lost-write',
+  stale: 'stale-read',
+  gone: 'non-monotonic-read',
+  flickered: 'non-monotonic-read',
+  unexpected: 'unwritten-value',
+  duplicate: 'duplicate-element',
+} as const
 
 /** The totals over all elements. */
 interface SetTotals {
@@ -65,7 +75,7 @@ export function checkSetHistory(
   )
 }
 
-const unreadResult = { answer: 'unknown', sentence: textFor('set.unread') } as const
+const unreadResult = { ...undecided('incomplete-history', 'set.unread') } as const
 
 function okText({ findings, acknowledged, neverRead }: SetTotals): CatalogueText {
   const stale = findings.count('stale')
@@ -208,13 +218,16 @@ class SetChecker {
   }
 
   #finding(
-    name: string,
+    name: keyof typeof violationKinds,
     id: number,
     values: CatalogueText['values'],
     operations: readonly RecordedOperation[],
-  ): { sentence: CatalogueText; operations: readonly RecordedOperation[] } {
+  ): CheckFinding {
     const element = canonicalJson(this.#elements.ids.value(id))
-    return { sentence: textFor(`set.${name}`, { key: this.#key, element, ...values }), operations }
+    return {
+      ...findingOf(violationKinds[name], `set.${name}`, { key: this.#key, element, ...values }),
+      operations,
+    }
   }
 
   #addExample(kind: 'lost' | 'stale' | 'unexpected', id: number): void {

@@ -76,7 +76,11 @@ function checkQueue(
   const { undecided, ...reported } = counts
   const fallback =
     undecided > 0
-      ? ({ answer: 'unknown', sentence: textFor('queue.not-drained', { left: undecided }) } as const)
+      ? ({
+          answer: 'unknown',
+          kind: 'incomplete-history',
+          sentence: textFor('queue.not-drained', { left: undecided }),
+        } as const)
       : ({
           answer: 'ok',
           sentence: textFor('queue.ok', { ...reported, duplicated: found.duplicated }),
@@ -131,13 +135,21 @@ function checkItems(
     if (early !== undefined) {
       totals.findings.add('unexpected', () => {
         const values = { key: name, value: textOf(id), reader: early.process, time: formatTime(early.return) }
-        return { sentence: textFor('queue.unexpected', values), operations: [...failed, early] }
+        return {
+          kind: 'unwritten-value',
+          sentence: textFor('queue.unexpected', values),
+          operations: [...failed, early],
+        }
       })
     } else if (dequeued.length > enqueued.length) {
       totals.findings.add('duplicate', () => {
         const values = { key: name, value: textOf(id), taken: dequeued.length, given: enqueued.length }
         const extraDequeues = dequeued.slice(0, enqueued.length + 1)
-        return { sentence: textFor('queue.duplicate', values), operations: [...enqueued, ...extraDequeues] }
+        return {
+          kind: 'duplicate-element',
+          sentence: textFor('queue.duplicate', values),
+          operations: [...enqueued, ...extraDequeues],
+        }
       })
     }
     totals.recovered += Math.max(0, Math.min(dequeued.length, enqueued.length) - acknowledged)
@@ -188,6 +200,7 @@ function checkLoss(
       // Each uncertain dequeue may have taken one of the items, so the counterexample needs all of them.
       const missed = possibleConsumers.length === 0 ? [enqueue] : lost.map((op) => op.enqueue)
       return {
+        kind: 'lost-message',
         sentence: textFor('queue.lost', values),
         operations: [...missed, ...possibleConsumers, lastEmptyDequeue!],
       }

@@ -26,6 +26,7 @@ export const uniqueIds = workloadCheck('unique-ids', false, ({ operations, forma
       time2: formatTime(op.return),
     }
     findings.add('duplicate', () => ({
+      kind: 'duplicate-id',
       sentence: textFor('unique-ids.duplicate', values),
       operations: [before, op],
     }))

@@ -2,16 +2,16 @@ import type { Json } from '../../base/json.ts'
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
 import { toRecordedHistory } from '../../history/recorded-operation.ts'
 import { checkInfoOf } from '../../model/check-table.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
-import { limitReachedText } from '../limit-messages.ts'
+import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import type { HistoryCheck } from '../history/history-check.ts'
 import { validateHistory } from '../linearizable/validate-history.ts'
 import { ProcessTies, withTieReason, type Retimed } from '../process-ties.ts'
 import { timeText } from '../time-text.ts'
 import type { CheckResult } from '../finding-collector.ts'
+import { undecided, type Undecided } from '../../model/finding.ts'
 
 /** The input of a workload checker. An operation of unknown outcome returns at Infinity, whatever was recorded. */
 export interface WorkloadInput {
@@ -43,7 +43,7 @@ export function workloadCheck(check: string, needsTimes: boolean, checker: Workl
         ? checkWithTies(check, checker, history, budget)
         : runChecker(check, checker, needsTimes ? withoutTimes(history) : history, budget)
     if (isTimed || !needsTimes || verdict.answer !== 'ok') return verdict
-    return { ...verdict, answer: 'unknown', sentence: textFor('check.assumption.no-order') }
+    return { ...verdict, ...undecided('no-real-time', 'check.assumption.no-order') }
   }
 }
 
@@ -91,7 +91,9 @@ function checkWithTies(
   }
   const isUndecided =
     checkInfoOf(check).searchesOrder === true && !ties.isExact && !isStrongerOk && verdict.answer === 'ok'
-  return isUndecided ? { check, ...unknownResult(textFor('check.process-order.undecided')) } : verdict
+  return isUndecided
+    ? { check, ...unknownResult(undecided('inconclusive', 'check.process-order.undecided')) }
+    : verdict
 }
 
 function runChecker(
@@ -110,7 +112,7 @@ function runChecker(
     budget,
   }
   const result = budget.spend(Math.ceil(operations.length / 100)) ? checker(input) : null
-  return { check, ...(result ?? unknownResult(limitReachedText(budget))) }
+  return { check, ...(result ?? unknownResult(limitReached(budget))) }
 }
 
 function withoutTimes(history: RecordedHistory): RecordedHistory {
@@ -119,6 +121,6 @@ function withoutTimes(history: RecordedHistory): RecordedHistory {
 }
 
 /** Returns an `unknown` result with its reason. */
-export function unknownResult(reason: CatalogueText): CheckResult {
-  return { answer: 'unknown', sentence: reason, witness: noWitness }
+export function unknownResult(reason: Undecided): CheckResult {
+  return { ...reason, witness: noWitness }
 }

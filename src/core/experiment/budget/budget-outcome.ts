@@ -1,7 +1,6 @@
 /** Compares a run with the fault budget of its schedule. */
 import type { Measures } from '../../measure/measures.ts'
 import { isLivenessCheck } from '../../model/check-table.ts'
-import { verdictReason } from '../../model/verdict-reason.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { FaultBudget } from './fault-budget.ts'
@@ -30,7 +29,7 @@ export function budgetOutcome(
   const isBeyond = budget.kind === 'beyond-fault-model'
   if (answers.includes('illegal')) return isBeyond ? outcome(null, 'broke') : outcome(false, 'broken')
   if (liveness.answer === 'illegal') return outcome(false, 'stopped')
-  if (verdictReason(liveness) === 'host-overloaded') return outcome(null, 'busy')
+  if (liveness.kind === 'host-overloaded') return outcome(null, 'busy')
   if (longestUs === 0 && isNeverServed(measures)) return outcome(null, 'unserved')
   if (budget.kind === 'must-survive' && liveness.answer === 'unknown')
     return outcome(null, isNeverServed(measures) ? 'unserved' : 'unknown')

@@ -1,11 +1,12 @@
 /** The bounded-liveness check. */
 import type { Measures } from '../../measure/measures.ts'
-import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 import { isLivenessCheck } from '../../model/check-table.ts'
-import { noWitness, type Answer, type Verdict } from '../../model/verdict.ts'
+import { noWitness, type Verdict } from '../../model/verdict.ts'
 import { budgetOf } from '../all-faults.ts'
 import type { Experiment } from '../experiment.ts'
 import type { FaultBudget } from './fault-budget.ts'
+import { findingOf, undecided, type Conclusion } from '../../model/finding.ts'
 
 /** A period in which clients waited and no request succeeded. */
 interface Stall {
@@ -48,10 +49,9 @@ export function checkLiveness({ pauseMsMax }: FaultBudget, measures: Measures): 
   const { stalls } = measures
   const longestUs = stalls.reduce((max, { fromUs, untilUs }) => Math.max(max, untilUs - fromUs), 0)
   const boundUs = (pauseMsMax ?? Infinity) * 1000
-  const verdict = (answer: Answer, key: string, values: CatalogueText['values'] = {}): Verdict => ({
+  const verdict = (conclusion: Conclusion): Verdict => ({
     check: 'liveness',
-    answer,
-    sentence: textFor(`liveness.${key}`, values),
+    ...conclusion,
     witness: { ...noWitness, data: { boundMs: pauseMsMax ?? null, longestStallMs: longestUs / 1000 } },
   })
   const bound = secondsOf(boundUs)
@@ -59,21 +59,25 @@ export function checkLiveness({ pauseMsMax }: FaultBudget, measures: Measures): 
     const overdue = splitAtFaults(stall, measures).find(({ fromUs, untilUs }) => untilUs - fromUs > boundUs)
     if (overdue === undefined) continue
     const values = { seconds: secondsOf(stall.untilUs - stall.fromUs), from: secondsOf(stall.fromUs), bound }
-    if (measures.processorWaitMs !== undefined) return verdict('unknown', 'busy', values)
-    return { ...verdict('illegal', 'stalled', values), atUs: Math.round(overdue.fromUs + boundUs) }
+    if (measures.processorWaitMs !== undefined)
+      return verdict(undecided('host-overloaded', 'liveness.busy', values))
+    return {
+      ...verdict({ answer: 'illegal', ...findingOf('unavailability', 'liveness.stalled', values) }),
+      atUs: Math.round(overdue.fromUs + boundUs),
+    }
   }
   const { ok, fail, info } = measures.operations
-  if (ok + fail + info === 0) return verdict('unknown', 'noRequests')
+  if (ok + fail + info === 0) return verdict(undecided('incomplete-history', 'liveness.noRequests'))
   if (isNeverServed(measures))
     return pauseMsMax === undefined
-      ? verdict('unknown', 'unbounded.never')
-      : verdict('unknown', 'never', { bound })
-  if (stalls.length === 0) return verdict('ok', 'steady')
+      ? verdict(undecided('not-required', 'liveness.unbounded.never'))
+      : verdict(undecided('incomplete-history', 'liveness.never', { bound }))
+  if (stalls.length === 0) return verdict({ answer: 'ok', sentence: textFor('liveness.steady') })
   const seconds = secondsOf(longestUs)
   const ending = stalls.at(-1)?.isOpen === true ? 'open' : 'resumed'
   return pauseMsMax === undefined
-    ? verdict('unknown', `unbounded.${ending}`, { seconds })
-    : verdict('ok', ending, { seconds, bound })
+    ? verdict(undecided('not-required', `liveness.unbounded.${ending}`, { seconds }))
+    : verdict({ answer: 'ok', sentence: textFor(`liveness.${ending}`, { seconds, bound }) })
 }
 
 /** Whether no request succeeded while the workload ran. */

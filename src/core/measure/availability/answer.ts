@@ -1,14 +1,5 @@
 import type { EventOf } from '../../trace/event.ts'
-
-/** Rejections that a working system returns: the application's rules, and aborts by concurrency control. */
-const decisions: ReadonlySet<string | null> = new Set([
-  'insufficient funds',
-  'no such account',
-  'declined',
-  'locked',
-  'late',
-])
-const maelstromConflict = 'error 30 (txn-conflict)'
+import { isDecision } from '../../model/rejection.ts'
 
 /**
  * Whether the system answered a request. Every other failure (no leader, connection refused, an open circuit breaker,
@@ -16,5 +7,5 @@ const maelstromConflict = 'error 30 (txn-conflict)'
  */
 export function isAnswer({ outcome, reason }: Pick<EventOf<'completed'>, 'outcome' | 'reason'>): boolean {
   if (outcome !== 'fail') return outcome === 'ok'
-  return decisions.has(reason) || reason?.startsWith(maelstromConflict) === true
+  return reason !== null && isDecision(reason)
 }

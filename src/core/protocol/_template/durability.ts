@@ -1,6 +1,7 @@
 import { row } from '../../model/durable.ts'
 import type { Response } from '../../model/envelope.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 
 /** The state that must be durable before each message is sent. */
 export const durability: readonly DurabilityRule[] = [
@@ -11,7 +12,7 @@ export const durability: readonly DurabilityRule[] = [
       const { seq, reply } = message as Response
       if (reply.kind !== 'done') return null
       const session = row(disk, 'sessions', client) as { seq: number } | null
-      return (session?.seq ?? 0) >= seq ? null : `operation ${seq} of ${client}`
+      return (session?.seq ?? 0) >= seq ? null : textFor('durable-state.operation', { a: seq, b: client })
     },
   },
 ]

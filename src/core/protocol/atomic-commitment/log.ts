@@ -8,6 +8,7 @@ import { txidText } from '../../text/argument-types.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { MessageOf } from './messages.ts'
 import type { AnyNode, AnyParticipant } from './state.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 
 /**
  * Forces a log record to disk, together with all unforced writes so far. Writing those separately would delay every
@@ -57,7 +58,7 @@ export function forgetBelowFloor({ durable, volatile }: AnyParticipant): Durable
 export function durabilityRule<M extends Message>(
   message: M['type'],
   rule: string,
-  missing: (message: M, disk: DiskImage, to: string) => string | null,
+  missing: (message: M, disk: DiskImage, to: string) => CatalogueText | null,
 ): DurabilityRule {
   return { message, rule, missing: (sent, disk, _sender, to) => missing(sent as M, disk, to) }
 }
@@ -71,36 +72,42 @@ export function hasRecord(disk: DiskImage, table: string, txid: Txid): boolean {
 export function incarnationMissing(
   { life }: Message & { readonly life: number },
   disk: DiskImage,
-): string | null {
-  return Number(row(disk, 'node', 'life') ?? 0) >= life ? null : `life ${life}`
+): CatalogueText | null {
+  return Number(row(disk, 'node', 'life') ?? 0) >= life ? null : textFor('durable-state.life', { a: life })
 }
 
-export function epochMissing({ txid }: TransactionMessage, disk: DiskImage): string | null {
+export function epochMissing({ txid }: TransactionMessage, disk: DiskImage): CatalogueText | null {
   const epoch = Number(required(txid.split('.')[0], `${txid} names no epoch.`))
-  return Number(row(disk, 'node', 'life') ?? 0) >= epoch ? null : `epoch ${epoch}`
+  return Number(row(disk, 'node', 'life') ?? 0) >= epoch ? null : textFor('durable-state.epoch', { a: epoch })
 }
 
 /** A yes vote requires the PREPARED record, or the record of its outcome. */
-export function voteMissing(message: MessageOf<'Vote'>, disk: DiskImage): string | null {
+export function voteMissing(message: MessageOf<'Vote'>, disk: DiskImage): CatalogueText | null {
   const { txid, vote } = message
   const isPrepared = hasRecord(disk, 'prepared', txid) || hasRecord(disk, 'decisions', txid)
   return vote === 'yes' && !isPrepared
-    ? `PREPARED record of ${txidText(txid)}`
+    ? textFor('durable-state.stageRecord', { a: 'PREPARED', b: txidText(txid) })
     : incarnationMissing(message, disk)
 }
 
 /** A participant's COMMIT record. */
-export function commitMissing({ txid }: TransactionMessage, disk: DiskImage): string | null {
+export function commitMissing({ txid }: TransactionMessage, disk: DiskImage): CatalogueText | null {
   const floor = row(disk, 'node', 'floor')
   const hasEnded = typeof floor === 'string' && compareTxids(txid, floor) < 0
-  return hasEnded || hasRecord(disk, 'decisions', txid) ? null : `COMMIT record of ${txidText(txid)}`
+  return hasEnded || hasRecord(disk, 'decisions', txid)
+    ? null
+    : textFor('durable-state.stageRecord', { a: 'COMMIT', b: txidText(txid) })
 }
 
 /** A success requires the coordinator's COMMIT record. Reads and rejections depend on no durable state. */
-export function responseMissing({ reply, seq }: Response, disk: DiskImage, client: string): string | null {
+export function responseMissing(
+  { reply, seq }: Response,
+  disk: DiskImage,
+  client: string,
+): CatalogueText | null {
   if (reply.kind !== 'done' || reply.value !== null) return null
   const records = [...(disk.get('commits')?.values() ?? [])] as unknown as { client: string; seq: number }[]
   return records.some((record) => record.client === client && record.seq === seq)
     ? null
-    : `COMMIT record of the transfer ${client}/${seq}`
+    : textFor('durable-state.transfer', { a: `${client}/${seq}` })
 }

@@ -3,6 +3,7 @@ import type { Change, Write } from '../../model/bank.ts'
 import type { ClientId, NodeId } from '../../model/identity.ts'
 import type { BlockedNote, RoleNote } from '../../model/note.ts'
 import type { Txid } from '../../model/transaction-id.ts'
+import type { DecisionCode } from '../../model/rejection.ts'
 
 export type Vote = 'yes' | 'no' | 'read-only'
 export type Decision = 'commit' | 'abort'
@@ -14,10 +15,7 @@ export type Decision = 'commit' | 'abort'
  * protocol found all participants uncertain. `declined`: a random no vote (`voteNoPercent`), which is not retried.
  */
 export type AbortReason =
-  | 'insufficient funds'
-  | 'declined'
-  | 'locked'
-  | 'late'
+  | Extract<DecisionCode, 'insufficient funds' | 'declined' | 'locked' | 'late'>
   | 'earlier life'
   | 'given up'
   | 'no vote in time'

@@ -14,6 +14,7 @@ import type { Config } from '../contract.ts'
 import { send, sendEarly, sendReply, sendReplyEarly } from '../effects.ts'
 import type { CommitmentMessage, CommitmentNote, Decision, MessageOf, Vote, VoteRequest } from './messages.ts'
 import type { VotingRules } from './mutants.ts'
+import type { RequestCells } from '../../model/node-view.ts'
 
 /** The configuration as both protocols use it. Times in whole microseconds. */
 export interface VotingSettings {
@@ -78,10 +79,9 @@ export interface AnyNode<M extends Message = CommitmentMessage, N extends Note =
   effects: { readonly push: (effect: Effect<M, N>) => unknown }
 }
 
-export interface RecentTransaction {
+export interface RecentTransaction extends RequestCells {
   readonly txid: Txid
   readonly decision: Decision
-  readonly text: string
 }
 
 export const recentMax = 50

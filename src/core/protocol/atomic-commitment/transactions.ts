@@ -7,7 +7,7 @@ import { changesOf, type Change } from '../../model/bank.ts'
 import type { NodeId } from '../../model/identity.ts'
 import type { Input } from '../../model/input.ts'
 import type { Operation } from '../../model/operation.ts'
-import { requestText } from '../../model/operation-text.ts'
+import { requestCells } from '../../model/operation-text.ts'
 import type { Txid } from '../../model/transaction-id.ts'
 import { cancelTimer, note, sendReplyEarly, setTimer } from '../effects.ts'
 import {
@@ -191,7 +191,7 @@ export function noteDecision(
   const { txid, text } = transaction
   node.volatile.underWay.delete(txid)
   note(node, { kind: 'decided', txid, decision, at: 'coordinator', ...cause, writes: [] })
-  addRecent(node, { txid, decision, text: requestText(text, transaction) })
+  addRecent(node, { txid, decision, ...requestCells(text, transaction) })
 }
 
 /** Ends an aborted or read-only transaction at its decision, without a log record or acknowledgements. */

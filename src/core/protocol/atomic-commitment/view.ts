@@ -1,6 +1,6 @@
 /** The node view that both protocols share. Each adds its own reason for blocking. */
 import { abbreviateStore, type LogRow, type NodeView } from '../../model/node-view.ts'
-import { requestText } from '../../model/operation-text.ts'
+import { requestCells } from '../../model/operation-text.ts'
 import { txidText } from '../../text/argument-types.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { type Txid } from '../../model/transaction-id.ts'
@@ -41,7 +41,7 @@ export function coordinatorView(node: AnyCoordinator): NodeView {
       open.map((transaction) => ({
         index: transaction.txid,
         epoch: transaction.phase,
-        text: requestText(transaction.text, transaction),
+        ...requestCells(transaction.text, transaction),
         status: 'tentative',
       })),
     ),
@@ -110,10 +110,10 @@ export function blockedTransactionsOf<D extends Uncertainty>({ volatile }: AnyPa
 }
 
 function logOf({ recent }: AnyNode, open: readonly LogRow[]): LogRow[] {
-  const ended = recent.map(({ txid, decision, text }): LogRow => ({
+  const ended = recent.map(({ txid, decision, ...cells }): LogRow => ({
     index: txid,
     epoch: decision === 'commit' ? 'COMMITTED' : 'ABORTED',
-    text,
+    ...cells,
     status: decision === 'commit' ? 'applied' : 'decided',
   }))
   return [...ended, ...open].slice(-recentMax).map((row) => ({ ...row, index: txidText(String(row.index)) }))

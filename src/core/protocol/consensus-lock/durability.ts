@@ -2,6 +2,7 @@ import { row } from '../../model/durable.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { MessageOf } from './messages.ts'
 import { nested, sessionNumberOf } from './state.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 
 /**
  * The state that must be durable before each message is sent: Raft's rules for the lock service, the resource's
@@ -18,7 +19,7 @@ export const durability: readonly DurabilityRule[] = [
       // A later holder may have written meanwhile.
       const isDurable =
         stored !== null && (stored.highest > token || (stored.highest === token && stored.value === value))
-      return isDurable ? null : `${key} = ${value} with token ${token}`
+      return isDurable ? null : textFor('durable-state.fencedValue', { a: key, b: value, c: token })
     },
   },
   {
@@ -28,7 +29,9 @@ export const durability: readonly DurabilityRule[] = [
       const { key, token } = message as MessageOf<'Value'>
       if (token === 0) return null
       const stored = row(disk, 'cells', key) as { highest: number } | null
-      return (stored?.highest ?? 0) >= token ? null : `highest token ${token} of ${key}`
+      return (stored?.highest ?? 0) >= token
+        ? null
+        : textFor('durable-state.highestToken', { a: token, b: key })
     },
   },
   {
@@ -38,7 +41,9 @@ export const durability: readonly DurabilityRule[] = [
       const { request, from } = message as MessageOf<'Ask'>
       if (from !== sender) return null
       const number = sessionNumberOf(request.session)
-      return Number(row(disk, 'worker', 'session') ?? 0) >= number ? null : `session number ${number}`
+      return Number(row(disk, 'worker', 'session') ?? 0) >= number
+        ? null
+        : textFor('durable-state.session', { a: number })
     },
   },
   ...nested.durability((rule) => `CL-1 ${rule}`),

@@ -9,6 +9,7 @@ import type { TraceEvent } from '../../trace/event.ts'
 import { persist } from '../effects.ts'
 import type { MessageOf } from './messages.ts'
 import { recentMax, tables, type DynamoNode } from './state.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 
 export function hintKey(owner: NodeId, key: string): string {
   return `${owner}/${key}`
@@ -67,10 +68,12 @@ export const durability: readonly DurabilityRule[] = [
   },
 ]
 
-function missingDots(stored: Json, dots: readonly Dot[], key: string): string | null {
+function missingDots(stored: Json, dots: readonly Dot[], key: string): CatalogueText | null {
   const siblings = (stored === null || damageOf(stored) !== null ? [] : stored) as unknown as Siblings
   const missing = dots.filter((dot) => !hasSeen(siblings, dot))
-  return missing.length === 0 ? null : `version ${missing.map((dot) => dot.join(' ')).join(', ')} of ${key}`
+  return missing.length === 0
+    ? null
+    : textFor('durable-state.version', { a: missing.map((dot) => dot.join(' ')).join(', '), b: key })
 }
 
 export function siblingsOnDisk(disk: DiskImage, table: string): Map<string, Siblings> {

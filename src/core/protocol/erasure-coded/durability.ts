@@ -5,6 +5,7 @@ import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import { compareTags, fragmentWith, tagText } from './fragments.ts'
 import type { MessageOf } from './messages.ts'
 import { emptyShare, type Share } from './state.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 
 export const durability: readonly DurabilityRule[] = [
   {
@@ -14,7 +15,7 @@ export const durability: readonly DurabilityRule[] = [
       const { key, tag } = message as MessageOf<'PreWritten'>
       const { finalized, fragments } = shareOn(disk, key)
       const isStored = fragmentWith(fragments, tag) !== undefined || compareTags(finalized, tag) > 0
-      return isStored ? null : `fragment ${tagText(tag)} of ${key}`
+      return isStored ? null : textFor('durable-state.fragment', { a: tagText(tag), b: key })
     },
   },
   {
@@ -22,7 +23,9 @@ export const durability: readonly DurabilityRule[] = [
     rule: 'EC-3',
     missing(message, disk) {
       const { key, tag } = message as MessageOf<'Finalized'>
-      return compareTags(shareOn(disk, key).finalized, tag) >= 0 ? null : `label ${tagText(tag)} of ${key}`
+      return compareTags(shareOn(disk, key).finalized, tag) >= 0
+        ? null
+        : textFor('durable-state.label', { a: tagText(tag), b: key })
     },
   },
 ]

@@ -5,6 +5,7 @@ import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import { note, persist, send } from '../effects.ts'
 import type { Cell, Lease, LeaseLockNote, MessageOf } from './messages.ts'
 import type { Resource, Store } from './state.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 
 /** A lock's change is noted only once it is durable, because a crash could undo it before. */
 export function onLeaseDurable(store: Store, leaseNote: LeaseLockNote): void {
@@ -42,10 +43,10 @@ function leaseOnDisk(disk: DiskImage, lock: string): Lease | null {
 }
 
 /** A later version satisfies the rule too. */
-function cellMissing(message: Message, disk: DiskImage): string | null {
+function cellMissing(message: Message, disk: DiskImage): CatalogueText | null {
   const { key, version } = message as MessageOf<'Stored' | 'Value'>
   const cell = row(disk, 'cells', key) as unknown as Cell | null
-  return (cell?.version ?? 0) >= version ? null : `version ${version} of ${key}`
+  return (cell?.version ?? 0) >= version ? null : textFor('durable-state.version', { a: version, b: key })
 }
 
 export const durability: readonly DurabilityRule[] = [
@@ -55,7 +56,9 @@ export const durability: readonly DurabilityRule[] = [
     missing(message, disk) {
       const { lock, owner, token } = message as MessageOf<'Granted'>
       // A later holder's record satisfies the rule too, because the reply may have waited behind it.
-      return (leaseOnDisk(disk, lock)?.token ?? 0) >= token ? null : `the lease of ${owner} on ${lock}`
+      return (leaseOnDisk(disk, lock)?.token ?? 0) >= token
+        ? null
+        : textFor('durable-state.lease', { a: owner, b: lock })
     },
   },
   {
@@ -65,7 +68,9 @@ export const durability: readonly DurabilityRule[] = [
       const { lock, owner, token } = message as MessageOf<'Released'>
       const lease = leaseOnDisk(disk, lock)
       // A duplicated request may have been granted the lock once more meanwhile.
-      return lease?.owner === owner && lease.token <= token ? `the release of ${lock} by ${owner}` : null
+      return lease?.owner === owner && lease.token <= token
+        ? textFor('durable-state.release', { a: lock, b: owner })
+        : null
     },
   },
   { message: 'Stored', rule: 'LL-6', missing: cellMissing },
@@ -76,7 +81,9 @@ export const durability: readonly DurabilityRule[] = [
     missing(message, disk) {
       const { key, highest } = message as MessageOf<'Fenced'>
       const cell = row(disk, 'cells', key) as { highest: number } | null
-      return (cell?.highest ?? 0) >= highest ? null : `highest token ${highest} of ${key}`
+      return (cell?.highest ?? 0) >= highest
+        ? null
+        : textFor('durable-state.highestToken', { a: highest, b: key })
     },
   },
 ]

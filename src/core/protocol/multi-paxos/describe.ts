@@ -1,6 +1,12 @@
 import { ballotNumber, ballotText } from '../../model/ballot.ts'
-import { abbreviateStore, type LogRow, type NodeView, type RoleShape } from '../../model/node-view.ts'
-import { requestText } from '../../model/operation-text.ts'
+import {
+  abbreviateStore,
+  type LogRow,
+  type NodeView,
+  type RoleShape,
+  type RequestCells,
+} from '../../model/node-view.ts'
+import { requestCells } from '../../model/operation-text.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Command } from './messages.ts'
 import { isIsolated, type PaxosState } from './state.ts'
@@ -78,15 +84,15 @@ function logRows(state: PaxosState, last: number): LogRow[] {
     rows.push({
       index: slot,
       epoch: ballot === undefined ? '' : ballot === null ? '✓' : ballotText(ballot),
-      text: vote !== undefined ? commandText(vote.command) : lost === undefined ? '' : '???',
+      ...(vote === undefined ? { text: lost === undefined ? '' : '???' } : commandCells(vote.command)),
       status,
     })
   }
   return rows.reverse()
 }
 
-function commandText(command: Command): string {
-  return command === null ? 'no-op' : requestText(command.operation, command)
+function commandCells(command: Command): RequestCells {
+  return command === null ? { text: 'no-op' } : requestCells(command.operation, command)
 }
 
 function problemOf(state: PaxosState): CatalogueText | null {

@@ -9,6 +9,7 @@ import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { UnrepairedRows } from '../../trace/unrepaired-rows.ts'
 import { sameCommand, type MessageOf, type Vote, type VoteId } from './messages.ts'
 import type { Snapshot } from './state.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 
 /**
  * MPAXOS-15, Lamport's "stable storage": a ballot, a promise and a vote are durable before they are sent. Client
@@ -50,32 +51,32 @@ export function snapshotSlotOf(disk: DiskImage): number {
   return (readRedundantRow(disk, 'snapshot', 'latest') as Pick<Snapshot, 'slot'> | null)?.slot ?? 0
 }
 
-function ballotMissing(message: { readonly ballot: Ballot }, disk: DiskImage): string | null {
+function ballotMissing(message: { readonly ballot: Ballot }, disk: DiskImage): CatalogueText | null {
   const { maxRound } = acceptorOf(disk)
   const { ballot } = message
   return maxRound >= ballot.round
     ? null
-    : `maxRound is ${maxRound} on disk, not ${ballot.round} of ballot ${ballotText(ballot)}`
+    : textFor('durable-state.round', { a: maxRound, b: ballot.round, c: ballotText(ballot) })
 }
 
-function promiseMissing(message: Message, disk: DiskImage): string | null {
+function promiseMissing(message: Message, disk: DiskImage): CatalogueText | null {
   const { ballot } = message as MessageOf<'Promise'>
   const { promised } = acceptorOf(disk)
   return compareBallots(promised, ballot) >= 0
     ? null
-    : `promised is ${ballotText(promised)} on disk, not ${ballotText(ballot)}`
+    : textFor('durable-state.promised', { a: ballotText(promised), b: ballotText(ballot) })
 }
 
-function votesMissing(message: Message, disk: DiskImage): string | null {
+function votesMissing(message: Message, disk: DiskImage): CatalogueText | null {
   const { ballot, fromSlot, toSlot } = message as MessageOf<'Accepted'>
   const covered = snapshotSlotOf(disk)
   for (let slot = Math.max(fromSlot, covered + 1); slot <= toSlot; slot++) {
     const vote = row(disk, 'slots', slot) as Vote | null
-    if (vote === null) return `slot ${slot} is empty on disk`
-    if (damageOf(vote) !== null) return `slot ${slot} is damaged on disk`
+    if (vote === null) return textFor('durable-state.emptySlot', { a: slot })
+    if (damageOf(vote) !== null) return textFor('durable-state.damagedSlot', { a: slot })
     // Ballot null: the value is known to be chosen, which is more than a vote.
     if (vote.ballot !== null && compareBallots(vote.ballot, ballot) < 0) {
-      return `slot ${slot} holds a vote of ballot ${ballotText(vote.ballot)} on disk, not ${ballotText(ballot)}`
+      return textFor('durable-state.slotVote', { a: slot, b: ballotText(vote.ballot), c: ballotText(ballot) })
     }
   }
   return promiseMissing(message, disk)

@@ -2,6 +2,7 @@ import { row, type DiskImage } from '../../model/durable.ts'
 import { countOf, descends, type VersionVector } from '../../model/version-vector.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { MultiPrimaryMessage } from './messages.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 
 type MessageOf<T extends MultiPrimaryMessage['type']> = MultiPrimaryMessage & { readonly type: T }
 
@@ -15,7 +16,9 @@ export const durability: readonly DurabilityRule[] = [
     rule: 'MMP-1',
     missing(message, disk) {
       const { actor, counter } = (message as MessageOf<'Update'>).update
-      return countOf(deliveredOnDisk(disk), actor) >= counter ? null : `update ${counter} of ${actor}`
+      return countOf(deliveredOnDisk(disk), actor) >= counter
+        ? null
+        : textFor('durable-state.update', { a: counter, b: actor })
     },
   },
   {
@@ -38,6 +41,8 @@ function deliveredOnDisk(disk: DiskImage): VersionVector {
   return (row(disk, 'vector', 'delivered') ?? {}) as VersionVector
 }
 
-function updatesMissing(disk: DiskImage, vector: VersionVector): string | null {
-  return descends(deliveredOnDisk(disk), vector) ? null : `the updates ${JSON.stringify(vector)}`
+function updatesMissing(disk: DiskImage, vector: VersionVector): CatalogueText | null {
+  return descends(deliveredOnDisk(disk), vector)
+    ? null
+    : textFor('durable-state.updates', { a: JSON.stringify(vector) })
 }

@@ -1,5 +1,5 @@
-import type { LogRow, NodeView } from '../../model/node-view.ts'
-import { requestText } from '../../model/operation-text.ts'
+import type { LogRow, NodeView, RequestCells } from '../../model/node-view.ts'
+import { requestCells } from '../../model/operation-text.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { RequestOrNull } from './messages.ts'
 import { isPrimary, timeoutWithBackoff, primaryOf, type Entry, type PbftState } from './state.ts'
@@ -102,16 +102,17 @@ function logRows(state: PbftState, last: number): LogRow[] {
     const phase = phaseOf(entry, true)
     rows.push({
       index: seq,
-      epoch: `${order.view} · ${phase === '–' ? 'prepared' : phase}`,
-      text: formatRequest(order.request),
+      epoch: String(order.view),
+      phase: phase === '–' ? 'prepared' : phase,
+      ...orderCells(order.request),
       status,
     })
   }
   return rows.reverse()
 }
 
-function formatRequest(order: RequestOrNull): string {
-  return order === null ? 'null' : requestText(order.operation, order)
+function orderCells(order: RequestOrNull): RequestCells {
+  return order === null ? { text: 'null' } : requestCells(order.operation, order)
 }
 
 function problemOf(state: PbftState): CatalogueText | null {

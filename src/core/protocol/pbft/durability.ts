@@ -4,6 +4,7 @@ import type { Message } from '../../model/message.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { Checkpoint, Commit, NewView, PrePrepare, Prepare, ViewChange } from './messages.ts'
 import type { Durable, Entry, EntryId, PrePrepareId, Snapshot, StableCheckpoint } from './state.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 
 type Row = Pick<Entry, 'accepted' | 'prepared'>
 
@@ -45,39 +46,45 @@ function viewOf(disk: DiskImage): number {
   return (row(disk, 'replica', 'self') as unknown as { readonly view: number } | null)?.view ?? 0
 }
 
-function acceptedMissing(message: Message, disk: DiskImage, sender: string): string | null {
+function acceptedMissing(message: Message, disk: DiskImage, sender: string): CatalogueText | null {
   const { from, view, seq, digest } = message as PrePrepare | Prepare
   if (from !== sender || seq <= stableSeq(disk)) return null
   const accepted = (row(disk, 'log', seq) as unknown as Row | null)?.accepted ?? null
   if (accepted?.view === view && accepted.digest === digest) return null
   // A later view on disk supersedes the earlier ones, in which nothing more will be accepted.
   if (viewOf(disk) > view) return null
-  return `sequence number ${seq} has ${textOf(accepted)} on disk, not ${digest} of view ${view}`
+  return accepted === null
+    ? textFor('durable-state.noRequest', { a: seq, b: digest, c: view })
+    : textFor('durable-state.request', { a: seq, b: accepted.digest, c: accepted.view, d: digest, e: view })
 }
 
-function preparedMissing(message: Message, disk: DiskImage, sender: string): string | null {
+function preparedMissing(message: Message, disk: DiskImage, sender: string): CatalogueText | null {
   const { from, view, seq, digest } = message as Commit
   if (from !== sender || seq <= stableSeq(disk)) return null
   const prepared = (row(disk, 'log', seq) as unknown as Row | null)?.prepared?.prePrepare ?? null
   if (prepared?.view === view && prepared.digest === digest) return null
   if (prepared !== null && prepared.view > view) return null
-  return `sequence number ${seq} has the certificate of ${textOf(prepared)} on disk, not of ${digest} in view ${view}`
+  return prepared === null
+    ? textFor('durable-state.noCertificate', { a: seq, b: digest, c: view })
+    : textFor('durable-state.certificate', {
+        a: seq,
+        b: prepared.digest,
+        c: prepared.view,
+        d: digest,
+        e: view,
+      })
 }
 
-function snapshotMissing(message: Message, disk: DiskImage, sender: string): string | null {
+function snapshotMissing(message: Message, disk: DiskImage, sender: string): CatalogueText | null {
   const { from, seq, digest } = message as Checkpoint
   if (from !== sender || seq < stableSeq(disk)) return null
   const snapshot = row(disk, 'snapshots', seq) as unknown as Snapshot | null
-  return snapshot?.digest === digest ? null : `the state at ${seq} is not on disk`
+  return snapshot?.digest === digest ? null : textFor('durable-state.checkpoint', { a: seq })
 }
 
-function viewMissing(message: Message, disk: DiskImage, sender: string): string | null {
+function viewMissing(message: Message, disk: DiskImage, sender: string): CatalogueText | null {
   const { from, view } = message as ViewChange | NewView
   if (from !== sender) return null
   const found = viewOf(disk)
-  return found >= view ? null : `the view is ${found} on disk, not ${view}`
-}
-
-function textOf(accepted: PrePrepareId | null): string {
-  return accepted === null ? 'nothing' : `${accepted.digest} of view ${accepted.view}`
+  return found >= view ? null : textFor('durable-state.olderView', { a: found, b: view })
 }

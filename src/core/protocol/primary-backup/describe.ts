@@ -1,5 +1,5 @@
 import type { LogRow, NodeView, RoleShape } from '../../model/node-view.ts'
-import { requestText } from '../../model/operation-text.ts'
+import { requestCells } from '../../model/operation-text.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { View } from './messages.ts'
 import {
@@ -124,7 +124,7 @@ function logOf({ durable: { log } }: Server, commit: number): LogRow[] {
   return shown.map((record, i) => ({
     index: first + i,
     epoch: String(epochAt(log.history, first + i)),
-    text: requestText(record.operation, record),
+    ...requestCells(record.operation, record),
     status: first + i <= commit ? 'applied' : 'tentative',
   }))
 }

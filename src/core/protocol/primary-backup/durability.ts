@@ -4,45 +4,48 @@ import type { Response } from '../../model/envelope.ts'
 import type { Message } from '../../model/message.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { LogRecord, MessageOf, StateSnapshot, View } from './messages.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 
 /** The state that must be durable before each message is sent (PB-9). */
 export const durability: readonly DurabilityRule[] = [
   rule('View', 'PB-9', ({ view }: MessageOf<'View'>, disk) =>
-    view === null || viewNumber(disk) >= view.number ? null : `view ${view.number}`,
+    view === null || viewNumber(disk) >= view.number
+      ? null
+      : textFor('durable-state.view', { a: view.number }),
   ),
   rule('Ping', 'PB-9', ({ view, position, damagedIn }: MessageOf<'Ping'>, disk) => {
     const initialised = Number(row(disk, 'node', 'initialised') ?? 0)
-    if (initialised < view) return `the record that it is initialized in view ${view}`
+    if (initialised < view) return textFor('durable-state.initialized', { a: view })
     return initialised > view || damagedIn !== undefined ? null : recordMissing(position.index, disk)
   }),
   rule('Replicate', 'PB-9', ({ view, after, records }: MessageOf<'Replicate'>, disk) =>
     recordMissingInView(view, after.index + records.length, disk),
   ),
   rule('Replicated', 'PB-9', ({ view, answer, index }: MessageOf<'Replicated'>, disk) => {
-    if (viewNumber(disk) < view) return `view ${view}`
+    if (viewNumber(disk) < view) return textFor('durable-state.view', { a: view })
     return answer === 'ok' ? recordMissingInView(view, index, disk) : null
   }),
   rule('Transfer', 'PB-9', ({ view, copy }: MessageOf<'Transfer'>, disk) =>
     recordMissingInView(view, copy.index, disk),
   ),
   rule('Collected', 'PB-9', ({ view }: MessageOf<'Collected'>, disk) =>
-    viewNumber(disk) >= view ? null : `view ${view}`,
+    viewNumber(disk) >= view ? null : textFor('durable-state.view', { a: view }),
   ),
   rule('Fetched', 'PB-16', (_message, disk) => {
     const [damaged] = damagedRows(disk)
-    return damaged === undefined ? null : `row ${damaged.key} of ${damaged.table}`
+    return damaged === undefined ? null : textFor('durable-state.row', { a: damaged.key, b: damaged.table })
   }),
   rule('Response', 'PB-9', ({ seq, reply }: Response, disk, to) => {
     // A successful compare-and-set is certainly a write, whereas null may also be the result of a read.
     if (reply.kind !== 'done' || reply.value !== true) return null
-    return hasRecordOf(disk, to, seq) ? null : `record of ${to}/${seq}`
+    return hasRecordOf(disk, to, seq) ? null : textFor('durable-state.recordOf', { a: `${to}/${seq}` })
   }),
 ]
 
 function rule<M extends Message>(
   message: M['type'],
   id: string,
-  missing: (message: M, disk: DiskImage, to: string) => string | null,
+  missing: (message: M, disk: DiskImage, to: string) => CatalogueText | null,
 ): DurabilityRule {
   return { message, rule: id, missing: (sent, disk, _sender, to) => missing(sent as M, disk, to) }
 }
@@ -55,15 +58,15 @@ function viewNumber(disk: DiskImage): number {
  * A message from a view that the sender has since left needs no record: it is rejected everywhere, and a state transfer
  * may have replaced its records.
  */
-function recordMissingInView(view: number, index: number, disk: DiskImage): string | null {
+function recordMissingInView(view: number, index: number, disk: DiskImage): CatalogueText | null {
   return viewNumber(disk) > view ? null : recordMissing(index, disk)
 }
 
-function recordMissing(index: number, disk: DiskImage): string | null {
+function recordMissing(index: number, disk: DiskImage): CatalogueText | null {
   const checkpoint = row(disk, 'node', 'checkpoint') as unknown as StateSnapshot | null
   const record = row(disk, 'records', index)
   if (index <= (checkpoint?.index ?? 0) || (record !== null && damageOf(record) === null)) return null
-  return `record ${index}`
+  return textFor('durable-state.record', { a: index })
 }
 
 function hasRecordOf(disk: DiskImage, client: string, seq: number): boolean {

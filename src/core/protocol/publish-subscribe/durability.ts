@@ -4,6 +4,7 @@ import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import { note, persist } from '../effects.ts'
 import type { MessageOf } from './messages.ts'
 import type { PubSubNode } from './state.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 
 /** The tag that is returned to the node when an entry is durable. */
 export interface StoredEntry {
@@ -40,7 +41,7 @@ export const durability: readonly DurabilityRule[] = [
     rule: 'PS-2',
     missing(message, disk) {
       const { topic, seq } = message as MessageOf<'Publish'>
-      return hasEntry(disk, topic, seq) ? null : `entry ${seq} of ${topic}`
+      return hasEntry(disk, topic, seq) ? null : textFor('durable-state.entry', { a: seq, b: topic })
     },
   },
   {
@@ -48,7 +49,9 @@ export const durability: readonly DurabilityRule[] = [
     rule: 'PS-5',
     missing(message, disk) {
       const { topic, upTo } = message as MessageOf<'Ack'>
-      return upTo === 0 || hasEntry(disk, topic, upTo) ? null : `entry ${upTo} of ${topic}`
+      return upTo === 0 || hasEntry(disk, topic, upTo)
+        ? null
+        : textFor('durable-state.entry', { a: upTo, b: topic })
     },
   },
   {
@@ -57,7 +60,9 @@ export const durability: readonly DurabilityRule[] = [
     missing(message, disk) {
       const { topic, from, values } = message as MessageOf<'Batch'>
       const last = from + values.length - 1
-      return values.length === 0 || hasEntry(disk, topic, last) ? null : `entry ${last} of ${topic}`
+      return values.length === 0 || hasEntry(disk, topic, last)
+        ? null
+        : textFor('durable-state.entry', { a: last, b: topic })
     },
   },
 ]

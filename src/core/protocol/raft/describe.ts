@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/unreachable.ts'
-import type { LogRow, NodeView, RoleShape } from '../../model/node-view.ts'
-import { requestText } from '../../model/operation-text.ts'
+import type { LogRow, NodeView, RoleShape, RequestCells } from '../../model/node-view.ts'
+import { requestCells } from '../../model/operation-text.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { configurationOf, isVoter, members } from './membership.ts'
 import { entryAt, lastIndex, type Entry, type RaftNode } from './state.ts'
@@ -81,21 +81,21 @@ function logRows(node: RaftNode): LogRow[] {
     const entry = entryAt(node, index)
     if (entry === null) continue
     const status = index <= node.applied ? 'applied' : index <= node.commit ? 'decided' : 'tentative'
-    rows.push({ index, epoch: String(entry.term), text: entryText(entry), status })
+    rows.push({ index, epoch: String(entry.term), ...entryCells(entry), status })
   }
   return rows
 }
 
-function entryText(entry: Entry): string {
+function entryCells(entry: Entry): RequestCells {
   switch (entry.kind) {
     case 'noop':
-      return 'no-op'
+      return { text: 'no-op' }
     case 'damaged':
-      return '???'
+      return { text: '???' }
     case 'command':
-      return requestText(entry.operation, entry)
+      return requestCells(entry.operation, entry)
     case 'configuration':
-      return `configuration ${configurationText(entry.configuration)}`
+      return { text: `configuration ${configurationText(entry.configuration)}` }
     default:
       return unreachable(entry)
   }

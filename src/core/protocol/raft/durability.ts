@@ -8,6 +8,7 @@ import { onDurableWrites } from '../../trace/durable-writes.ts'
 import type { MessageOf, RaftMessage, RaftNote } from './messages.ts'
 import type { SnapshotRow } from './recovery.ts'
 import type { Entry } from './state.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 
 /**
  * The state that must be durable before each message is sent (figure 2 of the paper, dissertation sections 3.8,
@@ -47,7 +48,7 @@ export const durability: readonly DurabilityRule[] = [
 function rule<T extends RaftMessage['type']>(
   type: T,
   id: string,
-  missing: (message: MessageOf<T>, disk: DiskImage, sender: NodeId, to: string) => string | null,
+  missing: (message: MessageOf<T>, disk: DiskImage, sender: NodeId, to: string) => CatalogueText | null,
 ): DurabilityRule {
   return {
     message: type,
@@ -65,27 +66,29 @@ function hardStateOf(disk: DiskImage): HardState {
   return (readRedundantRow(disk, 'hardState', 'current') as HardState | null) ?? { term: 0, votedFor: null }
 }
 
-function termMissing(disk: DiskImage, term: number): string | null {
+function termMissing(disk: DiskImage, term: number): CatalogueText | null {
   const durable = hardStateOf(disk).term
-  return durable >= term ? null : `currentTerm ${term} (the disk has ${durable})`
+  return durable >= term ? null : textFor('durable-state.term', { a: term, b: durable })
 }
 
 /** A later durable term means that the vote was persisted and then superseded. */
-function voteMissing(disk: DiskImage, term: number, candidate: string): string | null {
+function voteMissing(disk: DiskImage, term: number, candidate: string): CatalogueText | null {
   const durable = hardStateOf(disk)
   if (durable.term > term || (durable.term === term && durable.votedFor === candidate)) return null
-  return `votedFor ${candidate} in term ${term} (the disk has ${durable.votedFor ?? 'none'} in term ${durable.term})`
+  return durable.votedFor === null
+    ? textFor('durable-state.noVote', { a: candidate, b: term, c: durable.term })
+    : textFor('durable-state.vote', { a: candidate, b: term, c: durable.votedFor, d: durable.term })
 }
 
 /**
  * The entries and the snapshot together must reach `match`. Only the last entry is checked, because it implies the
  * earlier entries. Once a later term is on disk, that term's leader may have replaced the acknowledged entries.
  */
-function logMissing(disk: DiskImage, term: number, match: number): string | null {
+function logMissing(disk: DiskImage, term: number, match: number): CatalogueText | null {
   if (hardStateOf(disk).term > term) return null
   const snapshot = row(disk, 'snapshot', 'last') as unknown as SnapshotRow | null
   if (match <= (snapshot?.index ?? 0) || disk.get('log')?.has(match) === true) return null
-  return `log entries up to ${match}`
+  return textFor('durable-state.log', { a: match })
 }
 
 /** The data that each disk has reported as durable, from the trace. Later damage does not change it. */

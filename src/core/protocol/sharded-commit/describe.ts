@@ -1,6 +1,6 @@
 import { unreachable } from '../../base/unreachable.ts'
-import { abbreviateStore, type LogRow, type NodeView } from '../../model/node-view.ts'
-import { requestText } from '../../model/operation-text.ts'
+import { abbreviateStore, type LogRow, type NodeView, type RequestCells } from '../../model/node-view.ts'
+import { requestCells } from '../../model/operation-text.ts'
 import { txidText } from '../../text/argument-types.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { compareTxids, type Txid } from '../../model/transaction-id.ts'
@@ -122,21 +122,21 @@ function rowAfter(command: Command, isApplied: boolean, before: LogRow | undefin
       return { index, epoch: isApplied ? 'PREPARED' : 'PREPARING', text: summary, status: 'tentative' }
     }
     case 'decide':
-      return decidedRow(index, command.decision, isApplied, requestText(text, command))
+      return decidedRow(index, command.decision, isApplied, requestCells(text, command))
     case 'finish':
-      return decidedRow(index, command.decision, isApplied, text)
+      return decidedRow(index, command.decision, isApplied, { ...before, text })
     case 'end':
-      return before ?? decidedRow(index, 'commit', isApplied, text)
+      return before ?? decidedRow(index, 'commit', isApplied, { text })
     default:
       return unreachable(command)
   }
 }
 
-function decidedRow(index: Txid, decision: Decision, isApplied: boolean, text: string): LogRow {
-  if (!isApplied) return { index, epoch: 'DECIDING', text, status: 'tentative' }
+function decidedRow(index: Txid, decision: Decision, isApplied: boolean, cells: RequestCells): LogRow {
+  if (!isApplied) return { ...cells, index, epoch: 'DECIDING', status: 'tentative' }
   return decision === 'commit'
-    ? { index, epoch: 'COMMITTED', text, status: 'applied' }
-    : { index, epoch: 'ABORTED', text, status: 'decided' }
+    ? { ...cells, index, epoch: 'COMMITTED', status: 'applied' }
+    : { ...cells, index, epoch: 'ABORTED', status: 'decided' }
 }
 
 function problemOf(node: ShardedNode): CatalogueText | null {

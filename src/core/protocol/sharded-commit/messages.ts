@@ -4,6 +4,7 @@ import { roleNotes, type BlockedNote, type NoteTableOf, type RoleNote } from '..
 import type { Txid } from '../../model/transaction-id.ts'
 import type { GroupMessage, GroupNote } from '../nested.ts'
 import type { RaftMessage } from '../raft/machine.ts'
+import type { DecisionCode } from '../../model/rejection.ts'
 
 /**
  * The epoch of a transaction id is the term in which its coordinator leads. A term has one leader, and a node never
@@ -20,7 +21,7 @@ export type Decision = 'commit' | 'abort'
  * the account. `late`: the transaction has ended here, or is below the low watermark. `no vote in time`: the
  * coordinator timed out.
  */
-export type AbortReason = 'insufficient funds' | 'locked' | 'late' | 'no vote in time'
+export type AbortReason = Extract<DecisionCode, 'insufficient funds' | 'locked' | 'late'> | 'no vote in time'
 
 export type Balances = { readonly [account: string]: number }
 

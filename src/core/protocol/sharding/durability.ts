@@ -2,6 +2,7 @@ import { row, type DiskImage } from '../../model/durable.ts'
 import type { Response } from '../../model/envelope.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { Bundle, Configuration, KeyRecord, MessageOf } from './messages.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 
 interface ProgressRow {
   readonly current: Configuration | null
@@ -15,7 +16,9 @@ export const durability: readonly DurabilityRule[] = [
     rule: 'SHARD-3',
     missing(message, disk) {
       const { number } = (message as MessageOf<'Configured'>).configuration
-      return row(disk, 'configurations', number) === null ? `configuration ${number}` : null
+      return row(disk, 'configurations', number) === null
+        ? textFor('durable-state.configuration', { a: number })
+        : null
     },
   },
   {
@@ -23,7 +26,7 @@ export const durability: readonly DurabilityRule[] = [
     rule: 'SHARD-5',
     missing(message, disk) {
       const { number } = (message as MessageOf<'Handover'>).bundle
-      return numberOnDisk(disk) < number ? `the record that it has left configuration ${number - 1}` : null
+      return numberOnDisk(disk) < number ? textFor('durable-state.left', { a: number - 1 }) : null
     },
   },
   {
@@ -32,7 +35,7 @@ export const durability: readonly DurabilityRule[] = [
     missing(message, disk, _sender, to) {
       const { number } = message as MessageOf<'Stored'>
       const isStored = numberOnDisk(disk) > number || (progressOnDisk(disk)?.received ?? []).includes(to)
-      return isStored ? null : `the records of ${to} for configuration ${number}`
+      return isStored ? null : textFor('durable-state.handOver', { a: to, b: number })
     },
   },
   {
@@ -42,7 +45,9 @@ export const durability: readonly DurabilityRule[] = [
       const { seq, reply } = message as Response
       // A successful compare-and-set is certainly a write, whereas null may also be the result of a read.
       if (reply.kind !== 'done' || reply.value !== true) return null
-      return hasOperation(disk, client, seq) ? null : `operation ${seq} of ${client}`
+      return hasOperation(disk, client, seq)
+        ? null
+        : textFor('durable-state.operation', { a: seq, b: client })
     },
   },
 ]

@@ -13,6 +13,7 @@ import {
   type TransactionMessage,
 } from '../atomic-commitment/log.ts'
 import type { MessageOf, Stage } from './messages.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 
 /** The state that must be durable before each message is sent. */
 export const durability: readonly DurabilityRule[] = [
@@ -24,7 +25,7 @@ export const durability: readonly DurabilityRule[] = [
   durabilityRule('PreCommit', 'NBC-3', ({ txid }: MessageOf<'PreCommit'>, disk) =>
     ['precommits', 'commits', 'prepared'].some((name) => hasRecord(disk, name, txid))
       ? null
-      : `PRECOMMIT record of ${txidText(txid)}`,
+      : textFor('durable-state.stageRecord', { a: 'PRECOMMIT', b: txidText(txid) }),
   ),
   durabilityRule('PreCommitAck', 'NBC-8', ({ txid, logged }: MessageOf<'PreCommitAck'>, disk) =>
     logged ? stageMissing(txid, 'pre-committed', disk) : null,
@@ -41,12 +42,12 @@ export const durability: readonly DurabilityRule[] = [
 ]
 
 /** The stage record is deleted together with the PREPARED record when the transaction ends. */
-function stageMissing(txid: Txid, stage: Stage, disk: DiskImage): string | null {
+function stageMissing(txid: Txid, stage: Stage, disk: DiskImage): CatalogueText | null {
   const isDurable = row(disk, 'stages', txid) === stage || !hasRecord(disk, 'prepared', txid)
-  return isDurable ? null : `${stage} record of ${txidText(txid)}`
+  return isDurable ? null : textFor('durable-state.stageRecord', { a: stage, b: txidText(txid) })
 }
 
 /** A COMMIT record, the coordinator's or a participant's. */
-function decisionMissing(message: TransactionMessage, disk: DiskImage): string | null {
+function decisionMissing(message: TransactionMessage, disk: DiskImage): CatalogueText | null {
   return hasRecord(disk, 'commits', message.txid) ? null : commitMissing(message, disk)
 }

@@ -10,6 +10,7 @@ import {
 } from '../atomic-commitment/log.ts'
 import type { DurabilityRule } from '../../trace/durability-rule.ts'
 import type { MessageOf } from './messages.ts'
+import { textFor } from '../../text/catalogue-text.ts'
 
 /** The state that must be durable before each message is sent. */
 export const durability: readonly DurabilityRule[] = [
@@ -18,7 +19,9 @@ export const durability: readonly DurabilityRule[] = [
   durabilityRule('Prepare', 'TPC-12', epochMissing),
   durabilityRule('Vote', 'TPC-2', voteMissing),
   durabilityRule('Commit', 'TPC-3', ({ txid }: MessageOf<'Commit'>, disk) =>
-    hasRecord(disk, 'commits', txid) ? null : `COMMIT record of ${txidText(txid)}`,
+    hasRecord(disk, 'commits', txid)
+      ? null
+      : textFor('durable-state.stageRecord', { a: 'COMMIT', b: txidText(txid) }),
   ),
   durabilityRule('Ack', 'TPC-4', commitMissing),
   durabilityRule('Outcome', 'TPC-9', (message: MessageOf<'Outcome'>, disk) =>

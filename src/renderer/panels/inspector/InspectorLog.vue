@@ -25,7 +25,7 @@ const hasEpochs = computed(() => rows.value.some(({ epoch }) => epoch !== ''))
     <tbody class="mono">
       <tr v-for="row in rows" :key="row.index" :class="row.status">
         <td>{{ row.index }}</td>
-        <td v-if="hasEpochs">{{ t(row.epoch) }}</td>
+        <td v-if="hasEpochs">{{ t(row.epoch) }}{{ row.phase === undefined ? '' : ` · ${row.phase}` }}</td>
         <td class="entry" :title="row.text">{{ row.text }}</td>
         <td class="status">{{ t(`entry.${row.status}`) }}</td>
       </tr>

@@ -3,7 +3,6 @@ import { computed } from 'vue'
 import type { NodeId } from '../../../core/model/identity.ts'
 import type { LogRow } from '../../../core/model/node-view.ts'
 import { isRoleNote } from '../../../core/model/note.ts'
-import { parseRequestText } from '../../../core/model/operation-text.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { hasMessage } from '../../../core/text/catalogue.ts'
 import { secondsText } from '../../kit/time-text.ts'
@@ -51,12 +50,11 @@ const state = computed(() => {
   return cell === null ? '' : t(statusKey(logs.kind, cell))
 })
 const others = computed(() => variants.value.slice(1))
-const command = computed(() => parseRequestText(selectedVariant.value?.row.text ?? ''))
-const title = computed(() => t(command.value.what))
-const clientOperation = computed(() => {
-  const { client, op } = command.value
-  return client === null ? null : findOperation(operations.events, client, op)
-})
+const request = computed(() => selectedVariant.value?.row.request ?? null)
+const title = computed(() => request.value?.text ?? t(selectedVariant.value?.row.text ?? ''))
+const clientOperation = computed(() =>
+  request.value === null ? null : findOperation(operations.events, request.value.client, request.value.seq),
+)
 const response = computed(() => {
   const completion = clientOperation.value?.completion ?? null
   return completion === null || completion.timeUs > workbench.nowUs ? null : completion
@@ -64,13 +62,13 @@ const response = computed(() => {
 /** The entry's epoch, with the protocol's own label if it has one, such as `term 2`. */
 const epoch = computed(() => {
   const key = `${workbench.experiment.protocol}.epoch`
-  const [number = ''] = selectedVariant.value?.row.epoch.split(' ') ?? []
+  const number = selectedVariant.value?.row.epoch ?? ''
   const hasEpochLabel = logs.kind?.holds === 'entries' && hasMessage(key)
   return hasEpochLabel ? localize(textFor(key, { number })) : (selectedVariant.value?.epoch ?? '')
 })
 /** The leader of the entry's term. */
 const acceptingLeader = computed(() => {
-  const [epoch] = selectedVariant.value?.row.epoch.split(' ') ?? []
+  const epoch = selectedVariant.value?.row.epoch
   if (logs.kind?.holds !== 'entries' || epoch === undefined) return null
   const leaderEvent = workbench.feedEvents.find((event) => {
     const note = event.kind === 'noted' && isRoleNote(event.note) ? event.note : null
@@ -95,10 +93,10 @@ const acceptingLeader = computed(() => {
       </button>
     </header>
     <dl class="facts">
-      <div v-if="command.client !== null" class="fact">
+      <div v-if="request !== null" class="fact">
         <dt>{{ t('logs.askedBy') }}</dt>
         <dd>
-          <span class="mono">{{ command.client }}</span>
+          <span class="mono">{{ request.client }}</span>
           <button
             v-if="clientOperation !== null"
             class="moment mono"

@@ -3,7 +3,6 @@
 import { computed, ref } from 'vue'
 import type { NodeFrame } from '../../../contract/session.ts'
 import type { LogKind } from '../../../core/model/node-view.ts'
-import { parseRequestText } from '../../../core/model/operation-text.ts'
 import { t } from '../../kit/text.ts'
 import { epochOf, statusKey, type Column, type MatrixCell } from './log-matrix.ts'
 import { moveInTable } from './move-in-table.ts'
@@ -50,7 +49,7 @@ function overwriteNote(
 ): { entry: string; reason: string } | null {
   const row = cell?.row ?? null
   if (row === null || !cell!.isSuperseded || emptyColumns * columnPx.value < 280) return null
-  return { entry: parseRequestText(row.text).what, reason: t('logs.replaced', { index: row.index }) }
+  return { entry: row.request?.text ?? row.text, reason: t('logs.replaced', { index: row.index }) }
 }
 
 const cellClass = (cell: MatrixCell): string => (cell.isSuperseded ? 'superseded' : cell.status)

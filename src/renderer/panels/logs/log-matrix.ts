@@ -145,10 +145,9 @@ function isBeforeReportedTail({ holds }: LogKind, { view }: NodeFrame, column: C
   return holds === 'entries' && typeof column === 'number' && column <= (view?.progress.decided ?? 0)
 }
 
-/** Returns the epoch label of a row. For log entries, it drops the state suffix: `3 · prepared` is epoch 3. */
-export function epochOf({ holds, epoch = '' }: LogKind, row: LogRow): string {
-  const [name = ''] = holds === 'entries' ? row.epoch.split(' ') : [row.epoch]
-  return name === '' ? '' : `${epoch}${name}`
+/** Returns the epoch label of a row, such as `t3`. */
+export function epochOf({ epoch = '' }: LogKind, row: LogRow): string {
+  return row.epoch === '' ? '' : `${epoch}${row.epoch}`
 }
 
 function cellLabel(kind: LogKind, row: LogRow, before: LogRow | undefined): string {

@@ -1,0 +1,23 @@
+/**
+ * The rejections by which a working system answers a request: the application's rules, and aborts by concurrency
+ * control. These are codes in replies and traces, which fingerprints cover, so they are never reworded.
+ */
+const decisionCodes = [
+  'insufficient funds',
+  'no such account',
+  'declined',
+  'locked',
+  'late',
+  'error 30 (txn-conflict)',
+] as const
+
+export type DecisionCode = (typeof decisionCodes)[number]
+
+/** A reason is a code. An external system's own words may follow it after a colon. */
+export function isDecision(reason: string): boolean {
+  return (decisionCodes as readonly string[]).includes(reason.split(':', 1)[0]!)
+}
+
+export function decided(reason: DecisionCode): { readonly kind: 'rejected'; readonly reason: DecisionCode } {
+  return { kind: 'rejected', reason }
+}
