@@ -131,7 +131,7 @@ test.each<[string, MaelstromOptions, Call[]]>([
       [3, generate, null, 'fail'],
     ],
   ],
-  ['A reply differs from its request.', { workload: 'echo' }, [[1, { f: 'echo', value: 'a' }, 'b']]],
+  ['A reply does not fit its request.', { workload: 'echo' }, [[1, { f: 'echo', value: 'a' }, 'b']]],
 ])('the answer about data is: %s', (text, options, calls) => {
   expect(checkCalls(options, calls).data).toContain(text)
 })
@@ -173,8 +173,8 @@ describe('committed offsets', () => {
 
   test('the answer distinguishes a skipped offset from a lost message', () => {
     const data = (call: Call): string => checkCalls({ workload: 'kafka' }, [...log, call]).data
-    expect(data(listed(20, { k: 1 }))).toContain('A committed offset skips an uncommitted message.')
-    expect(data(polled(20, 1, 10, 11))).toContain('No, at least 1 write lost.')
+    expect(data(listed(20, { k: 1 }))).toContain('A message was skipped.')
+    expect(data(polled(20, 1, 10, 11))).toContain('An acknowledged message was lost.')
   })
 
   test('the counterexample is the skipped send, the highest commit and the listing', () => {

@@ -72,16 +72,21 @@ function harmOf({ experiment, measures }: CheckedRun, violated: readonly Verdict
     const key = lossKeys[kind] ?? (collections.includes(kind) ? 'lost' : 'lost.atLeast')
     return harm('lost', key, lost, violation ?? textFor('data.lost.detail', { count: lost }))
   }
-  if (anomaly === 'lost') return harm('lost', 'lost.atLeast', 1)
+  const described = (state: 'lost' | 'wrong'): Statement => ({
+    state,
+    count: 1,
+    lead: textFor('data.anomaly', { anomaly: textFor(`violation.${anomaly}`) }),
+    detail: violation,
+  })
+  if (anomaly === 'lost-write' || anomaly === 'lost-message') return described('lost')
   if (lostKeys.length > 0) return harm('lost', 'lostKeys', lostKeys.length, textFor('data.lostKeys.detail'))
   if (unreadKeys.length > 0 && (measures?.damage?.unrepaired ?? 0) > 0)
     return harm('lost', 'unreadable', unreadKeys.length, textFor('data.unreadable.detail'))
   if (violation === null) return null
-  if (anomaly === 'stale' && staleReads) return harm('wrong', 'stale', staleReads)
+  if (anomaly === 'stale-read' && staleReads) return harm('wrong', 'stale', staleReads)
   if (anomaly === null)
     return harm('wrong', withoutData.includes(kind) ? 'checks.noData' : 'checks', violated.length)
-  const lead = textFor('data.anomaly', { anomaly: textFor(`story.headline.${anomaly}`) })
-  return { state: 'wrong', count: 1, lead, detail: violation }
+  return described('wrong')
 }
 
 function doubtOf(
