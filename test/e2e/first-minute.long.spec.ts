@@ -12,7 +12,7 @@ test('One click starts a cluster whose leader crashes, and the summary names the
   await bench.button('start.seeLeaderDie').click()
   await bench.runToEnd()
   await expect(app.getByTestId('story-head')).toContainText(
-    /n\d crashed, .* because the leader n\d had stopped, and no acknowledged write was lost\./,
+    /Data safe\?\s*Yes, 0 writes lost\..*Served\?\s*(Not for|Unknown: this computer stalled).*Why\?/,
   )
   await expectFewControls(app, 'the summary')
   await expect(app.getByTestId('disruptions')).toContainText(/Ended when n\d took over/)

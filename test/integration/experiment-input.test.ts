@@ -23,7 +23,7 @@ test('run lists an intervention with its matches, after --set has repaired its t
 test.each(['unsafe=true', 'config.checkQuorum=true'])('--set %s repairs a refused file', async (setting) => {
   const args = ['run', file('p9-lease-without-check-quorum'), '--duration', '1']
   expect((await faultline(...args)).code).toBe(1)
-  expect((await faultline(...args, '--set', setting)).out).toContain('fingerprint')
+  expect((await faultline(...args, '--set', setting)).out).toContain('Data safe?')
 })
 
 test('the storm, run and moment commands print no message key or placeholder', async () => {

@@ -1,8 +1,9 @@
 /** Measures and fits text for a terminal. */
 
-/** Chinese characters and punctuation take two columns. */
+/** Chinese characters and punctuation take two columns, and a control character is printed as an escape of six. */
 export function widthOf(text: string): number {
-  return text.replace(/[\p{Script=Han}\u3000-\u303f\uff01-\uff60]/gu, '  ').length
+  return text.replace(/[\p{Script=Han}\u3000-\u303f\uff01-\uff60]/gu, '  ').replace(/\p{Cc}/gu, '\\u0000')
+    .length
 }
 
 export function padToWidth(text: string, width: number): string {

@@ -37,7 +37,7 @@ export function resultLines(
   const warnings = labelLines(run, language)
   const spare = (...blocks: readonly (readonly string[])[]): number =>
     height - [head, timeline, ...blocks].flat().length
-  const checks = checkLines(run, spare(warnings), language)
+  const checks = checkLines(run, result, spare(warnings), language)
   const linesEach = Math.max(1, Math.floor(spare(checks) / warnings.length))
   const notes = [...checks, ...warnings.flatMap((text) => hanging('! ', text, linesEach))]
   return [...head, ...notes, ...(spare(notes) > 0 ? [''] : []), ...timeline]
@@ -69,29 +69,31 @@ function answerLines(result: Result, language: Language): string[] {
 }
 
 /**
- * Every violated check, and an undecided one that sets the exit code but is no part of the answer about data. As many
- * as fit get their counterexample, the guaranteed ones first, and the others are named together.
+ * Every violated check, and an undecided one that sets the exit code but is no part of the answer about data. If their
+ * counterexamples do not all fit, the check that the answer is about keeps its own, and the others are named together.
  */
-function checkLines(run: RunRecord, room: number, language: Language): string[] {
+function checkLines(run: RunRecord, { data }: Result, room: number, language: Language): string[] {
   const info = protocolInfoOf(run.experiment)
-  const listed = verdictsBySeverity(run).filter(
-    (verdict) =>
-      verdict.answer === 'illegal' ||
-      (verdict.answer === 'unknown' && !isSafetyCheck(verdict) && run.verdicts.includes(verdict)),
-  )
+  const isMain = ({ check }: Verdict): number => Number(check === data.checks[0])
+  const [main, ...others] = verdictsBySeverity(run)
+    .filter(
+      (verdict) =>
+        verdict.answer === 'illegal' ||
+        (verdict.answer === 'unknown' && !isSafetyCheck(verdict) && run.verdicts.includes(verdict)),
+    )
+    .sort((a, b) => isMain(b) - isMain(a))
+  if (main === undefined) return []
   const nameOf = (verdict: Verdict): string => formatText(verdictLabel(verdict, info), language)
-  const shown = listed.length <= room ? listed : listed.slice(0, Math.max(1, room - 2))
-  const others = listed.slice(shown.length).map(nameOf).join(formatKey('result.separator', language))
-  const rest = others === '' ? [] : hanging('✗ ', others)
-  const lines: string[] = []
-  for (const [i, verdict] of shown.entries()) {
+  const explained = (verdict: Verdict, linesMax = counterexampleLinesMax): string[] => {
     const text = textFor('result.explained', { label: nameOf(verdict), clause: verdict.sentence })
-    const free = room - rest.length - lines.length - (shown.length - 1 - i)
     const mark = verdict.answer === 'illegal' ? '✗ ' : '? '
-    const linesMax = Math.max(1, Math.min(counterexampleLinesMax, free))
-    lines.push(...hanging(mark, formatText(text, language, { shortTimes: true }), linesMax))
+    return hanging(mark, formatText(text, language, { shortTimes: true }), linesMax)
   }
-  return [...lines, ...rest]
+  const all = [main, ...others].flatMap((verdict) => explained(verdict))
+  if (all.length <= room) return all
+  const names = others.map(nameOf).join(formatKey('result.separator', language))
+  const rest = names === '' ? [] : hanging('✗ ', names)
+  return [...explained(main, Math.max(1, Math.min(counterexampleLinesMax, room - rest.length))), ...rest]
 }
 
 function hanging(prefix: string, text: string, linesMax?: number): string[] {

@@ -110,7 +110,7 @@ describe('faultline run', () => {
 
   test('exits 2 for a violation and names the violated guarantee', async () => {
     expect(await faultline('run', 'lost-write', '--driver', 'simulated', '--duration', '7')).toBe(2)
-    expect(printed.out).toMatch(/^illegal +Linearizability violated: /m)
+    expect(printed.out).toMatch(/^✗ Linearizability violated: Lost write: /m)
   })
 
   test('exits 3 when a verdict is unknown', async () => {
@@ -315,7 +315,7 @@ describe('invalid input exits 1 with a one-line error', () => {
 
   test('control characters in a name or key are escaped in the output', async () => {
     expect(await faultline('run', experimentFile({ name: 'a\u001b[31m\u007f\nb' }))).toBe(0)
-    expect(printed.out).toMatch(/^a\\u001b\[31m\\u007f\\u000ab: raft/)
+    expect(printed.out).toMatch(/^a\\u001b\[31m\\u007f\\u000ab \(raft/)
     expect(await faultline('run', experimentFile({ 'no\u001b[2Jde': 3 }))).toBe(1)
     expect(printed.err).toContain('no\\u001b[2Jde: unknown key')
   })

@@ -24,14 +24,14 @@ const slowLinks: Partial<ExperimentFile> = {
   faults: [{ kind: 'delay', links: 'all', meanMs: 20, jitterMs: 0, atMs: 0, untilMs: null }],
 }
 
-test('run prints violations first, earliest on top, and summarises passed checks in one line unless --verbose', async () => {
+test('run names the violations with the main counterexample, and lists every check with --verbose', async () => {
   const buggy = { mutant: 'keeps-log-in-memory' }
-  const lines = (await run(buggy)).out.match(/^(illegal|ok) .*/gm)!
-  expect(lines.map((line) => line.split(' ')[0]).join(' ')).toMatch(/^(illegal )+ok ok$/)
-  expect(lines[0]).toContain('Write-ahead rule violated')
-  expect(lines.at(-2)).toMatch(/\d+ checks held: Linearizability, /)
-  expect(lines.at(-1)).toContain('Liveness held')
+  const brief = await run(buggy)
+  expect(brief.out).toMatch(/^✗ Write-ahead rule violated: n\d sent /m)
+  expect(brief.out).not.toContain('held')
+  expect(brief.err).not.toContain('budget')
   const { out } = await run(buggy, '--verbose')
+  expect(out.match(/^(illegal|ok) /gm).join('')).toMatch(/^(illegal )+(ok )+$/)
   expect(out).toContain('ok      Election Safety (R1) held: at most one leader per term.\n')
   expect(out.match(/^(illegal|ok|n\/a) /gm)).toHaveLength(
     resultOf(await run(buggy, '--json')).verdicts.length + 1,
@@ -39,9 +39,10 @@ test('run prints violations first, earliest on top, and summarises passed checks
 })
 
 test('a healthy run has the same summary and figures in text and JSON', async () => {
-  const { out } = await run({}, '--deadline', '250')
+  const { out } = await run({}, '--deadline', '250', '--verbose')
   const result = resultOf(await run({}, '--deadline', '250', '--json'))
-  expect(out).toContain(result.summary.headline)
+  expect(Object.keys(result.result)).toEqual(['data', 'service', 'why'])
+  for (const { text } of Object.values(result.result)) expect(out).toContain(text)
   expect(out).toMatch(/service: availability 100.0 %; .*deadline 250 ms; outages 0/)
   expect(out).toContain('stale reads 0; lost writes 0')
   expect(result).toMatchObject({
@@ -60,7 +61,8 @@ test('a healthy run has the same summary and figures in text and JSON', async ()
 
 test('a run without requests is not measurable, with the reason', async () => {
   const idle = { workload: { ratePerSecond: 0.1 } }
-  expect((await run(idle)).out).toMatch(/availability.* not measurable \(no request was sent\)/)
+  expect((await run(idle)).out).toMatch(/No write was acknowledged.*\n.*Unknown, 0 requests/)
+  expect((await run(idle, '--verbose')).out).toMatch(/availability.* not measurable \(no request was sent\)/)
   expect(resultOf(await run(idle, '--json'))).toMatchObject({
     availability: null,
     notMeasurable: 'no-requests',
@@ -71,7 +73,7 @@ test('a run without requests is not measurable, with the reason', async () => {
 test('a liveness violation is a warning, and exit code 2 with a budget', async () => {
   const reported = await run(stallingPaxos)
   expect(reported.code).toBe(0)
-  expect(reported.out).toMatch(/^warning Liveness violated.*not enforced/m)
+  expect(reported.out).toMatch(/^✗ Liveness violated \(not enforced\): /m)
   const enforced = await run(stallingPaxos, '--budget', 'must-survive', '--json')
   expect(enforced.code).toBe(2)
   expect(resultOf(enforced)).toMatchObject({

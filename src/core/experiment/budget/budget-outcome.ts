@@ -21,7 +21,7 @@ export function budgetOutcome(
   const answers = verdicts.flatMap((verdict) =>
     verdict.promised === false || verdict === liveness ? [] : [verdict.answer],
   )
-  const isStalled = liveness.answer === 'illegal' || verdictReason(liveness) === 'host-overloaded'
+  const isStalled = liveness.answer === 'illegal' || liveness.kind === 'host-overloaded'
   const longestUs = Math.max(
     0,
     ...(isStalled ? measures.stalls : measures.downtimes).map(({ fromUs, untilUs }) => untilUs - fromUs),

@@ -8,7 +8,12 @@ import type { Verdict } from '../../model/verdict.ts'
 import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { NarratedRun } from '../narrated-run.ts'
-import { anomalyOf, clientVisibleViolation, violatedChecks } from '../summary-violations.ts'
+import {
+  anomalyOf,
+  clientVisibleViolation,
+  violatedChecks,
+  type ViolatedCheck,
+} from '../summary-violations.ts'
 import type { DataAnswer } from './result.ts'
 
 type CheckedRun = Pick<NarratedRun, 'experiment' | 'measures' | 'verdicts' | 'narratedEvents'>
@@ -31,11 +36,17 @@ export function isSafetyCheck({ check }: Verdict): boolean {
 
 export function dataAnswer(run: CheckedRun): DataAnswer {
   const safety = (run.verdicts ?? []).filter((verdict) => isSafetyCheck(verdict) && verdict.applies !== false)
-  const violated = safety.filter(({ answer }) => answer === 'illegal')
+  const violations = violatedChecks(protocolInfoOf(run.experiment), safety)
+  const main =
+    clientVisibleViolation(violations) ??
+    (violations.find(({ verdict }) => verdict.promised !== false) ?? violations[0])?.verdict
+  const violated = violations
+    .map(({ verdict }) => verdict)
+    .sort((a, b) => Number(b === main) - Number(a === main))
   const undecided = safety.filter(({ answer }) => answer === 'unknown')
   const { lostWrites = null, staleReads = null, lostKeys = [] } = run.measures?.consistency ?? {}
   const allowed = violated.length > 0 && violated.every(({ promised }) => promised === false)
-  const statement = harmOf(run, violated) ?? doubtOf(run, safety, undecided) ?? safetyOf(run, safety)
+  const statement = harmOf(run, violations, main) ?? doubtOf(run, safety, undecided) ?? safetyOf(run, safety)
   return {
     ...statement,
     ...(allowed && { detail: textFor('data.allowed') }),
@@ -47,13 +58,14 @@ export function dataAnswer(run: CheckedRun): DataAnswer {
   }
 }
 
-function harmOf({ experiment, measures }: CheckedRun, violated: readonly Verdict[]): Statement | null {
+function harmOf(
+  { experiment, measures }: CheckedRun,
+  violations: readonly ViolatedCheck[],
+  main: Verdict | undefined,
+): Statement | null {
   const info = protocolInfoOf(experiment)
-  const violations = violatedChecks(info, violated)
   const seen = clientVisibleViolation(violations)
   const anomaly = seen === null ? null : anomalyOf(seen, violations)
-  const main =
-    seen ?? (violations.find(({ verdict }) => verdict.promised !== false) ?? violations[0])?.verdict
   const violation =
     main === undefined ? null : textFor('data.violated', { name: checkName(main.check, info) })
   const harm = (state: 'lost' | 'wrong', key: string, count: number, detail = violation): Statement => ({
@@ -85,7 +97,7 @@ function harmOf({ experiment, measures }: CheckedRun, violated: readonly Verdict
   if (violation === null) return null
   if (anomaly === 'stale-read' && staleReads) return harm('wrong', 'stale', staleReads)
   if (anomaly === null)
-    return harm('wrong', withoutData.includes(kind) ? 'checks.noData' : 'checks', violated.length)
+    return harm('wrong', withoutData.includes(kind) ? 'checks.noData' : 'checks', violations.length)
   return described('wrong')
 }
 
@@ -122,11 +134,13 @@ function doubtOf(
 function safetyOf({ experiment, measures }: CheckedRun, held: readonly Verdict[]): Statement {
   const { kind } = experiment.workload
   const count = held.length
-  if (withoutData.includes(kind))
+  const { onTime = 0, slow = 0 } = measures?.requests.writes ?? {}
+  const nothing = withoutData.includes(kind) ? 'none' : onTime + slow === 0 ? 'unwritten' : null
+  if (nothing !== null)
     return {
       state: 'safe',
       count: 0,
-      lead: textFor('data.none'),
+      lead: textFor(`data.${nothing}`),
       detail: textFor('data.none.detail', { count }),
     }
   const { lostWrites = null, staleReads = null } = measures?.consistency ?? {}

@@ -22,7 +22,7 @@ export interface DataAnswer extends Wording {
   readonly state: 'lost' | 'wrong' | 'unknown' | 'safe'
   /** The number that `lead` states: of lost writes or keys, of stale reads, or of checks. 1 for another anomaly; 0 if safe. */
   readonly count: number
-  /** The ids of the safety checks that were violated, or else of those that are undecided, or else of those that held. */
+  /** The ids of the safety checks that were violated, the named one first; or else of those that are undecided, or else of those that held. */
   readonly checks: readonly string[]
   /** Whether checks were violated, and the settings guarantee none of them. */
   readonly allowed: boolean
