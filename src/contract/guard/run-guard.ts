@@ -129,6 +129,7 @@ const disruptionGuard = record({
   }),
   missed: count,
   late: v.exactOptional(count),
+  unanswered: v.exactOptional(count),
   timely: count,
   ending: v.variant('kind', [
     record({ kind: v.literal('healed'), fault: text(40), nodes: v.exactOptional(names) }),

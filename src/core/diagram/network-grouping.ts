@@ -19,7 +19,7 @@ import { groupNeeds, type GroupNeeds, type Standing } from './group-needs.ts'
 import { noHeading, ungrouped, type Grouping, type Heading } from './grouping.ts'
 import { networkGroups, type NetworkGroups } from './network-groups.ts'
 import { quorumWordings } from './quorum-text.ts'
-import { withAllClients } from '../model/sites.ts'
+import { topologyOf } from '../model/sites.ts'
 import { withSites } from './site-grouping.ts'
 
 /** The cluster at one time. */
@@ -52,7 +52,8 @@ export function networkGrouper(
 ): (condition: ClusterCondition) => Grouping {
   const nodes = nodeIdsOf(experiment)
   let needsAfter: ((changes: readonly MemberChange[]) => (readonly Need[])[]) | undefined
-  const sites = withAllClients(experiment.sites, nodes, clientIds(experiment.workload.clients))
+  const topology = topologyOf(nodes, clientIds(experiment.workload.clients), experiment)
+  const { sites } = topology
   const networkOf = (
     impairments: readonly Impairment[],
     { stopped, changes }: ClusterCondition,
@@ -85,12 +86,13 @@ export function networkGrouper(
   }
   return (condition) => {
     const impairments = condition.faults
-      .flatMap((fault) => impairmentOf({ ...fault, fault: '' }, nodes, Infinity, sites) ?? [])
+      .flatMap((fault) => impairmentOf({ ...fault, fault: '' }, topology, Infinity) ?? [])
       .filter(({ isTotal }) => isTotal)
     const connectivity = new Connectivity(impairments)
+    const isStranded = (client: string): boolean => !nodes.some((node) => connectivity.areLinked(client, node))
     const stranded = sites
+      .filter(({ clients }) => clients.length > 0 && clients.every(isStranded))
       .map(({ name }) => name)
-      .filter((site) => !nodes.some((home) => connectivity.reaches({ home, site }, home)))
     return withSites(networkOf(impairments, condition), { ...experiment, sites }, { ...condition, stranded })
   }
 }

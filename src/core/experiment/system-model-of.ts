@@ -3,7 +3,7 @@ import { nodeIdsOf, clientIds } from '../model/identity.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
 import { clusterOf } from '../protocol/tolerance.ts'
 import type { Experiment } from './experiment.ts'
-import { nearestHomeOf, withAllClients } from '../model/sites.ts'
+import { topologyOf } from '../model/sites.ts'
 
 /** The model of an experiment's cluster and clients, for the disruption analysis. */
 export function systemModelOf(experiment: Experiment, info: ProtocolInfo): SystemModel {
@@ -11,19 +11,20 @@ export function systemModelOf(experiment: Experiment, info: ProtocolInfo): Syste
   const { nodes, config, workload } = experiment
   const cluster = { ...clusterOf(info, nodes, config), nodes: nodeIdsOf(experiment) }
   const recoveryMs = faultModel.recoveryMs(cluster.config)
-  const clients = clientIds(workload.clients)
+  const { policy } = workload
   return {
-    nodes: cluster.nodes,
-    ...(experiment.sites !== undefined && {
-      sites: withAllClients(experiment.sites, cluster.nodes, clients),
-      homes: new Map(clients.map((client) => [client, nearestHomeOf(client, cluster.nodes, experiment)])),
-    }),
+    ...topologyOf(cluster.nodes, clientIds(workload.clients), experiment),
     needs: faultModel.needs?.(cluster) ?? null,
     hasLeader: leaderless !== true && leadsBriefly !== true,
-    isFailoverManual: cluster.config['failover'] === 'manual',
     isPinned: workload.targeting === 'home',
     recoveryUs: recoveryMs === null ? unknownSystem.recoveryUs : recoveryMs * 1000,
-    retryUs: workload.policy.timeoutMs * 1000,
     timeoutUs: 1000 * Math.min(...(faultModel.timeouts ?? []).map((name) => Number(cluster.config[name]))),
+    retries: {
+      timeoutUs: policy.timeout === 'fixed' ? policy.timeoutMs * 1000 : null,
+      backsOff: policy.backOff.kind !== 'none' && policy.backOff.baseMs > 0,
+      hedges: policy.hedgeAfterMs !== null,
+      hasBreaker: policy.breaker !== null,
+      hasBulkhead: policy.bulkhead !== null,
+    },
   }
 }

@@ -154,8 +154,7 @@ class RunMeter implements Meter {
       this.#isWorkOver = true
     this.#interventions.observe(event, this.#isWorkOver)
     if (!this.#isWorkOver) for (const { fold } of this.#folds) fold.observe(event)
-    if (!isTraffic && kind !== 'wrote' && kind !== 'synced' && !this.#isWorkOver)
-      this.#disruptions.observe(event)
+    this.#disruptions.observe(event, this.#isWorkOver)
     switch (kind) {
       case 'invoked':
         if (this.#isWorkOver) return

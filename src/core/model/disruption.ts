@@ -132,17 +132,14 @@ export interface Disruption extends Span, Statement {
    * The number of missed requests that were answered late or were still waiting at the end. Omitted if it is unknown.
    */
   readonly late?: number
+  /** The missed requests that never got an answer; the others were slow. Earlier releases did not store it. */
+  readonly unanswered?: number
   /** Requests of any class that were sent and answered on time within the period. */
   readonly timely: number
   readonly ending: DisruptionEnding
   /** The faults of all sets of `blame`, in order of injection. */
   readonly faults: readonly string[]
   readonly blame: Blame<ServiceRemainder>
-}
-
-/** The explanation of a missed request. */
-export interface DisruptionExplanation extends Statement {
-  readonly faults: readonly string[]
 }
 
 /** `partial`: only some operations have the nodes that they need. `no-leader`: a quorum exists, without a working leader. */

@@ -1,102 +1,69 @@
 /** Determines which class of requests a disruption affected, by comparing the missed requests with the timely ones. */
-import { keysOf } from '../../model/need.ts'
-import { isReadOnly, type Operation } from '../../model/operation.ts'
 import type { Disruption } from '../../model/disruption.ts'
-import type { KindEffect } from '../availability/availability-by-kind.ts'
-import type { ClusterHistory } from './cluster-history.ts'
-import type { Episode, ClientRequestSpan } from './episodes.ts'
+import { keysOf, type Need } from '../../model/need.ts'
+import { isReadOnly, type Operation } from '../../model/operation.ts'
+import type { ClientRequest } from './client-requests.ts'
+import { byName, type Analysis, type Episode } from './episodes.ts'
+
+type Attributes = (request: ClientRequest) => readonly string[]
 
 /** Fewer missed requests could all be reads, or all be writes, by chance. */
 const missedRequestsMin = 4
 
+const kindOf: Attributes = ({ operation }) => [isReadOnly(operation) ? 'reads' : 'writes']
+const clientOf: Attributes = ({ client }) => [client]
+const keysIn: Attributes = ({ operation }) => keysOf(operation)
+
 export function affectedClass(
   episode: Episode,
-  timely: readonly ClientRequestSpan[],
-  history: ClusterHistory,
+  missed: readonly ClientRequest[],
+  timely: readonly ClientRequest[],
+  analysis: Analysis,
 ): Pick<Disruption, 'affects' | 'subjects'> {
-  const { misses, scope, explanation } = episode
-  const missed = [...misses]
-  const values = (
-    requests: readonly ClientRequestSpan[],
-    attributesOf: (request: ClientRequestSpan) => readonly string[],
-  ): Set<string> => new Set(requests.flatMap(attributesOf))
-  const kind = ({ operation }: ClientRequestSpan): string[] => [isReadOnly(operation) ? 'reads' : 'writes']
-  const keys = ({ operation }: ClientRequestSpan): readonly string[] => keysOf(operation)
-  const client = (request: ClientRequestSpan): string[] => [request.client]
-  const separates = (
-    attributesOf: (request: ClientRequestSpan) => readonly string[],
-    repeats: number,
-  ): boolean => {
-    const affected = values(missed, attributesOf)
-    const hasEnoughSamples =
-      affected.size > 0 && missed.length >= repeats * affected.size && timely.length >= repeats
-    return (
-      hasEnoughSamples &&
-      timely.every((request) => !attributesOf(request).some((value) => affected.has(value)))
-    )
+  const valuesOf = (attributes: Attributes): string[] => [...new Set(missed.flatMap(attributes))].sort(byName)
+  /** Whether no timely request shares a value with the missed ones, of which there are `repeats` for each value. */
+  const separates = (attributes: Attributes, repeats: number): boolean => {
+    const values = new Set(valuesOf(attributes))
+    const isSpared = (request: ClientRequest): boolean => !attributes(request).some((value) => values.has(value))
+    const hasValues = missed.every((request) => attributes(request).length > 0)
+    return hasValues && missed.length >= repeats * values.size && timely.every(isSpared)
   }
-  const listAffected = (affects: 'keys' | 'clients'): Pick<Disruption, 'affects' | 'subjects'> => {
-    const affected =
-      scope === 'keys'
-        ? blockedKeys(episode, history)
-        : [...values(missed, affects === 'keys' ? keys : client)]
-    return { affects, subjects: affected.sort((a, b) => a.length - b.length || (a < b ? -1 : 1)) }
-  }
-  if (scope === 'clients') return listAffected('clients')
-  // Where the needs of some operations were met, the failures are known not to be random.
-  const isOneKind = values(missed, kind).size === 1
-  if (
-    separates(kind, scope === 'keys' ? 1 : missedRequestsMin) ||
-    (missed.length >= missedRequestsMin && separates(kind, 1)) ||
-    (scope === 'keys' && isOneKind && timely.length === 0)
-  )
+  if (episode.scope === 'client') return { affects: 'clients', subjects: valuesOf(clientOf) }
+  const blocked = episode.scope === 'needs' ? blockedKeys(episode, missed, analysis) : null
+  // Where the needs of some operations were met, the misses are known not to be random.
+  const isPartial = blocked !== null
+  if (!isPartial && timely.length === 0) return { affects: 'all', subjects: [] }
+  if (valuesOf(kindOf).length === 1 && separates(kindOf, isPartial ? 1 : missedRequestsMin))
     return { affects: isReadOnly(missed[0]!.operation) ? 'reads' : 'writes', subjects: [] }
-  // In some workloads all clients use the newest key, so a cause that is independent of keys can seem to affect only
-  // one.
-  const mayAffectSomeKeys = ['node-down', 'partition', 'overload', 'in-doubt', 'unexplained'].includes(
-    explanation.cause,
-  )
-  if (scope === 'keys' || (mayAffectSomeKeys && separates(keys, missedRequestsMin)))
-    return listAffected('keys')
-  return separates(client, 2) ? listAffected('clients') : { affects: 'all', subjects: [] }
+  if (isPartial && blocked.length > 0) return { affects: 'keys', subjects: blocked }
+  if (episode.isTotal === true && timely.length >= missedRequestsMin && separates(keysIn, missedRequestsMin))
+    return { affects: 'keys', subjects: valuesOf(keysIn) }
+  if (timely.length > 1 && separates(clientOf, 2)) return { affects: 'clients', subjects: valuesOf(clientOf) }
+  return { affects: 'all', subjects: [] }
 }
 
 /**
- * Returns the effect of a disruption on reads or on writes. A disruption of all requests still counts as sparing a kind
- * if no request of that kind missed and several were on time.
+ * Null if the episode's condition held for every operation of the workload. Otherwise the keys for which it held, without
+ * the other keys of a failed transaction; none unless every missed request has one.
  */
-export function effectOnKind(
-  isRead: boolean,
-  affects: Disruption['affects'],
-  { misses }: Episode,
-  timely: readonly ClientRequestSpan[],
-): KindEffect['effect'] {
-  if (affects === 'reads' || affects === 'writes')
-    return (affects === 'reads') === isRead ? 'singled-out' : 'spared'
-  const isOfKind = ({ operation }: ClientRequestSpan): boolean => isReadOnly(operation) === isRead
-  const isSpared =
-    affects === 'all' &&
-    misses.size >= missedRequestsMin &&
-    ![...misses].some(isOfKind) &&
-    timely.filter(isOfKind).length >= missedRequestsMin
-  return isSpared ? 'spared' : 'alike'
-}
-
-/** Returns the keys whose required nodes were unavailable. The other keys of a failed transaction are not included. */
-function blockedKeys(episode: Episode, history: ClusterHistory): string[] {
-  const probes = new Map(
-    [...episode.blockedRequests].flatMap(({ operation }) =>
-      keysOf(operation).map((key) => [key, restrictToKey(operation, key)] as const),
-    ),
+function blockedKeys(
+  { fromUs, untilUs, waits }: Episode,
+  missed: readonly ClientRequest[],
+  { history, conditions }: Analysis,
+): string[] | null {
+  const index = history.indexAt((fromUs + untilUs) / 2)
+  const state = history.states[index]!
+  const own = waits[0]!.period!
+  const isBlocked = (needs: readonly Need[]): boolean => {
+    const period = conditions.periodAt(index, needs, missed[0]!.client)
+    return period?.conditions[0].key === own.conditions[0].key && period.fromUs <= fromUs && period.untilUs >= untilUs
+  }
+  if (history.workloadNeeds(state).every(isBlocked)) return null
+  const keys = missed.map(({ operation }) =>
+    keysOf(operation).filter((key) => isBlocked(history.needsOf(restrictToKey(operation, key), state))),
   )
-  const unservedKeys = history.during(episode).flatMap((state) => {
-    const unmet = [...probes].filter(
-      ([, probe]) => history.quorum(history.needsOf(probe, state), state).unmet !== null,
-    )
-    // A state in which no key can be served does not distinguish between keys.
-    return unmet.length === probes.size ? [] : unmet.map(([key]) => key)
-  })
-  return [...new Set(unservedKeys.length > 0 ? unservedKeys : probes.keys())]
+  const isKeyless = (i: number): boolean => keysOf(missed[i]!.operation).length === 0
+  return keys.every((found, i) => found.length > 0 || isKeyless(i)) ? [...new Set(keys.flat())].sort(byName) : []
 }
 
 /** The part of an operation that concerns one key. */

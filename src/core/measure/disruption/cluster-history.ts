@@ -1,11 +1,10 @@
 /** Queries over the cluster states of a run. Results are cached. */
-import type { NodeId } from '../../model/identity.ts'
 import type { Need } from '../../model/need.ts'
 import type { Operation } from '../../model/operation.ts'
 import { countBefore, type Span } from '../availability/spans.ts'
 import type { ClusterState } from './cluster-states.ts'
 import { Connectivity, type Impairment } from './impairment.ts'
-import { leaderOf, checkNeeds, type NeedsResult } from './needs-met.ts'
+import { checkNeeds, type NeedsResult } from './needs-met.ts'
 import { NeedsTable, type SystemModel } from './system-model.ts'
 
 export class ClusterHistory {
@@ -61,11 +60,6 @@ export class ClusterHistory {
   quorum(needs: readonly Need[], state: ClusterState): NeedsResult {
     const cache = cached(this.#quorums, state.impairments, () => new Map<readonly Need[], NeedsResult>())
     return cached(cache, needs, () => checkNeeds(needs, this.connectivity(state), null))
-  }
-
-  /** The node that believes that it leads in the highest epoch. */
-  leader({ roles }: ClusterState): NodeId | null {
-    return leaderOf({ role: 'node', members: this.model.nodes, count: 1, leader: true }, roles)
   }
 
   /** Whether the current leaders can serve. */

@@ -6,10 +6,9 @@ import { isBlockedNote, isRoleNote, type RoleNote } from '../../model/note.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { Span } from '../availability/spans.ts'
 import type { FaultReport } from '../measures.ts'
-import type { DisruptionEnding } from '../../model/disruption.ts'
 import { impairmentBy, type Interference } from './interference.ts'
-import { impairmentOf, noLinks, touches, type Impairment } from './impairment.ts'
-import type { Site } from '../../model/sites.ts'
+import { impairmentOf, noLinks, type Impairment } from './impairment.ts'
+import type { Topology } from '../../model/sites.ts'
 
 export interface ClusterState extends Span {
   /**
@@ -17,8 +16,8 @@ export interface ClusterState extends Span {
    * their effects apart.
    */
   readonly impairments: readonly Impairment[]
-  /** The faults whose effect is masked by another fault that has cut the same links or stopped the same nodes. */
-  readonly masked: readonly Impairment[]
+  /** The nodes that are crashed or paused. Unlike `impairments`, it is always complete. */
+  readonly stopped: ReadonlySet<NodeId>
   /** The latest role of each node that has not crashed since. */
   readonly roles: ReadonlyMap<NodeId, RoleNote>
   /** The nodes that are blocked on a transaction. */
@@ -26,8 +25,8 @@ export interface ClusterState extends Span {
   /** The keys that those transactions have locked, where the protocol names them. */
   readonly locked: readonly string[]
   readonly changes: readonly MemberChange[]
-  /** The repairs with which the interval began. */
-  readonly repairs: readonly DisruptionEnding[]
+  /** The faults that ended when the interval began. */
+  readonly healed: readonly string[]
 }
 
 const impairmentsMax = 100
@@ -65,8 +64,7 @@ export interface StateSources {
   readonly events: readonly TraceEvent[]
   /** The faults that are candidate causes. */
   readonly faults: readonly FaultReport[]
-  readonly nodes: readonly NodeId[]
-  readonly sites?: readonly Site[] | undefined
+  readonly topology: Topology
   readonly interferences: readonly Interference[]
   readonly deadlineUs: number
   readonly endUs: number
@@ -74,9 +72,9 @@ export interface StateSources {
 
 /** Consecutive intervals from time 0 to `endUs`. */
 export function clusterStates(sources: StateSources): ClusterState[] {
-  const { endUs, nodes } = sources
+  const { endUs, topology } = sources
   const edges = sources.interferences.flatMap((item): InterferenceEvent[] => [
-    { kind: 'interfered', timeUs: item.fromUs, id: item.id, impairment: impairmentBy(item, nodes) },
+    { kind: 'interfered', timeUs: item.fromUs, id: item.id, impairment: impairmentBy(item, topology.nodes) },
     { kind: 'interfered', timeUs: Math.min(item.untilUs, endUs), id: item.id, impairment: null },
   ])
   const events =
@@ -109,10 +107,8 @@ class StateFold {
   readonly #sources: StateSources
   readonly #reports: ReadonlyMap<string, FaultReport>
   readonly #active = new Map<string, Impairment>()
-  readonly #inert = new Map<string, Impairment>()
   /** The active faults that stop nodes. */
   readonly #stopping = new Set<FaultReport>()
-  readonly #inertStopping = new Set<FaultReport>()
   /** By node, the latest fault that damaged its disk or stopped it. */
   readonly #lastFault = new Map<NodeId, string>()
   readonly #lastDamage = new Map<NodeId, string>()
@@ -122,9 +118,8 @@ class StateFold {
   readonly #blocked = new Map<string, { readonly node: NodeId; readonly keys: readonly string[] }>()
   #roles: ReadonlyMap<NodeId, RoleNote> = new Map()
   #changes: readonly MemberChange[] = []
-  #repairs: DisruptionEnding[] = []
+  #healed: string[] = []
   #impairments: readonly Impairment[] | null = null
-  #masked: readonly Impairment[] = []
 
   constructor(sources: StateSources) {
     this.#sources = sources
@@ -142,45 +137,33 @@ class StateFold {
     else if (event.kind === 'paused') this.#paused.add(event.node)
     else if (event.kind === 'resumed') this.#paused.delete(event.node)
     else if (event.kind === 'crashed') this.#onCrashed(event.node)
-    else if (event.kind === 'started' && this.#down.delete(event.node))
-      this.#repairs.push({ kind: 'restarted', node: event.node })
+    else if (event.kind === 'started') this.#down.delete(event.node)
   }
 
   state(fromUs: number, untilUs: number): ClusterState {
-    const repairs = this.#repairs
-    this.#repairs = []
-    if (this.#impairments === null) {
-      this.#impairments = this.#currentImpairments()
-      this.#masked = this.#maskedBy(this.#impairments.filter(({ isTotal }) => isTotal))
-    }
+    const healed = this.#healed
+    this.#healed = []
+    this.#impairments ??= this.#currentImpairments()
     const blockages = [...this.#blocked.values()]
     return {
       fromUs,
       untilUs,
       impairments: this.#impairments,
-      masked: this.#masked,
+      stopped: new Set([...this.#down, ...this.#paused]),
       roles: this.#roles,
       blocked: [...new Set(blockages.map(({ node }) => node))],
       locked: [...new Set(blockages.flatMap(({ keys }) => keys))],
       changes: this.#changes,
-      repairs,
+      healed,
     }
   }
 
   #onInjected(fault: string): void {
     const report = this.#reports.get(fault)
-    if (report === undefined) return
-    const impairment = impairmentOf(
-      report,
-      this.#sources.nodes,
-      this.#sources.deadlineUs,
-      this.#sources.sites,
-    )
-    if (report.inert === true) {
-      if (impairment !== null) this.#inert.set(fault, impairment)
-      if (findFaultKind(report.kind)?.unavailability === 'temporary') this.#inertStopping.add(report)
-      return
-    }
+    if (report === undefined || report.inert === true) return
+    const impairment = impairmentOf(report, this.#sources.topology, this.#sources.deadlineUs)
+    // A live crash is recorded only when the node's thread has ended, which is after its connections have closed.
+    if (report.kind === 'crash') for (const node of report.targets) this.#onCrashed(node)
     // A command is never healed, but a later one supersedes it.
     if (impairment?.cause === 'reconfiguration')
       for (const [id, { cause }] of this.#active) if (cause === 'reconfiguration') this.#active.delete(id)
@@ -196,10 +179,8 @@ class StateFold {
 
   #onHealed(fault: string): void {
     this.#active.delete(fault)
-    this.#inert.delete(fault)
     this.#stopping.delete(this.#reports.get(fault)!)
-    this.#inertStopping.delete(this.#reports.get(fault)!)
-    this.#repairs.push({ kind: 'healed', fault })
+    this.#healed.push(fault)
   }
 
   #onCrashed(node: NodeId): void {
@@ -221,24 +202,6 @@ class StateFold {
       else this.#repairing.delete(node)
       this.#impairments = null
     }
-  }
-
-  #maskedBy(total: readonly Impairment[]): Impairment[] {
-    if (total.length === 0 || this.#inert.size + this.#inertStopping.size > impairmentsMax) return []
-    const stopped = total.flatMap(({ nodes }) => nodes)
-    const isCut = (link: string): boolean => total.some(({ links }) => links.has(link))
-    // Message loss may have had no effect by chance. A delay or a partition has no effect only if no message was sent.
-    const isHidden = (item: Impairment): boolean =>
-      [...item.links].some(isCut) ||
-      (item.cause !== 'message-loss' && stopped.some((node) => touches(item, node, this.#sources.nodes)))
-    const overridden = [...this.#stopping, ...this.#inertStopping].filter(
-      ({ fault, targets }) =>
-        targets.some((node) => stopped.includes(node)) && !total.some((item) => item.fault === fault),
-    )
-    return [
-      ...[...this.#inert.values()].filter((item) => item.severity >= 1 && isHidden(item)),
-      ...overridden.map(({ fault, targets }) => onNodes(fault, targets, true)),
-    ]
   }
 
   #currentImpairments(): readonly Impairment[] {

@@ -1,268 +1,171 @@
-/** Attributes each missed request to a cause, and joins those with the same cause into episodes. */
-import type { ClientId } from '../../model/identity.ts'
-import type { Operation } from '../../model/operation.ts'
+/** Divides the wait of each missed request by what stood in its way, and joins equal parts into episodes. */
+import type { DisruptionEvidence, Statement } from '../../model/disruption.ts'
 import { shortestOutageUs } from '../availability/outages.ts'
-import { lengthUs, type Span } from '../availability/spans.ts'
+import { countBefore, lengthUs, type Span } from '../availability/spans.ts'
+import type { ClientRequest } from './client-requests.ts'
 import type { ClusterHistory } from './cluster-history.ts'
-import type { DisruptionExplanation } from '../../model/disruption.ts'
-import { BlockerFinder, type Blocker } from './blockers.ts'
-import { DegradationAnalyzer, type HarmlessTest } from './degradation-analyzer.ts'
-import { originOf } from './system-model.ts'
+import type { Condition, ConditionFinder, Period } from './conditions.ts'
+import type { FaultSpells } from './fault-spells.ts'
 
-/** A request from its invocation to its outcome, or to the end of the workload. */
-export interface ClientRequestSpan extends Span {
-  readonly client: ClientId
-  readonly operation: Operation
-  readonly isAnswered: boolean
-  /** The reason why the request did not succeed, if it has ended. */
-  readonly reason?: string | null
+/** A part of a missed request's wait. */
+export interface Wait extends Span {
+  readonly request: ClientRequest
+  readonly period: Period | null
 }
 
-/** Missed requests with one explanation. */
-export interface Episode {
-  fromUs: number
-  untilUs: number
-  explanation: DisruptionExplanation
-  /** The time at which the blocker cleared; null if the requests met none. */
-  clearedUs: number | null
-  scope: Blocker['scope']
-  misses: Set<ClientRequestSpan>
-  /** The missed requests that met a blocker. The others may only have waited briefly for an affected node. */
-  readonly blockedRequests: Set<ClientRequestSpan>
-  /** Whether most requests met the deadline during the episode. Set once all episodes are found. */
-  isSporadic?: boolean
+/** Waits throughout which one statement holds. */
+export interface Episode extends Span, Statement {
+  readonly waits: readonly Wait[]
+  /** The faults on which the statement rests. */
+  readonly faults: readonly string[]
+  /** `circumstance`: the cluster could have served the requests, as far as its needs are known. */
+  readonly scope: Condition['scope'] | 'circumstance'
+  /** The time until which the statement holds, which may be after the last wait. */
+  readonly holdsUntilUs: number
+  /** Whether the statement is about a stopped node or a cut link. */
+  readonly isTotal?: boolean
 }
 
-/** Missed requests that are further apart belong together only while the same faults degrade the cluster. */
-const gapUsMax = 1_000_000
-/** The time that a busy machine may need to end a node's thread. */
-const crashDelayUsMax = 250_000
-
-/** `misses` are in order of invocation. The result is in order of start. */
-export function episodesOf(
-  misses: readonly ClientRequestSpan[],
-  history: ClusterHistory,
-  wasHarmless: HarmlessTest,
-): Episode[] {
-  const blockers = new BlockerFinder(history)
-  const analyzer = new DegradationAnalyzer(history, wasHarmless)
-  const { recoveryUs, retryUs } = history.model
-  const blockedEpisodes = new Map<Blocker, Episode>()
-  const explained: Episode[] = []
-  const unexplainedEpisodes: Episode[] = []
-  for (const miss of misses) {
-    const encountered = blockersOf(miss, history, blockers)
-    for (const blocker of encountered) {
-      if (!blockedEpisodes.has(blocker)) blockedEpisodes.set(blocker, episodeAt(blocker))
-      blockedEpisodes.get(blocker)!.misses.add(miss)
-      blockedEpisodes.get(blocker)!.blockedRequests.add(miss)
-    }
-    for (const span of unblockedSpans(miss, encountered, retryUs)) {
-      const wait = encountered.length === 0 ? miss : span
-      const explanation = analyzer.explain(wait, miss.operation)
-      // A request may wait briefly for no reason before it meets a blocker.
-      if (explanation === null && span.untilUs === encountered[0]?.fromUs) continue
-      const episode = {
-        ...span,
-        explanation: explanation ?? analyzer.explainByProximity(wait, miss.operation),
-        clearedUs: null,
-        scope: null,
-        misses: new Set([miss]),
-        blockedRequests: new Set<ClientRequestSpan>(),
-      }
-      ;(explanation === null ? unexplainedEpisodes : explained).push(episode)
-    }
-  }
-  for (const episode of blockedEpisodes.values()) episode.untilUs = firstAnswerUs(episode, 2 * retryUs)
-  const episodes = mergeEpisodes([...blockedEpisodes.values(), ...explained])
-  return mergeEpisodes([...episodes, ...absorbRecoveryMisses(unexplainedEpisodes, episodes, recoveryUs)])
+export interface Analysis {
+  readonly history: ClusterHistory
+  readonly conditions: ConditionFinder
+  readonly spells: FaultSpells
 }
 
-/**
- * The parts of a request's wait that its blockers do not account for. After the last blocker, a client needs another
- * attempt.
- */
-function unblockedSpans(
-  { fromUs, untilUs }: ClientRequestSpan,
-  encountered: readonly Blocker[],
-  retryUs: number,
-): Span[] {
-  if (encountered.length === 0) return [{ fromUs, untilUs }]
-  const before = { fromUs, untilUs: encountered[0]!.fromUs }
-  const after = { fromUs: encountered.at(-1)!.untilUs, untilUs }
-  return [
-    ...(lengthUs(before) > 2 * shortestOutageUs ? [before] : []),
-    ...(lengthUs(after) > 2 * retryUs ? [after] : []),
-  ]
+/** Waits that no condition explains belong together unless they are further apart. */
+export const gapUsMax = 1_000_000
+
+/** The episodes in order of start, including brief ones. */
+export function episodesOf(misses: readonly ClientRequest[], analysis: Analysis): Episode[] {
+  const waits = misses.flatMap((request) => waitsOf(request, analysis))
+  const explained = byPeriod(waits).map((group) => episodeOf(group, analysis))
+  const startsUs = explained.map(({ fromUs }) => fromUs).sort((a, b) => a - b)
+  const others = stretchesOf(waits.filter(({ period }) => period === null), startsUs)
+  return [...explained, ...others.flatMap((stretch) => byCircumstance(stretch, analysis.spells))].sort(
+    (a, b) => a.fromUs - b.fromUs,
+  )
 }
 
-function episodeAt({ fromUs, untilUs, scope, cause, faults, evidence }: Blocker): Episode {
+/** The span from the first to the last of these. */
+export function extentOf(spans: readonly Span[]): Span {
   return {
-    fromUs,
-    untilUs,
-    explanation: { cause, faults, evidence },
-    clearedUs: untilUs,
-    scope,
-    misses: new Set(),
-    blockedRequests: new Set(),
+    fromUs: spans.reduce((first, { fromUs }) => Math.min(first, fromUs), Infinity),
+    untilUs: spans.reduce((last, { untilUs }) => Math.max(last, untilUs), 0),
   }
 }
 
-/**
- * Returns the blockers that a request encountered, in order of time. Brief blockers are left out if there is a longer
- * blocker.
- */
-function blockersOf(miss: ClientRequestSpan, history: ClusterHistory, blockers: BlockerFinder): Blocker[] {
-  const { states, model } = history
-  const origin = originOf(miss.client, model)
-  const encountered: Blocker[] = []
-  let index = history.indexAt(miss.fromUs)
+function waitsOf(request: ClientRequest, { history, conditions }: Analysis): Wait[] {
+  const { states } = history
+  // A crash fails the requests at that node in the same instant.
+  const endUs = request.untilUs + Number(!request.isAnswered)
+  const waits: Wait[] = []
+  let index = history.indexAt(request.fromUs)
   do {
-    const blocker = blockers.at(index, history.needsOf(miss.operation, states[index]!), origin)
-    if (blocker !== null && blocker !== encountered.at(-1)) encountered.push(blocker)
-  } while (++index < states.length && states[index]!.fromUs < miss.untilUs + lookAheadUs(miss, encountered))
-  const longestUs = encountered.reduce((max, item) => Math.max(max, lengthUs(item)), 0)
-  return encountered.filter((item) => lengthUs(item) > shortestOutageUs || lengthUs(item) === longestUs)
+    const state = states[index]!
+    const found = conditions.periodAt(index, history.needsOf(request.operation, state), request.client)
+    const period = found !== null && lengthUs(found) > shortestOutageUs ? found : null
+    const fromUs = waits.at(-1)?.period === period ? waits.pop()!.fromUs : Math.max(state.fromUs, request.fromUs)
+    waits.push({ fromUs, untilUs: Math.min(state.untilUs, request.untilUs), request, period })
+  } while (++index < states.length && states[index]!.fromUs < endUs)
+  // Every request takes a moment before and after the wait that made it miss.
+  const longestUs = waits.reduce((max, wait) => Math.max(max, lengthUs(wait)), 0)
+  return waits.filter(
+    (wait) => isBlocking(wait.period) || lengthUs(wait) > shortestOutageUs || lengthUs(wait) === longestUs,
+  )
+}
+
+function isBlocking(period: Period | null): boolean {
+  return period !== null && period.conditions[0].scope !== 'degraded'
 }
 
 /**
- * A crash fails the requests at that node in the same instant. A live crash is recorded only when the node's thread has
- * ended, which is after its connections have closed.
+ * Groups the waits that have a period. Blocking periods must coincide, so that the statement holds for each of their
+ * clients and keys; for a degradation they need only overlap.
  */
-function lookAheadUs({ isAnswered, reason }: ClientRequestSpan, encountered: readonly Blocker[]): number {
-  return reason === 'connection lost' && encountered.length === 0 ? crashDelayUsMax : Number(!isAnswered)
-}
-
-/**
- * A blocker's episode lasts until the first of its requests is answered, so that it does not measure the clients'
- * timeouts.
- */
-function firstAnswerUs({ untilUs, misses }: Episode, withinUs: number): number {
-  let firstUs = Infinity
-  for (const miss of misses)
-    if (miss.isAnswered && miss.untilUs >= untilUs) firstUs = Math.min(firstUs, miss.untilUs)
-  return firstUs - untilUs <= withinUs ? firstUs : untilUs
-}
-
-/** Adds the requests that were missed while the protocol recovered from an episode to that episode, and returns the others. */
-function absorbRecoveryMisses(
-  misses: readonly Episode[],
-  episodes: readonly Episode[],
-  recoveryUs: number,
-): Episode[] {
-  const byEnd = episodes
-    .filter(({ explanation }) => explanation.faults.length > 0)
-    .map((episode) => ({ episode, endUs: episode.untilUs }))
-  let recent: typeof byEnd = []
-  let next = 0
-  return misses
-    .toSorted((a, b) => a.fromUs - b.fromUs)
-    .filter((miss) => {
-      while (next < byEnd.length && byEnd[next]!.episode.fromUs <= miss.fromUs) recent.push(byEnd[next++]!)
-      // A backlog can keep an episode going for longer, but then without a pause.
-      recent = recent.filter(
-        ({ episode, endUs }) => miss.fromUs <= Math.max(endUs + recoveryUs, episode.untilUs),
-      )
-      const latest = recent.reduce<Episode | null>(
-        (best, { episode }) => (best === null || episode.untilUs > best.untilUs ? episode : best),
-        null,
-      )
-      if (latest === null || miss.fromUs > latest.untilUs + gapUsMax / 2) return true
-      latest.untilUs = Math.max(latest.untilUs, miss.untilUs)
-      for (const item of miss.misses) latest.misses.add(item)
-      return false
-    })
-}
-
-/** Merges episodes that continue each other. The longer episode keeps its explanation. */
-function mergeEpisodes(episodes: readonly Episode[]): Episode[] {
-  const all: Episode[] = []
-  const lastByCause = new Map<string, Episode>()
-  let open: Episode[] = []
-  for (const next of episodes.toSorted((a, b) => a.fromUs - b.fromUs)) {
-    open = open.filter(({ untilUs }) => untilUs + gapUsMax >= next.fromUs)
-    const { cause, faults } = next.explanation
-    const name = isDegradation(next) ? `${cause} ${faults.toSorted().join()}` : null
-    const target =
-      open.findLast((item) => continues(item, next)) ?? (name === null ? undefined : lastByCause.get(name))
-    if (target === undefined) all.push(next)
-    else mergeInto(target, next)
-    if (!open.includes(target ?? next)) open.push(target ?? next)
-    if (name !== null) lastByCause.set(name, target ?? next)
+function byPeriod(waits: readonly Wait[]): Wait[][] {
+  const groups: Wait[][] = []
+  const latest = new Map<string, { readonly group: Wait[]; untilUs: number }>()
+  const explained = waits.filter(({ period }) => period !== null)
+  for (const wait of explained.sort((a, b) => a.period!.fromUs - b.period!.fromUs)) {
+    const { fromUs, untilUs, conditions } = wait.period!
+    const name = isBlocking(wait.period) ? `${conditions[0].key} ${fromUs} ${untilUs}` : conditions[0].key
+    if ((latest.get(name)?.untilUs ?? -1) < fromUs)
+      latest.set(name, { group: groups[groups.push([]) - 1]!, untilUs })
+    const entry = latest.get(name)!
+    entry.group.push(wait)
+    entry.untilUs = Math.max(entry.untilUs, untilUs)
   }
-  return all
+  return groups
 }
 
-function isDegradation({ explanation: { cause, faults }, clearedUs }: Episode): boolean {
-  return (
-    clearedUs === null &&
-    faults.length > 0 &&
-    ['message-loss', 'slow-network', 'slow-disk', 'overload'].includes(cause)
-  )
-}
-
-function continues(earlier: Episode, next: Episode): boolean {
-  const [a, b] = [earlier.explanation, next.explanation]
-  const isSubset = (some: DisruptionExplanation, all: DisruptionExplanation): boolean =>
-    some.faults.every((fault) => all.faults.includes(fault)) &&
-    (some.faults.length > 0 || some.cause === all.cause)
-  const isSame = isSubset(a, b) && isSubset(b, a)
-  const isNested = isSubset(a, b) || isSubset(b, a)
-  const overlapUs = Math.min(earlier.untilUs, next.untilUs) - next.fromUs
-  const [short, long] = lengthUs(earlier) < lengthUs(next) ? [earlier, next] : [next, earlier]
-  const isFaultless = a.faults.length === 0 || b.faults.length === 0
-  // While no request can be served, an overlapping episode is not a separate disruption.
-  if (!isFaultless && long.clearedUs !== null && long.scope === null && overlapUs >= 0.8 * lengthUs(short))
-    return true
-  if (earlier.clearedUs !== null && next.clearedUs !== null) {
-    // The same faults that first depose a leader and then strand its clients make two disruptions.
-    if (overlapUs < 0 || short.scope !== long.scope) return false
-    return isSame || (isNested && (a.cause === b.cause || lengthUs(short) <= 2 * shortestOutageUs))
+/** Keeps the facts on which all conditions of the waits' periods agree. */
+function episodeOf(waits: readonly Wait[], { spells }: Analysis): Episode {
+  const periods = [...new Set(waits.map(({ period }) => period!))]
+  const conditions = periods.flatMap((period) => period.conditions)
+  const { cause, scope, evidence } = conditions[0]!
+  const { silent: _, ...facts } = evidence
+  const lasting = (nodesOf: (item: DisruptionEvidence) => readonly string[]): string[] => {
+    const parts = scope === 'degraded' ? [conditions] : periods.map((period) => period.conditions)
+    const common = parts.flatMap((part) =>
+      nodesOf(part[0]!.evidence).filter((node) => part.every((item) => nodesOf(item.evidence).includes(node))),
+    )
+    return [...new Set(common)].sort(byName)
   }
-  if (earlier.clearedUs === null && next.clearedUs === null) return isSame || (isNested && overlapUs >= 0)
-  // Clients that are slow to find the new leader belong to the failover.
-  const [unblocked, blocked] = earlier.clearedUs === null ? [earlier, next] : [next, earlier]
-  if (blocked.scope !== null && lengthUs(unblocked) > lengthUs(blocked)) return isSame && overlapUs >= 0
-  if (isDegradation(unblocked) && isSame) return true
-  return (
-    overlapUs >= 0 &&
-    (isSubset(unblocked.explanation, blocked.explanation) ||
-      (isNested && unblocked === long && overlapUs >= lengthUs(blocked) / 2))
-  )
+  const [nodes, silent] = [lasting((item) => item.nodes), lasting((item) => item.silent ?? [])]
+  const sizes = conditions.map((item) => item.evidence.groups?.[0] ?? 0)
+  const hasVaried = conditions.some((item) => String(item.evidence.groups) !== String(evidence.groups))
+  const span = extentOf(waits)
+  const faults = [...new Set(conditions.flatMap((item) => item.faults))]
+  const onsetUs = scope === 'degraded' ? span.fromUs : periods[0]!.fromUs
+  return {
+    ...span,
+    waits,
+    scope,
+    cause,
+    evidence: {
+      ...facts,
+      nodes,
+      ...(silent.length > 0 && { silent }),
+      ...(hasVaried && { largestGroup: { min: Math.min(...sizes), max: Math.max(...sizes) } }),
+    },
+    ...(cause === 'in-doubt' && nodes.length === 0 && { isWeakened: true }),
+    faults: faults.length > 0 || cause === 'pinned-clients' ? faults : spells.at(onsetUs, onsetUs).faults,
+    holdsUntilUs: extentOf(periods).untilUs,
+  }
 }
 
-function mergeInto(target: Episode, other: Episode): void {
-  // A single request is weaker evidence than a blocker.
-  const weight = (item: Episode): number => lengthUs(item) * (item.clearedUs === null ? 1 : 2)
-  const main = weight(other) > weight(target) ? other : target
-  const faults = [...new Set([...target.explanation.faults, ...other.explanation.faults])]
-  const isSameKind = main.clearedUs !== null && (main === target ? other : target).clearedUs !== null
-  // A blocker begins at a known time, and the request that met it may have been sent before.
-  target.fromUs =
-    main.clearedUs === null || isSameKind || main.fromUs - target.fromUs > shortestOutageUs
-      ? target.fromUs
-      : main.fromUs
-  target.clearedUs = isSameKind ? Math.max(target.clearedUs!, other.clearedUs!) : main.clearedUs
-  const { cause, evidence } = main.explanation
-  const withSameCause = [target, other].filter(
-    ({ explanation }) => explanation.cause === cause && explanation.evidence.role === evidence.role,
-  )
-  const all = [...new Set(withSameCause.flatMap((item) => item.explanation.evidence.nodes))].sort()
-  const isPerRequest = evidence.role !== undefined || cause === 'node-down'
-  // Clients on different sides of a partition reach different nodes.
-  const isMixed =
-    cause === 'partition' &&
-    isSameKind &&
-    String(target.explanation.evidence.nodes) !== String(other.explanation.evidence.nodes)
-  const nodes = isPerRequest ? all : isMixed ? [] : evidence.nodes
-  // If both reads and writes lack their quorum, the smaller quorum size is reported, because no request could reach it.
-  const sizes = withSameCause.flatMap(({ explanation: { evidence: item } }) =>
-    String(item.groups) === String(evidence.groups) ? (item.needed ?? []) : [],
-  )
-  const needed = sizes.length > 0 && { needed: Math.min(...sizes) }
-  target.explanation = { cause, faults, evidence: { ...evidence, nodes, ...needed } }
-  target.scope = main.scope
-  target.untilUs = Math.max(target.untilUs, other.untilUs)
-  for (const miss of other.misses) target.misses.add(miss)
-  for (const miss of other.blockedRequests) target.blockedRequests.add(miss)
+export function byName(a: string, b: string): number {
+  return a.length - b.length || (a < b ? -1 : 1)
+}
+
+/** Joins waits across short gaps in which no other episode starts. */
+function stretchesOf(waits: readonly Wait[], startsUs: readonly number[]): Wait[][] {
+  const stretches: Wait[][] = []
+  let untilUs = -Infinity
+  for (const wait of waits.toSorted((a, b) => a.fromUs - b.fromUs)) {
+    const isInterrupted = countBefore(startsUs, wait.fromUs) > countBefore(startsUs, untilUs)
+    if (wait.fromUs - untilUs > gapUsMax || isInterrupted) stretches.push([])
+    stretches.at(-1)!.push(wait)
+    untilUs = Math.max(untilUs, wait.untilUs)
+  }
+  return stretches
+}
+
+/** Cuts a stretch, which is in order of start, wherever its circumstance ends. */
+function byCircumstance(stretch: readonly Wait[], spells: FaultSpells): Episode[] {
+  const episodes: Episode[] = []
+  let rest = stretch
+  while (rest.length > 0) {
+    const circumstance = spells.at(rest[0]!.fromUs)
+    const { fromUs, untilUs } = circumstance
+    const waits = rest
+      .filter((wait) => wait.fromUs < untilUs && wait.untilUs >= fromUs)
+      .map((wait) => ({ ...wait, fromUs: Math.max(wait.fromUs, fromUs), untilUs: Math.min(wait.untilUs, untilUs) }))
+    if (waits.length > 0)
+      episodes.push({ ...circumstance, ...extentOf(waits), waits, scope: 'circumstance', holdsUntilUs: untilUs })
+    rest = rest
+      .filter((wait) => wait.untilUs > untilUs)
+      .map((wait) => (wait.fromUs < untilUs ? { ...wait, fromUs: untilUs } : wait))
+  }
+  return episodes
 }

@@ -1,16 +1,10 @@
 /** The effect of each fault on nodes and links, and the connectivity that remains. */
 import { findFaultKind } from '../../fault/kinds/index.ts'
-import { affectedLinks } from '../../fault/link-faults.ts'
-import type { RecordedFault } from '../../fault/scope.ts'
-import { link, namesSite, type Link } from '../../fault/partition.ts'
-import { clientLinks } from '../../model/fault.ts'
-import type { NodeId } from '../../model/identity.ts'
-import type { Need } from '../../model/need.ts'
-import { shapeOf } from '../../trace/injection.ts'
+import { link, type Link } from '../../fault/partition.ts'
+import { scopeOf, type RecordedFault } from '../../fault/scope.ts'
 import type { Cause } from '../../model/disruption.ts'
-import { siteSidesOf } from '../../fault/site-links.ts'
-import type { Site } from '../../model/sites.ts'
-import type { Origin } from './system-model.ts'
+import type { Address, NodeId } from '../../model/identity.ts'
+import type { Topology } from '../../model/sites.ts'
 
 export interface Impairment {
   /** The id of the fault, or null if no fault accounts for the impairment, as when a node stops by itself. */
@@ -24,16 +18,11 @@ export interface Impairment {
    * a request late.
    */
   readonly severity: number
-  /** The delay that it adds to each message or disk write, if known. */
-  readonly delayUs?: number
   readonly nodes: readonly NodeId[]
+  /** Includes the links of clients. */
   readonly links: ReadonlySet<Link>
   /** The affected nodes run, but nothing that they send arrives. */
   readonly isSilent?: true
-  /** The sides of a partition that also separates clients along with their home nodes. */
-  readonly clientSides?: readonly (readonly NodeId[])[]
-  /** For a partition that names a site: the side of each site's clients, which then replaces that of their home nodes. */
-  readonly siteSides?: ReadonlyMap<string, number>
 }
 
 export const noLinks: ReadonlySet<Link> = new Set()
@@ -47,58 +36,33 @@ const stepsPerRequest = 8
  */
 export function impairmentOf(
   report: RecordedFault & { readonly fault: string },
-  nodes: readonly NodeId[],
+  topology: Topology,
   deadlineUs: number,
-  sites: readonly Site[] = [],
 ): Impairment | null {
   const kind = findFaultKind(report.kind)
   if (kind === undefined || kind === null) return null
   const action = 'action' in report ? report.action : null
-  // A fault on the clients' links degrades the service of every node.
-  const isOnClientLinks = action !== null && 'links' in action && action.links === clientLinks
-  const degraded = (cause: Cause, severity: number): Impairment => ({
-    fault: report.fault,
-    cause,
-    isTotal: false,
-    severity,
-    nodes: kind.targetType === 'nodes' ? report.targets : isOnClientLinks ? nodes : [],
-    links: kind.targetType === 'nodes' ? noLinks : new Set(affectedLinks(report, nodes)),
-  })
+  const degraded = (cause: Cause, severity: number): Impairment => {
+    const { nodes, links } = scopeOf(report, topology)
+    const ownLinks = kind.targetType === 'nodes' ? noLinks : new Set(links)
+    return { fault: report.fault, cause, isTotal: false, severity, nodes, links: ownLinks }
+  }
   // Earlier releases did not record a fault's parameters.
   const { lostShare, lateMs } = action === null ? {} : (kind.degradation?.(action) ?? {})
   const delaySeverity = (ms = Infinity): number => Math.min(100, (stepsPerRequest * ms * 1000) / deadlineUs)
-  const delayed = (cause: Cause): Impairment => ({
-    ...degraded(cause, delaySeverity(lateMs)),
-    ...(lateMs !== undefined && { delayUs: lateMs * 1000 }),
-  })
-  if (kind.targetType === 'sides') {
-    if (action?.kind === 'partition' && 'sides' in report && namesSite(action, sites))
-      return {
-        ...degraded('partition', 100),
-        isTotal: true,
-        clientSides: report.sides,
-        siteSides: siteSidesOf(action, report.sides, sites),
-      }
-    const partitionsClients = action?.kind === 'partition' && action.clients === 'home'
-    const sides = partitionsClients && 'sides' in report ? report.sides : []
-    const shape = shapeOf(report)
-    const clientSides =
-      shape === 'ring' || shape === 'one-way' ? [] : shape === 'bridge' ? sides.toSpliced(1, 1) : sides
-    return { ...degraded('partition', 100), isTotal: true, clientSides }
-  }
-  if (report.kind === 'clog' || (report.kind === 'loss' && lostShare === 1 && !isOnClientLinks))
+  if (kind.targetType === 'sides' || report.kind === 'clog' || (report.kind === 'loss' && lostShare === 1))
     return { ...degraded('partition', 100), isTotal: true }
   if (report.kind === 'loss' || report.kind === 'corrupt')
     return lostShare === 0 ? null : degraded('message-loss', 1 + 20 * (lostShare ?? 0))
   if (report.kind === 'duplicate') return null
-  if (kind.targetType === 'links') return delayed('slow-network')
+  if (kind.targetType === 'links') return degraded('slow-network', delaySeverity(lateMs))
   // A slow node also queues: even a short step can overload it.
   if (report.kind === 'slow-node')
     return degraded(
       'overload',
       1 + 2 * delaySeverity(action?.kind === 'slow-node' ? action.stepMs : undefined),
     )
-  if (report.kind === 'slow-disk') return delayed('slow-disk')
+  if (report.kind === 'slow-disk') return degraded('slow-disk', delaySeverity(lateMs))
   if (action?.kind === 'byzantine' && action.behaviour === 'mute')
     return { ...degraded('byzantine', 100), isTotal: true, isSilent: true }
   if (report.kind === 'byzantine') return degraded('byzantine', 10)
@@ -106,16 +70,8 @@ export function impairmentOf(
   return kind.group === 'order' ? degraded('reconfiguration', 0.2) : null
 }
 
-export function touches({ nodes, links }: Impairment, node: NodeId, cluster: readonly NodeId[]): boolean {
-  return (
-    nodes.includes(node) || cluster.some((peer) => links.has(link(node, peer)) || links.has(link(peer, node)))
-  )
-}
-
-/** Whether it affects a node that may serve a request with these needs, or a link between two of them. */
-export function involves({ nodes, links }: Impairment, needs: readonly Need[]): boolean {
-  const members = [...new Set(needs.flatMap((need) => [...need.members, ...(need.witnesses ?? [])]))]
-  return members.some((node) => nodes.includes(node) || members.some((peer) => links.has(link(node, peer))))
+export function faultsOf(impairments: readonly Impairment[]): string[] {
+  return [...new Set(impairments.flatMap(({ fault }) => fault ?? []))]
 }
 
 /** The cluster without the nodes and links that some impairments touch. */
@@ -124,9 +80,7 @@ export class Connectivity {
   readonly #down: ReadonlySet<NodeId>
 
   constructor(impairments: readonly Impairment[]) {
-    this.#impairments = impairments.filter(
-      ({ links, siteSides }) => links.size > 0 || siteSides !== undefined,
-    )
+    this.#impairments = impairments.filter(({ links }) => links.size > 0)
     this.#down = new Set(impairments.flatMap(({ nodes }) => nodes))
   }
 
@@ -134,18 +88,9 @@ export class Connectivity {
     return !this.#down.has(node)
   }
 
-  /** Whether two nodes can reach each other in both directions. */
-  areLinked(a: NodeId, b: NodeId): boolean {
+  /** Whether two nodes, or a client and a node, can reach each other in both directions. */
+  areLinked(a: Address, b: Address): boolean {
     return a === b || !this.#impairments.some(({ links }) => links.has(link(a, b)) || links.has(link(b, a)))
-  }
-
-  /** Whether a client with that origin can talk to the node. */
-  reaches({ home, site }: Origin, node: NodeId): boolean {
-    return !this.#impairments.some(({ clientSides = [], siteSides }) => {
-      const sideOf = (member: NodeId): number => clientSides.findIndex((side) => side.includes(member))
-      const ownSide = siteSides === undefined ? sideOf(home) : (siteSides.get(site ?? '') ?? -1)
-      return ownSide !== sideOf(node) && ownSide !== -1 && sideOf(node) !== -1
-    })
   }
 }
 

@@ -1,51 +1,43 @@
 /** The facts about a system that the disruption analysis needs besides its trace. */
-import { type ClientId, type NodeId, homeOf } from '../../model/identity.ts'
 import { keysOf, type MemberChange, type Need, type NeedsOf } from '../../model/need.ts'
 import type { Operation } from '../../model/operation.ts'
-import { siteOf, type Site } from '../../model/sites.ts'
+import type { Topology } from '../../model/sites.ts'
 
-export interface SystemModel {
-  readonly nodes: readonly NodeId[]
-  /** The sites, with every client listed. */
-  readonly sites?: readonly Site[]
-  /** Each client's home node, where it differs from the default. */
-  readonly homes?: ReadonlyMap<ClientId, NodeId>
+export interface SystemModel extends Topology {
   /** Null for a user's protocol or program. */
   readonly needs: NeedsOf | null
   /** Whether the protocol has a long-lived leader. */
   readonly hasLeader: boolean
-  /** Only an operator replaces a leader. */
-  readonly isFailoverManual?: boolean
   /** Each client asks only its home node. */
   readonly isPinned: boolean
   /** The time that the protocol may take to serve again after a fault. */
   readonly recoveryUs: number
-  /** The time for which a client waits for an answer before it retries. */
-  readonly retryUs: number
   /** The shortest timeout between nodes; Infinity if there is none. */
   readonly timeoutUs: number
+  readonly retries: RetryPolicy
+}
+
+/** What can keep a client from asking the next node. */
+export interface RetryPolicy {
+  /** The time for which it waits for an answer; null if that adapts to the latency. */
+  readonly timeoutUs: number | null
+  readonly backsOff: boolean
+  readonly hedges: boolean
+  readonly hasBreaker: boolean
+  readonly hasBulkhead: boolean
 }
 
 /** For a trace without its experiment. */
 export const unknownSystem: SystemModel = {
   nodes: [],
+  homes: new Map(),
+  sites: [],
   needs: null,
   hasLeader: true,
   isPinned: false,
   recoveryUs: 2_000_000,
-  retryUs: 500_000,
   timeoutUs: Infinity,
-}
-
-/** Where a client is. Clients with equal origins reach the same nodes. */
-export interface Origin {
-  readonly home: NodeId
-  /** The name of its site, if the experiment has sites. */
-  readonly site: string | null
-}
-
-export function originOf(client: ClientId, { nodes, homes, sites }: SystemModel): Origin {
-  return { home: homes?.get(client) ?? homeOf(client, nodes), site: siteOf(client, sites)?.name ?? null }
+  retries: { timeoutUs: null, backsOff: false, hedges: false, hasBreaker: false, hasBulkhead: false },
 }
 
 /** Gives equal needs the same array, so that results can be cached by identity. */
