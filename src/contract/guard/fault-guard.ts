@@ -27,6 +27,7 @@ const shapes = [
 ] as const satisfies readonly PartitionShape[]
 
 const name = text(40, 1)
+const pinned = v.exactOptional(list(name, 1_000))
 const timeFields = {
   atMs: numberWithin(0, dayMs),
   untilMs: v.optional(v.union([v.null(), numberWithin(0, dayMs)], untilProblem), null),
@@ -51,7 +52,7 @@ const targetFields = {
 function guardOf(kind: FaultKind): v.GenericSchema {
   const { targetType, fields = [] } = kindOfFault(kind)
   const settings = Object.fromEntries(fields.map((field) => [field.name, settingGuard(field)]))
-  return record({ kind: v.literal(kind), ...targetFields[targetType], ...settings, ...timeFields })
+  return record({ kind: v.literal(kind), ...targetFields[targetType], ...settings, pinned, ...timeFields })
 }
 
 function settingGuard(field: FaultField): v.GenericSchema {

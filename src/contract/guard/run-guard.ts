@@ -95,6 +95,8 @@ function blameGuard<const E extends v.ObjectEntries>(remainder: E) {
   })
 }
 
+const serviceBlame = blameGuard({ outageUs: amount, missed: count })
+
 const disruptionGuard = record({
   ...span,
   isOpen: flag(),
@@ -102,8 +104,7 @@ const disruptionGuard = record({
   subjects: names,
   cause: choice(causes),
   faults: names,
-  // Earlier releases stored no blame.
-  blame: v.optional(blameGuard({ outageUs: amount, missed: count }), { method: 'inferred', sets: [] }),
+  blame: serviceBlame,
   isWeakened: v.exactOptional(v.literal(true)),
   evidence: record({
     nodes: names,
@@ -166,6 +167,7 @@ export const measuresGuard = record({
   longestOutageMs: amount,
   stalls: downtimes,
   disruptions: v.array(disruptionGuard),
+  serviceBlame: v.exactOptional(serviceBlame),
   dataBlame: v.exactOptional(blameGuard({ count })),
   readAvailability: v.nullable(fraction),
   writeAvailability: v.nullable(fraction),

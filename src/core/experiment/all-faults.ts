@@ -1,6 +1,7 @@
 import { prng } from '../base/prng.ts'
 import { expandRandomFailures } from '../fault/failure-process.ts'
-import { isDamaging } from '../fault/kinds/index.ts'
+import { isDamaging, kindOfFault } from '../fault/kinds/index.ts'
+import { isSelector } from '../fault/selector.ts'
 import { stormFaults, drawByzantineNodes } from '../fault/storm.ts'
 import { targetText } from '../fault/target-text.ts'
 import { isWithinBudget } from '../model/budget.ts'
@@ -8,6 +9,7 @@ import type { Fault } from '../model/fault.ts'
 import { nodeIds } from '../model/identity.ts'
 import { protocolInfoOf } from '../protocol/protocol-info-of.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
+import type { Injection } from '../trace/injection.ts'
 import type { Experiment } from './experiment.ts'
 import { faultBudget, leavesIntactReplicas, lingerMs, type FaultBudget } from './budget/fault-budget.ts'
 import { hasLastingEffect } from './budget/fault-impact.ts'
@@ -35,6 +37,26 @@ export function budgetOf(experiment: Experiment): FaultBudget {
 export function withExplicitFaults(experiment: Experiment): Experiment {
   const { budget: _, ...rest } = experiment
   return { ...rest, faults: allFaults(experiment), storm: null }
+}
+
+/**
+ * The same run with `leader`, `random` and other selectors replaced by the nodes that they hit, so that leaving out one
+ * fault does not move the others. `injections` are those of the run, in order.
+ */
+export function withTargetsPinned(experiment: Experiment, injections: readonly Injection[]): Experiment {
+  const explicit = withExplicitFaults(experiment)
+  const faults = explicit.faults.map((fault, i): Fault => {
+    const injection = injections[i]
+    if (injection === undefined || !('sides' in injection) || injection.action.kind !== fault.kind) return fault
+    const { targets, sides } = injection
+    const fixed = { ...fault, ...kindOfFault(fault.kind).withChoicesFixed?.({ fault, sinceUs: 0, targets, sides }) }
+    const selector = 'links' in fault ? fault.links : (fault.target ?? 'all')
+    if (!isSelector(selector) || selector === 'all') return fixed
+    if (targets.length !== 1) return { ...fixed, pinned: targets }
+    const { pinned: _, ...named } = fixed
+    return { ...named, ['links' in fault ? 'links' : 'target']: targets[0]! }
+  })
+  return { ...explicit, faults }
 }
 
 /** The same run without these faults. Ids count the faults in order of injection, from `f1`. */

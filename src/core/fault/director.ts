@@ -10,7 +10,7 @@ import { byzantineCountsOf } from './byzantine.ts'
 import { kindOfFault } from './kinds/index.ts'
 import type { ActionOf, ActiveFault, ActiveFaultData, FaultContext } from './kinds/fault-definition.ts'
 import type { NetworkRule, RuleCounts } from './network.ts'
-import { resolveTarget, type NodeStatus } from './selector.ts'
+import { isSelector, resolveTarget, type NodeStatus } from './selector.ts'
 import type { Topology } from '../model/sites.ts'
 import { chooseSides, type Sides } from './partition.ts'
 import { scopeOf } from './scope.ts'
@@ -58,8 +58,10 @@ export class FaultDirector {
     const cluster = this.#actuator.cluster()
     const selector =
       'target' in fault && fault.target !== undefined ? fault.target : 'links' in fault ? fault.links : null
+    const pinned = selector !== null && isSelector(selector) ? fault.pinned : undefined
     const targets =
-      selector === null ? [] : resolveTarget(selector, cluster, this.#prng, this.#topology.sites)
+      pinned?.filter((node) => this.#topology.nodes.includes(node)) ??
+      (selector === null ? [] : resolveTarget(selector, cluster, this.#prng, this.#topology.sites))
     const { rule, sides } = this.#networkOf(fault, targets, cluster)
     const active = this.#activate(id, { fault, sinceUs: nowUs, targets, sides }, rule)
     // The events give the fault's start and end, which may differ from the schedule if it is healed manually.

@@ -7,7 +7,7 @@ import type { Consistency, ConsistencySeries } from './consistency/consistency.t
 import type { CommandRejection } from './command-log.ts'
 import type { DamageCount } from './damage-count.ts'
 import type { InterventionReport } from './intervention-log.ts'
-import type { Blame, DataRemainder } from '../model/blame.ts'
+import type { Blame, DataRemainder, ServiceRemainder } from '../model/blame.ts'
 import type { Disruption, QuorumSpan } from '../model/disruption.ts'
 import type { LatencyBin } from './latency-bins.ts'
 import type { MaelstromTraffic } from './maelstrom-traffic.ts'
@@ -49,6 +49,8 @@ export interface Measures {
   readonly disruptions: readonly Disruption[]
   /** The blame for lost or wrong data. Omitted if the data was not harmed, or if no re-run was asked for. */
   readonly dataBlame?: Blame<DataRemainder>
+  /** The blame for `impact`. Its `missed` are those of the whole re-run, or 0 if all lie in start-up. Omitted likewise. */
+  readonly serviceBlame?: Blame<ServiceRemainder>
   /** The probability that a read sent at a random time meets the deadline; null without reads or `availability`. */
   readonly readAvailability: number | null
   readonly writeAvailability: number | null

@@ -32,7 +32,7 @@ export interface ServiceRemainder {
 
 /** What a re-run leaves of the harm to the data. */
 export interface DataRemainder {
-  /** The number of anomalies of the same kind, such as lost writes; 1 for a violation that has no count. */
+  /** The count in the re-run's answer about the data, such as its lost writes; 0 if the data is not harmed as badly. */
   readonly count: number
 }
 

@@ -79,7 +79,10 @@ export interface FaultSettings {}
 
 export type FaultKind = keyof FaultSettings
 
-export type FaultAction = { [K in FaultKind]: { readonly kind: K } & FaultSettings[K] }[FaultKind]
+/** `pinned` lists the nodes that the fault's selector stands for, in place of those that it would choose. */
+export type FaultAction = {
+  [K in FaultKind]: { readonly kind: K; readonly pinned?: readonly NodeId[] } & FaultSettings[K]
+}[FaultKind]
 
 /**
  * Times are milliseconds since the start of the run. With `untilMs` null, the fault lasts until it is healed

@@ -65,6 +65,7 @@ export class SubmissionReplays {
     const path = this.#temporaryPath()
     await runExperiment(experiment, {
       output: saveAs(() => path),
+      skipsBlame: true,
       signal,
       onProgress: ({ eventCount }) => {
         if (eventCount > eventsMax) stop.abort()

@@ -9,6 +9,7 @@ import type { DriverEnd, TracePortMessage } from '../../drivers/driver.ts'
 import type { Port } from '../../platform/worker-call.ts'
 import type { WrittenRun } from '../debug/replayed-run.ts'
 import type { RunAssessment, RunChecker } from '../../core/experiment/run-checker.ts'
+import { withBlame } from '../run/run-blame.ts'
 import { summaryOf, type RunHead } from './recorded-run.ts'
 import { runFileExtension } from './unfinished-runs.ts'
 import { RunFileWriter } from './run-file.ts'
@@ -117,10 +118,11 @@ export class RunRecorder {
     this.#file.flush()
     this.#checker.amend(experiment, () => this.#file.trace())
     while (this.#checker.length < this.#written) this.#feedChecker(this.#written)
-    const run = this.#pipeline.end({ experiment, durationUs })
+    const { head, runs } = this.#setup
+    const isResumed = (head.parent?.liveUs ?? 0) > 0
+    const run = await withBlame(this.#pipeline.end({ experiment, durationUs }), { isResumed })
     const { verdicts, measures } = run
     this.#notify({ kind: 'judged', assessment: { verdicts, measures }, judgedUs: durationUs })
-    const { head, runs } = this.#setup
     this.#isSaved = true
     const store = this.#file.store()
     const summary = summaryOf(run, store.trace.length, store.after(0, ['story']))

@@ -11,6 +11,7 @@ import type { CheckedRun, RunHead, RunRecord } from '../recording/recorded-run.t
 import { fileOutput, type OpenOutput } from '../recording/run-output.ts'
 import { RunPipeline } from '../recording/run-pipeline.ts'
 import { checkRunnable, driverOf } from './driver-of.ts'
+import { withBlame } from './run-blame.ts'
 import { newRunId } from './run-id.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
 
@@ -28,6 +29,8 @@ export interface RunOptions extends Omit<DriverOptions, 'onTime'> {
   readonly onProgress?: (progress: RunProgress) => void
   /** Called for every event, in order. An exception ends the run. */
   readonly onEvent?: (event: TraceEvent) => void
+  /** Saves the re-runs, for a caller that shows no blame. */
+  readonly skipsBlame?: boolean
   /** Completes the record before it is saved, or rejects the run by throwing. */
   readonly beforeSave?: (record: RunRecord) => RunRecord
 }
@@ -68,7 +71,9 @@ export async function runExperiment(experiment: Experiment, options: RunOptions 
     const checked = pipeline.end(end, { progress: ({ check }) => report('judging', end.durationUs, check) })
     // Checking is synchronous: a signal that arrived meanwhile is seen only now.
     await yieldOrAbort(signal)
-    const record = beforeSave(checked)
+    // From here on the run is complete, and a signal ends only the re-runs.
+    const isResumed = options.resumeFrom !== undefined
+    const record = beforeSave(options.skipsBlame === true ? checked : await withBlame(checked, { signal, isResumed }))
     output?.end(record)
     return { record, eventCount: checker.length, summaryEvents, history: checker.history }
   } catch (error) {

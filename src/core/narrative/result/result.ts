@@ -44,6 +44,8 @@ export interface ServiceAnswer extends Wording, RequestCounts {
 /** Explains the data answer if that is `lost` or `wrong`, and otherwise the service answer. */
 export interface WhyAnswer extends Wording {
   readonly state: 'unknown' | 'inferred' | 'nothing' | 'no-fault' | 'one' | 'together' | 'either'
-  /** The ids of the faults that the answer names. */
+  /** The ids of the faults that the answer blames. */
   readonly faults: readonly string[]
+  /** The result of leaving out each fault, in a few words. */
+  readonly effects: readonly { readonly fault: string; readonly text: CatalogueText }[]
 }

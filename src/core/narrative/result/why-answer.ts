@@ -1,21 +1,105 @@
-/** Answers "Why?". */
-import { textFor } from '../../text/catalogue-text.ts'
+/** Answers "Why?" from the blame for the data or, if that was not harmed, for the service. */
+import type { FaultReport, Measures } from '../../measure/measures.ts'
+import { mainDisruption } from '../../measure/disruption/main-disruption.ts'
+import { inferredBlame, type Blame, type DataRemainder, type ServiceRemainder } from '../../model/blame.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { nameList } from '../name-list.ts'
 import type { NarratedRun } from '../narrated-run.ts'
 import type { Result, WhyAnswer } from './result.ts'
+import { seconds } from './service-answer.ts'
 
-export function whyAnswer({ measures }: NarratedRun, { data, service }: Omit<Result, 'why'>): WhyAnswer {
-  const answer = (state: WhyAnswer['state'], faults: readonly string[] = []): WhyAnswer => ({
-    state,
-    faults,
-    lead: textFor(`why.${state}`, { count: faults.length }),
-    detail: null,
-  })
-  const { period } = service
-  if (data.state === 'safe' && service.state === 'served') return answer('nothing')
-  if (measures === null || data.state !== 'safe' || period === null || service.state === 'overloaded')
-    return answer('unknown')
-  const faults = measures.disruptions
-    .filter(({ fromUs, untilUs }) => fromUs < period.untilUs && untilUs > period.fromUs)
-    .flatMap((disruption) => disruption.faults)
-  return faults.length === 0 ? answer('unknown') : answer('inferred', [...new Set(faults)])
+/** The catalogue's name for what a re-run leaves, and its values. */
+type Outcome = { readonly name: string; readonly values?: CatalogueText['values'] }
+
+/** The kinds of fault that have a noun of their own in the catalogue. */
+const namedKinds = ['crash', 'pause', 'wipe', 'partition', 'loss', 'delay', 'slow-disk', 'slow-node', 'byzantine']
+/** More nodes than this are only counted. */
+const namedNodesMax = 3
+
+export function whyAnswer(
+  { measures, verdicts }: Pick<NarratedRun, 'measures' | 'verdicts'>,
+  { data, service }: Omit<Result, 'why'>,
+): WhyAnswer {
+  if (measures === null) return answer('unknown', textFor('why.unknown'))
+  if (data.state === 'lost' || data.state === 'wrong') {
+    const outcomeOf = ({ count }: DataRemainder): Outcome => ({ name: `${data.state}${count === 0 ? '.none' : ''}` })
+    return explain(measures.dataBlame ?? inferredBlame([]), outcomeOf, measures)
+  }
+  if (service.state === 'overloaded') return answer('unknown', textFor('why.unknown'), textFor('why.overloaded'))
+  if (service.state === 'unknown') return answer('unknown', textFor('why.unknown'), textFor('why.unmeasured'))
+  if (service.state === 'served') {
+    const isFlawless =
+      data.state === 'safe' && !data.staleReads && !verdicts?.some((item) => item.answer === 'illegal')
+    const key = measures.faults.length === 0 ? 'noFaults' : isFlawless ? 'nothing' : 'nothing.service'
+    return answer('nothing', textFor(`why.${key}`))
+  }
+  const isOutage = service.state === 'outage' || service.state === 'paused'
+  const outcomeOf = ({ outageUs, missed }: ServiceRemainder): Outcome => {
+    if (!isOutage) return missed === 0 ? { name: 'missed.none' } : { name: 'missed', values: { count: missed } }
+    if (outageUs > 0) return { name: 'outage', values: { time: seconds(outageUs) } }
+    return { name: missed === 0 ? 'outage.none' : 'outage.notThen' }
+  }
+  const blame = measures.serviceBlame ?? inferredBlame(mainDisruption(measures)?.faults ?? [])
+  return explain(blame, outcomeOf, measures)
+}
+
+function explain<R>(blame: Blame<R>, outcomeOf: (remainder: R) => Outcome, measures: Measures): WhyAnswer {
+  const { method, sets, reason = 'none', without = [] } = blame
+  const blamed = new Set(sets.flat())
+  const reports = measures.faults.filter(({ fault }) => blamed.has(fault))
+  const faults = reports.map(({ fault }) => fault)
+  const count = faults.length
+  const nameOf = (report: FaultReport): CatalogueText => faultName(report, measures.faults)
+  if (measures.faults.length === 0) {
+    const interventions = measures.interventions?.length ?? 0
+    const detail = interventions === 0 ? null : textFor('why.interventions', { count: interventions })
+    return answer('no-fault', textFor('why.noFaults'), detail)
+  }
+  if (method === 'inferred') {
+    if (count === 0) return answer('unknown', textFor('why.unknown'), textFor(`why.reason.${reason}`))
+    const lead = count === 1 ? textFor('why.inferred.one', { fault: nameOf(reports[0]!) }) : textFor('why.inferred', { count })
+    const detail = textFor('why.inferred.detail', { reason: textFor(`why.reason.${reason}`) })
+    return { ...answer('inferred', lead, detail), faults }
+  }
+  const sentence = (prefix: string, remainder: R): CatalogueText => {
+    const { name, values } = outcomeOf(remainder)
+    return textFor(`why.${prefix}.${name}`, values)
+  }
+  const effects = without.map((item) => ({ fault: item.fault, text: sentence('effect', item) }))
+  if (blame.dependsOnTiming) return { ...answer('unknown', textFor('why.unknown'), textFor('why.timing')), effects }
+  if (count === 0) {
+    const detail = textFor('why.no-fault.detail', { count: measures.faults.length })
+    return { ...answer('no-fault', textFor('why.no-fault'), detail), effects }
+  }
+  const [first] = reports as [FaultReport]
+  const remainder = without.find(({ fault }) => fault === first.fault)
+  const result = remainder && sentence('result', remainder)
+  const detail =
+    result && textFor(count === 1 ? 'why.without.it' : 'why.without', { fault: nameOf(first), result })
+  const state = sets.length > 1 ? 'either' : count === 1 ? 'one' : 'together'
+  const key = state === 'either' && sets.some(({ length }) => length > 1) ? 'either.sets' : state
+  const lead = textFor(`why.${key}`, { count: state === 'either' ? sets.length : count, fault: nameOf(first) })
+  return { ...answer(state, lead, detail), faults, effects }
+}
+
+function answer(state: WhyAnswer['state'], lead: CatalogueText, detail: CatalogueText | null = null): WhyAnswer {
+  return { state, lead, detail, faults: [], effects: [] }
+}
+
+/** `the crash of n5`, with its time if another fault has the same name. */
+function faultName(report: FaultReport, all: readonly FaultReport[]): CatalogueText {
+  const plain = ({ kind, targets, ...rest }: FaultReport): CatalogueText => {
+    const isOnNodes = targets.length > 0 && 'action' in rest && 'target' in rest.action && kind !== 'partition'
+    const nodes = targets.length > namedNodesMax ? textFor('why.nodes', { count: targets.length }) : nameList(targets)
+    const isNamed = namedKinds.includes(kind) && (isOnNodes || ['partition', 'loss', 'delay'].includes(kind))
+    return textFor(`why.fault.${isNamed ? kind : isOnNodes ? 'onNodes' : 'other'}`, {
+      kind: `fault.kind.${kind}`,
+      ...(isOnNodes && { nodes }),
+    })
+  }
+  const name = plain(report)
+  const isShared = (other: FaultReport): boolean =>
+    other !== report && other.kind === report.kind && JSON.stringify(plain(other)) === JSON.stringify(name)
+  const time = textFor('story.seconds', { value: (report.fromUs / 1_000_000).toFixed(1) })
+  return all.some(isShared) ? textFor('why.fault.at', { fault: name, time }) : name
 }

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { withoutFaults } from '../../../core/experiment/all-faults.ts'
+import { withoutFaults, withTargetsPinned } from '../../../core/experiment/all-faults.ts'
+import { driverCapabilities } from '../../../core/experiment/experiment.ts'
 import { disruptionTable, unlistedNote } from '../../../core/narrative/summary-text.ts'
 import { injectionLabel } from '../../../core/trace/injection.ts'
 import Icon from '../../kit/Icon.vue'
@@ -37,7 +38,10 @@ function hintOf(ids: readonly string[]): string {
 }
 
 function rerunWithout(ids: readonly string[]): Promise<void> {
-  return branch(0, { faults: withoutFaults(workbench.experiment, ids).faults })
+  const { experiment, measures } = workbench
+  // The simulation of a live run elects other leaders.
+  const injections = driverCapabilities[experiment.driver].isDeterministic ? (measures?.faults ?? []) : []
+  return branch(0, { faults: withoutFaults(withTargetsPinned(experiment, injections), ids).faults })
 }
 </script>
 

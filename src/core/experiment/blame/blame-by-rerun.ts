@@ -1,0 +1,117 @@
+/** Blames each disruption, and any harm to the data, on the minimal sets of faults that reproduce it. */
+import { lengthUs } from '../../measure/availability/spans.ts'
+import type { FaultReport, Measures } from '../../measure/measures.ts'
+import { inferredBlame, type Blame, type InferenceReason } from '../../model/blame.ts'
+import type { Disruption } from '../../model/disruption.ts'
+import { linkConditions } from '../../model/link-condition.ts'
+import { withTargetsPinned } from '../all-faults.ts'
+import type { Experiment } from '../experiment.ts'
+import type { RunAssessment } from '../run-checker.ts'
+import { dataEffect, disruptionEffect, serviceEffect, type DataHarm, type Effect } from './effects.ts'
+import { enumeratedMax, minimalSets } from './minimal-sets.ts'
+import { Reruns, RerunUnavailable, type RerunOptions } from './reruns.ts'
+
+export interface BlameOptions extends RerunOptions {
+  readonly harmOf: DataHarm
+  /** False if the experiment does not repeat the run, so that all blame stays inferred. */
+  readonly isRepeatable: boolean
+}
+
+/** The faults of a run. */
+interface Schedule {
+  readonly faults: readonly FaultReport[]
+  /** The link conditions, which describe the network and stay in every re-run unless they alone have the effect. */
+  readonly background: ReadonlySet<string>
+}
+
+/** Returns the measures with their blame. The budget goes to the data first, and then to the longest disruptions. */
+export async function blameByRerun(
+  experiment: Experiment,
+  assessment: RunAssessment,
+  options: BlameOptions,
+): Promise<Measures> {
+  const { measures } = assessment
+  const { faults, disruptions, impact } = measures
+  const isHarmed = options.harmOf(assessment) > 0
+  if (!isHarmed && impact === null && disruptions.length === 0) return measures
+  const pinned = withTargetsPinned(experiment, faults)
+  const conditions = new Set(linkConditions(pinned))
+  const background = new Set(faults.flatMap(({ fault }, i) => (conditions.has(pinned.faults[i]!) ? fault : [])))
+  const schedule = { faults, background }
+  const reruns = new Reruns(pinned, measures.deadlineMs, options)
+  const blameOf = <R>(effect: Effect<R>): Promise<Blame<R>> =>
+    options.isRepeatable ? search(effect, schedule) : Promise.resolve(inferred(effect, 'not-simulated'))
+  const dataBlame = isHarmed && (await blameOf(dataEffect(measures, options.harmOf, reruns)))
+  const serviceBlame = impact !== null && (await blameOf(serviceEffect(measures, reruns)))
+  const blamed = new Map<Disruption, Disruption>()
+  for (const item of disruptions.toSorted((a, b) => lengthUs(b) - lengthUs(a)))
+    blamed.set(item, withBlame(item, await blameOf(disruptionEffect(item, measures, reruns)), faults))
+  return {
+    ...measures,
+    disruptions: disruptions.map((item) => blamed.get(item)!),
+    ...(dataBlame && { dataBlame }),
+    ...(serviceBlame && { serviceBlame }),
+  }
+}
+
+async function search<R>(effect: Effect<R>, { faults, background }: Schedule): Promise<Blame<R>> {
+  if (faults.length === 0) return { method: 'rerun', sets: [[]] }
+  const all = faults.map(({ fault }) => fault)
+  const earlier = faults.filter(({ fromUs }) => fromUs < effect.untilUs)
+  /** Null if all faults together do not reproduce the effect. */
+  const setsAmong = async (fixed: ReadonlySet<string>, perturbedFromUs?: number) => {
+    const candidates = earlier.map(({ fault }) => fault).filter((fault) => !fixed.has(fault))
+    const sizeOf = (kept: readonly string[]): Promise<number> => {
+      const chosen = new Set(kept)
+      return effect.size({ faults: all.filter((id) => fixed.has(id) || chosen.has(id)), perturbedFromUs })
+    }
+    // The run itself shows that a single fault suffices.
+    if (candidates.length > 1 && (await sizeOf(all)) === 0) return null
+    return minimalSets(candidates, effect.suspects, async (kept) => {
+      const size = await sizeOf(kept)
+      return size > 0 && size >= effect.shareMin * (await sizeOf(all))
+    })
+  }
+  let blame: Blame<R> | null = null
+  try {
+    let sets = await setsAmong(background)
+    const blamesNetwork = sets?.[0]?.length === 0 && background.size > 0
+    if (blamesNetwork) sets = await setsAmong(new Set())
+    if (sets === null || sets.length === 0) return inferred(effect, 'not-reproduced')
+    const blamed = new Set(sets.flat())
+    const events = earlier.filter(({ fault }) => !background.has(fault))
+    const tried = all.length - background.size <= enumeratedMax ? all.filter((id) => !background.has(id)) : []
+    const without: ({ readonly fault: string } & R)[] = []
+    blame = { method: 'rerun', sets, without }
+    for (const fault of all.filter((id) => blamed.has(id) || tried.includes(id)))
+      without.push({ fault, ...(await effect.remainder({ faults: all.filter((id) => id !== fault) })) })
+    if (blamesNetwork || events.length < 2 || events.length > enumeratedMax) return blame
+    const perturbed = await setsAmong(background, events[0]!.fromUs)
+    const agrees = perturbed?.some((set) => sets.some((own) => String(own) === String(set))) ?? true
+    return agrees ? blame : { ...blame, dependsOnTiming: true }
+  } catch (error) {
+    if (!(error instanceof RerunUnavailable)) throw error
+    return blame ?? inferred(effect, error.reason)
+  }
+}
+
+function inferred<R>({ suspects }: Effect<R>, reason: InferenceReason): Blame<R> {
+  return { ...inferredBlame(suspects), reason }
+}
+
+/** A statement that only describes a fault is withdrawn if the re-runs clear that fault. */
+function withBlame(disruption: Disruption, blame: Disruption['blame'], all: readonly FaultReport[]): Disruption {
+  const blamed = new Set(blame.sets.flat())
+  const faults = all.map(({ fault }) => fault).filter((fault) => blamed.has(fault))
+  const isCleared = disruption.faults.length > 0 && !disruption.faults.some((fault) => blamed.has(fault))
+  if (!isCleared || !describesFault(disruption)) return { ...disruption, faults, blame }
+  const ending = disruption.ending.kind === 'healed' ? ({ kind: 'served' } as const) : disruption.ending
+  return { ...disruption, cause: 'unexplained', evidence: { nodes: [] }, isWeakened: true, ending, faults, blame }
+}
+
+/** The other statements are about a need that was not met, about leaders, or about what clients did. */
+function describesFault({ cause, evidence }: Disruption): boolean {
+  const { role, needed, isCutOff, clients, intervention } = evidence
+  const isAboutState = ['failover', 'stuck-leader', 'in-doubt', 'pinned-clients'].includes(cause)
+  return !isAboutState && (role ?? needed ?? isCutOff ?? clients ?? intervention) === undefined
+}

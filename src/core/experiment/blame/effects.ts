@@ -1,0 +1,113 @@
+/** The effects of faults that can be blamed, and how to recognize each in a re-run. */
+import { lengthUs, overlapUs, type Span } from '../../measure/availability/spans.ts'
+import type { ClientRequest } from '../../measure/disruption/client-requests.ts'
+import { mainDisruption } from '../../measure/disruption/main-disruption.ts'
+import type { Measures } from '../../measure/measures.ts'
+import type { DataRemainder, ServiceRemainder } from '../../model/blame.ts'
+import type { Disruption } from '../../model/disruption.ts'
+import { keysOf } from '../../model/need.ts'
+import { isReadOnly } from '../../model/operation.ts'
+import type { RunAssessment } from '../run-checker.ts'
+import type { Reruns, Variant } from './reruns.ts'
+
+export interface Effect<Remainder> {
+  /** The faults that are inferred from the run alone. */
+  readonly suspects: readonly string[]
+  /** Later faults cannot have caused it. */
+  readonly untilUs: number
+  /** Its size in a re-run; 0 if it does not occur. */
+  size(variant: Variant): Promise<number>
+  /** A re-run reproduces it with at least this share of its size under all faults. */
+  readonly shareMin: number
+  remainder(variant: Variant): Promise<Remainder>
+}
+
+/** Returns the size of the harm to the data in a run; 0 if there is none. */
+export type DataHarm = (assessment: RunAssessment) => number
+
+type Subject = Span & Pick<Disruption, 'affects' | 'subjects'>
+
+/** Any harm reproduces it. A single fault with an effect is the only suspect that a run alone can name. */
+export function dataEffect({ faults }: Measures, harmOf: DataHarm, reruns: Reruns): Effect<DataRemainder> {
+  const effective = faults.filter(({ inert }) => inert !== true).map(({ fault }) => fault)
+  const size = async (variant: Variant): Promise<number> => harmOf(await reruns.assessment(variant))
+  return {
+    suspects: effective.length === 1 ? effective : [],
+    untilUs: Infinity,
+    size,
+    shareMin: 0,
+    remainder: async (variant) => ({ count: await size(variant) }),
+  }
+}
+
+export function disruptionEffect(
+  disruption: Disruption,
+  { disruptions, deadlineMs }: Measures,
+  reruns: Reruns,
+): Effect<ServiceRemainder> {
+  // The requests of a concurrent disruption of another class are that disruption's.
+  const rivals = disruptions.filter(
+    (other) => other !== disruption && other.affects !== 'all' && overlapUs(other, disruption) > 0,
+  )
+  const counts = (request: ClientRequest): boolean =>
+    disruption.affects === 'all'
+      ? !rivals.some((other) => isOfClass(request, other) && overlapUs(request, other) > lengthUs(request) / 2)
+      : isOfClass(request, disruption)
+  return {
+    ...missedTime(disruption, counts, deadlineMs, reruns),
+    suspects: disruption.faults,
+    async remainder(variant) {
+      const { misses, measures } = await reruns.service(variant)
+      const missed = misses.filter((miss) => miss.fromUs < disruption.untilUs && miss.untilUs >= disruption.fromUs)
+      return { outageUs: longestOutageUs(measures(), disruption), missed: missed.length }
+    },
+  }
+}
+
+/** The way in which clients were served worst, which may span several disruptions. */
+export function serviceEffect(measures: Measures, reruns: Reruns): Effect<ServiceRemainder> {
+  const impact = measures.impact!
+  const { kind, clients } = impact
+  const affects = kind === 'clients' || kind === 'reads' || kind === 'writes' ? kind : 'all'
+  const isWholeRun = kind !== 'outage' && kind !== 'sustained'
+  const period = isWholeRun ? { fromUs: measures.startupMs! * 1000, untilUs: Infinity } : impact
+  const subject = { ...period, affects, subjects: clients } as const
+  return {
+    ...missedTime(subject, (request) => isOfClass(request, subject), measures.deadlineMs, reruns),
+    suspects: mainDisruption(measures)?.faults ?? [],
+    async remainder(variant) {
+      const rerun = (await reruns.service(variant)).measures()
+      const missed = rerun.impact === null ? 0 : rerun.requests.slow + rerun.requests.unanswered
+      return { outageUs: longestOutageUs(rerun, impact), missed }
+    },
+  }
+}
+
+/** The clients' time in missed requests within the period. A request that fails at once costs a deadline. */
+function missedTime(
+  period: Span,
+  counts: (request: ClientRequest) => boolean,
+  deadlineMs: number,
+  reruns: Reruns,
+): Pick<Effect<never>, 'size' | 'shareMin' | 'untilUs'> {
+  const costUs = ({ fromUs, untilUs }: Span): number =>
+    overlapUs({ fromUs, untilUs: Math.max(untilUs, fromUs + deadlineMs * 1000) }, period)
+  return {
+    untilUs: period.untilUs,
+    shareMin: 1 / 2,
+    async size(variant) {
+      const { misses } = await reruns.service(variant)
+      return misses.reduce((sum, miss) => sum + (costUs(miss) > 0 && counts(miss) ? costUs(miss) : 0), 0)
+    },
+  }
+}
+
+function isOfClass({ client, operation }: ClientRequest, { affects, subjects }: Subject): boolean {
+  if (affects === 'clients') return subjects.includes(client)
+  if (affects !== 'keys') return affects !== (isReadOnly(operation) ? 'writes' : 'reads')
+  return keysOf(operation).length === 0 || keysOf(operation).some((key) => subjects.includes(key))
+}
+
+function longestOutageUs({ downtimes }: Measures, period: Span): number {
+  return downtimes.reduce((max, item) => Math.max(max, overlapUs(item, period) > 0 ? lengthUs(item) : 0), 0)
+}

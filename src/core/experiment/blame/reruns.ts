@@ -1,0 +1,133 @@
+/** Simulates an experiment with subsets of its faults, within a budget. */
+import { ClientRequests, type ClientRequest } from '../../measure/disruption/client-requests.ts'
+import type { Measures } from '../../measure/measures.ts'
+import { createMeter, type MeterOptions } from '../../measure/meter.ts'
+import type { InferenceReason } from '../../model/blame.ts'
+import type { Protocol } from '../../protocol/contract.ts'
+import { protocolOf } from '../../protocol/protocol-of.ts'
+import { Simulation } from '../../simulator/simulation.ts'
+import { checkExperiment } from '../check-experiment.ts'
+import type { Experiment } from '../experiment.ts'
+import { runMeterOptions, type RunAssessment } from '../run-checker.ts'
+import { runSetup } from '../run-setup.ts'
+
+/** The simulator's events that all re-runs of one run may take. Counting them keeps the answer deterministic. */
+export const rerunEventsMax = 1_000_000
+/** An event counts this many times if it is also checked, and again if it runs in the sandbox. */
+const weights = { checked: 3, sandboxed: 4 }
+
+export interface RerunOptions {
+  /** Awaited before each re-run. True ends the re-runs. */
+  readonly shouldStop?: () => Promise<boolean>
+  /** Default: `rerunEventsMax`. */
+  readonly eventsMax?: number
+}
+
+export interface Variant {
+  /** The ids of the faults to keep, in order. */
+  readonly faults: readonly string[]
+  /** From this time on, message delays and timeouts are drawn from another seed. */
+  readonly perturbedFromUs?: number | undefined
+}
+
+export interface ServiceRerun {
+  /** The slow and unanswered requests, start-up included. */
+  readonly misses: readonly ClientRequest[]
+  readonly measures: () => Measures
+}
+
+/** Thrown in place of a re-run's result. */
+export class RerunUnavailable extends Error {
+  readonly reason: InferenceReason
+
+  constructor(reason: InferenceReason) {
+    super(reason)
+    this.reason = reason
+  }
+}
+
+export class Reruns {
+  readonly #experiment: Experiment
+  readonly #protocol: Protocol
+  readonly #meterOptions: MeterOptions & { readonly deadlineMs: number; readonly startupMsMax: number | null }
+  readonly #shouldStop: RerunOptions['shouldStop']
+  readonly #services = new Map<string, ServiceRerun>()
+  readonly #assessments = new Map<string, RunAssessment>()
+  #eventsLeft: number
+
+  /** The experiment's faults must be explicit. Every re-run is measured against the deadline of the whole experiment. */
+  constructor(experiment: Experiment, deadlineMs: number, options: RerunOptions) {
+    this.#experiment = experiment
+    this.#protocol = protocolOf(experiment)
+    const { startupMsMax = null, ...meterOptions } = runMeterOptions(experiment, this.#protocol)
+    this.#meterOptions = { ...meterOptions, deadlineMs, startupMsMax }
+    this.#shouldStop = options.shouldStop
+    this.#eventsLeft = options.eventsMax ?? rerunEventsMax
+  }
+
+  /** Runs without checks, in a light recording. */
+  service(variant: Variant): Promise<ServiceRerun> {
+    return this.#cached(this.#services, variant, (experiment) => {
+      const { deadlineMs, system, workUntilUs = Infinity } = this.#meterOptions
+      const { linkConditionCount = 0 } = runMeterOptions(experiment, this.#protocol, this.#meterOptions)
+      const meter = createMeter({
+        ...this.#meterOptions,
+        linkConditionCount,
+        consistency: {},
+        ...(system && { system: { ...system, needs: null, hasLeader: false } }),
+      })
+      const requests = new ClientRequests(deadlineMs * 1000)
+      const setup = { ...runSetup(experiment, this.#protocol), recording: 'light', fingerprinted: false } as const
+      const simulation = new Simulation(setup, (event) => {
+        meter.observe(event)
+        if (event.timeUs < workUntilUs) requests.observe(event)
+      })
+      try {
+        this.#drive(simulation, variant, 1)
+      } catch (error) {
+        throw error instanceof RerunUnavailable ? error : new RerunUnavailable('not-reproduced')
+      } finally {
+        simulation.release()
+      }
+      let measures: Measures | undefined
+      const misses = requests.missesIn({ fromUs: 0, untilUs: workUntilUs })
+      return { misses, measures: () => (measures ??= meter.snapshot()) }
+    })
+  }
+
+  /** Runs with every check. */
+  assessment(variant: Variant): Promise<RunAssessment> {
+    return this.#cached(this.#assessments, variant, (experiment) => {
+      const checked = checkExperiment(experiment, {
+        protocol: this.#protocol,
+        baseline: this.#meterOptions,
+        fingerprinted: false,
+        drive: (simulation) => this.#drive(simulation, variant, weights.checked),
+      })
+      if (this.#eventsLeft < 0) throw new RerunUnavailable('over-budget')
+      if (checked.verdicts[0]?.check === 'assertion') throw new RerunUnavailable('not-reproduced')
+      return checked
+    })
+  }
+
+  async #cached<T>(results: Map<string, T>, variant: Variant, run: (experiment: Experiment) => T): Promise<T> {
+    const name = `${variant.perturbedFromUs} ${variant.faults.join()}`
+    if (results.has(name)) return results.get(name)!
+    if (this.#eventsLeft < 0) throw new RerunUnavailable('over-budget')
+    if (await this.#shouldStop?.()) throw new RerunUnavailable('interrupted')
+    const faults = variant.faults.map((id) => this.#experiment.faults[Number(id.slice(1)) - 1]!)
+    results.set(name, run({ ...this.#experiment, faults }))
+    return results.get(name)!
+  }
+
+  #drive(simulation: Simulation, { perturbedFromUs = Infinity }: Variant, weight: number): void {
+    const cost = weight * (this.#experiment.code === undefined ? 1 : weights.sandboxed)
+    let reseedUs = perturbedFromUs
+    do {
+      if ((this.#eventsLeft -= cost) < 0) throw new RerunUnavailable('over-budget')
+      if (simulation.nextAtUs < reseedUs) continue
+      simulation.reseed(this.#experiment.seed + 1)
+      reseedUs = Infinity
+    } while (simulation.step())
+  }
+}

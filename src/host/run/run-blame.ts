@@ -1,0 +1,34 @@
+/** Completes the measures of a finished run with the blame that re-runs find. */
+import { yieldToEventLoop } from '#platform/threads.ts'
+import { blameByRerun } from '../../core/experiment/blame/blame-by-rerun.ts'
+import { driverCapabilities, type Experiment } from '../../core/experiment/experiment.ts'
+import type { RunAssessment } from '../../core/experiment/run-checker.ts'
+import { dataAnswer } from '../../core/narrative/result/data-answer.ts'
+
+export interface RunBlameOptions {
+  /** Ends the re-runs. The blame that they have not settled stays inferred. */
+  readonly signal?: AbortSignal | undefined
+  /** The run continues a live run, so its experiment does not repeat it. */
+  readonly isResumed?: boolean
+}
+
+export async function withBlame<Run extends RunAssessment & { readonly experiment: Experiment }>(
+  run: Run,
+  { signal, isResumed = false }: RunBlameOptions = {},
+): Promise<Run> {
+  const { experiment } = run
+  const answerOf = (assessment: RunAssessment) => dataAnswer({ ...assessment, experiment, narratedEvents: [] })
+  const harms = answerOf(run).state === 'lost' ? ['lost'] : ['lost', 'wrong']
+  const measures = await blameByRerun(experiment, run, {
+    isRepeatable: driverCapabilities[experiment.driver].isDeterministic && !isResumed,
+    harmOf(assessment) {
+      const { state, count } = answerOf(assessment)
+      return harms.includes(state) ? Math.max(1, count) : 0
+    },
+    async shouldStop() {
+      await yieldToEventLoop()
+      return signal?.aborted === true
+    },
+  })
+  return { ...run, measures }
+}
