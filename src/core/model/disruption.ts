@@ -128,12 +128,10 @@ export interface Disruption extends Span, Statement {
    * several disruptions.
    */
   readonly missed: number
-  /**
-   * The number of missed requests that were answered late or were still waiting at the end. Omitted if it is unknown.
-   */
-  readonly late?: number
-  /** The missed requests that never got an answer; the others were slow. Earlier releases did not store it. */
-  readonly unanswered?: number
+  /** The missed requests that were slow, or were still waiting at the end of the workload. */
+  readonly late: number
+  /** The missed requests that never got an answer; the others were slow. */
+  readonly unanswered: number
   /** Requests of any class that were sent and answered on time within the period. */
   readonly timely: number
   readonly ending: DisruptionEnding

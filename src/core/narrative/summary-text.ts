@@ -3,10 +3,12 @@ import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { formatText } from '../text/format.ts'
 import type { Phase } from './summary-phases.ts'
-import { formatSummaryLine, formatHeadline, type RunNarrative } from './run-summary.ts'
+import { formatSummaryLine, type RunNarrative } from './run-summary.ts'
+import { formatHeadline } from './result/result-text.ts'
 
 /** A run's summary in one language, as the workbench, reports and the command line show it. */
 export interface SummaryText {
+  /** The three questions with their short answers. */
   readonly headline: string
   readonly lines: readonly string[]
   /** One sentence for each of the largest disruptions, with the ids of its faults. */
@@ -24,9 +26,9 @@ export interface SummaryText {
 export const listedFaultsMax = 12
 
 export function summaryText(summary: RunNarrative, language: Language): SummaryText {
-  const { headline, lines, figures, phases } = summary
+  const { result, lines, figures, phases } = summary
   return {
-    headline: formatHeadline(headline, language),
+    headline: formatHeadline(result, language),
     lines: lines.map((line) => formatSummaryLine(line, language)),
     disruptions: disruptionLines(summary, language),
     keyFigures: Object.fromEntries(figures.map(({ name, value }) => [name, value])),
@@ -39,12 +41,12 @@ export function summaryText(summary: RunNarrative, language: Language): SummaryT
 }
 
 function disruptionLines(summary: RunNarrative, language: Language): string[] {
-  const rows = summary.disruptions.map(({ time, affected, cause, ending, faults }) => {
+  const rows = summary.disruptions.map(({ time, affected, cause, ending, faults, blame }) => {
     const row = textFor('disruption.row', { time, affected, cause, ending })
-    return formatText(
-      faults.length === 0 ? row : textFor('disruption.faults', { row, faults: idList(faults) }),
-      language,
-    )
+    if (faults.length === 0) return formatText(row, language)
+    const sets = blame.sets.map(idList).join(formatKey('disruption.faults.or', language))
+    const key = blame.method === 'inferred' ? 'disruption.faults.inferred' : 'disruption.faults'
+    return formatText(textFor(key, { row, faults: sets }), language)
   })
   return [...rows, ...unlistedNote(summary, language)]
 }

@@ -118,11 +118,10 @@ export class RunRecorder {
     this.#file.flush()
     this.#checker.amend(experiment, () => this.#file.trace())
     while (this.#checker.length < this.#written) this.#feedChecker(this.#written)
-    const { head, runs } = this.#setup
-    const isResumed = (head.parent?.liveUs ?? 0) > 0
-    const run = await withBlame(this.#pipeline.end({ experiment, durationUs }), { isResumed })
+    const run = await withBlame(this.#pipeline.end({ experiment, durationUs }))
     const { verdicts, measures } = run
     this.#notify({ kind: 'judged', assessment: { verdicts, measures }, judgedUs: durationUs })
+    const { head, runs } = this.#setup
     this.#isSaved = true
     const store = this.#file.store()
     const summary = summaryOf(run, store.trace.length, store.after(0, ['story']))

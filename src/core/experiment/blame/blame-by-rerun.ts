@@ -1,6 +1,7 @@
 /** Blames each disruption, and any harm to the data, on the minimal sets of faults that reproduce it. */
 import { lengthUs } from '../../measure/availability/spans.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
+import { recoveriesOf } from '../../measure/recovery.ts'
 import { inferredBlame, type Blame, type InferenceReason } from '../../model/blame.ts'
 import type { Disruption } from '../../model/disruption.ts'
 import { linkConditions } from '../../model/link-condition.ts'
@@ -46,12 +47,13 @@ export async function blameByRerun(
   const blamed = new Map<Disruption, Disruption>()
   for (const item of disruptions.toSorted((a, b) => lengthUs(b) - lengthUs(a)))
     blamed.set(item, withBlame(item, await blameOf(disruptionEffect(item, measures, reruns)), faults))
-  return {
+  const result = {
     ...measures,
     disruptions: disruptions.map((item) => blamed.get(item)!),
     ...(dataBlame && { dataBlame }),
     ...(serviceBlame && { serviceBlame }),
   }
+  return { ...result, recoveries: recoveriesOf(result) }
 }
 
 async function search<R>(effect: Effect<R>, { faults, background }: Schedule): Promise<Blame<R>> {
