@@ -218,6 +218,18 @@ export interface ExperimentResult {
   operations: { ok: number; fail: number; info: number }
   /** From 0 to 1; null if it cannot be measured. */
   availability: number | null
+  /** As in `faultline run --json`. */
+  disruptions: readonly Disruption[]
+}
+/** A period in which requests were slow or unanswered. */
+export interface Disruption {
+  fromUs: number
+  untilUs: number
+  cause: string
+  /** The ids of the faults in `blame`. */
+  faults: readonly string[]
+  /** With `rerun`, each set of faults reproduces the disruption, and no part of it does. */
+  blame: { method: 'rerun' | 'inferred'; sets: readonly (readonly string[])[] }
 }
 /** Simulates and checks an experiment, given as the parsed JSON of an experiment file. Rejects if it is invalid or not for the simulated driver. */
 export function runExperiment(experiment: object): Promise<ExperimentResult>

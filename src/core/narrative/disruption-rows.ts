@@ -54,16 +54,15 @@ export function byCost(disruptions: readonly Disruption[]): Disruption[] {
   return disruptions.toSorted((a, b) => cost(b) - cost(a))
 }
 
-function withCounts(text: CatalogueText, { missed, unanswered }: Disruption): CatalogueText {
-  const counts = Object.entries({ unanswered, slow: missed - unanswered })
+function withCounts(text: CatalogueText, { affects, missed, unanswered, timely }: Disruption): CatalogueText {
+  const counts = Object.entries({ unanswered, slow: missed - unanswered, timely: affects === 'all' ? timely : 0 })
     .flatMap(([state, count]) => (count === 0 ? [] : textFor(`disruption.tally.${state}`, { count })))
     .reduce((first, second) => textFor('disruption.tally.both', { first, second }))
   return textFor('disruption.counted', { text, counts })
 }
 
 function affectedOf({ affects, subjects, missed, timely }: Disruption): CatalogueText {
-  if (affects === 'all' && timely > 0)
-    return textFor('disruption.affected.some', { missed, count: missed + timely })
+  if (affects === 'all' && timely > 0) return textFor('disruption.affected.some')
   if (affects === 'all' && missed === 1) return textFor('disruption.affected.only')
   if (affects !== 'keys' && affects !== 'clients') return textFor(`disruption.affected.${affects}`)
   if (subjects.length > namedMax)

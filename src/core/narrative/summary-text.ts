@@ -1,7 +1,7 @@
 /** Formats a run's summary in one language. */
 import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { formatText } from '../text/format.ts'
+import { formatKey, formatText } from '../text/format.ts'
 import type { Phase } from './summary-phases.ts'
 import { formatSummaryLine, type RunNarrative } from './run-summary.ts'
 import { formatHeadline } from './result/result-text.ts'

@@ -29,6 +29,7 @@ export function* renderJson(document: ReportDocument, language: Language): Gener
     labels: documentLabels(document),
     budget: reportedBudget(document, language),
     result,
+    disruptions: document.measures.availability === null ? null : document.measures.disruptions,
     text,
     summary,
     ...rest,

@@ -1,5 +1,5 @@
 /** Blames each disruption, and any harm to the data, on the minimal sets of faults that reproduce it. */
-import { lengthUs } from '../../measure/availability/spans.ts'
+import { lengthUs, overlapUs } from '../../measure/availability/spans.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { recoveriesOf } from '../../measure/recovery.ts'
 import { inferredBlame, type Blame, type InferenceReason } from '../../model/blame.ts'
@@ -45,8 +45,14 @@ export async function blameByRerun(
   const dataBlame = isHarmed && (await blameOf(dataEffect(measures, options.harmOf, reruns)))
   const serviceBlame = impact !== null && (await blameOf(serviceEffect(measures, reruns)))
   const blamed = new Map<Disruption, Disruption>()
-  for (const item of disruptions.toSorted((a, b) => lengthUs(b) - lengthUs(a)))
-    blamed.set(item, withBlame(item, await blameOf(disruptionEffect(item, measures, reruns)), faults))
+  for (const item of disruptions.toSorted((a, b) => lengthUs(b) - lengthUs(a))) {
+    const rivals = disruptions.filter((other) => other.affects !== 'all' && overlapUs(other, item) > 0)
+    let blame = await blameOf(disruptionEffect(item, rivals, measures.deadlineMs, reruns))
+    // All of its requests may belong to its rivals as well.
+    if (blame.reason === 'not-reproduced')
+      blame = await blameOf(disruptionEffect(item, [], measures.deadlineMs, reruns))
+    blamed.set(item, withBlame(item, blame, faults))
+  }
   const result = {
     ...measures,
     disruptions: disruptions.map((item) => blamed.get(item)!),
@@ -104,11 +110,14 @@ function inferred<R>({ suspects }: Effect<R>, reason: InferenceReason): Blame<R>
 /** A statement that only describes a fault is withdrawn if the re-runs clear that fault. */
 function withBlame(disruption: Disruption, blame: Disruption['blame'], all: readonly FaultReport[]): Disruption {
   const blamed = new Set(blame.sets.flat())
-  const faults = all.map(({ fault }) => fault).filter((fault) => blamed.has(fault))
+  const reports = all.filter(({ fault }) => blamed.has(fault))
+  const faults = reports.map(({ fault }) => fault)
   const isCleared = disruption.faults.length > 0 && !disruption.faults.some((fault) => blamed.has(fault))
   if (!isCleared || !describesFault(disruption)) return { ...disruption, faults, blame }
   const ending = disruption.ending.kind === 'healed' ? ({ kind: 'served' } as const) : disruption.ending
-  return { ...disruption, cause: 'unexplained', evidence: { nodes: [] }, isWeakened: true, ending, faults, blame }
+  const haveEnded = reports.length > 0 && reports.every(({ untilUs }) => (untilUs ?? Infinity) <= disruption.fromUs)
+  const cause = haveEnded ? 'recovery' : 'unexplained'
+  return { ...disruption, cause, evidence: { nodes: [] }, isWeakened: true, ending, faults, blame }
 }
 
 /** The other statements are about a need that was not met, about leaders, or about what clients did. */

@@ -40,15 +40,13 @@ export function dataEffect({ faults }: Measures, harmOf: DataHarm, reruns: Rerun
   }
 }
 
+/** Unless the disruption has a class of its own, the requests of `rivals`, concurrent disruptions that have one, do not count. */
 export function disruptionEffect(
   disruption: Disruption,
-  { disruptions, deadlineMs }: Measures,
+  rivals: readonly Disruption[],
+  deadlineMs: number,
   reruns: Reruns,
 ): Effect<ServiceRemainder> {
-  // The requests of a concurrent disruption of another class are that disruption's.
-  const rivals = disruptions.filter(
-    (other) => other !== disruption && other.affects !== 'all' && overlapUs(other, disruption) > 0,
-  )
   const counts = (request: ClientRequest): boolean =>
     disruption.affects === 'all'
       ? !rivals.some((other) => isOfClass(request, other) && overlapUs(request, other) > lengthUs(request) / 2)

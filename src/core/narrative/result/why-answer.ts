@@ -3,6 +3,7 @@ import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { mainDisruption } from '../../measure/disruption/main-disruption.ts'
 import { inferredBlame, type Blame, type DataRemainder, type ServiceRemainder } from '../../model/blame.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import { injectionLabel } from '../../trace/injection.ts'
 import { nameList } from '../name-list.ts'
 import type { NarratedRun } from '../narrated-run.ts'
 import type { Result, WhyAnswer } from './result.ts'
@@ -86,7 +87,7 @@ function answer(state: WhyAnswer['state'], lead: CatalogueText, detail: Catalogu
   return { state, lead, detail, faults: [], effects: [] }
 }
 
-/** `the crash of n5`, with its time if another fault has the same name. */
+/** `the crash of n5`, with its time or its target if another fault has the same name. */
 function faultName(report: FaultReport, all: readonly FaultReport[]): CatalogueText {
   const plain = ({ kind, targets, ...rest }: FaultReport): CatalogueText => {
     const isOnNodes = targets.length > 0 && 'action' in rest && 'target' in rest.action && kind !== 'partition'
@@ -98,8 +99,12 @@ function faultName(report: FaultReport, all: readonly FaultReport[]): CatalogueT
     })
   }
   const name = plain(report)
-  const isShared = (other: FaultReport): boolean =>
-    other !== report && other.kind === report.kind && JSON.stringify(plain(other)) === JSON.stringify(name)
-  const time = textFor('story.seconds', { value: (report.fromUs / 1_000_000).toFixed(1) })
-  return all.some(isShared) ? textFor('why.fault.at', { fault: name, time }) : name
+  const namesakes = all.filter(
+    (other) => other !== report && other.kind === report.kind && JSON.stringify(plain(other)) === JSON.stringify(name),
+  )
+  if (namesakes.length === 0) return name
+  const timeOf = ({ fromUs }: FaultReport): string => (fromUs / 1_000_000).toFixed(1)
+  return namesakes.some((other) => timeOf(other) === timeOf(report))
+    ? textFor('why.fault.with', { fault: name, target: injectionLabel(report.kind, report) })
+    : textFor('why.fault.at', { fault: name, time: textFor('story.seconds', { value: timeOf(report) }) })
 }
