@@ -89,7 +89,8 @@ export function networkGrouper(
       .flatMap((fault) => impairmentOf({ ...fault, fault: '' }, topology, Infinity) ?? [])
       .filter(({ isTotal }) => isTotal)
     const connectivity = new Connectivity(impairments)
-    const isStranded = (client: string): boolean => !nodes.some((node) => connectivity.areLinked(client, node))
+    const isStranded = (client: string): boolean =>
+      !nodes.some((node) => connectivity.areLinked(client, node))
     const stranded = sites
       .filter(({ clients }) => clients.length > 0 && clients.every(isStranded))
       .map(({ name }) => name)

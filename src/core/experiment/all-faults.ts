@@ -47,9 +47,13 @@ export function withTargetsPinned(experiment: Experiment, injections: readonly I
   const explicit = withExplicitFaults(experiment)
   const faults = explicit.faults.map((fault, i): Fault => {
     const injection = injections[i]
-    if (injection === undefined || !('sides' in injection) || injection.action.kind !== fault.kind) return fault
+    if (injection === undefined || !('sides' in injection) || injection.action.kind !== fault.kind)
+      return fault
     const { targets, sides } = injection
-    const fixed = { ...fault, ...kindOfFault(fault.kind).withChoicesFixed?.({ fault, sinceUs: 0, targets, sides }) }
+    const fixed = {
+      ...fault,
+      ...kindOfFault(fault.kind).withChoicesFixed?.({ fault, sinceUs: 0, targets, sides }),
+    }
     const selector = 'links' in fault ? fault.links : (fault.target ?? 'all')
     if (!isSelector(selector) || selector === 'all') return fixed
     if (targets.length !== 1) return { ...fixed, pinned: targets }

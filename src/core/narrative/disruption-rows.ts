@@ -55,7 +55,11 @@ export function byCost(disruptions: readonly Disruption[]): Disruption[] {
 }
 
 function withCounts(text: CatalogueText, { affects, missed, unanswered, timely }: Disruption): CatalogueText {
-  const counts = Object.entries({ unanswered, slow: missed - unanswered, timely: affects === 'all' ? timely : 0 })
+  const counts = Object.entries({
+    unanswered,
+    slow: missed - unanswered,
+    timely: affects === 'all' ? timely : 0,
+  })
     .flatMap(([state, count]) => (count === 0 ? [] : textFor(`disruption.tally.${state}`, { count })))
     .reduce((first, second) => textFor('disruption.tally.both', { first, second }))
   return textFor('disruption.counted', { text, counts })
@@ -90,7 +94,8 @@ function unrecoverableCause(
 
 function causeOf(disruption: Disruption): CatalogueText {
   const { inDoubt, intervention } = disruption.evidence
-  if (intervention !== undefined && disruption.cause === 'intervention') return interventionClause(intervention)
+  if (intervention !== undefined && disruption.cause === 'intervention')
+    return interventionClause(intervention)
   const main = mainCauseOf(disruption)
   const cause =
     intervention === undefined
@@ -131,7 +136,8 @@ function mainCauseOf({ cause, evidence, missed }: Disruption): CatalogueText {
     })
   if (isCutOff === true) return causeText(nodes.length === 0 ? 'partition.stranded' : 'partition.clients')
   if (elections !== undefined) return causeText('failover.repeated', { count: elections })
-  if (challenger !== undefined && cause === 'failover') return causeText('failover.challenged', { challenger })
+  if (challenger !== undefined && cause === 'failover')
+    return causeText('failover.challenged', { challenger })
   if (leaderWas !== undefined) return causeText(`${cause}.${leaderWas}`)
   return causeText(cause === 'in-doubt' && nodes.length === 0 ? 'in-doubt.some' : cause)
 }

@@ -17,7 +17,8 @@ export async function withBlame<Run extends RunAssessment & { readonly experimen
   { signal, isResumed = false }: RunBlameOptions = {},
 ): Promise<Run> {
   const { experiment } = run
-  const answerOf = (assessment: RunAssessment) => dataAnswer({ ...assessment, experiment, narratedEvents: [] })
+  const answerOf = (assessment: RunAssessment) =>
+    dataAnswer({ ...assessment, experiment, narratedEvents: [] })
   const harms = answerOf(run).state === 'lost' ? ['lost'] : ['lost', 'wrong']
   const measures = await blameByRerun(experiment, run, {
     isRepeatable: driverCapabilities[experiment.driver].isDeterministic && !isResumed,

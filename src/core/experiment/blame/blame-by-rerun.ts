@@ -37,7 +37,9 @@ export async function blameByRerun(
   if (!isHarmed && impact === null && disruptions.length === 0) return measures
   const pinned = withTargetsPinned(experiment, faults)
   const conditions = new Set(linkConditions(pinned))
-  const background = new Set(faults.flatMap(({ fault }, i) => (conditions.has(pinned.faults[i]!) ? fault : [])))
+  const background = new Set(
+    faults.flatMap(({ fault }, i) => (conditions.has(pinned.faults[i]!) ? fault : [])),
+  )
   const schedule = { faults, background }
   const reruns = new Reruns(pinned, measures.deadlineMs, options)
   const blameOf = <R>(effect: Effect<R>): Promise<Blame<R>> =>
@@ -108,14 +110,19 @@ function inferred<R>({ suspects }: Effect<R>, reason: InferenceReason): Blame<R>
 }
 
 /** A statement that only describes a fault is withdrawn if the re-runs clear that fault. */
-function withBlame(disruption: Disruption, blame: Disruption['blame'], all: readonly FaultReport[]): Disruption {
+function withBlame(
+  disruption: Disruption,
+  blame: Disruption['blame'],
+  all: readonly FaultReport[],
+): Disruption {
   const blamed = new Set(blame.sets.flat())
   const reports = all.filter(({ fault }) => blamed.has(fault))
   const faults = reports.map(({ fault }) => fault)
   const isCleared = disruption.faults.length > 0 && !disruption.faults.some((fault) => blamed.has(fault))
   if (!isCleared || !describesFault(disruption)) return { ...disruption, faults, blame }
   const ending = disruption.ending.kind === 'healed' ? ({ kind: 'served' } as const) : disruption.ending
-  const haveEnded = reports.length > 0 && reports.every(({ untilUs }) => (untilUs ?? Infinity) <= disruption.fromUs)
+  const haveEnded =
+    reports.length > 0 && reports.every(({ untilUs }) => (untilUs ?? Infinity) <= disruption.fromUs)
   const cause = haveEnded ? 'recovery' : 'unexplained'
   return { ...disruption, cause, evidence: { nodes: [] }, isWeakened: true, ending, faults, blame }
 }

@@ -49,14 +49,18 @@ export function disruptionEffect(
 ): Effect<ServiceRemainder> {
   const counts = (request: ClientRequest): boolean =>
     disruption.affects === 'all'
-      ? !rivals.some((other) => isOfClass(request, other) && overlapUs(request, other) > lengthUs(request) / 2)
+      ? !rivals.some(
+          (other) => isOfClass(request, other) && overlapUs(request, other) > lengthUs(request) / 2,
+        )
       : isOfClass(request, disruption)
   return {
     ...missedTime(disruption, counts, deadlineMs, reruns),
     suspects: disruption.faults,
     async remainder(variant) {
       const { misses, measures } = await reruns.service(variant)
-      const missed = misses.filter((miss) => miss.fromUs < disruption.untilUs && miss.untilUs >= disruption.fromUs)
+      const missed = misses.filter(
+        (miss) => miss.fromUs < disruption.untilUs && miss.untilUs >= disruption.fromUs,
+      )
       return { outageUs: longestOutageUs(measures(), disruption), missed: missed.length }
     },
   }

@@ -43,7 +43,7 @@ async function reduce(faults: readonly string[], reproduces: Reproduces): Promis
   let kept = faults
   for (let size = Math.ceil(kept.length / 2); ; size = Math.ceil(size / 2)) {
     const countBefore = kept.length
-    for (let first = 0; first < kept.length; ) {
+    for (let first = 0; first < kept.length;) {
       const smaller = kept.toSpliced(first, size)
       if (await reproduces(smaller)) kept = smaller
       else first += size

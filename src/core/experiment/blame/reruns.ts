@@ -77,7 +77,11 @@ export class Reruns {
         ...(system && { system: { ...system, needs: null, hasLeader: false } }),
       })
       const requests = new ClientRequests(deadlineMs * 1000)
-      const setup = { ...runSetup(experiment, this.#protocol), recording: 'light', fingerprinted: false } as const
+      const setup = {
+        ...runSetup(experiment, this.#protocol),
+        recording: 'light',
+        fingerprinted: false,
+      } as const
       const simulation = new Simulation(setup, (event) => {
         meter.observe(event)
         if (event.timeUs < workUntilUs) requests.observe(event)
@@ -110,7 +114,11 @@ export class Reruns {
     })
   }
 
-  async #cached<T>(results: Map<string, T>, variant: Variant, run: (experiment: Experiment) => T): Promise<T> {
+  async #cached<T>(
+    results: Map<string, T>,
+    variant: Variant,
+    run: (experiment: Experiment) => T,
+  ): Promise<T> {
     const name = `${variant.perturbedFromUs} ${variant.faults.join()}`
     if (results.has(name)) return results.get(name)!
     if (this.#eventsLeft < 0) throw new RerunUnavailable('over-budget')

@@ -24,7 +24,8 @@ export function affectedClass(
   /** Whether no timely request shares a value with the missed ones, of which there are `repeats` for each value. */
   const separates = (attributes: Attributes, repeats: number): boolean => {
     const values = new Set(valuesOf(attributes))
-    const isSpared = (request: ClientRequest): boolean => !attributes(request).some((value) => values.has(value))
+    const isSpared = (request: ClientRequest): boolean =>
+      !attributes(request).some((value) => values.has(value))
     const hasValues = missed.every((request) => attributes(request).length > 0)
     return hasValues && missed.length >= repeats * values.size && timely.every(isSpared)
   }
@@ -56,14 +57,20 @@ function blockedKeys(
   const own = waits[0]!.period!
   const isBlocked = (needs: readonly Need[]): boolean => {
     const period = conditions.periodAt(index, needs, missed[0]!.client)
-    return period?.conditions[0].key === own.conditions[0].key && period.fromUs <= fromUs && period.untilUs >= untilUs
+    return (
+      period?.conditions[0].key === own.conditions[0].key &&
+      period.fromUs <= fromUs &&
+      period.untilUs >= untilUs
+    )
   }
   if (history.workloadNeeds(state).every(isBlocked)) return null
   const keys = missed.map(({ operation }) =>
     keysOf(operation).filter((key) => isBlocked(history.needsOf(restrictToKey(operation, key), state))),
   )
   const isKeyless = (i: number): boolean => keysOf(missed[i]!.operation).length === 0
-  return keys.every((found, i) => found.length > 0 || isKeyless(i)) ? [...new Set(keys.flat())].sort(byName) : []
+  return keys.every((found, i) => found.length > 0 || isKeyless(i))
+    ? [...new Set(keys.flat())].sort(byName)
+    : []
 }
 
 /** The part of an operation that concerns one key. */

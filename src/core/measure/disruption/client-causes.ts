@@ -51,7 +51,8 @@ function activitiesOf(wait: Wait, history: ClusterHistory, hasAttempts: boolean)
   const { client } = request
   const { timeoutUs, backsOff, hedges, hasBreaker, hasBulkhead } = history.model.retries
   const wasRejected = request.reason === breakerReason
-  if (!hasAttempts) return wasRejected ? [{ client, cause: 'open-breaker', us: lengthUs(wait), nodes: [] }] : []
+  if (!hasAttempts)
+    return wasRejected ? [{ client, cause: 'open-breaker', us: lengthUs(wait), nodes: [] }] : []
   // The trace does not show when an adaptive timeout fired.
   if (timeoutUs === null && hedges) return []
   const attempts = attemptSpans(request, timeoutUs).filter(
@@ -63,7 +64,8 @@ function activitiesOf(wait: Wait, history: ClusterHistory, hasAttempts: boolean)
   )
   const vainUs = coveredUs(attempts) - coveredUs(attempts.filter((item) => !vain.includes(item)))
   const idleUs = lengthUs(wait) - coveredUs(attempts)
-  const isHeldBack = hasBreaker && !hasBulkhead && !backsOff && idleUs > (attempts.length + 1) * redirectPauseUsMax
+  const isHeldBack =
+    hasBreaker && !hasBulkhead && !backsOff && idleUs > (attempts.length + 1) * redirectPauseUsMax
   const idleCause = wasRejected || isHeldBack ? 'open-breaker' : backsOff ? 'backoff' : null
   return [
     { client, cause: 'unreachable-node', us: vainUs, nodes: vain.map(({ node }) => node) },

@@ -69,7 +69,14 @@ export class ClientRequests {
         if (attempts.at(-1)?.node === event.node) attempts.at(-1)!.turnedAwayUs ??= timeUs
     } else if (kind === 'invoked') {
       const { client, op, operation } = event
-      this.#pending.set(client, { fromUs: timeUs, op, operation, attempts: [], messages: new Map(), isAnswered: false })
+      this.#pending.set(client, {
+        fromUs: timeUs,
+        op,
+        operation,
+        attempts: [],
+        messages: new Map(),
+        isAnswered: false,
+      })
     } else if (kind === 'completed') this.#onCompleted(event)
   }
 
@@ -81,9 +88,11 @@ export class ClientRequests {
 
   /** The missed requests that ended after startup or are overdue. Startup does not count as waiting. */
   missesIn(period: Span): ClientRequest[] {
-    const open = [...this.#pending].map(([client, { fromUs, operation, attempts, isAnswered }]): ClientRequest => {
-      return { fromUs, untilUs: period.untilUs, client, operation, attempts, isAnswered }
-    })
+    const open = [...this.#pending].map(
+      ([client, { fromUs, operation, attempts, isAnswered }]): ClientRequest => {
+        return { fromUs, untilUs: period.untilUs, client, operation, attempts, isAnswered }
+      },
+    )
     return [...this.#misses, ...open]
       .map((item) => (item.fromUs < period.fromUs ? { ...item, fromUs: period.fromUs } : item))
       .filter((item) => {
@@ -107,8 +116,10 @@ export class ClientRequests {
     } else if (isClient(to)) {
       const pending = this.#pending.get(to)
       const { seq, reply } = message as Partial<Response>
-      const attempt = pending?.op === seq ? pending?.attempts.findLast(({ node }) => node === from) : undefined
-      if (attempt !== undefined) pending!.messages.set(id, { attempt, isRedirect: reply?.kind === 'redirected' })
+      const attempt =
+        pending?.op === seq ? pending?.attempts.findLast(({ node }) => node === from) : undefined
+      if (attempt !== undefined)
+        pending!.messages.set(id, { attempt, isRedirect: reply?.kind === 'redirected' })
     }
   }
 
@@ -121,7 +132,15 @@ export class ClientRequests {
     const isAnswered = isAnswer(event)
     const isTimely = isAnswered && untilUs - fromUs <= this.#deadlineUs
     const attempts = isTimely ? noAttempts : pending.attempts
-    ;(isTimely ? this.#timely : this.#misses).push({ fromUs, untilUs, client, operation, isAnswered, reason, attempts })
+    ;(isTimely ? this.#timely : this.#misses).push({
+      fromUs,
+      untilUs,
+      client,
+      operation,
+      isAnswered,
+      reason,
+      attempts,
+    })
     if (isTimely) this.#timelyUntilUs.push(untilUs)
   }
 }

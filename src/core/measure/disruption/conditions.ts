@@ -40,15 +40,22 @@ export class ConditionFinder {
   constructor(history: ClusterHistory) {
     this.#history = history
     const { nodes, homes, isPinned } = history.model
-    const linkSets = new Set(history.states.flatMap(({ impairments }) => impairments.map(({ links }) => links)))
-    const withClients = [...linkSets].filter((links) => [...links].some((ends) => ends.split('>').some(isClient)))
+    const linkSets = new Set(
+      history.states.flatMap(({ impairments }) => impairments.map(({ links }) => links)),
+    )
+    const withClients = [...linkSets].filter((links) =>
+      [...links].some((ends) => ends.split('>').some(isClient)),
+    )
     const firstOf = new Map<string, ClientId>()
     for (const [client, home] of homes) {
       const affected = withClients.map((links) =>
         nodes.filter((node) => links.has(link(client, node)) || links.has(link(node, client))),
       )
       const signature = `${isPinned ? home : ''} ${affected.join(' ')}`
-      this.#peers.set(client, cached(firstOf, signature, () => client))
+      this.#peers.set(
+        client,
+        cached(firstOf, signature, () => client),
+      )
     }
   }
 
@@ -97,7 +104,8 @@ export class ConditionFinder {
     if (home === undefined) return null
     const service = this.#history.service(needs, state)
     const [entry] = needs
-    const isRedirected = entry?.leader !== undefined && service.unmet === null && !service.entries.includes(home)
+    const isRedirected =
+      entry?.leader !== undefined && service.unmet === null && !service.entries.includes(home)
     if (isRedirected || entry?.members.includes(home) === false)
       return condition('client', 'pinned-clients', { nodes: [] }, [])
     if (!state.stopped.has(home) || service.unmet !== null) return null
@@ -152,7 +160,11 @@ export class ConditionFinder {
     const significant = state.impairments.filter(({ severity }) => severity >= 1)
     if (significant.every(({ isTotal }) => isTotal)) return null
     const roles = this.#history.service(needs, state).unmet === null ? state.roles : null
-    const byNeeds = cached(this.#degraded, state.impairments, () => new Map<readonly Need[], Map<string, Condition[]>>())
+    const byNeeds = cached(
+      this.#degraded,
+      state.impairments,
+      () => new Map<readonly Need[], Map<string, Condition[]>>(),
+    )
     const byEntry = cached(byNeeds, needs, () => new Map<string, Condition[]>())
     const leaders = [...(roles ?? [])].flatMap(([node, { role, leads }]) =>
       needs.some(({ leader }) => (leader === true ? leads : leader === role)) ? node : [],

@@ -140,7 +140,10 @@ export class DisruptionLog {
     const isBlocked = scope === 'needs' || scope === 'client'
     const processorWait = processorWaitEvidence(missed, this.#processorWaits, this.#deadlineUs)
     const isStarved = processorWait !== null && 2 * processorWait.requests >= missed.length
-    if (processorWait !== null && (episode.cause === 'unexplained' || (isStarved && !(isBlocked && faults.length > 0))))
+    if (
+      processorWait !== null &&
+      (episode.cause === 'unexplained' || (isStarved && !(isBlocked && faults.length > 0)))
+    )
       return { cause: 'unexplained', evidence: { nodes: [], processorWait } }
     const states = history.during(episode)
     if (scope !== 'circumstance') return withDoubt(episode, missed, states)
@@ -148,10 +151,13 @@ export class DisruptionLog {
     const mayBeBlocked = history.model.needs === null && episode.isTotal === true
     const byClients = mayBeBlocked ? null : clientStatement(waits, history, this.#requests.hasAttempts)
     if (byClients !== null) return byClients
-    const elections = states.filter((state, i) => i > 0 && newLeader(states[i - 1]!, state) !== undefined).length
+    const elections = states.filter(
+      (state, i) => i > 0 && newLeader(states[i - 1]!, state) !== undefined,
+    ).length
     if (elections > 1) return { cause: 'failover', evidence: { nodes: [], elections } }
     const errors = missed.flatMap(({ reason }) => /^error \d+[^:]*/.exec(reason ?? '')?.[0] ?? [])
-    if (episode.cause !== 'unexplained' || errors.length < missed.length) return withDoubt(episode, missed, states)
+    if (episode.cause !== 'unexplained' || errors.length < missed.length)
+      return withDoubt(episode, missed, states)
     return { cause: 'unexplained', evidence: { nodes: [], errors: [...new Set(errors)] } }
   }
 
@@ -164,7 +170,9 @@ export class DisruptionLog {
       const nodes = [...before.stopped].filter((node) => !after.stopped.has(node)).sort(byName)
       // A live node starts a moment after its fault has ended.
       const recent = history.during({ fromUs: untilUs - shortestOutageUs, untilUs: untilUs + 1 })
-      const healed = recent.flatMap((state) => (state.fromUs >= untilUs - shortestOutageUs ? state.healed : []))
+      const healed = recent.flatMap((state) =>
+        state.fromUs >= untilUs - shortestOutageUs ? state.healed : [],
+      )
       const fault = healed.findLast((id) => faults.includes(id))
       if (fault !== undefined) return { kind: 'healed', fault, ...(nodes.length > 0 && { nodes }) }
       const restarted = nodes.find((node) => evidence.nodes.includes(node))
@@ -172,7 +180,8 @@ export class DisruptionLog {
       if (isSuperseded) return { kind: 'superseded' }
     }
     const last = waits.filter(({ request }) => request.untilUs === untilUs).map(({ request }) => request)
-    const hasTimedOut = (request: ClientRequest): boolean => !request.isAnswered && lengthUs(request) > this.#deadlineUs
+    const hasTimedOut = (request: ClientRequest): boolean =>
+      !request.isAnswered && lengthUs(request) > this.#deadlineUs
     return { kind: last.length > 0 && last.every(hasTimedOut) ? 'timeout' : 'served' }
   }
 }

@@ -40,7 +40,10 @@ export function episodesOf(misses: readonly ClientRequest[], analysis: Analysis)
   const waits = misses.flatMap((request) => waitsOf(request, analysis))
   const explained = byPeriod(waits).map((group) => episodeOf(group, analysis))
   const startsUs = explained.map(({ fromUs }) => fromUs).sort((a, b) => a - b)
-  const others = stretchesOf(waits.filter(({ period }) => period === null), startsUs)
+  const others = stretchesOf(
+    waits.filter(({ period }) => period === null),
+    startsUs,
+  )
   return [...explained, ...others.flatMap((stretch) => byCircumstance(stretch, analysis.spells))].sort(
     (a, b) => a.fromUs - b.fromUs,
   )
@@ -64,7 +67,8 @@ function waitsOf(request: ClientRequest, { history, conditions }: Analysis): Wai
     const state = states[index]!
     const found = conditions.periodAt(index, history.needsOf(request.operation, state), request.client)
     const period = found !== null && lengthUs(found) > shortestOutageUs ? found : null
-    const fromUs = waits.at(-1)?.period === period ? waits.pop()!.fromUs : Math.max(state.fromUs, request.fromUs)
+    const fromUs =
+      waits.at(-1)?.period === period ? waits.pop()!.fromUs : Math.max(state.fromUs, request.fromUs)
     waits.push({ fromUs, untilUs: Math.min(state.untilUs, request.untilUs), request, period })
   } while (++index < states.length && states[index]!.fromUs < endUs)
   // Every request takes a moment before and after the wait that made it miss.
@@ -107,7 +111,9 @@ function episodeOf(waits: readonly Wait[], { spells }: Analysis): Episode {
   const lasting = (nodesOf: (item: DisruptionEvidence) => readonly string[]): string[] => {
     const parts = scope === 'degraded' ? [conditions] : periods.map((period) => period.conditions)
     const common = parts.flatMap((part) =>
-      nodesOf(part[0]!.evidence).filter((node) => part.every((item) => nodesOf(item.evidence).includes(node))),
+      nodesOf(part[0]!.evidence).filter((node) =>
+        part.every((item) => nodesOf(item.evidence).includes(node)),
+      ),
     )
     return [...new Set(common)].sort(byName)
   }
@@ -160,9 +166,19 @@ function byCircumstance(stretch: readonly Wait[], spells: FaultSpells): Episode[
     const { fromUs, untilUs } = circumstance
     const waits = rest
       .filter((wait) => wait.fromUs < untilUs && wait.untilUs >= fromUs)
-      .map((wait) => ({ ...wait, fromUs: Math.max(wait.fromUs, fromUs), untilUs: Math.min(wait.untilUs, untilUs) }))
+      .map((wait) => ({
+        ...wait,
+        fromUs: Math.max(wait.fromUs, fromUs),
+        untilUs: Math.min(wait.untilUs, untilUs),
+      }))
     if (waits.length > 0)
-      episodes.push({ ...circumstance, ...extentOf(waits), waits, scope: 'circumstance', holdsUntilUs: untilUs })
+      episodes.push({
+        ...circumstance,
+        ...extentOf(waits),
+        waits,
+        scope: 'circumstance',
+        holdsUntilUs: untilUs,
+      })
     rest = rest
       .filter((wait) => wait.untilUs > untilUs)
       .map((wait) => (wait.fromUs < untilUs ? { ...wait, fromUs: untilUs } : wait))

@@ -41,7 +41,9 @@ export class FaultSpells {
         }),
       )
     this.#severe = spells.filter(({ impairment }) => impairment.severity >= severityMin)
-    this.#mild = spells.filter(({ impairment: { cause } }) => cause === 'clock' || cause === 'reconfiguration')
+    this.#mild = spells.filter(
+      ({ impairment: { cause } }) => cause === 'clock' || cause === 'reconfiguration',
+    )
     this.#startsUs = this.#severe.map(({ fromUs }) => fromUs)
     this.#recoveryUs = model.recoveryUs
   }

@@ -52,7 +52,8 @@ function interregna(history: ClusterHistory, needs: readonly Need[]): Interregnu
     if (unmet === null || history.quorum(needs, state).unmet !== null) continue
     const need = unmet.leader === undefined ? led : unmet
     const latest = found.at(-1)
-    if (latest?.last === index - 1 && latest.need === need) [latest.last, latest.untilUs] = [index, state.untilUs]
+    if (latest?.last === index - 1 && latest.need === need)
+      [latest.last, latest.untilUs] = [index, state.untilUs]
     else found.push({ need, first: index, last: index, fromUs: state.fromUs, untilUs: state.untilUs })
   }
   return found
@@ -84,7 +85,13 @@ function describe(period: Interregnum, needs: readonly Need[], history: ClusterH
     ...(successor !== null && !isBack && { successor, leaderlessUs: lengthUs(period) }),
   }
   const cause = isStuck ? 'stuck-leader' : 'failover'
-  return { key: `leaderless ${first} ${oldLeader}`, scope: 'needs', cause, evidence, faults: faultsOf(causes) }
+  return {
+    key: `leaderless ${first} ${oldLeader}`,
+    scope: 'needs',
+    cause,
+    evidence,
+    faults: faultsOf(causes),
+  }
 }
 
 function fateOf(
@@ -97,8 +104,11 @@ function fateOf(
   if (isImpaired) return { leaderWas: 'cut-off' }
   const own = state.roles.get(leader)
   // Those who merely follow a new epoch have the role that the old leader has now.
-  const [first, second] = [...state.roles].filter(([, { epoch, role }]) => epoch === own?.epoch && role !== own.role)
-  const isNewEpoch = history.states[history.indexAt(state.fromUs - 1)]!.roles.get(leader)?.epoch !== own?.epoch
+  const [first, second] = [...state.roles].filter(
+    ([, { epoch, role }]) => epoch === own?.epoch && role !== own.role,
+  )
+  const isNewEpoch =
+    history.states[history.indexAt(state.fromUs - 1)]!.roles.get(leader)?.epoch !== own?.epoch
   const isChallenged =
     isNewEpoch && first !== undefined && second === undefined && history.connectivity(state).isUp(first[0])
   return { leaderWas: 'deposed', ...(isChallenged && { challenger: first[0] }) }

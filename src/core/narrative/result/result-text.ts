@@ -8,7 +8,9 @@ export const questions = ['data', 'service', 'why'] as const satisfies readonly 
 
 /** The answers as the JSON and the library give them. */
 export type ResultText = {
-  readonly [question in keyof Result]: Omit<Result[question], keyof Wording | 'effects'> & { readonly text: string }
+  readonly [question in keyof Result]: Omit<Result[question], keyof Wording | 'effects'> & {
+    readonly text: string
+  }
 } & { readonly why: { readonly effects: readonly { readonly fault: string; readonly text: string }[] } }
 
 export function resultText({ data, service, why }: Result, language: Language): ResultText {

@@ -13,7 +13,17 @@ import { seconds } from './service-answer.ts'
 type Outcome = { readonly name: string; readonly values?: CatalogueText['values'] }
 
 /** The kinds of fault that have a noun of their own in the catalogue. */
-const namedKinds = ['crash', 'pause', 'wipe', 'partition', 'loss', 'delay', 'slow-disk', 'slow-node', 'byzantine']
+const namedKinds = [
+  'crash',
+  'pause',
+  'wipe',
+  'partition',
+  'loss',
+  'delay',
+  'slow-disk',
+  'slow-node',
+  'byzantine',
+]
 /** More nodes than this are only counted. */
 const namedNodesMax = 3
 
@@ -23,10 +33,13 @@ export function whyAnswer(
 ): WhyAnswer {
   if (measures === null) return answer('unknown', textFor('why.unknown'))
   if (data.state === 'lost' || data.state === 'wrong') {
-    const outcomeOf = ({ count }: DataRemainder): Outcome => ({ name: `${data.state}${count === 0 ? '.none' : ''}` })
+    const outcomeOf = ({ count }: DataRemainder): Outcome => ({
+      name: `${data.state}${count === 0 ? '.none' : ''}`,
+    })
     return explain(measures.dataBlame ?? inferredBlame([]), outcomeOf, measures)
   }
-  if (service.state === 'overloaded') return answer('unknown', textFor('why.unknown'), textFor('why.overloaded'))
+  if (service.state === 'overloaded')
+    return answer('unknown', textFor('why.unknown'), textFor('why.overloaded'))
   if (service.state === 'unknown') return answer('unknown', textFor('why.unknown'), textFor('why.unmeasured'))
   if (service.state === 'served') {
     const isFlawless =
@@ -36,7 +49,8 @@ export function whyAnswer(
   }
   const isOutage = service.state === 'outage' || service.state === 'paused'
   const outcomeOf = ({ outageUs, missed }: ServiceRemainder): Outcome => {
-    if (!isOutage) return missed === 0 ? { name: 'missed.none' } : { name: 'missed', values: { count: missed } }
+    if (!isOutage)
+      return missed === 0 ? { name: 'missed.none' } : { name: 'missed', values: { count: missed } }
     if (outageUs > 0) return { name: 'outage', values: { time: seconds(outageUs) } }
     return { name: missed === 0 ? 'outage.none' : 'outage.notThen' }
   }
@@ -58,7 +72,10 @@ function explain<R>(blame: Blame<R>, outcomeOf: (remainder: R) => Outcome, measu
   }
   if (method === 'inferred') {
     if (count === 0) return answer('unknown', textFor('why.unknown'), textFor(`why.reason.${reason}`))
-    const lead = count === 1 ? textFor('why.inferred.one', { fault: nameOf(reports[0]!) }) : textFor('why.inferred', { count })
+    const lead =
+      count === 1
+        ? textFor('why.inferred.one', { fault: nameOf(reports[0]!) })
+        : textFor('why.inferred', { count })
     const detail = textFor('why.inferred.detail', { reason: textFor(`why.reason.${reason}`) })
     return { ...answer('inferred', lead, detail), faults }
   }
@@ -67,7 +84,8 @@ function explain<R>(blame: Blame<R>, outcomeOf: (remainder: R) => Outcome, measu
     return textFor(`why.${prefix}.${name}`, values)
   }
   const effects = without.map((item) => ({ fault: item.fault, text: sentence('effect', item) }))
-  if (blame.dependsOnTiming) return { ...answer('unknown', textFor('why.unknown'), textFor('why.timing')), effects }
+  if (blame.dependsOnTiming)
+    return { ...answer('unknown', textFor('why.unknown'), textFor('why.timing')), effects }
   if (count === 0) {
     const detail = textFor('why.no-fault.detail', { count: measures.faults.length })
     return { ...answer('no-fault', textFor('why.no-fault'), detail), effects }
@@ -79,19 +97,28 @@ function explain<R>(blame: Blame<R>, outcomeOf: (remainder: R) => Outcome, measu
     result && textFor(count === 1 ? 'why.without.it' : 'why.without', { fault: nameOf(first), result })
   const state = sets.length > 1 ? 'either' : count === 1 ? 'one' : 'together'
   const key = state === 'either' && sets.some(({ length }) => length > 1) ? 'either.sets' : state
-  const lead = textFor(`why.${key}`, { count: state === 'either' ? sets.length : count, fault: nameOf(first) })
+  const lead = textFor(`why.${key}`, {
+    count: state === 'either' ? sets.length : count,
+    fault: nameOf(first),
+  })
   return { ...answer(state, lead, detail), faults, effects }
 }
 
-function answer(state: WhyAnswer['state'], lead: CatalogueText, detail: CatalogueText | null = null): WhyAnswer {
+function answer(
+  state: WhyAnswer['state'],
+  lead: CatalogueText,
+  detail: CatalogueText | null = null,
+): WhyAnswer {
   return { state, lead, detail, faults: [], effects: [] }
 }
 
 /** `the crash of n5`, with its time or its target if another fault has the same name. */
 function faultName(report: FaultReport, all: readonly FaultReport[]): CatalogueText {
   const plain = ({ kind, targets, ...rest }: FaultReport): CatalogueText => {
-    const isOnNodes = targets.length > 0 && 'action' in rest && 'target' in rest.action && kind !== 'partition'
-    const nodes = targets.length > namedNodesMax ? textFor('why.nodes', { count: targets.length }) : nameList(targets)
+    const isOnNodes =
+      targets.length > 0 && 'action' in rest && 'target' in rest.action && kind !== 'partition'
+    const nodes =
+      targets.length > namedNodesMax ? textFor('why.nodes', { count: targets.length }) : nameList(targets)
     const isNamed = namedKinds.includes(kind) && (isOnNodes || ['partition', 'loss', 'delay'].includes(kind))
     return textFor(`why.fault.${isNamed ? kind : isOnNodes ? 'onNodes' : 'other'}`, {
       kind: `fault.kind.${kind}`,
@@ -100,7 +127,8 @@ function faultName(report: FaultReport, all: readonly FaultReport[]): CatalogueT
   }
   const name = plain(report)
   const namesakes = all.filter(
-    (other) => other !== report && other.kind === report.kind && JSON.stringify(plain(other)) === JSON.stringify(name),
+    (other) =>
+      other !== report && other.kind === report.kind && JSON.stringify(plain(other)) === JSON.stringify(name),
   )
   if (namesakes.length === 0) return name
   const timeOf = ({ fromUs }: FaultReport): string => (fromUs / 1_000_000).toFixed(1)
