@@ -14,6 +14,7 @@ import { problemAt, textFor } from '../core/text/catalogue-text.ts'
 import { overallAnswer } from '../core/report/document.ts'
 import { loadCode } from '../drivers/code/load-code.ts'
 import { runnableExperiment } from '../host/experiments/experiment-text.ts'
+import { withBlame } from '../host/run/run-blame.ts'
 
 export async function experimentResult(file: object): Promise<ExperimentResult> {
   const experiment = runnableExperiment(
@@ -25,12 +26,13 @@ export async function experimentResult(file: object): Promise<ExperimentResult> 
   const narratedEvents: TraceEvent[] = []
   const isInSummary = summaryFilter(protocolInfoOf(experiment))
   let endUs = 0
-  const { verdicts, measures, fingerprint } = checkExperiment(experiment, {
+  const checked = checkExperiment(experiment, {
     onEvent(event) {
       endUs = event.timeUs
       if (isInSummary(event)) narratedEvents.push(event)
     },
   })
+  const { verdicts, measures, fingerprint } = await withBlame({ ...checked, experiment })
   return {
     answer: overallAnswer(verdicts),
     result: resultText(resultOf({ experiment, measures, verdicts, narratedEvents, endUs }), 'en'),
@@ -44,5 +46,6 @@ export async function experimentResult(file: object): Promise<ExperimentResult> 
     })),
     operations: measures.operations,
     availability: measures.availability,
+    disruptions: measures.disruptions,
   }
 }

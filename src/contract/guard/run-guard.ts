@@ -104,6 +104,8 @@ function blameGuard<const E extends v.ObjectEntries>(remainder: E) {
   })
 }
 
+const serviceBlame = blameGuard({ outageUs: amount, missed: count })
+
 const disruptionGuard = record({
   ...span,
   isOpen: flag(),
@@ -111,8 +113,7 @@ const disruptionGuard = record({
   subjects: names,
   cause: choice(causes),
   faults: names,
-  // Earlier releases stored no blame.
-  blame: v.optional(blameGuard({ outageUs: amount, missed: count }), { method: 'inferred', sets: [] }),
+  blame: serviceBlame,
   isWeakened: v.exactOptional(v.literal(true)),
   evidence: record({
     nodes: names,
@@ -137,7 +138,8 @@ const disruptionGuard = record({
     processorWait: v.exactOptional(record({ requests: count, longestUs: amount })),
   }),
   missed: count,
-  late: v.exactOptional(count),
+  late: count,
+  unanswered: count,
   timely: count,
   ending: v.variant('kind', [
     record({ kind: v.literal('healed'), fault: text(40), nodes: v.exactOptional(names) }),
@@ -184,6 +186,7 @@ export const measuresGuard = record({
   longestUnservedMs: amount,
   stalls: downtimes,
   disruptions: v.array(disruptionGuard),
+  serviceBlame: v.exactOptional(serviceBlame),
   dataBlame: v.exactOptional(blameGuard({ count })),
   readAvailability: v.nullable(fraction),
   writeAvailability: v.nullable(fraction),

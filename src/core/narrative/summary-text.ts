@@ -1,7 +1,7 @@
 /** Formats a run's summary in one language. */
 import type { Language } from '../text/language.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
-import { formatText } from '../text/format.ts'
+import { formatKey, formatText } from '../text/format.ts'
 import type { Phase } from './summary-phases.ts'
 import { formatSummaryLine, type RunNarrative } from './run-summary.ts'
 import { formatHeadline } from './result/result-text.ts'
@@ -41,12 +41,12 @@ export function summaryText(summary: RunNarrative, language: Language): SummaryT
 }
 
 function disruptionLines(summary: RunNarrative, language: Language): string[] {
-  const rows = summary.disruptions.map(({ time, affected, cause, ending, faults }) => {
+  const rows = summary.disruptions.map(({ time, affected, cause, ending, faults, blame }) => {
     const row = textFor('disruption.row', { time, affected, cause, ending })
-    return formatText(
-      faults.length === 0 ? row : textFor('disruption.faults', { row, faults: idList(faults) }),
-      language,
-    )
+    if (faults.length === 0) return formatText(row, language)
+    const sets = blame.sets.map(idList).join(formatKey('disruption.faults.or', language))
+    const key = blame.method === 'inferred' ? 'disruption.faults.inferred' : 'disruption.faults'
+    return formatText(textFor(key, { row, faults: sets }), language)
   })
   return [...rows, ...unlistedNote(summary, language)]
 }

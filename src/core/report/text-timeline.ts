@@ -115,8 +115,13 @@ function faultRows(
       const target = formatTarget(injectionLabel(report.kind, report) || planned, language)
       const label = `${kind} ${target}`.trim()
       const isTooLong = widthOf(label) > labelWidthMax
+      const effect = why.effects.find(({ fault }) => fault === report.fault)
       const remarks =
-        report.inert === true ? [text(report.refusals ? 'terminal.refused' : 'terminal.inert')] : []
+        report.inert === true && !named.has(report.fault)
+          ? [text(report.refusals ? 'terminal.refused' : 'terminal.inert')]
+          : effect === undefined
+            ? []
+            : [formatText(effect.text, language)]
       return {
         label: isTooLong ? kind : label,
         marks: axis.draw([[named.has(report.fault) ? '=' : '-', [spanOf(report)]]]),

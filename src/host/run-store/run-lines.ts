@@ -50,7 +50,7 @@ export function runLines(
   const omittedIds = without?.split(',').map((id) => id.trim()) ?? []
   const disruptions = runSummary.disruptions.map((row) => ({
     ...row,
-    faults: originalIds(row.faults, omittedIds),
+    blame: { ...row.blame, sets: row.blame.sets.map((set) => originalIds(set, omittedIds)) },
   }))
   const summary = summaryText({ ...runSummary, disruptions }, language)
   return [

@@ -11,6 +11,7 @@ import type { CheckedRun, RunHead, RunRecord } from '../recording/recorded-run.t
 import { fileOutput, type OpenOutput } from '../recording/run-output.ts'
 import { RunPipeline } from '../recording/run-pipeline.ts'
 import { checkRunnable, driverOf } from './driver-of.ts'
+import { withBlame } from './run-blame.ts'
 import { newRunId } from './run-id.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
 
@@ -68,7 +69,9 @@ export async function runExperiment(experiment: Experiment, options: RunOptions 
     const checked = pipeline.end(end, { progress: ({ check }) => report('judging', end.durationUs, check) })
     // Checking is synchronous: a signal that arrived meanwhile is seen only now.
     await yieldOrAbort(signal)
-    const record = beforeSave(checked)
+    // From here on the run is complete, and a signal ends only the re-runs.
+    const isResumed = options.resumeFrom !== undefined
+    const record = beforeSave(await withBlame(checked, { signal, isResumed }))
     output?.end(record)
     return { record, eventCount: checker.length, summaryEvents, history: checker.history }
   } catch (error) {

@@ -10,6 +10,11 @@ export function lengthUs({ fromUs, untilUs }: Span): number {
   return untilUs - fromUs
 }
 
+/** The time that two spans share. */
+export function overlapUs(a: Span, b: Span): number {
+  return Math.max(0, Math.min(a.untilUs, b.untilUs) - Math.max(a.fromUs, b.fromUs))
+}
+
 export function totalUs(spans: readonly Span[]): number {
   return spans.reduce((sum, span) => sum + lengthUs(span), 0)
 }

@@ -8,8 +8,10 @@ export const questions = ['data', 'service', 'why'] as const satisfies readonly 
 
 /** The answers as the JSON and the library give them. */
 export type ResultText = {
-  readonly [question in keyof Result]: Omit<Result[question], keyof Wording> & { readonly text: string }
-}
+  readonly [question in keyof Result]: Omit<Result[question], keyof Wording | 'effects'> & {
+    readonly text: string
+  }
+} & { readonly why: { readonly effects: readonly { readonly fault: string; readonly text: string }[] } }
 
 export function resultText({ data, service, why }: Result, language: Language): ResultText {
   const withText = <Answer extends Wording & { readonly state: string }>({
@@ -20,7 +22,8 @@ export function resultText({ data, service, why }: Result, language: Language): 
     ...facts,
     text: answerText({ lead, detail }, language),
   })
-  return { data: withText(data), service: withText(service), why: withText(why) }
+  const effects = why.effects.map(({ fault, text }) => ({ fault, text: formatText(text, language) }))
+  return { data: withText(data), service: withText(service), why: { ...withText(why), effects } }
 }
 
 export function answerText({ lead, detail }: Wording, language: Language): string {
