@@ -1,6 +1,6 @@
 /** Stores a campaign's results in SQLite, so that it can be resumed. */
 import { sqliteErrorMessage, memoryDatabase, openDatabase } from '#platform/database.ts'
-import { pathExists, remove } from '#platform/files.ts'
+import { isEmptyFile, move, pathExists, prepareReplacement, remove } from '#platform/files.ts'
 import { appVersion, buildId } from '#platform/shipped.ts'
 import { areMeasuresCurrent, measuresVersion, redefinedSince } from '../../core/measure/definitions.ts'
 import { campaignMeasures, type CampaignMeasure } from '../../core/measure/metric-keys.ts'
@@ -75,31 +75,42 @@ export class CampaignFile {
     this.#write('UPDATE campaign SET deadlineMs = ?', deadlineMs)
   }
 
-  /** Creates a campaign file. With a null path it is kept in memory only. */
+  /** Creates a campaign file, where there is no file or an empty one. With a null path it is kept in memory only. */
   static create(path: string | null, plan: CampaignPlan, versions: string): CampaignFile {
-    if (path === null) return CampaignFile.#create(memoryDatabase(), ':memory:', plan, versions)
-    if (pathExists(path)) throw new UserError(problemAt(path, textFor('campaigns.wouldOverwrite')))
-    return withDiskErrors(path, () => CampaignFile.#create(openDatabase(path), path, plan, versions))
+    if (path === null) {
+      const database = memoryDatabase()
+      createTables(database, plan, versions)
+      return new CampaignFile(database, ':memory:', plan, versions)
+    }
+    if (pathExists(path) && !isEmptyFile(path))
+      throw new UserError(problemAt(path, textFor('campaigns.wouldOverwrite')))
+    return CampaignFile.replace(path, plan, versions)
   }
 
-  static #create(database: Database, path: string, plan: CampaignPlan, versions: string): CampaignFile {
-    const columns = numberColumns.map((name) => `${name} REAL`).join(', ')
-    database.run('BEGIN')
-    database.run(`PRAGMA application_id = ${applicationId}`)
-    database.run(`PRAGMA user_version = ${format}`)
-    database.run(
-      'CREATE TABLE campaign (plan TEXT NOT NULL, versions TEXT NOT NULL, deadlineMs REAL, appVersion TEXT)',
-    )
-    database.run(
-      `CREATE TABLE seeds (cell INTEGER, seed INTEGER, answer TEXT, violations TEXT, ${columns}, sites TEXT, PRIMARY KEY (cell, seed)) WITHOUT ROWID`,
-    )
-    database.run('INSERT INTO campaign VALUES (?, ?, NULL, ?)', JSON.stringify(plan), versions, appVersion())
-    database.run('COMMIT')
-    return new CampaignFile(database, path, plan, versions)
+  /** Creates a campaign file in place of any other. If it cannot be written, the path stays as it was. */
+  static replace(path: string, plan: CampaignPlan, versions: string): CampaignFile {
+    return withDiskErrors(path, () => {
+      const temporary = prepareReplacement(path)
+      try {
+        remove(temporary)
+        const database = openDatabase(temporary)
+        try {
+          createTables(database, plan, versions)
+        } finally {
+          database.close()
+        }
+        CampaignFile.remove(path)
+        move(temporary, path)
+      } finally {
+        remove(temporary)
+      }
+      return new CampaignFile(openDatabase(path, { mode: 'change' }), path, plan, versions)
+    })
   }
 
   /** Opens an existing campaign file (stopped, killed or finished), whichever build wrote it. */
   static resume(path: string): CampaignFile {
+    if (isEmptyFile(path)) throw new UserError(problemAt(path, textFor('campaigns.emptyFile')))
     const problem = problemAt(path, textFor('campaigns.notCampaignFile'))
     const database = withDiskErrors(path, () => openDatabase(path, { mode: 'change' }))
     try {
@@ -224,6 +235,21 @@ export class CampaignFile {
       if (sqliteErrorMessage(error) === null) throw error
     }
   }
+}
+
+function createTables(database: Database, plan: CampaignPlan, versions: string): void {
+  const columns = numberColumns.map((name) => `${name} REAL`).join(', ')
+  database.run('BEGIN')
+  database.run(`PRAGMA application_id = ${applicationId}`)
+  database.run(`PRAGMA user_version = ${format}`)
+  database.run(
+    'CREATE TABLE campaign (plan TEXT NOT NULL, versions TEXT NOT NULL, deadlineMs REAL, appVersion TEXT)',
+  )
+  database.run(
+    `CREATE TABLE seeds (cell INTEGER, seed INTEGER, answer TEXT, violations TEXT, ${columns}, sites TEXT, PRIMARY KEY (cell, seed)) WITHOUT ROWID`,
+  )
+  database.run('INSERT INTO campaign VALUES (?, ?, NULL, ?)', JSON.stringify(plan), versions, appVersion())
+  database.run('COMMIT')
 }
 
 function formatOf(database: Database): number {

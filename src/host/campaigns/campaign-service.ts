@@ -1,6 +1,6 @@
 /** Starts, stops and resumes the app's campaign, and reports its progress. */
 import { base64Of } from '#platform/bytes.ts'
-import { move, pathExists, readBytes } from '#platform/files.ts'
+import { isEmptyFile, move, pathExists, readBytes } from '#platform/files.ts'
 import type { FileContent } from '../../contract/api.ts'
 import type { CampaignFormat, CampaignPlan, CampaignState, Setting } from '../../contract/campaign.ts'
 import { UserError } from '../../contract/user-error.ts'
@@ -40,7 +40,7 @@ export class CampaignService {
   /** Returns the state of the current campaign, loading it from the file if necessary. */
   state(): Promise<CampaignState | null> {
     return this.#enqueue(async () => {
-      if (this.#state !== null || !pathExists(this.#path)) return this.#state
+      if (this.#state !== null || !this.#isStored) return this.#state
       this.#campaign = (await loadCampaignClass()).resume(this.#path)
       this.#state = stateOf(this.#campaign)
       this.#campaign.close()
@@ -56,7 +56,7 @@ export class CampaignService {
   /** Runs the missing seeds of the stored campaign. */
   resume(): Promise<void> {
     return this.#launch(async () => {
-      if (!pathExists(this.#path)) throw noCampaignError()
+      if (!this.#isStored) throw noCampaignError()
       return (await loadCampaignClass()).resume(this.#path)
     })
   }
@@ -98,7 +98,7 @@ export class CampaignService {
   /** Exports the stored campaign. Fails while it is running, because some rows are then only in the write-ahead log. */
   export(format: CampaignFormat): Promise<FileContent> {
     return this.#enqueue(async () => {
-      if (!pathExists(this.#path)) throw noCampaignError()
+      if (!this.#isStored) throw noCampaignError()
       if (this.#state?.isRunning === true) throw new UserError(textFor('campaigns.stopBeforeExport'))
       const campaign = (await loadCampaignClass()).resume(this.#path)
       const name = safeFileName(campaign.plan.experiment.name, 'campaign')
@@ -116,6 +116,11 @@ export class CampaignService {
       const content = base64Of(readBytes(this.#path))
       return { name: `${name}.campaign`, mediaType: 'application/octet-stream', encoding: 'base64', content }
     })
+  }
+
+  /** On a full disk, releases up to 0.3.0 left an empty file. */
+  get #isStored(): boolean {
+    return pathExists(this.#path) && !isEmptyFile(this.#path)
   }
 
   /** Serialises requests, so that two of them never open the file at the same time. */

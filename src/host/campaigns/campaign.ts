@@ -74,11 +74,10 @@ export class Campaign {
     return new Campaign(CampaignFile.create(path, plan, buildId()), cells)
   }
 
-  /** Replaces the campaign in the file. The old one is kept if the plan is refused. */
+  /** Replaces the campaign in the file. The old one is kept if the plan is refused or cannot be written. */
   static replace(plan: CampaignPlan, path: string): Campaign {
     const cells = cellsOf(plan)
-    CampaignFile.remove(path)
-    return new Campaign(CampaignFile.create(path, plan, buildId()), cells)
+    return new Campaign(CampaignFile.replace(path, plan, buildId()), cells)
   }
 
   /**

@@ -6,6 +6,7 @@ import {
   createReadStream,
   existsSync,
   fsyncSync,
+  lstatSync,
   mkdirSync,
   openSync,
   readdirSync,
@@ -70,6 +71,13 @@ export const pathExists: (path: string) => boolean = existsSync
 
 export function isFolder(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
+}
+
+/** Whether the path is a regular file without content, and not a link, a pipe or a device. */
+export function isEmptyFile(path: string): boolean {
+  if (!existsSync(path)) return false
+  const status = lstatSync(path)
+  return status.isFile() && status.size === 0
 }
 
 /** The size of a file, in bytes. */

@@ -44,6 +44,10 @@ export function isFolder(path: string): boolean {
   return listFolder(path).length > 0
 }
 
+export function isEmptyFile(path: string): boolean {
+  return pathExists(path) && !isFolder(path) && fileSize(path) === 0
+}
+
 /** The size of a file, in bytes. */
 export function fileSize(path: string): number {
   const { content } = requireFile(path)
