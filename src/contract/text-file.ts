@@ -25,8 +25,8 @@ export function checkSize(bytes: number, bytesMax: number): void {
 }
 
 /**
- * Decodes UTF-8 or UTF-16 and rejects other encodings. A byte order mark is preserved, because a lab's hash covers the
- * text of its history files.
+ * Decodes UTF-8 or UTF-16 and rejects other encodings. A byte order mark is preserved, because a lab's former hashes
+ * cover the text of its history files as it is.
  */
 export function decodeText(bytes: Uint8Array, bytesMax: number): string {
   checkSize(bytes.length, bytesMax)

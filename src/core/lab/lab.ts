@@ -39,6 +39,8 @@ export interface Lab {
   readonly images?: { readonly [target: string]: string }
   /** A hash of the lab's content, by which a submission identifies the revision. */
   readonly hash: string
+  /** The hashes that releases up to 0.3.0 gave this revision, which depended on the line endings of its history files. */
+  readonly formerHashes?: readonly string[]
   /**
    * Present only on an earlier revision of a lab. `release` is the release whose labs and presets were used to read it.
    */

@@ -20,7 +20,10 @@ export function currentLabId(id: string): string {
 
 /** Finds a revision of a lab. `revision` is a lab's hash or a release. */
 export function findRevision(labs: readonly Lab[], id: string, revision: string): Lab | undefined {
-  return labs.find((lab) => lab.id === id && (lab.hash === revision || lab.earlier?.release === revision))
+  return labs.find(
+    (lab) =>
+      lab.id === id && [lab.hash, ...(lab.formerHashes ?? []), lab.earlier?.release].includes(revision),
+  )
 }
 
 /** Whether two revisions accept the same answers and runs, and so differ only in their wording. */

@@ -18,7 +18,7 @@ import { prefixed, problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { readSamples, samplePath } from '../histories/history-samples.ts'
 import { validExperiment } from '../experiments/experiment-text.ts'
 import { parseJson } from '../user-json.ts'
-import { readLabResource } from './lab-folder.ts'
+import { normalizedText, readLabResource } from './lab-folder.ts'
 import { readImages } from './lab-images.ts'
 import { migrateLab } from './lab-migration.ts'
 import { LabError } from './lab-error.ts'
@@ -33,6 +33,13 @@ export interface LabSources {
 
 type CompleteFile = Completed<LabFile>
 type FileStep = CompleteFile['steps'][number]
+
+/** The forms that a file may have on another machine: unchanged, with LF, or with CRLF. */
+const checkouts: readonly ((text: string) => string)[] = [
+  (text) => text,
+  (text) => text.replaceAll('\r\n', '\n'),
+  (text) => text.replace(/\r?\n/g, '\r\n'),
+]
 
 /** Parses, completes and validates a lab.json. Throws a `UserError` with the path of the problem. */
 export function parseLab(text: string, sources: LabSources): Lab {
@@ -55,9 +62,29 @@ export function parseLab(text: string, sources: LabSources): Lab {
   // labs.
   const { $schema: _schema, format: _format, yourWay: _yourWay, ...fields } = complete
   const yourWay = finalExperimentOf(complete, steps, sources)
-  const content = { ...fields, steps, ...(yourWay === null ? {} : { yourWay }) }
-  const hash = hashOf(canonicalJson(hashedContent(content, languages) as Json))
-  const lab: Lab = { format: 2, languages, ...content, hash }
+  const contentWith = (convert: (historyFile: string) => string) => ({
+    ...fields,
+    steps: steps.map((step, index) =>
+      step.kind === 'history' && 'file' in complete.steps[index]!
+        ? { ...step, history: { ...step.history, text: convert(step.history.text) } }
+        : step,
+    ),
+    ...(yourWay === null ? {} : { yourWay }),
+  })
+  const hashOfContent = (content: object): string =>
+    hashOf(canonicalJson(hashedContent(content, languages) as Json))
+  const content = contentWith(normalizedText)
+  const hash = hashOfContent(content)
+  const hasHistoryFile = complete.steps.some((step) => step.kind === 'history' && 'file' in step)
+  const hashes = hasHistoryFile ? checkouts.map((checkout) => hashOfContent(contentWith(checkout))) : []
+  const formerHashes = [...new Set(hashes)].filter((former) => former !== hash)
+  const lab: Lab = {
+    format: 2,
+    languages,
+    ...content,
+    hash,
+    ...(formerHashes.length > 0 && { formerHashes }),
+  }
   const problems = labProblems(lab, (experiment) => runSetup(experiment).protocol.notes)
   if (problems.length > 0) throw new LabError(problems)
   const images = sources.folder === null ? {} : readImages(lab, sources.folder)
@@ -183,7 +210,7 @@ function resolveHistory(
   if (sample !== undefined) {
     const samples = readSamples((sentence) => console.warn(sentence))
     try {
-      return { history: { name: sample, text: readText(samplePath(samples, sample)) } }
+      return { history: { name: sample, text: normalizedText(readText(samplePath(samples, sample))) } }
     } catch (error) {
       throw error instanceof UserError ? new UserError(problemAt(`${path}.sample`, error.sentence)) : error
     }

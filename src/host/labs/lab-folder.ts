@@ -21,3 +21,8 @@ export function readLabResource(
     throw new UserError(problemAt(fieldPath, problemAt(file, reasonOf(error))))
   }
 }
+
+/** Removes what an editor or a checkout on Windows adds to a text: a byte order mark and CRLF line endings. */
+export function normalizedText(text: string): string {
+  return text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
+}

@@ -3,7 +3,7 @@ import type { ProgrammingStepSpec } from '../../contract/guard/lab-guard.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
 import { defaultConditions } from '../../core/code/manifest.ts'
 import type { ProgrammingStep } from '../../core/lab/lab.ts'
-import { readLabResource } from './lab-folder.ts'
+import { normalizedText, readLabResource } from './lab-folder.ts'
 import type { Completed } from './lab-texts.ts'
 
 export function programmingStep(
@@ -20,9 +20,6 @@ export function programmingStep(
   }
 }
 
-/** Line ends are normalized, so that a checkout on Windows gives the lab the same hash. */
 export function readSourceFile(fieldPath: string, file: string, folder: string | null): string {
-  return readLabResource(fieldPath, file, folder, fileBytesMax.protocol)
-    .replace(/^\uFEFF/, '')
-    .replaceAll('\r\n', '\n')
+  return normalizedText(readLabResource(fieldPath, file, folder, fileBytesMax.protocol))
 }

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { canonicalJson } from '../../../src/core/base/canonical-json.ts'
@@ -13,7 +13,7 @@ import { runExperiment } from '../host/traced-run.ts'
 import { parseLab } from '../../../src/host/labs/lab-file.ts'
 import { gradeFolder } from '../../../src/host/labs/lab-grading.ts'
 import { earlierRevisions, presetsOfRelease } from '../../../src/host/labs/lab-revisions.ts'
-import { findLab, installLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
+import { findLab, installLab, readLab, readLabs, stepOf } from '../../../src/host/labs/labs.ts'
 import { readRunFile, writeRunFile } from '../../../src/host/recording/run-file.ts'
 import { readPresets } from '../../../src/host/presets/presets.ts'
 import { scratchFolder } from '../host/scratch-folder.ts'
@@ -98,4 +98,44 @@ test('a lab of format 1 keeps the meaning of its availability check and its cloc
   // All 28 operations of this run were acknowledged, although its leader crashed.
   const run = readRunFile(join(releasedCopy(firstRelease, 'runs'), 'raft-simulated.faultline'))
   expect(evaluateChecks(step.checks, run).items).toMatchObject([{ passed: true }, { passed: false }])
+})
+
+describe('the line endings and byte order marks of the files of a lab', () => {
+  const id = 'own-figures'
+  const crlf = (text: string): string => text.replaceAll('\n', '\r\n')
+  /** With each form of its history file, release 0.3.0 gave the lab another hash. */
+  const forms = {
+    LF: { convert: (text: string) => text, released: '38e73c19f1b06d82' },
+    CRLF: { convert: crlf, released: '0a7f8c393c584c11' },
+    'BOM and LF': { convert: (text: string) => `\uFEFF${text}`, released: 'acfe4cae28e5210b' },
+    'BOM and CRLF': { convert: (text: string) => `\uFEFF${crlf(text)}`, released: 'b586f76268c61975' },
+    'mixed endings': { convert: (text: string) => text.replace('\n', '\r\n'), released: 'ddfddd9300151300' },
+  }
+
+  function labWith(convert: (text: string) => string, only?: string): Lab {
+    const folder = join(releasedCopy('001e295a', 'labs'), id)
+    for (const name of only === undefined ? readdirSync(folder) : [only])
+      writeFileSync(join(folder, name), convert(readFileSync(join(folder, name), 'utf8')))
+    return readLab(join(folder, 'lab.json'))
+  }
+
+  test.each(Object.entries(forms))('do not change its revision: %s', (_, { convert, released }) => {
+    const lab = labWith(convert)
+    expect(lab.hash).toBe(forms.LF.released)
+    expect(lab.steps).toEqual(labWith(forms.LF.convert).steps)
+    expect(findRevision([lab], id, released)).toBe(lab)
+  })
+
+  test("may differ between the teacher's copy and that of a student of release 0.3.0", () => {
+    expect(findRevision([labWith(forms.LF.convert)], id, forms.CRLF.released)).toBeDefined()
+    expect(
+      findRevision([labWith(forms['BOM and CRLF'].convert)], id, forms['BOM and LF'].released),
+    ).toBeDefined()
+  })
+
+  test('do not hide a change to a history', () => {
+    const changed = labWith((text) => crlf(text.replace(':time 0,', ':time 1,')), 'stale.edn')
+    for (const { released } of Object.values(forms))
+      expect(findRevision([changed], id, released)).toBeUndefined()
+  })
 })
