@@ -24,7 +24,7 @@ export type Workload = keyof Operations
 /** Plain data: store it or forward it; any node may reply. `seq` rises per client, and a retry keeps it. */
 export type Request<W extends Workload = Workload> = { client: string; seq: number } & Operations[W]
 
-/** Valid during one handler call. Arguments are copied at the call and must be JSON. */
+/** Valid during one handler call. Arguments are copied at the call and must be JSON. Later releases may add members, so cast a hand-made one with `as`. */
 export interface Context<M> {
   readonly id: NodeId
   /** All nodes, in the same order everywhere; `peers` leaves out this one. */
@@ -100,8 +100,8 @@ export interface Protocol<S, M extends { type: string }, W extends Workload> {
   view?(state: S): View
   /** The node's log, for invariants. Called after every handler. */
   log?(state: S): readonly LogEntry[]
-  /** Each must be true whenever a view or a log changes. It gets the nodes that are up, in the order of `nodes`, and their logs by id. */
-  invariants?: { readonly [name: string]: (views: readonly (View & { id: NodeId })[], logs: { readonly [id: NodeId]: readonly LogEntry[] }) => boolean }
+  /** Each must be true whenever a view or a log changes. It gets the nodes that are up, in the order of `nodes`, and their logs by id. A test may call one without the logs. */
+  invariants?: { readonly [name: string]: (views: readonly (View & { id: NodeId })[], ...logs: { readonly [id: NodeId]: readonly LogEntry[] }[]) => boolean }
 }
 /** Returns its argument. A protocol file has the result as its default export. */
 export function defineProtocol<S, M extends { type: string }, W extends Workload>(protocol: Protocol<S, M, W>): Protocol<S, M, W>

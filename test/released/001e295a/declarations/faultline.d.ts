@@ -1,0 +1,188 @@
+/** The public API of the package `faultline`. All times are milliseconds. */
+export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined }
+/** `n1`, `n2`, … */
+export type NodeId = string
+
+/** The operations of each workload, and after the arrow the value to reply with. */
+export interface Operations {
+  /** One key. read → the value, null at first; write → nothing. */
+  register: { f: 'read'; key: string } | { f: 'write'; key: string; value: number }
+  /** Several keys. cas → whether it swapped. */
+  kv: Operations['register'] | { f: 'cas'; key: string; from: number; to: number }
+  /** read → the sum; increment → nothing. `by` may be negative. */
+  counter: { f: 'read'; key: string } | { f: 'increment'; key: string; by: number }
+  /** read-set → the elements in any order; add → nothing. */
+  set: { f: 'read-set'; key: string } | { f: 'add'; key: string; element: number }
+  /** Consensus, one instance per key. propose → the chosen value. */
+  decree: { f: 'propose'; key: string; value: number }
+  /** txn → the steps, with the list that each `r` read in place of its null. */
+  'list-append': { f: 'txn'; steps: (['r', string, null] | ['append', string, number])[] }
+  /** broadcast → nothing. Every node then calls `ctx.deliver` with the value, which is unique. */
+  broadcast: { f: 'broadcast'; value: number }
+}
+export type Workload = keyof Operations
+/** Plain data: store it or forward it; any node may reply. `seq` rises per client, and a retry keeps it. */
+export type Request<W extends Workload = Workload> = { client: string; seq: number } & Operations[W]
+
+/** Valid during one handler call. Arguments are copied at the call and must be JSON. */
+export interface Context<M> {
+  readonly id: NodeId
+  /** All nodes, in the same order everywhere; `peers` leaves out this one. */
+  readonly nodes: readonly NodeId[]
+  readonly peers: readonly NodeId[]
+  readonly config: { readonly [name: string]: number }
+  /** The injected bug that is switched on. */
+  readonly mutant: string | null
+  /** The monotonic clock; it may drift. */
+  readonly now: number
+  /** The time of day; it may be wrong, and may jump. */
+  readonly wallClock: number
+  /** Seeded, in [0, 1); another stream for each node and each restart. */
+  random(): number
+  /** Unordered, even without faults. A node may send to itself. */
+  send(to: NodeId | readonly NodeId[], message: M): void
+  reply(request: Request, value?: Json): void
+  /** Guarantees that this attempt never takes effect. The client tries `leader`, or else the next node. */
+  reject(request: Request, leader?: NodeId | null): void
+  /** `undefined` deletes. The writes of one handler call are atomic. Later sends and replies wait until they are durable. */
+  persist(key: string, value: Json | undefined): void
+  /** Fires once, after `ms` or a uniform time up to `maxMs`; replaces a timer of that name. `ms` is at least 1. */
+  setTimer(name: string, ms: number, maxMs?: number): void
+  clearTimer(name: string): void
+  /** For `broadcast`: hands a request's value to the application. Counts once earlier writes are durable. */
+  deliver(value: number): void
+  /** Asserts that no node, at any time, gives another value for this key. Counts once earlier writes are durable. */
+  agree(key: string, value: Json): void
+}
+
+/** The summary of a node that Faultline shows; recorded whenever it changes. Faults aimed at the leader hit `role: 'leader'` with the highest `term`. */
+export type View = { role?: string; term?: number; [label: string]: string | number | boolean | null | undefined }
+/** An entry of a log as invariants see it, such as its term. */
+export type LogEntry = string | number | boolean | null
+export type FaultKind = 'crash' | 'pause' | 'partition' | 'loss' | 'delay' | 'duplicate' | 'reorder' | 'clock'
+/** The parts of `clock` that a lease can tolerate: only `wallClock` jumps; both clocks drift by at most `driftPercent`. */
+export type ClockFault = 'wall-clock' | 'drift'
+
+/** `S` is changed in place and holds primitives, plain objects, arrays, Maps and Sets. Handlers are synchronous. */
+export interface Protocol<S, M extends { type: string }, W extends Workload> {
+  /** kebab-case, at most 40 characters. */
+  name: string
+  workload: W
+  /** Cluster sizes to test, 1 to 25, the usual one first. Default [3, 5]. */
+  nodes?: readonly number[]
+  /** `eventual` (register, counter, set): replicas converge, and a counter or set loses nothing. Default `strong`. */
+  consistency?: 'strong' | 'eventual'
+  /** For `broadcast`: the orders in which it delivers. Default: none. */
+  order?: readonly ('fifo' | 'causal' | 'total')[]
+  /** The faults that it must be safe under. Default: all. */
+  faults?: readonly (FaultKind | ClockFault)[]
+  /** With the fault `drift`: the most by which a clock runs fast or slow, 0 to 50. Default 1. */
+  driftPercent?: number
+  /** The nodes that never crash or pause, such as a view server. Network faults still affect them. */
+  neverFail?: readonly NodeId[]
+  /** The most nodes that are crashed, paused or recovering at one time. Default: any number. */
+  downAtOnce?: number
+  /** How many nodes may crash permanently while the others serve. Default `minority`; `none` if eventual. */
+  tolerates?: 'none' | 'minority'
+  /** This long after the last fault it serves again, and has converged. Default 2000; null: liveness is not checked. */
+  recoveryMs?: number | null
+  /** True: clients retry timed-out writes too. Default: only reads. */
+  deduplicates?: boolean
+  /** Settings with their defaults, for the editor and for campaign grids. */
+  config?: { readonly [name: string]: number }
+  /** Injected bugs: name → description. */
+  mutants?: { readonly [name: string]: string }
+  /** At every start and restart. `disk` has what was persisted, sorted by key. */
+  init(ctx: Context<M>, disk: ReadonlyMap<string, unknown>): S
+  onRequest(ctx: Context<M>, state: S, request: Request<W>): void
+  onMessage?(ctx: Context<M>, state: S, message: M, from: NodeId): void
+  onTimer?(ctx: Context<M>, state: S, name: string): void
+  view?(state: S): View
+  /** The node's log, for invariants. Called after every handler. */
+  log?(state: S): readonly LogEntry[]
+  /** Each must be true whenever a view or a log changes. It gets the nodes that are up, in the order of `nodes`, and their logs by id. */
+  invariants?: { readonly [name: string]: (views: readonly (View & { id: NodeId })[], logs: { readonly [id: NodeId]: readonly LogEntry[] }) => boolean }
+}
+/** Returns its argument. A protocol file has the result as its default export. */
+export function defineProtocol<S, M extends { type: string }, W extends Workload>(protocol: Protocol<S, M, W>): Protocol<S, M, W>
+
+export interface TestOptions {
+  /** A count from seed 1, or first and last. Default 100. */
+  seeds?: number | readonly [first: number, last: number]
+  mutant?: string
+  config?: { readonly [name: string]: number }
+  /** Go on after the first failing seed. */
+  keepGoing?: boolean
+  /** The generator of the fault schedules. Default 3; 1 and 2 are those of release 0.2.0. */
+  generator?: 1 | 2 | 3
+}
+/** Also the output of `faultline test --json`. */
+export interface TestResult {
+  verdict: 'ok' | 'illegal' | 'unknown'
+  /** Seeds that were run: passed + failed + unknown. */
+  seeds: number
+  passed: number
+  failed: number
+  unknown: number
+  /** The unknown seeds that left too little to check, for each of which a further seed was run. */
+  replaced?: readonly number[]
+  /** The lowest failing seed; without one, the lowest unknown one that was not replaced. */
+  first: { seed: number; check: string; message: string; fingerprint: string } | null
+}
+/** Runs in the calling thread, with no files, workers or native modules. Rejects only for a bad definition or bad options. */
+export function testProtocol<S, M extends { type: string }, W extends Workload>(protocol: Protocol<S, M, W>, options?: TestOptions): Promise<TestResult>
+/** The same, but rejects with seed, check and the shrunk counterexample unless the verdict is `ok`. */
+export function assertProtocol<S, M extends { type: string }, W extends Workload>(protocol: Protocol<S, M, W>, options?: TestOptions): Promise<void>
+
+/** The result of one check. `sentence` says what was found. */
+export interface CheckVerdict {
+  check: string
+  answer: 'ok' | 'illegal' | 'unknown'
+  sentence: string
+}
+export interface HistoryOptions {
+  /** One of `faultline models`. Default: the model that fits the operations. */
+  model?: string
+  /** Default: the model's usual checks. */
+  checks?: readonly string[]
+  /** The isolation level for transactions. Default: the strongest that the history can refute. */
+  level?: string
+  /** How to read the log: a mapping, or the path of a file that `faultline check --save-mapping` wrote. */
+  mapping?: HistoryMapping | string
+  /** The initial value of every object. */
+  initial?: unknown
+  /** The most by which the clocks of two clients may differ. */
+  clockSkewMs?: number
+}
+export interface HistoryMapping {
+  /** The field that each column holds, such as `{ who: 'process', 'input.op': 'f' }`. */
+  map?: Record<string, string>
+  /** By column, what its values stand for, such as `{ status: { 200: 'ok', 503: 'info' } }`. */
+  values?: Record<string, Record<string, string>>
+  order?: 'auto' | 'entries' | 'times'
+  numbers?: 'auto' | 'value' | 'text'
+}
+export interface HistoryResult {
+  /** Where the answer is unknown because it depends on how the log is read: the mappings that settle it. */
+  readings?: { answer: 'ok' | 'illegal' | 'unknown'; options: string; mapping: HistoryMapping }[]
+  answer: 'ok' | 'illegal' | 'unknown'
+  model: string
+  verdicts: CheckVerdict[]
+}
+/**
+ * Checks a history as `faultline check` does: the text of a history file, or an array of Jepsen-style events such as
+ * `{ process: 0, type: 'invoke', f: 'write', value: 1 }`. Rejects if the history cannot be read or fits no model.
+ */
+export function checkHistory(history: string | readonly object[], options?: HistoryOptions): Promise<HistoryResult>
+
+export interface ExperimentResult {
+  answer: 'ok' | 'illegal' | 'unknown'
+  fingerprint: string
+  /** `promised` is false for a check that the protocol does not claim to pass. It does not count towards `answer`. */
+  verdicts: (CheckVerdict & { promised: boolean })[]
+  operations: { ok: number; fail: number; info: number }
+  /** From 0 to 1; null if it cannot be measured. */
+  availability: number | null
+}
+/** Simulates and checks an experiment, given as the parsed JSON of an experiment file. Rejects if it is invalid or not for the simulated driver. */
+export function runExperiment(experiment: object): Promise<ExperimentResult>
