@@ -21,8 +21,7 @@ describe.each(protocols)('$id has no violation under generator 3', (protocol) =>
   })
 })
 
-// A known false alarm: the final reads begin before a delayed write has arrived.
-test.fails('dynamo converges at seed 402 of generator 3', () => {
+test('dynamo converges at seed 402 of generator 3, where a write is delayed until long after the workload', () => {
   expect(violations(protocolOf({ protocol: 'dynamo' }), 402)).toEqual([])
 })
 

@@ -8,4 +8,14 @@ export interface ClientContract {
   readonly broadcastsRequests: boolean
   /** The convergence time between the end of the workload and the final reads; 0 reads at once. */
   readonly restUs: number
+  /** The part of `restUs` that allows for messages that are still in flight when the workload ends. */
+  readonly lateMessageUs: number
+}
+
+/** The quiet period of each built-in protocol allows for messages that are this late when the workload ends. */
+export const lateMessageMs = 200
+
+/** The time by which the quiet period is postponed, if the last delayed message arrives `lateUs` after the workload. */
+export function postponementUs({ restUs, lateMessageUs }: ClientContract, lateUs: number): number {
+  return restUs === 0 ? 0 : Math.max(0, Math.ceil(lateUs) - lateMessageUs)
 }

@@ -57,7 +57,11 @@ export class BroadcastRecorder {
   readonly #outages: Outage[] = []
   /** An intervention can hold messages until the workload ends, and no event tells for how long it does. */
   #hasIntervened = false
+  /** The ids of the messages in flight that were sent under a fault other than a crash, which may have delayed them. */
+  readonly #delayed = new Set<number>()
   #disturbedUs = 0
+  /** The last disturbance, or the later arrival of a message that a healed fault may have delayed. */
+  #settledUs = 0
   #last: TraceEvent | null = null
 
   constructor(nodes: readonly NodeId[]) {
@@ -121,9 +125,12 @@ export class BroadcastRecorder {
   }
 
   #observeDisturbance(event: TraceEvent): void {
+    if (event.kind === 'sent' && this.#hasOtherFaults) this.#delayed.add(event.id)
+    if ((event.kind === 'delivered' || event.kind === 'dropped') && this.#delayed.delete(event.id))
+      this.#settledUs = event.timeUs
     if (!isDisturbance(event)) return
     this.#outages.push(...this.#outageUntil(event.timeUs))
-    this.#disturbedUs = event.timeUs
+    this.#disturbedUs = this.#settledUs = event.timeUs
     if (event.kind === 'injected') this.#faults.set(event.fault, event.faultKind)
     else if (event.kind === 'healed') this.#faults.delete(event.fault)
     else if (event.kind === 'crashed') this.#crashes.set(event.node, event.seq)
@@ -131,11 +138,14 @@ export class BroadcastRecorder {
     else this.#hasIntervened = true
   }
 
+  get #hasOtherFaults(): boolean {
+    return this.#hasIntervened || [...this.#faults.values()].some((kind) => kind !== 'crash')
+  }
+
   /** The time since the last disturbance, if it is an outage. */
   #outageUntil(untilUs: number): Outage[] {
-    const hasOtherFaults = this.#hasIntervened || [...this.#faults.values()].some((kind) => kind !== 'crash')
-    if (this.#crashes.size === 0 || hasOtherFaults) return []
-    return [{ crashes: new Map(this.#crashes), fromUs: this.#disturbedUs, untilUs }]
+    if (this.#crashes.size === 0 || this.#hasOtherFaults || this.#delayed.size > 0) return []
+    return [{ crashes: new Map(this.#crashes), fromUs: this.#settledUs, untilUs }]
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Json } from '../base/json.ts'
 import type { DetectorSettings } from '../detect/settings.ts'
 import type { Authenticator } from '../model/authenticator.ts'
-import type { ClientContract } from '../model/client-contract.ts'
+import { lateMessageMs, type ClientContract } from '../model/client-contract.ts'
 import type { DiskImage, Key, TableSpec } from '../model/durable.ts'
 import type { Effect, Note } from '../model/effect.ts'
 import type { FaultKind } from '../model/fault.ts'
@@ -262,7 +262,7 @@ export interface ProtocolInfo {
   readonly sessions: boolean
   /**
    * The maximum time for eventually consistent replicas to converge after the last fault, including a client timeout of
-   * 500 ms. Clients then read their home nodes, and the reads are compared. By default, clients do not wait.
+   * 500 ms and `lateMessageMs`. A later message postpones it. Clients then read their home nodes, and the reads are compared. By default, clients do not wait.
    */
   restMs?(config: Config): number
   /**
@@ -405,5 +405,6 @@ export function clientContractOf(
     replyQuorum: protocol.replyQuorum?.(complete, nodes, mutant) ?? 1,
     broadcastsRequests: protocol.broadcastsRequests?.(complete) ?? false,
     restUs: Math.round((restMs + travelMs) * 1000),
+    lateMessageUs: protocol.code === undefined && protocol.external === undefined ? 1000 * lateMessageMs : 0,
   }
 }

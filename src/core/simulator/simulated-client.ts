@@ -120,8 +120,8 @@ export class SimulatedClient {
     this.client.settings = { ...this.client.settings, ...contract }
   }
 
-  finish(): void {
-    this.feed({ kind: 'finish', operations: this.#source.finalReads() })
+  finish(postponedUs: number): void {
+    this.feed({ kind: 'finish', postponedUs, operations: this.#source.finalReads() })
   }
 
   #execute(effect: ClientEffect): void {

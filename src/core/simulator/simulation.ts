@@ -31,7 +31,7 @@ import { isRecorded } from '../trace/recording.ts'
 import { isFinished } from '../workload/client.ts'
 import { createPool } from '../workload/policy/client-pool.ts'
 import type { OperationSource } from '../workload/workload.ts'
-import { EventQueue } from './event-queue.ts'
+import { EventQueue, type QueueEntry } from './event-queue.ts'
 import { Interventions } from './interventions.ts'
 import { defaultEnvironment, type Environment } from './environment.ts'
 import { settleUsOf } from '../driver/settle-time.ts'
@@ -51,6 +51,7 @@ import { streamsOf, SimulatedNode, type SimulatedEnvironment } from './simulated
 import { topologyOf } from '../model/sites.ts'
 import { siteLatenciesUs } from '../fault/site-links.ts'
 import { siteSettleUs } from './site-settle-time.ts'
+import { postponementUs } from '../model/client-contract.ts'
 
 export interface SimulationSetup extends RunSetup {
   readonly environment?: Environment
@@ -86,6 +87,7 @@ export class Simulation {
   #seq = 0
   #lastEventUs = 0
   #workloadEndUs = 0
+  #lastDelayedUs = 0
   #messageCount = 0
   #isTampered = false
   #finishing = false
@@ -371,8 +373,12 @@ export class Simulation {
   }
 
   #end(): void {
-    this.#finished = true
     const result = this.#monitor?.end(this.#eventQueue.nowUs, () => this.view())
+    // Members may differ until a quiet period has followed the last delayed message.
+    const remainingUs = this.#lastDelayedUs + (this.#monitor?.quietUs ?? 0) - this.#eventQueue.nowUs
+    if (result?.finding === 'divergence' && remainingUs > 0)
+      return this.#eventQueue.after(remainingUs, { kind: 'end' })
+    this.#finished = true
     // The result is stamped with the time of the last event, so that it does not lengthen the run for checks and
     // metrics.
     if (result !== undefined)
@@ -390,14 +396,30 @@ export class Simulation {
     this.#workloadEndUs = this.#eventQueue.nowUs
     this.#director.healAll(this.#eventQueue.nowUs)
     this.#interventions.releaseAll()
-    for (const client of this.#clients.values()) client.finish()
     const { protocol, settleUs } = this.setup
+    this.#lastDelayedUs = this.#findLastDelayedUs()
+    const postponedUs = postponementUs(
+      clientContractOf(protocol, this.setup),
+      this.#lastDelayedUs - this.#workloadEndUs,
+    )
+    for (const client of this.#clients.values()) client.finish(postponedUs)
     const limitUs =
       this.#monitor === null
         ? settleUs
         : settleUsOf(protocol, monitoredSettleUs) + siteSettleUs(protocol, this.setup)
-    this.#eventQueue.after(limitUs, { kind: 'end' })
+    this.#eventQueue.after(postponedUs + limitUs, { kind: 'end' })
     this.#checkClientsIdle()
+  }
+
+  /** The time of the last delivery or disk sync that is due later than it could be without faults; 0 if there is none. */
+  #findLastDelayedUs(): number {
+    const { hopUs, syncUs } = this.setup.environment ?? defaultEnvironment
+    const { nowUs, entries } = this.#eventQueue
+    const isDelayed = ({ atUs, what }: QueueEntry): boolean =>
+      what.kind === 'arrive'
+        ? atUs - nowUs > hopUs.to + this.#network.latencyUs(what.inFlight.from, what.inFlight.to)
+        : what.kind === 'sync' && atUs - nowUs > syncUs.to
+    return entries.findLast(isDelayed)?.atUs ?? 0
   }
 
   view(): NodeStatusView[] {

@@ -46,10 +46,15 @@ export type ClientInput =
   /** An intervention: issue this operation once the client is idle, before its workload's next one. */
   | { readonly kind: 'prompted'; readonly nowUs: number; readonly operation: Operation }
   /**
-   * Starts the final reads: after the quiet period (`restUs`), the client issues only these operations, in order and
-   * without pause.
+   * Starts the final reads: after the quiet period (`restUs`), which begins in `postponedUs`, the client issues only
+   * these operations, in order and without pause.
    */
-  | { readonly kind: 'finish'; readonly nowUs: number; readonly operations: readonly Operation[] }
+  | {
+      readonly kind: 'finish'
+      readonly nowUs: number
+      readonly postponedUs?: number
+      readonly operations: readonly Operation[]
+    }
 
 /** A client has one timer; setting it again replaces it. */
 export type ClientEffect =
@@ -176,7 +181,7 @@ export function stepClient(client: Client, input: ClientInput): ClientEffect[] {
       return client.pending === null ? issueNext(client, input.nowUs) : []
     case 'finish':
       client.remaining = [...input.operations]
-      client.restUntilUs = input.nowUs + client.settings.restUs
+      client.restUntilUs = input.nowUs + (input.postponedUs ?? 0) + client.settings.restUs
       return client.pending === null ? issueNext(client, input.nowUs) : []
     default:
       return unreachable(input)

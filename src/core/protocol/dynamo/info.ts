@@ -14,13 +14,12 @@ import { phasesOfForward, tables } from './state.ts'
 import type { DynamoMessage } from './messages.ts'
 import { explain } from './explain.ts'
 import { timeoutMsFor } from '../../model/sites.ts'
+import { lateMessageMs } from '../../model/client-contract.ts'
 
 const nodesMax = 9
 
-/** Allowances for a client's timeout, and for messages that were delayed when the last fault healed. */
+/** An allowance for a client's timeout. */
 const lastWriteMs = 500
-
-const lateMessageMs = 200
 
 const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'N', default: 3, min: 1, max: 9 },

@@ -297,6 +297,10 @@ const compactionSafety = invariant('MP7', 'MPAXOS-14', (context) => {
   })
   return (event) => {
     observe(event)
+    if (event.kind === 'wiped') {
+      rows.get(event.node)!.clear()
+      covered.delete(event.node)
+    }
     return found
   }
 })

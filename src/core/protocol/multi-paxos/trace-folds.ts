@@ -143,7 +143,7 @@ function trackOwnPromises(
 ): (event: TraceEvent) => void {
   const votesByNode = new Map<NodeId, Map<number, Vote>>()
   const last = new Map<NodeId, number>()
-  return onDurableWrites((node, write, seq) => {
+  const observe = onDurableWrites((node, write, seq) => {
     let rows = votesByNode.get(node)
     if (rows === undefined) votesByNode.set(node, (rows = new Map<number, Vote>()))
     const row = voteIn(write)
@@ -160,6 +160,12 @@ function trackOwnPromises(
     }
     visit(node, ballot, votes, seq)
   })
+  return (event) => {
+    observe(event)
+    if (event.kind !== 'wiped') return
+    votesByNode.delete(event.node)
+    last.delete(event.node)
+  }
 }
 
 function addPromise(

@@ -9,6 +9,7 @@ import type { Config } from '../contract.ts'
 import type { KeyReplica, ReplicaData } from './merge.ts'
 import type { Actor, MultiPrimaryMessage, MultiPrimaryNote, Update } from './messages.ts'
 import type { Rules } from './mutants.ts'
+import { lateMessageMs } from '../../model/client-contract.ts'
 
 export type Resolution = 'last-writer-wins' | 'version-vectors' | 'crdt'
 
@@ -25,11 +26,9 @@ export const tables = { self: 'name', vector: 'name', copies: 'name' } as const
 /** A client's attempt timeout, and an allowance for disk and network latency. */
 const clientTimeoutMs = 500
 
-const slackMs = 200
-
 /** The quiet period after the last fault: the time in which every node gossips with every other node. */
 export function restMs(config: Config): number {
-  return clientTimeoutMs + slackMs + (nodesMax - 1) * Number(config['gossipMs'])
+  return clientTimeoutMs + lateMessageMs + (nodesMax - 1) * Number(config['gossipMs'])
 }
 
 export interface Settings {

@@ -107,6 +107,7 @@ function lowWatermarks(): {
   })
   const observe = (event: TraceEvent): void => {
     observeWrites(event)
+    if (event.kind === 'wiped') durable.delete(event.node)
     if (event.kind === 'started') low.set(event.node, durable.get(event.node) ?? 0)
     if (event.kind !== 'noted') return
     const note = event.note as PbftNote

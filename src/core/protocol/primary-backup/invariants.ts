@@ -332,6 +332,10 @@ const primaryOrder = invariant('PB6', 'PB-7, PB-8', (tracker) => {
   const confirmed = new Set<string>()
   const logEnds = new Map<NodeId, number>()
   return (event) => {
+    const wipedView = event.kind === 'wiped' ? tracker.views.get(event.node) : undefined
+    if (event.kind === 'wiped' && wipedView?.primary === event.node)
+      for (const position of contents.keys())
+        if (position.startsWith(`${wipedView.number}/`)) contents.delete(position)
     if (event.kind === 'sent' && event.message.type === 'Replicated') {
       const { answer, view } = event.message as MessageOf<'Replicated'>
       if (answer === 'ok') confirmed.add(`${event.from} ${view}`)

@@ -24,29 +24,27 @@ function noteOf(event: TraceEvent): PubSubNote | null {
 
 /** S1: replicas agree on every entry that they both have. */
 function replicaAgreement(): EventCheck {
-  const first = new Map<string, { node: NodeId; value: string; seq: number }>()
+  /** For each entry, its value and the replicas that have it, each with the event in which it applied the entry. */
+  const entries = new Map<string, { readonly value: string; readonly holders: Map<NodeId, number> }>()
   return (event) => {
+    if (event.kind === 'wiped')
+      for (const [name, { holders }] of entries)
+        if (holders.delete(event.node) && holders.size === 0) entries.delete(name)
     const note = noteOf(event)
     if (event.kind !== 'noted' || note?.kind !== 'applied') return null
-    const name = `${note.topic}/${note.seq}`
-    const value = canonicalJson(note.value)
-    const previous = first.get(name)
-    if (previous === undefined) first.set(name, { node: event.node, value, seq: event.seq })
-    if (previous === undefined || previous.value === value) return null
     const { topic, seq } = note
-    const found = violation(
-      'S1',
-      {
-        topic,
-        seq,
-        first: previous.node,
-        value: previous.value,
-        node: event.node,
-        value2: value,
-      },
-      [event.seq],
-    )
-    return { ...found, events: [previous.seq, event.seq] }
+    const value = canonicalJson(note.value)
+    const entry = entries.get(`${topic}/${seq}`) ?? { value, holders: new Map<NodeId, number>() }
+    entries.set(`${topic}/${seq}`, entry)
+    if (entry.value === value) {
+      if (!entry.holders.has(event.node)) entry.holders.set(event.node, event.seq)
+      return null
+    }
+    const [first, firstSeq] = [...entry.holders][0]!
+    return violation('S1', { topic, seq, first, value: entry.value, node: event.node, value2: value }, [
+      firstSeq,
+      event.seq,
+    ])
   }
 }
 

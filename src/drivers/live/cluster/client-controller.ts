@@ -79,11 +79,16 @@ export class ClientController {
     })
   }
 
-  finish(): void {
+  finish(postponedUs: number): void {
     this.#isFinishing = true
     this.#runTurn(() =>
       this.#handles.forEach(({ source }, index) =>
-        this.#stepClient(index, { kind: 'finish', nowUs: this.#nowUs, operations: source.finalReads() }),
+        this.#stepClient(index, {
+          kind: 'finish',
+          nowUs: this.#nowUs,
+          postponedUs,
+          operations: source.finalReads(),
+        }),
       ),
     )
   }

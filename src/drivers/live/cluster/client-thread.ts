@@ -33,7 +33,7 @@ export class ClientThread {
       case 'prompt':
         return this.#controller?.submit(command.client, command.operation)
       case 'finish':
-        return this.#controller?.finish()
+        return this.#controller?.finish(command.postponedUs)
       default:
         return unreachable(command)
     }

@@ -28,6 +28,7 @@ import type { SwitchCommand, SwitchReport, ThreadData } from './thread-message.t
 import { startThread, type Thread } from './thread.ts'
 import { TraceMerger } from './trace-merger.ts'
 import { switchThread } from './wires.ts'
+import { postponementUs } from '../../../core/model/client-contract.ts'
 
 const frameIntervalMs = 50
 const nodeRingBytes = 2 ** 21
@@ -166,8 +167,11 @@ export class ClusterControl implements Calls {
     this.#alarms.cancelAll()
     await this.#faults.healAll()
     this.#switch.post({ kind: 'releaseHeld' })
-    this.#endAfter(this.#data.settleUs, () => this.#end())
-    this.#clients.post({ kind: 'finish' })
+    const inFlight = await this.#interventions.inFlight(null)
+    const lastDueUs = inFlight.reduce((last, { dueUs }) => Math.max(last, dueUs ?? 0), 0)
+    const postponedUs = postponementUs(this.#data.contract, lastDueUs - this.#clock.nowUs())
+    this.#endAfter(postponedUs + this.#data.settleUs, () => this.#end())
+    this.#clients.post({ kind: 'finish', postponedUs })
     return workloadUs
   }
 

@@ -132,6 +132,6 @@ export type ClientCommand =
   | { readonly kind: 'reset'; readonly node: NodeId }
   /** The client issues this operation before its workload's next one. */
   | { readonly kind: 'prompt'; readonly client: ClientId; readonly operation: Operation }
-  | { readonly kind: 'finish' }
+  | { readonly kind: 'finish'; readonly postponedUs: number }
 
 export type ClientReport = { readonly kind: 'ready' } | { readonly kind: 'finished' }
