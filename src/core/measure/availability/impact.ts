@@ -55,7 +55,7 @@ export function impactOf(
   const outageUs = totalUs(overlapping(outages, stretch))
   if (outageUs > 0 && outageUs * unserved.length >= outageShareMin * costUs(stretch))
     return impact('outage', maxBy(outages, lengthUs)!)
-  const stranded = strandedClients(service)
+  const stranded = strandedClients(service, deadlineUs)
   if (stranded !== null) return impact('clients', stranded.wait, stranded.clients)
   const isSustained =
     costUs(stretch) >= Math.max(mostShareMin * costUs(period), (unserved.length * lengthUs(stretch)) / 2)
@@ -75,10 +75,13 @@ function missesAfterStartup(misses: readonly Miss[], period: Span, deadlineUs: n
     }))
 }
 
-/** The clients that waited longest, if they are not all clients and bore most of the cost. */
-function strandedClients({ waits, unserved }: Service): { clients: ClientId[]; wait: Span } | null {
+/** The clients that waited longest, if that was well beyond the deadline and they bore most of the cost. */
+function strandedClients(
+  { waits, unserved }: Service,
+  deadlineUs: number,
+): { clients: ClientId[]; wait: Span } | null {
   const wait = maxBy([...waits.values()].flat(), lengthUs)
-  if (wait === undefined) return null
+  if (wait === undefined || lengthUs(wait) <= 2 * deadlineUs) return null
   const isStranded = [...waits.values()].map((own) =>
     own.some((item) => 2 * lengthUs(item) >= lengthUs(wait)),
   )
