@@ -32,7 +32,6 @@ export interface NarratedRun {
 /** The fields of an `Experiment` that a summary reads. Its name is not one of them: presets get no special text. */
 export interface NarratedExperiment extends Placement {
   readonly protocol: string
-  readonly driver: string
   readonly nodes: number
   readonly config: Config
   readonly workload: WorkloadSettings

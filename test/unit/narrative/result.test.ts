@@ -38,9 +38,9 @@ describe('Data', () => {
     [
       'dynamo',
       'register',
-      /^Yes, no lost write was found\. No read was stale, but fresh reads are not guaranteed\.$/,
+      /^Yes, no lost write was found\. No read was stale, but no check guarantees that\.$/,
     ],
-    ['multi-primary', 'counter', /^Yes, no lost write was found\. .*(not guaranteed|no check forbids)\.$/],
+    ['multi-primary', 'counter', /^Yes, no lost write was found\. .*no check (guarantees that|forbids)\.$/],
     ['membership', 'members', /^No data is stored\. All \d+ checks held\.$/],
     ['two-phase-commit', 'bank', /^Yes, all \d+ checks held\.$/],
   ])('of %s with the workload %s claims only what was checked', async (protocol, kind, text) => {

@@ -69,9 +69,9 @@ function everyGroupWaitsFromUs(gap: Span, waitsByClient: Waiting['waits'], group
  * slow, or that serves only reads or only writes.
  */
 export function outagesOf(all: Waiting, kinds: readonly [Waiting, Waiting], deadlineUs: number): Span[] {
-  const usualUs = usualLatencies([all, ...kinds])
+  const prevailingUs = prevailingLatencies([all, ...kinds])
   const isLatency = (stall: Span): boolean =>
-    lengthUs(stall) <= Math.min(2 * (usualUs.get(stall.untilUs) ?? 0), latencyDeadlinesMax * deadlineUs)
+    lengthUs(stall) <= Math.min(2 * (prevailingUs.get(stall.untilUs) ?? 0), latencyDeadlinesMax * deadlineUs)
   const isOfOneKind = (stall: Span, stalled: Waiting, other: Waiting): boolean =>
     other.waits.size > 0 &&
     !isWaitingIn(stall, other) &&
@@ -87,7 +87,7 @@ export function outagesOf(all: Waiting, kinds: readonly [Waiting, Waiting], dead
  * By the time of each slow answer, the latency that at least two of its client's neighbouring answers had too: the two
  * before and the two after it, as far as all were slow. A single neighbour may have waited for another outage.
  */
-function usualLatencies(classes: readonly Waiting[]): Map<number, number> {
+function prevailingLatencies(classes: readonly Waiting[]): Map<number, number> {
   const latenciesUs = new Map<number, number>()
   for (const waits of classes.flatMap((item) => [...item.waits.values()])) {
     const chains: Wait[][] = []
@@ -98,8 +98,8 @@ function usualLatencies(classes: readonly Waiting[]): Map<number, number> {
     for (const chain of chains)
       for (const [i, wait] of chain.entries()) {
         const neighbours = chain.slice(Math.max(0, i - 2), i + 3).filter((other) => other !== wait)
-        const [, usualUs = 0] = neighbours.map(lengthUs).sort((a, b) => b - a)
-        latenciesUs.set(wait.untilUs, Math.max(latenciesUs.get(wait.untilUs) ?? 0, usualUs))
+        const [, prevailingUs = 0] = neighbours.map(lengthUs).sort((a, b) => b - a)
+        latenciesUs.set(wait.untilUs, Math.max(latenciesUs.get(wait.untilUs) ?? 0, prevailingUs))
       }
   }
   return latenciesUs

@@ -46,7 +46,8 @@ export function dataAnswer(run: CheckedRun): DataAnswer {
   const undecided = safety.filter(({ answer }) => answer === 'unknown')
   const { lostWrites = null, staleReads = null, lostKeys = [] } = run.measures?.consistency ?? {}
   const allowed = violated.length > 0 && violated.every(({ promised }) => promised === false)
-  const statement = harmOf(run, violations, main) ?? doubtOf(run, safety, undecided) ?? safetyOf(run, safety)
+  const statement =
+    damageOf(run, violations, main) ?? doubtOf(run, safety, undecided) ?? safetyOf(run, safety)
   return {
     ...statement,
     ...(allowed && { detail: textFor('data.allowed') }),
@@ -58,7 +59,7 @@ export function dataAnswer(run: CheckedRun): DataAnswer {
   }
 }
 
-function harmOf(
+function damageOf(
   { experiment, measures }: CheckedRun,
   violations: readonly ViolatedCheck[],
   main: Verdict | undefined,
@@ -68,7 +69,7 @@ function harmOf(
   const anomaly = seen === null ? null : anomalyOf(seen, violations)
   const violation =
     main === undefined ? null : textFor('data.violated', { name: checkName(main.check, info) })
-  const harm = (state: 'lost' | 'wrong', key: string, count: number, detail = violation): Statement => ({
+  const damage = (state: 'lost' | 'wrong', key: string, count: number, detail = violation): Statement => ({
     state,
     count,
     lead: textFor(`data.${key}`, { count }),
@@ -79,10 +80,10 @@ function harmOf(
   const lost = consistency.lostWrites ?? 0
   const { kind } = experiment.workload
   if (overwrittenWrites > lost)
-    return harm('lost', 'overwritten', overwrittenWrites, textFor('data.overwritten.detail'))
+    return damage('lost', 'overwritten', overwrittenWrites, textFor('data.overwritten.detail'))
   if (lost > 0) {
     const key = lossKeys[kind] ?? (collections.includes(kind) ? 'lost' : 'lost.atLeast')
-    return harm('lost', key, lost, violation ?? textFor('data.lost.detail', { count: lost }))
+    return damage('lost', key, lost, violation ?? textFor('data.lost.detail', { count: lost }))
   }
   const described = (state: 'lost' | 'wrong'): Statement => ({
     state,
@@ -91,13 +92,13 @@ function harmOf(
     detail: violation,
   })
   if (anomaly === 'lost-write' || anomaly === 'lost-message') return described('lost')
-  if (lostKeys.length > 0) return harm('lost', 'lostKeys', lostKeys.length, textFor('data.lostKeys.detail'))
+  if (lostKeys.length > 0) return damage('lost', 'lostKeys', lostKeys.length, textFor('data.lostKeys.detail'))
   if (unreadKeys.length > 0 && (measures?.damage?.unrepaired ?? 0) > 0)
-    return harm('lost', 'unreadable', unreadKeys.length, textFor('data.unreadable.detail'))
+    return damage('lost', 'unreadable', unreadKeys.length, textFor('data.unreadable.detail'))
   if (violation === null) return null
-  if (anomaly === 'stale-read' && staleReads) return harm('wrong', 'stale', staleReads)
+  if (anomaly === 'stale-read' && staleReads) return damage('wrong', 'stale', staleReads)
   if (anomaly === null)
-    return harm('wrong', withoutData.includes(kind) ? 'checks.noData' : 'checks', violations.length)
+    return damage('wrong', withoutData.includes(kind) ? 'checks.noData' : 'checks', violations.length)
   return described('wrong')
 }
 

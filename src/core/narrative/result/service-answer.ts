@@ -3,6 +3,7 @@ import type { RequestCounts } from '../../measure/availability/answer.ts'
 import type { Impact } from '../../measure/availability/impact.ts'
 import { lengthUs } from '../../measure/availability/spans.ts'
 import type { Measures } from '../../measure/measures.ts'
+import { protocolInfoOf } from '../../protocol/protocol-info-of.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { duration } from '../key-figures/key-figure.ts'
 import { nameList } from '../name-list.ts'
@@ -23,7 +24,7 @@ export function serviceAnswer({
   return {
     ...(measures === null
       ? { state: 'unknown', lead: textFor('service.unknown'), detail: null }
-      : statementOf(measures, experiment.driver === 'live')),
+      : statementOf(measures, protocolInfoOf(experiment).external === undefined)),
     ...(measures?.requests ?? { ...none, reads: none, writes: none, refusal: null }),
     deadlineMs: measures?.deadlineMs ?? null,
     period: impact && { fromUs: impact.fromUs, untilUs: impact.untilUs, isOpen: impact.isOpen },
