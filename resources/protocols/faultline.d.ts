@@ -204,8 +204,10 @@ export interface RunResult {
   why: {
     state: 'unknown' | 'inferred' | 'nothing' | 'no-fault' | 'one' | 'together' | 'either'
     text: string
-    /** The ids of the faults that the answer names: `f1` is the first that was injected. */
+    /** The ids of the faults that the answer blames: `f1` is the first that was injected. */
     faults: readonly string[]
+    /** The result of a re-run without each fault. */
+    effects: readonly { fault: string; text: string }[]
   }
 }
 

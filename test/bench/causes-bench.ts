@@ -1,35 +1,35 @@
-import { overlappingFaults, superfluousFraction, tryCauses, type CauseFinding } from '../storm/cause-trial.ts'
+import { overlappingFaults, tryCauses, type CauseFinding } from '../storm/cause-trial.ts'
 import type { Figure } from './figure.ts'
 
 /** These seeds are disjoint from those of the tests, which start at 0. */
-const seeds = Array.from({ length: 1_000 }, (_, i) => 100_000 + i)
+const seeds = Array.from({ length: 320 }, (_, i) => 100_000 + i)
 
-/**
- * Measures how often a branch confirms the cause of a disruption, over schedules of two or three overlapping faults.
- */
-export function causesBench(report: (figure: Figure) => void): void {
-  const findings = seeds.flatMap((seed) => tryCauses(overlappingFaults(seed)))
-  const count = (wanted: CauseFinding['outcome']): number =>
-    findings.filter(({ outcome }) => outcome === wanted).length
+/** Measures how often a disruption blames exactly a minimal set of faults, judged under perturbed timing. */
+export async function causesBench(report: (figure: Figure) => void): Promise<void> {
+  const findings: CauseFinding[] = []
+  for (const seed of seeds) findings.push(...(await tryCauses(overlappingFaults(seed))))
+  const percent = (holds: (finding: CauseFinding) => boolean): number =>
+    (100 * findings.filter(holds).length) / findings.length
+  const vanished = findings.filter(({ sets }) => sets.length === 0).length
   report({
-    name: 'disruptions whose branches agree',
-    value: (100 * count('agrees')) / findings.length,
+    name: 'exactly a minimal set',
+    value: percent(({ isExact }) => isExact),
     unit: '%',
-    limit: { is: 'above', value: 90 },
-    detail: `of ${findings.length}; ${count('stays without its faults')} stay without their faults, ${count('needs another fault')} need another`,
+    limit: { is: 'above', value: 92 },
+    detail: `of ${findings.length} disruptions; ${vanished} do not occur under the perturbed timing, and count as wrong`,
   })
   report({
-    name: 'unexplained disruptions',
-    value: (100 * count('unexplained')) / findings.length,
+    name: 'exactly a minimal set, if only inferred',
+    value: percent(({ isInferredExact }) => isInferredExact),
     unit: '%',
-    limit: { is: 'below', value: 5 },
+    limit: null,
     detail: '',
   })
   report({
-    name: 'blamed faults that are neither necessary nor sufficient',
-    value: 100 * superfluousFraction(findings),
+    name: 'weaker statements',
+    value: percent(({ disruption }) => disruption.isWeakened === true || disruption.cause === 'unexplained'),
     unit: '%',
-    limit: { is: 'below', value: 25 },
+    limit: { is: 'below', value: 10 },
     detail: '',
   })
 }

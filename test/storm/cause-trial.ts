@@ -1,37 +1,31 @@
 /**
- * The result of testing a disruption's causes by experiment. Without its blamed faults the disruption must vanish or be
- * much shorter. Without any other fault it must remain. Its length is measured from the clients' requests, not taken
- * from the analysis.
+ * Judges the blame for disruptions by running every subset of the faults under slightly different message delays. A subset
+ * suffices if it keeps half of the client time that was missed in a disruption's period.
  */
 import { prng } from '../../src/core/base/prng.ts'
-import { createMeter } from '../../src/core/measure/meter.ts'
+import { withTargetsPinned } from '../../src/core/experiment/all-faults.ts'
 import { withExperimentDefaults } from '../../src/core/experiment/experiment-of.ts'
 import type { Experiment } from '../../src/core/experiment/experiment.ts'
-import { runMeterOptions } from '../../src/core/experiment/run-checker.ts'
+import { checkExperiment } from '../../src/core/experiment/check-experiment.ts'
 import { runSetup } from '../../src/core/experiment/run-setup.ts'
 import { isAnswer } from '../../src/core/measure/availability/answer.ts'
-import { totalUs, union, type Span } from '../../src/core/measure/availability/spans.ts'
+import type { Span } from '../../src/core/measure/availability/spans.ts'
 import type { Disruption } from '../../src/core/model/disruption.ts'
 import type { Fault } from '../../src/core/model/fault.ts'
 import { nodeIds } from '../../src/core/model/identity.ts'
 import { isReadOnly, type Operation } from '../../src/core/model/operation.ts'
 import { protocolInfos } from '../../src/core/protocol/protocol-infos.ts'
-import { protocolOf } from '../../src/core/protocol/protocol-of.ts'
 import { Simulation } from '../../src/core/simulator/simulation.ts'
+import { withBlame } from '../../src/host/run/run-blame.ts'
 
 export interface CauseFinding {
   readonly disruption: Disruption
-  readonly outcome: 'agrees' | 'unexplained' | 'stays without its faults' | 'needs another fault'
-  /**
-   * The time during which a missed request was in flight: in the original run, without the blamed faults, and without
-   * each other fault.
-   */
-  readonly missedMs: readonly number[]
-  /**
-   * The blamed faults that are neither necessary nor sufficient. Blaming every fault would always agree, but would
-   * lengthen this list.
-   */
-  readonly superfluous: readonly string[]
+  /** The minimal sufficient sets under the other delays; none if the disruption does not occur then. */
+  readonly sets: readonly (readonly string[])[]
+  /** Whether the blamed faults are exactly one of these sets, or their union. */
+  readonly isExact: boolean
+  /** The same for the faults that are inferred without re-runs. */
+  readonly isInferredExact: boolean
 }
 
 interface MissedRequest extends Span {
@@ -40,11 +34,17 @@ interface MissedRequest extends Span {
 }
 
 const durationSeconds = 5
-/** A disruption counts as much shorter below this fraction of its original length. */
-const shorterFraction = 0.5
+/** From the first fault on, each message takes up to this much longer. */
+const perturbationUsMax = 100
+const policies = [
+  {},
+  {},
+  { backOff: { kind: 'exponential', baseMs: 100, maxMs: 1_000, jitter: 'full' } },
+  { breaker: { failures: 3, openMs: 800, probes: 1 } },
+]
 
 /**
- * Returns an experiment with two or three faults that are all active at 2 s. Consecutive seeds cycle through the
+ * Returns an experiment with two to four faults that are all active at 2 s, on one site or two, and with some client policy. Consecutive seeds cycle through the
  * protocols, unless one is named.
  */
 export function overlappingFaults(seed: number, protocol?: string): Experiment {
@@ -79,7 +79,7 @@ export function overlappingFaults(seed: number, protocol?: string): Experiment {
     () => ({ kind: 'clog', links: target() }),
     () => ({ kind: 'duplicate', links: links(), probability: 0.2 }),
   ]
-  const faults = Array.from({ length: random.integer(2, 3) }, () => ({
+  const faults = Array.from({ length: random.integer(2, 4) }, () => ({
     ...random.pick(actions)(),
     atMs: random.integer(900, 1_990),
     untilMs: random.integer(2_300, 3_600),
@@ -88,91 +88,90 @@ export function overlappingFaults(seed: number, protocol?: string): Experiment {
     kind: random.pick(info.workloads),
     ratePerSecond: 40,
     mix: { cas: info.id === 'dynamo' || info.rejectsCas === true ? 0 : 10 },
+    policy: random.pick(policies),
   }
-  const file = { name: `seed ${seed}`, protocol: info.id, seed, durationSeconds, workload, faults }
+  const [east, west] = halves()
+  const placement = random.chance(0.4) && {
+    sites: [
+      { name: 'east', nodes: east, clients: ['c1', 'c2', 'c3'] },
+      { name: 'west', nodes: west, clients: ['c4', 'c5'] },
+    ],
+    latencies: [{ between: ['east', 'west'], oneWayMs: random.integer(2, 30) }],
+  }
+  const file = {
+    name: `seed ${seed}`,
+    protocol: info.id,
+    seed,
+    durationSeconds,
+    workload,
+    faults,
+    ...placement,
+  }
   return withExperimentDefaults({ ...file, driver: 'simulated', recording: 'light' }, info)
 }
 
 /** One finding for each disruption of the run. */
-export function tryCauses(experiment: Experiment): CauseFinding[] {
-  const { disruptions, misses, targets } = simulate(experiment)
-  const ids = experiment.faults.map((_, i) => `f${i + 1}`)
-  const branches = new Map<string, readonly MissedRequest[]>()
-  const without = (omitted: readonly string[]): readonly MissedRequest[] => {
-    // A fault that targeted the leader while there was none had no effect, so it is omitted from the branches too.
-    const hadNoTarget = (fault: Fault, i: number): boolean =>
-      Object.values(fault).includes('leader') && targets[i]!.length === 0
-    const faults = experiment.faults.filter(
-      (fault, i) => !omitted.includes(ids[i]!) && !hadNoTarget(fault, i),
-    )
-    if (!branches.has(String(omitted)))
-      branches.set(String(omitted), simulate({ ...experiment, faults }).misses)
-    return branches.get(String(omitted))!
-  }
-  return disruptions.map((disruption): CauseFinding => {
-    if (disruption.cause === 'unexplained')
-      return { disruption, outcome: 'unexplained', missedMs: [], superfluous: [] }
-    const others = ids.filter((id) => !disruption.faults.includes(id))
-    const runs = [misses, without(disruption.faults), ...others.map((id) => without([id]))]
-    // Ignore the clients that a concurrent disruption already accounts for.
-    const otherClients = disruptions.flatMap((other) => {
+export async function tryCauses(experiment: Experiment): Promise<CauseFinding[]> {
+  const { measures } = checkExperiment(experiment, { fingerprinted: false })
+  // Without verdicts, only disruptions are blamed.
+  const consistency = { ...measures.consistency, lostWrites: null, overwrittenWrites: 0 }
+  const blamed = await withBlame({ experiment, measures: { ...measures, consistency }, verdicts: [] })
+  if (measures.disruptions.length === 0) return []
+  const pinned = withTargetsPinned(experiment, measures.faults)
+  const masks = Array.from({ length: 1 << pinned.faults.length }, (_, mask) => mask)
+  const runs = masks.map((mask) =>
+    perturbedMisses(
+      { ...pinned, faults: pinned.faults.filter((_, i) => mask & (1 << i)) },
+      pinned.faults[0]!.atMs * 1000,
+      measures.deadlineMs * 1000,
+    ),
+  )
+  return blamed.measures.disruptions.map((disruption, index): CauseFinding => {
+    // The clients of a concurrent disruption are that disruption's.
+    const otherClients = measures.disruptions.flatMap((other) => {
       const isConcurrent = other.fromUs < disruption.untilUs && other.untilUs > disruption.fromUs
-      return isConcurrent && other.affects === 'clients' && disruption.affects !== 'clients'
-        ? other.subjects
-        : []
+      return isConcurrent && other.affects === 'clients' && disruption.affects === 'all' ? other.subjects : []
     })
-    const isRelevant = ({ client }: MissedRequest): boolean => !otherClients.includes(client)
-    const missedMs = runs.map((run) => missedUs(run.filter(isRelevant), disruption) / 1000)
-    const [, isGone, ...areGone] = missedMs.map((ms) => ms < shorterFraction * missedMs[0]!)
-    const outcome = !isGone
-      ? 'stays without its faults'
-      : areGone.includes(true)
-        ? 'needs another fault'
-        : 'agrees'
-    const { faults } = disruption
-    const isGoneWithout = (omitted: readonly string[]): boolean =>
-      missedUs(without(omitted).filter(isRelevant), disruption) / 1000 < shorterFraction * missedMs[0]!
-    const superfluous = faults.filter(
-      (id) =>
-        faults.length > 1 &&
-        !isGoneWithout([id]) &&
-        isGoneWithout(faults.filter((otherId) => otherId !== id)),
+    const missed = runs.map((run) =>
+      missedUs(
+        run.filter(({ client }) => !otherClients.includes(client)),
+        disruption,
+      ),
     )
-    return { disruption, outcome, missedMs, superfluous }
+    const sufficient = masks.filter((mask) => missed.at(-1)! > 0 && 2 * missed[mask]! >= missed.at(-1)!)
+    const sets = sufficient
+      .filter((mask) => !sufficient.some((other) => other !== mask && (other & mask) === other))
+      .map((mask) => pinned.faults.flatMap((_, i) => (mask & (1 << i) ? `f${i + 1}` : [])))
+    const accepted = sets.length === 0 ? [] : [...sets, [...new Set(sets.flat())].sort()].map(String)
+    return {
+      disruption,
+      sets,
+      isExact: accepted.includes(String(disruption.faults)),
+      isInferredExact: accepted.includes(String(measures.disruptions[index]!.faults)),
+    }
   })
 }
 
-/** Returns the fraction of all blamed faults that are superfluous. */
-export function superfluousFraction(findings: readonly CauseFinding[]): number {
-  const blamed = findings.flatMap(({ disruption }) => disruption.faults)
-  return findings.flatMap(({ superfluous }) => superfluous).length / blamed.length
-}
-
-function simulate(experiment: Experiment): {
-  disruptions: readonly Disruption[]
-  misses: readonly MissedRequest[]
-  targets: (readonly string[])[]
-} {
-  const protocol = protocolOf(experiment)
-  const options = runMeterOptions(experiment, protocol)
-  const meter = createMeter({ ...options, consistency: {} })
+function perturbedMisses(experiment: Experiment, fromUs: number, deadlineUs: number): MissedRequest[] {
+  const random = prng(experiment.seed, 'perturbation')
   const pending = new Map<string, Omit<MissedRequest, 'untilUs'>>()
   const misses: MissedRequest[] = []
-  const setup = { ...runSetup(experiment, protocol), settleUs: 0, fingerprinted: false }
-  new Simulation(setup, (event) => {
-    meter.observe(event)
+  const latencyUs = (): number => (simulation.nowUs < fromUs ? 0 : random.integer(0, perturbationUsMax))
+  const setup = { ...runSetup(experiment), settleUs: 0, fingerprinted: false, latencyUs }
+  const simulation: Simulation = new Simulation(setup, (event) => {
     if (event.kind === 'invoked') pending.set(event.client, { ...event, fromUs: event.timeUs })
     if (event.kind !== 'completed') return
-    const request = { ...pending.get(event.client)!, untilUs: event.timeUs }
+    const request = pending.get(event.client)!
     pending.delete(event.client)
     // A request that fails at once costs its client at least a deadline.
-    const dueUs = request.fromUs + options.deadlineMs! * 1000
+    const dueUs = request.fromUs + deadlineUs
     if (!isAnswer(event) || event.timeUs > dueUs)
       misses.push({ ...request, untilUs: Math.max(dueUs, event.timeUs) })
-  }).run()
-  for (const request of pending.values()) misses.push({ ...request, untilUs: durationSeconds * 1_000_000 })
-  const { disruptions, faults } = meter.snapshot()
-  return { disruptions, misses, targets: faults.map(({ targets }) => targets) }
+  })
+  simulation.run()
+  const untilUs = durationSeconds * 1_000_000
+  const overdue = [...pending.values()].filter((request) => untilUs - request.fromUs > deadlineUs)
+  return [...misses, ...overdue.map((request) => ({ ...request, untilUs }))]
 }
 
 function missedUs(
@@ -183,8 +182,10 @@ function missedUs(
     affects === 'clients'
       ? subjects.includes(client)
       : affects !== (isReadOnly(operation) ? 'writes' : 'reads')
-  const clipped = misses
+  return misses
     .filter(isAffected)
-    .map((miss) => ({ fromUs: Math.max(miss.fromUs, fromUs), untilUs: Math.min(miss.untilUs, untilUs) }))
-  return totalUs(union(clipped))
+    .reduce(
+      (sum, miss) => sum + Math.max(0, Math.min(miss.untilUs, untilUs) - Math.max(miss.fromUs, fromUs)),
+      0,
+    )
 }

@@ -11,14 +11,14 @@ export interface Blame<Remainder> {
   readonly method: 'rerun' | 'inferred'
   /**
    * Each set of faults reproduces the effect without the other faults, and no smaller part of it does. `[[]]`: it also
-   * happens without any fault. Inferred blame has one set, or none if no fault is suspected.
+   * happens without any fault. Sets that other timing does not confirm are left out. Inferred blame has one set, or none if no fault is suspected.
    */
   readonly sets: readonly (readonly string[])[]
   /** `inferred`: absent if no re-run was asked for, as in a campaign or while the run goes on. */
   readonly reason?: InferenceReason
   /** `rerun`: the result of leaving out a single fault, for each fault for which that was tried. */
   readonly without?: readonly ({ readonly fault: string } & Remainder)[]
-  /** `rerun`: set if re-runs with other message delays and timeouts give other sets. */
+  /** `rerun`: set if re-runs with other message delays and timeouts confirm none of the sets. */
   readonly dependsOnTiming?: true
 }
 

@@ -11,6 +11,7 @@ import type { RunAssessment } from '../run-checker.ts'
 import { dataEffect, disruptionEffect, serviceEffect, type DataHarm, type Effect } from './effects.ts'
 import { enumeratedMax, minimalSets } from './minimal-sets.ts'
 import { Reruns, RerunUnavailable, type RerunOptions } from './reruns.ts'
+import { restated } from './restatement.ts'
 
 export interface BlameOptions extends RerunOptions {
   readonly harmOf: DataHarm
@@ -53,7 +54,7 @@ export async function blameByRerun(
     // All of its requests may belong to its rivals as well.
     if (blame.reason === 'not-reproduced')
       blame = await blameOf(disruptionEffect(item, [], measures.deadlineMs, reruns))
-    blamed.set(item, withBlame(item, blame, faults))
+    blamed.set(item, restated(item, blame, faults, experiment))
   }
   const result = {
     ...measures,
@@ -97,8 +98,8 @@ async function search<R>(effect: Effect<R>, { faults, background }: Schedule): P
       without.push({ fault, ...(await effect.remainder({ faults: all.filter((id) => id !== fault) })) })
     if (blamesNetwork || events.length < 2 || events.length > enumeratedMax) return blame
     const perturbed = await setsAmong(background, events[0]!.fromUs)
-    const agrees = perturbed?.some((set) => sets.some((own) => String(own) === String(set))) ?? true
-    return agrees ? blame : { ...blame, dependsOnTiming: true }
+    const robust = sets.filter((own) => perturbed?.some((set) => String(set) === String(own)) ?? true)
+    return robust.length > 0 ? { ...blame, sets: robust } : { ...blame, dependsOnTiming: true }
   } catch (error) {
     if (!(error instanceof RerunUnavailable)) throw error
     return blame ?? inferred(effect, error.reason)
@@ -107,29 +108,4 @@ async function search<R>(effect: Effect<R>, { faults, background }: Schedule): P
 
 function inferred<R>({ suspects }: Effect<R>, reason: InferenceReason): Blame<R> {
   return { ...inferredBlame(suspects), reason }
-}
-
-/** A statement that only describes a fault is withdrawn if the re-runs clear that fault. */
-function withBlame(
-  disruption: Disruption,
-  blame: Disruption['blame'],
-  all: readonly FaultReport[],
-): Disruption {
-  const blamed = new Set(blame.sets.flat())
-  const reports = all.filter(({ fault }) => blamed.has(fault))
-  const faults = reports.map(({ fault }) => fault)
-  const isCleared = disruption.faults.length > 0 && !disruption.faults.some((fault) => blamed.has(fault))
-  if (!isCleared || !describesFault(disruption)) return { ...disruption, faults, blame }
-  const ending = disruption.ending.kind === 'healed' ? ({ kind: 'served' } as const) : disruption.ending
-  const haveEnded =
-    reports.length > 0 && reports.every(({ untilUs }) => (untilUs ?? Infinity) <= disruption.fromUs)
-  const cause = haveEnded ? 'recovery' : 'unexplained'
-  return { ...disruption, cause, evidence: { nodes: [] }, isWeakened: true, ending, faults, blame }
-}
-
-/** The other statements are about a need that was not met, about leaders, or about what clients did. */
-function describesFault({ cause, evidence }: Disruption): boolean {
-  const { role, needed, isCutOff, clients, intervention } = evidence
-  const isAboutState = ['failover', 'stuck-leader', 'in-doubt', 'pinned-clients'].includes(cause)
-  return !isAboutState && (role ?? needed ?? isCutOff ?? clients ?? intervention) === undefined
 }

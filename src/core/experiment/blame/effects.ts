@@ -95,7 +95,7 @@ function missedTime(
   const costUs = ({ fromUs, untilUs }: Span): number =>
     overlapUs({ fromUs, untilUs: Math.max(untilUs, fromUs + deadlineMs * 1000) }, period)
   return {
-    untilUs: period.untilUs,
+    untilUs: period.untilUs + deadlineMs * 1000,
     shareMin: 1 / 2,
     async size(variant) {
       const { misses } = await reruns.service(variant)

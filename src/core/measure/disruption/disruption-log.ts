@@ -71,6 +71,7 @@ export class DisruptionLog {
     if (typeof service === 'string' || misses.length === 0) return { disruptions: [], quorum }
     const analysis = { history, conditions: new ConditionFinder(history), spells: new FaultSpells(history) }
     const episodes = episodesOf(misses, analysis)
+      .filter((episode) => episode.scope !== 'circumstance' || !isPrelude(episode, deadlineUs))
       .map((episode) => this.#extended(episode, service.period, analysis))
       .filter((episode) => lengthUs(episode) > shortestOutageUs)
       .sort((a, b) => a.fromUs - b.fromUs)
@@ -184,6 +185,11 @@ export class DisruptionLog {
       !request.isAnswered && lengthUs(request) > this.#deadlineUs
     return { kind: last.length > 0 && last.every(hasTimedOut) ? 'timeout' : 'served' }
   }
+}
+
+/** Whether the episode only has the beginnings of requests, which could all still have been on time at its end. */
+function isPrelude({ waits, untilUs }: Episode, deadlineUs: number): boolean {
+  return waits.every(({ request }) => request.untilUs > untilUs && untilUs - request.fromUs <= deadlineUs)
 }
 
 /** The node that began to lead between two consecutive states. */

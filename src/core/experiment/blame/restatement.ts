@@ -1,0 +1,58 @@
+/** Tests a disruption's statement against the blame that re-runs found. */
+import { impairmentOf } from '../../measure/disruption/impairment.ts'
+import type { FaultReport } from '../../measure/measures.ts'
+import type { Disruption, Statement } from '../../model/disruption.ts'
+import { clientIds, nodeIdsOf } from '../../model/identity.ts'
+import { topologyOf } from '../../model/sites.ts'
+import type { Experiment } from '../experiment.ts'
+
+/**
+ * Gives a disruption its blame. A statement that only describes a fault is withdrawn if the re-runs clear that fault, and
+ * a blamed fault is described instead.
+ */
+export function restated(
+  disruption: Disruption,
+  blame: Disruption['blame'],
+  all: readonly FaultReport[],
+  experiment: Experiment,
+): Disruption {
+  const blamed = new Set(blame.sets.flat())
+  const reports = all.filter(({ fault }) => blamed.has(fault))
+  const result = { ...disruption, faults: reports.map(({ fault }) => fault), blame }
+  const isCleared = disruption.faults.length > 0 && !disruption.faults.some((fault) => blamed.has(fault))
+  if (!isCleared || !describesFault(disruption)) return result
+  const ending = disruption.ending.kind === 'healed' ? ({ kind: 'served' } as const) : disruption.ending
+  const statements = reports.flatMap((report) => statementAbout(report, disruption, experiment) ?? [])
+  const statement = statements.findLast(({ cause }) => cause !== 'recovery') ?? statements[0]
+  return {
+    ...result,
+    ending,
+    ...(statement ?? { cause: 'unexplained', evidence: { nodes: [] }, isWeakened: true }),
+  }
+}
+
+/** The other statements are about a need that was not met, about leaders, or about what clients did. */
+function describesFault({ cause, evidence }: Disruption): boolean {
+  const { role, needed, isCutOff, clients, intervention } = evidence
+  const isAboutState = ['failover', 'stuck-leader', 'in-doubt', 'pinned-clients'].includes(cause)
+  return !isAboutState && (role ?? needed ?? isCutOff ?? clients ?? intervention) === undefined
+}
+
+/** Null unless the fault lasted throughout the disruption or had ended before it. */
+function statementAbout(
+  report: FaultReport,
+  { fromUs, untilUs }: Disruption,
+  experiment: Experiment,
+): Statement | null {
+  const endUs = report.untilUs ?? Infinity
+  if (report.inert === true) return null
+  if (endUs <= fromUs) return { cause: 'recovery', evidence: { nodes: [] } }
+  if (report.fromUs > fromUs || endUs < untilUs) return null
+  // A supervisor or an intervention may start a node before its fault ends.
+  const staysStopped = !experiment.supervisor && (experiment.deeds ?? []).length === 0
+  if (report.kind === 'crash' || report.kind === 'pause')
+    return staysStopped ? { cause: 'node-down', evidence: { nodes: report.targets } } : null
+  const topology = topologyOf(nodeIdsOf(experiment), clientIds(experiment.workload.clients), experiment)
+  const impairment = impairmentOf(report, topology, Infinity)
+  return impairment && { cause: impairment.cause, evidence: { nodes: impairment.nodes } }
+}
