@@ -106,7 +106,7 @@ function causeOf(disruption: Disruption): CatalogueText {
     : textFor('disruption.cause.withDoubt', { cause, nodes: nameList(inDoubt) })
 }
 
-function interventionClause({
+export function interventionClause({
   atUs,
   how,
   type,

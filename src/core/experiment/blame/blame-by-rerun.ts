@@ -19,6 +19,9 @@ export interface BlameOptions extends RerunOptions {
   readonly isRepeatable: boolean
 }
 
+/** A set that keeps less of an effect is no alternative to one that keeps this much. */
+const clearShareMin = 3 / 4
+
 /** The faults of a run. */
 interface Schedule {
   readonly faults: readonly FaultReport[]
@@ -78,10 +81,14 @@ async function search<R>(effect: Effect<R>, { faults, background }: Schedule): P
     }
     // The run itself shows that a single fault suffices.
     if (candidates.length > 1 && (await sizeOf(all)) === 0) return null
-    return minimalSets(candidates, effect.suspects, async (kept) => {
+    const sets = await minimalSets(candidates, effect.suspects, async (kept) => {
       const size = await sizeOf(kept)
       return size > 0 && size >= effect.shareMin * (await sizeOf(all))
     })
+    if (sets.length < 2 || effect.shareMin === 0) return sets
+    const clear = []
+    for (const set of sets) if ((await sizeOf(set)) >= clearShareMin * (await sizeOf(all))) clear.push(set)
+    return clear.length > 0 ? clear : sets
   }
   let blame: Blame<R> | null = null
   try {

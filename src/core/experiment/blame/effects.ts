@@ -1,7 +1,7 @@
 /** The effects of faults that can be blamed, and how to recognize each in a re-run. */
 import { lengthUs, overlapUs, type Span } from '../../measure/availability/spans.ts'
 import type { ClientRequest } from '../../measure/disruption/client-requests.ts'
-import { mainDisruption } from '../../measure/disruption/main-disruption.ts'
+import { dataSuspects, mainDisruption } from '../../measure/disruption/suspects.ts'
 import type { Measures } from '../../measure/measures.ts'
 import type { DataRemainder, ServiceRemainder } from '../../model/blame.ts'
 import type { Disruption } from '../../model/disruption.ts'
@@ -27,12 +27,11 @@ export type DataHarm = (assessment: RunAssessment) => number
 
 type Subject = Span & Pick<Disruption, 'affects' | 'subjects'>
 
-/** Any harm reproduces it. A single fault with an effect is the only suspect that a run alone can name. */
-export function dataEffect({ faults }: Measures, harmOf: DataHarm, reruns: Reruns): Effect<DataRemainder> {
-  const effective = faults.filter(({ inert }) => inert !== true).map(({ fault }) => fault)
+/** Any harm reproduces it. */
+export function dataEffect(measures: Measures, harmOf: DataHarm, reruns: Reruns): Effect<DataRemainder> {
   const size = async (variant: Variant): Promise<number> => harmOf(await reruns.assessment(variant))
   return {
-    suspects: effective.length === 1 ? effective : [],
+    suspects: dataSuspects(measures),
     untilUs: Infinity,
     size,
     shareMin: 0,

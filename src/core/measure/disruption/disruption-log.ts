@@ -167,7 +167,8 @@ export class DisruptionLog {
     const index = history.indexAt(untilUs)
     const [before, after] = [history.states[history.indexAt(untilUs - 1)]!, history.states[index]!]
     if (untilUs === holdsUntilUs) {
-      if (evidence.successor !== undefined) return { kind: 'leader', node: evidence.successor }
+      const elected = evidence.successor && ({ kind: 'leader', node: evidence.successor } as const)
+      if (elected && episode.cause === 'failover') return elected
       const nodes = [...before.stopped].filter((node) => !after.stopped.has(node)).sort(byName)
       // A live node starts a moment after its fault has ended.
       const recent = history.during({ fromUs: untilUs - shortestOutageUs, untilUs: untilUs + 1 })
@@ -176,6 +177,7 @@ export class DisruptionLog {
       )
       const fault = healed.findLast((id) => faults.includes(id))
       if (fault !== undefined) return { kind: 'healed', fault, ...(nodes.length > 0 && { nodes }) }
+      if (elected) return elected
       const restarted = nodes.find((node) => evidence.nodes.includes(node))
       if (restarted !== undefined) return { kind: 'restarted', node: restarted }
       if (isSuperseded) return { kind: 'superseded' }

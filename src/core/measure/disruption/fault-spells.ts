@@ -52,9 +52,8 @@ export class FaultSpells {
   at(fromUs: number, nowUs: number = fromUs + shortestOutageUs): Circumstance {
     const count = countBefore(this.#startsUs, nowUs + 1)
     const nextUs = this.#startsUs[count] ?? Infinity
-    const latest = this.#severe.findLast(
-      (spell, i) => i < count && spell.untilUs >= fromUs - this.#recoveryUs,
-    )
+    const recent = this.#severe.filter((spell, i) => i < count && spell.untilUs >= fromUs - this.#recoveryUs)
+    const latest = recent.at(-1)
     const lasting = (spell: Spell): Circumstance => {
       const { cause, nodes, isTotal } = spell.impairment
       const span = { fromUs: Math.max(fromUs, spell.fromUs), untilUs: spell.untilUs }
@@ -63,12 +62,13 @@ export class FaultSpells {
     if (latest !== undefined && latest.untilUs > nowUs) return lasting(latest)
     const mild = this.#mild.findLast((spell) => spell.fromUs <= nowUs && spell.untilUs > nowUs)
     if (latest === undefined && mild !== undefined) return lasting(mild)
+    const endUs = recent.reduce((max, { untilUs }) => (untilUs <= nowUs ? Math.max(max, untilUs) : max), 0)
     return {
-      fromUs: Math.max(fromUs, latest?.untilUs ?? 0),
+      fromUs: Math.max(fromUs, endUs),
       untilUs: nextUs,
       cause: latest === undefined ? 'unexplained' : 'recovery',
       evidence: { nodes: [] },
-      faults: faultsOf(latest === undefined ? [] : [latest.impairment]),
+      faults: faultsOf(recent.flatMap((spell) => (spell.untilUs === endUs ? spell.impairment : []))),
       isTotal: false,
     }
   }

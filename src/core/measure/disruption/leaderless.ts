@@ -71,7 +71,6 @@ function describe(period: Interregnum, needs: readonly Need[], history: ClusterH
   const isReplaced = states
     .slice(first, last + 1)
     .some(({ roles }) => ![null, oldLeader].includes(leaderOf(need, roles)))
-  const isStuck = !isReplaced && (lengthUs(period) > model.recoveryUs || (isBack && oldLeader !== null))
   const causes =
     oldLeader === null
       ? []
@@ -79,9 +78,15 @@ function describe(period: Interregnum, needs: readonly Need[], history: ClusterH
           start.impairments.filter(({ isTotal }) => isTotal),
           (remaining) => checkNeeds(needs, remaining, before!.roles).unmet !== null,
         )
+  const fate = oldLeader === null ? null : fateOf(oldLeader, causes.length > 0, start, history)
+  const isDeposed = fate?.leaderWas === 'deposed'
+  const isAwaited = oldLeader !== null && successor === oldLeader && !isDeposed
+  const isStuck = !isReplaced && (lengthUs(period) > model.recoveryUs || isAwaited)
+  // A leader that steps down may have been replaced by a node that has stopped since.
+  const isNamed = oldLeader !== null && !(isStuck && isDeposed)
   const evidence: DisruptionEvidence = {
-    nodes: oldLeader === null ? [] : [oldLeader],
-    ...(oldLeader !== null && fateOf(oldLeader, causes.length > 0, start, history)),
+    nodes: isNamed ? [oldLeader] : [],
+    ...(isNamed && fate),
     ...(successor !== null && !isBack && { successor, leaderlessUs: lengthUs(period) }),
   }
   const cause = isStuck ? 'stuck-leader' : 'failover'

@@ -1,9 +1,10 @@
 /** Answers "Why?" from the blame for the data or, if that was not harmed, for the service. */
 import type { FaultReport, Measures } from '../../measure/measures.ts'
-import { mainDisruption } from '../../measure/disruption/main-disruption.ts'
+import { dataSuspects, mainDisruption } from '../../measure/disruption/suspects.ts'
 import { inferredBlame, type Blame, type DataRemainder, type ServiceRemainder } from '../../model/blame.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { injectionLabel } from '../../trace/injection.ts'
+import { interventionClause } from '../disruption-rows.ts'
 import { nameList } from '../name-list.ts'
 import type { NarratedRun } from '../narrated-run.ts'
 import type { Result, WhyAnswer } from './result.ts'
@@ -36,7 +37,7 @@ export function whyAnswer(
     const outcomeOf = ({ count }: DataRemainder): Outcome => ({
       name: `${data.state}${count === 0 ? '.none' : ''}`,
     })
-    return explain(measures.dataBlame ?? inferredBlame([]), outcomeOf, measures)
+    return explain(measures.dataBlame ?? inferredBlame(dataSuspects(measures)), outcomeOf, measures)
   }
   if (service.state === 'overloaded')
     return answer('unknown', textFor('why.unknown'), textFor('why.overloaded'))
@@ -54,8 +55,11 @@ export function whyAnswer(
     if (outageUs > 0) return { name: 'outage', values: { time: seconds(outageUs) } }
     return { name: missed === 0 ? 'outage.none' : 'outage.notThen' }
   }
-  const blame = measures.serviceBlame ?? inferredBlame(mainDisruption(measures)?.faults ?? [])
-  return explain(blame, outcomeOf, measures)
+  const main = mainDisruption(measures)
+  const why = explain(measures.serviceBlame ?? inferredBlame(main?.faults ?? []), outcomeOf, measures)
+  const intervention = main?.evidence.intervention
+  if (why.faults.length > 0 || intervention === undefined) return why
+  return { ...why, detail: textFor('why.intervention', { clause: interventionClause(intervention) }) }
 }
 
 function explain<R>(blame: Blame<R>, outcomeOf: (remainder: R) => Outcome, measures: Measures): WhyAnswer {
