@@ -1,8 +1,9 @@
 /** Measures and fits text for a terminal. */
 
-/** Chinese characters and punctuation take two columns. */
+/** Chinese characters and punctuation take two columns, and a control character is printed as an escape of six. */
 export function widthOf(text: string): number {
-  return text.replace(/[\p{Script=Han}\u3000-\u303f\uff01-\uff60]/gu, '  ').length
+  return text.replace(/[\p{Script=Han}\u3000-\u303f\uff01-\uff60]/gu, '  ').replace(/\p{Cc}/gu, '\\u0000')
+    .length
 }
 
 export function padToWidth(text: string, width: number): string {
@@ -16,7 +17,9 @@ export function wrapToWidth(text: string, width: number, linesMax = Infinity): s
   while (widthOf(rest) > width) {
     if (lines.length + 1 >= linesMax) return [...lines, `${prefixOfWidth(rest, width - 1).trimEnd()}…`]
     const fitting = prefixOfWidth(rest, width)
-    const line = /^.+(?:(?= )|[\p{Script=Han}，。：；、](?=[^，。：；、）]))/su.exec(fitting)?.[0] ?? fitting
+    // The character after the line decides whether it may end there.
+    const ahead = rest.slice(0, fitting.length + 1)
+    const line = /^.+(?:(?= )|[\p{Script=Han}，。：；、](?=[^，。：；、）]))/su.exec(ahead)?.[0] ?? fitting
     lines.push(line.trimEnd())
     rest = rest.slice(line.length).trimStart()
   }

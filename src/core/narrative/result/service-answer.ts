@@ -44,14 +44,14 @@ function statementOf(measures: Measures, canBeSimulated: boolean): Statement {
   if (notMeasurable === 'no-requests') return statement('unknown', 'noRequests')
   if (isAllOnTime && onTime > 0) return statement('served', 'served')
   const tally = `tally.${unanswered === 0 ? 'slow' : slow > 0 ? 'both' : onTime > 0 ? 'unanswered' : 'none'}`
+  if (impact === null && notMeasurable === null) return statement('served', 'afterStartup', tally)
   if (processorWaitMs !== undefined)
     return {
       state: 'overloaded',
       lead: textFor('service.overloaded', { time: seconds(processorWaitMs * 1000) }),
       detail: textFor(`service.overloaded.${canBeSimulated ? 'simulate' : 'retry'}`),
     }
-  if (notMeasurable !== null) return statement('unknown', 'unknown', 'tooShort')
-  if (impact === null) return statement('served', 'afterStartup', tally)
+  if (impact === null) return statement('unknown', 'unknown', 'tooShort')
   const { state, lead } = impactStatement(impact, measures)
   const { refusal } = requests
   const isRefused = state === 'partial' && refusal !== null
