@@ -19,6 +19,16 @@ export async function causesBench(report: (figure: Figure) => void): Promise<voi
     detail: `of ${findings.length} disruptions; ${vanished} do not occur under the perturbed timing, and count as wrong`,
   })
   report({
+    name: 'every reported set is minimal',
+    value: percent(
+      ({ disruption: { blame }, sets }) =>
+        blame.sets.length > 0 && blame.sets.every((own) => sets.some((set) => String(set) === String(own))),
+    ),
+    unit: '%',
+    limit: null,
+    detail: '',
+  })
+  report({
     name: 'exactly a minimal set, if only inferred',
     value: percent(({ isInferredExact }) => isInferredExact),
     unit: '%',

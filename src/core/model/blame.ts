@@ -32,7 +32,7 @@ export interface ServiceRemainder {
 
 /** What a re-run leaves of the harm to the data. */
 export interface DataRemainder {
-  /** The count in the re-run's answer about the data, such as its lost writes; 0 if the data is not harmed as badly. */
+  /** The count in the re-run's answer about the data: 0 without such harm, and the run's own count if it counts something else. */
   readonly count: number
 }
 

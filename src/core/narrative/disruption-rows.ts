@@ -129,7 +129,8 @@ function mainCauseOf({ cause, evidence, missed }: Disruption): CatalogueText {
       ? causeText('processorWait', { time: duration(processorWait.longestUs) })
       : causeText('processorWait.partly', { count: processorWait.requests })
   if (evidence.clients !== undefined) return clientCause(evidence)
-  if (cause === 'no-quorum') return quorumCause(evidence)
+  if (cause === 'no-quorum')
+    return evidence.needed === 1 && nodes.length > 0 ? causeText('node-down') : quorumCause(evidence)
   if (role !== undefined)
     return causeText(isCutOff === true ? 'unreachable' : 'missing', {
       role: textFor(`disruption.role.${role}`, nodeValues),

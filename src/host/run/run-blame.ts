@@ -19,12 +19,14 @@ export async function withBlame<Run extends RunAssessment & { readonly experimen
   const { experiment } = run
   const answerOf = (assessment: RunAssessment) =>
     dataAnswer({ ...assessment, experiment, narratedEvents: [] })
-  const harms = answerOf(run).state === 'lost' ? ['lost'] : ['lost', 'wrong']
+  const own = answerOf(run)
+  const harms = own.state === 'lost' ? ['lost'] : ['lost', 'wrong']
   const measures = await blameByRerun(experiment, run, {
     isRepeatable: driverCapabilities[experiment.driver].isDeterministic && !isResumed,
     harmOf(assessment) {
-      const { state, count } = answerOf(assessment)
-      return harms.includes(state) ? Math.max(1, count) : 0
+      const { state, count, lead } = answerOf(assessment)
+      // Only counts of the same thing can be compared.
+      return harms.includes(state) ? Math.max(1, lead.key === own.lead.key ? count : own.count) : 0
     },
     async shouldStop() {
       await yieldToEventLoop()

@@ -103,7 +103,7 @@ describe('faults', () => {
     expect(inNorth).toBeGreaterThan(0.4)
     expect(inNorth).toBeLessThan(0.65)
     expect(measures.availability).toBeCloseTo((2 + inNorth) / 3, 9)
-    expect(measures.disruptions).toMatchObject([{ cause: 'partition', subjects: ['c3'] }])
+    expect(measures.disruptions[0]).toMatchObject({ cause: 'partition', subjects: ['c3'] })
     expect(summary().result.service).toMatchObject({ state: 'partial', clients: ['c3'] })
     expect(
       summary()

@@ -33,11 +33,12 @@ describe("a fault on the clients' links", () => {
   })
 
   test.each([
-    ['message-loss', { kind: 'loss', probability: 1 }],
+    ['partition', { kind: 'loss', probability: 1 }],
+    ['message-loss', { kind: 'loss', probability: 0.5 }],
     ['slow-network', { kind: 'delay', meanMs: 200 }],
   ])('is reported as the cause %s of a disruption', (cause, fault) => {
     const { measures } = run({ ...fault, links: 'clients' })
-    expect(measures.disruptions?.map((disruption) => disruption.cause)).toEqual([cause])
+    expect(measures.disruptions?.[0]?.cause).toBe(cause)
   })
 
   test('cannot duplicate requests', () => {

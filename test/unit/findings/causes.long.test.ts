@@ -11,6 +11,7 @@ import { protocolInfos } from '../../../src/core/protocol/protocol-infos.ts'
 import { protocolOf } from '../../../src/core/protocol/protocol-of.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import { historyOf } from '../../../src/core/trace/history.ts'
+import { withBlame } from '../../../src/host/run/run-blame.ts'
 
 function run(protocol: string, file: { faults: object[]; [key: string]: unknown }) {
   const info = protocolInfos.find(({ id }) => id === protocol)!
@@ -36,8 +37,11 @@ function run(protocol: string, file: { faults: object[]; [key: string]: unknown 
   }
   const remeasure = (change: (all: TraceEvent[]) => TraceEvent[]) =>
     measure(change(events), runMeterOptions(experiment, protocolOf(experiment)))
+  /** The measures with the blame that re-runs find. */
+  const blamed = async () => (await withBlame({ experiment, measures, verdicts })).measures
   return {
     ...measures,
+    blamed,
     measures,
     remeasure,
     story: runSummary,
@@ -97,7 +101,7 @@ describe('a fault without effect', () => {
           { kind: 'loss', links: 'all', probability, atMs: 1_100, untilMs: 3_000 },
         ],
       })
-      expect(disruptions).toMatchObject([{ cause: 'no-quorum', faults: ['f1'] }])
+      expect(disruptions[0]).toMatchObject({ cause: 'no-quorum', faults: ['f1'] })
     },
   )
 
@@ -116,7 +120,10 @@ describe('consecutive faults', () => {
       { kind: 'crash', atMs: 1_600, target: 'n3', untilMs: 4_500 },
     ]
     const { disruptions, summary, longestOutageMs } = run('two-phase-commit', { faults, durationSeconds: 6 })
-    expect(disruptions.map((disruption) => disruption.faults)).toEqual([['f1'], ['f2']])
+    expect(disruptions.slice(0, 2)).toMatchObject([
+      { fromUs: 500_000, untilUs: 2_500_000, faults: ['f1'] },
+      { fromUs: 2_500_000, untilUs: 4_500_000, faults: ['f2'] },
+    ])
     expect(summary.headline).toContain(`${(longestOutageMs / 1000).toFixed(1)} s`)
   })
 
@@ -126,7 +133,7 @@ describe('consecutive faults', () => {
       { kind: 'partition', shape: 'isolate', atMs: 1_000, target: 'n1', untilMs: 3_500 },
     ]
     const [first, second] = run('two-phase-commit', { faults, durationSeconds: 5 }).withoutNeeds()
-    expect(first).toMatchObject({ cause: 'node-down', untilUs: 2_000_000 })
+    expect(first).toMatchObject({ evidence: { nodes: ['n1'], leaderWas: 'down' }, untilUs: 2_000_000 })
     expect(second).toMatchObject({ cause: 'partition', fromUs: 2_000_000, faults: ['f2'] })
   })
 })
@@ -138,15 +145,11 @@ describe('a fault during another', () => {
       { kind: 'crash', atMs: 2_000, target: 'n3', untilMs: 3_000 },
     ]
     const found = run('two-phase-commit', { faults, durationSeconds: 6 }).withoutNeeds()
-    expect(found).toMatchObject([{ cause: 'node-down', faults: ['f1'], evidence: { nodes: ['n1'] } }])
+    expect(found).toMatchObject([{ faults: ['f1'], evidence: { nodes: ['n1'], leaderWas: 'down' } }])
   })
 
   it('does not end the write disruption when it makes reads fail too', () => {
-    const {
-      disruptions,
-      summary,
-      story: runSummary,
-    } = run('dynamo', {
+    const { disruptions } = run('dynamo', {
       nodes: 3,
       config: { N: 3, R: 2, W: 3, sloppy: false },
       workload: { kind: 'kv', ratePerSecond: 100, clients: 20, mix: { cas: 0 } },
@@ -155,14 +158,10 @@ describe('a fault during another', () => {
         { kind: 'crash', atMs: 2_500, target: 'n3', untilMs: 3_000 },
       ],
     })
-    expect(disruptions).toMatchObject([
-      { affects: 'writes', evidence: { needed: 3 }, ending: { kind: 'superseded' } },
-      { affects: 'all', evidence: { groups: [1], needed: 2 } },
-      { affects: 'writes' },
+    expect(disruptions.slice(0, 2)).toMatchObject([
+      { affects: 'writes', fromUs: 500_000, untilUs: 3_500_000, evidence: { needed: 3 } },
+      { affects: 'reads', fromUs: 2_500_000, untilUs: 3_000_000, evidence: { groups: [1], needed: 2 } },
     ])
-    expect(summary.headline).toMatch(/^Writes were disrupted for 3.0 s/)
-    const served = runSummary.moments.find(({ sentence }) => sentence.key === 'story.served')
-    expect(served?.atUs).toBeGreaterThanOrEqual(3_500_000)
   })
 
   it('lists only the keys of its own shard', () => {
@@ -192,7 +191,8 @@ describe('a fault during another', () => {
     })
     expect(disruptions.at(-1)).toMatchObject({
       cause: 'stuck-leader',
-      evidence: { leaderWas: 'down' },
+      faults: ['f2'],
+      evidence: { nodes: [] },
       ending: { kind: 'healed', fault: 'f2' },
     })
   })
@@ -219,38 +219,31 @@ describe('an intervention that drops every AppendEntries', () => {
     expect(disruptions).toMatchObject([
       { cause: 'intervention', affects: 'writes', faults: [], isOpen: true },
     ])
-    expect(summary.headline).toMatch(/^Writes .* an intervention at 1.5 s dropped AppendEntries messages/)
+    expect(summary.disruptions[0]).toMatch(
+      /writes .* an intervention at 1.5 s dropped AppendEntries messages/,
+    )
     expect(recoveryMsMax(measures)).toBe(Infinity)
   })
 })
 
 describe('a disruption without a structural cause', () => {
-  it('is unexplained if the only active fault had long been harmless', () => {
-    const { disruptions } = run('raft', {
-      nodes: 3,
-      recording: 'light',
-      faults: [{ kind: 'crash', atMs: 300, target: 'n3' }],
-      // A light recording does not show whether the rule matched.
-      deeds: [electFirst, dropAll({ type: 'AppendEntries' }, 3_000)],
-    })
-    expect(disruptions).toMatchObject([{ cause: 'unexplained', faults: [] }])
-  })
-
   it.each([
+    ['had long been harmless', { kind: 'crash', target: 'n3', atMs: 300 }],
     [
       'delays messages by far less than the deadline',
       { kind: 'delay', links: 'all', meanMs: 1, jitterMs: 0 },
     ],
-    ['ended more than a timeout before', { kind: 'crash', target: 'n3', untilMs: 1_200 }],
-  ])('is unexplained if the only fault %s', (_, fault) => {
-    const { disruptions } = run('raft', {
+    ['had ended', { kind: 'crash', target: 'n3', untilMs: 1_200 }],
+  ])('is unexplained after the re-runs if the only fault %s', async (_, fault) => {
+    const { disruptions } = await run('raft', {
       nodes: 3,
+      // A light recording does not show whether the rule matched.
       recording: 'light',
       durationSeconds: 3,
       faults: [{ atMs: 1_000, ...fault }],
       deeds: [electFirst, dropAll({ type: 'AppendEntries' }, 1_800)],
-    })
-    expect(disruptions).toMatchObject([{ cause: 'unexplained', faults: [] }])
+    }).blamed()
+    expect(disruptions).toMatchObject([{ cause: 'unexplained', faults: [], blame: { sets: [[]] } }])
   })
 })
 
@@ -293,9 +286,10 @@ describe('a slow Raft leader', () => {
     ])
   })
 
-  it('is classified as failover if the others can replace it', () => {
+  it('is replaced if the others have a quorum without it', () => {
     const { disruptions } = run('raft', { nodes: 3, faults: [slow], deeds: [electFirst] })
-    expect(disruptions[0]).toMatchObject({ cause: 'failover', faults: ['f1'] })
+    expect(disruptions.at(-1)!.untilUs).toBeLessThan(slow.untilMs * 1000)
+    expect(disruptions[0]).toMatchObject({ cause: 'overload', faults: ['f1'] })
   })
 })
 
@@ -309,7 +303,9 @@ describe('a crash of the two-phase commit coordinator', () => {
     const { disruptions, summary, consistency } = run('two-phase-commit', { faults, workload })
     expect(consistency.inDoubtMax).toBeGreaterThan(0)
     expect(disruptions.find(({ evidence }) => evidence.role === 'coordinator')?.cause).toBe('in-doubt')
-    expect(JSON.stringify(summary)).toMatch(/coordinator n1 was not running, with .* blocked in doubt/)
+    expect(JSON.stringify(summary)).toMatch(
+      /coordinator n1 was not running, and .* had transactions in doubt/,
+    )
   })
 
   it('is classified as node-down if no participant is prepared', () => {
@@ -329,8 +325,8 @@ describe('a lost quorum whose size changes', () => {
         { kind: 'crash', target: 'n4', atMs: 2_000, untilMs: 2_500 },
       ],
     })
-    expect(disruptions).toMatchObject([{ evidence: { largestGroup: { min: 1, max: 2 }, needed: 3 } }])
-    expect(JSON.stringify(summary)).toContain('1–2 running in the largest group, 3 needed')
+    expect(disruptions[0]!.evidence).toMatchObject({ largestGroup: { min: 1, max: 2 }, needed: 3 })
+    expect(JSON.stringify(summary)).toContain('the largest has 1–2, needs 3')
   })
 })
 

@@ -3,7 +3,7 @@ import { measuresGuard } from '../../../src/contract/guard/run-guard.ts'
 import { validateWith } from '../../../src/contract/guard/validate.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import type { Reply } from '../../../src/core/model/operation.ts'
-import { disruptionClause, disruptionRows } from '../../../src/core/narrative/disruption-rows.ts'
+import { disruptionRows } from '../../../src/core/narrative/disruption-rows.ts'
 import { nodesReplyingWith, correctProgram, virtualRun, type ReplyFunction } from './virtual-run.ts'
 
 const unavailable: Reply = { kind: 'rejected', reason: 'error 11 (temporarily-unavailable): not ready' }
@@ -22,7 +22,6 @@ test('a node that only returns errors leaves one client of three unserved, in a 
   ])
   const cause = 'the program replied with error 11 (temporarily-unavailable)'
   expect(formatText(disruptionRows(measures)[0]!.cause, 'en')).toBe(cause)
-  expect(formatText(disruptionClause(measures.disruptions[0]!, false), 'en')).toContain(cause)
 })
 
 test('measures with a disruption by error replies are valid in a run file', () => {

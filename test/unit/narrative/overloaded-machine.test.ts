@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { measure, type Measures } from '../../../src/core/measure/measures.ts'
 import { unknownSystem } from '../../../src/core/measure/disruption/system-model.ts'
-import { byCost, disruptionClause, disruptionRows } from '../../../src/core/narrative/disruption-rows.ts'
+import { disruptionRows } from '../../../src/core/narrative/disruption-rows.ts'
 import { formatText } from '../../../src/core/text/format.ts'
 import { TraceScript } from '../measure/trace-script.ts'
 
@@ -27,9 +27,6 @@ function measured(script: TraceScript, endMs: number): Measures {
   return measure(script.trace(), { workUntilUs: endMs * 1000, system })
 }
 
-const headline = ({ disruptions }: Measures) =>
-  formatText(disruptionClause(byCost(disruptions)[0]!, false), 'en')
-
 describe('late requests before a crash that lasts to the end', () => {
   const script = addLateRequests(started(), 1_000, 9_000, 0).fault('f1', 9_000, null)
   for (const atMs of [9_010, 9_510, 10_010]) script.operation('c1', atMs, atMs + 495, 'info', 'timeout')
@@ -40,15 +37,6 @@ describe('late requests before a crash that lasts to the end', () => {
       { fromUs: 1_000_000, untilUs: 8_750_000, isOpen: false, missed: 20, faults: [] },
       { fromUs: 9_000_000, isOpen: true, missed: 3, faults: ['f1'] },
     ])
-  })
-
-  it('rank below the outage, although they lasted longer', () => {
-    expect(byCost(measures.disruptions)[0]!.faults).toEqual(['f1'])
-  })
-
-  it('rank above the outage if they failed instead', () => {
-    const [late, outage] = measures.disruptions
-    expect(byCost([{ ...late!, late: 0 }, outage!])[0]!.faults).toEqual([])
   })
 })
 
@@ -68,16 +56,11 @@ describe('ten late requests without a fault', () => {
   it.each([
     [10, 150, 'the machine was overloaded (waits of up to 90 ms for a CPU)'],
     [3, 150, 'in part, the machine was overloaded (waits for a CPU account for 3 of these requests)'],
-    [0, 150, 'the trace shows no cause'],
-    [10, 380, 'the trace shows no cause'],
+    [0, 150, 'the trace shows no mechanism'],
+    [10, 380, 'the trace shows no mechanism'],
   ])('with %i waits of 90 ms and a latency of %i ms have the cause: %s', (waits, lateMs, cause) => {
     expect(disruptionRows(withWaits(waits, lateMs)).map((row) => formatText(row.cause, 'en'))).toEqual([
       cause,
     ])
-  })
-
-  it('have the overloaded machine in the headline', () => {
-    expect(headline(withWaits(10))).toContain('on time) because the machine was overloaded')
-    expect(headline(withWaits(3))).toContain('on time), in part because the machine was overloaded')
   })
 })

@@ -19,8 +19,8 @@ export interface BlameOptions extends RerunOptions {
   readonly isRepeatable: boolean
 }
 
-/** A set that keeps less of an effect is no alternative to one that keeps this much. */
-const clearShareMin = 3 / 4
+/** A re-run reproduces an effect with at least this share of its size under all faults. */
+const shareMin = 1 / 2
 
 /** The faults of a run. */
 interface Schedule {
@@ -81,14 +81,10 @@ async function search<R>(effect: Effect<R>, { faults, background }: Schedule): P
     }
     // The run itself shows that a single fault suffices.
     if (candidates.length > 1 && (await sizeOf(all)) === 0) return null
-    const sets = await minimalSets(candidates, effect.suspects, async (kept) => {
+    return minimalSets(candidates, effect.suspects, async (kept) => {
       const size = await sizeOf(kept)
-      return size > 0 && size >= effect.shareMin * (await sizeOf(all))
+      return size > 0 && size >= shareMin * (await sizeOf(all))
     })
-    if (sets.length < 2 || effect.shareMin === 0) return sets
-    const clear = []
-    for (const set of sets) if ((await sizeOf(set)) >= clearShareMin * (await sizeOf(all))) clear.push(set)
-    return clear.length > 0 ? clear : sets
   }
   let blame: Blame<R> | null = null
   try {

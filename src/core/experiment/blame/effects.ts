@@ -17,8 +17,6 @@ export interface Effect<Remainder> {
   readonly untilUs: number
   /** Its size in a re-run; 0 if it does not occur. */
   size(variant: Variant): Promise<number>
-  /** A re-run reproduces it with at least this share of its size under all faults. */
-  readonly shareMin: number
   remainder(variant: Variant): Promise<Remainder>
 }
 
@@ -27,14 +25,12 @@ export type DataHarm = (assessment: RunAssessment) => number
 
 type Subject = Span & Pick<Disruption, 'affects' | 'subjects'>
 
-/** Any harm reproduces it. */
 export function dataEffect(measures: Measures, harmOf: DataHarm, reruns: Reruns): Effect<DataRemainder> {
   const size = async (variant: Variant): Promise<number> => harmOf(await reruns.assessment(variant))
   return {
     suspects: dataSuspects(measures),
     untilUs: Infinity,
     size,
-    shareMin: 0,
     remainder: async (variant) => ({ count: await size(variant) }),
   }
 }
@@ -90,12 +86,11 @@ function missedTime(
   counts: (request: ClientRequest) => boolean,
   deadlineMs: number,
   reruns: Reruns,
-): Pick<Effect<never>, 'size' | 'shareMin' | 'untilUs'> {
+): Pick<Effect<never>, 'size' | 'untilUs'> {
   const costUs = ({ fromUs, untilUs }: Span): number =>
     overlapUs({ fromUs, untilUs: Math.max(untilUs, fromUs + deadlineMs * 1000) }, period)
   return {
     untilUs: period.untilUs + deadlineMs * 1000,
-    shareMin: 1 / 2,
     async size(variant) {
       const { misses } = await reruns.service(variant)
       return misses.reduce((sum, miss) => sum + (costUs(miss) > 0 && counts(miss) ? costUs(miss) : 0), 0)

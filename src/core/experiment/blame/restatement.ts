@@ -8,7 +8,7 @@ import type { Experiment } from '../experiment.ts'
 
 /**
  * Gives a disruption its blame. A statement that only describes a fault is withdrawn if the re-runs clear that fault, and
- * a blamed fault is described instead.
+ * a blamed fault is described instead, as it is where the trace showed nothing.
  */
 export function restated(
   disruption: Disruption,
@@ -20,14 +20,19 @@ export function restated(
   const reports = all.filter(({ fault }) => blamed.has(fault))
   const result = { ...disruption, faults: reports.map(({ fault }) => fault), blame }
   const isCleared = disruption.faults.length > 0 && !disruption.faults.some((fault) => blamed.has(fault))
-  if (!isCleared || !describesFault(disruption)) return result
+  const isBlank = disruption.cause === 'unexplained' && Object.keys(disruption.evidence).length === 1
+  if (isCleared ? !describesFault(disruption) : !isBlank) return result
   const ending = disruption.ending.kind === 'healed' ? ({ kind: 'served' } as const) : disruption.ending
   const statements = reports.flatMap((report) => statementAbout(report, disruption, experiment) ?? [])
   const statement = statements.findLast(({ cause }) => cause !== 'recovery') ?? statements[0]
   return {
     ...result,
     ending,
-    ...(statement ?? { cause: 'unexplained', evidence: { nodes: [] }, isWeakened: true }),
+    ...(statement ?? {
+      cause: 'unexplained',
+      evidence: { nodes: [] },
+      ...(isCleared && { isWeakened: true }),
+    }),
   }
 }
 

@@ -149,7 +149,7 @@ export class ConditionFinder {
     const entries = this.#entries(state, needs)
     const isStranded = (remaining: Connectivity): boolean =>
       !entries.some((node) => remaining.areLinked(client, node))
-    if (!isStranded(connectivity)) return null
+    if (entries.length === 0 || !isStranded(connectivity)) return null
     const nodes = history.model.nodes.filter((node) => connectivity.areLinked(client, node))
     const causes = findCausingImpairments(totalImpairments(state), isStranded)
     return condition('client', 'partition', { nodes, isCutOff: true }, causes, nodes.join())

@@ -69,7 +69,11 @@ export class DisruptionLog {
     const quorum = quorumTrack(history)
     const misses = typeof service === 'string' ? [] : this.#requests.missesIn(service.period)
     if (typeof service === 'string' || misses.length === 0) return { disruptions: [], quorum }
-    const analysis = { history, conditions: new ConditionFinder(history), spells: new FaultSpells(history) }
+    const analysis = {
+      history,
+      conditions: new ConditionFinder(history),
+      spells: new FaultSpells(history, misses),
+    }
     const episodes = episodesOf(misses, analysis)
       .filter((episode) => episode.scope !== 'circumstance' || !isPrelude(episode, deadlineUs))
       .map((episode) => this.#extended(episode, service.period, analysis))
@@ -115,9 +119,10 @@ export class DisruptionLog {
     const { fromUs, untilUs, waits, scope, holdsUntilUs } = episode
     if (scope === 'degraded' || scope === 'circumstance') {
       if (holdsUntilUs < measured.untilUs || measured.untilUs - untilUs > gapUsMax) return episode
-      const kinds = new Set(waits.map(({ request }) => isReadOnly(request.operation)))
+      const classOf = ({ client, operation }: ClientRequest): string => `${client} ${isReadOnly(operation)}`
+      const classes = new Set(waits.map(({ request }) => classOf(request)))
       const later = this.#requests.timelyIn({ fromUs: untilUs, untilUs: measured.untilUs })
-      const isOver = waits.length === 1 || later.some(({ operation }) => kinds.has(isReadOnly(operation)))
+      const isOver = waits.length === 1 || later.some((request) => classes.has(classOf(request)))
       return isOver ? episode : { ...episode, untilUs: measured.untilUs }
     }
     const period = waits[0]!.period!
@@ -164,14 +169,12 @@ export class DisruptionLog {
 
   #endingOf(episode: Episode, history: ClusterHistory, isSuperseded: boolean): DisruptionEnding {
     const { untilUs, holdsUntilUs, faults, evidence, waits } = episode
-    const index = history.indexAt(untilUs)
-    const [before, after] = [history.states[history.indexAt(untilUs - 1)]!, history.states[index]!]
     if (untilUs === holdsUntilUs) {
       const elected = evidence.successor && ({ kind: 'leader', node: evidence.successor } as const)
       if (elected && episode.cause === 'failover') return elected
-      const nodes = [...before.stopped].filter((node) => !after.stopped.has(node)).sort(byName)
-      // A live node starts a moment after its fault has ended.
-      const recent = history.during({ fromUs: untilUs - shortestOutageUs, untilUs: untilUs + 1 })
+      // The last requests follow a repair by a moment.
+      const recent = history.during({ fromUs: untilUs - shortestOutageUs - 1, untilUs: untilUs + 1 })
+      const nodes = [...recent[0]!.stopped].filter((node) => !recent.at(-1)!.stopped.has(node)).sort(byName)
       const healed = recent.flatMap((state) =>
         state.fromUs >= untilUs - shortestOutageUs ? state.healed : [],
       )

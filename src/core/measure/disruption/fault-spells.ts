@@ -1,7 +1,7 @@
 /** Describes a wait that no condition explains by the latest fault before it. */
 import type { Statement } from '../../model/disruption.ts'
 import { shortestOutageUs } from '../availability/outages.ts'
-import { countBefore, type Span } from '../availability/spans.ts'
+import { countBefore, overlapping, union, type Span } from '../availability/spans.ts'
 import type { ClusterHistory } from './cluster-history.ts'
 import { faultsOf, type Impairment } from './impairment.ts'
 
@@ -27,8 +27,9 @@ export class FaultSpells {
   readonly #mild: readonly Spell[]
   readonly #startsUs: readonly number[]
   readonly #recoveryUs: number
+  readonly #missedSpans: readonly Span[]
 
-  constructor({ states, model }: ClusterHistory) {
+  constructor({ states, model }: ClusterHistory, misses: readonly Span[]) {
     const spells: Spell[] = []
     let active = new Map<string, Spell>()
     for (const { fromUs, untilUs, impairments } of states)
@@ -46,13 +47,19 @@ export class FaultSpells {
     )
     this.#startsUs = this.#severe.map(({ fromUs }) => fromUs)
     this.#recoveryUs = model.recoveryUs
+    this.#missedSpans = union(misses.map(({ fromUs, untilUs }) => ({ fromUs, untilUs: untilUs + 1 })))
   }
 
   /** The circumstance of a wait that begins at `fromUs`. A fault may hit a request shortly after it was sent. */
   at(fromUs: number, nowUs: number = fromUs + shortestOutageUs): Circumstance {
     const count = countBefore(this.#startsUs, nowUs + 1)
     const nextUs = this.#startsUs[count] ?? Infinity
-    const recent = this.#severe.filter((spell, i) => i < count && spell.untilUs >= fromUs - this.#recoveryUs)
+    // A lasting fault is suspected only if some request missed soon after it began.
+    const isSuspect = (spell: Spell): boolean =>
+      spell.untilUs <= nowUs
+        ? spell.untilUs >= fromUs - this.#recoveryUs
+        : overlapping(this.#missedSpans, { ...spell, untilUs: spell.fromUs + this.#recoveryUs }).length > 0
+    const recent = this.#severe.slice(0, count).filter(isSuspect)
     const latest = recent.at(-1)
     const lasting = (spell: Spell): Circumstance => {
       const { cause, nodes, isTotal } = spell.impairment

@@ -34,9 +34,12 @@ export function whyAnswer(
 ): WhyAnswer {
   if (measures === null) return answer('unknown', textFor('why.unknown'))
   if (data.state === 'lost' || data.state === 'wrong') {
-    const outcomeOf = ({ count }: DataRemainder): Outcome => ({
-      name: `${data.state}${count === 0 ? '.none' : ''}`,
-    })
+    const outcomeOf = ({ count }: DataRemainder): Outcome => {
+      if (count === 0) return { name: `${data.state}.none` }
+      return count < data.count
+        ? { name: 'fewer', values: { count, total: data.count } }
+        : { name: data.state }
+    }
     return explain(measures.dataBlame ?? inferredBlame(dataSuspects(measures)), outcomeOf, measures)
   }
   if (service.state === 'overloaded')

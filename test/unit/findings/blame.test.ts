@@ -1,0 +1,252 @@
+import { describe, expect, it } from 'vitest'
+import { withTargetsPinned } from '../../../src/core/experiment/all-faults.ts'
+import { blameByRerun } from '../../../src/core/experiment/blame/blame-by-rerun.ts'
+import { checkExperiment } from '../../../src/core/experiment/check-experiment.ts'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { disruptionRows } from '../../../src/core/narrative/disruption-rows.ts'
+import { resultText } from '../../../src/core/narrative/result/result-text.ts'
+import { resultOf } from '../../../src/core/narrative/run-summary.ts'
+import { formatText } from '../../../src/core/text/format.ts'
+import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { withoutListedFaults } from '../../../src/host/experiments/without-faults.ts'
+import { withBlame, type RunBlameOptions } from '../../../src/host/run/run-blame.ts'
+import { experimentFile } from './experiment-file.ts'
+
+async function run(experiment: Experiment, options?: RunBlameOptions) {
+  const events: TraceEvent[] = []
+  const checked = checkExperiment(experiment, { onEvent: (event) => events.push(event) })
+  const blamed = await withBlame({ ...checked, experiment }, options)
+  const { measures } = blamed
+  const result = resultOf({ ...blamed, narratedEvents: [], endUs: events.at(-1)!.timeUs })
+  expect(JSON.stringify(resultText(result, 'zh-CN').why)).not.toMatch(/\{\w+[},]|why\.\w/)
+  const rows = disruptionRows(measures).map(
+    ({ cause, ending }) => `${formatText(cause, 'en')}. ${formatText(ending, 'en')}`,
+  )
+  return { ...measures, events, rows, why: resultText(result, 'en').why }
+}
+
+const raft = (faults: object[], change: object = {}): Experiment =>
+  validExperiment({
+    name: 'test',
+    protocol: 'raft',
+    driver: 'simulated',
+    nodes: 3,
+    durationSeconds: 4,
+    faults,
+    ...change,
+  })
+const crash = (target: string, atMs: number, untilMs: number | null = 3_000) => ({
+  kind: 'crash',
+  target,
+  atMs,
+  untilMs,
+})
+
+describe('blame by re-running', () => {
+  it.each(['view-service-down', 'lossy-backups'])(
+    'needs both faults of %s, and gives the outage that --without shows',
+    async (name) => {
+      const experiment = experimentFile(name)
+      const { why, disruptions } = await run(experiment)
+      const { longestOutageMs } = await run(await withoutListedFaults(experiment, 'f1'))
+      expect(disruptions.find(({ cause }) => cause === 'stuck-leader')!.blame).toMatchObject({
+        method: 'rerun',
+        sets: [['f1', 'f2']],
+        without: [{ fault: 'f1', outageUs: longestOutageMs * 1000 }, { fault: 'f2' }],
+      })
+      expect(longestOutageMs).toBeLessThan(1_000)
+      expect(why.state).toBe('together')
+      expect(why.text).toContain(`the outage lasts ${(longestOutageMs / 1000).toFixed(1)} s`)
+    },
+  )
+
+  it('finds the crash of a near follower that leaves only a distant one', async () => {
+    const { why, rows } = await run(experimentFile('far-quorum'))
+    expect(why).toMatchObject({ state: 'one', faults: ['f1'] })
+    expect(rows).toEqual([expect.stringMatching(/^n2 was not running/)])
+  })
+
+  it('gives alternatives, and clears a bystander', async () => {
+    const duplicate = { kind: 'duplicate', links: 'all', probability: 0.1, atMs: 900, untilMs: 3_000 }
+    const { why, disruptions, recoveries } = await run(
+      raft([duplicate, crash('all', 1_000), { ...crash('all', 1_000), kind: 'pause' }]),
+    )
+    expect(disruptions[0]!.blame.sets).toEqual([['f2'], ['f3']])
+    expect(why).toMatchObject({ state: 'either', faults: ['f2', 'f3'] })
+    expect(why.effects.map(({ fault }) => fault)).toEqual(['f1', 'f2', 'f3'])
+    expect(recoveries.map(({ interrupted }) => interrupted)).toEqual([false, true, true])
+  })
+
+  it('finds two faults among twelve', async () => {
+    const harmless = Array.from({ length: 10 }, (_, i) => {
+      return { kind: 'duplicate', links: 'all', probability: 0.1, atMs: 1_100 + 10 * i, untilMs: 3_000 }
+    })
+    const { disruptions } = await run(raft([crash('n1', 1_000), ...harmless, crash('n2', 1_500)]))
+    expect(disruptions.find(({ cause }) => cause === 'no-quorum')!.blame.sets).toEqual([['f1', 'f12']])
+  })
+
+  it('blames lost keys on the wipe together with the crashes that degraded their writes', async () => {
+    const { why, dataBlame } = await run(experimentFile('degraded-write-lost', { durationSeconds: 6 }))
+    expect(dataBlame).toMatchObject({ method: 'rerun', sets: [['f1', 'f2', 'f3']] })
+    expect(why.text).toBe('3 faults together. Without the crash of n5, no loss is found.')
+  })
+
+  it('blames a fault for most of a loss of which a little also happens without it', async () => {
+    const { why } = await run(experimentFile('slow-clock-drops-writes'))
+    const { consistency } = await run(experimentFile('slow-clock-drops-writes', { faults: [] }))
+    expect(why.state).toBe('one')
+    expect(why.text).toContain(`the number is ${consistency.overwrittenWrites} instead of 20`)
+  })
+
+  it('needs no fault for writes that concurrent primaries discard anyway', async () => {
+    expect((await run(experimentFile('allowed-violation', { durationSeconds: 5 }))).why.state).toBe(
+      'no-fault',
+    )
+  })
+})
+
+describe('blame is inferred, with the reason,', () => {
+  const experiment = raft([crash('all', 1_000)])
+
+  it.each([
+    ['not-simulated', { isResumed: true }, 'Only a simulated run can be re-run.'],
+    ['interrupted', { signal: AbortSignal.abort() }, 'The re-runs were interrupted.'],
+  ])('if it is %s', async (reason, options, sentence) => {
+    const { disruptions, why } = await run(experiment, options)
+    expect(disruptions[0]!.blame).toEqual({ method: 'inferred', sets: [['f1']], reason })
+    expect(why.text).toBe(`Probably the crash of n1, n2 and n3. Inferred. ${sentence}`)
+  })
+
+  it('if the re-runs exceed their budget', async () => {
+    const options = { isRepeatable: true, harmOf: () => 0, eventsMax: 100 }
+    const { disruptions } = await blameByRerun(experiment, checkExperiment(experiment), options)
+    expect(disruptions[0]!.blame).toEqual({ method: 'inferred', sets: [['f1']], reason: 'over-budget' })
+  })
+})
+
+describe('pinned targets', () => {
+  const hits = ({ faults }: Awaited<ReturnType<typeof run>>) =>
+    faults.map((report) => [report.targets, 'sides' in report && report.sides])
+  const faults = [
+    crash('leader', 1),
+    crash('leader', 1_000, 2_500),
+    { kind: 'delay', links: 'leader', meanMs: 5, atMs: 1_800, untilMs: 2_000 },
+    { kind: 'pause', target: 'minority', atMs: 1_900, untilMs: 2_000 },
+    { kind: 'partition', shape: 'halves', clients: 'home', atMs: 2_000, untilMs: 2_200 },
+    {
+      kind: 'partition',
+      shape: 'groups',
+      groups: [['leader', 'random'], ['all']],
+      atMs: 2_300,
+      untilMs: 2_400,
+    },
+    crash('random', 2_600),
+  ]
+  const experiment = raft(faults, { nodes: 5 })
+
+  it('repeat the run, and are a valid experiment', async () => {
+    const whole = await run(experiment)
+    const pinned = validExperiment(JSON.parse(JSON.stringify(withTargetsPinned(experiment, whole.faults))))
+    const outcomes = ({ events }: typeof whole) => events.filter(({ kind }) => kind === 'completed')
+    expect(outcomes(await run(pinned))).toEqual(outcomes(whole))
+  })
+
+  it('keep every other fault on its nodes when some are left out', async () => {
+    const whole = hits(await run(experiment))
+    expect(hits(await run(await withoutListedFaults(experiment, 'f2,f5')))).toEqual(
+      whole.filter((_, i) => i !== 1 && i !== 4),
+    )
+  })
+})
+
+describe('a cause holds throughout its row', () => {
+  it('so backoff after a restart is charged to the clients', async () => {
+    const { disruptions, leaders } = await run(experimentFile('back-off'))
+    const electedUs = leaders.at(-1)!.timeUs
+    expect(disruptions).toMatchObject([
+      { cause: 'no-quorum', fromUs: 3_000_000, untilUs: 4_500_000, faults: ['f2'] },
+      { cause: 'failover', fromUs: 4_500_000, untilUs: electedUs, faults: ['f2'] },
+      { cause: 'backoff', fromUs: electedUs, faults: ['f2'] },
+    ])
+  })
+
+  it.each([
+    ['full', 'open-breaker'],
+    ['light', 'recovery'],
+  ])(
+    'so requests that an open breaker holds back do not blame a crashed node (%s recording)',
+    async (recording, cause) => {
+      const { disruptions, why } = await run(experimentFile('breaker', { recording }))
+      expect(disruptions.at(-1)).toMatchObject({ cause, fromUs: 5_800_000, faults: ['f2'] })
+      expect(why.faults).toEqual(['f2'])
+    },
+  )
+
+  it('so a lost quorum ends when it returns, and clients then wait for unreachable nodes', async () => {
+    const { disruptions } = await run(experimentFile('quorum-returns'))
+    expect(disruptions.filter(({ cause }) => cause === 'no-quorum')).toMatchObject([
+      { fromUs: 5_000_000, untilUs: 6_500_000, ending: { kind: 'healed', fault: 'f2' } },
+    ])
+    expect(disruptions.at(-1)!.cause).toBe('unreachable-node')
+  })
+
+  it('so a primary that only its lost site can replace is not a failover', async () => {
+    const { rows } = await run(experimentFile('site-with-primary'))
+    expect(rows).toEqual(['the leader n3 had stopped and was not replaced. Ended when n2 and n3 restarted'])
+  })
+
+  it('so failures after a restart do not end with it', async () => {
+    const { disruptions } = await run(experimentFile('degraded-write-lost'), { isResumed: true })
+    expect(disruptions.at(-1)!.fromUs).toBeGreaterThanOrEqual(5_200_000)
+    expect(disruptions.at(-1)!.ending.kind).toBe('served')
+  })
+
+  it('so an outage of brief waits has a row', async () => {
+    const { disruptions, downtimes } = await run(experimentFile('no-row'))
+    expect(downtimes).not.toEqual([])
+    for (const { fromUs, untilUs } of downtimes)
+      expect(disruptions.some((item) => item.fromUs < untilUs && item.untilUs > fromUs)).toBe(true)
+  })
+
+  it('so total loss at a site is the same as its isolation', async () => {
+    const lossy = experimentFile('site-cut')
+    const faults = [{ kind: 'partition', shape: 'isolate', target: 'site:west', atMs: 2_000, untilMs: 6_000 }]
+    for (const experiment of [lossy, experimentFile('site-cut', { faults })])
+      expect((await run(experiment)).disruptions[0]).toMatchObject({
+        cause: 'partition',
+        subjects: ['c2'],
+        fromUs: 2_000_000,
+        untilUs: 6_000_000,
+      })
+  })
+})
+
+describe('a row names only', () => {
+  const stranded = async (experiment: Experiment) =>
+    (await run(experiment)).disruptions
+      .filter(({ affects, evidence }) => affects === 'clients' && evidence.isCutOff)
+      .map(({ subjects, evidence }) => [subjects, evidence.nodes])
+
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
+    'the clients on the minority side of a partition (seed %i)',
+    async (seed) => {
+      expect(await stranded(experimentFile('partition', { seed }))).toEqual([
+        [
+          ['c4', 'c5'],
+          ['n4', 'n5'],
+        ],
+      ])
+    },
+  )
+
+  it('the client of an isolated site, and not those of the coordinator', async () => {
+    expect(await stranded(experimentFile('wrong-clients'))).toEqual([[['c3'], ['n3']]])
+  })
+
+  it('a challenger whose messages arrive', async () => {
+    const { rows } = await run(experimentFile('mute-replica', { recording: 'light' }), { isResumed: true })
+    expect(rows[0]).toMatch(/^the leader n1 had stopped/)
+    expect(rows.join()).not.toContain('n2 had unseated')
+  })
+})
