@@ -120,7 +120,7 @@ test("A finished run shows the host's summary, even if the renderer received non
     experiment: experiment(),
     narratedEvents: events,
     endUs: 5e6,
-    measures: null,
+    measures: measure([]),
     verdicts: null,
   }
   const runSummary = summarizeRun({ ...summaryInput, history: () => [] })
@@ -128,7 +128,10 @@ test("A finished run shows the host's summary, even if the renderer received non
   useSession().handleFrames(frame({ state: state({ phase: 'done' }) }))
   const head = mounted(SummaryHeader)
   await flushPromises()
-  expect(head.text()).toBe('n1 crashed.')
+  expect(head.findAll('dt').map((item) => item.text())).toEqual(['Data safe?', 'Served?', 'Why?'])
+  expect(head.get('[data-testid=answer-service]').text()).toBe(
+    'Unknown, 0 requests. No client sent anything.',
+  )
 })
 
 test('An outdated caption is replaced at once during a run', async () => {

@@ -55,9 +55,9 @@ export function renderHtml(document: ReportDocument, language: Language): string
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
     `<meta name="viewport" content="width=device-width"><title>${title}</title><style>${reportStyle}\n${pageFooterStyle(footer)}</style></head><body><main>`,
     byline(document, language),
-    `<h1>${title}</h1><div class="lead">`,
-    ...overview.answers.map(({ text, tone }) => `<p class="answer-${tone}">${escapeHtml(text)}</p>`),
-    '</div>',
+    `<h1>${title}</h1><p class="lead">`,
+    ...overview.answers.map(({ text, tone }) => `<span class="answer-${tone}">${escapeHtml(text)} </span>`),
+    '</p>',
     `<p class="verdict ${overallTone(document.verdicts)}">${escapeHtml(verdictSummary(document, language))}</p>`,
     labelLines(document, language)
       .map((content) => `<p class="label">${escapeHtml(content)}</p>`)

@@ -12,7 +12,7 @@ main { max-width: 768px; margin: 0 auto; padding: 32px 24px; }
 p, ol, figure { margin: 0; }
 h1 { margin: 24px 0 0; font-size: 26px; line-height: 34px; } h2 { margin: 0 0 4px; font-size: 13px; } h3 { margin: 0 0 2px; font-size: 13px; }
 header { display: flex; gap: 16px; justify-content: space-between; color: var(--dim); font-size: 11px; } .product { color: var(--ink); font-weight: 600; }
-.lead { margin: 8px 0 20px; font-size: 16px; line-height: 24px; } .answer-good { color: var(--ok); } .answer-warning { color: var(--unknown); } .answer-bad { color: var(--bad); }
+.lead { margin: 8px 0 20px; font-size: 16px; line-height: 24px; } .lead span { display: block; } .answer-good { color: var(--ok); } .answer-warning { color: var(--unknown); } .answer-bad { color: var(--bad); }
 section { margin: 24px 0 0; }
 .label { margin: 0 0 12px; padding: 2px 8px; border-left: 3px solid var(--second); font-weight: 600; } .label::first-letter { text-transform: uppercase; }
 .asked, .checked { display: grid; gap: 24px 32px; } .asked { grid-template-columns: repeat(auto-fit, minmax(160px, 1fr)); margin-top: 0; padding: 12px 0; border: solid var(--ink); border-width: 1px 0; } .checked { grid-template-columns: 3fr 2fr; }

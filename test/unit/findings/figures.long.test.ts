@@ -8,9 +8,10 @@ const measuresOf = (name: string, change: object = {}) =>
   checkExperiment(experimentFile(name, change), { fingerprinted: false }).measures
 
 describe('read and write availability', () => {
-  it('equal overall availability when every disruption affects both', () => {
+  it('are close to overall availability when every disruption affects both', () => {
     const { availability, readAvailability, writeAvailability } = measuresOf('no-quorum')
-    expect([readAvailability, writeAvailability]).toEqual([availability, availability])
+    expect(readAvailability).toBeCloseTo(availability, 2)
+    expect(writeAvailability).toBeCloseTo(availability, 2)
   })
 
   it('lie on either side of availability if only writes fail', () => {

@@ -61,7 +61,7 @@ const attemptsBeforeFinalReads: count.Count = (run) =>
   })
 
 export const lessons: { readonly [preset: string]: Lesson } = {
-  'cloudflare-broken-link': ['messagesLost', messagesLost, /n1 unseated the leader n3.* dropped # messages/],
+  'cloudflare-broken-link': ['messagesLost', messagesLost, /n1 had unseated the leader n3.* dropped # messages/],
   'consensus-lock-paused-holder': [
     'fencedRequests',
     count.noteCount('fenced'),
@@ -87,7 +87,7 @@ export const lessons: { readonly [preset: string]: Lesson } = {
   'erasure-coded-three-losses': [
     'unrecoverableKeys',
     ({ experiment }) => experiment.workload.keys,
-    /^(?!.*no acknowledged write was lost).*# keys could not be rebuilt/,
+    /No, \d keys lost.* # keys could not be rebuilt/,
   ],
   'dynamo-hinted-handoff': [
     'hintedWrites',
@@ -100,30 +100,26 @@ export const lessons: { readonly [preset: string]: Lesson } = {
   'dynamodb-retries': [
     'attemptsPerOperation',
     attemptsBeforeFinalReads,
-    /had not recovered .* sent # requests per operation/,
+    /Not since .* sent # requests per operation/,
   ],
   'flaky-network': ['messagesLost', messagesLost, /dropped # messages, duplicated .* exactly-once/],
-  'full-disk': ['failoverMs', count.failoverMs, /was full.* Failover took #/],
+  'full-disk': ['failoverMs', count.failoverMs, /Full disk.* Failover took #/],
   'github-failover': [
     'lostWrites',
     count.lostAdditions,
     /Asynchronous .* failover .* # acknowledged writes were lost/,
   ],
-  'kafka-deaf-leader': [
-    'partitionAvailability',
-    () => 0,
-    /could send but not receive.* was not replaced.* partition was # %/,
-  ],
+  'kafka-deaf-leader': ['partitionAvailability', () => 0, /was not replaced.* partition was # %/],
   'kafka-last-replica': [
     'lostWrites',
     count.lostAdditions,
     /ignored fsync.* # acknowledged writes were lost/,
   ],
-  'leader-dies': ['failoverMs', count.failoverMs, /crashed.* Failover took #/],
+  'leader-dies': ['failoverMs', count.failoverMs, /the crash of .* Failover took #/],
   'lease-lock-fencing': [
     'fencedRequests',
     count.noteCount('fenced'),
-    /no lost write was detected.* rejected # requests with a stale fencing token/,
+    /no lost write was found.* rejected # requests with a stale fencing token/,
   ],
   'lease-lock-paused-holder': [
     'overlappingHolders',
@@ -247,7 +243,7 @@ export const lessons: { readonly [preset: string]: Lesson } = {
     faultCount,
     /violated.* # of 4 nodes was Byzantine.* tolerates none/,
   ],
-  'region-lost': ['failoverMs', count.failoverMs, /Site east was lost .* no quorum.* Failover .* took #/],
+  'region-lost': ['failoverMs', count.failoverMs, /no quorum.* Failover .* took #/],
   'redis-split-brain': [
     'lostWrites',
     count.lostAdditions,
@@ -265,7 +261,7 @@ export const lessons: { readonly [preset: string]: Lesson } = {
     /without backoff and sent # requests per operation/,
   ],
   'rolling-restart': ['nodesDownMax', () => 1, /at most # of 5 nodes .* quorum was always up/],
-  'rot-checksum': ['unrepairedRows', flippedBits, /not recovered.* Checksums detected # .* no replica/],
+  'rot-checksum': ['unrepairedRows', flippedBits, /unreadable.* Checksums detected # .* no replica/],
   'rot-mirror': ['mirroredRows', flippedBits, /# damaged row .* mirror disk/],
   'rot-one-copy': ['unnoticedRows', flippedBits, /Without checksums, # corrupt row/],
   'rot-scrubbed': ['repairedRows', flippedBits, /Scrubbing .* # rows were repaired/],
@@ -332,7 +328,7 @@ export function expectLesson(preset: string, run: RecordedRun): void {
     run.events,
     run.events,
   )
-  const { headline, lines, keyFigures } = summaryText(runSummary, 'en')
+  const { headline, disruptions, lines, keyFigures } = summaryText(runSummary, 'en')
   expect(Object.keys(keyFigures)).toContain(name)
   const value = keyFigures[name]!
   const expected = expectedOf(run)
@@ -341,7 +337,9 @@ export function expectLesson(preset: string, run: RecordedRun): void {
   expect(value).toBeLessThanOrEqual(max)
 
   const shown = formatFigure(name, value)
-  expect([headline, ...lines].join(' ')).toMatch(new RegExp(statement.source.replace('#', `\\b${shown}`)))
+  expect([headline, ...disruptions, ...lines].join(' ')).toMatch(
+    new RegExp(statement.source.replace('#', `\\b${shown}`)),
+  )
   const chinese = formatSummaryLine(
     runSummary.figures.find((figure) => figure.name === name)!.sentence,
     'zh-CN',

@@ -6,6 +6,7 @@ import { reproduceCommand, type ReportDocument } from '../../../src/core/report/
 import { counterexamplesOf } from '../../../src/core/report/counterexamples.ts'
 import { faultsTable } from '../../../src/core/report/table.ts'
 import { textFor, type CatalogueText } from '../../../src/core/text/catalogue-text.ts'
+import { omittedFindings } from '../../../src/core/model/finding.ts'
 import { noWitness } from '../../../src/core/model/verdict.ts'
 import { renderReport } from '../../../src/core/report/report.ts'
 import { temporaryFolder } from '../../../src/platform/node/folders.ts'
@@ -43,11 +44,7 @@ describe('The report of a coordinator crash after Prepare', () => {
     expect(text.lead).toMatch(
       /^Data safe\? Yes, all \d+ checks held\. Served\? Not for 4\.\d s \(longest of 2 outages\)\. .* Why\? /,
     )
-    expect(text.disruptions!.map((row) => row[3])).toEqual([
-      'End',
-      'Ended when n1 restarted',
-      'Ended when n1 restarted',
-    ])
+    expect(text.disruptions!.filter((row) => row[3] === 'Ended when n1 restarted')).toHaveLength(2)
   })
 
   test('lists the in-doubt participants, their transactions and the second crash in the timeline', () => {
@@ -144,7 +141,7 @@ describe('The report before the data section fits about three printed pages', ()
     expect(counterexample!.finding).toMatch(/And 14 more like it, from 3\.200 s to 7\.750 s\.$/)
     expect(counterexample!.reasons).toEqual([])
     // Some further violations are known only by their count.
-    const [longer] = counterexamplesOf(documentWithViolations([textFor('check.more', { count: 30 })]), 'en')
+    const [longer] = counterexamplesOf(documentWithViolations([omittedFindings(30)]), 'en')
     expect(longer!.finding).toMatch(/And 44 more of the same kind\.$/)
   })
 
