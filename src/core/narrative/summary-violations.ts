@@ -61,7 +61,8 @@ export function contradictionOf(
 ): Contradiction {
   const anomaly = anomalyOf(verdict, violations)
   const ordered = operations.toSorted((a, b) => endUs(a) - endUs(b))
-  const seen = ordered.findLast(hasResult) ?? ordered.at(-1) ?? null
+  const blocked = ordered.find((op) => op.index === verdict.witness.blocked && hasResult(op))
+  const seen = blocked ?? ordered.findLast(hasResult) ?? ordered.at(-1) ?? null
   return {
     anomaly,
     lines: [

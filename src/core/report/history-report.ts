@@ -66,7 +66,19 @@ function counterexampleTable(
   translate: (key: string) => string,
 ): string[] {
   if (operations.length === 0) return []
-  const columns = ['index', 'process', 'f', 'key', 'input', 'output', 'call', 'return', 'outcome'] as const
+  const node = operations.some((operation) => operation.node !== undefined) ? (['node'] as const) : []
+  const columns = [
+    'index',
+    'process',
+    ...node,
+    'f',
+    'key',
+    'input',
+    'output',
+    'call',
+    'return',
+    'outcome',
+  ] as const
   const cell = (value: unknown): string => markdownLine(JSON.stringify(value ?? null))
   return [
     '',

@@ -201,7 +201,8 @@ export class HistoryService {
 export function serializeOperation(operation: LocatedOperation): SerializedOperation {
   const { index, process, f, key, input, output, outputKnown, call, return: end, outcome } = operation
   const returned = Number.isFinite(end) ? end : null
-  return { index, process, f, key, input, output, outputKnown, call, return: returned, outcome }
+  const node = operation.node === undefined ? {} : { node: operation.node }
+  return { index, process, f, key, input, output, outputKnown, call, return: returned, outcome, ...node }
 }
 
 function openedHistory({ summary }: OpenHistory, { name, bands, verdicts }: HistoryFile): OpenedHistory {

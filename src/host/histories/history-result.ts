@@ -1,5 +1,6 @@
 import type { HistoryModelInfo } from '../../contract/history.ts'
 import { historyModels } from '../../core/check/history/history-models.ts'
+import { listText } from '../../core/check/transactions/transaction-describer.ts'
 import type { Json } from '../../core/base/json.ts'
 import { hasMessage } from '../../core/text/catalogue.ts'
 import { inAllLanguages, type Language } from '../../core/text/language.ts'
@@ -150,14 +151,16 @@ function operationLines(
 ): string[] {
   // Messages about transactions refer to operation 4 of the history as T4.
   const hasLineNumbers = operations.some(({ line }) => line !== null)
+  const hasNodes = operations.some(({ node }) => node !== undefined)
   const rows = operations.map((operation) => [
     `T${operation.index}`,
     ...(hasLineNumbers
       ? [`${operation.file === undefined ? '' : `${operation.file}:`}${operation.line ?? ''}`]
       : []),
     operation.process,
+    ...(hasNodes ? [operation.node ?? ''] : []),
     [operation.f, ...(operation.key === null ? [] : [shortJson(operation.key)])].join(' '),
-    operation.input === null ? '' : shortJson(operation.input),
+    inputText(operation),
     outputText(operation),
     String(operation.call),
     Number.isFinite(operation.return) ? String(operation.return) : '',
@@ -165,7 +168,17 @@ function operationLines(
   ])
   const times = clock === 'us' ? ['call_us', 'return_us'] : ['call', 'return']
   const table = [
-    ['T', ...(hasLineNumbers ? ['line'] : []), 'process', 'f', 'value', 'output', ...times, 'outcome'],
+    [
+      'T',
+      ...(hasLineNumbers ? ['line'] : []),
+      'process',
+      ...(hasNodes ? ['node'] : []),
+      'f',
+      'value',
+      'output',
+      ...times,
+      'outcome',
+    ],
     ...rows,
   ]
   const widths = table[0]!.map((_, i) => Math.max(...table.map((row) => row[i]!.length)))
@@ -183,10 +196,27 @@ function operationLines(
   ]
 }
 
+/** The value column. The output of a transaction repeats its steps, so they are shown only once. */
+function inputText({ f, input, outputKnown }: LocatedOperation): string {
+  if (f === 'txn') return outputKnown ? '' : stepsText(input)
+  return input === null ? '' : shortJson(input)
+}
+
 /** The output column: empty for a successful write, `null` for a read of an unset value. */
-function outputText({ outcome, output, outputKnown, input }: LocatedOperation): string {
+function outputText({ f, outcome, output, outputKnown, input }: LocatedOperation): string {
   if (outcome !== 'ok' || (output === null && input !== null)) return ''
-  return outputKnown ? shortJson(output) : '?'
+  if (!outputKnown) return '?'
+  return f === 'txn' ? stepsText(output) : shortJson(output)
+}
+
+/** Every step of a transaction, since a reason may cite any of them. A long list shows its end, as in the reasons. */
+function stepsText(steps: Json): string {
+  if (!Array.isArray(steps) || !steps.every(Array.isArray)) return shortJson(steps)
+  return (steps as readonly (readonly Json[])[])
+    .map((step) =>
+      step.map((part, i) => (i < 2 && typeof part === 'string' ? part : listText(part))).join(' '),
+    )
+    .join(', ')
 }
 
 function shortJson(value: Json): string {

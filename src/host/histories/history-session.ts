@@ -487,6 +487,7 @@ export class HistorySession {
       call,
       return: end,
       outcome,
+      ...(operation.node !== undefined && { node: operation.node }),
       line: lines[index] ?? null,
       ...file,
     }

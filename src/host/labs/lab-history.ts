@@ -35,9 +35,15 @@ export function isCorrectAnswer({ correct }: HistoryStep, history: LabHistory, a
   return accepted.includes(Number(answer))
 }
 
-/** The operations that a checker cites and that the student can see. */
+/**
+ * The operations that a checker cites and that the student can see. The shrunk set counts too, even where the
+ * explanation uses other operations: it is a counterexample, and earlier releases cited it.
+ */
 function counterexampleOf({ verdicts, operations }: LabHistory): number[] {
-  const cited = verdicts.flatMap(({ answer, witness }) => (answer === 'illegal' ? witness.operations : []))
+  const cited = verdicts.flatMap(({ answer, witness }) => {
+    const { core = [] } = (witness.data ?? {}) as { readonly core?: readonly number[] }
+    return answer === 'illegal' ? [...witness.operations, ...core] : []
+  })
   return [...new Set(cited)].filter((index) => index < operations.length)
 }
 

@@ -39,7 +39,7 @@ const txn = (...steps: unknown[][]): Call => ['txn', steps, steps]
 const accounts = { initial: { a: 5, b: 5 } }
 
 const cases: [kind: string, model: string, calls: Call[], settings?: object][] = [
-  ['lost-write', 'register', [write(1), read(null)]],
+  ['lost-write', 'set-full', [['add', 1], read([])]],
   ['stale-read', 'register', [write(1), read(null), read(1)]],
   ['future-read', 'register', [read(1), write(1)]],
   ['unwritten-value', 'register', [write(1), read(2)]],
@@ -53,7 +53,7 @@ const cases: [kind: string, model: string, calls: Call[], settings?: object][] =
   ],
   ['dirty-read', 'list-append', [['txn', [['append', 'x', 1]], null, 'fail'], txn(['r', 'x', [1]])]],
   ['duplicate-element', 'list-append', [txn(['append', 'x', 1]), txn(['r', 'x', [1, 1]])]],
-  ['dependency-cycle', 'list-append', [txn(['append', 'x', 1]), txn(['r', 'x', []]), txn(['r', 'x', [1]])]],
+  ['dependency-cycle', 'list-append', [txn(['r', 'x', [1]]), txn(['append', 'x', 1])]],
   [
     'mutual-exclusion',
     'mutex',

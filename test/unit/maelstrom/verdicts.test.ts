@@ -233,6 +233,21 @@ describe('on an overloaded machine', () => {
     expect(checked([cpuStarvation(1.2, 1.5)]).measures.consistency.lostWrites).toBeNull()
   })
 
+  test.each([
+    ['applies every addition twice', 'illegal', (sum: number) => 2 * sum],
+    ['goes below zero', 'illegal', () => -1],
+    ['has not received any addition', 'unknown', () => 0],
+  ])('a counter that %s is %s', (_, answer, valueOf) => {
+    const correct = correctProgram()
+    const nodes = nodesReplyingWith((operation, node) => {
+      const reply = correct(operation, node)
+      return operation.f === 'read' && reply?.kind === 'done' ? done(valueOf(Number(reply.value))) : reply
+    })
+    const { checked } = virtualRun({ workload: 'g-counter', nodeCount: 1, ...shortRun }, nodes)
+    expect(checked().answer).toBe('illegal')
+    expect(checked([cpuStarvation(1, 4)]).answer).toBe(answer)
+  })
+
   test('a timeout is unknown, but a wrong reply stays a violation', () => {
     const answerOf = (reply: Reply | null) =>
       virtualRun(

@@ -8,6 +8,7 @@ import { textFor } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import { validateRecording } from './validate-recording.ts'
 import type { HistoryCheck, HistoryModel, ExtraCheckOptions } from './history-check.ts'
+import { withFaultPeriod } from '../anomaly-places.ts'
 import { dispatchChecks, type CheckContext, type DispatchOptions } from '../dispatch.ts'
 import { anyShape } from '../objects/operation-shape.ts'
 import { withClockSkew } from './clock-skew.ts'
@@ -53,7 +54,7 @@ export function checkRecordedHistory(
     const hintedVerdict = withNullReadHint(verdict, history, (item) =>
       runCheck({ ...item, initial: checkedHistory.initial }),
     )
-    return withNormalizationNotes(withTypeHint(hintedVerdict, history), recorded)
+    return withFaultPeriod(withNormalizationNotes(withTypeHint(hintedVerdict, history), recorded), history)
   }
   const expectedSteps = stepsPerOperation * history.operations.length
   return dispatchChecks({ checks, expectedSteps, runCheck: decide }, options)

@@ -8,4 +8,6 @@ export interface ExplainContext {
   readonly operations: readonly TimedOperation[]
   /** Formats a time of this history. */
   readonly formatTime: (time: number) => string
+  /** Whether the operation with this index is a read that was made after the system had recovered. */
+  readonly isFinalRead: (index: number) => boolean
 }

@@ -1,40 +1,153 @@
 import { canonicalJson } from '../../base/canonical-json.ts'
 import type { Json } from '../../base/json.ts'
-import type { ExplainContext } from './explain-context.ts'
-import { precedes } from './precedence.ts'
-import type { TimedOperation } from './timed-operation.ts'
 import { findingOf, type Finding } from '../../model/finding.ts'
+import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
+import type { ExplainContext } from './explain-context.ts'
+import { lastReturned, type KeyCounterexample } from './key-counterexample.ts'
+import { precedes } from './precedence.ts'
+import {
+  isAcknowledgedWrite,
+  valueAfter,
+  valueReadBy,
+  valueWrittenBy,
+  writersByValue,
+} from './register-values.ts'
+import { isLastValue, originsOf, proveStale, type RegisterFacts } from './stale-reads.ts'
+import type { TimedOperation } from './timed-operation.ts'
 
-/** Returns the message for a violation that matches a known pattern, or null. */
-export function explainRegister(context: ExplainContext, core: readonly TimedOperation[]): Finding | null {
-  if (core.length === 1) return explainUnwrittenRead(context, core[0]!)
-  const pairMessage = core.length === 2 ? explainPair(context, core[0]!, core[1]!) : null
-  return pairMessage ?? explainWrongCasFailure(context, core) ?? explainStaleRead(context, core)
+export interface RegisterExplanation {
+  /** Null if the violation matches no known pattern. */
+  readonly headline: Finding | null
+  /** The operations that contradict each other. */
+  readonly proof: readonly TimedOperation[]
+  /** The other writes of the values that they read. */
+  readonly sources: readonly TimedOperation[]
+  /** Set if the argument is complete with this sentence, and does not rest on the shrunk set of operations. */
+  readonly conclusion?: CatalogueText
+}
+
+type Argument = Omit<RegisterExplanation, 'sources'>
+
+/**
+ * Explains a register's violation. It blames the first operation whose result is impossible, because a shrunk set may
+ * end with a correct read that only contradicts a wrong one.
+ */
+export function explainRegister(
+  context: ExplainContext,
+  initial: Json,
+  { operations: core, blocked, isMinimal }: KeyCounterexample,
+): RegisterExplanation {
+  const { operations } = context
+  const facts = { operations, writers: writersByValue(operations), initial: canonicalJson(initial) }
+  const culprit = blocked ?? lastReturned(core)
+  const takenTwice = explainTakenTwice(context, facts, core)
+  const argument = (takenTwice === null ? explainRead(context, facts, culprit, core) : null) ?? {
+    proof: core,
+    headline:
+      takenTwice ??
+      (isMinimal
+        ? (explainWrongCasFailure(context, core) ?? explainOverwritten(context, core, culprit))
+        : null),
+  }
+  return { ...argument, sources: sourcesOf(argument.proof, facts) }
+}
+
+/** Of several writes of a value that was read, the last that began in time is cited, and the last acknowledged one. */
+function sourcesOf(proof: readonly TimedOperation[], { writers }: RegisterFacts): TimedOperation[] {
+  const cited = new Set(proof.map(({ index }) => index))
+  const sources = proof.flatMap((op) => {
+    const value = valueReadBy(op)
+    const all = (value === null ? [] : (writers.get(value) ?? [])).filter(({ index }) => index !== op.index)
+    const begun = all.filter(({ call }) => call <= op.return)
+    return [begun.findLast(isAcknowledgedWrite) ?? [], begun.at(-1) ?? []].flat()
+  })
+  return [...new Set(sources)].filter(({ index }) => !cited.has(index))
+}
+
+/** Explains a read, or a compare-and-set that succeeded, of a value that was stored once or never. */
+function explainRead(
+  context: ExplainContext,
+  facts: RegisterFacts,
+  reader: TimedOperation,
+  core: readonly TimedOperation[],
+): Argument | null {
+  const { key, formatTime } = context
+  const value = valueReadBy(reader)
+  if (value === null) return null
+  const [first] = originsOf(value, facts)
+  const values = { reader: reader.processName, value, key, time: formatTime(reader.return) }
+  if (first === undefined)
+    return {
+      headline: findingOf('unwritten-value', 'linearizable.never-written', values),
+      proof: [reader],
+      conclusion: textFor('linearizable.because.alone'),
+    }
+  if (first === null || !precedes(reader, first)) return explainStaleRead(context, facts, reader, core)
+  const writing = { writer: first.processName, time2: formatTime(first.call) }
+  return {
+    headline: findingOf('future-read', 'linearizable.read-before-write', { ...values, ...writing }),
+    proof: [reader, first],
+    conclusion: textFor('linearizable.because.no-earlier-write', { value, key }),
+  }
+}
+
+function explainStaleRead(
+  { key, operations, formatTime, isFinalRead }: ExplainContext,
+  facts: RegisterFacts,
+  reader: TimedOperation,
+  core: readonly TimedOperation[],
+): Argument | null {
+  const stale = proveStale(reader, facts, core)
+  if (stale === null) return null
+  const { newer, older } = stale
+  const value = valueReadBy(reader)!
+  const versions = { key, value, newer: valueAfter(newer)! }
+  const values = {
+    ...versions,
+    f: reader.f,
+    reader: reader.processName,
+    time: formatTime(reader.call),
+    time2: formatTime(newer.return),
+  }
+  const headline = (): Finding => {
+    if (newer.f === 'read')
+      return findingOf('non-monotonic-read', 'linearizable.went-back', {
+        ...values,
+        other: newer.processName,
+      })
+    const missed = { ...values, writer: newer.processName }
+    // A write that was overwritten unread may well have been committed.
+    if (!isLastValue(operations, reader)) return findingOf('stale-read', 'linearizable.stale-read', missed)
+    return operations.some((op) => valueReadBy(op) !== null && !precedes(op, reader) && isFinalRead(op.index))
+      ? findingOf('lost-write', 'linearizable.lost-write', missed)
+      : findingOf('overwritten-value', 'linearizable.stale-or-lost', missed)
+  }
+  return {
+    headline: headline(),
+    proof: [...(older === null ? [] : [older]), newer, reader],
+    conclusion: textFor(
+      value === facts.initial ? 'linearizable.because.initial' : 'linearizable.because.went-back',
+      versions,
+    ),
+  }
 }
 
 /**
- * Like `explainRegister`, for a violation within a window (see `RegisterWindow`), where values may repeat: an operation
- * showed another value, and no write restored the value that was read afterwards.
+ * Explains a read after an operation that showed another value, without saying which value is the newer: values may
+ * repeat, and their writes may overlap.
  */
-export function explainWindow(
+function explainOverwritten(
   { key, formatTime }: ExplainContext,
   core: readonly TimedOperation[],
+  culprit: TimedOperation,
 ): Finding | null {
-  const readers = core.filter((op) => valueReadBy(op) !== null)
-  const reader = readers.at(-1)
-  if (reader === undefined) return null
-  const value = valueReadBy(reader)!
-  const newer = core.filter((op) => op !== reader && precedes(op, reader) && valueAfter(op) !== null)
-  // In the simple case, every other operation either shows another value before the read, or writes the value that was
-  // read even earlier.
-  const other = newer.findLast((op) => valueAfter(op) !== value)
-  const isSimple = core.every(
-    (op) =>
-      op === reader ||
-      op === other ||
-      (valueWrittenBy(op) === value && other !== undefined && precedes(op, other)),
-  )
-  if (other === undefined || !isSimple) return null
+  const reader = core.find(({ index }) => index === culprit.index)
+  const value = reader === undefined ? null : valueReadBy(reader)
+  if (reader === undefined || value === null) return null
+  const other = core.findLast((op) => precedes(op, reader) && ![null, value].includes(valueAfter(op)))
+  if (other === undefined || (other.f === 'cas' && !other.outputKnown)) return null
+  if (!core.every((op) => op === reader || op === other || (valueAfter(op) === value && precedes(op, other))))
+    return null
   return findingOf('overwritten-value', 'linearizable.not-since', {
     reader: reader.processName,
     value,
@@ -42,84 +155,22 @@ export function explainWindow(
     time: formatTime(reader.call),
     newer: valueAfter(other)!,
     other: other.processName,
+    shown: valueWrittenBy(other) === null ? 'read' : 'written',
     time2: formatTime(other.return),
   })
 }
 
-/**
- * Simplifies a counterexample in which a read of a newer value precedes a read of an older value. The first read is
- * replaced with the write of the newer value, provided that the result still proves the violation. A missed
- * acknowledged write is then reported in the same way whether or not other reads saw the write.
- */
-export function withMissedWrite(
-  core: readonly TimedOperation[],
-  operations: readonly TimedOperation[],
-): readonly TimedOperation[] {
-  const [reader, newer, older, ...rest] = core.toSorted((a, b) => b.call - a.call)
-  if (reader === undefined || newer?.f !== 'read' || rest.length > 0 || !precedes(newer, reader)) return core
-  const old = valueReadBy(reader)
-  const value = valueReadBy(newer)
-  const [write, ...otherWrites] = operations.filter((op) => valueWrittenBy(op) === value)
-  if (
-    old === null ||
-    write?.f !== 'write' ||
-    otherWrites.length > 0 ||
-    !write.certain ||
-    !precedes(write, reader)
-  )
-    return core
-  const oldWriterCount = operations.filter((op) => valueWrittenBy(op) === old).length
-  const isNewer =
-    older === undefined
-      ? oldWriterCount === 0
-      : oldWriterCount === 1 && valueAfter(older) === old && precedes(older, write)
-  return isNewer ? core.map((op) => (op === newer ? write : op)) : core
-}
-
-function explainUnwrittenRead({ key, formatTime }: ExplainContext, op: TimedOperation): Finding | null {
-  const seen = valueReadBy(op)
-  if (seen === null) return null
-  return findingOf('unwritten-value', 'linearizable.never-written', {
-    reader: op.processName,
-    value: seen,
-    key,
-    time: formatTime(op.return),
-  })
-}
-
-/**
- * Explains a read that returned before its write was called, or two successful compare-and-sets from the same value.
- */
-function explainPair(
-  { key, formatTime }: ExplainContext,
-  a: TimedOperation,
-  b: TimedOperation,
+/** Explains two compare-and-sets that succeeded from a value that was stored once. */
+function explainTakenTwice(
+  { key }: ExplainContext,
+  facts: RegisterFacts,
+  [a, b, ...rest]: readonly TimedOperation[],
 ): Finding | null {
-  for (const [read, write] of [
-    [a, b],
-    [b, a],
-  ] as const) {
-    const value = valueReadBy(read)
-    if (value !== null && valueWrittenBy(write) === value && precedes(read, write)) {
-      return findingOf('future-read', 'linearizable.read-before-write', {
-        reader: read.processName,
-        value,
-        key,
-        time: formatTime(read.return),
-        writer: write.processName,
-        time2: formatTime(write.call),
-      })
-    }
-  }
-  if (a.f === 'cas' && b.f === 'cas' && valueReadBy(a) !== null && valueReadBy(a) === valueReadBy(b)) {
-    return findingOf('lost-update', 'linearizable.taken-twice', {
-      first: a.processName,
-      second: b.processName,
-      value: valueReadBy(a)!,
-      key,
-    })
-  }
-  return null
+  const value = a?.f === 'cas' && b?.f === 'cas' && rest.length === 0 ? valueReadBy(a) : null
+  if (value === null || value !== valueReadBy(b!)) return null
+  if (originsOf(value, facts).length !== 1) return null
+  const values = { first: a!.processName, second: b!.processName, value, key }
+  return findingOf('lost-update', 'linearizable.taken-twice', values)
 }
 
 /**
@@ -144,76 +195,4 @@ function explainWrongCasFailure(
     time2: formatTime(failedCas.return),
   }
   return findingOf('contradiction', 'linearizable.refused-wrongly', values)
-}
-
-/**
- * Explains a register that returns an old value after a newer value. Two operations suffice if the old value is the
- * initial value, or if a compare-and-set replaced it with the newer value. Otherwise an earlier third operation shows
- * which value is older.
- */
-function explainStaleRead(
-  { key, operations, formatTime }: ExplainContext,
-  core: readonly TimedOperation[],
-): Finding | null {
-  if (core.length > 3) return null
-  for (const reader of core) {
-    const value = valueReadBy(reader)
-    const newer = core.find(
-      (op) => op !== reader && precedes(op, reader) && valueAfter(op) !== null && valueAfter(op) !== value,
-    )
-    if (value === null || newer === undefined) continue
-    const older = core.find(
-      (op) => precedes(op, newer) && (valueAfter(op) === value || valueReadBy(op) === value),
-    )
-    if ((older === undefined ? 2 : 3) !== core.length) continue
-    const values = {
-      reader: reader.processName,
-      value,
-      key,
-      time: formatTime(reader.call),
-      newer: valueAfter(newer)!,
-      time2: formatTime(newer.return),
-    }
-    if (valueWrittenBy(newer) === null)
-      return findingOf('non-monotonic-read', 'linearizable.went-back', {
-        ...values,
-        other: newer.processName,
-      })
-    const kind = isFinalValue(operations, reader) ? 'lost-write' : 'stale-read'
-    return findingOf(kind, `linearizable.${kind}`, {
-      ...values,
-      writer: newer.processName,
-    })
-  }
-  return null
-}
-
-/**
- * Whether the old value that `reader` saw is the final one: every read from then on returns it, and one of them follows
- * every write. Only then does the history show a loss; a write that was overwritten unread may well have been committed.
- */
-function isFinalValue(operations: readonly TimedOperation[], reader: TimedOperation): boolean {
-  const reads = operations.filter((op) => valueReadBy(op) !== null && !precedes(op, reader))
-  const last = reads.reduce((latest, op) => (op.call > latest.call ? op : latest), reader)
-  return (
-    reads.every((op) => valueReadBy(op) === valueReadBy(reader)) &&
-    operations.every((op) => valueWrittenBy(op) === null || op.call <= last.call)
-  )
-}
-
-/** Returns the register's value after the operation, if the operation reveals it. */
-function valueAfter(op: TimedOperation): string | null {
-  return valueWrittenBy(op) ?? valueReadBy(op)
-}
-
-function valueReadBy(op: TimedOperation): string | null {
-  if (!op.certain || !op.outputKnown) return null
-  if (op.f === 'read') return canonicalJson(op.output)
-  return op.f === 'cas' && op.output === true ? canonicalJson((op.input as readonly Json[])[0]!) : null
-}
-
-function valueWrittenBy(op: TimedOperation): string | null {
-  if (op.f === 'write') return canonicalJson(op.input)
-  const mayHaveWritten = op.f === 'cas' && (!op.certain || op.output === true)
-  return mayHaveWritten ? canonicalJson((op.input as readonly Json[])[1]!) : null
 }

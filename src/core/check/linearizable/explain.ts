@@ -6,7 +6,7 @@ import { explainBlocked } from './explain-blocked.ts'
 import { explainList } from './explain-list.ts'
 import { explainMutex } from './explain-mutex.ts'
 import { explainQueue } from './explain-queue.ts'
-import { explainRegister, explainWindow } from './explain-register.ts'
+import { explainRegister, type RegisterExplanation } from './explain-register.ts'
 import { explainSet } from './explain-set.ts'
 import type { ExplainContext } from './explain-context.ts'
 import type { SequentialObject } from './sequential-object.ts'
@@ -18,6 +18,10 @@ export interface Explanation {
   readonly headline: Finding
   /** A sentence for each operation of the counterexample, followed by the contradiction. */
   readonly reasons: readonly CatalogueText[]
+  /** The operations of the counterexample, in call order. */
+  readonly operations: readonly TimedOperation[]
+  /** Those among them that are there only because they wrote a value that another one read. */
+  readonly sources: readonly TimedOperation[]
 }
 
 /** Explains a counterexample in text. */
@@ -26,22 +30,26 @@ export function explain(
   context: ExplainContext,
   counterexample: KeyCounterexample,
 ): Explanation {
-  const { operations } = counterexample
-  const headline = patternHeadline(object, context, counterexample) ?? genericHeadline(context, operations)
+  const { operations: core, order, blocked } = counterexample
+  const found: RegisterExplanation =
+    object.kind === 'register'
+      ? explainRegister(context, object.initial, counterexample)
+      : { headline: patternHeadline(object, context, core), proof: core, sources: [] }
+  const { proof, sources, conclusion } = found
+  const operations = [...proof, ...sources].sort((a, b) => a.call - b.call || a.index - b.index)
+  const headline = found.headline ?? genericHeadline(context, operations)
   const steps = operations
     .slice(0, stepsReportedMax)
     .map((op) => describeStep(op, context, customDescription(object, op)))
-  const { order, blocked } = counterexample
+  if (conclusion !== undefined) return { headline, reasons: [...steps, conclusion], operations, sources }
   // An operation that is impossible by itself needs no order to show it.
-  const showsOrder = object.kind === 'register' && operations.length > 1 && order !== null && blocked !== null
-  return {
-    headline,
-    reasons: [
-      ...steps,
-      explainConclusion(headline, context, counterexample),
-      ...(showsOrder ? explainBlocked(context, object.initial, order, blocked) : []),
-    ],
-  }
+  const showsOrder = object.kind === 'register' && core.length > 1 && order !== null && blocked !== null
+  const reasons = [
+    ...steps,
+    explainConclusion(headline, context, counterexample, operations.length),
+    ...(showsOrder ? explainBlocked(context, object.initial, order, blocked) : []),
+  ]
+  return { headline, reasons, operations, sources }
 }
 
 function genericHeadline(
@@ -64,10 +72,8 @@ const stepsReportedMax = 30
 function patternHeadline(
   object: SequentialObject,
   context: ExplainContext,
-  { operations, since }: ConflictCore,
+  operations: readonly TimedOperation[],
 ): Finding | null {
-  if (since !== undefined) return explainWindow(context, operations)
-  if (object.kind === 'register') return explainRegister(context, operations)
   if (object.kind === 'set') return explainSet(context, operations)
   if (object.kind === 'mutex')
     return operations.some(({ f }) => f === 'try-acquire') ? null : explainMutex(context, operations)
@@ -75,26 +81,21 @@ function patternHeadline(
   return object.kind === 'queue' ? explainQueue(context, operations) : null
 }
 
-/** Returns the message that says why no order is valid. */
+/** Returns the message that says why no order of the `count` listed operations is valid. */
 function explainConclusion(
-  { kind, sentence: headline }: Finding,
+  { kind }: Finding,
   context: ExplainContext,
   { operations, isMinimal, since }: ConflictCore,
+  count: number,
 ): CatalogueText {
   if (kind === 'mutual-exclusion') return textFor('objects.mutex.because')
-  const count = operations.length
+  if (isMinimal && count > operations.length) return textFor('linearizable.because.listed', { count })
   if (since !== undefined && isMinimal) {
     const messageKey = since === -Infinity ? 'linearizable.because.from-start' : 'linearizable.because.since'
     return textFor(messageKey, { count, key: context.key, since: context.formatTime(since) })
   }
   if (!isMinimal) return textFor('linearizable.because.large', { count })
   if (count === 1) return textFor('linearizable.because.alone')
-  if ('newer' in headline.values) {
-    return textFor(
-      count === 2 ? 'linearizable.because.initial' : 'linearizable.because.went-back',
-      headline.values,
-    )
-  }
   return textFor('linearizable.because.none', { count })
 }
 

@@ -1,6 +1,5 @@
 import type { CheckBudget } from '../check-budget.ts'
 import type { Decision } from './decision.ts'
-import { withMissedWrite } from './explain-register.ts'
 import { findFirstImpossible, type FirstImpossible } from './first-impossible.ts'
 import { decide, type SequentialObject } from './sequential-object.ts'
 import { shrinkRegister } from './shrink-register.ts'
@@ -40,10 +39,7 @@ export function findCounterexample(
   const earliestCore = core.operations.includes(found.blocked!)
     ? core
     : shrinkPrefix(object, operations, found, budget)
-  const chosenCore = earliestCore ?? core
-  const simplified =
-    object.kind === 'register' ? withMissedWrite(chosenCore.operations, operations) : chosenCore.operations
-  return { ...chosenCore, operations: simplified, blocked: found.blocked, order: found.order }
+  return { ...(earliestCore ?? core), blocked: found.blocked, order: found.order }
 }
 
 /**

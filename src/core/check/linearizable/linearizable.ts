@@ -1,8 +1,10 @@
+import { canonicalJson } from '../../base/canonical-json.ts'
 import { objectName } from '../../text/argument-types.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { RecordedHistory } from '../../history/recorded-history.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
+import type { LocateAnomalies } from '../anomaly-places.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { limitReached } from '../limit-messages.ts'
 import { timeText } from '../time-text.ts'
@@ -13,6 +15,7 @@ import { explain } from './explain.ts'
 import { linearizationPoints } from './linearization-points.ts'
 import type { ExplainContext } from './explain-context.ts'
 import { decide, type SequentialObject } from './sequential-object.ts'
+import { findStaleReads } from './stale-reads.ts'
 import { checkTied, type OperationsByKey, type TiedInput } from './tied-history.ts'
 import { operationsByKey, type TimedOperation } from './timed-operation.ts'
 import { undecided } from '../../model/finding.ts'
@@ -25,6 +28,9 @@ export interface LinearizableOptions {
   readonly progress?: (done: number, total: number) => void
   /** The time unit used in messages. Defaults to microseconds. */
   readonly clock?: RecordedHistory['clock']
+  /** By default a key's last reads count as final, as they do in a run. */
+  readonly isFinalRead?: ExplainContext['isFinalRead']
+  readonly locate?: LocateAnomalies
 }
 
 interface ViolatedKey {
@@ -51,7 +57,9 @@ export function checkLinearizable(
   const object: SequentialObject =
     options.object === 'set' ? { kind: 'set', initial: [] } : { kind: 'register', initial: null }
   const verdict = checkObjects(object, operationsByKey(history), options)
-  const chosen = new Set(verdict.witness.operations)
+  // The events prove the violation and date it, so those of the sources are left out.
+  const { sources = [] } = (verdict.witness.data ?? {}) as { readonly sources?: readonly number[] }
+  const chosen = new Set(verdict.witness.operations.filter((index) => !sources.includes(index)))
   const events = history.flatMap((item) =>
     chosen.has(item.index) ? item.events.filter((seq) => seq !== null) : [],
   )
@@ -65,13 +73,19 @@ export function checkLinearizable(
 export function checkObjects(
   object: SequentialObject,
   keys: ReadonlyMap<string, readonly TimedOperation[]>,
-  { budget, progress, clock = 'us' }: Omit<LinearizableOptions, 'object'>,
+  {
+    budget,
+    progress,
+    clock = 'us',
+    isFinalRead = () => true,
+    locate = () => [],
+  }: Omit<LinearizableOptions, 'object'>,
 ): Verdict {
   const byTimes: TiedInput['checkByTimes'] = (timed, recorded, searchBudget) =>
     checkByTimes(object, timed, {
       budget: searchBudget,
       progress,
-      formatTime: recorded && ((time) => timeText(recorded(time), clock)),
+      wording: recorded && { formatTime: (time) => timeText(recorded(time), clock), isFinalRead, locate },
     })
   const linearized = (order: readonly TimedOperation[]): Verdict => {
     const count = [...keys.values()].reduce((sum, keyOperations) => sum + keyOperations.length, 0)
@@ -88,14 +102,18 @@ interface TimedOptions {
   readonly budget: CheckBudget
   readonly progress: LinearizableOptions['progress']
   /** Null if violations need no explanation. A violation then yields the answer `unknown`. */
-  readonly formatTime: ExplainContext['formatTime'] | null
+  readonly wording: Wording | null
+}
+
+interface Wording extends Pick<ExplainContext, 'formatTime' | 'isFinalRead'> {
+  readonly locate: LocateAnomalies
 }
 
 /** Checks a history in which timestamps alone determine which operation precedes which. */
 function checkByTimes(
   object: SequentialObject,
   keys: OperationsByKey,
-  { budget, progress, formatTime }: TimedOptions,
+  { budget, progress, wording }: TimedOptions,
 ): Verdict {
   const check = 'linearizable'
   const violatedKeys: ViolatedKey[] = []
@@ -105,7 +123,7 @@ function checkByTimes(
   let count = 0
   for (const [key, operations] of keys) {
     const decision = decide(object, operations, budget)
-    if (decision.answer !== 'ok' && formatTime === null)
+    if (decision.answer !== 'ok' && wording === null)
       return {
         check,
         ...undecided('inconclusive', 'check.process-order.undecided'),
@@ -117,7 +135,7 @@ function checkByTimes(
     count += operations.length
     progress?.(++done, keys.size)
   }
-  if (violatedKeys.length > 0) return illegalVerdict(object, violatedKeys, budget, formatTime!)
+  if (violatedKeys.length > 0) return illegalVerdict(object, violatedKeys, budget, wording!)
   if (undecidedKeys.length > 0) {
     const witness = { ...noWitness, data: { keysUndecided: undecidedKeys, steps: budget.steps } }
     return { check, ...limitReached(budget), witness }
@@ -157,7 +175,7 @@ function illegalVerdict(
   object: SequentialObject,
   violatedKeys: readonly ViolatedKey[],
   budget: CheckBudget,
-  formatTime: ExplainContext['formatTime'],
+  { locate, ...wording }: Wording,
 ): Verdict {
   const estimatedTimeOf = ({ decision: { core, blocked } }: ViolatedKey): number =>
     core === null ? (blocked?.return ?? Infinity) : lastReturned(core).return
@@ -176,10 +194,15 @@ function illegalVerdict(
   const context: ExplainContext = {
     key: key === '' ? defaultObjectName(object) : objectName(key),
     operations,
-    formatTime,
+    ...wording,
   }
   const keysRefuted = violatedKeys.map((item) => item.key)
-  const { headline, reasons } = explain(object, context, counterexample)
+  const { headline, reasons, ...cited } = explain(object, context, counterexample)
+  const [indexes, core] = [indexesOf(cited.operations), indexesOf(counterexample.operations)]
+  const staleReads = (): readonly TimedOperation[] =>
+    object.kind === 'register'
+      ? violatedKeys.flatMap((item) => findStaleReads(item.operations, canonicalJson(object.initial)))
+      : []
   const { blocked, order, isMinimal } = counterexample
   return {
     check: 'linearizable',
@@ -187,13 +210,24 @@ function illegalVerdict(
     ...headline,
     witness: {
       events: [],
-      operations: counterexample.operations.map((item) => item.index).sort((a, b) => a - b),
-      reasons: [...reasons, ...describeViolatedKeys(keysRefuted)],
-      data: { key, keysRefuted, isMinimal },
+      operations: indexes,
+      reasons: [...reasons, ...describeViolatedKeys(keysRefuted), ...locate('reads', staleReads)],
+      data: {
+        key,
+        keysRefuted,
+        isMinimal,
+        // The shrunk set, which `isMinimal` refers to.
+        ...(core.join() === indexes.join() ? {} : { core }),
+        ...(cited.sources.length === 0 ? {} : { sources: indexesOf(cited.sources) }),
+      },
       ...(order === null ? {} : { order: order.map((item) => item.index) }),
       ...(blocked === null ? {} : { blocked: blocked.index }),
     },
   }
+}
+
+function indexesOf(operations: readonly TimedOperation[]): number[] {
+  return operations.map(({ index }) => index).sort((a, b) => a - b)
 }
 
 /** The object's name in a history with only one object. */

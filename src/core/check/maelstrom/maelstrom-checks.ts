@@ -75,12 +75,15 @@ function requiringFinalReads(
   }
 }
 
-export const checkFinalCounter = requiringFinalReads((reads, input) =>
-  markUnknownIfOverloaded(
-    markUnknownIfUnread(checkCounter(input.history, input.budget), reads, input),
-    input,
-  ),
-)
+/** Overload excuses a counter that lacks updates, but not a value that no delay could have caused. */
+export const checkFinalCounter = requiringFinalReads((reads, input) => {
+  const { history, budget } = input
+  const verdict = markUnknownIfUnread(checkCounter(history, budget), reads, input)
+  const excused = markUnknownIfOverloaded(verdict, input)
+  if (excused === verdict) return verdict
+  const definite = checkCounter(history, budget, { mayLag: true })
+  return definite.answer === 'illegal' ? definite : excused
+})
 
 export const checkFinalStatesEqual = requiringFinalReads((reads, input) =>
   markUnknownIfOverloaded(markUnknownIfUnread(checkNodesConverged(reads, input), reads, input), input),

@@ -1,6 +1,7 @@
 import type { Json } from '../../base/json.ts'
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded-history.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
+import { anomalyLocator } from '../anomaly-places.ts'
 import type { HistoryCheck, HistoryModel } from '../history/history-check.ts'
 import { checkObjects } from '../linearizable/linearizable.ts'
 import { recordedObjects } from '../linearizable/recorded-objects.ts'
@@ -32,6 +33,8 @@ export function objectModel(spec: ObjectSpec): HistoryModel {
     return checkObjects(object(history), recordedObjects(history, objectOf), {
       budget,
       clock: history.clock,
+      isFinalRead: finalReadTest(history),
+      locate: anomalyLocator(history),
       progress: (done, total) => progress(done / total),
     })
   }
@@ -45,6 +48,13 @@ export function objectModel(spec: ObjectSpec): HistoryModel {
     onRequest: ['sequential', ...(spec.onRequest ?? [])],
     validateOperation: (operation) => validateShape(operations, operation),
   }
+}
+
+/** The set is built on first use, since only a violation needs it. */
+function finalReadTest({ operations }: RecordedHistory): (index: number) => boolean {
+  let marked: ReadonlySet<number> | undefined
+  return (index) =>
+    (marked ??= new Set(operations.filter((op) => op.isFinal).map((op) => op.index))).has(index)
 }
 
 const noRealTimeVerdict: Verdict = {

@@ -29,18 +29,19 @@ export function checkSet(
  * Checks that every read that began after the last increment returns the sum of the acknowledged increments, plus any
  * whose outcome is unknown. (This is Jepsen's counter check, applied to the final reads, since replicas may lag until
  * then.) With `checksAllReads`, every other read must lie between the acknowledged sum and the invoked sum.
+ * With `mayLag`, a final read is a violation only if no subset of the updates gives its value.
  */
 export function checkCounter(
   history: readonly HistoryOperation[],
   budget: CheckBudget,
-  { checksAllReads = false } = {},
+  { checksAllReads = false, mayLag = false } = {},
 ): Verdict {
   return checkRunHistory('counter', history, budget, (input) => {
     if (checksAllReads) return checkCounterHistory(input)
     const finalReadIndexes = new Set(finalReads(history).map((read) => read.index))
     return finalReadIndexes.size === 0
       ? noFinalReads()
-      : checkCounterHistory(input, (read) => finalReadIndexes.has(read.index))
+      : checkCounterHistory(input, (read) => finalReadIndexes.has(read.index), { mayLag })
   })
 }
 

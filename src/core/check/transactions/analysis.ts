@@ -91,7 +91,7 @@ export function analyse(
   progress(0.6)
   const isFinished = findCycles(data.edges.graph(), budget, (anomaly, cycle) => {
     collector.addWithSize(anomaly, cycle.transactions.length, () =>
-      describeCycle(anomaly, cycle, history, describer, data),
+      describeCycle(anomaly, cycle, history, searchContext, data),
     )
   })
   progress(1)
@@ -146,10 +146,11 @@ function describeCycle(
   anomaly: string,
   { transactions: members, kinds }: Cycle,
   history: RecordedHistory,
-  describer: TransactionDescriber,
+  { transactions, writers, describer }: AnomalySearch,
   data: DataGraph,
 ): AnomalyExample {
   const involved = new Set(members)
+  const reads: NonNullable<EdgeReason['read']>[] = []
   const cycle = members.map((from, i): CycleEdge => {
     const to = members[(i + 1) % members.length]!
     const kind = kindOf(kinds[i]!)
@@ -157,7 +158,8 @@ function describeCycle(
       kind === 'process' || kind === 'realtime'
         ? timeReason(history, describer, from, to, kind)
         : data.reason(from, to, kinds[i]!)
-    if (reason.witness !== -1) involved.add(reason.witness)
+    for (const witness of reason.witnesses) involved.add(witness)
+    if (reason.read !== undefined) reads.push(reason.read)
     const index = (t: number): number => history.operations[t]!.index
     return { from: index(from), to: index(to), kind, sentence: reason.sentence }
   })
@@ -165,12 +167,35 @@ function describeCycle(
   if (members.length > namesMax) names.push('…')
   const kind = anomaly.replace(/-(process|realtime)$/, '') as CycleKind
   return {
-    sentence: textFor(`transactions.cycle.${kind}`, {
-      anomaly,
-      count: members.length,
-      chain: [...names, names[0]!].join(' → '),
-    }),
+    sentence: textFor(
+      `transactions.cycle.${cycleName(kind, cycle, new Set(reads.map(({ key }) => key)).size)}`,
+      {
+        anomaly,
+        count: members.length,
+        chain: [...names, names[0]!].join(' → '),
+      },
+    ),
     transactions: [...involved],
+    sources: transactions.isList
+      ? []
+      : reads.map(({ version }) => writers.writerOf[version]!).filter((t) => t >= 0),
     cycle,
   }
+}
+
+/**
+ * Read skew and write skew are particular shapes of G-single and G2-item (Berenson et al. 1995, A5A and A5B), so other
+ * cycles of these kinds do not get those names. `keyCount` counts the keys of the anti-dependencies.
+ */
+function cycleName(
+  kind: CycleKind,
+  edges: readonly CycleEdge[],
+  keyCount: number,
+): CycleKind | 'stale' | 'other' {
+  const rest = edges.map((edge) => edge.kind).filter((edge) => edge !== 'rw')
+  const isTimed = (edge: CycleEdge['kind']): boolean => edge === 'process' || edge === 'realtime'
+  if (kind === 'G2-item') return rest.length === 0 && keyCount > 1 ? kind : 'other'
+  if (kind !== 'G-single') return kind
+  if (rest.every(isTimed)) return 'stale'
+  return rest.includes('wr') && !rest.some(isTimed) ? kind : 'other'
 }

@@ -26,6 +26,10 @@ export type Anomaly =
   | 'G1b'
   /** A read contradicts the transaction's own earlier steps. */
   | 'internal'
+  /** A case of `internal`: the read lacks a write of its own transaction. */
+  | 'missed-own-write'
+  /** A case of `internal`: another transaction's write changed a key between two reads. */
+  | 'non-repeatable-read'
   /** A transaction read its own later write. */
   | 'future-read'
   /** A transaction read a value that was never written. */
@@ -52,12 +56,14 @@ export const anomalies: readonly Anomaly[] = [
   'incompatible-order',
   'cyclic-versions',
   'future-read',
+  'missed-own-write',
   'G1b',
-  'internal',
   'G0',
   'G1c',
   // A lost update is also reported as a cycle. It is listed before those cycles because its name is more specific.
   'lost-update',
+  'non-repeatable-read',
+  'internal',
   'G-single',
   'G-nonadjacent',
   'G2-item',
@@ -102,6 +108,8 @@ const directImplications: { readonly [name in Anomaly]?: readonly Anomaly[] } = 
   'incompatible-order': ['G1a'],
   'dirty-update': ['G1a'],
   'future-read': ['G1c'],
+  'missed-own-write': ['internal'],
+  'non-repeatable-read': ['internal'],
   'lost-update': ['G2-item'],
   'cyclic-versions': ['cyclic-versions-process'],
   'cyclic-versions-process': ['cyclic-versions-realtime'],
@@ -122,6 +130,7 @@ const violationKinds: { readonly [name in Anomaly]?: ViolationKind } = {
   'unexpected-read': 'unwritten-value',
   'duplicate-elements': 'duplicate-element',
   'lost-update': 'lost-update',
+  'non-repeatable-read': 'non-repeatable-read',
   ...Object.fromEntries(cycleVariants.flatMap(cycleNames).map((name) => [name, 'dependency-cycle'])),
 }
 

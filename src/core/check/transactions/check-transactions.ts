@@ -4,7 +4,7 @@ import { noWitness, type Verdict } from '../../model/verdict.ts'
 import { limitReached } from '../limit-messages.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { analyse, type Analysis } from './analysis.ts'
-import { violationKindOf, type Anomaly } from './anomaly.ts'
+import { impliedAnomalies, violationKindOf, type Anomaly } from './anomaly.ts'
 import type { AnomalyExample } from './anomaly-collector.ts'
 import {
   impliedLevels,
@@ -15,7 +15,7 @@ import {
   weakestOf,
   type IsolationLevel,
 } from './isolation-level.ts'
-import { isDecidedByCycles, type LevelSearch } from './level-search.ts'
+import { isDecidedByCycles, keepsSessionOrder, type LevelSearch } from './level-search.ts'
 import { noAssumptions, type OrderAssumptions } from './register-order.ts'
 import { aborted } from './transaction.ts'
 import { undecided, type Undecided } from '../../model/finding.ts'
@@ -70,12 +70,14 @@ export function checkTransactions(
   const unknownReason = violation === undefined ? reasonForUnknown(analysis, order, level, budget) : null
   const usableSearch = search !== undefined && isSearchable(analysis, order) ? search : null
   // A read of an unwritten value is an anomaly if sessions are recorded from the first write on, as in session
-  // histories. The search decides that case.
-  const isUndecided =
-    violation === undefined && (unknownReason === null || unknownReason.kind === 'unknown-initial-value')
+  // histories. The search decides that case, and also a history whose repeated values were never read.
+  const isOpenToSearch =
+    unknownReason?.kind === 'unknown-initial-value' ||
+    (unknownReason?.kind === 'ambiguous' && impliedLevels(strongestFor(order)).has(level))
+  const isUndecided = violation === undefined && (unknownReason === null || isOpenToSearch)
   const needsSearch = isUndecided && search !== undefined && !isDecidedByCycles(level, order)
   // The requested level is searched first, so that it gets the whole budget.
-  const searchResult = needsSearch ? (usableSearch?.decide(level) ?? null) : null
+  const searchResult = needsSearch ? (usableSearch?.decideRequested(level) ?? null) : null
   const data = dataOf(analysis, order, level, usableSearch)
   if (violation !== undefined) return illegalVerdict(analysis, history, violation, level, data)
   if (searchResult !== null) return searchVerdict(searchResult, level, data)
@@ -101,14 +103,11 @@ function provenAnomalies({ isInitialKnown, collector }: Analysis): Anomaly[] {
 }
 
 /**
- * Whether a search for an order is useful. It is useless if the reads-from relation is unknown, or if a single read is
- * already anomalous. Session histories are searched despite an anomalous read, because there it violates every level.
+ * Whether a search for an order is useful. It is useless if a single read is already anomalous.
+ * Session histories are searched despite an anomalous read, because there it violates every level.
  */
-function isSearchable(
-  { collector, writers, isFinished }: Analysis,
-  order: RecordedHistory['order'],
-): boolean {
-  if (!isFinished || writers.repeated !== null) return false
+function isSearchable({ collector, isFinished }: Analysis, order: RecordedHistory['order']): boolean {
+  if (!isFinished) return false
   const faults: readonly Anomaly[] = ['G1a', 'G1b', 'internal', 'future-read', 'unexpected-read']
   return order === 'session' || !faults.some((item) => collector.has(item))
 }
@@ -117,6 +116,8 @@ function isSearchable(
 function searchVerdict(found: Verdict, level: IsolationLevel, data: TransactionsData): Verdict {
   const { answer, witness } = found
   const values = { ...found.sentence.values, level }
+  const needsSessions = ![...data.refuted, ...data.alsoRefuted].includes(level) && keepsSessionOrder(level)
+  const levels = needsSessions ? textFor('transactions.sessions', { level }) : levelsText(level, data)
   return {
     ...found,
     check,
@@ -124,7 +125,7 @@ function searchVerdict(found: Verdict, level: IsolationLevel, data: Transactions
     sentence: answer === 'ok' ? textFor(found.sentence.key, values) : found.sentence,
     witness: {
       ...witness,
-      reasons: answer === 'illegal' ? [levelsText(level, data), ...witness.reasons] : witness.reasons,
+      reasons: answer === 'illegal' ? [levels, ...witness.reasons, ...sqlLevelText(data)] : witness.reasons,
       data: { ...data, search: witness.data },
     },
   }
@@ -212,6 +213,12 @@ function dataOf(
     (item) => byCycles.includes(item) || bySearch.some((weaker) => impliedLevels(item).has(weaker)),
   )
   const weakest = weakestOf(refuted)
+  const possible = strongestRemaining(
+    isolationLevels.filter(
+      (item) => checkedLevels.has(item) && !refuted.includes(item) && !isUndecidable(item, refuted),
+    ),
+    search,
+  )
   return {
     level,
     count: transactions.status.reduce((sum, status) => sum + (status === aborted ? 0 : 1), 0),
@@ -220,12 +227,20 @@ function dataOf(
     anomalies: Object.fromEntries(collector.kinds.map((item) => [item, collector.count(item)])),
     refuted: weakest,
     alsoRefuted: refuted.filter((item) => !weakest.includes(item)),
-    possible: strongestOf(
-      isolationLevels.filter(
-        (item) => checkedLevels.has(item) && !refuted.includes(item) && !isUndecidable(item, refuted),
-      ),
-    ),
+    possible,
   }
+}
+
+/** The strongest of these levels, without those that the order of the sessions rules out. */
+function strongestRemaining(levels: readonly IsolationLevel[], search: LevelSearch | null): IsolationLevel[] {
+  const strongest = strongestOf(levels)
+  const violated = strongest.find((level) => search?.violatesSessions(level))
+  return violated === undefined
+    ? strongest
+    : strongestRemaining(
+        levels.filter((level) => level !== violated),
+        search,
+      )
 }
 
 /**
@@ -237,17 +252,31 @@ function isUndecidable(level: IsolationLevel, refuted: readonly IsolationLevel[]
 }
 
 function illegalVerdict(
-  { collector }: Analysis,
+  analysis: Analysis,
   { operations }: RecordedHistory,
   violation: Anomaly,
   level: IsolationLevel,
   data: TransactionsData,
 ): Verdict {
-  const others = collector.kinds.filter((item) => item !== violation).map((item) => collector.example(item))
-  const example = collector.example(violation)
-  const cycleExample = example.cycle === undefined ? findMatchingCycle(example, others) : example
-  const main = { ...example, cycle: cycleExample?.cycle }
-  const index = (t: number): number => operations[t]!.index
+  const { collector } = analysis
+  const main = collector.example(violation)
+  const others = provenAnomalies(analysis).filter((item) => item !== violation)
+  const cycleKind =
+    main.cycle === undefined ? others.find((item) => provesSame(collector.example(item), main)) : undefined
+  const proof = cycleKind === undefined ? main : collector.example(cycleKind)
+  // Another anomaly is described only if it rules out a further level.
+  const shown = [violation, ...(cycleKind === undefined ? [] : [cycleKind])]
+  const described: AnomalyExample[] = []
+  for (const item of others) {
+    if (!isolationLevels.some((weaker) => isRefuted(weaker, [item]) && !isRefuted(weaker, shown))) continue
+    shown.push(item)
+    described.push(collector.example(item))
+  }
+  const unmentioned = others.filter((item) => !impliedAnomalies(shown).has(item))
+  const cited = [main, proof, ...described].flatMap(({ transactions, sources = [] }) => [
+    ...transactions,
+    ...sources,
+  ])
   return {
     check,
     answer: 'illegal',
@@ -255,19 +284,31 @@ function illegalVerdict(
     sentence: main.sentence,
     witness: {
       events: [],
-      operations: [...new Set([...main.transactions, ...(cycleExample?.transactions ?? [])].map(index))].sort(
-        (a, b) => a - b,
-      ),
+      operations: [...new Set(cited.map((t) => operations[t]!.index))].sort((a, b) => a - b),
       reasons: [
         levelsText(level, data),
         ...(main.reasons ?? []),
-        ...(main.cycle ?? []).map((edge) => edge.sentence),
-        ...others.filter((item) => item !== cycleExample).map((item) => item.sentence),
+        ...(proof.cycle ?? []).map((edge) => edge.sentence),
+        ...described.map((item) => item.sentence),
+        ...(unmentioned.length === 0
+          ? []
+          : [textFor('transactions.also', { anomalies: unmentioned.join(', ') })]),
+        ...sqlLevelText(data),
       ],
       data,
-      ...(main.cycle === undefined ? {} : { cycle: main.cycle }),
+      ...(proof.cycle === undefined ? {} : { cycle: proof.cycle }),
     },
   }
+}
+
+/** Names the strongest level of SQL databases that remains, if repeatable read does not. */
+function sqlLevelText({ refuted, alsoRefuted }: TransactionsData): CatalogueText[] {
+  const remains = (level: IsolationLevel): boolean => !refuted.includes(level) && !alsoRefuted.includes(level)
+  if (remains('repeatable-read') || !remains('read-uncommitted')) return []
+  if (remains('snapshot-isolation')) return [textFor('transactions.sql.snapshot-isolation')]
+  return [
+    textFor('transactions.sql', { name: remains('read-committed') ? 'READ COMMITTED' : 'READ UNCOMMITTED' }),
+  ]
 }
 
 function levelsText(
@@ -280,16 +321,10 @@ function levelsText(
   return textFor(alsoRefuted.length === 0 ? 'transactions.levels.strongest' : 'transactions.levels', values)
 }
 
-/** Returns a cycle over the same transactions, which proves this lost update. */
-function findMatchingCycle(
-  { transactions }: AnomalyExample,
-  others: readonly AnomalyExample[],
-): AnomalyExample | undefined {
-  const members = new Set(transactions)
-  return others.find(
-    (other) =>
-      other.cycle !== undefined &&
-      other.transactions.slice(0, other.cycle.length).every((item) => members.has(item)),
+/** Whether an example is a cycle over the transactions of another, such as a lost update. */
+function provesSame({ cycle, transactions }: AnomalyExample, other: AnomalyExample): boolean {
+  return (
+    cycle !== undefined && transactions.slice(0, cycle.length).every((t) => other.transactions.includes(t))
   )
 }
 

@@ -14,8 +14,10 @@ import type { TransactionWriters } from './writers.ts'
 /** The reason why one transaction precedes another, with the operations that imply it. */
 export interface EdgeReason {
   readonly sentence: CatalogueText
-  /** A third transaction that the inference depends on, or -1. */
-  readonly witness: number
+  /** The other transactions that the inference depends on. */
+  readonly witnesses: readonly number[]
+  /** For an anti-dependency, its key and the version that was read. */
+  readonly read?: { readonly key: number; readonly version: number }
 }
 
 export function kindOf(kind: number): CycleEdge['kind'] {
@@ -33,12 +35,12 @@ export function timeReason(
   kind: 'process' | 'realtime',
 ): EdgeReason {
   const names = { before: describer.transaction(from), after: describer.transaction(to) }
-  if (kind === 'process') return { sentence: textFor('transactions.edge.process', names), witness: -1 }
+  if (kind === 'process') return { sentence: textFor('transactions.edge.process', names), witnesses: [] }
   const returned = timeText(history.operations[from]!.return, history.clock)
   const called = timeText(history.operations[to]!.call, history.clock)
   return {
     sentence: textFor('transactions.edge.realtime', { ...names, time: returned, time2: called }),
-    witness: -1,
+    witnesses: [],
   }
 }
 
@@ -60,7 +62,7 @@ export function readReason(
         after: describer.transaction(to),
         ...values,
       }),
-      witness: -1,
+      witnesses: [],
     }
   }
   return failNoReason(from, to)
@@ -95,7 +97,7 @@ export function listReason(
         seen: describer.step(longest),
       }
       const messageKey = isSeen ? 'transactions.edge.ww.list' : 'transactions.edge.ww.unseen'
-      return { sentence: textFor(messageKey, { ...values, ...extraValues }), witness }
+      return { sentence: textFor(messageKey, { ...values, ...extraValues }), witnesses: [witness] }
     }
     for (let r = txns.first[from]!; r < txns.first[from + 1]!; r++) {
       if (txns.isWrite[r] === 1 || txns.key[r] !== k || txns.version[r] === unknownVersion) continue
@@ -105,7 +107,8 @@ export function listReason(
       if (isSeen ? next !== v : next !== unknownVersion) continue
       return {
         sentence: textFor('transactions.edge.rw.list', { ...values, seen: describer.step(r) }),
-        witness: isSeen ? txns.owner[order.longest[k]!]! : -1,
+        witnesses: isSeen ? [txns.owner[order.longest[k]!]!] : [],
+        read: { key: k, version: txns.version[r]! },
       }
     }
   }
@@ -182,7 +185,8 @@ export class RegisterReasons {
           ? {}
           : { first: describer.transaction(item), second: describer.transaction(other) }),
       }),
-      witness: [item, other].find((t) => t !== -1 && t !== from && t !== to) ?? -1,
+      witnesses: [item, other].filter((t) => t !== -1),
+      ...(kind === 'rw' && { read: { key, version: older } }),
     })
     switch (source) {
       case 'initial':

@@ -1,26 +1,32 @@
 import type { Json } from '../../base/json.ts'
 import { textFor } from '../../text/catalogue-text.ts'
-import type { AnomalyCollector } from './anomaly-collector.ts'
+import type { Anomaly } from './anomaly.ts'
+import type { AnomalyCollector, AnomalyExample } from './anomaly-collector.ts'
 import type { AnomalySearch } from './dirty-reads.ts'
 import { listOf } from './list-order.ts'
 import type { TransactionDescriber } from './transaction-describer.ts'
 import { committed, isSameValue, unknownVersion, type Transactions } from './transaction.ts'
-import type { TransactionWriters } from './writers.ts'
+import { registerWriters, type TransactionWriters } from './writers.ts'
 
-/** The value that a transaction must read from a key after its own steps: all of it, or a list's suffix. */
-interface Expected {
-  /** The last value read or written; null for a list whose prefix it does not know. */
-  base: { readonly value: Json } | null
-  /** The elements that it has appended since. */
-  readonly added: Json[]
+/** A transaction's earlier steps on one key. */
+interface OwnSteps {
+  /** Its last read; -1 if there is none, or if it has overwritten the register since. */
+  read: number
+  /** Its appends, or its last write to a register. */
+  writes: number[]
+  /** The elements that it has appended since that read. */
+  added: Json[]
 }
+
+type Inconsistency = Extract<Anomaly, 'missed-own-write' | 'non-repeatable-read' | 'internal'>
 
 /**
  * Finds internally inconsistent transactions: a read that differs from the transaction's own earlier read or write
  * of the key (axiom INT of Cerone, Bernardi and Gotsman 2015), or that sees its own later write. O(elements read by
  * transactions that touch a key twice).
  */
-export function findInternalAnomalies({ transactions, writers, describer, collector }: AnomalySearch): void {
+export function findInternalAnomalies(search: AnomalySearch): void {
+  const { transactions, writers, describer, collector } = search
   const { count, status, first, key } = transactions
   const touched = new Int32Array(transactions.keys.length).fill(-1)
   for (let t = 0; t < count; t++) {
@@ -31,58 +37,92 @@ export function findInternalAnomalies({ transactions, writers, describer, collec
       touched[key[s]!] = t
     }
     if (!isRepeated) continue
-    findInconsistentRead(transactions, t, describer, collector)
+    findInconsistentReads(search, t)
     findFutureRead(transactions, writers, t, describer, collector)
   }
 }
 
-function findInconsistentRead(
-  txns: Transactions,
-  t: number,
-  describer: TransactionDescriber,
-  collector: AnomalyCollector,
-): void {
-  const expected = new Map<number, Expected>()
+/** Reports each kind at most once. The first inconsistent read of any kind also counts as `internal`. */
+function findInconsistentReads(search: AnomalySearch, t: number): void {
+  const { transactions: txns, collector } = search
+  const byKey = new Map<number, OwnSteps>()
+  let reported: Inconsistency[] = []
   for (let s = txns.first[t]!; s < txns.first[t + 1]!; s++) {
     const k = txns.key[s]!
-    const value = txns.value[s]!
-    const previous = expected.get(k)
+    const own = byKey.get(k) ?? byKey.set(k, { read: -1, writes: [], added: [] }).get(k)!
     if (txns.isWrite[s] === 1 && !txns.isList) {
-      expected.set(k, { base: { value }, added: [] })
+      own.read = -1
+      own.writes = [s]
     } else if (txns.isWrite[s] === 1) {
-      if (previous === undefined) expected.set(k, { base: null, added: [value] })
-      else previous.added.push(value)
+      own.writes.push(s)
+      own.added.push(txns.value[s]!)
     } else if (txns.version[s] !== unknownVersion) {
-      if (previous !== undefined && !isAsExpected(value, previous, txns.isList)) {
-        return collector.addWithSize('internal', 1, () => ({
-          sentence: textFor('transactions.internal', {
-            transaction: describer.transaction(t),
-            key: describer.key(k),
-            seen: describer.value(value),
-            expected: expectedText(previous, txns.isList, describer),
-          }),
-          transactions: [t],
-        }))
+      const found = findInconsistency(search, s, own)
+      if (found !== null) {
+        const [kind, describe] = found
+        const kinds = [...new Set<Inconsistency>([kind, 'internal'])].filter(
+          (item) => !reported.includes(item),
+        )
+        for (const item of kinds) collector.addWithSize(item, 1, describe)
+        reported = [...reported, ...kinds]
       }
-      expected.set(k, { base: { value }, added: [] })
+      own.read = s
+      own.added = []
     }
   }
 }
 
-function isAsExpected(seen: Json, { base, added }: Expected, isList: boolean): boolean {
-  if (!isList) return isSameValue(seen, base!.value)
-  const list = listOf(seen)
+function findInconsistency(
+  { transactions: txns, writers, describer }: AnomalySearch,
+  s: number,
+  { read, writes, added }: OwnSteps,
+): [Inconsistency, () => AnomalyExample] | null {
+  const seen = txns.value[s]!
+  const list = txns.isList ? listOf(seen) : []
   const start = list.length - added.length
-  if (start < 0 || !added.every((element, i) => isSameValue(list[start + i]!, element))) return false
-  if (base === null) return true
-  const before = listOf(base.value)
-  return before.length === start && before.every((element, i) => isSameValue(list[i]!, element))
+  const endsWithAdded = start >= 0 && isSameList(list.slice(start), added)
+  const isRepeated =
+    read === -1 ||
+    (txns.isList
+      ? isSameList(list.slice(0, start), listOf(txns.value[read]!))
+      : isSameValue(seen, txns.value[read]!))
+  const isWritten = (write: number): boolean =>
+    (txns.isList ? list : [seen]).some((value) => isSameValue(value, txns.value[write]!))
+  // A list that is as expected has the transaction's appends, so it need not be searched for them.
+  const missed =
+    txns.isList && endsWithAdded && isRepeated ? undefined : writes.find((write) => !isWritten(write))
+  if (missed === undefined && endsWithAdded && (isRepeated || (!txns.isList && writes.length > 0)))
+    return null
+  const t = txns.owner[s]!
+  const example = (key: string, values: () => { readonly [name: string]: string }) => (): AnomalyExample => ({
+    sentence: textFor(key, {
+      transaction: describer.transaction(t),
+      key: describer.key(txns.key[s]!),
+      seen: describer.step(s),
+      ...values(),
+    }),
+    transactions: [t],
+    sources: registerWriters(txns, writers, read === -1 ? [s] : [read, s]),
+  })
+  if (missed !== undefined) {
+    const values = () => ({ f: txns.isList ? 'append' : 'write', value: describer.step(missed) })
+    return ['missed-own-write', example('transactions.missed-own-write', values)]
+  }
+  if (endsWithAdded)
+    return [
+      'non-repeatable-read',
+      example('transactions.non-repeatable-read', () => ({ before: describer.step(read) })),
+    ]
+  const appended = [...added]
+  const expected = (): string =>
+    read === -1
+      ? describer.value(appended).replace('[', '[… ')
+      : describer.value([...listOf(txns.value[read]!), ...appended])
+  return ['internal', example('transactions.internal', () => ({ expected: expected() }))]
 }
 
-function expectedText({ base, added }: Expected, isList: boolean, describer: TransactionDescriber): string {
-  if (!isList) return describer.value(base!.value)
-  if (base !== null) return describer.value([...listOf(base.value), ...added])
-  return describer.value(added).replace('[', '[… ')
+function isSameList(a: readonly Json[], b: readonly Json[]): boolean {
+  return a.length === b.length && a.every((element, i) => isSameValue(element, b[i]!))
 }
 
 function findFutureRead(

@@ -19,7 +19,7 @@ interface LevelRule {
 const levels = {
   'read-uncommitted': {
     implies: [],
-    forbids: ['G0', 'duplicate-elements', 'cyclic-versions'],
+    forbids: ['G0', 'duplicate-elements', 'cyclic-versions', 'missed-own-write'],
   },
   'read-committed': { implies: ['read-uncommitted'], forbids: ['G1a', 'G1b', 'G1c'] },
   'cursor-stability': { implies: ['read-committed'], forbids: ['lost-update'] },
@@ -34,7 +34,10 @@ const levels = {
   causal: { implies: ['read-atomic'], forbids: [] },
   prefix: { implies: ['causal'], forbids: [] },
   'parallel-snapshot-isolation': { implies: ['causal', 'update-atomic'], forbids: [] },
-  'repeatable-read': { implies: ['cursor-stability', 'monotonic-atomic-view'], forbids: ['G2-item'] },
+  'repeatable-read': {
+    implies: ['cursor-stability', 'monotonic-atomic-view'],
+    forbids: ['G2-item', 'non-repeatable-read'],
+  },
   'snapshot-isolation': {
     implies: ['forward-consistent-view', 'monotonic-snapshot-read', 'parallel-snapshot-isolation', 'prefix'],
     forbids: ['G-nonadjacent'],

@@ -40,6 +40,21 @@ const sessionHistorySearches: Searches = {
 }
 
 /**
+ * Whether the level's definition includes the order of each session (Biswas and Enea 2019). Snapshot isolation and
+ * serializability do not (Adya 1999), so they imply only the rest of such a level; they have `strong-session` variants.
+ */
+export function keepsSessionOrder(level: IsolationLevel): boolean {
+  return level === 'read-atomic' || level === 'causal' || level === 'prefix'
+}
+
+/** The search that decides a level, under whichever option it was requested; undefined if there is none. */
+export function searchFor(level: IsolationLevel, order: RecordedHistory['order']): Searches[IsolationLevel] {
+  return (order === 'session' || keepsSessionOrder(level) ? sessionHistorySearches : timedHistorySearches)[
+    level
+  ]
+}
+
+/**
  * Decides isolation levels over registers by search, because cycle detection covers only the versions that could be
  * ordered. A result that implies weaker or stronger levels is reused for them.
  */
@@ -72,10 +87,28 @@ export class LevelSearch {
     return this.#impliedVerdict(level) ?? this.#verdicts.get(level) ?? null
   }
 
+  /** Like `decide`, and with the order of the sessions if the level's definition includes it. */
+  decideRequested(level: IsolationLevel): Verdict | null {
+    return this.#withSessions(level, this.#input.budget) ?? this.decide(level)
+  }
+
+  violatesSessions(level: IsolationLevel): boolean {
+    return this.#withSessions(level, this.#otherLevelsBudget())?.answer === 'illegal'
+  }
+
+  #withSessions(level: IsolationLevel, budget: CheckBudget): Verdict | null {
+    if (!keepsSessionOrder(level) || this.#input.history.order === 'session') return null
+    return isolationChecks[level]!({ ...this.#input, budget, constraint: 'sessions' })
+  }
+
+  #otherLevelsBudget(): CheckBudget {
+    return this.#input.budget.child(otherLevelsSteps + this.#input.history.operations.length)
+  }
+
   /** Returns the violated levels, searching only as far as needed to find the strongest ones that may hold. */
   findViolated(levels: readonly IsolationLevel[]): IsolationLevel[] {
     const decided = new Set<IsolationLevel>()
-    const budget = this.#input.budget.child(otherLevelsSteps + this.#input.history.operations.length)
+    const budget = this.#otherLevelsBudget()
     let possible = levels
     for (;;) {
       const next = strongestOf(possible).find((candidate) => !decided.has(candidate))

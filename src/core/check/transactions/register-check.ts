@@ -3,8 +3,10 @@ import { canonicalJson } from '../../base/canonical-json.ts'
 import type { RecordedHistory } from '../../history/recorded-history.ts'
 import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryCheck, HistoryCheckInput } from '../history/history-check.ts'
-import { LevelSearch } from './level-search.ts'
-import { stepsOf } from './transaction.ts'
+import { isolationChecks } from '../isolation/isolation-checks.ts'
+import type { IsolationLevel } from './isolation-level.ts'
+import { LevelSearch, searchFor } from './level-search.ts'
+import { isSameValue, stepsOf } from './transaction.ts'
 import { checkTransactions } from './check-transactions.ts'
 
 /**
@@ -22,6 +24,30 @@ export const registerCheck: HistoryCheck = (input) => {
   const isRuledOut =
     assumed === null || checkRegisters({ ...input, history: assumed }, true).answer === 'illegal'
   return isRuledOut ? checkRegisters(input, true) : verdict
+}
+
+/**
+ * The check that is named after a level. It gives the same answer as `registerCheck` at that level, and is quicker
+ * where the level holds, since it neither names anomalies nor tries other levels.
+ */
+export function levelCheck(level: IsolationLevel): HistoryCheck {
+  return (input) => {
+    const [name, constraint] = searchFor(level, input.history.order) ?? []
+    const searched = name === undefined ? null : isolationChecks[name]!({ ...input, constraint: constraint! })
+    if (searched?.answer === 'ok' && hasDependency(input.history)) return searched
+    const verdict = registerCheck({ ...input, extraOptions: { level } })
+    return searched?.answer === verdict.answer ? searched : { ...verdict, check: level }
+  }
+}
+
+/** Whether a transaction read a value from another. Without that, `registerCheck` may find no evidence for `ok`. */
+function hasDependency({ operations, initial }: RecordedHistory): boolean {
+  return operations.some((op) => {
+    const steps = op.outcome === 'ok' && op.outputKnown ? stepsOf(op) : []
+    const isOwn = (value: Json): boolean =>
+      steps.some((step) => step[0] !== 'r' && isSameValue(step[2], value))
+    return steps.some(([f, , value]) => f === 'r' && !isSameValue(value, initial) && !isOwn(value))
+  })
 }
 
 function checkRegisters(input: HistoryCheckInput, isInitialKnown: boolean): Verdict {

@@ -44,9 +44,14 @@ export class TransactionDescriber {
   }
 
   value(value: Json): string {
-    if (!Array.isArray(value)) return canonicalJson(value)
-    const list = listOf(value)
-    const shown = list.slice(-elementsMax).map((element) => canonicalJson(element))
-    return `[${list.length > elementsMax ? '… ' : ''}${shown.join(' ')}]`
+    return listText(value)
   }
+}
+
+/** Formats a register's value, or a list. */
+export function listText(value: Json): string {
+  if (!Array.isArray(value)) return canonicalJson(value)
+  const list = listOf(value)
+  const shown = list.slice(-elementsMax).map((element) => canonicalJson(element))
+  return `[${list.length > elementsMax ? '… ' : ''}${shown.join(' ')}]`
 }

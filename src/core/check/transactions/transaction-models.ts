@@ -1,7 +1,8 @@
 import type { HistoryCheck, HistoryModel } from '../history/history-check.ts'
 import { isolationChecks } from '../isolation/isolation-checks.ts'
 import { anyShape } from '../objects/operation-shape.ts'
-import { registerCheck } from './register-check.ts'
+import { isolationLevel } from './isolation-level.ts'
+import { levelCheck, registerCheck } from './register-check.ts'
 import { withReplyCheck } from './reply-mismatch.ts'
 import { validateTransaction } from './transaction.ts'
 import { checkTransactions } from './check-transactions.ts'
@@ -17,11 +18,18 @@ export const listAppendModel: HistoryModel = {
   validateOperation: withReplyCheck((operation) => validateTransaction('list', operation)),
 }
 
+const namedChecks = Object.fromEntries(
+  Object.entries(isolationChecks).map(([name, check]) => {
+    const level = isolationLevel(name)
+    return [name, level === null ? check : levelCheck(level)]
+  }),
+)
+
 /** Transactions over registers, each value of a key written once. */
 export const rwRegisterModel: HistoryModel = {
   id: 'rw-register',
   initialShape: anyShape,
-  checks: { transactions: registerCheck, ...isolationChecks },
+  checks: { transactions: registerCheck, ...namedChecks },
   onRequest: Object.keys(isolationChecks),
   validateOperation: withReplyCheck((operation) => validateTransaction('register', operation)),
 }

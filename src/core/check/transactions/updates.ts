@@ -2,7 +2,7 @@ import { textFor } from '../../text/catalogue-text.ts'
 import type { AnomalySearch } from './dirty-reads.ts'
 import type { ListOrder } from './list-order.ts'
 import { aborted, committed, initialVersion, unknownVersion } from './transaction.ts'
-import { multipleWriters } from './writers.ts'
+import { multipleWriters, registerWriters } from './writers.ts'
 
 /**
  * Finds versions that two committed transactions both read and then overwrote (Adya 1999, section 4.3.1; found without
@@ -42,6 +42,7 @@ export function findLostUpdates({ transactions, writers, describer, collector }:
             seen: describer.step(r),
           }),
           transactions: [other, t],
+          sources: registerWriters(transactions, writers, [r]),
         }))
     }
   }

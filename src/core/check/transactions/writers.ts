@@ -59,3 +59,12 @@ export function seenVersions({ status, owner, isWrite, version, versionKey }: Tr
   }
   return seen
 }
+
+/** Returns the transactions that wrote what these steps read from registers. A list has too many writers to cite. */
+export function registerWriters(
+  { isList, version }: Transactions,
+  { writerOf }: TransactionWriters,
+  steps: readonly number[],
+): number[] {
+  return isList ? [] : steps.map((s) => writerOf[version[s]!] ?? noWriter).filter((t) => t >= 0)
+}

@@ -11,6 +11,10 @@ import { findingOf, undecided, type Finding } from '../../model/finding.ts'
 
 type Kind = 'low' | 'high' | 'apart'
 
+/** The kind of a read that is too low, by what the last reads show. */
+const missingKinds = { stale: 'stale-read', lost: 'lost-write', 'stale-or-lost': 'wrong-count' } as const
+type Missing = keyof typeof missingKinds
+
 /** Above this many reachable sums, a final read is no longer matched against them. */
 const sumsMax = 20_000
 /** The most additions that are spent on the wording of one finding. */
@@ -20,10 +24,12 @@ const additionsMax = 200_000
  * Checks that every read lies between the sum definitely added when it began and the sum possibly added when it ended;
  * amounts may be negative. A read that began after all updates must equal the acknowledged ones plus a subset of the
  * indeterminate ones (Jepsen's `counter`, Maelstrom's `pn-counter`). `shouldCheck` selects the reads to check.
+ * With `mayLag`, a read that some of the updates explain is skipped, since the others may still arrive.
  */
 export function checkCounterHistory(
-  { operations, initial, formatTime, budget }: WorkloadInput,
+  { operations, initial, formatTime, isSettled, budget }: WorkloadInput,
   shouldCheck: (read: RecordedOperation) => boolean = () => true,
+  { mayLag = false } = {},
 ): CheckResult | null {
   const findings = new FindingCollector<Kind>(['low', 'high', 'apart'])
   let [acknowledged, checked] = [0, 0]
@@ -32,18 +38,22 @@ export function checkCounterHistory(
     if (!Number.isSafeInteger(updates.sizes))
       return unknownResult(undecided('unsupported', 'counter.too-large', { sizes: updates.sizes }))
     acknowledged += updates.acknowledged
-    const checkedReads = counterOperations.filter((op) => isCompletedRead(op) && shouldCheck(op))
+    const checkedReads = counterOperations.filter(
+      (op) => isCompletedRead(op) && shouldCheck(op) && !(mayLag && updates.mayBePartialSum(op)),
+    )
     checked += checkedReads.length
     const final = new Set(finalReadsOf(counterOperations))
     // Increments are lost only if they are still missing at the end; otherwise a low read was stale.
     const last = checkedReads.filter(
       (read, position) => final.has(read) || position === checkedReads.length - 1,
     )
-    const isLost = last.every((read) => valueRead(read) < updates.bounds(read).low)
+    const isMissingAtEnd = last.every((read) => valueRead(read) < updates.bounds(read).low)
+    const isProved = finalReadsOf(counterOperations, { mayTie: true }).some(isSettled)
+    const missing: Missing = !isMissingAtEnd ? 'stale' : isProved ? 'lost' : 'stale-or-lost'
     let sums: ReadonlySet<number> | null | undefined
     for (const read of checkedReads) {
       if (!budget.spend()) return null
-      const isOutOfBounds = reportIfOutOfBounds(findings, { key: name, isLost }, read, updates, formatTime)
+      const isOutOfBounds = reportIfOutOfBounds(findings, { key: name, missing }, read, updates, formatTime)
       if (isOutOfBounds || !final.has(read)) continue
       if (sums === undefined) sums = updates.sums(budget)
       if (sums !== null && !sums.has(valueRead(read)))
@@ -72,7 +82,7 @@ function amountOf(operation: RecordedOperation): number {
 /** Reports the read if it is out of bounds, and returns whether it was. */
 function reportIfOutOfBounds(
   findings: FindingCollector<Kind>,
-  { key, isLost }: { key: string; isLost: boolean },
+  { key, missing }: { key: string; missing: Missing },
   read: RecordedOperation,
   updates: CounterUpdates,
   formatTime: WorkloadInput['formatTime'],
@@ -95,10 +105,7 @@ function reportIfOutOfBounds(
     if (updates.isSubsetSum(read) === false) return findingOf('wrong-count', 'counter.no-subset', observed)
     // A decrement that was applied twice looks like a missing increment.
     if (updates.mayFollowDecrement(read)) return findingOf('wrong-count', 'counter.below', observed)
-    const missed = { ...values, time: formatTime(read.call) }
-    return isLost
-      ? findingOf('lost-write', 'counter.lost', missed)
-      : findingOf('stale-read', 'counter.stale', missed)
+    return findingOf(missingKinds[missing], `counter.${missing}`, { ...values, time: formatTime(read.call) })
   }
   findings.add(kind, () => ({
     ...describe(),
@@ -182,6 +189,14 @@ class CounterUpdates {
 
   mayFollowDecrement(read: RecordedOperation): boolean {
     return this.#decrements.calledBy(read.return) < 0
+  }
+
+  /** False if no subset of the updates invoked by the end of a read can give its value. */
+  mayBePartialSum(read: RecordedOperation): boolean {
+    const change = valueRead(read) - this.#initial
+    const isInRange =
+      change >= this.#decrements.calledBy(read.return) && change <= this.#increments.calledBy(read.return)
+    return isInRange && this.isSubsetSum(read) !== false
   }
 
   /** Whether a subset of the updates invoked by the end of a read gives its value; null if there are too many. */

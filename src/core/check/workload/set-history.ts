@@ -4,6 +4,7 @@ import type { Json } from '../../base/json.ts'
 import type { RecordedOperation } from '../../history/recorded-history.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { FindingCollector, type CheckFinding, type CheckResult } from '../finding-collector.ts'
+import { finalReadsOf } from './final-reads.ts'
 import { quantiles } from './quantiles.ts'
 import { setElements, type SetElements } from './set-elements.ts'
 import type { WorkloadInput } from './workload-check.ts'
@@ -21,6 +22,7 @@ type Kind = 'lost' | 'unexpected' | 'gone' | 'duplicate' | 'stale'
 
 const violationKinds = {
   lost: 'lost-write',
+  'stale-or-lost': 'missing-element',
   stale: 'stale-read',
   gone: 'non-monotonic-read',
   flickered: 'non-monotonic-read',
@@ -33,6 +35,9 @@ interface SetTotals {
   readonly findings: FindingCollector<Kind>
   readonly examples: { readonly [K in 'lost' | 'stale' | 'unexpected']: string[] }
   readonly latencies: number[]
+  /** The acknowledged additions that the last read lacks. */
+  readonly missing: RecordedOperation[]
+  readonly staleReads: RecordedOperation[]
   acknowledged: number
   recovered: number
   stable: number
@@ -49,7 +54,7 @@ const examplesMax = 10
  * one. (Jepsen's `set-full`, jepsen.checker, with its names; linear in the reads' size.)
  */
 export function checkSetHistory(
-  { operations, initial, formatTime, toRecordedTime, budget }: WorkloadInput,
+  { operations, initial, formatTime, toRecordedTime, isSettled, locate, budget }: WorkloadInput,
   { mayBeStale, mayBeUnread }: SetCheckOptions,
 ): CheckResult | null {
   const kinds: Kind[] = ['lost', 'unexpected', 'gone', 'duplicate']
@@ -57,6 +62,8 @@ export function checkSetHistory(
     findings: new FindingCollector(mayBeStale ? kinds : [...kinds, 'stale']),
     examples: { lost: [], stale: [], unexpected: [] },
     latencies: [],
+    missing: [],
+    staleReads: [],
     acknowledged: 0,
     recovered: 0,
     stable: 0,
@@ -66,13 +73,20 @@ export function checkSetHistory(
   for (const { name, operations: setOperations } of workloadObjects(operations, 'workload.the-set')) {
     const elements = setElements(setOperations, initial, budget)
     if (elements === null || !budget.spend(Math.ceil(elements.ids.size / 100))) return null
-    new SetChecker(name, elements, { formatTime, toRecordedTime }, totals).check()
+    const finalReads = finalReadsOf(setOperations, { mayTie: true }).filter(isSettled)
+    new SetChecker(name, elements, finalReads, { formatTime, toRecordedTime }, totals).check()
   }
   const isUnread = totals.reads === 0 && totals.acknowledged > 0 && !mayBeUnread
-  return totals.findings.toResult(
+  const result = totals.findings.toResult(
     isUnread ? unreadResult : { answer: 'ok', sentence: okText(totals) },
     dataOf(totals),
   )
+  if (result.answer !== 'illegal') return result
+  const places = [
+    ...locate('writes', () => totals.missing),
+    ...(mayBeStale ? [] : locate('reads', () => totals.staleReads)),
+  ]
+  return { ...result, witness: { ...result.witness, reasons: [...places, ...result.witness.reasons] } }
 }
 
 const unreadResult = { ...undecided('incomplete-history', 'set.unread') } as const
@@ -112,6 +126,7 @@ function dataOf({
 class SetChecker {
   readonly #key: string
   readonly #elements: SetElements
+  readonly #finalReads: readonly RecordedOperation[]
   readonly #formatTime: (time: number) => string
   readonly #toRecordedTime: (time: number) => number
   readonly #totals: SetTotals
@@ -119,11 +134,13 @@ class SetChecker {
   constructor(
     key: string,
     elements: SetElements,
+    finalReads: readonly RecordedOperation[],
     { formatTime, toRecordedTime }: Pick<WorkloadInput, 'formatTime' | 'toRecordedTime'>,
     totals: SetTotals,
   ) {
     this.#key = key
     this.#elements = elements
+    this.#finalReads = finalReads
     this.#formatTime = formatTime
     this.#toRecordedTime = toRecordedTime
     this.#totals = totals
@@ -203,13 +220,26 @@ class SetChecker {
     const isKnownByAdder = proof === addition
     this.#addExample(isLost ? 'lost' : 'stale', id)
     if (isLost) {
-      const kind = isKnownByAdder ? 'lost' : 'gone'
-      totals.findings.add(kind, () => this.#finding(kind, id, values, [proof, read]))
+      if (addition.outcome === 'ok') totals.missing.push(addition)
+      totals.findings.add(isKnownByAdder ? 'lost' : 'gone', () => {
+        const name = !isKnownByAdder ? 'gone' : this.#isLossProved(containingReads) ? 'lost' : 'stale-or-lost'
+        return this.#finding(name, id, values, [addition, proof, read])
+      })
       return
     }
     const messageName = isKnownByAdder ? 'stale' : 'flickered'
-    totals.findings.add('stale', () => this.#finding(messageName, id, values, [proof, read]))
+    totals.staleReads.push(read)
+    totals.findings.add('stale', () => this.#finding(messageName, id, values, [addition, proof, read]))
     this.#recordStable(this.#toRecordedTime(read.call) - this.#toRecordedTime(proof.return))
+  }
+
+  /** Whether there is a final read, and none on another node shows the element. */
+  #isLossProved(containingReads: Int32Array): boolean {
+    const { reads } = this.#elements
+    const lastNode = reads.at(-1)!.node
+    const isElsewhere = (read: RecordedOperation): boolean =>
+      read.node !== lastNode && this.#finalReads.includes(read)
+    return this.#finalReads.length > 0 && !containingReads.some((position) => isElsewhere(reads[position]!))
   }
 
   #recordStable(latency: number): void {

@@ -5,6 +5,8 @@ import { checkInfoOf } from '../../model/check-table.ts'
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import { limitReached } from '../limit-messages.ts'
+import { anomalyLocator, type LocateAnomalies } from '../anomaly-places.ts'
+import { FaultPeriods } from '../fault-periods.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import type { HistoryCheck } from '../history/history-check.ts'
 import { validateHistory } from '../linearizable/validate-history.ts'
@@ -25,6 +27,9 @@ export interface WorkloadInput {
    * process's ties.
    */
   readonly toRecordedTime: (time: number) => number
+  /** Whether a read may count as final: it is marked so or, if none is, no recorded fault was in force. */
+  readonly isSettled: (read: RecordedOperation) => boolean
+  readonly locate: LocateAnomalies
   readonly budget: CheckBudget
 }
 
@@ -80,7 +85,7 @@ function checkWithTies(
     verdict.answer === 'illegal' ? null : ProcessTies.of(history.operations, ({ process }) => process)
   if (ties === null || budget.stopped !== null) return verdict
   const checkRetimed = ({ operations, toRecordedTime }: Retimed<RecordedOperation>): Verdict =>
-    runChecker(check, checker, { ...history, operations }, budget, toRecordedTime)
+    runChecker(check, checker, history, budget, { operations, toRecordedTime })
   const isStrongerOk = !ties.isExact && checkRetimed(ties.stronger()).answer === 'ok'
   if (isStrongerOk && verdict.answer === 'ok') return verdict
   for (const timing of ties.weaker()) {
@@ -101,14 +106,20 @@ function runChecker(
   checker: WorkloadChecker,
   history: RecordedHistory,
   budget: CheckBudget,
-  recorded = (time: number): number => time,
+  retimed: Retimed<RecordedOperation> = { operations: history.operations, toRecordedTime: (time) => time },
 ): Verdict {
-  const { operations, initial, clock } = history
+  const { initial, clock } = history
+  const { operations, toRecordedTime: recorded } = retimed
+  const periods = new FaultPeriods(history)
+  const hasMarks = operations.some(({ isFinal }) => isFinal)
   const input = {
     operations: operations.map((op) => (op.outcome === 'info' ? { ...op, return: Infinity } : op)),
     initial,
     formatTime: (time: number) => timeText(recorded(time), clock),
     toRecordedTime: recorded,
+    isSettled: ({ isFinal, call }: RecordedOperation) =>
+      hasMarks ? isFinal === true : !periods.isFaulty(recorded(call)),
+    locate: history.order === 'realtime' ? anomalyLocator(history) : () => [],
     budget,
   }
   const result = budget.spend(Math.ceil(operations.length / 100)) ? checker(input) : null

@@ -91,7 +91,10 @@ function chooseKey(key: string): void {
             @pointerenter="highlight(operation.index)"
             @pointerleave="highlight()"
           >
-            <th scope="row" class="mono">{{ operation.process }}</th>
+            <th scope="row" class="mono">
+              {{ operation.process }}
+              <span v-if="operation.node !== undefined" class="node soft">→ {{ operation.node }}</span>
+            </th>
             <td class="mono">
               <button class="go mono" type="button" @click="view.focus(operation.index)">
                 {{ operationText(operation) }}
@@ -194,6 +197,12 @@ function chooseKey(key: string): void {
 .grid-table td {
   padding: 3px 8px;
   vertical-align: baseline;
+}
+
+.node {
+  display: block;
+  font-weight: normal;
+  white-space: nowrap;
 }
 
 .blocked {

@@ -90,7 +90,6 @@ describe('the linearizability checker reports', () => {
       'c2 wrote 2: invoked at 0.020 s, acknowledged at 0.030 s.',
       'c3 read 1: invoked at 0.040 s, returned at 0.050 s.',
       'Once x held 2, only another write could restore 1, and it was written only once.',
-      'The longest linearizable prefix has length 3 and leaves 2 in x; no order lets c3 observe 1, as it did by 0.050 s.',
     ])
     expect(verdict.witness).toMatchObject({ order: [0, 1, 2], blocked: 3 })
     expect(verdict.witness.data).toEqual({ key: 'x', keysRefuted: ['x'], isMinimal: true })
@@ -115,7 +114,7 @@ describe('the linearizability checker reports', () => {
       'Lost write: the write of 1 to x was acknowledged to c1 at 0.010 s, but is missing from the read by c2 invoked at 0.020 s, which still returned null.',
     )
     expect(witness.operations).toEqual([0, 1])
-    expect(english(witness.reasons.at(-2)!)).toBe('Once x held 1, null was never written again.')
+    expect(english(witness.reasons.at(-1)!)).toBe('Once x held 1, null was never written again.')
   })
 
   it('a read of a value that was never written', () => {
@@ -152,7 +151,7 @@ describe('the linearizability checker reports', () => {
     expect(english(sentence)).toBe(
       'c2 and c3 both succeeded in a compare-and-set from 1 on x, although it held that value only once.',
     )
-    expect(witness.operations).toEqual([1, 2])
+    expect(witness.operations).toEqual([0, 1, 2])
   })
 
   it('a read of a value that a compare-and-set had replaced', () => {
@@ -166,7 +165,7 @@ describe('the linearizability checker reports', () => {
     expect(english(sentence)).toBe(
       'Non-monotonic read: c4 read 1 from x at 0.030 s, after c3 had read the newer 2 by 0.020 s.',
     )
-    expect(witness.operations).toEqual([2, 3])
+    expect(witness).toMatchObject({ operations: [0, 1, 2, 3], data: { core: [2, 3], sources: [0, 1] } })
   })
 
   it('a compare-and-set that failed although the value matched throughout', () => {
@@ -192,8 +191,9 @@ describe('the linearizability checker reports', () => {
         .read('c5', 3, 110, 120)
         .read('c6', 4, 110, 120),
     )
-    expect(english(sentence)).toBe('No order of these 4 operations on x explains all their results.')
-    expect(witness.reasons.map(english).join()).toContain('removing any one leaves a valid order')
+    expect(english(sentence)).toBe('No order of these 6 operations on x explains all their results.')
+    // The two writes are listed only as the sources of the values 1 and 2.
+    expect(witness.reasons.map(english).join()).not.toContain('removing any one leaves a valid order')
   })
 
   it('a stale read of a repeatedly written value, and why a pending compare-and-set cannot explain it', () => {
@@ -208,13 +208,17 @@ describe('the linearizability checker reports', () => {
       .read('c3', 1, 250, 260)
     const { sentence, witness } = verdictOf(script)
     expect(english(sentence)).toBe(
-      'c3 observed 1 in x at 0.250 s or later, although c1 had established 2 by 0.240 s and no write of 1 can have taken effect in between.',
+      'c3 observed 1 in x at 0.250 s or later, although c1 had written 2 by 0.240 s and no write of 1 can have taken effect in between.',
     )
-    expect(witness).toMatchObject({ operations: [24, 25], blocked: 25, data: { isMinimal: true } })
-    expect(witness.reasons.map(english).slice(2)).toEqual([
-      'Whatever x held at 0.230 s, and whichever later operations took effect, no order of these 2 operations respects real time and explains their results; removing any one leaves a valid order.',
-      'The longest linearizable prefix has length 22 and leaves 2 in x; no order lets c3 observe 1, as it did by 0.260 s.',
-      'The compare-and-set from 9 to 1 by c5 cannot precede c3: x holds 2, not 9.',
+    expect(witness).toMatchObject({
+      operations: [19, 21, 24, 25],
+      blocked: 25,
+      data: { core: [24, 25], isMinimal: true },
+    })
+    expect(witness.reasons.map(english).slice(4)).toEqual([
+      'Whichever other operations took effect, no order of these 4 respects real time and explains their results.',
+      'No order lets c3 observe 1 in x, as it did by 0.260 s. Until then a valid order exists: it has 22 operations and leaves 2.',
+      'After that order, the compare-and-set from 9 to 1 by c5 cannot take effect before the operation of c3: x holds 2, not 9.',
     ])
   })
 
@@ -228,7 +232,7 @@ describe('the linearizability checker reports', () => {
         .read('c3', 1, 50, 60),
     )
     expect(answer).toBe('illegal')
-    expect(witness.operations).toEqual([2, 3, 4])
+    expect(witness.operations).toEqual([0, 1, 2, 3, 4])
   })
 
   it('a set read that misses an acknowledged addition', () => {

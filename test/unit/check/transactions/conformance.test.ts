@@ -20,12 +20,15 @@ import { readTransactions, type TransactionCheck } from './transaction-file.ts'
  * `none`: the source reports a version cycle, but an exhaustive comparison of all committed transactions finds none.
  * `fuzzy`: a transaction read two values of a key. The source looks only at the first read, although this violates
  * repeatable read (Adya 1999, section 3.3).
+ * `own-write`: a transaction missed its own append. The source allows that at read uncommitted; here no level does.
  */
-const differences: { readonly [file: string]: 'tie' | 'none' | 'fuzzy' } = {
+const differences: { readonly [file: string]: 'tie' | 'none' | 'fuzzy' | 'own-write' } = {
   'txn/ellemut-ssi-40-4c-seed2-swap.jsonl': 'tie',
   'txn/ellesim-prefix-40-4c-seed4.jsonl': 'tie',
   'txn/ellemut-si-200-5c-seed12-rw-failedwrite.jsonl': 'none',
   'txn/ellemut-ssi-200-5c-seed14-rw-stale.jsonl': 'fuzzy',
+  'txn/ellemut-ssi-40-4c-seed2-empty.jsonl': 'own-write',
+  'txn/ellemut-ssi-40-4c-seed2-lost.jsonl': 'own-write',
 }
 
 /**
@@ -80,7 +83,10 @@ function expectAgreement(
     const isRefutedElsewhere = checks.some(
       (other) => other.valid === false && String(other.models) === String(check.models),
     )
-    if (!isRefutedElsewhere && difference !== 'fuzzy') expect(forbiddenFound, message).toEqual([])
+    const unexpected = forbiddenFound.filter(
+      (name) => difference !== 'own-write' || name !== 'missed-own-write',
+    )
+    if (!isRefutedElsewhere && difference !== 'fuzzy') expect(unexpected, message).toEqual([])
     return
   }
   // A source that names no anomaly may have needed an order search, which is a separate check.

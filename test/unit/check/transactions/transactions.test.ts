@@ -35,6 +35,7 @@ describe('the transaction checker', () => {
       'So strict-serializable does not hold. Ruled out: repeatable-read, and all stronger levels. Still possible: strong-snapshot-isolation.',
       'T0 (p0) read x as [], without the 2 that T1 (p1) appended, so T0 (p0) precedes T1 (p1).',
       'T1 (p1) read y as [], without the 1 that T0 (p0) appended, so T1 (p1) precedes T0 (p0).',
+      expect.stringMatching('PostgreSQL’s REPEATABLE READ is snapshot isolation'),
     ])
     expect(verdict.witness.cycle!.map(({ from, to, kind }) => [from, to, kind])).toEqual([
       [0, 1, 'rw'],
@@ -53,6 +54,7 @@ describe('the transaction checker', () => {
       expect.stringMatching('Ruled out: cursor-stability, update-atomic'),
       'T1 (p1) read x as [], without the 1 that T0 (p0) appended, so T1 (p1) precedes T0 (p0).',
       'T0 (p0) appended 1 to x and T1 (p1) appended 2 next, as T2 (p2) observed in [1 2], so T0 (p0) precedes T1 (p1).',
+      'Of SQL’s levels, READ COMMITTED is the strongest that is not ruled out.',
     ])
     expect(verdict.witness.cycle).toHaveLength(2)
     expect(verdict.witness.operations).toEqual([0, 1, 2])
@@ -76,7 +78,7 @@ describe('the transaction checker', () => {
     })
     expect(verdictLines(checkHistory(transactionHistory('list-append', stale, 'session')))).toEqual([
       'ok',
-      'No violation of strong-session-serializable: 3 transactions with 2 dependencies, no anomaly and no cycle.',
+      'No violation of strong-session-serializable: 3 transactions with 2 dependencies, and no anomaly that this level forbids.',
     ])
     const sameSession = ['p0 append x 1', 'p0 r x []', 'p2 r x [1]']
     expect(

@@ -38,10 +38,10 @@ describe('the set-full check', () => {
   it('treats an element as present once any read has returned it', () => {
     const open = new HistoryBuilder().open('p0', 'add', 1, 0).ok('p1', 'read', null, [1], 2, 3)
     expect(checkSet(open.ok('p2', 'read', null, [], 4, 5))).toBe(
-      'illegal [1 2]: 1 vanished from the set: p1 had read it by entry 3, but p2 no longer found it at entry 4.',
+      'illegal [0 1 2]: 1 vanished from the set: p1 had read it by entry 3, but p2 no longer found it at entry 4.',
     )
     expect(checkSet(open.ok('p2', 'read', null, [1], 6, 7), 'fresh')).toBe(
-      'illegal [1 2]: Non-monotonic read: p2 read the set at entry 4 without 1, which p1 had already read by entry 3.',
+      'illegal [0 1 2]: Non-monotonic read: p2 read the set at entry 4 without 1, which p1 had already read by entry 3.',
     )
   })
 

@@ -1,0 +1,111 @@
+/**
+ * Divides a history into periods by the records of its nemesis. Only a partition whose record lists the links that it
+ * cut is interpreted. Other records are quoted, because a name such as `start` begins a fault in one test and ends it
+ * in another.
+ */
+import { countWhile } from '../base/count-while.ts'
+import type { Json } from '../base/json.ts'
+import type { FaultRecord, RecordedHistory } from '../history/recorded-history.ts'
+import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import { timeText } from './time-text.ts'
+
+/** Jepsen's description of a partition: for each node, the nodes whose messages it drops. */
+type Grudge = { readonly [node: string]: readonly Json[] }
+
+interface Partition {
+  readonly grudge: Grudge
+  readonly start: FaultRecord
+  /** Infinity if no record ends it. */
+  until: number
+}
+
+const valueLengthMax = 40
+
+export class FaultPeriods {
+  readonly #records: readonly FaultRecord[]
+  readonly #clock: RecordedHistory['clock']
+  /** Per record, the partition that is in force after it. */
+  readonly #partitions: (Partition | null)[] = []
+
+  constructor({ faults = [], clock }: RecordedHistory) {
+    this.#records = faults
+    this.#clock = clock
+    let open: Partition | null = null
+    for (const record of faults) {
+      const grudge = grudgeOf(record.value)
+      if (open !== null && !repeats(record, open.start) && (grudge !== null || mayEnd(record, open.start))) {
+        open.until = Math.min(open.until, record.call)
+        open = null
+      }
+      if (grudge !== null) open ??= { grudge, start: record, until: Infinity }
+      this.#partitions.push(open)
+    }
+  }
+
+  /** Whether the records show that a fault was in force at this time. */
+  isFaulty(time: number): boolean {
+    const position = this.#positionAt(time)
+    return position >= 0 && (this.#partitions[position] !== null || time < this.#records[position]!.return)
+  }
+
+  /** Returns a clause that says when, among the faults, something happened on a node; null if there are no records. */
+  describe(time: number, node: string | undefined): CatalogueText | null {
+    const position = this.#positionAt(time)
+    const [last, next] = [this.#records[position], this.#records[position + 1]]
+    if (last === undefined) return next === undefined ? null : textFor('place.before', this.#quote(next))
+    const partition = this.#partitions[position]!
+    const others = partition === null || node === undefined ? [] : cutOffFrom(node, partition.grudge)
+    if (partition !== null && others.length > 0) {
+      const { start, until } = partition
+      const cut = { node: node!, others: others.join(', '), time: this.#format(start.return) }
+      return until === Infinity
+        ? textFor('place.cutOffSince', cut)
+        : textFor('place.cutOff', { ...cut, time2: this.#format(until) })
+    }
+    if (time < last.return)
+      return textFor('place.during', { ...this.#quote(last), time2: this.#format(last.return) })
+    if (next === undefined) return textFor('place.after', this.#quote(last))
+    const { record, time: time2 } = this.#quote(next)
+    return textFor('place.between', { ...this.#quote(last), next: record, time2 })
+  }
+
+  #positionAt(time: number): number {
+    return countWhile(this.#records, ({ call }) => call <= time) - 1
+  }
+
+  #quote({ f, value, call }: FaultRecord): { record: string; time: string } {
+    const text = typeof value === 'string' ? value : JSON.stringify(value)
+    const isShown = value !== null && text !== '' && text.length <= valueLengthMax
+    return { record: isShown ? `${f} ${text}` : f, time: this.#format(call) }
+  }
+
+  #format(time: number): string {
+    return timeText(time, this.#clock)
+  }
+}
+
+/** Jepsen completes the start of a partition with `[:isolated grudge]`. */
+function grudgeOf(value: Json): Grudge | null {
+  const [tag, grudge = null] = Array.isArray(value) ? (value as readonly Json[]) : []
+  if (tag !== 'isolated' || grudge === null || typeof grudge !== 'object' || Array.isArray(grudge))
+    return null
+  return Object.values(grudge).every(Array.isArray) ? (grudge as Grudge) : null
+}
+
+/** The nodes with which this one can exchange messages in neither direction. */
+function cutOffFrom(node: string, grudge: Grudge): string[] {
+  const droppedBy = (name: string): string[] => (Object.hasOwn(grudge, name) ? grudge[name]!.map(String) : [])
+  return droppedBy(node)
+    .filter((other) => droppedBy(other).includes(node))
+    .sort()
+}
+
+function repeats(record: FaultRecord, start: FaultRecord): boolean {
+  return record.f === start.f && JSON.stringify(record.value) === JSON.stringify(start.value)
+}
+
+/** `start-x` is ended by `stop-x`, and not by `stop-y`. A partition of any name is ended by healing the network. */
+function mayEnd({ f, value }: FaultRecord, start: FaultRecord): boolean {
+  const stop = start.f.replace('start', 'stop')
+  return value === 'network-healed' || f === stop || f === 'stop' || /^(?:heal|stop-partition)/.test(f)
+}

@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest'
+import { prng } from '../../../../src/core/base/prng.ts'
+import { checkRecordedHistory } from '../../../../src/core/check/history/check-history.ts'
+import { rwRegisterModel } from '../../../../src/core/check/transactions/transaction-models.ts'
+import type { RecordedHistory } from '../../../../src/core/history/recorded-history.ts'
+import { breadth } from '../../../soak.ts'
+import { transactionHistory } from './transaction-history.ts'
+
+const levels = ['read-committed', 'read-atomic', 'causal', 'prefix', 'snapshot-isolation', 'serializable']
+
+/** The answers of `--level` and of `--check`. */
+function answers(history: RecordedHistory, level: string): string[] {
+  return [{ level }, { checks: [level] }].map(
+    (options) => checkRecordedHistory(history, rwRegisterModel, options)[0]!.answer,
+  )
+}
+
+test.each(levels)('missing one’s own write violates %s, as a level and as a check', (level) => {
+  expect(answers(transactionHistory('rw-register', ['p0 w x 1 r x null']), level)).toEqual([
+    'illegal',
+    'illegal',
+  ])
+})
+
+test.each([
+  ['read-committed', 'ok'],
+  ['read-atomic', 'illegal'],
+])('a non-repeatable read at %s is %s', (level, answer) => {
+  const history = transactionHistory('rw-register', ['p0 r x null r x 1 @ 0 3', 'p1 w x 1 @ 1 2'])
+  expect(answers(history, level)).toEqual([answer, answer])
+})
+
+test.each([
+  ['causal', 'illegal'],
+  ['serializable', 'ok'],
+])('missing an earlier transaction of one’s own session at %s is %s', (level, answer) => {
+  expect(answers(transactionHistory('rw-register', ['p0 w x 1', 'p0 r x null']), level)).toEqual([
+    answer,
+    answer,
+  ])
+})
+
+test('a level and the check of its name agree on random histories, and with the levels said to be possible', () => {
+  const seen = new Set<string>()
+  for (let seed = 1; seed <= breadth(300, 2_000); seed++) {
+    const random = prng(seed, 'named levels')
+    const written = { x: [] as number[], y: [] as number[] }
+    const transactions = Array.from({ length: random.integer(2, 4) }, (_, t) =>
+      Array.from({ length: random.integer(1, 3) }, (__, s) => {
+        const [key, value] = [random.pick(['x', 'y'] as const), random.chance(0.1) ? 1 : 10 * t + s + 1]
+        if (random.chance(0.5)) return () => `r ${key} ${random.pick([null, ...written[key]])}`
+        written[key].push(value)
+        return () => `w ${key} ${value}`
+      }),
+    )
+    const lines = transactions.map(
+      (steps) => `p${random.integer(0, 2)} ${steps.map((step) => step()).join(' ')}`,
+    )
+    const history = transactionHistory(
+      'rw-register',
+      lines,
+      random.pick(['realtime', 'session', 'completions']),
+    )
+    const { data } = checkRecordedHistory(history, rwRegisterModel)[0]!.witness
+    for (const level of levels) {
+      const [byLevel, byCheck] = answers(history, level)
+      const message = `${level}, ${history.order}: ${lines.join('; ')}`
+      expect(byCheck, message).toBe(byLevel)
+      if (byLevel === 'illegal')
+        expect((data as { possible: string[] }).possible, message).not.toContain(level)
+      seen.add(`${level} ${byLevel}`)
+    }
+  }
+  expect([...seen]).toEqual(
+    expect.arrayContaining(levels.flatMap((level) => [`${level} ok`, `${level} illegal`])),
+  )
+})
