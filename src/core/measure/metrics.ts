@@ -94,6 +94,8 @@ const table = {
     ...serviceMetric('ms', ({ longestOutageMs }) => longestOutageMs),
     jsonKey: 'longestOutageMs',
     campaignKey: 'longestOutageMs',
+    labKey: 'longestOutageMs',
+    labDefault: 0,
   },
   disruptions: serviceMetric('count', ({ disruptions }) => disruptions.length),
   recovery: { ...serviceMetric('ms', recoveryMsMax), jsonKey: 'recoveryMs', campaignKey: 'recoveryMs' },

@@ -87,7 +87,7 @@ test('A new leader of a shard is a leader change', () => {
   const leaderships = []
   const { measures } = checkExperiment(experimentFile('shard-leader'), {
     onEvent: ({ kind, note, timeUs }) =>
-      kind === 'noted' && /\.(shardLeader|coordinator)$/.test(note.role) && leaderships.push(timeUs),
+      kind === 'noted' && /\.(shardLeader|coordinator)$/.test(String(note.role)) && leaderships.push(timeUs),
   })
   const afterStartup = leaderships.filter((timeUs) => timeUs > 3e6).length
   expect(afterStartup).toBeGreaterThan(0)

@@ -77,7 +77,8 @@ describe('Data', () => {
     const { result, run: checked } = await outputOf(preset('github-failover'))
     const acknowledged = checked.history.filter(({ outcome }) => outcome === 'ok')
     const lastRead = (key: string) =>
-      acknowledged.findLast(({ operation }) => operation.f === 'read-set' && operation.key === key).value
+      acknowledged.findLast(({ operation }) => operation.f === 'read-set' && operation.key === key)
+        .value as number[]
     const lost = acknowledged.filter(
       ({ operation: { f, key, element } }) => f === 'add' && !lastRead(key).includes(element),
     )
