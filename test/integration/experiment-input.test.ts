@@ -16,7 +16,7 @@ test.each(['run', 'campaign'])('%s refuses a misspelled message type and names t
 
 test('run lists an intervention with its matches, after --set has repaired its type', async () => {
   const args = ['run', file('misspelt-message'), '--set', 'deeds[0].next.type=AppendEntries']
-  expect((await faultline(...args)).out).toMatch(/AppendEntries .* is dropped \(1 match\)/)
+  expect((await faultline(...args, '--verbose')).out).toMatch(/AppendEntries .* is dropped \(1 match\)/)
   expect(await faultlineJson(...args, '--json')).toMatchObject({ interventions: [{ atMs: 0, matches: 1 }] })
 })
 
@@ -29,7 +29,7 @@ test.each(['unsafe=true', 'config.checkQuorum=true'])('--set %s repairs a refuse
 test('the storm, run and moment commands print no message key or placeholder', async () => {
   const [experiment, run] = ['storm.json', 'members.faultline'].map((name) => join(scratchFolder(), name))
   const storm = await faultline('storm', 'primary-backup', '900047', '--disks', '--out', experiment!)
-  const rerun = await faultline('run', experiment!)
+  const rerun = await faultline('run', experiment!, '--verbose')
   for (const { out } of [storm, rerun])
     expect(out).toMatch(/n\d was declared dead before it acknowledged view \d/)
   const bank = await faultline('storm', 'sharded-commit', '900007')

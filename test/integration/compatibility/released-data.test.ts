@@ -24,11 +24,12 @@ import {
 /** A larger set of the first two releases, in the same layout. It is not part of a clone. */
 const fullSet = fileURLToPath(new URL('../../../../shared/released', import.meta.url))
 
+const redefinedIn040 = ['availability', 'recoveryMs', 'outages', 'longestOutageMs']
 /** The measures of campaigns whose definition has changed since each release. */
 const redefinedSince: Record<string, readonly string[]> = {
-  [secondRelease]: ['availability', 'recoveryMs'],
-  '28ac5f2d': ['recoveryMs'],
-  '001e295a': [],
+  [secondRelease]: redefinedIn040,
+  '28ac5f2d': redefinedIn040,
+  '001e295a': redefinedIn040,
 }
 
 describe.each(releases)('the fixtures of release %s', (release) =>

@@ -6,6 +6,7 @@ import { formatText } from '../../../src/core/text/format.ts'
 import { withSettings } from '../../../src/host/campaigns/setting.ts'
 import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
 import { allPairs, threeSites, withSites } from './site-fixtures.ts'
+import type { CatalogueText } from '../../../src/core/text/catalogue-text.ts'
 import type { TraceEvent } from '../../../src/core/trace/event.ts'
 import type { Experiment } from '../../../src/core/experiment/experiment.ts'
 import type { UserError } from '../../../src/contract/user-error.ts'
@@ -89,7 +90,7 @@ describe('faults', () => {
     const served = events.filter(({ outcome, timeUs }) => outcome === 'ok' && timeUs > 4.1e6 && timeUs < 9e6)
     expect(served).toEqual([])
     expect(measures.disruptions.map(({ cause }) => cause)).toContain('no-quorum')
-    const [{ sentence }] = summary().moments
+    const { sentence } = summary().moments[0] as { sentence: CatalogueText }
     expect(formatSummaryLine(sentence, 'en')).toBe(`Site ${name} is lost, with n1 and n2.`)
     expect(formatSummaryLine(sentence, 'zh-CN')).toContain(`站点 ${name}`)
   })

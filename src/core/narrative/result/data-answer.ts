@@ -93,7 +93,9 @@ function damageOf(
   })
   if (anomaly === 'lost-write' || anomaly === 'lost-message') return described('lost')
   if (lostKeys.length > 0) return damage('lost', 'lostKeys', lostKeys.length, textFor('data.lostKeys.detail'))
-  if (unreadKeys.length > 0 && (measures?.damage?.unrepaired ?? 0) > 0)
+  // While a fault lasts, it may be what keeps the reads from succeeding.
+  const isHealed = measures?.faults.every(({ untilUs }) => untilUs !== null) === true
+  if (unreadKeys.length > 0 && isHealed && (measures.damage?.unrepaired ?? 0) > 0)
     return damage('lost', 'unreadable', unreadKeys.length, textFor('data.unreadable.detail'))
   if (violation === null) return null
   if (anomaly === 'stale-read' && staleReads) return damage('wrong', 'stale', staleReads)
