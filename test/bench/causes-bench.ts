@@ -4,7 +4,7 @@ import type { Figure } from './figure.ts'
 /** These seeds are disjoint from those of the tests, which start at 0. */
 const seeds = Array.from({ length: 320 }, (_, i) => 100_000 + i)
 
-/** Measures how often a disruption blames exactly a minimal set of faults, judged under perturbed timing. */
+/** Measures how often a disruption blames exactly a minimal set of faults under perturbed timing. */
 export async function causesBench(report: (figure: Figure) => void): Promise<void> {
   const findings: CauseFinding[] = []
   for (const seed of seeds) findings.push(...(await tryCauses(overlappingFaults(seed))))

@@ -1,5 +1,5 @@
 /**
- * Judges the blame for disruptions by running every subset of the faults under slightly different message delays. A subset
+ * Checks the blame for disruptions by running every subset of the faults under slightly different message delays. A subset
  * suffices if it keeps half of the client time that was missed in a disruption's period.
  */
 import { prng } from '../../src/core/base/prng.ts'

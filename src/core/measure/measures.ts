@@ -55,7 +55,7 @@ export interface Measures {
   readonly stalls: readonly Downtime[]
   /** In order of start. Empty if `availability` is null. */
   readonly disruptions: readonly Disruption[]
-  /** The blame for lost or wrong data. Omitted if the data was not harmed, or if no re-run was asked for. */
+  /** The blame for lost or wrong data. Omitted if the data was not damaged, or if no re-run was asked for. */
   readonly dataBlame?: Blame<DataRemainder>
   /** The blame for `impact`. Its `missed` are those of the whole re-run, or 0 if all lie in start-up. Omitted likewise. */
   readonly serviceBlame?: Blame<ServiceRemainder>

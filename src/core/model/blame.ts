@@ -1,4 +1,4 @@
-/** Which faults caused a disruption or harmed the data. docs/metrics.md has the definitions. */
+/** Which faults caused a disruption or damaged the data. docs/metrics.md has the definitions. */
 
 /**
  * Why blame is only inferred. `not-reproduced`: a re-run with all faults did not show the effect again, or a node threw.
@@ -18,7 +18,7 @@ export interface Blame<Remainder> {
   readonly reason?: InferenceReason
   /** `rerun`: the result of leaving out a single fault, for each fault for which that was tried. */
   readonly without?: readonly ({ readonly fault: string } & Remainder)[]
-  /** `rerun`: set if re-runs with other message delays and timeouts confirm none of the sets. */
+  /** `rerun`: set if re-runs with other message delays confirm none of the sets. */
   readonly dependsOnTiming?: true
 }
 
@@ -30,9 +30,9 @@ export interface ServiceRemainder {
   readonly missed: number
 }
 
-/** What a re-run leaves of the harm to the data. */
+/** What a re-run leaves of the damage to the data. */
 export interface DataRemainder {
-  /** The count in the re-run's answer about the data: 0 without such harm, and the run's own count if it counts something else. */
+  /** The count in the re-run's answer about the data: 0 without such damage, and the run's own count if it counts something else. */
   readonly count: number
 }
 

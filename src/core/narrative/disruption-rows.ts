@@ -183,7 +183,7 @@ function endingOf(disruption: Disruption, { faults }: Measures): CatalogueText {
     return textFor('disruption.ending.leader.later', { nodes: ending.node, ...since })
   if ('node' in ending) return textFor(`disruption.ending.${ending.kind}`, { nodes: ending.node })
   if (ending.kind !== 'served' || own.length === 0) return textFor(`disruption.ending.${ending.kind}`)
-  return since === undefined
-    ? textFor('disruption.ending.early', { count: own.length })
+  return since === undefined || ended.length < own.length
+    ? textFor(`disruption.ending.early${ended.length > 0 ? '.some' : ''}`, { count: own.length })
     : textFor('disruption.ending.later', since)
 }

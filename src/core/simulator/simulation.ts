@@ -187,8 +187,13 @@ export class Simulation {
 
   /** Reseeds future network delays, timeouts and disk behaviour. Events that are already scheduled are unchanged. */
   reseed(seed: number): void {
-    this.#networkPrng = prng(seed, 'network')
+    this.reseedNetwork(seed)
     for (const [id, node] of this.#nodes) node.random = streamsOf(id, seed)
+  }
+
+  /** Reseeds only future network delays and losses. */
+  reseedNetwork(seed: number): void {
+    this.#networkPrng = prng(seed, 'network')
   }
 
   get nowUs(): number {

@@ -20,13 +20,13 @@ export async function withBlame<Run extends RunAssessment & { readonly experimen
   const answerOf = (assessment: RunAssessment) =>
     dataAnswer({ ...assessment, experiment, narratedEvents: [] })
   const own = answerOf(run)
-  const harms = own.state === 'lost' ? ['lost'] : ['lost', 'wrong']
+  const states = own.state === 'lost' ? ['lost'] : ['lost', 'wrong']
   const measures = await blameByRerun(experiment, run, {
     isRepeatable: driverCapabilities[experiment.driver].isDeterministic && !isResumed,
-    harmOf(assessment) {
+    damageOf(assessment) {
       const { state, count, lead } = answerOf(assessment)
       // Only counts of the same thing can be compared.
-      return harms.includes(state) ? Math.max(1, lead.key === own.lead.key ? count : own.count) : 0
+      return states.includes(state) ? Math.max(1, lead.key === own.lead.key ? count : own.count) : 0
     },
     async shouldStop() {
       await yieldToEventLoop()

@@ -21,16 +21,16 @@ it.each([
   expect(await minimalSets(ids(4), [], containsOneOf(sets))).toEqual(sets)
 })
 
-it('a planted set is found among many faults, whatever is suspected', async () => {
+it('a hidden set is found among many faults, whatever is suspected', async () => {
   for (let seed = 1; seed <= 50; seed++) {
-    const random = prng(seed, 'planted set')
+    const random = prng(seed, 'hidden set')
     const faults = ids(random.integer(5, 200))
     const sample = (): string[] => {
       const chosen = random.shuffle(faults).slice(0, random.integer(1, 4))
       return faults.filter((fault) => chosen.includes(fault))
     }
-    const planted = sample()
-    expect(await minimalSets(faults, sample(), containsOneOf([planted]))).toEqual([planted])
+    const hidden = sample()
+    expect(await minimalSets(faults, sample(), containsOneOf([hidden]))).toEqual([hidden])
   }
 })
 

@@ -119,7 +119,7 @@ describe('blame is inferred, with the reason,', () => {
   })
 
   it('if the re-runs exceed their budget', async () => {
-    const options = { isRepeatable: true, harmOf: () => 0, eventsMax: 100 }
+    const options = { isRepeatable: true, damageOf: () => 0, eventsMax: 100 }
     const { disruptions } = await blameByRerun(experiment, checkExperiment(experiment), options)
     expect(disruptions[0]!.blame).toEqual({ method: 'inferred', sets: [['f1']], reason: 'over-budget' })
   })

@@ -33,7 +33,10 @@ describe('the keys of a disruption', () => {
       ],
     })
     // Accounts are assigned to n2, n3 and n4 round-robin.
-    expect(disruptions.at(-1)).toMatchObject({ affects: 'keys', subjects: ['a2', 'a5'] })
+    expect(disruptions.find(({ cause }) => cause === 'owner-down')).toMatchObject({
+      affects: 'keys',
+      subjects: ['a2', 'a5'],
+    })
   })
 })
 

@@ -61,7 +61,11 @@ const attemptsBeforeFinalReads: count.Count = (run) =>
   })
 
 export const lessons: { readonly [preset: string]: Lesson } = {
-  'cloudflare-broken-link': ['messagesLost', messagesLost, /n1 had unseated the leader n3.* dropped # messages/],
+  'cloudflare-broken-link': [
+    'messagesLost',
+    messagesLost,
+    /n1 had unseated the leader n3.* dropped # messages/,
+  ],
   'consensus-lock-paused-holder': [
     'fencedRequests',
     count.noteCount('fenced'),

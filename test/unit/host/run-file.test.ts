@@ -56,7 +56,9 @@ describe('a run file', () => {
       database.run("UPDATE meta SET value = ? WHERE name = 'contentHash'", contentHash(database))
       database.close()
       const { measures, verdicts } = readRunFile(path)
-      expect(measures).toEqual(offset === 0 ? { ...run.measures, leaderChanges: 99 } : run.measures)
+      expect(measures).toEqual(
+        offset === 0 ? { ...run.measures, leaderChanges: 99 } : measureRun(run.experiment, run.events),
+      )
       expect(verdicts).toEqual(run.verdicts)
     },
   )

@@ -1,4 +1,4 @@
-/** Blames each disruption, and any harm to the data, on the minimal sets of faults that reproduce it. */
+/** Blames each disruption, and any damage to the data, on the minimal sets of faults that reproduce it. */
 import { lengthUs, overlapUs } from '../../measure/availability/spans.ts'
 import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { recoveriesOf } from '../../measure/recovery.ts'
@@ -8,19 +8,16 @@ import { linkConditions } from '../../model/link-condition.ts'
 import { withTargetsPinned } from '../all-faults.ts'
 import type { Experiment } from '../experiment.ts'
 import type { RunAssessment } from '../run-checker.ts'
-import { dataEffect, disruptionEffect, serviceEffect, type DataHarm, type Effect } from './effects.ts'
+import { dataEffect, disruptionEffect, serviceEffect, type DataDamage, type Effect } from './effects.ts'
 import { enumeratedMax, minimalSets } from './minimal-sets.ts'
 import { Reruns, RerunUnavailable, type RerunOptions } from './reruns.ts'
 import { restated } from './restatement.ts'
 
 export interface BlameOptions extends RerunOptions {
-  readonly harmOf: DataHarm
+  readonly damageOf: DataDamage
   /** False if the experiment does not repeat the run, so that all blame stays inferred. */
   readonly isRepeatable: boolean
 }
-
-/** A re-run reproduces an effect with at least this share of its size under all faults. */
-const shareMin = 1 / 2
 
 /** The faults of a run. */
 interface Schedule {
@@ -37,8 +34,8 @@ export async function blameByRerun(
 ): Promise<Measures> {
   const { measures } = assessment
   const { faults, disruptions, impact } = measures
-  const isHarmed = options.harmOf(assessment) > 0
-  if (!isHarmed && impact === null && disruptions.length === 0) return measures
+  const isDamaged = options.damageOf(assessment) > 0
+  if (!isDamaged && impact === null && disruptions.length === 0) return measures
   const pinned = withTargetsPinned(experiment, faults)
   const conditions = new Set(linkConditions(pinned))
   const background = new Set(
@@ -48,7 +45,7 @@ export async function blameByRerun(
   const reruns = new Reruns(pinned, measures.deadlineMs, options)
   const blameOf = <R>(effect: Effect<R>): Promise<Blame<R>> =>
     options.isRepeatable ? search(effect, schedule) : Promise.resolve(inferred(effect, 'not-simulated'))
-  const dataBlame = isHarmed && (await blameOf(dataEffect(measures, options.harmOf, reruns)))
+  const dataBlame = isDamaged && (await blameOf(dataEffect(measures, options.damageOf, reruns)))
   const serviceBlame = impact !== null && (await blameOf(serviceEffect(measures, reruns)))
   const blamed = new Map<Disruption, Disruption>()
   for (const item of disruptions.toSorted((a, b) => lengthUs(b) - lengthUs(a))) {
@@ -70,6 +67,7 @@ export async function blameByRerun(
 
 async function search<R>(effect: Effect<R>, { faults, background }: Schedule): Promise<Blame<R>> {
   if (faults.length === 0) return { method: 'rerun', sets: [[]] }
+  const { shareMin = 1 / 2 } = effect
   const all = faults.map(({ fault }) => fault)
   const earlier = faults.filter(({ fromUs }) => fromUs < effect.untilUs)
   /** Null if all faults together do not reproduce the effect. */
@@ -101,7 +99,10 @@ async function search<R>(effect: Effect<R>, { faults, background }: Schedule): P
       without.push({ fault, ...(await effect.remainder({ faults: all.filter((id) => id !== fault) })) })
     if (blamesNetwork || events.length < 2 || events.length > enumeratedMax) return blame
     const perturbed = await setsAmong(background, events[0]!.fromUs)
-    const robust = sets.filter((own) => perturbed?.some((set) => String(set) === String(own)) ?? true)
+    // If the effect vanishes under other timing, a fault may be in a set only because it moves the others' timing.
+    const robust = sets.filter(
+      (own) => perturbed?.some((set) => String(set) === String(own)) ?? own.length < 2,
+    )
     return robust.length > 0 ? { ...blame, sets: robust } : { ...blame, dependsOnTiming: true }
   } catch (error) {
     if (!(error instanceof RerunUnavailable)) throw error

@@ -17,16 +17,18 @@ export interface Effect<Remainder> {
   readonly untilUs: number
   /** Its size in a re-run; 0 if it does not occur. */
   size(variant: Variant): Promise<number>
+  /** A re-run reproduces it with at least this share of its size under all faults. Default: half. */
+  readonly shareMin?: number
   remainder(variant: Variant): Promise<Remainder>
 }
 
-/** Returns the size of the harm to the data in a run; 0 if there is none. */
-export type DataHarm = (assessment: RunAssessment) => number
+/** Returns the size of the damage to the data in a run; 0 if there is none. */
+export type DataDamage = (assessment: RunAssessment) => number
 
 type Subject = Span & Pick<Disruption, 'affects' | 'subjects'>
 
-export function dataEffect(measures: Measures, harmOf: DataHarm, reruns: Reruns): Effect<DataRemainder> {
-  const size = async (variant: Variant): Promise<number> => harmOf(await reruns.assessment(variant))
+export function dataEffect(measures: Measures, damageOf: DataDamage, reruns: Reruns): Effect<DataRemainder> {
+  const size = async (variant: Variant): Promise<number> => damageOf(await reruns.assessment(variant))
   return {
     suspects: dataSuspects(measures),
     untilUs: Infinity,
@@ -71,6 +73,11 @@ export function serviceEffect(measures: Measures, reruns: Reruns): Effect<Servic
   const subject = { ...period, affects, subjects: clients } as const
   return {
     ...missedTime(subject, (request) => isOfClass(request, subject), measures.deadlineMs, reruns),
+    ...(kind === 'outage' && {
+      size: async (variant: Variant) => longestOutageUs((await reruns.service(variant)).measures(), impact),
+    }),
+    // Over a whole run, the effects of separate faults add up, and half of them would explain too little.
+    ...(isWholeRun && { shareMin: 3 / 4 }),
     suspects: mainDisruption(measures)?.faults ?? [],
     async remainder(variant) {
       const rerun = (await reruns.service(variant)).measures()

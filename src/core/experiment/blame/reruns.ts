@@ -26,7 +26,7 @@ export interface RerunOptions {
 export interface Variant {
   /** The ids of the faults to keep, in order. */
   readonly faults: readonly string[]
-  /** From this time on, message delays and timeouts are drawn from another seed. */
+  /** From this time on, message delays and losses are drawn from another seed. */
   readonly perturbedFromUs?: number | undefined
 }
 
@@ -134,7 +134,7 @@ export class Reruns {
     do {
       if ((this.#eventsLeft -= cost) < 0) throw new RerunUnavailable('over-budget')
       if (simulation.nextAtUs < reseedUs) continue
-      simulation.reseed(this.#experiment.seed + 1)
+      simulation.reseedNetwork(this.#experiment.seed + 1)
       reseedUs = Infinity
     } while (simulation.step())
   }

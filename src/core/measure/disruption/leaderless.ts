@@ -78,15 +78,15 @@ function describe(period: Interregnum, needs: readonly Need[], history: ClusterH
           start.impairments.filter(({ isTotal }) => isTotal),
           (remaining) => checkNeeds(needs, remaining, before!.roles).unmet !== null,
         )
-  const fate = oldLeader === null ? null : fateOf(oldLeader, causes.length > 0, start, history)
-  const isDeposed = fate?.leaderWas === 'deposed'
+  const loss = oldLeader === null ? null : lossOfLeader(oldLeader, causes.length > 0, start, history)
+  const isDeposed = loss?.leaderWas === 'deposed'
   const isAwaited = oldLeader !== null && successor === oldLeader && !isDeposed
   const isStuck = !isReplaced && (lengthUs(period) > model.recoveryUs || isAwaited)
   // A leader that steps down may have been replaced by a node that has stopped since.
   const isNamed = oldLeader !== null && !(isStuck && isDeposed)
   const evidence: DisruptionEvidence = {
     nodes: isNamed ? [oldLeader] : [],
-    ...(isNamed && fate),
+    ...(isNamed && loss),
     ...(successor !== null && !isBack && { successor, leaderlessUs: lengthUs(period) }),
   }
   const cause = isStuck ? 'stuck-leader' : 'failover'
@@ -99,7 +99,7 @@ function describe(period: Interregnum, needs: readonly Need[], history: ClusterH
   }
 }
 
-function fateOf(
+function lossOfLeader(
   leader: NodeId,
   isImpaired: boolean,
   state: ClusterState,

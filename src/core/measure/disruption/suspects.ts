@@ -11,7 +11,7 @@ export function mainDisruption({ disruptions, impact }: Measures): Disruption | 
   return overlapping.sort((a, b) => overlapUs(b, impact) - overlapUs(a, impact))[0]
 }
 
-/** Harm to the data shows only long after its cause, so a fault is suspected only if no other had an effect. */
+/** Damage to the data shows only long after its cause, so a fault is suspected only if no other had an effect. */
 export function dataSuspects(measures: Measures): string[] {
   const events = measures.faults.filter((report) => report.inert !== true && !isBackground(report, measures))
   return events.length === 1 ? [events[0]!.fault] : []

@@ -1,4 +1,4 @@
-/** Answers "Why?" from the blame for the data or, if that was not harmed, for the service. */
+/** Answers "Why?" from the blame for the data or, if that was not damaged, for the service. */
 import type { FaultReport, Measures } from '../../measure/measures.ts'
 import { dataSuspects, mainDisruption } from '../../measure/disruption/suspects.ts'
 import { inferredBlame, type Blame, type DataRemainder, type ServiceRemainder } from '../../model/blame.ts'
@@ -11,7 +11,7 @@ import type { Result, WhyAnswer } from './result.ts'
 import { seconds } from './service-answer.ts'
 
 /** The catalogue's name for what a re-run leaves, and its values. */
-type Outcome = { readonly name: string; readonly values?: CatalogueText['values'] }
+type Outcome = { readonly name: string; readonly values?: CatalogueText['values']; readonly isGone?: true }
 
 /** The kinds of fault that have a noun of their own in the catalogue. */
 const namedKinds = [
@@ -35,7 +35,7 @@ export function whyAnswer(
   if (measures === null) return answer('unknown', textFor('why.unknown'))
   if (data.state === 'lost' || data.state === 'wrong') {
     const outcomeOf = ({ count }: DataRemainder): Outcome => {
-      if (count === 0) return { name: `${data.state}.none` }
+      if (count === 0) return { name: `${data.state}.none`, isGone: true }
       return count < data.count
         ? { name: 'fewer', values: { count, total: data.count } }
         : { name: data.state }
@@ -54,9 +54,11 @@ export function whyAnswer(
   const isOutage = service.state === 'outage' || service.state === 'paused'
   const outcomeOf = ({ outageUs, missed }: ServiceRemainder): Outcome => {
     if (!isOutage)
-      return missed === 0 ? { name: 'missed.none' } : { name: 'missed', values: { count: missed } }
+      return missed === 0
+        ? { name: 'missed.none', isGone: true }
+        : { name: 'missed', values: { count: missed } }
     if (outageUs > 0) return { name: 'outage', values: { time: seconds(outageUs) } }
-    return { name: missed === 0 ? 'outage.none' : 'outage.notThen' }
+    return { name: missed === 0 ? 'outage.none' : 'outage.notThen', isGone: true }
   }
   const main = mainDisruption(measures)
   const why = explain(measures.serviceBlame ?? inferredBlame(main?.faults ?? []), outcomeOf, measures)
@@ -94,12 +96,14 @@ function explain<R>(blame: Blame<R>, outcomeOf: (remainder: R) => Outcome, measu
   if (blame.dependsOnTiming)
     return { ...answer('unknown', textFor('why.unknown'), textFor('why.timing')), effects }
   if (count === 0) {
-    const detail = textFor('why.no-fault.detail', { count: measures.faults.length })
+    const detail = textFor('why.no-fault.detail')
     return { ...answer('no-fault', textFor('why.no-fault'), detail), effects }
   }
   const [first] = reports as [FaultReport]
   const remainder = without.find(({ fault }) => fault === first.fault)
-  const result = remainder && sentence('result', remainder)
+  // A third fault can mask the alternatives, so that the result would seem to contradict "either".
+  const isMasked = sets.length > 1 && remainder !== undefined && outcomeOf(remainder).isGone === true
+  const result = remainder === undefined || isMasked ? null : sentence('result', remainder)
   const detail =
     result && textFor(count === 1 ? 'why.without.it' : 'why.without', { fault: nameOf(first), result })
   const state = sets.length > 1 ? 'either' : count === 1 ? 'one' : 'together'
