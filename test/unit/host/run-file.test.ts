@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from
 import { join } from 'node:path'
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
+import { measureRun } from '../../../src/host/recording/remeasure.ts'
 import { contentHash, metaOf } from '../../../src/host/recording/run-content.ts'
 import {
   dropExtras,
