@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync, truncateSync, writeFileSync } from
 import { join } from 'node:path'
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
+import { measureRun } from '../../../src/host/recording/remeasure.ts'
 import { contentHash, metaOf } from '../../../src/host/recording/run-content.ts'
 import {
   dropExtras,
@@ -56,7 +57,9 @@ describe('a run file', () => {
       database.run("UPDATE meta SET value = ? WHERE name = 'contentHash'", contentHash(database))
       database.close()
       const { measures, verdicts } = readRunFile(path)
-      expect(measures).toEqual(offset === 0 ? { ...run.measures, leaderChanges: 99 } : run.measures)
+      expect(measures).toEqual(
+        offset === 0 ? { ...run.measures, leaderChanges: 99 } : measureRun(run.experiment, run.events),
+      )
       expect(verdicts).toEqual(run.verdicts)
     },
   )
