@@ -54,7 +54,7 @@ export function writeOutput(text: string): void {
   if (outputError !== null) return
   try {
     // For a file, `process.stdout` ignores a short write, which is how a disk that fills up first fails.
-    if (fstatSync(1).isFile()) writeFileSync(1, text)
+    if (isOutputFile()) writeFileSync(1, text)
     else process.stdout.write(text)
   } catch (error) {
     onOutputError(error as NodeJS.ErrnoException)
@@ -74,6 +74,15 @@ export async function exitProcess(code: number, { isForced = false } = {}): Prom
   while (threads.size > 0) await Promise.all([...threads].map(endThread))
   if (process.versions.electron !== undefined) process.emit('exit', exitCode)
   return process.exit(exitCode)
+}
+
+function isOutputFile(): boolean {
+  try {
+    return fstatSync(1).isFile()
+  } catch {
+    // A graphical program on Windows may have no output at all, and `process.stdout` then discards the text.
+    return false
+  }
 }
 
 function isOutputLost(): boolean {
