@@ -5,6 +5,7 @@
  * Invariant: an operation's recorded interval contains its real one. The clock is advanced to now before any output is
  * recorded, and input is written no earlier than its recorded time.
  */
+import { redactPaths } from '#platform/private-paths.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { settleSeconds, type Experiment } from '../../core/experiment/experiment.ts'
 import { runSetup } from '../../core/experiment/run-setup.ts'
@@ -250,7 +251,7 @@ export class ExternalRun {
     // If the clock never started, step the simulation so that the trace still contains the nodes and their logs.
     if (!this.isStarted) for (let i = 0; i < this.#nodes.size; i++) simulation.step()
     this.#pushOutput(simulation)
-    const note: AbortNote = { kind: 'aborted', reason }
+    const note: AbortNote = { kind: 'aborted', reason: withRedactedPaths(reason) }
     simulation.note(node, note)
   }
 
@@ -263,4 +264,10 @@ export class ExternalRun {
       await this.#processes.close()
     }
   }
+}
+
+function withRedactedPaths(text: CatalogueText): CatalogueText {
+  const redact = (_key: string, value: unknown): unknown =>
+    typeof value === 'string' ? redactPaths(value) : value
+  return JSON.parse(JSON.stringify(text), redact) as CatalogueText
 }

@@ -1,6 +1,7 @@
 /** One process of an external system: its pipes, its last lines and its signals. */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import type { Readable } from 'node:stream'
+import { redactPaths } from '#platform/private-paths.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { LineSplitter } from './line-splitter.ts'
 import { continueGroup, killGroup, stopGroup } from './process-signals.ts'
@@ -131,7 +132,8 @@ export class NodeProcess {
   }
 
   #readLog(stream: Readable): void {
-    const onLine = (line: string, isTruncated: boolean): void => {
+    const onLine = (written: string, isTruncated: boolean): void => {
+      const line = redactPaths(written)
       const truncated = line.length > lastLineMax ? `${line.slice(0, lastLineMax)}…` : line
       if (this.#lastLines.push(truncated) > lastLinesMax) this.#lastLines.shift()
       if (isWanted()) this.#listener?.onStderr(isTruncated ? `${line}…` : line)

@@ -1,4 +1,5 @@
 /** Prepares the launch of a user's program as the nodes of a run. */
+import { redactPaths } from '#platform/private-paths.ts'
 import { launchText, type MaelstromLaunch, type Program } from '../../contract/launch.ts'
 import type { Experiment } from '../../core/experiment/experiment.ts'
 import { withProgramNames } from '../../core/experiment/program-names.ts'
@@ -15,7 +16,7 @@ export function programLaunch(
 ): { readonly experiment: Experiment; readonly launch: MaelstromLaunch } {
   const withNames = experiment.protocol === 'maelstrom' ? withProgramNames(experiment) : experiment
   return {
-    experiment: { ...withNames, launched: launchText([bin, ...args]) },
+    experiment: { ...withNames, launched: redactPaths(launchText([bin, ...args])) },
     launch: { system: 'maelstrom', bin, args },
   }
 }

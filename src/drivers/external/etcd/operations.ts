@@ -1,4 +1,5 @@
 /** Performs reads, writes and compare-and-sets on etcd, and classifies every error as failed or unknown. */
+import { redactPaths } from '#platform/private-paths.ts'
 import { assert } from '../../../core/base/assert.ts'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import type { Json } from '../../../core/base/json.ts'
@@ -52,7 +53,8 @@ export function prefixRange(prefix: string): { readonly key: string; readonly ra
  * Classifies an error. `redirected` makes the client try another member, and counts as a failure if the client gives
  * up.
  */
-function replyTo({ stage, message: reason }: GatewayError, operation: Operation): Reply {
+function replyTo({ stage, message }: GatewayError, operation: Operation): Reply {
+  const reason = redactPaths(message)
   if (definiteFailures.has(reason)) return { kind: 'rejected', reason }
   if (stage !== 'request' || isReadOnly(operation)) return { kind: 'redirected', reason, to: null }
   return { kind: 'unknown', reason }

@@ -1,4 +1,5 @@
 /** Translates operations into the requests of Maelstrom's workloads, and replies into results. */
+import { redactPaths } from '#platform/private-paths.ts'
 import { assert } from '../../../core/base/assert.ts'
 import { canonicalJson } from '../../../core/base/canonical-json.ts'
 import type { Json } from '../../../core/base/json.ts'
@@ -126,7 +127,7 @@ export function replyOf(
   const value = errorResults?.[code]
   if (value !== undefined) return { kind: 'done', value }
   const name = definiteErrors.get(code) ?? indefiniteErrors.get(code)
-  const detail = typeof text === 'string' ? `: ${text.slice(0, errorTextMax)}` : ''
+  const detail = typeof text === 'string' ? `: ${redactPaths(text).slice(0, errorTextMax)}` : ''
   const reason = `error ${code}${name === undefined ? '' : ` (${name})`}${detail}`
   return { kind: definiteErrors.has(code) || isReadOnly(operation) ? 'rejected' : 'unknown', reason }
 }

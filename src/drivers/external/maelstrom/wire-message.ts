@@ -1,4 +1,5 @@
 /** The lines of Maelstrom's node protocol: one JSON envelope each. */
+import { redactPaths } from '#platform/private-paths.ts'
 import type { Json } from '../../../core/base/json.ts'
 import { isNestedTooDeep, nestingMax } from '../../../core/history/nesting.ts'
 import { textFor, type CatalogueText } from '../../../core/text/catalogue-text.ts'
@@ -51,7 +52,8 @@ export function isBody(value: Json | undefined): value is Body {
 }
 
 /** The beginning of a text, for an error message. */
-export function quoteExcerpt(text: string): string {
+export function quoteExcerpt(written: string): string {
+  const text = redactPaths(written)
   return `\`${text.length > excerptLengthMax ? `${text.slice(0, excerptLengthMax)}…` : text}\``
 }
 

@@ -1,4 +1,5 @@
 /** The control thread's handle on one node, across its incarnations. */
+import { redactPaths } from '#platform/private-paths.ts'
 import { diskStopReasons, type DiskFaultState } from '../../../core/disk/disk-fault-state.ts'
 import type { DiskLayer } from '../../../core/disk/disk-layer.ts'
 import type { DiskDamage, RowDamage } from '../../../core/disk/medium.ts'
@@ -290,6 +291,6 @@ export class NodeHandle {
 
   #failStop(sentence: string, reason: string): void {
     this.#setup.onProblem(sentence)
-    this.crash(false, () => this.#setup.onStopped(), reason)
+    this.crash(false, () => this.#setup.onStopped(), redactPaths(reason))
   }
 }
