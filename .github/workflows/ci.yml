@@ -98,6 +98,7 @@ jobs:
         env:
           FAULTLINE_WEB_URL: ${{ env.PAGES_URL }}
       # The installed package brings its own AppArmor profile, the AppImage its own runtime: Chromium's sandbox is as it is for people.
+      # Only the window gets the display: the smoke test runs its commands without one, as on a server.
       - name: One minute with the installed package and the AppImage
         if: runner.os == 'Linux'
         run: |

@@ -441,6 +441,23 @@ export type ApiSection<Prefix extends string> = Pick<AppApi, Extract<Channel, `$
 
 export const channels: readonly Channel[] = Object.keys(channelTable) as Channel[]
 
+/** The channels that store what the user entered. The host closes only after it has answered them. */
+export const savingChannels: ReadonlySet<string> = new Set<Channel>([
+  'settings.set',
+  'draft.set',
+  'code.setDraft',
+  'runs.setNotes',
+  'runs.delete',
+  'runs.restore',
+  'labs.answer',
+  'labs.check',
+  'labs.saveCode',
+  'labs.reset',
+  'labs.importProgress',
+  'labs.givePoints',
+  'labs.openFile',
+])
+
 export function isChannel(name: string): name is Channel {
   return Object.hasOwn(channelTable, name)
 }

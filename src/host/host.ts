@@ -1,6 +1,6 @@
 import { joinPath, listFolder, remove } from '#platform/files.ts'
 import type { About, FileContent, Settings } from '../contract/api.ts'
-import { type AppApi, isChannel, validateParameters } from '../contract/channels.ts'
+import { type AppApi, isChannel, savingChannels, validateParameters } from '../contract/channels.ts'
 import { type AppStreams, type StreamName, streams } from '../contract/streams.ts'
 import { UserError } from '../contract/user-error.ts'
 import { formatText } from '../core/text/format.ts'
@@ -47,7 +47,7 @@ export interface Host {
   openCampaign(path: string): Promise<void>
   /** A run file or a generated report, for the shell to serve at its download address. */
   runFile(id: string, format: RunFileFormat): Promise<NamedFile>
-  /** Stops all services. A `request` or `runFile` call that is still pending never settles: see `Shutdown`. */
+  /** Completes pending saves and stops all services. Any other `request` or `runFile` call that is still pending never settles: see `Shutdown`. */
   close(): Promise<void>
 }
 
@@ -102,8 +102,12 @@ export async function createHost(options: HostOptions): Promise<Host> {
     }
     return {
       api,
-      request: (channel, parameters) =>
-        shutdown.guard(dispatch(api, channel, parameters)).catch(rethrowLocalized),
+      request(channel, parameters) {
+        const request = dispatch(api, channel, parameters)
+        return shutdown
+          .guard(savingChannels.has(channel) ? shutdown.awaitSave(request) : request)
+          .catch(rethrowLocalized)
+      },
       listen(stream, listener) {
         listeners[stream].add(listener)
         return () => listeners[stream].delete(listener)
@@ -124,7 +128,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
           .then(() => notify('library')({ kind: 'campaignArrived' }), rethrowLocalized),
       runFile: (id, format) => shutdown.guard(library.call('file', id, format)),
       async close() {
-        shutdown.begin()
+        await shutdown.begin()
         await campaigns.close()
         await theory.stop()
         await watcher.stop()

@@ -1,7 +1,8 @@
-import { app, BrowserWindow, dialog, nativeTheme, session } from 'electron'
+import { app, BrowserWindow, clipboard, dialog, Menu, nativeTheme, session, shell } from 'electron'
 import { fileURLToPath } from 'node:url'
 import type { Settings } from '../contract/api.ts'
 import { formatKey } from '../core/text/format.ts'
+import { contextMenuTemplate } from './menu.ts'
 import type { PageAddress } from './page-address.ts'
 import { guardContents, denyPermissions } from './page-guard.ts'
 import type { WindowStart } from './start-report.ts'
@@ -10,15 +11,26 @@ import { windowOptions } from './window-options.ts'
 const preload = fileURLToPath(new URL('../preload/index.cjs', import.meta.url))
 
 /** Creates the app's guarded window, without loading its page. */
-export function createAppWindow({ theme }: Settings, page: PageAddress): BrowserWindow {
+export function createAppWindow(
+  theme: Settings['theme'],
+  page: PageAddress,
+  language: () => Settings['language'],
+): BrowserWindow {
   denyPermissions(session.defaultSession)
-  // Electron would title the save dialog with the URL.
-  session.defaultSession.on('will-download', (_event, item) =>
-    item.setSaveDialogOptions({ title: item.getFilename() }),
-  )
   const isDark = theme === 'dark' || (theme === 'system' && nativeTheme.shouldUseDarkColors)
   const window = new BrowserWindow(windowOptions(preload, isDark))
-  guardContents(window.webContents, page.isOwn)
+  const open = (url: string): void =>
+    void shell.openExternal(url).catch(() => {
+      if (window.isDestroyed()) return
+      const message = formatKey('desktop.linkFailed', language())
+      return dialog.showMessageBox(window, { type: 'warning', message, detail: url })
+    })
+  guardContents(window.webContents, page.isOwn, open)
+  window.webContents.on('context-menu', (_event, target) => {
+    const copy = (url: string): void => void clipboard.writeText(url)
+    const template = contextMenuTemplate(language(), target, { open, copy })
+    if (template.length > 0) Menu.buildFromTemplate(template).popup({ window })
+  })
   return window
 }
 

@@ -1,18 +1,20 @@
-import { app, BrowserWindow, dialog, Menu, protocol, shell } from 'electron'
+import { app, BrowserWindow, dialog, Menu, protocol, session } from 'electron'
 import type { Settings } from '../contract/api.ts'
 import { isCampaignFile } from '../contract/campaign.ts'
 import { UserError } from '../contract/user-error.ts'
 import { nearestLanguage } from '../core/text/language.ts'
 import { formatKey } from '../core/text/format.ts'
+import { exitProcess } from '../platform/node/exit.ts'
 import { defaultDataFolder } from '../platform/node/folders.ts'
 import { createHost, type Host } from '../host/host.ts'
-import { addresses, rendererFolder } from '../platform/node/shipped.ts'
+import { rendererFolder } from '../platform/node/shipped.ts'
 import { aboutBox } from './about.ts'
+import { trackDownloads } from './downloads.ts'
 import { bindHost } from './ipc.ts'
 import { createAppWindow, showPage } from './app-window.ts'
 import { menuTemplate } from './menu.ts'
+import { chooseFile } from './open-dialog.ts'
 import { pageAddress, pageScheme } from './page-address.ts'
-import { externalUrl } from './page-guard.ts'
 import { pageResponse } from './page-response.ts'
 import { printPageOptions, reportPdf } from './report-pdf.ts'
 import { isRunFile } from './run-files.ts'
@@ -32,12 +34,12 @@ export async function openDesktopApp(): Promise<DesktopApp> {
     shell: 'window',
     language: nearestLanguage(app.getLocale()),
     pdf: (html) => reportPdf(html, () => new BrowserWindow(printPageOptions)),
-    chooseFile: async (): Promise<string | null> =>
-      (await dialog.showOpenDialog(window, { properties: ['openFile'] })).filePaths[0] ?? null,
+    chooseFile: (): Promise<string | null> => chooseFile(window),
   })
   const settings = await host.api['settings.get']()
   let { language } = settings
-  const window = createAppWindow(settings, page)
+  const window = createAppWindow(settings.theme, page, () => language)
+  const completeDownloads = trackDownloads(session.defaultSession)
   const downloads: Parameters<typeof pageResponse>[2] = {
     runFile: (...run) => host.runFile(...run),
     onFailure({ message: detail }) {
@@ -58,11 +60,10 @@ export async function openDesktopApp(): Promise<DesktopApp> {
     start.completeStep('answered')
     if (channel === 'settings.set') showMenu(({ language } = value as Settings).language)
   })
-  closeBeforeQuit(async () => {
-    start.end()
+  app.on('before-quit', () => start.end())
+  closeAtQuit(async () => {
     unbind()
-    // Hide the window first, because ending threads and releasing the data folder may take a moment.
-    if (!window.isDestroyed()) window.hide()
+    await completeDownloads()
     await host.close()
   })
   await showPage(window, page.url, () => language, start)
@@ -96,11 +97,10 @@ async function openFileInHost(
 
 /** Returns a function that installs the application menu in a given language. */
 function createMenuUpdater(window: BrowserWindow, openFile: (path: string) => void) {
-  const address = externalUrl(addresses.page)
   const environment = { isPackaged: app.isPackaged, isMac: process.platform === 'darwin' }
   const open = async (): Promise<void> => {
-    const { filePaths } = await dialog.showOpenDialog(window, { properties: ['openFile'] })
-    filePaths.forEach(openFile)
+    const path = await chooseFile(window)
+    if (path !== null) openFile(path)
   }
   return (language: Settings['language']): void => {
     const actions = {
@@ -108,25 +108,22 @@ function createMenuUpdater(window: BrowserWindow, openFile: (path: string) => vo
       back: () => window.webContents.navigationHistory.goBack(),
       forward: () => window.webContents.navigationHistory.goForward(),
       about: () => void dialog.showMessageBox(window, aboutBox(language, app.getVersion(), process.versions)),
-      documentation: address === null ? null : () => void shell.openExternal(address),
+      documentation: () => void window.webContents.executeJavaScript("location.hash = 'screen=manual'"),
     }
     Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(language, actions, environment)))
   }
 }
 
-/** Quits once, after the host has closed, however often the user asks. */
-function closeBeforeQuit(close: () => Promise<void>): void {
-  let phase: 'open' | 'closing' | 'closed' = 'open'
-  app.on('before-quit', (event) => {
-    if (phase === 'closed') return
+/**
+ * Exits after `close`, however often the user asks. It runs when the windows are gone, because the page saves the field
+ * that is being edited as it unloads.
+ */
+function closeAtQuit(close: () => Promise<void>): void {
+  let closing: Promise<never> | undefined
+  app.on('will-quit', (event) => {
     event.preventDefault()
-    if (phase === 'closing') return
-    phase = 'closing'
-    void close()
+    closing ??= close()
       .catch((error: unknown) => console.error(error))
-      .then(() => {
-        phase = 'closed'
-        app.quit()
-      })
+      .then(() => exitProcess(0))
   })
 }

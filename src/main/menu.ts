@@ -1,6 +1,7 @@
-import type { MenuItemConstructorOptions } from 'electron'
+import type { ContextMenuParams, MenuItemConstructorOptions } from 'electron'
 import type { Settings } from '../contract/api.ts'
 import { formatKey } from '../core/text/format.ts'
+import { websiteUrl } from './page-guard.ts'
 
 /** The actions of the menu entries that are not Electron's own. */
 export interface MenuActions {
@@ -8,8 +9,7 @@ export interface MenuActions {
   readonly back: () => void
   readonly forward: () => void
   readonly about: () => void
-  /** Null if the build has no documentation address. */
-  readonly documentation: (() => void) | null
+  readonly documentation: () => void
 }
 
 export interface MenuEnvironment {
@@ -34,11 +34,7 @@ export function menuTemplate(
   }
   const quit: MenuItemConstructorOptions = { label: labelOf('menu.quit'), role: 'quit' }
   const about: MenuItemConstructorOptions = { label: labelOf('menu.about'), click: actions.about }
-  const { documentation } = actions
-  const help = [
-    ...(documentation === null ? [] : [{ label: labelOf('menu.documentation'), click: documentation }]),
-    ...(isMac ? [] : [about]),
-  ]
+  const documentation = { label: labelOf('menu.documentation'), click: actions.documentation }
   return [
     ...(isMac
       ? [{ label: 'Faultline', submenu: [about, separator, ...macEntries(labelOf), separator, quit] }]
@@ -56,8 +52,27 @@ export function menuTemplate(
         { label: labelOf('menu.close'), role: 'close' },
       ],
     },
-    ...(help.length === 0 ? [] : [{ label: labelOf('menu.help'), role: 'help' as const, submenu: help }]),
+    { label: labelOf('menu.help'), role: 'help', submenu: isMac ? [documentation] : [documentation, about] },
   ]
+}
+
+/** The menu for a right click that the page has not handled itself. Empty if there is nothing to offer. */
+export function contextMenuTemplate(
+  language: Settings['language'],
+  { linkURL, isEditable, selectionText, editFlags }: ContextMenuParams,
+  link: { readonly open: (url: string) => void; readonly copy: (url: string) => void },
+): MenuItemConstructorOptions[] {
+  const labelOf: LabelOf = (key) => formatKey(key, language)
+  if (isEditable) return editEntries(labelOf, editFlags)
+  const entries: MenuItemConstructorOptions[] = []
+  const website = websiteUrl(linkURL)
+  if (website !== null)
+    entries.push(
+      { label: labelOf('menu.openLink'), click: () => link.open(website) },
+      { label: labelOf('menu.copyLink'), click: () => link.copy(website) },
+    )
+  if (selectionText !== '') entries.push({ label: labelOf('menu.copy'), role: 'copy' })
+  return entries
 }
 
 type LabelOf = (key: string) => string
@@ -72,15 +87,16 @@ function macEntries(labelOf: LabelOf): MenuItemConstructorOptions[] {
   ]
 }
 
-function editEntries(labelOf: LabelOf): MenuItemConstructorOptions[] {
+/** Without `flags`, every entry is enabled. */
+function editEntries(labelOf: LabelOf, flags?: ContextMenuParams['editFlags']): MenuItemConstructorOptions[] {
   return [
-    { label: labelOf('menu.undo'), role: 'undo' },
-    { label: labelOf('menu.redo'), role: 'redo' },
+    { label: labelOf('menu.undo'), role: 'undo', enabled: flags?.canUndo ?? true },
+    { label: labelOf('menu.redo'), role: 'redo', enabled: flags?.canRedo ?? true },
     separator,
-    { label: labelOf('menu.cut'), role: 'cut' },
-    { label: labelOf('menu.copy'), role: 'copy' },
-    { label: labelOf('menu.paste'), role: 'paste' },
-    { label: labelOf('menu.selectAll'), role: 'selectAll' },
+    { label: labelOf('menu.cut'), role: 'cut', enabled: flags?.canCut ?? true },
+    { label: labelOf('menu.copy'), role: 'copy', enabled: flags?.canCopy ?? true },
+    { label: labelOf('menu.paste'), role: 'paste', enabled: flags?.canPaste ?? true },
+    { label: labelOf('menu.selectAll'), role: 'selectAll', enabled: flags?.canSelectAll ?? true },
   ]
 }
 

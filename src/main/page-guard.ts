@@ -16,15 +16,23 @@ export interface GuardedSession {
   setDevicePermissionHandler(handler: () => boolean): void
 }
 
-/** Blocks navigation to other origins, new windows and webviews. */
-export function guardContents(contents: GuardedContents, isOwn: (url: string) => boolean): void {
+/** Blocks navigation to other origins, new windows and webviews. A website that asks for a new window goes to `openWebsite`. */
+export function guardContents(
+  contents: GuardedContents,
+  isOwn: (url: string) => boolean,
+  openWebsite: (url: string) => void,
+): void {
   const blockForeign = (event: Preventable, url: string): void => {
     if (!isOwn(url)) event.preventDefault()
   }
   contents.on('will-navigate', blockForeign)
   contents.on('will-redirect', blockForeign)
   contents.on('will-attach-webview', (event) => event.preventDefault())
-  contents.setWindowOpenHandler(() => ({ action: 'deny' }))
+  contents.setWindowOpenHandler(({ url }) => {
+    const website = websiteUrl(url)
+    if (website !== null) openWebsite(website)
+    return { action: 'deny' }
+  })
 }
 
 /** Denies every permission request. The app needs no camera, location or notifications. */
@@ -34,12 +42,9 @@ export function denyPermissions(session: GuardedSession): void {
   session.setDevicePermissionHandler(() => false)
 }
 
-/**
- * The URL that the menu may open in the system's browser: the project's homepage, over https. Null if there is none.
- * The page itself cannot open external URLs.
- */
-export function externalUrl(homepage: string | undefined): string | null {
-  if (homepage === undefined || !URL.canParse(homepage)) return null
-  const { protocol, href } = new URL(homepage)
-  return protocol === 'https:' ? href : null
+/** The URL if it is an http or https one, or else null. The system would hand other schemes to arbitrary programs. */
+export function websiteUrl(url: string): string | null {
+  if (!URL.canParse(url)) return null
+  const { protocol, href } = new URL(url)
+  return protocol === 'https:' || protocol === 'http:' ? href : null
 }

@@ -6,7 +6,7 @@ import { exitProcess } from '../platform/node/exit.ts'
 import { keepHeapsSmall } from '../platform/node/memory.ts'
 import { openDesktopApp } from './desktop-app.ts'
 import { pageScheme } from './page-address.ts'
-import { runFilesOf } from './run-files.ts'
+import { ownFilesOf } from './run-files.ts'
 import { reportStart } from './start-report.ts'
 
 /** Opens the app in a window. Must be called before Electron is ready. */
@@ -37,14 +37,14 @@ export function startWindow(dataOption: string | null): void {
   const open = (paths: readonly string[]): void => {
     starting.then(({ openFile }) => paths.forEach(openFile)).catch(() => undefined)
   }
-  open(runFilesOf(process.argv, process.cwd()))
+  open(ownFilesOf(process.argv, process.cwd()))
   app.on('open-file', (event, path) => {
     event.preventDefault()
     open([path])
   })
   app.on('second-instance', (_event, args, folder) => {
     starting.then((desktopApp) => desktopApp.show()).catch(() => undefined)
-    open(runFilesOf(args, folder))
+    open(ownFilesOf(args, folder))
   })
 }
 

@@ -2,8 +2,11 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import type { Locator, Page } from '@playwright/test'
 import { messagesOf } from '../catalogue.ts'
 import { expect, test as base } from './app.fixture.ts'
+import { request } from './app-request.ts'
+import { t } from './screen-text.ts'
 import { menuPaths } from './stand-in/menu-paths.ts'
 import { Screen } from './stand-in/screen.ts'
 import { Workbench } from './workbench.ts'
@@ -16,7 +19,8 @@ const test = base.extend<{ window: Screen }>({
     const window = new Screen(page, root, { ...process.env, FAULTLINE_DATA: dataFolder })
     await window.shown
     await use(window)
-    expect(await window.ended(), 'exit code of the app').toBe(0)
+    // A failed test has not ended the app.
+    expect(await window.close(), 'exit code of the app').toBe(0)
   },
 })
 
@@ -33,6 +37,9 @@ test('The menu bar follows the UI language, opens a history file and shows About
   await expect(page.getByRole('main')).toContainText('stale-read')
   await page.reload()
   await expect(page.getByRole('main')).toContainText(/stale-read[^]*Linearizability/)
+  await window.call('pressMenu', 'Help', 'Documentation')
+  await expect(page).toHaveURL(/manual/)
+  await expect(page.locator('main h1[data-section]')).toBeVisible()
   await new Workbench(page).choose('app.more', 'app.settings')
   await page.getByLabel('简体中文').check()
   await expect(page.getByRole('heading', { name: '设置' })).toBeVisible()
@@ -83,3 +90,53 @@ test('Quitting twice during a run, while a file is being read, exits cleanly', a
   await window.ended()
   expect(window.messageBoxes).toEqual([])
 })
+
+/** Each opens a field, and names the file or folder of the data folder that stores it. */
+const fields: { [name: string]: (page: Page, bench: Workbench) => Promise<[Locator, string]> } = {
+  async "a run's notes"(page, bench) {
+    await bench.recordShortRun('A short one')
+    await bench.button('story.note').click()
+    return [page.getByLabel(t('bench.notesAbout')), 'runs']
+  },
+  async "an experiment's name"(page, bench) {
+    await bench.setUp()
+    return [page.getByLabel(t('editor.name'), { exact: true }), 'draft.json']
+  },
+  async "a lab's free text"(page, bench) {
+    const lab: { steps: { kind: string }[] } = JSON.parse(
+      readFileSync(join(root, 'test/inputs/graded/lab.json'), 'utf8'),
+    )
+    const steps = ['free-text', 'experiment'].map((wanted) => lab.steps.find(({ kind }) => kind === wanted))
+    const content = JSON.stringify({ ...lab, steps })
+    await request(page, 'labs.openFile', { name: 'lab.json', mediaType: '', encoding: 'utf8', content })
+    await bench.open('app.labs')
+    await page.locator('[data-lab=graded]').click()
+    return [page.getByRole('textbox', { name: t('step.free-text') }), 'labs.json']
+  },
+  async "a lab's code"(page, bench) {
+    await bench.open('app.labs')
+    await page.locator('[data-lab=write-a-counter]').click()
+    await bench.button('labs.next').click()
+    await page.locator('[data-option=two]').click()
+    await bench.button('labs.next').click()
+    // The editor saves after a pause in the typing, which must not come before Quit.
+    await page.getByRole('textbox', { name: 'counter.ts' }).waitFor()
+    await page.evaluate(() => {
+      const { setTimeout } = window
+      Object.assign(window, {
+        setTimeout: (work: () => void, ms = 0) => (ms > 100 ? 0 : setTimeout(work, ms)),
+      })
+    })
+    return [page.getByRole('textbox', { name: 'counter.ts' }), 'labs.json']
+  },
+}
+
+for (const [name, open] of Object.entries(fields))
+  test(`Quit keeps the text that is being typed in ${name}`, async ({ page, window, dataFolder }) => {
+    const [field, place] = await open(page, new Workbench(page))
+    await field.fill('typed just before Quit')
+    await window.quit()
+    const path = join(dataFolder, place)
+    const file = place === 'runs' ? join(path, readdirSync(path)[0]!) : path
+    expect(readFileSync(file).includes('typed just before Quit')).toBe(true)
+  })

@@ -30,7 +30,7 @@ test('A second start brings a minimised window back', async () => {
 test('A save dialog is titled with the file name', async () => {
   const window = new HiddenWindow({ appPath, dataFolder })
   await window.until(1)
-  expect(await window.program('saveDialogTitle', 'blob:faultline://app/1', 'run.csv')).toBe('run.csv')
+  expect(await window.program('download', 'blob:faultline://app/1', 'run.csv')).toBe('run.csv')
   expect(await window.close()).toBe(0)
 })
 

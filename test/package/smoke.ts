@@ -5,7 +5,7 @@
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
@@ -42,6 +42,15 @@ async function runFirstPreset() {
   return { shell, phase, problem, answer, report: atob(content.slice(0, 8)).slice(0, 4) }
 }
 
+/** Runs in the page: types into the notes of the finished run, and leaves the focus there. False until they are shown. */
+function typeNotes(text: string): boolean {
+  const buttons = [...document.querySelectorAll('button')]
+  buttons.find(({ textContent }) => textContent.trim() === 'Add a note')?.click()
+  const field = document.querySelector<HTMLElement>('.notes textarea[rows="8"]')
+  field?.focus()
+  return field !== null && document.execCommand('insertText', false, text)
+}
+
 async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1')
   await once(server, 'listening')
@@ -75,23 +84,38 @@ async function pageOn(port: number): Promise<(expression: string) => Promise<unk
   }
 }
 
+/** Electron answers this command with `app.quit()`, as it does the Quit entry of the menu. */
+async function quit(port: number): Promise<void> {
+  const response = await fetch(`http://127.0.0.1:${port}/json/version`)
+  const socket = new WebSocket(
+    ((await response.json()) as { webSocketDebuggerUrl: string }).webSocketDebuggerUrl,
+  )
+  await once(socket, 'open')
+  socket.send(JSON.stringify({ id: 1, method: 'Browser.close' }))
+}
+
 async function exitCodeOf(
   parameters: readonly string[],
   input = '',
-  variables = env,
+  variables = envWithoutDisplay,
+  isOutputClosed = false,
 ): Promise<number | null> {
   const started = spawn(program, parameters, {
     cwd: folder,
     env: variables,
-    stdio: ['pipe', 'inherit', 'inherit'],
+    stdio: ['pipe', isOutputClosed ? 'pipe' : 'inherit', 'inherit'],
     timeout: 2 * waitOptions.timeout,
   })
-  started.stdin.on('error', () => undefined).end(input)
+  started.stdout?.destroy()
+  started.stdin!.on('error', () => undefined).end(input)
   const [code] = (await once(started, 'exit')) as [number | null]
   return code
 }
 
-/** Checks what the stand-in can only imitate: relative paths, `--`, standard input, and exiting while a thread runs. */
+/**
+ * Checks what the stand-in can only imitate: relative paths, `--`, standard input, a closed pipe, exiting while a thread
+ * runs, and compiling WebAssembly before `ready`.
+ */
 async function checkCommandLine(): Promise<void> {
   const run = (line: string, input = '') => exitCodeOf([...switches, '--', ...line.split(' ')], input)
   const isPortable = program.endsWith('-portable.exe')
@@ -109,6 +133,11 @@ async function checkCommandLine(): Promise<void> {
     writeFileSync(history!, read)
     writeFileSync(model!, `export default { name: 'refuses-all', init: 0, step: () => undefined }`)
     expect(await run('check smoke.jsonl --model smoke.js'), "exit code with a user's model").toBe(2)
+    const check = [...switches, ...'check smoke.jsonl --model smoke.js'.split(' ')]
+    expect(await exitCodeOf(check, '', envWithoutDisplay, true), 'exit code after a closed pipe').toBe(2)
+    const protocol = fileURLToPath(new URL('../../resources/protocols/starter.ts', import.meta.url))
+    const simulate = [...switches, 'run', protocol, '--driver', 'simulated']
+    expect(await exitCodeOf(simulate), "exit code with a user's protocol").toBe(0)
     // The portable launcher is not known to pass the standard streams on.
     if (!isPortable) expect(await run('check - --model smoke.js', read), 'exit code of check -').toBe(2)
   } finally {
@@ -125,7 +154,7 @@ async function checkOwnRuntime(): Promise<void> {
   const hasNode = (entry: string): boolean =>
     ['node', 'node.exe'].some((name) => existsSync(join(entry, name)))
   const variables = {
-    ...env,
+    ...envWithoutDisplay,
     [key]: path
       .split(delimiter)
       .filter((entry) => !hasNode(entry))
@@ -147,6 +176,8 @@ async function checkOversizedHistory(): Promise<void> {
 const port = await freePort()
 const args = [`--remote-debugging-port=${port}`, `--user-data-dir=${join(folder, 'profile')}`, ...switches]
 const env = { ...process.env, FAULTLINE_DATA: join(folder, 'data'), ELECTRON_ENABLE_LOGGING: '1' }
+/** A command needs no display. On Linux, one that starts Chromium by mistake fails without it. */
+const envWithoutDisplay: NodeJS.ProcessEnv = { ...env, DISPLAY: undefined, WAYLAND_DISPLAY: undefined }
 const child = spawn(program, args, { env, stdio: 'inherit' })
 const exited = once(child, 'exit')
 try {
@@ -155,7 +186,7 @@ try {
     .poll(() => evaluate('document.querySelector("main .primary:enabled") !== null'), waitOptions)
     .toBe(true)
   // The run below loads workers from disk, so it fails if a second start deletes the files of the first.
-  expect(await exitCodeOf(args.slice(1)), 'exit code of a second start').toBe(0)
+  expect(await exitCodeOf(args.slice(1), '', env), 'exit code of a second start').toBe(0)
   expect(await evaluate(`(${runFirstPreset.toString()})()`)).toEqual({
     shell: 'window',
     phase: 'done',
@@ -163,9 +194,13 @@ try {
     answer: 'ok',
     report: '%PDF',
   })
-  void evaluate('window.close()')
+  const notes = 'typed just before Quit'
+  await expect.poll(() => evaluate(`(${typeNotes.toString()})('${notes}')`), waitOptions).toBe(true)
+  await quit(port)
   const [code] = (await exited) as [number | null]
-  expect(code, 'exit code after the window was closed').toBe(0)
+  expect(code, 'exit code after Quit').toBe(0)
+  const runs = join(env.FAULTLINE_DATA, 'runs')
+  expect(readFileSync(join(runs, readdirSync(runs)[0]!)).includes(notes), 'the notes are kept').toBe(true)
   await checkOversizedHistory()
   await checkCommandLine()
   await checkOwnRuntime()

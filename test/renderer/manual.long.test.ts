@@ -18,14 +18,14 @@ const allIn = (html: string, pattern: RegExp): string[] =>
 
 test.each(languages)('in %s, every link and help button leads to a heading of the manual', (language) => {
   const manual = readManual(language)
-  const html = manual.pages.map((page) => pageHtml(page, manual, false)).join('')
+  const html = manual.pages.map((page) => pageHtml(page, manual)).join('')
   const ids = allIn(html, /data-section="(.*?)"/g)
   const targets = [
     ...allIn(html, /<a href="(.*?)"/g).map((href) => href.replace(manualHash, '')),
     ...Object.values(screens).flatMap(({ help }) => help ?? []),
   ]
   expect(targets.length).toBeGreaterThan(100)
-  expect(targets.filter((id) => !ids.includes(id))).toEqual([])
+  expect(targets.filter((id) => !ids.includes(id) && !id.startsWith('https://'))).toEqual([])
   expect(new Set(ids).size).toBe(ids.length)
   expect(allIn(html, /<img src="(.*?)"/g)).toEqual([expect.stringContaining('workbench.png')])
 })
@@ -39,12 +39,11 @@ test('the contents list every file of docs/ once, under its first heading', () =
   expect(fromDocs.map(({ title }) => title).sort()).toEqual(titles.sort())
 })
 
-test('angle brackets stay text, and a website is a link only where the shell can open it', () => {
-  const page = readPage('docs/a.md', '# A\n\n<name> [site](https://example.org/x)\n\n## B\n\n## B', 'en')
-  const htmlFor = (opensWebsites: boolean): string =>
-    pageHtml(page, { pages: [page], images: {} }, opensWebsites)
-  expect(htmlFor(false)).toContain('&lt;name&gt; site (https://example.org/x)')
-  expect(htmlFor(true)).toContain('<a href="https://example.org/x" target="_blank"')
+test('angle brackets stay text, and a website is a link to a new window', () => {
+  const page = readPage('docs/a.md', '# A\n\n<name> [site](https://example.org/x%3A)\n\n## B\n\n## B', 'en')
+  expect(pageHtml(page, { pages: [page], images: {} })).toContain(
+    '&lt;name&gt; <a href="https://example.org/x%3A" target="_blank"',
+  )
   expect(page.sections.map(({ id }) => id)).toEqual(['a', 'a.b', 'a.b-1'])
 })
 

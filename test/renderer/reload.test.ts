@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import App from '../../src/renderer/app/App.vue'
 import { useRestoreAddress } from '../../src/renderer/app/navigation/use-restore-address.ts'
 import { useDraft } from '../../src/renderer/stores/experiment/draft.ts'
+import { useUserCode } from '../../src/renderer/stores/run/user-code.ts'
 import { useDraftStorage } from '../../src/renderer/stores/experiment/use-draft-storage.ts'
 import { useSelection } from '../../src/renderer/stores/run/selection.ts'
 import { useSession } from '../../src/renderer/stores/run/session.ts'
@@ -43,6 +44,26 @@ test('an edit that the host has not confirmed survives a reload, and is sent aga
   await flushPromises()
   expect(useDraft().experiment.name).toBe('waiting')
   expect(app.calls.at(-1)).toMatchObject({ parameters: [{ experiment: { name: 'waiting' } }] })
+})
+
+test('an edit that waits for an earlier save is sent before the page unloads', async () => {
+  const app = installApp(
+    fakeApp({
+      'draft.get': async () => ({ draft: null, problem: null }),
+      'draft.set': never,
+      'code.setDraft': never,
+    }),
+  )
+  await inSetup(useDraftStorage).restore()
+  for (const name of ['sent', 'waiting']) {
+    useDraft().set({ name })
+    useUserCode().set({ file: 'mine.ts', source: name, loaded: null, watched: null, earlier: [] })
+    await flushPromises()
+  }
+  window.dispatchEvent(new Event('beforeunload'))
+  const lastOf = (name: string) => app.calls.findLast(({ channel }) => channel === name)?.parameters
+  expect(lastOf('draft.set')).toMatchObject([{ experiment: { name: 'waiting' } }])
+  expect(lastOf('code.setDraft')).toMatchObject([{ source: 'waiting' }])
 })
 
 test('the side panel keeps its tab across a reload', async () => {

@@ -62,9 +62,6 @@ useEventListener(
   },
 )
 
-// A field commits its text when it loses the focus, which a reload does not cause.
-useEventListener('beforeunload', () => (document.activeElement as HTMLElement | null)?.blur())
-
 function showOpenedFile(route: ScreenRoute): void {
   address.settle()
   navigation.go(route)

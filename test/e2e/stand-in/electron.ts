@@ -3,6 +3,7 @@
  * enforces Electron's rules: what must happen before or after `ready`, what may be registered twice, what can be
  * cloned. Sources: electron/docs/api (app, browser-window, ipc-main, protocol, session, menu) and electron/lib/browser.
  */
+import type { ContextMenuParams } from 'electron'
 import { EventEmitter, once } from 'node:events'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -91,13 +92,12 @@ class App extends EventEmitter {
     process.once('exit', () => rmSync(lock, { force: true }))
     return true
   }
-  /** Emits `before-quit`, closes the windows and emits `will-quit`. Each step can cancel the quit. */
+  /** Emits `before-quit`, closes the windows, and emits `will-quit` when the last one is gone. Both can cancel the quit. */
   quit(): void {
     if (this.#isQuitting || !emitPreventable(this, 'before-quit')) return
     this.#isQuitting = true
+    if (windows.size === 0) this.onWindowGone()
     for (const window of windows.values()) window.close()
-    this.#isQuitting = windows.size === 0 && emitPreventable(this, 'will-quit')
-    if (this.#isQuitting) this.exit(0)
   }
   /**
    * Before `ready` this is C's exit(), which emits no event, and whose destructors can abort under a running thread
@@ -111,8 +111,11 @@ class App extends EventEmitter {
     return exitAtOnce(code)
   }
   onWindowGone(): void {
-    if (windows.size > 0 || this.#isQuitting) return
-    if (this.listenerCount('window-all-closed') === 0) this.quit()
+    if (windows.size > 0) return
+    if (this.#isQuitting) {
+      if (emitPreventable(this, 'will-quit')) this.exit(0)
+      this.#isQuitting = false
+    } else if (this.listenerCount('window-all-closed') === 0) this.quit()
     else this.emit('window-all-closed')
   }
 }
@@ -142,6 +145,7 @@ class WebContents extends EventEmitter {
   }
   isCrashed = (): boolean => false
   reload = (): void => void callScreen('load', this.#id, this.mainFrame.url)
+  executeJavaScript = (code: string): Promise<void> => callScreen('execute', code)
   readonly navigationHistory = {
     goBack: (): void => void callScreen('traverse', -1),
     goForward: (): void => void callScreen('traverse', 1),
@@ -195,9 +199,9 @@ export class BrowserWindow extends EventEmitter {
   }
   hide = (): void => void (this.#isVisible = false)
   focus = (): void => undefined
-  /** Acts like the window's close button; a `close` listener can prevent it. */
+  /** Acts like the window's close button; a `close` listener can prevent it. The page gets `beforeunload` first. */
   close(): void {
-    if (emitPreventable(this, 'close')) this.destroy()
+    if (emitPreventable(this, 'close')) void callScreen('unload', this.#id).then(() => this.destroy())
   }
   destroy(): void {
     if (!windows.delete(this.#id)) return
@@ -224,6 +228,8 @@ export const protocol = {
 }
 
 const sessionEvents = new EventEmitter()
+/** The time for which a download outlasts the last window. */
+const downloadMs = 500
 export const session = {
   get defaultSession() {
     requireReady('Session can only be received')
@@ -240,20 +246,29 @@ export const session = {
 export const nativeTheme = { shouldUseDarkColors: true }
 export const shell = { openExternal: (url: string) => callScreen('outside', url) }
 
+export const clipboard = {
+  text: '',
+  writeText: async (text: string): Promise<void> => void (clipboard.text = text),
+}
+
 let menu: readonly MenuItem[] = []
+/** Electron shows no context menu unless the app pops one up. */
+let contextMenu: readonly MenuItem[] = []
 export const Menu = {
-  buildFromTemplate(template: readonly MenuItem[]): readonly MenuItem[] {
-    checkTemplate(template)
-    return template
+  buildFromTemplate(items: readonly MenuItem[]) {
+    checkTemplate(items)
+    return { items, popup: (): void => void (contextMenu = items) }
   },
-  setApplicationMenu: (built: readonly MenuItem[]): void => void (menu = built),
+  setApplicationMenu: ({ items }: { items: readonly MenuItem[] }): void => void (menu = items),
 }
 
 export const dialog = {
   showErrorBox: (title: string, content: string) => void callScreen('say', `${title}: ${content}`),
   showMessageBox: (_window: BrowserWindow, { message, detail }: { message: string; detail?: string }) =>
     callScreen('say', [message, detail].filter(Boolean).join('\n')),
-  showOpenDialog: () => callScreen('choose'),
+  /** Since Electron 43 the system no longer remembers the folder (docs/breaking-changes.md). */
+  showOpenDialog: (_window: BrowserWindow, { defaultPath = 'Downloads' }: { defaultPath?: string }) =>
+    callScreen('choose', defaultPath),
 }
 
 function windowOf(id: number): BrowserWindow {
@@ -288,12 +303,31 @@ const calls = {
   close: (id: number) => windowOf(id).close(),
   /** Emits a system event on the app, such as `second-instance`. */
   tellApp: (event: string, ...details: unknown[]) => emitPreventable(app, event, {}, ...details),
-  saveDialogTitle(url: string, name: string) {
+  /** Starts a slow download, which an exit would cancel, and returns the title of its save dialog. The path is empty while that dialog is open. */
+  download(url: string, name: string, savePath = '') {
     let title = url
-    const setSaveDialogOptions = (options: { title: string }): void => void (title = options.title)
-    emitPreventable(sessionEvents, 'will-download', {}, { getFilename: () => name, setSaveDialogOptions })
+    const item = Object.assign(new EventEmitter(), {
+      getFilename: () => name,
+      getSavePath: () => savePath,
+      setSaveDialogOptions: (options: { title: string }): void => void (title = options.title),
+    })
+    const complete = (): void => {
+      writeFileSync(savePath, '')
+      item.emit('done', {}, 'completed')
+    }
+    if (savePath !== '') app.once('will-quit', () => setTimeout(complete, downloadMs))
+    emitPreventable(sessionEvents, 'will-download', {}, item)
     return title
   },
+  /** Right-clicks, and returns the labels of the enabled entries of the menu that appears. */
+  rightClick(id: number, target: Partial<ContextMenuParams>) {
+    contextMenu = []
+    const nothing = { linkURL: '', selectionText: '', isEditable: false, editFlags: {} }
+    emitPreventable(windowOf(id).webContents, 'context-menu', {}, { ...nothing, ...target })
+    return contextMenu.flatMap(({ label, enabled = true }) => (enabled ? (label ?? []) : []))
+  },
+  pressContextMenu: (label: string) => menuItemAt(contextMenu, [label]).click!(),
+  clipboardText: () => clipboard.text,
   pressMenu(...labels: string[]) {
     const { role, click } = menuItemAt(menu, labels)
     if (click !== undefined) click()

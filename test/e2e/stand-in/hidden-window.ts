@@ -10,17 +10,29 @@ interface HiddenOptions {
   readonly env?: NodeJS.ProcessEnv
   /** Called when the page loads. */
   readonly load?: () => Promise<void>
+  /** Called where the page would get `beforeunload`. */
+  readonly unload?: () => void
+  /** Answers an open-file dialog that starts in `folder`. */
+  readonly choose?: (folder: string) => readonly string[]
 }
 
 /** Runs the app on the stand-in without a browser, for tests that need only its API. */
 export class HiddenWindow {
   readonly #program: Program
   readonly #listeners = new Set<(stream: string, frame: unknown) => void>()
-  /** The screen's events in order: `show`, and the texts of message boxes. */
+  /** The screen's events in order: `show`, the texts of message boxes, and the URLs opened in the browser. */
   readonly events: string[] = []
   #onEvent: () => void = () => undefined
 
-  constructor({ appPath, dataFolder, args = [], env, load = async () => undefined }: HiddenOptions) {
+  constructor({
+    appPath,
+    dataFolder,
+    args = [],
+    env,
+    load = async () => undefined,
+    unload,
+    choose,
+  }: HiddenOptions) {
     const noop = (): undefined => undefined
     const screen: ScreenCalls = {
       schemes: noop,
@@ -30,10 +42,12 @@ export class HiddenWindow {
       send: (_id, channel, [frame]) => this.#listeners.forEach((listener) => listener(channel, frame)),
       print: async () => new Uint8Array(),
       show: () => this.#record('show'),
+      unload: async () => unload?.(),
+      execute: async () => undefined,
       destroy: async () => undefined,
       say: (text) => this.#record(text),
-      choose: () => ({ filePaths: [] }),
-      outside: noop,
+      choose: (folder) => ({ filePaths: choose?.(folder) ?? [] }),
+      outside: (url) => this.#record(url),
     }
     this.#program = startProgram(screen, appPath, args, {
       ...process.env,

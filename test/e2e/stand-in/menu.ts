@@ -3,6 +3,7 @@ export interface MenuItem {
   readonly label?: string
   readonly role?: string
   readonly type?: string
+  readonly enabled?: boolean
   readonly click?: () => void
   readonly submenu?: readonly MenuItem[]
 }

@@ -23,11 +23,15 @@ export interface ScreenCalls {
   send(id: number, channel: string, parameters: readonly unknown[]): void
   print(id: number, options: { pageSize: string; printBackground: boolean }): Promise<Uint8Array>
   show(id: number): void
+  /** Fires `beforeunload`. Requests that the page sends from it reach the app, but their answers never reach the page. */
+  unload(id: number): Promise<void>
+  /** Runs a script in the main window's page. */
+  execute(code: string): Promise<void>
   destroy(id: number): Promise<void>
   /** Shows a message box, which is dismissed at once. */
   say(text: string): void
-  /** Shows an open-file dialog. */
-  choose(): { readonly filePaths: readonly string[] }
+  /** Shows an open-file dialog that starts in this folder. */
+  choose(folder: string): { readonly filePaths: readonly string[] }
   /** Opens a URL in the system's browser. */
   outside(url: string): void
 }

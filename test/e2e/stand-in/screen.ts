@@ -3,6 +3,7 @@
  * and screenshots work as in a browser, while each request goes preload -> IPC -> main process -> host.
  */
 import type { Page, Route } from '@playwright/test'
+import { menuPaths } from './menu-paths.ts'
 import { pageHalf } from './page-half.ts'
 import { startProgram, type Program, type ScreenCalls } from './program.ts'
 import { Schemes } from './schemes.ts'
@@ -18,6 +19,7 @@ export class Screen {
   readonly #frames: [channel: string, parameters: readonly unknown[]][] = []
   #showNow: () => void = () => undefined
   #isLoading = false
+  #isUnloading = false
   #chosen: string[] = []
   /** Resolves when the app shows its window. */
   readonly shown: Promise<void>
@@ -49,6 +51,12 @@ export class Screen {
   /** Sets the file that the next dialog returns. */
   choose(path: string): void {
     this.#chosen = [path]
+  }
+
+  /** Chooses Quit in the menu. */
+  async quit(): Promise<number | null> {
+    void this.call('pressMenu', ...menuPaths('en').quit).catch(() => undefined)
+    return this.ended()
   }
 
   /** Closes the window as its close button does. */
@@ -86,6 +94,8 @@ export class Screen {
       print: async (id, { pageSize, printBackground }) =>
         new Uint8Array(await this.#hidden.get(id)!.pdf({ format: pageSize, printBackground })),
       show: () => this.#showNow(),
+      unload: async (id) => (id === mainWindowId ? this.#unload() : undefined),
+      execute: (code) => this.#page.evaluate(code),
       destroy: async (id) => {
         await this.#hidden.get(id)?.context().close()
         this.#hidden.delete(id)
@@ -110,6 +120,7 @@ export class Screen {
         await this.#whileOpen(this.call('invoke', mainWindowId, url, channel, parameters)),
       ])
     })
+    await page.exposeBinding('standInSync', () => undefined)
     const content = `if (window === window.top) ((require) => {${script}\n})((${pageHalf.toString()})())`
     await page.addInitScript({ content })
     await page.route('**/*', (route) => this.#serve(route))
@@ -118,10 +129,22 @@ export class Screen {
     })
   }
 
+  async #unload(): Promise<void> {
+    this.#isUnloading = true
+    const unload = async (): Promise<void> => {
+      dispatchEvent(new Event('beforeunload'))
+      // Bindings are called in order, so this one returns after the listeners' requests have been passed on.
+      await new Promise((resolve) => setTimeout(resolve))
+      await (window as never as { standInSync(): Promise<void> }).standInSync()
+    }
+    await this.#page.evaluate(unload).catch(() => undefined)
+  }
+
   /** Requests of a closed window never settle, as its page no longer exists. */
   async #whileOpen<T>(answer: Promise<T>): Promise<T> {
     try {
-      return await answer
+      const value = await answer
+      return this.#isUnloading ? new Promise(() => undefined) : value
     } catch (error) {
       if ((error as Error).message.includes('Object has been destroyed')) return new Promise(() => undefined)
       throw error

@@ -7,7 +7,7 @@ test.each([false, true])(
   'The menu paths used by window tests lead to About and Quit (macOS: %s)',
   (isMac) => {
     const noop = () => undefined
-    const actions = { open: noop, back: noop, forward: noop, about: noop, documentation: null }
+    const actions = { open: noop, back: noop, forward: noop, about: noop, documentation: noop }
     for (const language of ['en', 'zh-CN'] as const) {
       const menu = menuTemplate(language, actions, { isPackaged: true, isMac }) as unknown as MenuItem[]
       const { about, quit } = menuPaths(language, isMac)

@@ -5,11 +5,11 @@ import { describe, expect, test } from 'vitest'
 import { aboutBox } from '../../../src/main/about.ts'
 import { menuTemplate, type MenuActions } from '../../../src/main/menu.ts'
 import { pageAddress } from '../../../src/main/page-address.ts'
-import { guardContents, externalUrl, denyPermissions } from '../../../src/main/page-guard.ts'
+import { guardContents, websiteUrl, denyPermissions } from '../../../src/main/page-guard.ts'
 import { runFileAddress } from '../../../src/contract/run.ts'
 import { pageResponse } from '../../../src/main/page-response.ts'
 import { printPageOptions, reportPdf } from '../../../src/main/report-pdf.ts'
-import { isRunFile, runFilesOf } from '../../../src/main/run-files.ts'
+import { isRunFile, ownFilesOf } from '../../../src/main/run-files.ts'
 import { windowOptions } from '../../../src/main/window-options.ts'
 
 describe('the window', () => {
@@ -33,6 +33,7 @@ describe('the window', () => {
 
   test('blocks external navigation, new windows and webviews', () => {
     const listeners = new Map<string, (event: { preventDefault(): void }, url: string) => void>()
+    const opened: string[] = []
     let openWindow: ((details: { url: string }) => { action: string }) | undefined
     guardContents(
       {
@@ -40,6 +41,7 @@ describe('the window', () => {
         setWindowOpenHandler: (decide) => (openWindow = decide),
       },
       (url) => url.startsWith('faultline://app/'),
+      (url) => opened.push(url),
     )
     const isStopped = (event: string, url: string): boolean => {
       let stopped = false
@@ -51,6 +53,7 @@ describe('the window', () => {
     expect(isStopped('will-navigate', 'faultline://app/index.html')).toBe(false)
     expect(isStopped('will-attach-webview', '')).toBe(true)
     expect(openWindow!({ url: 'https://example.org/' })).toEqual({ action: 'deny' })
+    expect(opened).toEqual(['https://example.org/'])
   })
 
   test('denies every permission request', () => {
@@ -116,12 +119,8 @@ describe('the page', () => {
 describe('the menu', () => {
   const noop = (): void => undefined
   const actions: MenuActions = { open: noop, back: noop, forward: noop, about: noop, documentation: noop }
-  const menu = (
-    language: 'en' | 'zh-CN',
-    isPackaged: boolean,
-    isMac: boolean,
-    menuActions = actions,
-  ): string => JSON.stringify(menuTemplate(language, menuActions, { isPackaged, isMac }))
+  const menu = (language: 'en' | 'zh-CN', isPackaged: boolean, isMac: boolean): string =>
+    JSON.stringify(menuTemplate(language, actions, { isPackaged, isMac }))
 
   test.each([true, false])('has the same entries in both languages (macOS: %s)', (isMac) => {
     const [en, chinese] = [menu('en', true, isMac), menu('zh-CN', true, isMac)]
@@ -131,18 +130,15 @@ describe('the menu', () => {
     for (const entry of ['About Faultline', 'Documentation', 'Quit']) expect(en).toContain(entry)
   })
 
-  test('has developer tools only when unpackaged, and no Documentation entry without a URL', () => {
+  test('has developer tools only when unpackaged', () => {
     expect(menu('en', true, false)).toContain('"role":"reload"')
     expect(menu('en', true, false)).not.toContain('toggleDevTools')
     expect(menu('en', false, false)).toContain('toggleDevTools')
-    expect(menu('en', true, false, { ...actions, documentation: null })).not.toContain('Documentation')
   })
 
-  test('opens only https links externally', () => {
-    expect(externalUrl('https://github.com/someone/faultline')).toBe('https://github.com/someone/faultline')
-    for (const invalidUrl of [undefined, '', 'faultline', 'http://github.com/x', 'file:///etc/passwd'])
-      expect(externalUrl(invalidUrl)).toBeNull()
-    expect(externalUrl('faultline:')).toBeNull()
+  test('takes only http and https links for websites', () => {
+    for (const url of ['https://example.org/a', 'http://example.org/a']) expect(websiteUrl(url)).toBe(url)
+    for (const url of ['', 'faultline', 'faultline:', 'file:///tmp/a']) expect(websiteUrl(url)).toBeNull()
   })
 
   test('has an About box with the versions, the licence and the privacy statement', () => {
@@ -153,12 +149,12 @@ describe('the menu', () => {
   })
 })
 
-test('run files are found among the command-line arguments, as paths or file URLs', () => {
+test('run and campaign files are found among the command-line arguments, as paths or file URLs', () => {
   const args = ['/opt/faultline', '--lang=en', '--x=a.faultline', 'my run.FAULTLINE', 'notes.txt']
-  expect(runFilesOf([...args, 'file:///srv/a%20b.faultline', '/srv/50%.faultline'], '/srv/runs')).toEqual([
+  expect(ownFilesOf([...args, 'file:///srv/a%20b.faultline', '/srv/50%.campaign'], '/srv/runs')).toEqual([
     '/srv/runs/my run.FAULTLINE',
     '/srv/a b.faultline',
-    '/srv/50%.faultline',
+    '/srv/50%.campaign',
   ])
   expect(isRunFile('history.edn')).toBe(false)
 })

@@ -1,11 +1,12 @@
 /** The student's file in a programming step: its text, which is saved as it changes, and the test of it. */
-import { useEventListener, watchDebounced } from '@vueuse/core'
+import { watchDebounced } from '@vueuse/core'
 import { onScopeDispose, ref, shallowRef, watch } from 'vue'
 import type { CodeProgress } from '../../../contract/code.ts'
 import type { ProgramResult } from '../../../contract/lab.ts'
 import type { ProgrammingStep } from '../../../core/lab/lab.ts'
 import { seedCountOf } from '../../../core/lab/program.ts'
 import { apiClient as host } from '../../api/api-client.ts'
+import { onPageUnload } from '../../kit/page-unload.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
 import { useLabs } from '../../stores/library/labs.ts'
 
@@ -54,7 +55,7 @@ export function useProgram(lab: string, step: () => ProgrammingStep) {
 
   watch(source, () => (isEdited = true), { flush: 'sync' })
   watchDebounced(source, save, { debounce: 300, maxWait: 2_000 })
-  useEventListener('pagehide', save)
+  onPageUnload(save)
   watch(
     () => step().id,
     () => {

@@ -4,16 +4,14 @@ import DOMPurify from 'dompurify'
 import { useTemplateRef, watchPostEffect } from 'vue'
 import type { ManualPage } from '../../stores/library/manual/manual-page.ts'
 import { useManual } from '../../stores/library/manual/manual.ts'
-import { useSettings } from '../../stores/ui/settings.ts'
 import { pageHtml } from './page-html.ts'
 
 const { page } = defineProps<{ page: ManualPage }>()
 const manual = useManual()
-const settings = useSettings()
 const box = useTemplateRef('box')
 
 watchPostEffect(() => {
-  const html = pageHtml(page, manual.content, settings.about?.shell !== 'window')
+  const html = pageHtml(page, manual.content)
   box.value?.replaceChildren(
     DOMPurify.sanitize(html, {
       RETURN_DOM_FRAGMENT: true,

@@ -10,8 +10,7 @@ import {
 
 export const manualHash = '#manual='
 
-/** The desktop app's window opens no websites, so there an address is written out. */
-export function pageHtml(page: ManualPage, { pages, images }: Manual, opensWebsites: boolean): string {
+export function pageHtml(page: ManualPage, { pages, images }: Manual): string {
   const resolve = (href: string): { path: string; anchor: string } => {
     const { pathname, hash } = new URL(href, `file:///${page.path}`)
     return { path: decodeURIComponent(pathname.slice(1)), anchor: decodeURIComponent(hash.slice(1)) }
@@ -24,11 +23,8 @@ export function pageHtml(page: ManualPage, { pages, images }: Manual, opensWebsi
       },
       link({ href, tokens }) {
         const label = this.parser.parseInline(tokens)
-        if (/^https?:/.test(href)) {
-          if (opensWebsites)
-            return `<a href="${encodeURI(href)}" target="_blank" rel="noreferrer">${label}</a>`
-          return label === href ? label : `${label} (${encodeURI(href)})`
-        }
+        if (/^https?:/.test(href))
+          return `<a href="${new URL(href).href}" target="_blank" rel="noreferrer">${label}</a>`
         const { path, anchor } = resolve(href)
         const target = pages.find(({ name }) => name === pageNameOf(path))
         if (target === undefined) return label

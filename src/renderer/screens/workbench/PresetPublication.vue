@@ -2,7 +2,7 @@
 import type { PresetComparison, Publication } from '../../../contract/preset.ts'
 import { currentLanguage, t } from '../../kit/text.ts'
 
-/** The account that a preset models. Addresses are written out, because the desktop app opens no links. */
+/** The account that a preset models. */
 const { published, effect } = defineProps<{
   published: Publication
   effect: PresetComparison['effect'] | undefined

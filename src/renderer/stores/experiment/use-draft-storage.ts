@@ -1,6 +1,7 @@
 import { watch } from 'vue'
 import type { Draft } from '../../../contract/draft.ts'
 import { apiClient } from '../../api/api-client.ts'
+import { onPageUnload } from '../../kit/page-unload.ts'
 import { localize, t } from '../../kit/text.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
 import { useNotices } from '../ui/notices.ts'
@@ -17,25 +18,29 @@ export function useDraftStorage(): { readonly restore: () => Promise<void> } {
   let sent: Draft | null = null
   /** The JSON of a draft that the host has not confirmed, because a reload may interrupt the request. */
   const unconfirmed = useStoredForm<{ json: string | null }>('draft', { json: null })
-  let isSaving = false
+  let savingCount = 0
   let isFailing = false
 
-  /** One request at a time, so that an older draft cannot overtake a newer one. A lasting failure is reported once. */
-  async function save(): Promise<void> {
+  /**
+   * One request at a time, so that an older draft cannot overtake a newer one, unless the page is unloading. A lasting
+   * failure is reported once.
+   */
+  async function save(canWait = true): Promise<void> {
     if (sent === null) return
-    if (isSaving || sent !== draft.userDraft) unconfirmed.value.json = JSON.stringify(draft.userDraft)
-    if (isSaving || sent === draft.userDraft) return
-    isSaving = true
-    sent = draft.userDraft
+    const latest = draft.userDraft
+    if (savingCount > 0 || sent !== latest) unconfirmed.value.json = JSON.stringify(latest)
+    if ((savingCount > 0 && canWait) || sent === latest) return
+    savingCount++
+    sent = latest
     try {
-      await apiClient().request('draft.set', sent)
+      await apiClient().request('draft.set', latest)
       isFailing = false
-      if (sent === draft.userDraft) unconfirmed.value.json = null
+      if (latest === draft.userDraft) unconfirmed.value.json = null
     } catch (error) {
       if (!isFailing) notices.showError(t('editor.notSaved', { reason: (error as Error).message }))
       isFailing = true
     }
-    isSaving = false
+    savingCount--
     await save()
   }
 
@@ -51,6 +56,10 @@ export function useDraftStorage(): { readonly restore: () => Promise<void> } {
     if (unconfirmed.value.json !== null) draft.restore(JSON.parse(unconfirmed.value.json) as Draft)
   }
 
-  watch(() => draft.userDraft, save)
+  watch(
+    () => draft.userDraft,
+    () => save(),
+  )
+  onPageUnload(() => save(false))
   return { restore }
 }

@@ -4,6 +4,7 @@ import { computed, ref, shallowRef, watch } from 'vue'
 import type { CodeDraft, WatchedCode } from '../../../contract/code.ts'
 import { apiClient } from '../../api/api-client.ts'
 import { latestOnly } from '../../kit/latest-only.ts'
+import { onPageUnload } from '../../kit/page-unload.ts'
 import { localize } from '../../kit/text.ts'
 import { useNotices } from '../ui/notices.ts'
 import { useWorkbench } from './workbench.ts'
@@ -40,14 +41,17 @@ export const useUserCode = defineStore('user-code', () => {
     flush: 'sync',
   })
 
-  const saveDraft = latestOnly(async (latest: CodeDraft) => {
+  async function store(latest: CodeDraft): Promise<void> {
     storageProblem.value = await apiClient()
       .request('code.setDraft', latest)
       .then(
         () => null,
         (error: Error) => error.message,
       )
-  })
+  }
+  const saveDraft = latestOnly(store)
+  // The latest edit may still be waiting for an earlier one.
+  onPageUnload(() => isStoring.value && store(draft.value!))
 
   function set(next: CodeDraft): void {
     draft.value = next
