@@ -121,12 +121,7 @@ const fields: { [name: string]: (page: Page, bench: Workbench) => Promise<[Locat
     await bench.button('labs.next').click()
     // The editor saves after a pause in the typing, which must not come before Quit.
     await page.getByRole('textbox', { name: 'counter.ts' }).waitFor()
-    await page.evaluate(() => {
-      const { setTimeout } = window
-      Object.assign(window, {
-        setTimeout: (work: () => void, ms = 0) => (ms > 100 ? 0 : setTimeout(work, ms)),
-      })
-    })
+    await page.clock.pauseAt(Date.now() + 60_000)
     return [page.getByRole('textbox', { name: 'counter.ts' }), 'labs.json']
   },
 }

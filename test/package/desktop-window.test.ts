@@ -66,7 +66,7 @@ test('Every open-file dialog starts in the folder of the last chosen file, also 
 test('Links to websites open in the browser, and other links nowhere', async () => {
   const window = await start(scratchFolder())
   const websites = ['https://example.org/a', 'http://example.org/b']
-  for (const url of ['file:///tmp/a', 'mailto:a@example.org', 'faultline://app/', 'about:blank', ...websites])
+  for (const url of ['file:///srv/a', 'mailto:a@example.org', 'faultline://app/', 'about:blank', ...websites])
     expect(await window.program('mayOpen', 1, url)).toBe(false)
   expect(await window.until(3)).toEqual(['show', ...websites])
   await window.close()
@@ -86,7 +86,7 @@ test('The context menu edits a field, copies a selection, and opens or copies a 
   expect(await menuOf({ isEditable: true, editFlags })).toEqual(['Undo', 'Paste', 'Select all'])
   expect(await menuOf({ selectionText: 'n1', editFlags: { canCopy: true } })).toEqual(['Copy'])
   expect(await menuOf({})).toEqual([])
-  expect(await menuOf({ linkURL: 'file:///tmp/a' })).toEqual([])
+  expect(await menuOf({ linkURL: 'file:///srv/a' })).toEqual([])
   const linkURL = 'https://example.org/a'
   expect(await menuOf({ linkURL })).toEqual(['Open link in browser', 'Copy link'])
   await window.program('pressContextMenu', 'Copy link')

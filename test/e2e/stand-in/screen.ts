@@ -133,9 +133,10 @@ export class Screen {
     this.#isUnloading = true
     const unload = async (): Promise<void> => {
       dispatchEvent(new Event('beforeunload'))
-      // Bindings are called in order, so this one returns after the listeners' requests have been passed on.
-      await new Promise((resolve) => setTimeout(resolve))
-      await (window as never as { standInSync(): Promise<void> }).standInSync()
+      const bindings = window as never as { standInSync(): Promise<void> }
+      // Bindings are called in order. The first call lets the listeners' microtasks run, and the second follows their requests.
+      await bindings.standInSync()
+      await bindings.standInSync()
     }
     await this.#page.evaluate(unload).catch(() => undefined)
   }

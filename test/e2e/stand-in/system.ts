@@ -5,10 +5,10 @@
 import { once } from 'node:events'
 import { writeSync } from 'node:fs'
 import { Readable } from 'node:stream'
+import { MessageChannel } from 'node:worker_threads'
 
 /** A shell's exit code for SIGABRT. A real abort could leave a core file. */
 const abortCode = 134
-const compilationMs = 100
 
 /** C's exit(): no `exit` event, and no waiting for output. */
 export function exitAtOnce(code: number): never {
@@ -44,10 +44,19 @@ export function startChromium(system: string | undefined): void {
 export async function joinAppCode(load: () => Promise<unknown>): Promise<void> {
   const instantiate = WebAssembly.instantiate.bind(WebAssembly)
   WebAssembly.instantiate = (async (...parameters: Parameters<typeof instantiate>) => {
-    await new Promise((resolve) => setTimeout(resolve, compilationMs).unref())
+    await nextTurnIfAlive()
     return instantiate(...parameters)
   }) as typeof instantiate
   // From then on, Chromium's loop keeps the process alive.
   const emptyLoop = once(process, 'beforeExit').then(() => setInterval(() => undefined, 60_000))
   await Promise.race([load(), emptyLoop])
+}
+
+/** Resolves in the event loop's next turn, without being a reason for that turn. */
+function nextTurnIfAlive(): Promise<unknown> {
+  const { port1, port2 } = new MessageChannel()
+  const received = once(port2, 'message').finally(() => port2.close())
+  port2.unref()
+  setImmediate(() => port1.postMessage(null))
+  return received
 }

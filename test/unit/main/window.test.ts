@@ -138,7 +138,7 @@ describe('the menu', () => {
 
   test('takes only http and https links for websites', () => {
     for (const url of ['https://example.org/a', 'http://example.org/a']) expect(websiteUrl(url)).toBe(url)
-    for (const url of ['', 'faultline', 'faultline:', 'file:///tmp/a']) expect(websiteUrl(url)).toBeNull()
+    for (const url of ['', 'faultline', 'faultline:', 'file:///srv/a']) expect(websiteUrl(url)).toBeNull()
   })
 
   test('has an About box with the versions, the licence and the privacy statement', () => {

@@ -5,7 +5,7 @@ const windows = pathRedactor(
   String.raw`C:\Users\Zoë O'Neil`,
   String.raw`C:\Users\ZOEONE~1\AppData\Local\Temp`,
 )
-const linux = pathRedactor('/home/ada', '/tmp')
+const linux = pathRedactor('/srv/ada', '/tmp')
 
 test.each([
   [String.raw`open C:\Users\Zoë O'Neil\a.py`, String.raw`open ~\a.py`],
@@ -19,14 +19,14 @@ test.each([
 })
 
 test('Every occurrence is replaced, but neither a longer name nor /tmp', () => {
-  expect(linux('-I/home/ada/a /home/adam /tmp/b /home/ada')).toBe('-I~/a /home/adam /tmp/b ~')
+  expect(linux('-I/srv/ada/a /srv/adam /tmp/b /srv/ada')).toBe('-I~/a /srv/adam /tmp/b ~')
 })
 
 test('The inner of two nested folders wins', () => {
-  expect(pathRedactor('/home/ada/', '/home/ada/tmp')('/home/ada/tmp/a /home/ada/b')).toBe('$TMPDIR/a ~/b')
+  expect(pathRedactor('/srv/ada/', '/srv/ada/tmp')('/srv/ada/tmp/a /srv/ada/b')).toBe('$TMPDIR/a ~/b')
   expect(pathRedactor('/scratch/ada', '/scratch')('/scratch/ada/a /scratch/b')).toBe('~/a $TMPDIR/b')
 })
 
-test.each(['', '/', 'C:\\'])('A home folder of "%s" changes nothing', (home) => {
+test.each(['', '/', 'C:/'])('A home folder of "%s" changes nothing', (home) => {
   expect(pathRedactor(home, '/tmp')(String.raw`/usr/bin C:\a`)).toBe(String.raw`/usr/bin C:\a`)
 })
