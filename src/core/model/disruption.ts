@@ -86,7 +86,8 @@ export interface DisruptionEvidence {
   /** `failover`: how often a node began to lead within the period. If it is set, there may have been leaders meanwhile. */
   readonly elections?: number
   /**
-   * A client's cause: each of `clients` spent at least 80 % of its wait in the period on `activities`. The first activity
+   * A client's cause: each of `clients` spent at least 80 % of its wait in the period on `activities`, apart
+   * from 100 ms and the time that another disruption explains. The first activity
    * took the most time and is the cause.
    */
   readonly clients?: readonly ClientId[]

@@ -181,6 +181,14 @@ function endingOf(disruption: Disruption, { faults }: Measures): CatalogueText {
   const since = last && { time: duration(untilUs - last.untilUs!), kind: `fault.kind.${last.kind}` }
   if (ending.kind === 'leader' && cause === 'stuck-leader' && since && last.untilUs! > fromUs)
     return textFor('disruption.ending.leader.later', { nodes: ending.node, ...since })
+  const resumes = ({ kind, targets, untilUs: healedUs }: (typeof faults)[0]): boolean =>
+    kind === 'pause' &&
+    'node' in ending &&
+    targets.includes(ending.node) &&
+    (healedUs ?? Infinity) <= untilUs &&
+    healedUs! > fromUs
+  if (ending.kind === 'restarted' && faults.some(resumes))
+    return textFor('disruption.ending.resumed', { nodes: ending.node })
   if ('node' in ending) return textFor(`disruption.ending.${ending.kind}`, { nodes: ending.node })
   if (ending.kind !== 'served' || own.length === 0) return textFor(`disruption.ending.${ending.kind}`)
   return since === undefined || ended.length < own.length

@@ -52,6 +52,7 @@ export function disruptionEffect(
       : isOfClass(request, disruption)
   return {
     ...missedTime(disruption, counts, deadlineMs, reruns),
+    untilUs: disruption.untilUs,
     suspects: disruption.faults,
     async remainder(variant) {
       const { misses, measures } = await reruns.service(variant)

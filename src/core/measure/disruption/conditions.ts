@@ -150,7 +150,10 @@ export class ConditionFinder {
     const isStranded = (remaining: Connectivity): boolean =>
       !entries.some((node) => remaining.areLinked(client, node))
     if (entries.length === 0 || !isStranded(connectivity)) return null
-    const nodes = history.model.nodes.filter((node) => connectivity.areLinked(client, node))
+    const silent = state.impairments.flatMap(({ isSilent, nodes }) => (isSilent ? nodes : []))
+    const nodes = history.model.nodes.filter(
+      (node) => connectivity.areLinked(client, node) && !silent.includes(node),
+    )
     const causes = findCausingImpairments(totalImpairments(state), isStranded)
     return condition('client', 'partition', { nodes, isCutOff: true }, causes, nodes.join())
   }

@@ -27,6 +27,8 @@ import type { SystemModel } from './system-model.ts'
 /** The number of initial operations that are taken as a sample of the workload. */
 const sampleSize = 100
 
+const weakest: Statement = { cause: 'unexplained', evidence: { nodes: [] }, isWeakened: true }
+
 export class DisruptionLog {
   readonly #model: SystemModel
   readonly #deadlineUs: number
@@ -85,7 +87,8 @@ export class DisruptionLog {
       const { fromUs, untilUs } = episode
       const missed = [...new Set(episode.waits.map(({ request }) => request))]
       const timely = this.#requests.timelyIn(episode)
-      const { cause, evidence, isWeakened } = this.#statementOf(episode, missed, history)
+      const statement = this.#statementOf(episode, missed, history)
+      const { cause, evidence, isWeakened } = isSupported(statement, fromUs, faults) ? statement : weakest
       const intervention = interferences.find(({ id }) => episode.faults.includes(id))?.rule
       const suspects = cause === 'unexplained' ? [] : episode.faults.filter((id) => places.has(id))
       const blamed = suspects.sort((a, b) => places.get(a)! - places.get(b)!)
@@ -100,14 +103,31 @@ export class DisruptionLog {
         ...(isWeakened && { isWeakened }),
         faults: blamed,
         blame: inferredBlame(blamed),
-        missed: missed.length,
-        late: missed.filter(({ isAnswered, reason }) => isAnswered || reason === undefined).length,
-        unanswered: missed.filter(({ isAnswered }) => !isAnswered).length,
+        ...countsOf(missed),
         timely: timely.length,
         ending: isOpen ? { kind: 'open' } : this.#endingOf(episode, history, startsUs.has(untilUs)),
       }
     })
-    return { disruptions, quorum }
+    // Causes that each last too briefly for a row can add up to an outage, which then gets the weakest statement.
+    const rest = service.outages.flatMap((outage) => gapsIn(outage, disruptions))
+    for (const gap of rest.filter((span) => lengthUs(span) > shortestOutageUs)) {
+      const missed = misses.filter((miss) => miss.fromUs <= gap.untilUs && miss.untilUs >= gap.fromUs)
+      if (missed.length === 0) continue
+      const isOpen = gap.untilUs >= service.period.untilUs
+      disruptions.push({
+        ...gap,
+        isOpen,
+        affects: 'all',
+        subjects: [],
+        ...weakest,
+        faults: [],
+        blame: inferredBlame([]),
+        ...countsOf(missed),
+        timely: this.#requests.timelyIn(gap).length,
+        ending: { kind: isOpen ? 'open' : startsUs.has(gap.untilUs) ? 'superseded' : 'served' },
+      })
+    }
+    return { disruptions: disruptions.sort((a, b) => a.fromUs - b.fromUs), quorum }
   }
 
   /**
@@ -190,6 +210,36 @@ export class DisruptionLog {
       !request.isAnswered && lengthUs(request) > this.#deadlineUs
     return { kind: last.length > 0 && last.every(hasTimedOut) ? 'timeout' : 'served' }
   }
+}
+
+/** A role needs a node that was missing throughout, and a recovery needs a fault that had ended. */
+function isSupported(
+  { cause, evidence }: Statement,
+  fromUs: number,
+  faults: readonly FaultReport[],
+): boolean {
+  if (cause === 'recovery') return faults.some(({ untilUs }) => untilUs !== null && untilUs <= fromUs)
+  return evidence.role === undefined || evidence.nodes.length > 0
+}
+
+function countsOf(missed: readonly ClientRequest[]): Pick<Disruption, 'missed' | 'late' | 'unanswered'> {
+  return {
+    missed: missed.length,
+    late: missed.filter(({ isAnswered, reason }) => isAnswered || reason === undefined).length,
+    unanswered: missed.filter(({ isAnswered }) => !isAnswered).length,
+  }
+}
+
+/** The parts of a span that none of `covered`, which are in order of start, overlaps. */
+function gapsIn(span: Span, covered: readonly Span[]): Span[] {
+  const gaps: Span[] = []
+  let { fromUs } = span
+  for (const item of covered) {
+    if (item.fromUs >= span.untilUs) break
+    if (item.fromUs > fromUs) gaps.push({ fromUs, untilUs: item.fromUs })
+    fromUs = Math.max(fromUs, item.untilUs)
+  }
+  return fromUs < span.untilUs ? [...gaps, { fromUs, untilUs: span.untilUs }] : gaps
 }
 
 /** Whether the episode only has the beginnings of requests, which could all still have been on time at its end. */
