@@ -24,6 +24,7 @@ import { releaseBench, releaseTestBench } from './release-bench.ts'
 import { sandboxBench } from './sandbox-bench.ts'
 import { simulatorBench } from './simulator-bench.ts'
 import { startBench } from './start-bench.ts'
+import { statementsBench } from './statements-bench.ts'
 import { theoryBench } from './theory-bench.ts'
 import { timeBench } from './time-bench.ts'
 import { transactionsBench } from './transactions-bench.ts'
@@ -47,6 +48,7 @@ const benches: { readonly [name: string]: Bench } = {
   'release-test': releaseTestBench,
   decisions: decisionsBench,
   causes: causesBench,
+  statements: statementsBench,
   time: timeBench,
   start: startBench,
   command: commandBench,

@@ -1,0 +1,81 @@
+import { readFileSync } from 'node:fs'
+import { beforeAll, describe, expect, test } from 'vitest'
+import { validExperiment } from '../../src/host/experiments/experiment-text.ts'
+import { breadth } from '../soak.ts'
+import { checkStatements, randomExperiment, trialOf, type Trial } from './statements/trial.ts'
+
+/** One seed for each protocol. The benchmark uses other seeds. */
+const seeds = Array.from({ length: breadth(16, 320) }, (_, seed) => seed)
+
+test.each(seeds)('every statement about random experiment %i holds', async (seed) => {
+  expect(checkStatements(await trialOf(randomExperiment(seed))).found).toEqual([])
+})
+
+test.each(['observed-run', 'figure-checks', 'row-checks', 'answer-checks'])(
+  '%s.ts runs no code of src/',
+  (name) => {
+    const source = readFileSync(new URL(`statements/${name}.ts`, import.meta.url), 'utf8')
+    expect(source.match(/^import (?!type )[^']*'(?!\.\/)[^']*'/gm)).toBeNull()
+  },
+)
+
+describe('the checker of statements rejects', () => {
+  let trial: Trial
+  beforeAll(async () => {
+    const crash = (target: string) => ({ kind: 'crash', target, atMs: 1_000, untilMs: 2_500 })
+    const file = { name: 'no quorum', protocol: 'raft', driver: 'simulated', nodes: 3, durationSeconds: 4 }
+    trial = await trialOf(validExperiment({ ...file, faults: [crash('n1'), crash('n2')] }))
+    expect(checkStatements(trial).found).toEqual([])
+  })
+
+  test.each([
+    ['a wrong count', 'measures.requests.slow', 0, 'requests by state'],
+    ['a wrong latency', 'measures.latencyMs.p50', 50, 'latency'],
+    ['a wrong availability', 'measures.availability', 0.95, 'availability'],
+    [
+      'an outage that is too long',
+      'measures.downtimes.0.untilUs',
+      3_900_000,
+      'answer during an outage or stall',
+    ],
+    ['an outage without a row', 'measures.disruptions.0.fromUs', 2_000_000, 'outage without a row'],
+    [
+      'a row that outlasts its cause',
+      'measures.disruptions.0.untilUs',
+      2_700_000,
+      'no-quorum: a named node was running',
+    ],
+    ['a wrong node', 'measures.disruptions.0.evidence.nodes', ['n3'], 'no-quorum: a named node was running'],
+    [
+      'a wrong group size',
+      'measures.disruptions.0.evidence.groups',
+      [0],
+      'no-quorum: size of the largest group',
+    ],
+    ['a wrong cause', 'measures.disruptions.0.cause', 'partition', 'partition: no link was cut'],
+    ['a wrong client', 'measures.disruptions.0.subjects', ['c9'], 'subject without a missed request'],
+    [
+      'a wrong ending',
+      'measures.disruptions.0.ending',
+      { kind: 'restarted', node: 'n3' },
+      'ending: restarted',
+    ],
+    ['a wrong duration in words', 'result.service.text', 'Not for 9.9 s.', 'service: Not for N s'],
+    ['a loss that did not happen', 'result.data.state', 'wrong', 'data: wrong'],
+    ['blame on no fault', 'result.why.state', 'nothing', 'why: nothing'],
+    [
+      'a wrong result of a re-run',
+      'result.why.effects.0.text',
+      'without it: outage of 3.0 s',
+      'without a fault: outage of N s',
+    ],
+  ])('%s', (_, path, value, kind) => {
+    const statements = structuredClone(trial.statements)
+    const names = path.split('.')
+    const parent = names
+      .slice(0, -1)
+      .reduce((part: object, name) => Reflect.get(part, name) as object, statements)
+    Reflect.set(parent, names.at(-1)!, value)
+    expect(checkStatements({ ...trial, statements }).found.map((item) => item.kind)).toContain(kind)
+  })
+})

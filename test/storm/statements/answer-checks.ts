@@ -1,0 +1,320 @@
+/** Tests the three answers of docs/verdicts.md, in their fields and in their English. */
+import type { Measures } from '../../../src/core/measure/measures.ts'
+import type { ResultText } from '../../../src/core/narrative/result/result-text.ts'
+import { checkCounts, countsOf } from './figure-checks.ts'
+import { isAnswered, isMissed, lengthUs, overlaps } from './observed-run.ts'
+import type { Expect, ObservedRun, Request } from './observed-run.ts'
+import { isRounded } from './row-checks.ts'
+
+/** A sentence, and its test on the captured parts. */
+type Sentence = readonly [RegExp, (...parts: string[]) => boolean]
+
+const time = '([\\d.]+) (m?s)'
+
+/** Every part of the text must be a known sentence, so that new wording cannot go unchecked. */
+function checkText(text: string, sentences: readonly Sentence[], question: string, expect: Expect): void {
+  let rest = text
+  for (const [pattern, holds] of sentences) {
+    const match = pattern.exec(rest)
+    if (match === null) continue
+    expect(holds(...match.slice(1)), `${question}: ${match[0].replaceAll(/\d+(\.\d+)?/g, 'N')}`, text)
+    rest = rest.replace(pattern, '')
+  }
+  expect(/^[ .]*$/.test(rest), `${question}: a sentence that the checker does not know`, rest)
+}
+
+export function checkServiceAnswer(
+  run: ObservedRun,
+  measures: Measures,
+  answer: ResultText['service'],
+  expect: Expect,
+): void {
+  const { state, period, clients } = answer
+  const counts = countsOf(run.requests)
+  const missed = run.requests.filter(isMissed)
+  const startupUs = (measures.startupMs ?? 0) * 1000
+  checkCounts(run, answer, expect)
+  const expectOfState = (holds: boolean): void => expect(holds, `service: ${state}`, answer)
+  if (state === 'served') expectOfState(missed.every(({ fromUs }) => fromUs < startupUs))
+  else if (state !== 'unknown')
+    expectOfState(state !== 'overloaded' && missed.some((item) => overlaps(item, period!)))
+  if (state === 'outage' || state === 'paused') expectOfState(run.answersIn(period!).length === 0)
+  if (state === 'paused') expectOfState(counts.unanswered === 0)
+  if (state === 'slow')
+    expectOfState(
+      counts.slow > 0 &&
+        !run.certainOutages.some((outage) => outage.fromUs >= startupUs && 3 * lengthUs(outage) > run.endUs),
+    )
+
+  const isDeadline = (number: string, unit: string): boolean =>
+    Number(number) * (unit === 's' ? 1e6 : 1e3) === run.deadlineUs
+  const isPeriod = (number: string, unit: string): boolean => isRounded(number, unit, lengthUs(period!))
+  const longestWaitUs = (id: string): number => {
+    const own = run.requests.filter(({ client }) => client === id)
+    const untilAnswer = (request: Request, i: number): number =>
+      isMissed(request)
+        ? Math.min(run.endUs, own.slice(i).find(isAnswered)?.untilUs ?? Infinity) - request.fromUs
+        : 0
+    return Math.max(0, ...own.map(untilAnswer))
+  }
+  const wentUnanswered = (named: readonly string[]): boolean =>
+    named.some((id) => !run.answersIn(period!).some(({ client }) => client === id)) &&
+    named.every((id) => 2 * longestWaitUs(id) >= lengthUs(period!) - 1)
+  const ofKind = (kind: string): Request[] =>
+    run.requests.filter(({ isRead }) => isRead === (kind === 'reads'))
+  checkText(
+    answer.text,
+    [
+      [/Unknown\. The run is too short to tell/, () => measures.availability === null],
+      [/Unknown, 0 requests\. No client sent anything/, () => run.requests.length === 0],
+      [
+        /Yes, (?:all (\d+)|the only request was) on time/,
+        (count = '1') => missed.length === 0 && Number(count) === counts.onTime,
+      ],
+      [/Yes, after start-up/, () => state === 'served'],
+      [
+        new RegExp(`None exceeded ${time}`),
+        (...deadline) => missed.length === 0 && isDeadline(deadline[0]!, deadline[1]!),
+      ],
+      [
+        new RegExp(`Not for ${time}(?: \\(longest of (\\d+) outages\\))?`),
+        (number, unit, count = '1') =>
+          isPeriod(number, unit) &&
+          Number(count) === measures.downtimes.length &&
+          lengthUs(period!) === Math.max(...measures.downtimes.map(lengthUs)),
+      ],
+      [
+        new RegExp(`Not since ${time}`),
+        (number, unit) => isRounded(number, unit, period!.fromUs) && period!.untilUs === run.endUs,
+      ],
+      [
+        new RegExp(`Partly: (.+?) had no answer for (?:up to )?${time}`),
+        (names, number, unit) =>
+          (names === `${clients.length} clients` || names.match(/c\d+/g)?.join() === clients.join()) &&
+          isPeriod(number, unit) &&
+          wentUnanswered(clients),
+      ],
+      [
+        /Partly: (\d+) of (\d+) (reads|writes) not on time/,
+        (part, whole, kind) =>
+          Number(part) === ofKind(kind).filter(isMissed).length && Number(whole) === ofKind(kind).length,
+      ],
+      [
+        /Partly: (\d+) of (\d+) requests on time/,
+        (part, whole) => Number(part) === counts.onTime && Number(whole) === run.requests.length,
+      ],
+      [new RegExp(`Slowly, for ${time}`), (number, unit) => isPeriod(number, unit)],
+      [/Slowly at times/, () => counts.slow > 0],
+      [/No request was answered/, () => counts.unanswered === run.requests.length],
+      [
+        /(\d+) (?:requests? )?unanswered(?: \(“(.*)”\))?,/,
+        (count, reason) =>
+          Number(count) === counts.unanswered && (reason ?? answer.refusal) === answer.refusal,
+      ],
+      [
+        new RegExp(`(\\d+) (?:requests? )?slow \\(over ${time}\\),?`),
+        (count, number, unit) => Number(count) === counts.slow && isDeadline(number, unit),
+      ],
+      [/none unanswered/, () => counts.unanswered === 0],
+      [
+        new RegExp(`the rest within ${time}`),
+        (number, unit) => counts.slow === 0 && isDeadline(number, unit),
+      ],
+    ],
+    'service',
+    expect,
+  )
+}
+
+export interface CheckAnswer {
+  readonly check: string
+  readonly answer: string
+  readonly promised?: false
+}
+
+export function checkDataAnswer(
+  run: ObservedRun,
+  verdicts: readonly CheckAnswer[],
+  answer: ResultText['data'],
+  expect: Expect,
+): void {
+  const safety = verdicts.filter(({ check }) => check !== 'liveness')
+  const withAnswer = (wanted: string): CheckAnswer[] => safety.filter((verdict) => verdict.answer === wanted)
+  const violated = withAnswer('illegal')
+  const { stale, lost, unreadKeys, isDecidable } = missedWrites(run)
+  const { state, count, text } = answer
+  const expectOfState = (holds: boolean): void => expect(holds, `data: ${state}`, answer)
+  if (state === 'safe')
+    expectOfState(violated.length + withAnswer('unknown').length + lost + unreadKeys.length === 0)
+  if (state === 'wrong') expectOfState(violated.length > 0)
+  if (state === 'unknown')
+    expectOfState(violated.length + lost === 0 && withAnswer('unknown').length + unreadKeys.length > 0)
+  expect(
+    answer.allowed === (violated.length > 0 && violated.every(({ promised }) => promised === false)),
+    'data: allowed',
+    answer,
+  )
+  const written = run.requests.filter(({ isRead, outcome }) => !isRead && outcome === 'ok')
+  for (const key of answer.lostKeys)
+    expect(
+      run.notes('unrecoverable').some((note) => note['key'] === key) &&
+        written.some(({ keys }) => keys.includes(key)),
+      'data: lost key',
+      key,
+    )
+  if (isDecidable) expect((answer.staleReads ?? Infinity) >= stale, 'data: stale reads', { stale, answer })
+
+  const stated: [RegExp, boolean][] = [
+    [/\b0 writes lost|no lost write was found/, lost === 0 && state === 'safe'],
+    [/Every read saw the latest write|No read was (found to be )?stale/, stale === 0],
+    [
+      /No, (at least )?\d+ (writes?|entry|entries) (lost|discarded)/,
+      count <= written.length && (violated.length + stale > 0 || !isDecidable || /discarded/.test(text)),
+    ],
+    [/\d+ keys? lost/, count === answer.lostKeys.length],
+    [/\d+ keys? (unreadable|not read back)/, count <= unreadKeys.length],
+    [/\d+ stale reads?/, count === answer.staleReads && violated.length > 0],
+    [/\d+ checks? failed/, count === violated.length],
+    [/\d+ checks? not decided/, count === withAnswer('unknown').length],
+    [/The settings allow this/, violated.every(({ promised }) => promised === false)],
+    [/No data is stored/, written.length === 0],
+  ]
+  for (const [pattern, holds] of stated)
+    if (pattern.test(text)) expect(holds, `data: ${pattern.source}`, { answer, stale, lost })
+  if (state !== 'safe' && !/^(No\. |Unknown\.|Unknown, nothing)/.test(text))
+    expect(Number(/\d+/.exec(text)?.[0]) === count, 'data: the count in the text', answer)
+  if (run.experiment.workload.kind === 'set' && run.finalReads.some(isAnswered) && answer.lostWrites !== null)
+    expect(answer.lostWrites >= lost, 'data: lost additions', { lost, answer })
+}
+
+/**
+ * Lower bounds by the plainest definitions, for registers with distinct values and for sets. A read is stale if it misses
+ * a write that was acknowledged before it began, and that followed the write of the value that it shows. A write is lost
+ * if every final read of its key misses it.
+ */
+function missedWrites(run: ObservedRun): {
+  stale: number
+  lost: number
+  unreadKeys: string[]
+  isDecidable: boolean
+} {
+  const isDecidable = ['register', 'kv', 'set'].includes(run.experiment.workload.kind)
+  const updates = run.requests.filter(({ isRead }) => !isRead)
+  const acknowledged = updates.filter(({ outcome, result }) => outcome === 'ok' && result !== false)
+  const misses = (read: Request, write: Request): boolean => {
+    if (!isDecidable || read.keys[0] !== write.keys[0] || write.untilUs >= read.fromUs) return false
+    if (write.f === 'add') return !(read.result as number[]).includes(write.input.element!)
+    const sources = updates.filter(
+      ({ keys, input }) => keys[0] === read.keys[0] && (input.value ?? input.to) === read.result,
+    )
+    if (read.result !== null && sources.length === 0) return false
+    return sources.every(({ outcome, untilUs }) => outcome === 'ok' && untilUs < write.fromUs)
+  }
+  const isSuccessfulRead = ({ isRead, outcome }: Request): boolean => isRead && outcome === 'ok'
+  const finalReadsOf = (key: string): Request[] =>
+    run.finalReads.filter(({ keys }) => keys.length === 0 || keys.includes(key))
+  const isLost = (write: Request): boolean => {
+    const reads = finalReadsOf(write.keys[0]!).filter(isSuccessfulRead)
+    return reads.length > 0 && reads.every((read) => misses(read, write))
+  }
+  const keys = [...new Set(acknowledged.flatMap((write) => write.keys))]
+  return {
+    stale: [...run.requests, ...run.finalReads].filter(
+      (read) => isSuccessfulRead(read) && acknowledged.some((write) => misses(read, write)),
+    ).length,
+    lost: acknowledged.filter(isLost).length,
+    unreadKeys: keys.filter(
+      (key) =>
+        finalReadsOf(key).some(({ isRead }) => isRead) &&
+        finalReadsOf(key).every(({ outcome }) => outcome !== 'ok'),
+    ),
+    isDecidable,
+  }
+}
+
+/** A re-run with only some of the faults, and its answer about the data. */
+export type Rerun = (faults: readonly string[]) => {
+  readonly run: ObservedRun
+  readonly isViolated: () => boolean
+  readonly isDamaged: () => boolean
+}
+
+export function checkWhyAnswer(
+  run: ObservedRun,
+  measures: Measures,
+  { data, service, why }: ResultText,
+  rerun: Rerun,
+  expect: Expect,
+): void {
+  const ids = run.faults.map(({ fault }) => fault)
+  const named = run.faults.filter(({ fault }) => why.faults.includes(fault))
+  const isAboutData = data.state === 'lost' || data.state === 'wrong'
+  const expectOfState = (holds: boolean): void => expect(holds, `why: ${why.state}`, why)
+  const isDisrupted = ({ run: other }: ReturnType<Rerun>): boolean => other.requests.some(isMissed)
+  const reproduces = (faults: readonly string[]): boolean =>
+    isAboutData ? rerun(faults).isDamaged() : isDisrupted(rerun(faults))
+  expectOfState(named.length === why.faults.length)
+  if (why.state === 'nothing') expectOfState(!isAboutData && service.state === 'served')
+  if (why.state === 'no-fault') expectOfState(reproduces([]))
+  if (why.state === 'one' || why.state === 'together')
+    expectOfState(reproduces(why.faults) && (named.length === 1) === (why.state === 'one'))
+  if (/^(Either|Any) of \d+ faults/.test(why.text)) expectOfState(why.faults.every((id) => reproduces([id])))
+  const count = /^(?:Probably |Either of |Any of )?(\d+) faults?\b/.exec(why.text)?.[1]
+  if (count !== undefined) expect(Number(count) === named.length, 'why: number of faults', why)
+  for (const [, kind, node] of why.text.matchAll(/the (crash|pause|wipe) of (n\d+)/g))
+    expect(
+      named.some(({ faultKind, targets }) => faultKind === kind && targets.includes(node!)),
+      'why: named fault',
+      why,
+    )
+  if (/No fault was injected/.test(why.text)) expect(ids.length === 0, 'why: no fault was injected')
+
+  const results = why.effects.map(({ fault, text }) => ({ fault, text: text.replace('without it: ', '') }))
+  const inText = /Without .*, (.*)\.$/.exec(why.text)?.[1]
+  for (const { fault, text } of inText === undefined
+    ? results
+    : [...results, { fault: why.faults[0]!, text: inText }]) {
+    const { run: other, isViolated, isDamaged } = rerun(ids.filter((id) => id !== fault))
+    const missed = other.requests.filter(isMissed)
+    const outages = other.certainOutages.filter(({ fromUs }) => fromUs >= measures.startupMs! * 1000)
+    const canLast = (number: string, unit: string): boolean =>
+      other.silences.some(
+        (silence) =>
+          (lengthUs(silence) > Number(number) * (unit === 's' ? 1e6 : 1e3) ||
+            isRounded(number, unit, lengthUs(silence))) &&
+          missed.some((item) => overlaps(item, silence)),
+      ) &&
+      outages.every(
+        (outage) =>
+          !overlaps(outage, service.period!) ||
+          lengthUs(outage) < Number(number) * (unit === 's' ? 1e6 : 1e3) ||
+          isRounded(number, unit, lengthUs(outage)),
+      )
+    checkText(
+      text,
+      [
+        [new RegExp(`(?:outage of|the outage lasts) ${time}`), (number, unit) => canLast(number, unit)],
+        [/(?:there is )?no outage/, () => outages.length === 0],
+        [
+          /not this outage|this outage does not occur/,
+          () => !outages.some((outage) => overlaps(outage, service.period!)),
+        ],
+        [/(\d+) (?:requests? (?:is|are) )?not on time/, (number) => Number(number) === missed.length],
+        [
+          /no disruption|service is not disrupted/,
+          () =>
+            missed.every(({ fromUs }) => fromUs < Math.max(measures.startupMs! * 1000, other.firstAnswerUs)),
+        ],
+        [/data (?:is )?still lost|a check still fails/, () => isDamaged()],
+        [/no loss (?:is )?found/, () => missedWrites(other).lost === 0],
+        [
+          /(?:the number is )?(\d+) instead of (\d+)/,
+          (part, total) => Number(total) === data.count && Number(part) < data.count && isDamaged(),
+        ],
+        [/no check fails/, () => !isViolated()],
+      ],
+      'without a fault',
+      (holds, kind, detail) => expect(holds, kind, { fault, detail }),
+    )
+  }
+}

@@ -1,0 +1,189 @@
+/** Recomputes the figures of docs/metrics.md from the exported history. */
+import type { Measures } from '../../../src/core/measure/measures.ts'
+import { coveredUs, isAnswered, isMissed, lengthUs, overlaps } from './observed-run.ts'
+import type { Expect, ObservedRun, Period, Request } from './observed-run.ts'
+
+export function countsOf(requests: readonly Request[]): Record<Request['state'], number> {
+  const count = (wanted: string): number => requests.filter(({ state }) => state === wanted).length
+  return { onTime: count('onTime'), slow: count('slow'), unanswered: count('unanswered') }
+}
+
+export function checkFigures(run: ObservedRun, measures: Measures, expect: Expect): void {
+  const { requests } = run
+  const equal = (kind: string, stated: number, actual: number): void =>
+    expect(Math.abs(stated - actual) < 1e-6, kind, { stated, actual })
+  for (const outcome of ['ok', 'fail', 'info'] as const)
+    equal(
+      'operations by outcome',
+      measures.operations[outcome],
+      requests.filter((item) => item.outcome === outcome).length,
+    )
+  checkCounts(run, measures.requests, expect)
+  equal(
+    'rejections',
+    measures.rejections,
+    requests.filter((item) => item.outcome === 'fail' && isAnswered(item)).length,
+  )
+  if (measures.served !== null)
+    equal('share answered', measures.served, requests.filter(isAnswered).length / requests.length)
+  if (requests.length > 0) {
+    const acknowledged = requests.filter(
+      ({ outcome, untilUs }) => outcome === 'ok' && untilUs <= run.endUs,
+    ).length
+    equal(
+      'throughput',
+      measures.throughputPerSecond,
+      (acknowledged * 1e6) / (run.endUs - requests[0]!.fromUs),
+    )
+  }
+  checkLatency(requests, measures.latencyMs, expect)
+  for (const site of measures.sites ?? [])
+    checkLatency(
+      requests.filter(({ client }) => run.siteOf(client) === site.name),
+      site.latencyMs,
+      expect,
+    )
+  checkLeaders(run, measures, expect)
+  if (measures.availability !== null) checkService(run, measures, expect)
+}
+
+export function checkCounts(run: ObservedRun, stated: Measures['requests'], expect: Expect): void {
+  const parts = [
+    [stated, run.requests],
+    [stated.reads, run.requests.filter(({ isRead }) => isRead)],
+    [stated.writes, run.requests.filter(({ isRead }) => !isRead)],
+  ] as const
+  for (const [{ onTime, slow, unanswered }, requests] of parts) {
+    const [counts, actual] = [{ onTime, slow, unanswered }, countsOf(requests)]
+    expect(JSON.stringify(counts) === JSON.stringify(actual), 'requests by state', { counts, actual })
+  }
+  const reasons = run.requests.filter((item) => !isAnswered(item)).map(({ reason }) => reason)
+  expect(
+    stated.refusal === null || reasons.every((reason) => reason === stated.refusal),
+    'refusal',
+    stated.refusal,
+  )
+}
+
+function checkLatency(requests: readonly Request[], stated: Measures['latencyMs'], expect: Expect): void {
+  const sorted = requests
+    .flatMap((item) => (item.outcome === 'ok' ? lengthUs(item) / 1000 : []))
+    .sort((a, b) => a - b)
+  expect((stated === null) === (sorted.length === 0), 'latency without operations')
+  if (stated === null || sorted.length === 0) return
+  const rank = (share: number): number => sorted[Math.ceil(share * sorted.length) - 1]!
+  const mean = sorted.reduce((sum, ms) => sum + ms) / sorted.length
+  for (const [name, actual] of Object.entries({
+    p50: rank(0.5),
+    p95: rank(0.95),
+    p99: rank(0.99),
+    max: rank(1),
+    mean,
+  })) {
+    const ms = stated[name as keyof typeof stated]
+    expect(ms > actual - 0.001 && ms < actual * 1.004 + 0.001, 'latency', { name, ms, actual })
+  }
+}
+
+function checkLeaders(run: ObservedRun, { leaders, leaderChanges }: Measures, expect: Expect): void {
+  const roles = run.notes('role')
+  for (const { node, timeUs } of leaders)
+    expect(
+      roles.some((note) => note.node === node && note.timeUs === timeUs),
+      'leader without a role change',
+      node,
+    )
+  const order = roles
+    .filter((note) => note['leads'] === true && note.timeUs < run.endUs)
+    .map(({ node }) => node)
+  const handovers = order.filter((node, i) => i > 0 && node !== order[i - 1]).length
+  expect(leaderChanges >= handovers, 'leader changes', { leaderChanges, handovers })
+}
+
+function checkService(run: ObservedRun, measures: Measures, expect: Expect): void {
+  const { downtimes, stalls } = measures
+  const measured = { fromUs: measures.startupMs! * 1000, untilUs: run.endUs }
+  for (const stall of [...stalls, ...downtimes]) {
+    expect(run.answersIn(stall).length === 0, 'answer during an outage or stall', stall)
+    expect(
+      run.requests.some((item) => isMissed(item) && overlaps(item, stall)),
+      'outage without a missed request',
+      stall,
+    )
+    expect(lengthUs(stall) > 100_000 && stall.untilUs <= run.endUs, 'length of an outage', stall)
+    expect(stall.isOpen === (stall.untilUs === run.endUs), 'open outage', stall)
+  }
+  for (const outage of run.certainOutages.filter(({ fromUs }) => fromUs >= measured.fromUs))
+    expect(coveredUs(outage, downtimes) === lengthUs(outage), 'outage that is not reported', outage)
+  const longestMs = Math.max(0, ...downtimes.map(lengthUs)) / 1000
+  expect(Math.abs(measures.longestOutageMs - longestMs) < 0.001, 'longest outage', longestMs)
+  const uptime = 1 - coveredUs(measured, downtimes) / lengthUs(measured)
+  expect(Math.abs(measures.uptime! - uptime) < 1e-6, 'time outside outages', {
+    stated: measures.uptime,
+    uptime,
+  })
+
+  const figures: [string, number | null, readonly string[], (request: Request) => boolean][] = [
+    ['availability', measures.availability, run.clients, () => true],
+    ['read availability', measures.readAvailability, run.clients, ({ isRead }) => isRead],
+    ['write availability', measures.writeAvailability, run.clients, ({ isRead }) => !isRead],
+    ...(measures.sites ?? []).map(({ name, availability }): (typeof figures)[0] => [
+      'availability of a site',
+      availability,
+      run.clients.filter((client) => run.siteOf(client) === name),
+      () => true,
+    ]),
+  ]
+  for (const [kind, stated, clients, isCounted] of figures) {
+    if (stated === null) continue
+    const requests = run.requests.filter(isCounted)
+    const share = (unserved: (own: Request[]) => Period[]): number =>
+      1 -
+      clients.reduce(
+        (sum, id) => sum + coveredUs(measured, unserved(requests.filter(({ client }) => client === id))),
+        0,
+      ) /
+        clients.length /
+        lengthUs(measured)
+    // The definition lies between two bounds: the waits of missed requests, and the time until the next timely one.
+    const most = share((own) =>
+      own.filter(
+        (item) =>
+          isMissed(item) &&
+          item.fromUs >= measured.fromUs &&
+          (item.untilUs <= run.endUs || run.endUs - item.fromUs > run.deadlineUs),
+      ),
+    )
+    const least = share((own) => [
+      ...untilServedAgain(own, requests.some(isMissed), run),
+      ...stalls,
+      ...silencesOfKind(run, requests, kind),
+    ])
+    expect(stated <= most + 1e-6 && stated >= least - 1e-6, kind, { stated, least, most })
+    const isSpared = !requests.some(({ client, state }) => clients.includes(client) && state !== 'onTime')
+    if (isSpared && stalls.length === 0) expect(stated === 1, `${kind} without a missed request`, stated)
+  }
+}
+
+/** From each missed request to the client's next answer, or to its next request if it is slow and that one misses too. */
+function untilServedAgain(own: readonly Request[], hasMissed: boolean, run: ObservedRun): Period[] {
+  if (own.length === 0 ? hasMissed : own.every(isMissed)) return [{ fromUs: 0, untilUs: run.endUs }]
+  return own.flatMap((request, i) => {
+    if (!isMissed(request)) return []
+    const next = own[i + 1]
+    const answerUs = own.slice(i).find(isAnswered)?.untilUs ?? Infinity
+    const continues =
+      next === undefined ? Infinity : isMissed(next) || next.untilUs > run.endUs ? next.untilUs : 0
+    return { fromUs: request.fromUs, untilUs: Math.max(answerUs, continues) }
+  })
+}
+
+/** One kind of request can stall while the other is answered: from a missed request to the next answer of its kind. */
+function silencesOfKind(run: ObservedRun, requests: readonly Request[], kind: string): Period[] {
+  if (!/^(read|write)/.test(kind)) return []
+  const answers = requests.filter(isAnswered).map(({ untilUs }) => untilUs)
+  return requests.filter(isMissed).map(({ fromUs }) => ({
+    fromUs,
+    untilUs: Math.min(run.endUs, ...answers.filter((atUs) => atUs > fromUs)),
+  }))
+}
