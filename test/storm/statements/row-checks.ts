@@ -430,7 +430,9 @@ export function checkRowText(run: ObservedRun, row: Disruption, text: string, ex
   const endedBefore = ({ untilUs }: Fault): boolean =>
     isRounded(later![1]!, later![2]!, row.untilUs - untilUs)
   if (later !== null) expect(blamed.some(endedBefore), 'time since the fault ended', text)
-  if (/still lasted/.test(text))
+  if (/some fault still lasted/.test(text))
+    expect(run.activeFaults(row.untilUs - 1).length > 0, 'no fault was active', text)
+  else if (/still lasted/.test(text))
     expect(
       blamed.length > 0 && blamed.every(({ untilUs }) => untilUs >= row.untilUs),
       'a fault had ended',
