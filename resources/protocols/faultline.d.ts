@@ -160,7 +160,9 @@ export interface HistoryMapping {
   /** By column, what its values stand for, such as `{ status: { 200: 'ok', 503: 'info' } }`. */
   values?: Record<string, Record<string, string>>
   order?: 'auto' | 'entries' | 'times'
-  numbers?: 'auto' | 'value' | 'text'
+  numbers?: 'auto' | 'value' | 'text' | 'unquoted'
+  /** Regular expressions whose named groups are the columns of a line of text. */
+  patterns?: readonly string[]
 }
 export interface HistoryResult {
   /** Where the answer is unknown because it depends on how the log is read: the mappings that settle it. */

@@ -45,7 +45,11 @@ export async function checkCommand(
   let summary: OpenedSummary | null = null
   let assessment: HistoryAssessment
   try {
-    const history = await openHistory(sourceOf(files, input), opening, options)
+    const history = await openHistory(
+      sourceOf(files, input),
+      { ...opening, hasOwnModel: modelFile !== null },
+      options,
+    )
     summary = history.summary
     try {
       assessment = await history.runChecks(

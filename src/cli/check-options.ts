@@ -34,6 +34,7 @@ interface ReadFlags {
   readonly numbers: NumberReading
   readonly clockSkew?: number
   readonly map?: Mapping
+  readonly pattern?: readonly string[]
   readonly mapping?: string
   readonly saveMapping?: string
 }
@@ -126,6 +127,7 @@ function readOptionsOf(flags: ReadFlags): HistoryOpenOptions {
     numbers,
     clockSkew = 0,
     map,
+    pattern: patterns,
     mapping,
     saveMapping: out,
   } = flags
@@ -134,7 +136,12 @@ function readOptionsOf(flags: ReadFlags): HistoryOpenOptions {
   if (out !== undefined && out !== mapping && pathExists(out))
     throw new UserError(problemAt(out, textFor('logFormat.mappingFileExists')))
   const opening = { ...openDefaults, format, keyed, lenient, memoryMb: memory, clockSkewMs: clockSkew }
-  const flagMapping = { ...map, ...(order !== 'auto' && { order }), ...(numbers !== 'auto' && { numbers }) }
+  const flagMapping = {
+    ...map,
+    ...(patterns && { patterns }),
+    ...(order !== 'auto' && { order }),
+    ...(numbers !== 'auto' && { numbers }),
+  }
   return withMapping(withMapping(opening, mapping === undefined ? {} : readMapping(mapping)), flagMapping)
 }
 
@@ -155,6 +162,10 @@ function addReadOptions(command: Command): Command {
     )
     .addOption(new Option('--order <order>', 'help.common.order').choices([...eventOrders]).default('auto'))
     .option('--map <column=field>', 'help.common.map', parseMapOption)
+    .option('--pattern <regexp>', 'help.common.pattern', (text, earlier?: string[]) => [
+      ...(earlier ?? []),
+      text,
+    ])
     .option('--mapping <file>', 'help.common.mapping')
     .option('--save-mapping <file>', 'help.common.saveMapping')
     .addOption(

@@ -359,8 +359,11 @@ const channelTable = {
   /** The history models, in display order. */
   'histories.models': channel().returns<readonly HistoryModelInfo[]>(),
   'histories.samples': channel().returns<readonly HistorySample[]>(),
-  /** Starts a file upload and returns its id. An earlier upload that has not been opened is discarded. */
-  'histories.upload': channel(['name', fileName]).returns<string>(),
+  /** Starts a file upload and returns its id. Earlier uploads are discarded, unless `after` names the last one. */
+  'histories.upload': channel(
+    ['name', fileName],
+    parameter<string | undefined>('after', v.optional(id)),
+  ).returns<string>(),
   /** The next bytes of the file, base64, in order. */
   'histories.send': channel(['upload', id], ['content', text(uploadChunkLengthMax)]).returns<void>(),
   /**

@@ -8,14 +8,19 @@ import type { Verdict } from '../core/model/verdict.ts'
 /** The source of a history: an upload, a bundled sample, or a run in the library. */
 export type HistorySource =
   | { readonly kind: 'upload'; readonly id: string }
+  /** Several files that are merged by time. */
+  | { readonly kind: 'uploads'; readonly ids: readonly string[] }
   | { readonly kind: 'sample'; readonly id: string }
   | { readonly kind: 'run'; readonly id: string }
 
 /** The size of an upload chunk: small enough for a responsive page and for the server's request limit. */
 export const uploadChunkBytes = 3 * 1024 * 1024
 
+/** The maximum number of files that are uploaded for one history. */
+export const uploadsMax = 1000
+
 /** The supported file formats. `auto` detects the format from the file's name and first bytes. */
-export const historyFormats = ['auto', 'edn', 'jsonl', 'json', 'csv', 'porcupine', 'run'] as const
+export const historyFormats = ['auto', 'edn', 'jsonl', 'json', 'csv', 'porcupine', 'text', 'run'] as const
 export type HistoryFormat = (typeof historyFormats)[number]
 
 export type { ColumnMap, ReadingReport }

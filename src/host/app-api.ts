@@ -183,7 +183,7 @@ function historiesApi(histories: HistoryService): ApiSection<'histories'> {
     'histories.models': async () => historyModelInfos(),
     'histories.get': async () => histories.opened,
     'histories.samples': async () => histories.samples(),
-    'histories.upload': (name) => histories.upload(name),
+    'histories.upload': (name, after) => histories.upload(name, after),
     'histories.send': (upload, content) => histories.send(upload, content),
     'histories.open': (source, format, options) => histories.open(source, format, options),
     'histories.operations': (from, limit) => histories.operations(from, limit),

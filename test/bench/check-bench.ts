@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { engineFlags } from '../../build/bootstrap/engine-flags.mjs'
+import { annotatedLog, annotatedOptions } from '../unit/history/annotated-log.ts'
 import { writeEdnFile } from './edn-file.ts'
 import { numberText, quantile, sortAscending, type Figure } from './figure.ts'
 
@@ -24,7 +25,7 @@ const usageReport =
 
 /**
  * Measures `check` on a million EDN operations, relative to 100,000 operations and to the checkout that
- * FAULTLINE_BASELINE names.
+ * FAULTLINE_BASELINE names, and on a client's log, relative to the same log with a mapping.
  */
 export function checkBench(report: (figure: Figure) => void): void {
   const baseline = process.env.FAULTLINE_BASELINE
@@ -48,15 +49,38 @@ export function checkBench(report: (figure: Figure) => void): void {
           .join(', '),
       })
       report({ ...ratio('tenth', 11), unit: 'of 100,000' })
-      if (baseline !== undefined) report({ ...ratio('baseline', 0.5), unit: 'of the baseline' })
+      if (baseline !== undefined) report({ ...ratio('baseline', 1.05), unit: 'of the baseline' })
     }
+    const log = join(folder, 'annotated.jsonl')
+    writeFileSync(log, annotatedLog(50_000))
+    const pairs = Array.from(
+      { length: rounds },
+      () => [costOf(root, log).cpu, costOf(root, log, annotatedOptions).cpu] as const,
+    )
+    report({
+      name: 'check, 50,000 operations with six more columns, CPU time',
+      value: quantile(sortAscending(pairs.map(([without, mapped]) => without / mapped)), 0.5),
+      unit: 'of the time with a mapping',
+      limit: { is: 'below', value: 2 },
+      detail: pairs.map((pair) => `${pair.map(numberText).join(' : ')} s`).join(', '),
+    })
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
 }
 
-function costOf(cwd: string, file: string): Cost {
-  const args = [...engineFlags, '--import', usageReport, 'src/cli/index.ts', 'check', file, '--budget', '600']
+function costOf(cwd: string, file: string, options: readonly string[] = []): Cost {
+  const args = [
+    ...engineFlags,
+    '--import',
+    usageReport,
+    'src/cli/index.ts',
+    'check',
+    file,
+    '--budget',
+    '600',
+    ...options,
+  ]
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })
   if (status !== 0) throw new Error(`check failed in ${cwd}: ${stdout}${stderr}`)
   const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(

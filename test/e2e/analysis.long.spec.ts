@@ -32,7 +32,7 @@ class AnalysisScreen {
     await expect(this.answer).toBeVisible()
   }
 
-  async open(path: string): Promise<void> {
+  async open(path: string | string[]): Promise<void> {
     const chooser = this.page.waitForEvent('filechooser')
     await this.page.getByRole('button', { name: t('analysis.open'), exact: true }).click()
     await (await chooser).setFiles(path)
@@ -152,6 +152,28 @@ test('An ambiguous log offers several interpretations, and editing the value map
   await values.fill('200=ok, *=info')
   await page.getByRole('button', { name: t('analysis.readAgain') }).click()
   await expect(analysis.answer).toHaveAttribute('data-answer', 'ok')
+})
+
+test('Several files of text are read by a pattern as one history', async ({ app: page, dataFolder }) => {
+  const analysis = new AnalysisScreen(page)
+  await analysis.show()
+  const files = Object.entries({
+    'writer.log': 'put a [0, 4]\nput b [10, 14]\n',
+    'reader.log': 'get a [20, 24]\n',
+  })
+  for (const [name, text] of files) writeFileSync(join(dataFolder, name), text)
+  await analysis.open(files.map(([name]) => join(dataFolder, name)))
+  const refusal = page.getByTestId('refusal')
+  await expect(refusal.locator('code')).toHaveText('put a [0, 4]')
+  const readWith = async (pattern: string): Promise<void> => {
+    await page.getByLabel(t('analysis.patterns')).fill(pattern)
+    await page.getByRole('button', { name: t('analysis.readAgain') }).click()
+  }
+  await readWith('(?<f>')
+  await expect(refusal).toContainText('missing closing )')
+  await readWith(String.raw`(?<f>\w+) (?<value>\w+) \[(?<call_ms>\d+), (?<return_ms>\d+)`)
+  await expect(analysis.answer).toHaveAttribute('data-answer', 'illegal')
+  await expect(page.getByTestId('reading-notes')).toContainText('2 files merged by time')
 })
 
 test('Cancelling a long check gives the verdict unknown', async ({ app: page }) => {

@@ -82,7 +82,7 @@ describe('A history on the Analysis screen', () => {
   test('is uploaded, opened, fetched and checked against its detected model', async () => {
     const { calls } = appWith(opened)
     const analysis = useAnalysis()
-    await analysis.openFile(file)
+    await analysis.openFiles(file)
     expect(calls.map(({ channel }) => channel)).toEqual([
       'histories.upload',
       'histories.send',
@@ -100,14 +100,14 @@ describe('A history on the Analysis screen', () => {
 
   test('that several models fit gets the verdict on which they agree', async () => {
     appWith({ ...opened, model: null, fitting: ['kv', 'register'] })
-    await useAnalysis().openFile(file)
+    await useAnalysis().openFiles(file)
     expect(useAnalysis().verdicts).toEqual([illegal])
   })
 
   test('on which the fitting models disagree waits for the user to choose one', async () => {
     const { calls } = appWith({ ...opened, model: null, fitting: ['kv', 'register'] }, false)
     const analysis = useAnalysis()
-    await analysis.openFile(file)
+    await analysis.openFiles(file)
     expect(analysis.verdicts).toBeNull()
     analysis.setOptions({ model: 'register' })
     await analysis.runChecks()
@@ -117,7 +117,7 @@ describe('A history on the Analysis screen', () => {
   test('that fails to parse shows the error, which the next history clears', async () => {
     appWith(parseError)
     const analysis = useAnalysis()
-    await analysis.openFile(file)
+    await analysis.openFiles(file)
     expect([analysis.problem, analysis.phase, analysis.opened]).toEqual([parseError, 'empty', null])
     appWith(opened)
     await useAnalysis().openStored({ kind: 'sample', id: 's' }, 'A sample', 'kv')
@@ -138,7 +138,7 @@ describe('A history on the Analysis screen', () => {
   test('that is cancelled while it is read never appears', async () => {
     appWith(opened)
     const analysis = useAnalysis()
-    const opening = analysis.openFile(file)
+    const opening = analysis.openFiles(file)
     await analysis.cancel()
     await opening
     expect([analysis.phase, analysis.opened]).toEqual(['empty', null])
@@ -149,7 +149,7 @@ describe('The view of a history', () => {
   async function openView() {
     appWith(opened)
     const view = useHistoryView()
-    await useAnalysis().openFile(file)
+    await useAnalysis().openFiles(file)
     return view
   }
 

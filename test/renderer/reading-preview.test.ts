@@ -37,7 +37,7 @@ async function refusedFile() {
       'histories.open': async () => problem,
     }),
   )
-  await useAnalysis().openFile(new File([], 'mine.csv'))
+  await useAnalysis().openFiles(new File([], 'mine.csv'))
   const lastChoices = () => calls.findLast(({ channel }) => channel === 'histories.open')!.parameters[2]
   return { view: mounted(HistoryReadError, { problem }), lastChoices }
 }
@@ -57,6 +57,6 @@ test('a column mapping applies to this file and not to the next', async () => {
   await view.get('.actions button').trigger('click')
   await flushPromises()
   expect(structuredClone(lastChoices())).toMatchObject({ map: { wer: 'process' }, lenient: false })
-  await useAnalysis().openFile(new File([], 'other.csv'))
+  await useAnalysis().openFiles(new File([], 'other.csv'))
   expect(lastChoices()).toEqual({})
 })

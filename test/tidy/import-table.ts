@@ -292,7 +292,7 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
   'drivers/drivers.ts': { zones: ['drivers', 'drivers/live/cluster', 'drivers/external'] },
   host: {
     zones: [...core, 'contract', 'platform', 'drivers', 'drivers/code', 'drivers/drivers.ts'],
-    packages: ['valibot', '@valibot/to-json-schema', 'jsonc-parser', 'katex', 'papaparse'],
+    packages: ['valibot', '@valibot/to-json-schema', 'jsonc-parser', 'katex', 'papaparse', 're2js'],
   },
   main: {
     zones: ['core/text', 'contract', 'platform', 'platform/node', 'host'],

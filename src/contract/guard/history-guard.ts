@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { historyFormats, uploadChunkBytes } from '../history.ts'
+import { historyFormats, uploadChunkBytes, uploadsMax } from '../history.ts'
 import { choice, flag, id, list, numberWithin, problem, record, describeValue, text } from './field.ts'
 
 /** The maximum length of a base64-encoded upload chunk. */
@@ -11,6 +11,7 @@ export const historySourceGuard = v.variant(
   'kind',
   [
     record({ kind: v.literal('upload'), id }),
+    record({ kind: v.literal('uploads'), ids: v.pipe(list(id, uploadsMax), v.nonEmpty()) }),
     record({ kind: v.literal('sample'), id }),
     record({ kind: v.literal('run'), id }),
   ],
@@ -21,7 +22,8 @@ const mappingMembers = {
   map: v.exactOptional(byName(text(100, 1))),
   values: v.exactOptional(byName(byName(text(1000, 1)))),
   order: v.exactOptional(choice(['auto', 'entries', 'times'] as const)),
-  numbers: v.exactOptional(choice(['auto', 'value', 'text'] as const)),
+  numbers: v.exactOptional(choice(['auto', 'value', 'text', 'unquoted'] as const)),
+  patterns: v.exactOptional(list(text(2000, 1), 20)),
 }
 
 export const mappingGuard = record(mappingMembers)

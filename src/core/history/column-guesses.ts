@@ -1,11 +1,9 @@
 /** Guesses columns for the fields that a log has under unknown names. A candidate is tried before it is suggested. */
-import { eventTypeNamed, isAnnotation } from './field-names.ts'
-import { withMapping, type Mapping } from './mapping.ts'
+import { isAnnotation } from './field-names.ts'
+import { skipMeaning, withMapping, type Mapping } from './mapping.ts'
 import { operationInName } from './mapping-candidates.ts'
-import { outcomeFromName } from './outcome-names.ts'
 import type { HistoryField, ReadingReport } from './reading-report.ts'
-import { standardName } from './standard-names.ts'
-import { isStatement } from './statement-groups.ts'
+import { isKnownOperation } from './standard-names.ts'
 
 /** The cells of one column in the first records. */
 interface ColumnSample {
@@ -35,7 +33,9 @@ export function columnCandidates(report: ReadingReport, isOneOfSeveral: boolean)
     candidates.map(({ name }) => ({ map: { [name]: field } }))
   const missingField = missing.find((field) => field === 'value' || field === 'output')
   if (missingField !== undefined) {
-    const named = unmapped.filter(({ name }) => !isAnnotation(name))
+    const named = unmapped.filter(
+      ({ name, filled }) => !isAnnotation(name) && !(filled.length > 0 && filled.every(isBoolean)),
+    )
     // The choice of key decides whether reads are stale, so a key is suggested only if the cells are paths or URLs.
     const paths = named.filter(({ cells }) => cells.every((cell) => /^(?:\w+:\/)?\/[^\s?]*$/.test(cell)))
     const keys = missingField === 'value' && columnFor('key') === undefined ? mappingsFor('key', paths) : []
@@ -45,17 +45,17 @@ export function columnCandidates(report: ReadingReport, isOneOfSeveral: boolean)
   const complete = unmapped.filter(({ cells, filled }) => filled.length === cells.length && cells.length > 0)
   const words = complete.filter(({ cells }) => cells.every((cell) => /^:?\p{L}[\p{L}_ .-]*$/u.test(cell)))
   const verbs = words.filter(({ cells }) =>
-    cells.some((cell) => isStatement(standardName(cell)) || operationInName(cell) !== null),
+    cells.some((cell) => isKnownOperation(cell) || operationInName(cell) !== null),
   )
   const choices: Mapping[][] = []
-  const type = columnFor('type')
+  const type = missing.includes('call') ? undefined : columnFor('type')
   if (type === undefined) {
     const [call, end] = [columnFor('call') ?? columnFor('time'), columnFor('return')]
     const timeFieldCount = [call, end, columnFor('duration')].filter((item) => item !== undefined).length
     const events = end === undefined ? words.flatMap(eventTypeMappings) : []
     if (timeFieldCount < 2 || layout === 'events')
       choices.push([...events, ...intervalMappings(unmapped, call, end, timeFieldCount)])
-  } else if (type.filled.some((cell) => !isEventType(cell))) choices.push(eventTypeMappings(type))
+  }
   if (type !== undefined && isOneOfSeveral && columnFor('time') === undefined)
     choices.push(
       mappingsFor(
@@ -65,9 +65,17 @@ export function columnCandidates(report: ReadingReport, isOneOfSeveral: boolean)
     )
   if ((columnFor('f') ?? columnFor('txn')) === undefined)
     choices.push(mappingsFor('f', verbs.length > 0 ? verbs : words))
-  const names = complete.filter(({ cells }) => !cells.every((cell) => /^(?:true|false)$/i.test(cell)))
+  const names = complete.filter(({ cells }) => !cells.every(isBoolean))
   if (columnFor('process') === undefined && !isOneOfSeveral) choices.push(mappingsFor('process', names))
-  return choices.length === 0 ? [] : combinations(choices).slice(0, candidatesMax)
+  const candidates = choices.length === 0 ? [] : combinations(choices).slice(0, candidatesMax)
+  // A start-up line, unlike the first operation, has a name that no other record has.
+  const { name, cells: [first = '', ...others] = [] } = columnFor('f') ?? type ?? {}
+  const isStartUp = first !== '' && others.length > 0 && !others.includes(first) && !isKnownOperation(first)
+  return isStartUp ? [...candidates, { values: { [name!]: { [first]: skipMeaning } } }] : candidates
+}
+
+function isBoolean(cell: string): boolean {
+  return /^(?:true|false)$/i.test(cell)
 }
 
 /** Returns all combinations of one mapping from each list in which no column is used twice. */
@@ -85,34 +93,17 @@ function combinations(choices: readonly (readonly Mapping[])[]): Mapping[] {
   )
 }
 
-function isEventType(word: string): boolean {
-  return (eventTypeNamed(word) ?? outcomeFromName(word) ?? null) !== null
-}
-
 /**
  * Returns the mapping that treats the column as the event type, if it fits. A log of events begins with an invocation,
  * and no prefix of the log has more completions than invocations.
  */
-function eventTypeMappings({ name, filled, isUnmapped }: ColumnSample): Mapping[] {
+function eventTypeMappings({ name, filled }: ColumnSample): Mapping[] {
   const distinct = [...new Set(filled)]
   let pendingCount = 0
   const isBalanced = filled.every((cell) => (pendingCount += cell === filled[0] ? 1 : -1) >= 0)
-  if (
-    !isBalanced ||
-    distinct.length > eventTypesMax ||
-    distinct.some((word) => isStatement(standardName(word)))
-  )
-    return []
-  const unknown = distinct.filter((word) => !isEventType(word))
-  // If there are several unknown words for a completion, some of them probably mean a failure.
-  if (unknown.filter((word) => word !== filled[0]).length > 1) return []
-  const meanings = unknown.map((word) => [word, word === filled[0] ? 'invoke' : 'return'] as const)
-  return [
-    {
-      ...(isUnmapped && { map: { [name]: 'type' } }),
-      ...(unknown.length > 0 && { values: { [name]: Object.fromEntries(meanings) } }),
-    },
-  ]
+  const fits =
+    isBalanced && distinct.length > 1 && distinct.length <= eventTypesMax && !distinct.some(isKnownOperation)
+  return fits ? [{ map: { [name]: 'type' } }] : []
 }
 
 /** Pairs of a call and a return, the closest first; then pairs of a time and a duration. */
@@ -137,12 +128,9 @@ function intervalMappings(
   const latest = calls.toSorted((a, b) => magnitude(b) - magnitude(a))
   if (call === undefined && end === undefined && timeFieldCount === 1)
     return latest.map((item) => named(item, 'call'))
-  const hasUnit = ({ name, filled }: ColumnSample): boolean =>
-    /(?:[\s_([-][nuµm]?s[)\]]?|[NUM]s)$/.test(name) || filled[0]!.endsWith('s')
-  // Any small number could be a duration, so only one with a unit is suggested.
   const durationMappings = (end === undefined ? latest.slice(0, 1) : [end]).flatMap((time) =>
     numeric
-      .filter((item) => item !== time && hasUnit(item))
+      .filter((item) => item !== time)
       .map((item) => withMapping(named(time, 'call'), named(item, 'duration'))),
   )
   return [...pairs, ...durationMappings]

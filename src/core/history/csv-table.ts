@@ -41,7 +41,7 @@ export class CsvTable {
       const row = this.rows.observe(line)
       if (builder.columns === null && this.rows.names !== null) this.#begin(this.rows.names)
       if (row === null) return false
-      if (this.#deferredError === null) builder.addRecord(row.cells, row.location, this.#cells)
+      if (this.#deferredError === null) builder.addRow(row.cells, row.location, this.#cells)
       else builder.columns!.preview(row.cells, row.location.line)
     } catch (error) {
       throw this.#deferredError?.() ?? error

@@ -127,7 +127,7 @@ export class EventPairing {
     if (instantCount <= this.#operations.length / 10) return null
     const question = textFor('logFormat.question.tieOrder', { line: tieLine! })
     const readings = [{ order: 'times' }, { order: 'entries' }] as const
-    return { kind: 'order', question, readings, needsRereading: false, doubts: 'ok' }
+    return { kind: 'order', question, readings, needsRereading: false, weakest: 0 }
   }
 
   /** Whether time goes back only where the events of new processes begin, as in files joined with `cat`. */
@@ -328,6 +328,8 @@ export class EventPairing {
           timeUs === null
             ? textFor('history.expected.increasingIndexes')
             : textFor('logFormat.expected.increasingIndexes'),
+          // A field that the program never set.
+          index === this.#indexLast && this.#entries === 1 ? [{ map: { index: 'ignore' } }] : [],
         )
       notes.add('index', location.line, (_, line) => textFor('history.indexesIgnored', { line }))
     }
@@ -366,6 +368,7 @@ function unmatchedCompletionError(location: TextLocation): HistoryParseError {
 /** Porcupine's key-value logs say get and put; Elle's examples do not name transactions. */
 function operationName(f: string | null, value: Json, key: Json | undefined): string {
   if (f === null) return Array.isArray(value) ? 'txn' : 'unnamed'
+  if (f === ':txn') return 'txn'
   if (key !== undefined && f === 'get') return 'read'
   return key !== undefined && f === 'put' ? 'write' : f
 }
@@ -395,7 +398,7 @@ function applyResult(
 
 function outputOf(operation: OperationDraft, value: Json): Json {
   const { f, input } = operation
-  if (f === 'read' || f === 'txn') return value
+  if (f === 'read' || f === 'txn') return f === 'txn' ? withoutColons(value) : value
   if (f === 'write' && !operation.isImplied) return null
   if (isCas(operation))
     return typeof value === 'boolean' || (f !== 'cas' && value !== null && !Array.isArray(value))
@@ -430,11 +433,20 @@ function isSameItems(a: Json, b: Json): boolean {
 }
 
 /** A read may be requested as `[:r key]`, without the nil that stands for its result. */
-export function withReadPlaceholders(txn: Json): Json {
+export function withReadPlaceholders(recorded: Json): Json {
+  const txn = withoutColons(recorded)
   const isShort = (step: Json): boolean =>
     Array.isArray(step) && step.length === 2 && (step[0] === 'r' || step[0] === 'read')
   if (!Array.isArray(txn) || !txn.some(isShort)) return txn
   return txn.map((step: Json) => (isShort(step) ? [...(step as readonly Json[]), null] : step))
+}
+
+/** Steps that were converted from EDN to JSON may have kept the colon of their keyword. */
+export function withoutColons(txn: Json): Json {
+  const hasColon = (step: Json): step is [string, ...Json[]] =>
+    Array.isArray(step) && typeof step[0] === 'string' && step[0][0] === ':'
+  if (!Array.isArray(txn) || !hasColon(txn[0] as Json)) return txn
+  return txn.map((step: Json) => (hasColon(step) ? [step[0].slice(1), ...step.slice(1)] : step))
 }
 
 /** A transaction as invoked: its reads have no results. */

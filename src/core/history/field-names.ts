@@ -91,7 +91,8 @@ function nestedColumn(name: string, layout: RecordLayout): ReadColumn {
   const inner = recogniseColumn(name.slice(dotIndex + 1), layout, {})
   const isOuter =
     (outer === 'output' && inner.field === 'value') ||
-    ((outer === 'process' || outer === 'f') && /\.(?:id|name)$/i.test(name))
+    (outer === 'process' && /\.id$/i.test(name)) ||
+    ((outer === 'process' || outer === 'f') && /\.name$/i.test(name))
   // A reply may repeat the key or the operation of its request.
   const isRepeated = outer === 'output' && (inner.field === 'key' || inner.field === 'f')
   const field = isOuter ? outer : isRepeated || inner.field === 'node' ? null : inner.field
@@ -180,7 +181,10 @@ function normalizeName(name: string): string {
 
 /** Splits `call_ms`, `Call (ms)` and `callMs`. */
 function splitUnit(name: string): { base: string; unit: TimeUnit | null } {
-  const found = /[\s_([-](ns|us|[µμ]s|ms|s)[)\]]?$/i.exec(name) ?? /(Ns|Us|Ms)$/.exec(name)
+  const found =
+    /[\s_([-](ns|us|[µμ]s|ms|s|(?:nano|micro|milli)s(?:econds)?|sec(?:s|onds)?)[)\]]?$/i.exec(name) ??
+    /(Ns|Us|Ms|(?:Nano|Micro|Milli)s(?:econds)?|Sec(?:s|onds)?)$/.exec(name)
   if (found === null) return { base: name, unit: null }
-  return { base: name.slice(0, found.index), unit: found[1]!.toLowerCase().replace(/[µμ]/, 'u') as TimeUnit }
+  const word = found[1]!.toLowerCase().replace(/^(?:[µμ]|micro)/, 'u')
+  return { base: name.slice(0, found.index), unit: (word.startsWith('s') ? 's' : `${word[0]!}s`) as TimeUnit }
 }

@@ -5,7 +5,7 @@ import { parseCellValue } from './cell-value.ts'
 import { collectionHeaderOf, type CollectionHeader } from './collection-line.ts'
 import type { CsvCells } from './csv-cells.ts'
 import { EventPairing, type EventOrder } from './event-pairing.ts'
-import { eventTypeNamed, layoutOf, mappedTarget, recogniseColumn } from './field-names.ts'
+import { eventTypeNamed, isGuess, layoutOf, mappedTarget, recogniseColumn } from './field-names.ts'
 import { eventOf, isFinal, nemesis, type RecordContext } from './history-event.ts'
 import type { HistoryPart } from './history-part.ts'
 import {
@@ -16,12 +16,17 @@ import {
   type TextRecord,
 } from './history-problem.ts'
 import { noteMergedKeys, unwrapEntries, unwrapKeys, type Keyed } from './independent-keys.ts'
-import { optionsText, type ValueMaps } from './mapping.ts'
+import { optionsText, skipMeaning, type NumberReading, type ValueMaps } from './mapping.ts'
 import { absentFields, mappingTemplate, findMissingField } from './missing-fields.ts'
 import { isMap, NestedFields } from './nested-fields.ts'
 import type { DraftHistory, FaultDraft, OperationDraft } from './operation-draft.ts'
 import { operationOf } from './operation-record.ts'
-import { renameBusyProcesses, sortByCall, takeResultsFromValues } from './operation-repairs.ts'
+import {
+  renameBusyProcesses,
+  sortByCall,
+  takeResultsFromValues,
+  unquoteNumbers,
+} from './operation-repairs.ts'
 import { isOutcome } from './outcome-names.ts'
 import { ReadingNotes } from './reading-notes.ts'
 import { previewRowsMax, type ColumnMap, type HistoryField, type RecordLayout } from './reading-report.ts'
@@ -29,9 +34,11 @@ import { RecordFields, type Members } from './record-fields.ts'
 import { itemLocations } from './record-splitter.ts'
 import { exportMap, reportedWorkload, withPlainArguments } from './run-export.ts'
 import { groupStatements, hasCommits } from './statement-groups.ts'
+import { isKnownOperation } from './standard-names.ts'
+import { TaggedUnions } from './tagged-unions.ts'
 import type { TextParsers } from './text-parsers.ts'
 import { TimeScale } from './time-scale.ts'
-import { ValueTranslation } from './value-translation.ts'
+import { skipTest, ValueTranslation } from './value-translation.ts'
 
 export interface BuilderOptions {
   readonly keyed: Keyed
@@ -39,6 +46,7 @@ export interface BuilderOptions {
   readonly order: EventOrder
   readonly map: ColumnMap
   readonly values?: ValueMaps
+  readonly numbers?: NumberReading
   /** The maximum difference between two clocks of the log. */
   readonly clockSkewMs?: number
   /** For one of several files: its name, and the file that was read before it. */
@@ -46,6 +54,9 @@ export interface BuilderOptions {
   readonly parsers: TextParsers
   readonly failedCasAnswers: boolean
 }
+
+/** With more remarks than this at the start, they are operations whose names are unknown. */
+const preambleMax = 50
 
 /**
  * Builds operations from records with named fields, in any format. Its methods throw a HistoryParseError for invalid
@@ -61,6 +72,11 @@ export class HistoryBuilder {
   #hasDeferredError = false
   #nested: NestedFields | null = null
   #translation: ValueTranslation | null = null
+  readonly #unions: TaggedUnions
+  readonly #isSkipped: ReturnType<typeof skipTest>
+  /** The first records, while none is an operation. Null once one is, or once they must be operations themselves. */
+  #preamble: [Members, TextLocation, CsvCells | null][] | null = []
+  #hasKnownNames = false
   #start: TextLocation = { line: 1, column: 1 }
   readonly notes = new ReadingNotes()
   readonly pairing: EventPairing
@@ -71,6 +87,8 @@ export class HistoryBuilder {
 
   constructor(options: BuilderOptions) {
     this.#options = options
+    this.#unions = new TaggedUnions(options.map)
+    this.#isSkipped = skipTest(options.values ?? {})
     this.pairing = new EventPairing({ ...options, notes: this.notes })
   }
 
@@ -85,12 +103,69 @@ export class HistoryBuilder {
   }
 
   /** Adds a JSON or EDN value: a record, a header, or a document with a list of records. */
-  addForm(form: Json, location: TextLocation | TextRecord): void {
+  addForm(form: Json, location: TextLocation | TextRecord, cells: CsvCells | null = null): void {
     if (form === null || typeof form !== 'object' || Array.isArray(form))
       throw new HistoryParseError(location, describeValue(form), textFor('history.expected.eventMap'))
-    const members = form as Members
+    const isPlain = this.header !== null || typeof (form as Members)['f'] === 'string'
+    const members = isPlain ? (form as Members) : this.#unions.untag(form as Members)
+    if (this.#skips(members, location)) return
+    if (this.#context === null && this.header === null && this.#readHeader(members, location)) return
+    const name = this.columns?.columnOf('f')?.name
+    const isRemark =
+      !isPlain && (name === undefined || members[name] === undefined) && this.#isRemark(members)
+    if (this.#preamble !== null) {
+      if (isRemark && this.#preamble.length < preambleMax)
+        return void this.#preamble.push([members, location, cells])
+      this.#hasKnownNames = !isRemark
+      this.#endPreamble()
+    }
+    if (isRemark && this.#hasKnownNames) this.#noteRemark(location)
+    else this.#addMembers(members, location, cells)
+  }
+
+  /** Whether a record is a remark of the program: it names at most a process or an event, and is no completion. */
+  #isRemark(members: Members): boolean {
+    const { map } = this.#options
+    const fields = Object.entries(members).flatMap(([name, value]) => {
+      if (isMap(value)) return this.#isRemark(value) ? [] : ['f']
+      const [event, operation] = [
+        recogniseColumn(name, 'events', map),
+        recogniseColumn(name, 'operations', map),
+      ]
+      const field = isGuess(operation, 'operations') ? event.field : (event.field ?? operation.field)
+      const isEvent =
+        field === 'type' && typeof value === 'string' && (isOutcome(value) || value === 'invoke')
+      return isEvent ? ['f'] : field === null || field === 'time' || field === 'node' ? [] : [field]
+    })
+    return (
+      fields.length === 0 || (fields.length === 1 && /^(?:process|type|outcome|duration)$/.test(fields[0]!))
+    )
+  }
+
+  #endPreamble(): void {
+    const preamble = this.#preamble ?? []
+    this.#preamble = null
+    for (const record of preamble)
+      if (this.#hasKnownNames) this.#noteRemark(record[1])
+      else this.#addMembers(...record)
+  }
+
+  #noteRemark({ line }: TextLocation): void {
+    this.notes.add('remarks', line, (count, first) =>
+      textFor('logFormat.remarksSkipped', { count, line: first }),
+    )
+  }
+
+  #skips(members: Members, { line }: TextLocation): boolean {
+    if (this.#isSkipped?.(members) !== true) return false
+    this.notes.add('skipped', line, (count, first) =>
+      textFor('logFormat.recordsSkipped', { count, line: first }),
+    )
+    return true
+  }
+
+  #addMembers(members: Members, location: TextLocation, cells: CsvCells | null): void {
     if (this.#context === null) {
-      if (this.header === null && this.#readHeader(members, location)) return
       if (this.header === null && exportMap(Object.keys(members)) === null)
         this.#nested = new NestedFields(members, this.#options)
       const first = this.#nested?.flatten(members) ?? members
@@ -99,7 +174,7 @@ export class HistoryBuilder {
     const flat = this.#nested?.flatten(members) ?? members
     if (this.#hasDeferredError) return this.#preview(flat, location)
     try {
-      this.addRecord(flat, location, null)
+      this.#addRecord(flat, location, cells)
     } catch (error) {
       const hasUnknownNames =
         this.header === null && this.columns!.unrecognised.length > 0 && this.lacksFields
@@ -129,6 +204,7 @@ export class HistoryBuilder {
       notes: this.notes,
       needsUnit: clockSkewMs > 0,
       process: part?.name ?? null,
+      isStandard: this.header !== null || this.#isExport || hasStandardNames(names),
       nodes: new Map(),
     }
     if (Object.keys(values).length > 0) this.#translation = new ValueTranslation(values, columns)
@@ -155,8 +231,28 @@ export class HistoryBuilder {
     )
   }
 
-  /** Adds a record. For a CSV row, `cells` converts its text to typed values. */
-  addRecord(members: Members, location: TextLocation, cells: CsvCells | null): void {
+  /** Adds a row of a table. `cells` converts its text to typed values. */
+  addRow(members: Members, location: TextLocation, cells: CsvCells): void {
+    if (!this.#skips(members, location)) this.#addRecord(members, location, cells)
+  }
+
+  #addRecord(members: Members, location: TextLocation, cells: CsvCells | null): void {
+    try {
+      this.#addFields(members, location, cells)
+    } catch (error) {
+      // A record of a fault or a phase has a name of its own, and need not have the fields of an operation.
+      const column = this.columns!.columnOf('f')?.name
+      const f = column === undefined ? null : members[column]
+      if (!(error instanceof HistoryParseError) || typeof f !== 'string' || isKnownOperation(f)) throw error
+      const { found, expected, repairs = [] } = error.problem
+      throw new HistoryParseError(error.problem, found, expected, [
+        ...repairs,
+        { values: { [column!]: { [f]: skipMeaning } } },
+      ])
+    }
+  }
+
+  #addFields(members: Members, location: TextLocation, cells: CsvCells | null): void {
     const context = this.#context!
     context.columns.preview(members, location.line)
     const picked = context.columns.pick(members, location)
@@ -176,10 +272,12 @@ export class HistoryBuilder {
 
   /** Ends the input and returns the operations in call order. */
   end(): Omit<HistoryPart, 'format' | 'respelledNumber'> {
+    this.#endPreamble()
     if (this.#hasDeferredError) throw this.missingFieldsError()
     const { columns } = this
     const isOperationLayout = columns?.layout === 'operations'
     const draft = isOperationLayout ? this.#wholeOperations() : this.#pairedOperations()
+    if (this.#options.numbers === 'unquoted') unquoteNumbers(draft.operations)
     noteMergedKeys(draft.operations, this.notes)
     const { part } = this.#options
     const missing =
@@ -196,6 +294,7 @@ export class HistoryBuilder {
       start: this.#start,
       columns,
       times: this.#context?.times ?? null,
+      isStandard: this.#context?.isStandard ?? true,
       isSelfDescribing: this.header !== null || this.#isExport,
       orderAmbiguity: isOperationLayout
         ? null
@@ -331,6 +430,15 @@ function recordListOf(members: Members, map: ColumnMap): string | undefined {
     names.some((name) => recogniseColumn(name, 'events', map).field === 'process') &&
     layoutOf(names, map) !== null
   return isRecord || longest === 'value' ? undefined : longest
+}
+
+/** Elle's examples may leave out `f` and `process`. */
+function hasStandardNames(names: readonly string[]): boolean {
+  const has = (name: string): boolean => names.includes(name)
+  return (
+    (has('process') && has('f')) ||
+    (has('type') && names.every((name) => /^(?:type|process|f|value|index|time)$/.test(name)))
+  )
 }
 
 function validateReturnTimes(operations: readonly OperationDraft[]): void {

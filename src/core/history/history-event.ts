@@ -3,8 +3,8 @@ import type { Outcome } from '../model/operation.ts'
 import { textFor } from '../text/catalogue-text.ts'
 import { eventTypeNamed } from './field-names.ts'
 import { HistoryParseError, describeValue, type TextLocation } from './history-problem.ts'
-import { optionsText, otherValues } from './mapping.ts'
-import { isOutcome, outcomeFromName, normalizeWord } from './outcome-names.ts'
+import { optionsText, otherValues, skipMeaning } from './mapping.ts'
+import { isNoReply, isOutcome, outcomeFromName, normalizeWord } from './outcome-names.ts'
 import type { ReadingNotes } from './reading-notes.ts'
 import { retainCell, type Fields, type RecordFields } from './record-fields.ts'
 import { standardName } from './standard-names.ts'
@@ -45,6 +45,8 @@ export interface RecordContext {
   readonly notes: ReadingNotes
   /** Whether the times must have a unit, as for a clock skew. */
   readonly needsUnit: boolean
+  /** Whether the columns have the names of Jepsen's format or the documented one. */
+  readonly isStandard: boolean
   /** The process of records that name none. */
   readonly process: string | null
   /** The node names seen so far, so that operations share one copy of each. */
@@ -58,6 +60,10 @@ export function eventOf(fields: Fields, location: TextLocation, context: RecordC
   const type = typeOf(fields, location, context)
   // Jepsen's `time` counts nanoseconds from the start of the test, and its second second looks like Unix seconds.
   const mayBeJepsens = columns.columnOf('time')?.source === 'name' && (index !== null || Number(time) < 1e12)
+  const isMappedResult =
+    output !== null &&
+    columns.columnOf('output')!.source === 'map' &&
+    standardName(valueText(fields.f)) === 'read'
   if (index !== null && !Number.isInteger(index))
     throw new HistoryParseError(
       location,
@@ -69,7 +75,7 @@ export function eventOf(fields: Fields, location: TextLocation, context: RecordC
     type,
     process: processName(process, location) ?? context.process,
     f: operationNameOf(fields, location),
-    value: argumentOf(fields),
+    value: isMappedResult ? output : argumentOf(fields),
     output,
     key,
     timeUs:
@@ -120,6 +126,7 @@ export function argumentOf({ f, value = null, expected }: Fields): Json {
 function typeOf(fields: Fields, location: TextLocation, context: RecordContext): HistoryEvent['type'] {
   const { type = null } = fields
   if (type === 'invoke') return type
+  if (!context.isStandard && outcomeFromName(type) === 'fail') retainFailure(fields, 'type', context)
   if (isOutcome(type)) return type === 'ok' ? (recordedOutcome(fields, location, context) ?? type) : type
   const phase = typeof type === 'string' ? eventTypeNamed(type) : null
   if (phase !== null) return phase === 'invoke' ? phase : (recordedOutcome(fields, location, context) ?? 'ok')
@@ -134,6 +141,10 @@ function typeOf(fields: Fields, location: TextLocation, context: RecordContext):
       textFor('history.expected.eventType'),
     )
   const isFirst = context.columns.rows.length === 1
+  const names = [
+    ...(isFirst ? ['invoke'] : isNoReply(valueText(type)) ? ['info'] : ['return', 'info', 'fail']),
+    skipMeaning,
+  ]
   const meanings = isFirst
     ? { [valueText(type)]: 'invoke', [otherValues]: 'return' }
     : { [valueText(type)]: 'info' }
@@ -141,23 +152,29 @@ function typeOf(fields: Fields, location: TextLocation, context: RecordContext):
     location,
     textFor('history.found.type', { type: describeValue(type) }),
     textFor('logFormat.expected.eventType', { options: optionsText({ values: { [column]: meanings } }) }),
+    names.map((meaning) => ({ values: { [column]: { [valueText(type)]: meaning } } })),
   )
 }
 
-/**
- * Returns a record's outcome. An unrecognised word is retained, so that its meaning can be inferred from where it
- * occurs.
- */
+/** Returns a record's outcome. A cell that leaves room for doubt is retained, so that its meaning can be tested. */
 export function recordedOutcome(
   fields: Fields,
   location: TextLocation,
   context: RecordContext,
 ): Outcome | undefined {
   const { outcome = null, mappedOutcome } = fields
-  if (outcome === null || outcome === '') return mappedOutcome
   const named = parseOutcome(outcome, location, context.notes)
-  if (named === undefined) retainCell(fields, context.columns.columnOf('outcome')!, fields.outcome!)
+  const column = context.columns.columnOf('outcome')
+  if (named === 'fail' && !context.isStandard) retainFailure(fields, 'outcome', context)
+  else if (named === undefined && column !== undefined && (outcome !== null || mappedOutcome === undefined))
+    retainCell(fields, column, outcome ?? '')
   return named === 'fail' || (named === 'info' && mappedOutcome !== 'fail') ? named : (mappedOutcome ?? named)
+}
+
+/** Most clients log any exception as a failure. Only an abort certainly had no effect. */
+function retainFailure(fields: Fields, field: 'type' | 'outcome', { columns }: RecordContext): void {
+  if (normalizeWord(fields[field]!) !== 'aborted')
+    retainCell(fields, columns.columnOf(field)!, fields[field]!)
 }
 
 /**

@@ -2,6 +2,7 @@ import { findKnownHeader, findUnknownHeader, type CsvHeader } from './csv-header
 import { isLogLine } from './log-line.ts'
 import type { NumberReading } from './mapping.ts'
 import type { ColumnMap } from './reading-report.ts'
+import { isRecordLine, type LineMatcher } from './text-line.ts'
 import type { TextParsers } from './text-parsers.ts'
 
 /**
@@ -11,17 +12,21 @@ import type { TextParsers } from './text-parsers.ts'
  * `json`: a list of such maps, or maps that span several lines.
  * `csv`: a table with a header.
  * `porcupine`: the logs of Porcupine's tests.
+ * `text`: lines with `key=value` pairs, with JSON after a prefix, or that match a pattern.
  * `run`: a Faultline run file, which only the host can open.
  */
 export type HistoryFormat = TextFormat | 'run'
-export type TextFormat = 'edn' | 'jsonl' | 'json' | 'csv' | 'porcupine'
+export type TextFormat = 'edn' | 'jsonl' | 'json' | 'csv' | 'porcupine' | 'text'
 
-export const textFormats: readonly TextFormat[] = ['edn', 'jsonl', 'json', 'csv', 'porcupine']
+export const textFormats: readonly TextFormat[] = ['edn', 'jsonl', 'json', 'csv', 'porcupine', 'text']
 export const historyFormats: readonly HistoryFormat[] = [...textFormats, 'run']
 
 /** The format of a text, and how its records are delimited. */
 export type TextShape =
-  | { readonly format: TextFormat; readonly records: 'edn' | 'json' | 'json-lines' | 'log-lines' }
+  | {
+      readonly format: TextFormat
+      readonly records: 'edn' | 'json' | 'json-lines' | 'log-lines' | 'text-lines'
+    }
   | { readonly format: 'csv'; readonly records: 'csv-lines'; readonly header: CsvHeader }
 
 /** The number of UTF-16 code units at the start of a text that determine its shape. */
@@ -32,13 +37,16 @@ export interface ShapeOptions {
   readonly map: ColumnMap
   readonly numbers?: NumberReading
   readonly parsers: TextParsers
+  /** The user's patterns. */
+  readonly matchLine?: LineMatcher | undefined
 }
 
 /**
  * Detects the shape of a text from its start, never from the file name. Unrecognised text is read as a log, whose first
  * operation may follow a preamble of any length.
  */
-export function detectShape(sample: string, { format, map, parsers }: ShapeOptions): TextShape {
+export function detectShape(sample: string, { format, map, parsers, matchLine }: ShapeOptions): TextShape {
+  if (format === 'text' || matchLine !== undefined) return { format: 'text', records: 'text-lines' }
   const lines = sample.split(/\r?\n/)
   const start = withoutComments(sample)
   const isData = /^(?:[[(]\s*(?:[{#^;/\])]|$)|\{|#[\w{][\w./-]*\s*[[({]|#_|\^)/.test(start)
@@ -47,10 +55,12 @@ export function detectShape(sample: string, { format, map, parsers }: ShapeOptio
   if (format === 'json') return { format, records: 'json' }
   if (format === 'auto' && isData) return detectDataShape(start)
   if (format === 'csv' || (format === 'auto' && !isLog)) {
+    const known = findKnownHeader(lines, map, parsers, 3)
+    const recordLines = known === null && format === 'auto' ? lines.filter(isRecordLine).length : 0
+    if (recordLines >= Math.min(2, lines.filter(Boolean).length / 2) && recordLines > 0)
+      return { format: 'text', records: 'text-lines' }
     const header =
-      findKnownHeader(lines, map, parsers, 3) ??
-      findKnownHeader(lines, map, parsers, 2) ??
-      findUnknownTable(lines, format, parsers)
+      known ?? findKnownHeader(lines, map, parsers, 2) ?? findUnknownTable(lines, format, parsers)
     if (header !== null) return { format: 'csv', records: 'csv-lines', header }
   }
   const isComment = start === '' && !isLog

@@ -4,7 +4,7 @@ import type { Ambiguity } from './ambiguity/ambiguity.ts'
 import { mappedTarget } from './field-names.ts'
 import type { TextFormat } from './history-format.ts'
 import { HistoryParseError, quoted, type TextLocation } from './history-problem.ts'
-import type { Mapping } from './mapping.ts'
+import { skipMeaning, type Mapping } from './mapping.ts'
 import type { DraftHistory, OperationDraft } from './operation-draft.ts'
 import type { RecordFields } from './record-fields.ts'
 import type { TimeScale } from './time-scale.ts'
@@ -20,6 +20,8 @@ export interface HistoryPart extends DraftHistory {
   readonly times: TimeScale | null
   /** Whether Faultline's own format defines the meaning of the results. */
   readonly isSelfDescribing: boolean
+  /** Whether the file has Jepsen's format or the documented one. */
+  readonly isStandard: boolean
   readonly orderAmbiguity: Ambiguity | null
   /** A CSV cell such as `1.10`, which was read as a number that is spelled differently. */
   readonly respelledNumber: string | null
@@ -52,7 +54,13 @@ export function requireMappedColumns(
     )
   const absent =
     Object.keys(map).find((name) => !exists(name)) ??
-    Object.keys(values).find((subject) => !exists(subject) && !exists(scopeOf(subject).name))
+    // A column may occur only in the records that it skips.
+    Object.keys(values).find(
+      (subject) =>
+        !exists(subject) &&
+        !exists(scopeOf(subject).name) &&
+        !Object.values(values[subject]!).includes(skipMeaning),
+    )
   if (absent === undefined) return
   throw new HistoryParseError(
     parts[0]!.start,

@@ -1,5 +1,6 @@
 import type { Json } from '../base/json.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import type { Mapping } from './mapping.ts'
 
 /** A parse error: its line and column (both from 1), what was found and what was expected. */
 export interface HistoryProblem {
@@ -8,6 +9,8 @@ export interface HistoryProblem {
   /** A noun with its article, such as `a map without :type` or `the end of the file`. */
   readonly found: CatalogueText | string
   readonly expected: CatalogueText | string
+  /** Mappings that may solve the problem. They have not been tried. */
+  readonly repairs?: readonly Mapping[]
 }
 
 /** The maximum length of the found and the expected text. Names come from the file and may be arbitrarily long. */
@@ -37,9 +40,20 @@ function truncate(text: CatalogueText | string): CatalogueText | string {
 export class HistoryParseError extends Error {
   readonly problem: HistoryProblem
 
-  constructor(location: TextLocation, found: CatalogueText | string, expected: CatalogueText | string) {
+  constructor(
+    location: TextLocation,
+    found: CatalogueText | string,
+    expected: CatalogueText | string,
+    repairs?: readonly Mapping[],
+  ) {
     super('This is not the history that it should be.')
-    this.problem = { line: location.line, column: location.column, found, expected }
+    this.problem = {
+      line: location.line,
+      column: location.column,
+      found,
+      expected,
+      ...(repairs && { repairs }),
+    }
   }
 }
 

@@ -4,6 +4,7 @@ import { unreachable } from '../base/unreachable.ts'
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { Ambiguity } from './ambiguity/ambiguity.ts'
 import { findAmbiguities } from './ambiguity/find-ambiguities.ts'
+import { CsvCells } from './csv-cells.ts'
 import { CsvTable } from './csv-table.ts'
 import { readEdn } from './edn-reader.ts'
 import { HistoryBuilder, type BuilderOptions } from './history-builder.ts'
@@ -27,9 +28,16 @@ import { eventOfLogLine } from './log-line.ts'
 import type { ReadColumn, ReadingReport } from './reading-report.ts'
 import { RecordSplitter } from './record-splitter.ts'
 import type { RecordedHistory } from './recorded-history.ts'
+import { recordOfLine } from './text-line.ts'
 
 /** `lenient` accepts a truncated last record, completions without an invocation, and processes that call while busy. */
-export type HistoryReaderOptions = ShapeOptions & Omit<BuilderOptions, 'failedCasAnswers'>
+export type HistoryReaderOptions = ShapeOptions &
+  Omit<BuilderOptions, 'failedCasAnswers'> & {
+    /** Whether the text is only the start of a file, so that its last record may be incomplete. */
+    readonly isSample?: boolean
+    /** Whether the user's own model interprets the operations and their results. */
+    readonly hasOwnModel?: boolean
+  }
 
 export interface HistoryReadResult {
   readonly history: RecordedHistory
@@ -39,6 +47,8 @@ export interface HistoryReadResult {
   /** For several files, the index of the file that contains each operation; else empty. */
   readonly parts: Uint32Array
   readonly ambiguities: readonly Ambiguity[]
+  /** Whether the file has Jepsen's format or the documented one. */
+  readonly isStandard: boolean
   /** The entries that were skipped. */
   readonly leftOut: SkippedEntries
   /** The first line whose time is earlier than the one before it, or null. */
@@ -77,6 +87,8 @@ export class HistoryReader {
   #shape: TextShape | null = null
   #records: LineSplitter | RecordSplitter | null = null
   #table: CsvTable | null = null
+  /** Gives types to the text that was taken out of lines. */
+  #cells: CsvCells | null = null
   /** The start of the open block comment in a JSON Lines file. */
   #comment: TextLocation | null = null
   #recordCount = 0
@@ -119,7 +131,9 @@ export class HistoryReader {
         ) ?? [],
       ignored: columns?.ignored.map(({ name }) => name) ?? [],
       missing,
-      notes: this.#isUnrecognised() ? [] : [...noteTexts, ...skippedNotes(this.#skippedEntries())],
+      notes: this.#isUnrecognised()
+        ? []
+        : [...noteTexts, ...skippedNotes(this.#skippedEntries(), this.#shape?.format)],
       rows: columns?.rows ?? [],
     }
   }
@@ -232,12 +246,30 @@ export class HistoryReader {
         else this.#builder.pairing.observe(event)
         return
       }
+      case 'text-lines':
+        return this.#addTextLine(record)
       case 'csv-lines':
         if (this.#table!.observe(record)) this.#recordCount++
         return
       default:
         return unreachable(records)
     }
+  }
+
+  #addTextLine(line: TextRecord): void {
+    const { parsers, matchLine, numbers = 'auto' } = this.#options
+    const { notes } = this.#builder
+    if (line.text.trim() === '') return
+    const record = recordOfLine(line, parsers, matchLine)
+    this.#recordCount++
+    if (record === null) {
+      this.#otherLines++
+      return notes.add('not records', line.line, (count, first) =>
+        textFor('logFormat.linesSkipped', { count, line: first }),
+      )
+    }
+    this.#cells ??= new CsvCells(',', parsers, notes, numbers)
+    this.#builder.addForm(record.members, { line: line.line, column: 1 }, record.isText ? this.#cells : null)
   }
 
   #addJsonLine(record: TextRecord): void {
@@ -264,7 +296,7 @@ export class HistoryReader {
       this.#records instanceof LineSplitter ? this.#finishLines(this.#records) : this.#records!.end()
     this.#table?.end()
     if (unfinished === null && !isTruncated) return
-    this.#isTruncatedAtEnd = this.#options.lenient
+    this.#isTruncatedAtEnd = this.#options.lenient || this.#options.isSample === true
     if (this.#isTruncatedAtEnd) return
     throw new HistoryParseError(
       unfinished ?? { line: this.#recordCount + 1, column: 1 },
@@ -293,12 +325,17 @@ export class HistoryReader {
   #isTruncated({ text, line }: TextRecord): boolean {
     const { records } = this.#shape!
     if (line === 1 || records === 'json-lines') return line > 1 && !text.trimEnd().endsWith('}')
-    return records === 'log-lines' || this.#table?.rows.hasAllCells === false
+    return (
+      records === 'log-lines' ||
+      (records === 'text-lines' && this.#options.isSample === true) ||
+      this.#table?.rows.hasAllCells === false
+    )
   }
 
   /** Whether the text was read as a log only as a fallback, and contains no event. */
   #isUnrecognised(): boolean {
-    return this.#shape?.records === 'log-lines' && this.#otherLines === this.#recordCount
+    const records = this.#shape?.records
+    return (records === 'log-lines' || records === 'text-lines') && this.#otherLines === this.#recordCount
   }
 
   #skippedEntries(): SkippedEntries {
@@ -308,9 +345,19 @@ export class HistoryReader {
 
   #finishedPart(): HistoryPart {
     if (this.#isUnrecognised())
-      throw new HistoryParseError(fileStart, this.#firstLine, textFor('history.expected.knownFormat'))
+      throw new HistoryParseError(
+        fileStart,
+        this.#firstLine,
+        this.#options.matchLine === undefined
+          ? textFor('history.expected.knownFormat')
+          : textFor('logFormat.expected.matchingLine', { count: this.#otherLines }),
+      )
     const { format } = this.#shape!
-    const part = { ...this.#builder.end(), format, respelledNumber: this.#table?.respelledNumber ?? null }
+    const part = {
+      ...this.#builder.end(),
+      format,
+      respelledNumber: (this.#table ?? this.#cells)?.respelledNumber ?? null,
+    }
     this.#isEmpty = part.operations.length === 0
     if (this.#isEmpty)
       throw new HistoryParseError(
@@ -359,6 +406,7 @@ export class HistoryReader {
       lines,
       parts,
       ambiguities,
+      isStandard: files[0]!.isStandard,
       leftOut: this.#skippedEntries(),
       timeFallsLine,
       isByTimes,
@@ -366,9 +414,12 @@ export class HistoryReader {
   }
 }
 
-function skippedNotes({ lines, completions, cut: isTruncated }: SkippedEntries): CatalogueText[] {
+function skippedNotes(
+  { lines, completions, cut: isTruncated }: SkippedEntries,
+  format: TextFormat | undefined,
+): CatalogueText[] {
   return [
-    ...(lines > 0 ? [textFor('history.logLinesSkipped', { lines })] : []),
+    ...(lines > 0 && format !== 'text' ? [textFor('history.logLinesSkipped', { lines })] : []),
     ...(completions > 0 ? [textFor('history.orphanCompletionsSkipped', { count: completions })] : []),
     ...(isTruncated ? [textFor('history.fileTruncated')] : []),
   ]

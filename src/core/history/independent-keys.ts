@@ -17,6 +17,10 @@ type Tuple = readonly [Json, Json]
  * is left unchanged.
  */
 export function unwrapKeys(operations: readonly OperationDraft[], keyed: Keyed): void {
+  // Some clients log a cas as `[key from to]`.
+  for (const op of keyed === 'no' ? [] : operations)
+    if (op.f === 'cas' && op.key === null && Array.isArray(op.input) && op.input.length === 3)
+      op.input = [op.input[0] as Json, op.input.slice(1) as Json[]]
   if (keyed === 'no' || (keyed === 'auto' && !hasKeys(operations))) return
   for (const operation of operations) {
     const { input, output, outputKnown, f, line } = operation

@@ -1,22 +1,18 @@
-/**
- * The operation names of register models. This module suggests mappings for a log that parses but fits no model, and
- * ranks them.
- */
+/** Candidate mappings for a log that parses but fits no model. */
 import { groupBy } from '../base/group-by.ts'
-import type { Json } from '../base/json.ts'
-import { nameWords } from './field-names.ts'
-import type { Mapping } from './mapping.ts'
+import { explain } from './explanation.ts'
+import { nameWords, recogniseColumn } from './field-names.ts'
+import { nemesis } from './history-event.ts'
+import { skipMeaning, type Mapping } from './mapping.ts'
 import type { OperationDraft } from './operation-draft.ts'
 import type { ColumnMap, ReadColumn } from './reading-report.ts'
 import type { RecordedOperation } from './recorded-history.ts'
-import { standardName } from './standard-names.ts'
-import { isControl, isStatement } from './statement-groups.ts'
+import { isKnownOperation, standardName } from './standard-names.ts'
+import { isControl } from './statement-groups.ts'
 import { valueText } from './value-translation.ts'
 
-const registerNames = new Set(['read', 'write', 'cas', 'delete', 'get-and-set', 'append', 'txn'])
 const renamedMax = 8
-/** The maximum number of values that are looked up in the results. */
-const sampleSizeMax = 200
+const candidatesMax = 27
 
 /** Returns candidate mappings, the most likely first. */
 export function mappingCandidates(
@@ -25,16 +21,106 @@ export function mappingCandidates(
 ): Mapping[] {
   const column = columns.find(({ field }) => field === 'f')?.name
   const byName = [...groupBy(operations, ({ f }) => f)]
-  const unknown = byName.filter(([f]) => !registerNames.has(standardName(f)) && !isStatement(standardName(f)))
+  const unknown = byName.filter(([f]) => !isKnownOperation(f))
   if (unknown.length > 0) {
-    const names = unknown.map(([f, group]) => [f, guessStandardName(f, group, operations)] as const)
-    if (column === undefined || names.length > renamedMax || names.some(([, name]) => name === '')) return []
-    return [{ values: { [column]: Object.fromEntries(names) } }]
+    if (column === undefined || unknown.length > renamedMax) return []
+    const renamings = unknown.reduce<{ [f: string]: string }[]>(
+      (all, [f, group]) =>
+        all
+          .flatMap((names) => possibleNames(f, group, operations).map((name) => ({ ...names, [f]: name })))
+          .slice(0, candidatesMax),
+      [{}],
+    )
+    const mappings = renamings
+      .flatMap((names) => withQueue(names, operations))
+      .map((names) => ({ values: { [column]: names } }))
+    return [...nemesisMappings(operations, columns), ...mappings]
   }
   if (byName.some(([f]) => standardName(f) === 'commit')) return statementKeys(operations, columns)
   const cas = operations.find(({ f }) => standardName(f) === 'cas')
   const map = cas === undefined ? null : casColumnsAdvice({ ...cas, f: 'cas' }, columns)
-  return map === null ? [] : [{ map }]
+  return map === null ? [{ numbers: 'unquoted' }] : [{ map }]
+}
+
+/** Whether a mapping claims what the data cannot show: what an operation does, or that records do not matter. */
+export function needsConfirmation({ map = {}, values = {} }: Mapping): boolean {
+  const isEvident = ([text, meaning]: [string, string]): boolean =>
+    /^(?:invoke|return|info|fail|nemesis)$/.test(meaning) || meaning === operationInName(text)
+  return (
+    Object.entries(map).some(
+      ([name, target]) =>
+        target === 'expected' ||
+        target === 'transaction' ||
+        (target.startsWith('duration') && !isDurationName(name)),
+    ) ||
+    !Object.values(values)
+      .flatMap((meanings) => Object.entries(meanings))
+      .every(isEvident)
+  )
+}
+
+/** Any small number could be a duration. */
+function isDurationName(name: string): boolean {
+  return (
+    recogniseColumn(name, 'operations', {}).field === 'duration' || /^[num]?s$/.test(nameWords(name).at(-1)!)
+  )
+}
+
+/** A process with operations of its own, on keys that no client uses, injects faults. */
+function nemesisMappings(
+  operations: readonly RecordedOperation[],
+  columns: readonly ReadColumn[],
+): Mapping[] {
+  const column = columns.find(({ field }) => field === 'process')?.name
+  const known = operations.filter(({ f }) => isKnownOperation(f) || operationInName(f) !== null)
+  const [clients, keys] = [new Set(known.map(({ process }) => process)), new Set(known.map(({ key }) => key))]
+  const others = operations.filter(({ process }) => !clients.has(process))
+  const isFault = ({ key }: RecordedOperation): boolean => key !== null && !keys.has(key) && !keys.has(null)
+  if (column === undefined || known.length === 0 || others.length === 0 || !others.every(isFault)) return []
+  return [{ values: { [column]: Object.fromEntries(others.map(({ process }) => [process, nemesis])) } }]
+}
+
+/** The standard names that fit an operation's name or values. Records are skipped only if no read depends on them. */
+function possibleNames(
+  f: string,
+  group: readonly RecordedOperation[],
+  all: readonly RecordedOperation[],
+): string[] {
+  const named = operationInName(f)
+  if (named !== null) return [named]
+  const others = all.filter((op) => op.f !== f)
+  const keys = new Set(others.map(({ key }) => valueText(key)))
+  const processes = new Set(others.map(({ process }) => process))
+  const isOnData = group.some(({ key }) => key !== null && keys.has(valueText(key)))
+  const inputs = group.map(({ input }) => input).filter((input) => input !== null && input !== '')
+  if (inputs.length > 0 && inputs.every((input) => Array.isArray(input) && input.length === 2)) return ['cas']
+  const as = (name: string, part: readonly RecordedOperation[]): RecordedOperation[] =>
+    part.map((op) => ({ ...op, f: name, output: name === 'read' ? (op.output ?? op.input) : null }))
+  const asUpdate = (name: string): number =>
+    explain([...as(name, group), ...as('read', others)]).explained.length
+  const names = [
+    ...(inputs.length > 0 && asUpdate('write') > 0 ? ['write'] : []),
+    ...(inputs.length > 0 && asUpdate('append') > asUpdate('write') ? ['append'] : []),
+    ...(explain([...as('append', others), ...as('read', group)]).explained.length > 0 ? ['read'] : []),
+  ]
+  if (names.length > 0) return names
+  if (!isOnData && !group.some(({ process }) => processes.has(process))) return [skipMeaning]
+  if (inputs.length > 0) return ['write', ...(isOnData ? [] : [skipMeaning])]
+  const hasResults = new Set(group.map(({ output }) => valueText(output))).size > 1
+  return hasResults ? ['read'] : [...(isOnData ? ['delete'] : []), skipMeaning]
+}
+
+/** If many values are read and none twice, the writes and reads may be those of a queue. */
+function withQueue(
+  names: { [f: string]: string },
+  operations: readonly RecordedOperation[],
+): { [f: string]: string }[] {
+  const results = operations
+    .flatMap(({ f, input, output }) => (names[f] === 'read' ? [valueText(output ?? input)] : []))
+    .filter(Boolean)
+  const queueNames: { [name: string]: string } = { write: 'enqueue', read: 'dequeue' }
+  const asQueue = Object.fromEntries(Object.entries(names).map(([f, name]) => [f, queueNames[name] ?? name]))
+  return results.length >= 10 && new Set(results).size > 0.9 * results.length ? [asQueue, names] : [names]
 }
 
 /** Suggests the key that statements need to form transactions: all columns that only reads and writes fill. */
@@ -62,40 +148,6 @@ function statementKeys(operations: readonly RecordedOperation[], columns: readon
 }
 
 /**
- * Scores an interpretation of a log. The score is higher if more reads return a value that exactly one write wrote.
- * Ties are broken by three signals: clients read each other's values, clients run several operations, and objects have
- * keys. The first two fail if a request id, a constant or a key was mistaken for the process. The order of the
- * operations is ignored, so the score does not favour a verdict.
- */
-export function plausibility(operations: readonly RecordedOperation[]): number {
-  const steps = operations.flatMap(({ process, f, key, input, output }) => {
-    if (f !== 'txn') return [{ process, isRead: f === 'read', key, value: f === 'read' ? output : input }]
-    const txnSteps = (output ?? input) as readonly (readonly [string, Json, Json])[]
-    return txnSteps.map(([verb, item, value]) => ({ process, isRead: verb === 'r', key: item, value }))
-  })
-  const entry = ({ key, value }: (typeof steps)[number]): string => JSON.stringify([key, value])
-  const writes = steps.filter(({ isRead, value }) => !isRead && value !== null)
-  const writers = groupBy(writes, entry)
-  const deletes = operations.filter(({ f }) => f === 'delete')
-  let [explained, isShared] = [-deletes.filter(({ input }) => input !== null).length, false]
-  for (const read of steps.filter(({ isRead }) => isRead)) {
-    const matchingWrites = writers.get(entry(read))
-    if (matchingWrites !== undefined) explained += 1 / matchingWrites.length
-    else if (read.value === null) explained += deletes.length > 0 ? 0.5 : 0.25
-    isShared ||= matchingWrites !== undefined && matchingWrites[0]!.process !== read.process
-  }
-  const processes = new Set(operations.map(({ process }) => process)).size
-  const isRepeated = processes < operations.length
-  const signals = [
-    isShared,
-    isRepeated,
-    isRepeated && processes > 1,
-    operations.some(({ key }) => key !== null),
-  ]
-  return signals.reduce((rank, signal) => 2 * rank + Number(signal), Math.round(100 * explained))
-}
-
-/**
  * For a cas whose input is not `[from, to]`, returns a mapping of the ignored columns that may hold those values.
  * Returns null if there are no such columns.
  */
@@ -116,43 +168,4 @@ export function operationInName(f: string): string | null {
   if (hasWord(/^(?:del|delete|remove|drop|erase|evict|unset)$/)) return 'delete'
   if (hasWord(/^(?:get|read|fetch|load|lookup)$/)) return 'read'
   return hasWord(/^(?:put|set|write|store|save)$/) ? 'write' : null
-}
-
-/**
- * Whether some result that was never written consists of a written text followed by an argument of these operations.
- */
-function looksLikeAppend(
-  candidates: readonly RecordedOperation[],
-  all: readonly RecordedOperation[],
-): boolean {
-  const texts = (values: readonly Json[]): string[] =>
-    values.filter((value): value is string => typeof value === 'string' && value !== '')
-  const written = new Set(texts(all.map(({ input }) => input)))
-  const results = texts(all.map(({ output }) => output))
-    .filter((text) => !written.has(text))
-    .slice(0, sampleSizeMax)
-  const [starts, ends] = [[...written], texts(candidates.map(({ input }) => input))].map((list) =>
-    list.slice(0, sampleSizeMax),
-  )
-  return results.some(
-    (text) => ends!.some((end) => text.endsWith(end)) && starts!.some((start) => text.startsWith(start)),
-  )
-}
-
-/**
- * Guesses an operation's standard name. Returns '' if neither its shape nor its name decides: an operation without an
- * argument could be a ping.
- */
-function guessStandardName(
-  f: string,
-  operations: readonly RecordedOperation[],
-  all: readonly RecordedOperation[],
-): string {
-  const named = operationInName(f)
-  if (named !== null) return named
-  if (looksLikeAppend(operations, all)) return 'append'
-  const inputs = operations.map(({ input }) => input).filter((input) => input !== null && input !== '')
-  if (inputs.length > 0)
-    return inputs.every((input) => Array.isArray(input) && input.length === 2) ? 'cas' : 'write'
-  return operations.some(({ output }) => output !== null) ? 'read' : ''
 }

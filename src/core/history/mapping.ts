@@ -11,9 +11,11 @@ export type ValueMaps = { readonly [column: string]: ValueMap }
 export type ValueMap = { readonly [value: string]: string }
 
 export const otherValues = '*'
+/** The meaning of a value whose records are not operations. */
+export const skipMeaning = 'skip'
 
-/** Whether the CSV cells `1.1` and `1.10` are one value. */
-export const numberReadings = ['auto', 'value', 'text'] as const
+/** Whether the CSV cells `1.1` and `1.10` are one value. With `unquoted`, so are 1 and `"1"`. */
+export const numberReadings = ['auto', 'value', 'text', 'unquoted'] as const
 export type NumberReading = (typeof numberReadings)[number]
 
 export interface Mapping {
@@ -21,6 +23,8 @@ export interface Mapping {
   readonly values?: ValueMaps
   readonly order?: EventOrder
   readonly numbers?: NumberReading
+  /** Regular expressions whose named groups are the columns of a line. The first that matches counts. */
+  readonly patterns?: readonly string[]
 }
 
 /** One interpretation of a log, with its command-line options and the resulting answer. */
@@ -49,10 +53,10 @@ export function withMapping<T extends Mapping>(base: T, change: Mapping): T {
 }
 
 /** Returns the text of a mapping file, without empty or default members. */
-export function mappingJson({ map, values, order, numbers }: Mapping): string {
+export function mappingJson({ patterns, map, values, order, numbers }: Mapping): string {
   const isNonDefault = ([, member]: [string, unknown]): boolean =>
     member !== undefined && member !== 'auto' && JSON.stringify(member) !== '{}'
-  return `${JSON.stringify(Object.fromEntries(Object.entries({ map, values, order, numbers }).filter(isNonDefault)), null, 2)}\n`
+  return `${JSON.stringify(Object.fromEntries(Object.entries({ patterns, map, values, order, numbers }).filter(isNonDefault)), null, 2)}\n`
 }
 
 /** The options of `faultline check` that select a mapping, quoted for a shell. */

@@ -28,7 +28,7 @@ export function absentFields(fields: RecordFields, isOneOfSeveral: boolean): His
 }
 
 /** Operations that need no value. */
-const valuelessOperations = new Set(['acquire', 'release'])
+const valuelessOperations = new Set(['acquire', 'release', 'delete'])
 
 /**
  * Returns a missing field that an unrecognised column may hold, or null. An extra column or a missing field is harmless
@@ -45,17 +45,24 @@ export function findMissingField(
   const lacksValues = lacks('value') && lacks('txn')
   const lacksOutputs =
     isOperationLayout &&
+    !isOneOfSeveral &&
     lacks('output') &&
     operations.some((op) => isRead(op) && op.outputKnown) &&
     operations.every((op) => !isRead(op) || op.output === null)
   const isTimed = isOperationLayout && order === 'realtime' && lacks('duration')
+  // Whole operations whose times have unknown names look like completions without invocations.
+  const hasOnlyStatus = order === 'completions' && !/^:?type$/.test(fields.columnOf('type')?.name ?? 'type')
   const needsValues =
-    lacksValues && ![...standardNames(operations).values()].every((f) => valuelessOperations.has(f))
+    lacksValues &&
+    ![...standardNames(operations).values()].every(
+      (f) => valuelessOperations.has(f) || (f === 'read' && (isOneOfSeveral || !lacks('output'))),
+    )
   const suspects: readonly [HistoryField, boolean, readonly Column[]][] = [
     ['process', lacks('process') && !isOneOfSeveral, unrecognised],
+    ['f', lacks('f') && operations.some(({ f }) => f === 'unnamed'), unrecognised],
     ['value', needsValues, unrecognised],
     ['output', lacksOutputs, unrecognised],
-    ['call', isTimed && lacks('call'), unrecognised],
+    ['call', (isTimed && lacks('call')) || hasOnlyStatus, unrecognised],
     ['return', isTimed && lacks('return'), unrecognised],
   ]
   const suspect = suspects.find(([, isAbsent, columns]) => isAbsent && columns.length > 0)

@@ -5,7 +5,7 @@
 import type { Outcome } from '../model/operation.ts'
 import { textFor } from '../text/catalogue-text.ts'
 import type { CollectionHeader } from './collection-line.ts'
-import { withoutReadResults, withReadPlaceholders } from './event-pairing.ts'
+import { withoutColons, withoutReadResults, withReadPlaceholders } from './event-pairing.ts'
 import {
   argumentOf,
   nodeOf,
@@ -95,17 +95,14 @@ function intervalOf(
   fields: Fields,
   location: TextLocation,
   header: CollectionHeader | null,
-  { columns, times, needsUnit }: RecordContext,
+  { columns, times }: RecordContext,
 ): [number | null, number | null] {
   const timeOf = (field: 'call' | 'return'): number | null => {
     const time = fields[field] ?? null
     if (time === null) return null
-    // A duration without a unit can be added only to a time without one.
-    const hasPlainDuration = columns.columnOf('duration')?.unit === null
-    const mayBeUnix = header === null && (needsUnit || !hasPlainDuration)
     return times.read(
       time,
-      columns.unitOf(field) ?? header?.unit ?? times.unitFor(time, null, mayBeUnix),
+      columns.unitOf(field) ?? header?.unit ?? times.unitFor(time, null, header === null),
       field,
       location,
     )
@@ -125,18 +122,17 @@ function intervalOf(
     columns.columnOf(call === null ? 'return' : 'call')!,
   ]
   const unit = (suffix?.toLowerCase().replace(/[µμ]/, 'u') as TimeUnit | undefined) ?? durationColumn.unit
-  // A Unix time in seconds says nothing about the unit of a duration beside it.
-  const isUnixSeconds = unit === null && times.firstTime > 1.3e9 && times.firstTime < 2.5e9
-  const span = isUnixSeconds ? null : times.scaleDuration(Number(digits), unit)
+  const span = times.scaleDuration(Number(digits), unit)
   if (span !== null) return call === null ? [end! - span, end] : [call, call + span]
-  const [name, target] =
-    unit === null
-      ? [durationColumn.name, `duration_${time.unit ?? 'ms'}`]
-      : [time.name, `${time.field!}_${unit}`]
+  const { name, field } = unit === null ? durationColumn : time
+  const repairs = (['s', 'ms', 'us', 'ns'] as const).map((guess) => ({
+    map: { [name]: `${field!}_${guess}` },
+  }))
   throw new HistoryParseError(
     location,
     textFor('logFormat.found.noUnit', { name: quoted(name) }),
-    textFor('logFormat.expected.timeUnit', { options: optionsText({ map: { [name]: target } }) }),
+    textFor('logFormat.expected.timeUnit', { options: optionsText(repairs[1]!) }),
+    repairs,
   )
 }
 
@@ -190,8 +186,8 @@ function transactionContent(
   return {
     f: 'txn',
     key: null,
-    input: withoutReadResults(txn),
-    output: isKnown ? txn : null,
+    input: withoutReadResults(withoutColons(txn)),
+    output: isKnown ? withoutColons(txn) : null,
     outputKnown: isKnown,
   }
 }

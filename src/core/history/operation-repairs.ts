@@ -1,6 +1,7 @@
 /**
  * Normalization passes over the operations of a file with one record per operation. Each pass reports what it changes.
  */
+import type { Json } from '../base/json.ts'
 import { textFor } from '../text/catalogue-text.ts'
 import type { OperationDraft } from './operation-draft.ts'
 import type { ReadingNotes } from './reading-notes.ts'
@@ -28,6 +29,17 @@ export function takeResultsFromValues(operations: readonly OperationDraft[], not
         : textFor('history.readsReturnedValue', { count, line }),
     )
   }
+}
+
+/** Reads texts that spell a number as that number, since a store such as Redis returns 1 as "1". */
+export function unquoteNumbers(operations: readonly OperationDraft[]): void {
+  const unquote = (value: Json): Json => {
+    if (Array.isArray(value)) return (value as readonly Json[]).map(unquote)
+    return typeof value === 'string' && Number.isFinite(Number(value)) && String(Number(value)) === value
+      ? Number(value)
+      : value
+  }
+  for (const op of operations) [op.input, op.output] = [unquote(op.input), unquote(op.output)]
 }
 
 /** Sorts by call time. Operations of one process with the same call time are sorted by return time, then by row. */

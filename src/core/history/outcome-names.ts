@@ -30,6 +30,13 @@ export function isFailureWord(value: Json): boolean {
   return (outcomeFromName(value) ?? 'ok') !== 'ok' || normalizeWord(value) === 'error'
 }
 
+/** Whether an error says that no reply arrived, so that it cannot mean a rejection or a missing key. */
+export function isNoReply(text: string): boolean {
+  const noReply =
+    /time.?out|timed.?out|deadline|cancel|unavailable|reset|\beof\b|broken.?pipe|no.?(?:answer|reply|response)/i
+  return outcomeFromName(text) === 'info' || /^5[0-3]\d$/.test(text) || noReply.test(text)
+}
+
 /** Parses a text as a boolean; returns null if it is not one. */
 export function parseFlag(text: string): boolean | null {
   return /^(?:true|t|yes|y|1)$/i.test(text) ? true : /^(?:false|f|no|n|0)$/i.test(text) ? false : null

@@ -20,6 +20,8 @@ import {
 export type Fields = { [field in HistoryField]?: Json | undefined } & {
   /** The outcome assigned by a value map. */
   mappedOutcome?: Outcome | undefined
+  /** Whether a value map says that the operation found no such key. */
+  isAbsent?: true
   /** The cells of columns that were unused or not understood. */
   rest?: { [column: string]: Json } | undefined
 }
@@ -280,13 +282,17 @@ function duplicateColumnError(
   isLate: boolean,
 ): HistoryParseError {
   const field = other.field!
-  const choices = [{ [other.name]: field }, { [name]: field, ...(isLate && { [other.name]: 'ignore' }) }].map(
-    (map) => optionsText({ map }),
+  const repairs = [{ [other.name]: field }, { [name]: field, ...(isLate && { [other.name]: 'ignore' }) }].map(
+    (map) => ({ map }),
   )
   return new HistoryParseError(
     location,
     textFor('history.found.twoColumnsForField', { field, first: quoted(other.name), second: quoted(name) }),
-    textFor('logFormat.expected.oneChoice', { first: choices[0]!, second: choices[1]! }),
+    textFor('logFormat.expected.oneChoice', {
+      first: optionsText(repairs[0]!),
+      second: optionsText(repairs[1]!),
+    }),
+    repairs,
   )
 }
 

@@ -24,6 +24,13 @@ export function standardName(f: string): string {
   return synonyms.get(lower.replace(/[\s_-]/g, '')) ?? lower
 }
 
+/** Whether a name stands for an operation on a register or a queue, or for a statement of a transaction. */
+export function isKnownOperation(f: string): boolean {
+  return /^(?:read|write|cas|delete|get-and-set|append|enqueue|dequeue|txn|begin|commit|abort)$/.test(
+    standardName(f),
+  )
+}
+
 /** `standardName` for every operation of a history. */
 export function standardNames(operations: readonly { readonly f: string }[]): Map<string, string> {
   const names = new Map<string, string>()

@@ -96,7 +96,9 @@ export class TimeScale {
     if (isFastPath && typeof time === 'number') return this.#scaled(time)
     const text = typeof time === 'number' || typeof time === 'string' ? String(time) : ''
     const digits = decimal.exec(text)
-    const date = digits === null ? iso.exec(text) : null
+    const isTimeOfDay = digits === null && /^\d\d:\d\d:/.test(text)
+    if (isTimeOfDay) this.#notes.add('day', location.line, () => textFor('logFormat.timesOfOneDay'))
+    const date = digits === null ? iso.exec(isTimeOfDay ? `1970-01-01T${text}Z` : text) : null
     const ns = digits !== null ? nanosecondsOf(digits, unit ?? 'none') : date && instantOf(date)
     if (ns === null)
       throw new HistoryParseError(

@@ -2,7 +2,7 @@ import type { Json } from '../base/json.ts'
 import type { Outcome } from '../model/operation.ts'
 import { textFor } from '../text/catalogue-text.ts'
 import { HistoryParseError, quoted, type TextLocation } from './history-problem.ts'
-import { optionsText, otherValues, type ValueMap, type ValueMaps } from './mapping.ts'
+import { optionsText, otherValues, skipMeaning, type ValueMap, type ValueMaps } from './mapping.ts'
 import { isOutcome, outcomeFromName, withoutPointZero } from './outcome-names.ts'
 import { standardName } from './standard-names.ts'
 import type { Column, Fields, Members, RecordFields } from './record-fields.ts'
@@ -24,7 +24,14 @@ export class ValueTranslation {
   #columnCount = 0
 
   constructor(values: ValueMaps, columns: RecordFields) {
-    this.#values = values
+    this.#values = Object.fromEntries(
+      Object.entries(values)
+        .map(
+          ([subject, meanings]) =>
+            [subject, Object.entries(meanings).filter(([, to]) => to !== skipMeaning)] as const,
+        )
+        .flatMap(([subject, pairs]) => (pairs.length === 0 ? [] : [[subject, Object.fromEntries(pairs)]])),
+    )
     this.#columns = columns
   }
 
@@ -55,10 +62,12 @@ export class ValueTranslation {
         if (named === undefined) throw unmappedValueError(subject, text, values, location)
         setMappedOutcome(fields, named)
       } else if (field === 'f') fields.f = meaning
-      else if (field === 'type') fields.type = meaning
+      else if (meaning === 'absent' && (holdsOutcomes || field === 'type')) fields.isAbsent = true
+      else if (field === 'type' && meaning !== 'info' && meaning !== 'fail') fields.type = meaning
       else if (isOutcome(meaning)) {
         setMappedOutcome(fields, meaning)
-        if (field === 'output' || field === 'outcome') fields[field] = null
+        if (field === 'type') fields.type = 'return'
+        else if (field === 'output' || field === 'outcome') fields[field] = null
       } else if (holdsOutcomes)
         throw new HistoryParseError(
           location,
@@ -67,6 +76,7 @@ export class ValueTranslation {
         )
       else fields[field] = parseValue(meaning)
     }
+    if (fields.isAbsent) setAbsent(fields)
   }
 
   #currentRules(): readonly TranslationRule[] {
@@ -82,6 +92,36 @@ export class ValueTranslation {
       })
       .sort((a, b) => Number(b.column.field === 'f') - Number(a.column.field === 'f')))
   }
+}
+
+/** Returns the test for records that the value maps skip, or null if they skip none. */
+export function skipTest(values: ValueMaps): ((record: Members) => boolean) | null {
+  const rules = Object.entries(values).filter(([, meanings]) => Object.values(meanings).includes(skipMeaning))
+  if (rules.length === 0) return null
+  return (record) =>
+    rules.some(([column, meanings]) => {
+      const text = valueText(memberAt(record, column))
+      const isListed = Object.hasOwn(meanings, text) || text === ''
+      return meanings[isListed ? text : otherValues] === skipMeaning
+    })
+}
+
+/** Finds a member by its name or path, in any letter case. */
+function memberAt(record: Members, path: string): Json | undefined {
+  const wanted = path.toLowerCase()
+  for (const [name, value] of Object.entries(record))
+    if (name.toLowerCase() === wanted) return value
+    else if (wanted.startsWith(`${name.toLowerCase()}.`) && typeof value === 'object' && value !== null)
+      return memberAt(value as Members, path.slice(name.length + 1))
+  return undefined
+}
+
+/** "No such key" overrides every other outcome: a read returned null, a delete is done, and anything else failed. */
+function setAbsent(fields: Fields): void {
+  const isDone = /^(?:read|delete|dequeue|pop)$/.test(standardName(valueText(fields.f)))
+  Object.assign(fields, { outcome: null, output: null, mappedOutcome: isDone ? 'ok' : 'fail' })
+  if (isDone) fields.value = null
+  if (fields.type !== undefined && fields.type !== 'invoke') fields.type = 'return'
 }
 
 /** Splits a subject such as `result@put` into column and operation. */

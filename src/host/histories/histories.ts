@@ -14,6 +14,7 @@ import type {
 import { UserError } from '../../contract/user-error.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { Verdict } from '../../core/model/verdict.ts'
+import type { NamedFile } from '../../platform/file.ts'
 import type { DataFolder } from '../data-folder.ts'
 import { lineOfFile } from './file-line.ts'
 import {
@@ -31,6 +32,8 @@ interface HistoryFile extends Pick<OpenedHistory, 'name' | 'bands' | 'verdicts'>
   readonly path: string
   /** Whether the file was supplied by the user. If such a file cannot be read, the offending line is looked up. */
   readonly isUpload: boolean
+  /** The files of a history that has several; `path` is then that of the first. */
+  readonly parts?: readonly NamedFile[]
 }
 
 /** Holds the history that the screen shows: at most one, with at most one operation in progress. */
@@ -41,6 +44,8 @@ export class HistoryService {
   readonly #notify: (progress: HistoryProgress) => void
   readonly #samples: readonly SampleFile[]
   #current: { readonly history: OpenHistory; readonly file: HistoryFile } | null = null
+  /** The finished uploads that wait for the last file of their history, by id. */
+  readonly #kept = new Map<string, NamedFile>()
   #controller = new AbortController()
 
   /** `run` supplies the context of a library run's history. */
@@ -61,8 +66,16 @@ export class HistoryService {
     return this.#samples.map(({ id, title, story, model }) => ({ id, title, story, model }))
   }
 
-  upload(name: string): Promise<string> {
+  /** `after` is the upload of the previous file of the same history. Without it, earlier uploads are discarded. */
+  async upload(name: string, after?: string): Promise<string> {
+    if (after === undefined) this.#discardKept()
+    else this.#kept.set(after, await this.#uploads.take(after))
     return this.#uploads.begin(name)
+  }
+
+  #discardKept(): void {
+    for (const { path } of this.#kept.values()) remove(path)
+    this.#kept.clear()
   }
 
   send(id: string, content: string): Promise<void> {
@@ -80,7 +93,7 @@ export class HistoryService {
       return await this.#read(file, format, options)
     } finally {
       // The upload has been read or refused, so its file is no longer needed.
-      if (source.kind === 'upload') remove(file.path)
+      if (file.isUpload) for (const { path } of file.parts ?? [file]) remove(path)
     }
   }
 
@@ -105,7 +118,13 @@ export class HistoryService {
         else this.#forwardProgress(update)
       }
       const history = await openHistory(
-        { kind: 'path', path: file.path },
+        file.parts === undefined
+          ? { kind: 'path', path: file.path }
+          : {
+              kind: 'paths',
+              paths: file.parts.map(({ path }) => path),
+              names: file.parts.map(({ name }) => name),
+            },
         { ...options, format },
         { signal, progress },
       )
@@ -158,6 +177,13 @@ export class HistoryService {
     switch (source.kind) {
       case 'upload':
         return { ...(await this.#uploads.take(source.id)), bands: [], verdicts: null, isUpload: true }
+      case 'uploads': {
+        const parts: NamedFile[] = []
+        for (const id of source.ids) parts.push(this.#kept.get(id) ?? (await this.#uploads.take(id)))
+        for (const id of source.ids) this.#kept.delete(id)
+        const name = parts.map((part) => part.name).join(', ')
+        return { name, path: parts[0]!.path, parts, bands: [], verdicts: null, isUpload: true }
+      }
       case 'sample': {
         const path = samplePath(this.#samples, source.id)
         return { name: baseNameOf(path), path, bands: [], verdicts: null, isUpload: false }
@@ -229,7 +255,12 @@ function openedHistory({ summary }: OpenHistory, { name, bands, verdicts }: Hist
 async function problemOf(error: UserError, file: HistoryFile): Promise<HistoryProblem> {
   const { sentence } = error.withFileName(file.path, file.name)
   const { line, column } = positionIn(sentence) ?? { line: null, column: null }
-  const excerpt = line === null || isFolder(file.path) ? null : await lineOfFile(file.path, line, column ?? 1)
+  const path =
+    file.parts === undefined
+      ? file.path
+      : file.parts.find(({ name }) => name === sentence.values['place'])?.path
+  const excerpt =
+    line === null || path === undefined || isFolder(path) ? null : await lineOfFile(path, line, column ?? 1)
   return { kind: 'refused', sentence, line, column, excerpt }
 }
 

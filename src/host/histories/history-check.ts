@@ -27,7 +27,7 @@ export const historyFormatNames: readonly HistoryFormat[] = historyFormats
 export type HistoryInputSource =
   | { readonly kind: 'path'; readonly path: string }
   /** Files and folders that are merged by time. */
-  | { readonly kind: 'paths'; readonly paths: readonly string[] }
+  | { readonly kind: 'paths'; readonly paths: readonly string[]; readonly names?: readonly string[] }
   | { readonly kind: 'bytes'; readonly name: string; readonly bytes: Uint8Array }
   /** A stream whose chunks are consumed as they are parsed, never all at once. */
   | {
@@ -240,7 +240,7 @@ async function open(
     case 'path':
       return thread.call('openPaths', [source.path], openOptions)
     case 'paths':
-      return thread.call('openPaths', source.paths, openOptions)
+      return thread.call('openPaths', source.paths, openOptions, source.names)
     case 'bytes':
       return feed(thread, source.name, source.bytes.length, openOptions, [source.bytes])
     case 'chunks':

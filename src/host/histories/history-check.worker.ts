@@ -13,7 +13,8 @@ const session = new HistorySession(data as HistorySessionSetup, (progress) =>
 const queue = new ChunkQueue()
 
 const calls = {
-  openPaths: (paths: readonly string[], options: HistoryOpenOptions) => session.openPaths(paths, options),
+  openPaths: (paths: readonly string[], options: HistoryOpenOptions, names?: readonly string[]) =>
+    session.openPaths(paths, options, names),
   open: (name: string, bytesTotal: number | null, options: HistoryOpenOptions) =>
     session.open(name, queue, bytesTotal, options),
   /** Resolves when there is room for the next chunk. A null chunk ends the stream. */

@@ -25,11 +25,16 @@ import {
   type Chunks,
   type Encoding,
 } from './history-text.ts'
+import { lineMatcher } from './line-pattern.ts'
 import { textParsers } from './text-parsers.ts'
 import { diskProblem } from '../../platform/disk-problem.ts'
 
 export interface HistoryReadOptions extends Mapping {
   readonly clockSkewMs?: number
+  /** Whether the inputs are only the start of their files. */
+  readonly isSample?: boolean
+  /** Whether the user's own model interprets the operations and their results. */
+  readonly hasOwnModel?: boolean
   readonly format: HistoryFormat | 'auto'
   readonly keyed: Keyed
   readonly lenient: boolean
@@ -96,6 +101,7 @@ export async function readHistory(
     0,
   )
   const names = shortNames(inputs)
+  const matchLine = options.patterns === undefined ? undefined : await lineMatcher(options.patterns)
   const files: TextFile[] = []
   const empty: string[] = []
   let earlier: HistoryPart | null = null
@@ -130,6 +136,7 @@ export async function readHistory(
       ...part,
       format: options.format,
       parsers: textParsers,
+      matchLine,
     })
     const file = { name, reader, encoding: detectEncoding(head) }
     files.push(file)
@@ -239,6 +246,7 @@ async function readRun(name: string, chunks: Chunks, { format }: HistoryReadOpti
       parts: new Uint32Array(0),
       files: [name],
       ambiguities: [],
+      isStandard: true,
       leftOut: { nemesis: 0, lines: 0, completions: 0, cut: false },
       timeFallsLine: null,
       isByTimes: false,

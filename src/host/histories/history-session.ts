@@ -13,27 +13,27 @@ import {
 } from '../../core/check/history/check-history.ts'
 import { markUnknownIfNothingSucceeded } from '../../core/check/vacuous-pass.ts'
 import { casColumnsAdvice } from '../../core/history/mapping-candidates.ts'
-import {
-  closestModel,
-  fittingModels,
-  findModel,
-  defaultModelOf,
-} from '../../core/check/history/model-choice.ts'
+import { closestModel, findModel, defaultModelOf } from '../../core/check/history/model-choice.ts'
 import { historyModels } from '../../core/check/history/history-models.ts'
 import { isolationLevels, parseIsolationLevel } from '../../core/check/transactions/isolation-level.ts'
 import { validateRecording } from '../../core/check/history/validate-recording.ts'
-import type { Ambiguity } from '../../core/history/ambiguity/ambiguity.ts'
-import { optionsText, withMapping, type Mapping } from '../../core/history/mapping.ts'
+import { optionsText, withMapping } from '../../core/history/mapping.ts'
 import { parseCellValue } from '../../core/history/cell-value.ts'
 import { historyColumns, type HistoryColumns } from '../../core/history/history-columns.ts'
 import { HistoryParseError } from '../../core/history/history-problem.ts'
 import { historySummary } from '../../core/history/history-summary.ts'
 import type { RecordedHistory, RecordedOperation } from '../../core/history/recorded-history.ts'
 import { findRepeatedChange } from '../../core/history/repeated-changes.ts'
-import { withStandardNames } from '../../core/history/standard-names.ts'
+import { valueText } from '../../core/history/value-translation.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { noWitness, type Verdict } from '../../core/model/verdict.ts'
-import { readHistory, UnreadableHistory, type ParsedHistory, type ReadProgress } from './history-file.ts'
+import {
+  readHistory,
+  UnreadableHistory,
+  type HistoryReadOptions,
+  type ParsedHistory,
+  type ReadProgress,
+} from './history-file.ts'
 import { terminatedVerdict, memoryText } from './history-check.ts'
 import type {
   HistoryAssessment,
@@ -48,14 +48,9 @@ import type { Chunks } from './history-text.ts'
 import { modelOfFile } from './model-module.ts'
 import { inMemory, inputsAt, streamInput, type HistoryInput } from './history-inputs.ts'
 import { overallHistoryAnswer } from './history-result.ts'
-import {
-  candidatesForMismatch,
-  sampleOf,
-  withColumnAdvice,
-  suggestOptions,
-  type LogSample,
-} from './mapping-advice.ts'
+import { interpret, type Interpretation } from './interpretation.ts'
 import { checkAllReadings } from './other-readings.ts'
+import { withEvidence } from './verdict-evidence.ts'
 import { textParsers } from './text-parsers.ts'
 import { undecided } from '../../core/model/finding.ts'
 
@@ -69,24 +64,11 @@ export interface HistorySessionSetup {
 const memoryFractionMax = 0.85
 /** The interval between memory checks and progress reports. */
 const pollIntervalMs = 50
-/**
- * The maximum number of times that the files are parsed again: once to resolve outcomes, once for results, and once for
- * ambiguities that these reveal.
- */
-const rereadingsMax = 3
-
-/** One interpretation ("reading") of the files, under one mapping. */
-interface Interpretation extends ParsedHistory {
-  /** The history with the file's own operation names; `history` has those of the built-in models. */
-  readonly recorded: RecordedHistory
-  readonly fittingModels: readonly string[]
-}
 
 /** The inputs needed to check the other readings. */
 interface Alternatives {
   readonly inputs: readonly HistoryInput[]
   readonly options: HistoryOpenOptions
-  readonly ambiguities: readonly Ambiguity[]
 }
 
 export class HistorySession {
@@ -97,17 +79,24 @@ export class HistorySession {
   #historyBytes = 0
   #reading: Interpretation | null = null
   #alternatives: Alternatives | null = null
-  /** The start of a log that fits no model, on which suggested mappings are tried. */
-  #sample: LogSample | null = null
 
   constructor(setup: HistorySessionSetup, notify: (progress: HistoryCheckProgress) => void) {
     this.#setup = setup
     this.#notify = notify
   }
 
-  openPaths(paths: readonly string[], options: HistoryOpenOptions): Promise<OpenedSummary> {
-    const inputs = inputsAt(paths)
-    return this.openInputs(inputs.length === 1 ? inputs[0]!.name : paths.join(' '), inputs, options)
+  /** `names` replace the paths of files in messages. */
+  openPaths(
+    paths: readonly string[],
+    options: HistoryOpenOptions,
+    names?: readonly string[],
+  ): Promise<OpenedSummary> {
+    const inputs = inputsAt(paths).map((input, index) => ({ ...input, name: names?.[index] ?? input.name }))
+    return this.openInputs(
+      inputs.length === 1 ? inputs[0]!.name : (names ?? paths).join(' '),
+      inputs,
+      options,
+    )
   }
 
   open(
@@ -127,33 +116,22 @@ export class HistorySession {
     this.#name = name
     let bytes = 0
     let reportedMs = -Infinity
-    const read = (mapping: Mapping): Promise<Interpretation> =>
-      this.#read(inputs, withMapping(options, mapping), (progress) => {
-        bytes = progress.bytes
-        const nowMs = performance.now()
-        if (nowMs - reportedMs < pollIntervalMs) return
-        reportedMs = nowMs
-        this.#notify({ phase: 'reading', ...progress })
-      }).catch((error: unknown) => {
-        if (error instanceof UnreadableHistory) this.#notify({ phase: 'refused', report: error.report })
-        throw error
-      })
-    let reading = await read({}).catch(async (error: unknown) => {
-      throw error instanceof UnreadableHistory ? await withColumnAdvice(error, inputs, options) : error
-    })
-    const assumed: Ambiguity[] = []
-    for (let round = 0; round < rereadingsMax; round++) {
-      // Outcomes come first, because the results of failed operations mean nothing.
-      const pending = reading.ambiguities.filter(({ needsRereading }) => needsRereading)
-      if (pending.length === 0) break
-      assumed.push(...pending.filter(({ kind }) => kind === pending[0]!.kind))
-      reading = await read(firstReadings(assumed))
+    const onProgress = (progress: ReadProgress): void => {
+      bytes = progress.bytes
+      const nowMs = performance.now()
+      if (nowMs - reportedMs < pollIntervalMs) return
+      reportedMs = nowMs
+      this.#notify({ phase: 'reading', ...progress })
     }
-    const ambiguities = [...assumed, ...reading.ambiguities]
+    const reading = await interpret(inputs, options, (mapped) =>
+      this.#read(inputs, mapped, onProgress),
+    ).catch((error: unknown) => {
+      if (error instanceof UnreadableHistory) this.#notify({ phase: 'refused', report: error.report })
+      throw error
+    })
     this.#reading = reading
-    this.#sample = reading.fittingModels.length === 0 ? await sampleOf(inputs, options) : null
-    this.#alternatives = ambiguities.some(({ readings }) => readings.length > 1)
-      ? { inputs: await Promise.all(inputs.map(inMemory)), options, ambiguities }
+    this.#alternatives = reading.ambiguities.some(({ readings }) => readings.length > 1)
+      ? { inputs: await Promise.all(inputs.map(inMemory)), options }
       : null
     const { history, fittingModels, format, leftOut, timeFallsLine, isByTimes, report } = reading
     return {
@@ -164,25 +142,22 @@ export class HistorySession {
       leftOut,
       timeFallsLine,
       isByTimes,
-      reading: { ...report, ambiguities, notes: [...report.notes, ...assumed.map(assumptionNote)] },
+      reading: report,
       models: fittingModels,
       chosen: defaultModelOf(history, fittingModels),
     }
   }
 
-  async #read(
+  #read(
     inputs: readonly HistoryInput[],
-    options: HistoryOpenOptions,
+    options: HistoryReadOptions,
     progress?: (progress: ReadProgress) => void,
-  ): Promise<Interpretation> {
-    const reading = await readHistory(inputs, options, (update, estimatedBytes) => {
+  ): Promise<ParsedHistory> {
+    return readHistory(inputs, options, (update, estimatedBytes) => {
       if (progress !== undefined) this.#historyBytes = estimatedBytes
       if (this.#isMemoryUsedUp(0)) throw new UserError(memoryText(this.#setup.memoryMb))
       progress?.(update)
     })
-    const { history, notes } = withStandardNames(reading.history)
-    const report = { ...reading.report, notes: [...reading.report.notes, ...notes] }
-    return { ...reading, history, report, recorded: reading.history, fittingModels: fittingModels(history) }
   }
 
   async runChecks(request: HistoryCheckSettings): Promise<HistoryAssessment> {
@@ -207,17 +182,20 @@ export class HistorySession {
     endMs: number,
   ): Promise<readonly Verdict[]> {
     if (this.#alternatives === null) return first
-    const { inputs, options, ambiguities: all } = this.#alternatives
-    // A user's model interprets results itself.
-    const ambiguities = all.filter(({ kind }) => request.modelFile === null || kind !== 'result')
-    const fixedMapping = firstReadings(
-      all.filter((item) => item.needsRereading && item.readings.length === 1),
-    )
-    return checkAllReadings(first, ambiguities, async (mapping, changesModel) => {
+    const { inputs, options } = this.#alternatives
+    const stopped = (bound: LimitReached) => ({
+      verdicts: first.map(({ check }) => terminatedVerdict(check, bound)),
+      ambiguities: [],
+    })
+    const { ambiguities } = this.#requireOpen()
+    return checkAllReadings({ verdicts: first, ambiguities }, async (mapping) => {
       const bound = this.#boundReached(endMs, 0)
-      if (bound !== null) return first.map(({ check }) => terminatedVerdict(check, bound))
+      if (bound !== null) return stopped(bound)
       try {
-        const reading = await this.#read(inputs, withMapping(withMapping(options, fixedMapping), mapping))
+        const reading = await interpret(inputs, withMapping(options, mapping), (mapped) =>
+          this.#read(inputs, mapped),
+        )
+        const changesModel = Object.values(mapping.map ?? {}).includes('transaction')
         const { operations } = reading.history
         if (
           validateRecording(reading.history) !== null ||
@@ -235,12 +213,10 @@ export class HistorySession {
               verdict.witness.operations,
               this.#citedOperations([verdict], reading),
             )
-        return verdicts
+        return { verdicts, ambiguities: reading.ambiguities }
       } catch (error) {
         if (!(error instanceof UserError)) throw error
-        return error.message === memoryText(this.#setup.memoryMb)
-          ? first.map(({ check }) => terminatedVerdict(check, 'memory'))
-          : null
+        return error.message === memoryText(this.#setup.memoryMb) ? stopped('memory') : null
       }
     })
   }
@@ -276,7 +252,11 @@ export class HistorySession {
     endMs: number,
     isFinal: boolean,
   ): Verdict[] {
-    const history = withInitialValue(historyFor(reading, request), model, this.#initialText(request.initial))
+    const history = withInitialValue(
+      historyFor(reading, request),
+      model,
+      this.#initialText(request.initial, reading),
+    )
     const names = checksOf(model, request)
     const unknownCheck = names.find((name) => findCheck(model, name) === undefined)
     if (unknownCheck !== undefined)
@@ -311,7 +291,10 @@ export class HistorySession {
         },
       })
       const supported = markUnknownIfNothingSucceeded(verdict!, history.operations)
-      const reported = request.modelFile === null ? unknownIfChangeRepeats(supported, reading) : supported
+      const reported =
+        request.modelFile === null
+          ? withEvidence(unknownIfChangeRepeats(supported, reading), reading)
+          : supported
       if (isFinal) this.#notify({ phase: 'judged', verdict: reported })
       return reported
     })
@@ -331,10 +314,12 @@ export class HistorySession {
     return historyColumns(this.#requireOpen().history)
   }
 
-  /** Normalizes the initial value: the EDN reader drops the colon of a keyword, so the initial value must too. */
-  #initialText(initial: string | null): string | null {
-    const isKeyword = this.#requireOpen().format === 'edn' && initial !== null && /^:\S+$/.test(initial)
-    return isKeyword ? JSON.stringify(initial.slice(1)) : initial
+  /** Reads the initial value as the log's values were read: a keyword without its colon, a placeholder as null. */
+  #initialText(initial: string | null, { format, mapping }: Interpretation): string | null {
+    if (initial === null) return null
+    const text = valueText(parseInitialValue(initial))
+    if (Object.values(mapping.values ?? {}).some((meanings) => meanings[text] === 'null')) return 'null'
+    return format === 'edn' && /^:\S+$/.test(initial) ? JSON.stringify(initial.slice(1)) : initial
   }
 
   #requireOpen(): Interpretation {
@@ -348,8 +333,7 @@ export class HistorySession {
   async #resolveModels(reading: Interpretation, request: HistoryCheckSettings): Promise<HistoryModel[]> {
     const { model: requested, modelFile } = request
     const history = historyFor(reading, request)
-    const ids =
-      requested === 'auto' ? await this.#candidateModels(reading, request) : [requested.toLowerCase()]
+    const ids = requested === 'auto' ? this.#candidateModels(reading, request) : [requested.toLowerCase()]
     const models = modelFile === null ? ids.map(requireModel) : [await modelOfFile(modelFile)]
     const mismatch = findUnsupportedOperation(history, models[0]!)
     if (mismatch === null) return models
@@ -380,14 +364,12 @@ export class HistorySession {
       throw new UserError(
         textFor('logFormat.separateColumnsHint', { problem, options: optionsText({ map }) }),
       )
-    throw new UserError(modelFile === null ? await this.#withAdvice(problem, reading) : problem)
+    throw new UserError(modelFile === null ? this.#withAdvice(problem, reading) : problem)
   }
 
   /** Adds the options under which the log fits a model. */
-  async #withAdvice(problem: CatalogueText, reading: Interpretation): Promise<CatalogueText> {
-    const { recorded, report } = reading
-    if (this.#sample === null || reading !== this.#reading) return problem
-    const advice = await suggestOptions(this.#sample, candidatesForMismatch(recorded, report))
+  #withAdvice(problem: CatalogueText, { advice, report, fittingModels }: Interpretation): CatalogueText {
+    if (fittingModels.length > 0) return problem
     if (advice !== null) return textFor('logFormat.modelHint', { problem, advice })
     const column = report.columns.find(({ field }) => field === 'f')?.name
     if (column === undefined || report.format === 'edn' || report.format === 'run') return problem
@@ -397,7 +379,7 @@ export class HistorySession {
     })
   }
 
-  async #candidateModels(reading: Interpretation, request: HistoryCheckSettings): Promise<readonly string[]> {
+  #candidateModels(reading: Interpretation, request: HistoryCheckSettings): readonly string[] {
     const { history, fittingModels } = reading
     if (request.modelFile !== null) return []
     const isSuitable = (model: HistoryModel): boolean =>
@@ -419,7 +401,7 @@ export class HistorySession {
         models: historyModels.map(({ id }) => id).join(', '),
       }),
     )
-    throw new UserError(await this.#withAdvice(problem, reading))
+    throw new UserError(this.#withAdvice(problem, reading))
   }
 
   #boundReached(untilMs: number, searchBytes: number): LimitReached | null {
@@ -492,17 +474,6 @@ export class HistorySession {
       ...file,
     }
   }
-}
-
-function firstReadings(ambiguities: readonly Ambiguity[]): Mapping {
-  return ambiguities.reduce<Mapping>((all, { readings }) => withMapping(all, readings[0]!), {})
-}
-
-function assumptionNote({ readings }: Ambiguity): CatalogueText {
-  const options = optionsText(readings[0]!)
-  return readings.length === 1
-    ? textFor('logFormat.assumed', { options })
-    : textFor('logFormat.assumedAndOthersChecked', { options })
 }
 
 function historyFor(

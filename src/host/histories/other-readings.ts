@@ -1,61 +1,86 @@
-/**
- * Checks an ambiguous log under every plausible reading (interpretation). A verdict is definite only if all readings
- * give it.
- */
+/** Checks a log under every reading that explains it, one question at a time. A verdict is definite only if all give it. */
 import type { Ambiguity } from '../../core/history/ambiguity/ambiguity.ts'
-import { optionsText, withMapping, type Mapping } from '../../core/history/mapping.ts'
+import {
+  offeredReadings,
+  optionsText,
+  withMapping,
+  type Mapping,
+  type OfferedReading,
+} from '../../core/history/mapping.ts'
 import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { noWitness, type Answer, type Verdict } from '../../core/model/verdict.ts'
 import { overallHistoryAnswer } from './history-result.ts'
-import { undecided } from '../../core/model/finding.ts'
 
-/** The index of the chosen reading for each ambiguity. */
-type Choice = readonly number[]
+/** The verdicts under the first reading of each ambiguity. */
+export interface CheckedReading {
+  readonly verdicts: readonly Verdict[]
+  readonly ambiguities: readonly Ambiguity[]
+}
+
+/**
+ * Reads and checks the log as the command would with these options. Null if the reading is impossible, as when it makes
+ * an operation return before its call.
+ */
+export type CheckReading = (mapping: Mapping) => Promise<CheckedReading | null>
 
 interface Result {
-  readonly choice: Choice
+  readonly mapping: Mapping
   readonly verdicts: readonly Verdict[]
 }
 
-/** The verdicts of a reading; null if it is impossible, as when it makes an operation return before its call. */
-export type CheckReading = (mapping: Mapping, changesModel: boolean) => Promise<readonly Verdict[] | null>
+/** Beyond this many readings, the verdict is unknown. */
+const readingsMax = 64
+const optionsShownMax = 12
 
-/** Beyond this many combinations of readings, not all are checked, and the verdict is unknown. */
-const combinationsMax = 256
-/** Once the answers differ, further readings only lengthen the list of options, so fewer are checked. */
-const combinationsMaxAfterDisagreement = 36
-const optionsShownMax = 6
-
-/**
- * Checks the remaining readings. `first` holds the verdicts of the default reading; any verdict that another reading
- * contradicts becomes `unknown`.
- */
-export async function checkAllReadings(
-  first: readonly Verdict[],
-  ambiguities: readonly Ambiguity[],
-  check: CheckReading,
-): Promise<readonly Verdict[]> {
-  const unresolved = ambiguities.filter(
-    ({ readings, doubts }) =>
-      readings.length > 1 && (doubts ?? overallHistoryAnswer(first)) === overallHistoryAnswer(first),
-  )
-  const [defaultChoice, ...others] = choicesOf(unresolved)
-  let isComplete =
-    unresolved.reduce((product, { readings }) => product * readings.length, 1) <= combinationsMax
-  const results: Result[] = [{ choice: defaultChoice!, verdicts: first }]
-  for (const [done, choice] of others.entries()) {
-    if (
-      done >= combinationsMaxAfterDisagreement &&
-      results.some(({ verdicts }) => overallHistoryAnswer(verdicts) !== overallHistoryAnswer(first))
-    ) {
-      isComplete = false
-      break
+export function checkAllReadings(first: CheckedReading, check: CheckReading): Promise<readonly Verdict[]> {
+  let readingsLeft = readingsMax
+  async function resolve(
+    { verdicts, ambiguities }: CheckedReading,
+    settled: Mapping,
+  ): Promise<readonly Verdict[]> {
+    const [ambiguity, ...rest] = ambiguities
+    if (ambiguity === undefined) return verdicts
+    const [assumed, ...others] = ambiguity.readings as [Mapping, ...Mapping[]]
+    const own = await resolve({ verdicts, ambiguities: rest }, withMapping(settled, assumed))
+    const isAll = (answer: Answer): boolean => own.every((verdict) => verdict.answer === answer)
+    if (others.length === 0 || (ambiguity.weakest === 0 && isAll('illegal')))
+      return own.map((verdict) => withAssumption(verdict, ambiguity))
+    const results: Result[] = [{ mapping: assumed, verdicts: own }]
+    for (const reading of others) {
+      if (isAll('ok') && reading === ambiguity.readings[ambiguity.weakest ?? -1]) continue
+      if (readingsLeft-- <= 0) return own.map((verdict) => undecided(verdict, ambiguity, results, false))
+      const mapping = withMapping(settled, reading)
+      const checked = await check(mapping)
+      if (checked === null) continue
+      const found = await resolve(checked, mapping)
+      const isUndecided = found.every(({ kind }) => kind === 'unknown-initial-value')
+      if (!(isUndecided && ambiguity.isFirstBest === true))
+        results.push({ mapping: reading, verdicts: found })
     }
-    const mapping = mappingOf(unresolved, choice)
-    const verdicts = await check(mapping, countColumnsMappedTo(mapping, 'transaction') > 0)
-    if (verdicts !== null) results.push({ choice, verdicts })
+    return own.map((verdict) => combine(verdict, ambiguity, results))
   }
-  return first.map((verdict) => combineVerdicts(verdict, unresolved, results, isComplete))
+  return resolve(first, {})
+}
+
+/** An unknown verdict that offers readings, each with the answer that it gives. */
+export function offering(
+  check: string,
+  sentence: CatalogueText,
+  readings: readonly Omit<OfferedReading, 'options'>[],
+): Verdict {
+  const offered = readings.map(({ answer, mapping }) => ({
+    answer,
+    options: optionsText(mapping),
+    mapping: { ...mapping },
+  }))
+  const reasons = offered.map(({ answer, options }) => answerWith(answer, options))
+  return {
+    check,
+    answer: 'unknown',
+    kind: 'ambiguous',
+    sentence,
+    witness: { ...noWitness, reasons, data: { readings: offered } },
+  }
 }
 
 function answerWith(answer: Answer, options: string): CatalogueText {
@@ -65,115 +90,85 @@ function answerWith(answer: Answer, options: string): CatalogueText {
     : textFor('logFormat.illegalWith', { options })
 }
 
-function choicesOf(unresolved: readonly Ambiguity[]): Choice[] {
-  const counts = unresolved.map(({ readings }) => readings.length)
-  const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index)
-  if (counts.reduce((product, count) => product * count, 1) <= combinationsMax)
-    return counts.reduce<Choice[]>(
-      (all, count) => all.flatMap((prefix) => upTo(count).map((index) => [...prefix, index])),
-      [[]],
-    )
-  const singleChanges = counts.flatMap((count, varied) =>
-    upTo(count)
-      .slice(1)
-      .map((reading) => counts.map((_, index) => (index === varied ? reading : 0))),
-  )
-  return [counts.map(() => 0), ...singleChanges, counts.map(() => 1), counts.map((count) => count - 1)]
-}
-
-function mappingOf(
-  unresolved: readonly Ambiguity[],
-  choice: Choice,
-  isIncluded = (_at: number): boolean => true,
-): Mapping {
-  return unresolved.reduce<Mapping>(
-    (all, { readings }, index) => (isIncluded(index) ? withMapping(all, readings[choice[index]!]!) : all),
-    {},
+/** Under a reading with another model, the check may not exist. */
+function verdictIn({ verdicts }: Result, check: string): Verdict {
+  const answer = overallHistoryAnswer(verdicts)
+  return (
+    verdicts.find((verdict) => verdict.check === check) ??
+    verdicts.find((verdict) => verdict.answer === answer)!
   )
 }
 
-function countColumnsMappedTo({ map = {} }: Mapping, target: string): number {
-  return Object.values(map).filter((field) => field === target).length
+function combine(verdict: Verdict, ambiguity: Ambiguity, results: readonly Result[]): Verdict {
+  const outcomeOf = (item: Verdict): string => JSON.stringify([item.answer, offeredReadings(item)])
+  if (results.some((result) => outcomeOf(verdictIn(result, verdict.check)) !== outcomeOf(verdict)))
+    return undecided(verdict, ambiguity, results, true)
+  return verdict.answer === 'illegal'
+    ? bestSupported(verdict, ambiguity, results)
+    : withAssumption(verdict, ambiguity)
+}
+
+/** Options must include what was assumed, because under those options the data may no longer suggest it. */
+function withAssumption(verdict: Verdict, { readings, needsRereading }: Ambiguity): Verdict {
+  const offered = offeredReadings(verdict)
+  if (offered.length === 0 || !needsRereading) return verdict
+  const completed = offered.map(({ answer, mapping }) => ({
+    answer,
+    mapping: withMapping(readings[0]!, mapping),
+  }))
+  return offering(verdict.check, verdict.sentence, completed)
 }
 
 /**
- * Selects the counterexample of the reading that ignores the fewest columns, because a counterexample may contradict a
- * column that it ignores.
+ * Selects the counterexample of the reading that claims least, or else of one that ignores no column: any other may
+ * contradict what it assumes or ignores.
  */
-function bestSupportedVerdict(
+function bestSupported(
   verdict: Verdict,
-  unresolved: readonly Ambiguity[],
+  { readings, weakest }: Ambiguity,
   results: readonly Result[],
 ): Verdict {
-  const [best] = results
-    .flatMap(({ choice, verdicts }) => {
-      const [mapping, candidate] = [
-        mappingOf(unresolved, choice),
-        verdicts.find(({ check }) => check === verdict.check),
-      ]
-      // Transactions have other indexes than the operations that are shown.
-      return candidate === undefined || countColumnsMappedTo(mapping, 'transaction') > 0
-        ? []
-        : [{ mapping, candidate }]
-    })
-    .toSorted((a, b) => countColumnsMappedTo(a.mapping, 'ignore') - countColumnsMappedTo(b.mapping, 'ignore'))
+  // Transactions have other indexes than the operations that are shown.
+  const usesAll = ({ map = {} }: Mapping): boolean =>
+    Object.values(map).every((to) => to !== 'ignore' && to !== 'transaction')
+  const best = results.find(({ mapping }) =>
+    weakest === undefined ? usesAll(mapping) : mapping === readings[weakest],
+  )
+  const candidate = best?.verdicts.find(({ check }) => check === verdict.check)
   const cited = ({ witness }: Verdict): string => JSON.stringify([witness.operations, witness.blocked])
-  if (best === undefined || cited(best.candidate) === cited(verdict)) return verdict
-  const { candidate, mapping } = best
-  const reading = textFor('logFormat.counterexampleReading', { mapping: optionsText(mapping) })
+  if (candidate === undefined || cited(candidate) === cited(verdict)) return verdict
+  const reading = textFor('logFormat.counterexampleReading', { mapping: optionsText(best!.mapping) })
   return { ...candidate, witness: { ...candidate.witness, reasons: [...candidate.witness.reasons, reading] } }
 }
 
-function combineVerdicts(
-  verdict: Verdict,
-  unresolved: readonly Ambiguity[],
+/** A reading that leaves a later question open is offered with each answer to that question. */
+function undecided(
+  { check }: Verdict,
+  ambiguity: Ambiguity,
   results: readonly Result[],
   isComplete: boolean,
 ): Verdict {
-  const answerOf = ({ verdicts }: Result): Answer =>
-    verdicts.find(({ check }) => check === verdict.check)?.answer ?? overallHistoryAnswer(verdicts)
-  if (isComplete && results.every((result) => answerOf(result) === verdict.answer))
-    return verdict.answer === 'illegal' ? bestSupportedVerdict(verdict, unresolved, results) : verdict
-  const differOnlyIn = (a: Result, b: Result, varied: number): boolean =>
-    answerOf(a) !== answerOf(b) &&
-    a.choice.every((reading, index) => index === varied || reading === b.choice[index])
-  const decisive = unresolved.map((_, index) =>
-    results.some((a) => results.some((b) => differOnlyIn(a, b, index))),
-  )
-  // A suggested option may omit an ambiguity only if all readings were checked and none changes the answer.
-  const matters = (index: number): boolean => decisive[index]! || !isComplete || !decisive.includes(true)
-  const options = new Map<string, { readonly answer: Answer; readonly mapping: Mapping }>()
-  for (const result of results) {
-    const mapping = mappingOf(unresolved, result.choice, matters)
-    if (!options.has(optionsText(mapping)))
-      options.set(optionsText(mapping), { answer: answerOf(result), mapping })
-  }
-  // List one option per answer first, so that truncating the list hides no answer.
-  const all = [...options]
-  const leading = all.filter(
-    ([, { answer }], index) => all.findIndex(([, other]) => other.answer === answer) === index,
-  )
-  const listed = [...new Set([...leading, ...all.filter(([, { answer }]) => answer !== 'unknown')])].slice(
-    0,
-    optionsShownMax,
-  )
-  const questions = unresolved.filter((_, index) => matters(index)).map(({ question }) => question)
-  const question = questions.reduce((a, b) => textFor('logFormat.andOn', { first: a, second: b }))
-  return {
-    check: verdict.check,
-    ...(isComplete
-      ? undecided('ambiguous', 'logFormat.verdictDepends', { question })
-      : undecided('ambiguous', 'logFormat.verdictMayDepend', { question })),
-    witness: {
-      ...noWitness,
-      reasons: listed.map(([text, { answer }]): CatalogueText => answerWith(answer, text)),
-      data: {
-        readings: listed.map(([text, { answer, mapping }]) => ({
-          answer,
-          options: text,
-          mapping: { ...mapping },
-        })),
-      },
-    },
-  }
+  const verdicts = results.map((result) => verdictIn(result, check))
+  const groups = verdicts.map((verdict, index) => {
+    const { mapping } = results[index]!
+    const later = offeredReadings(verdict).map((item) => ({
+      answer: item.answer,
+      mapping: withMapping(mapping, item.mapping),
+    }))
+    return later.length > 0 ? later : [{ answer: verdict.answer, mapping }]
+  })
+  // Truncating the list hides no answer, and then as few of this question's readings as possible.
+  const firstPerAnswer = (items: (typeof groups)[number]) =>
+    items.filter(({ answer }, index) => items.findIndex((other) => other.answer === answer) === index)
+  const ordered = [...firstPerAnswer(groups.flat()), ...groups.flatMap(firstPerAnswer), ...groups.flat()]
+  const listed = [...new Set(ordered)].slice(0, optionsShownMax)
+  const later = verdicts.map(({ sentence }) => sentence.values['question']).find((item) => item !== undefined)
+  const question =
+    later === undefined
+      ? ambiguity.question
+      : textFor('logFormat.andOn', { first: ambiguity.question, second: later })
+  const sentence = isComplete
+    ? textFor('logFormat.verdictDepends', { question })
+    : textFor('logFormat.verdictMayDepend', { question })
+  return offering(check, sentence, listed)
 }

@@ -129,7 +129,8 @@ test.each([
 })
 
 test('--lenient skips a truncated last line and prints a note', async () => {
-  expect(await faultline('check', writeInput('half.edn', validHistory.slice(0, -4)), '--lenient')).toBe(0)
+  const truncated = `${validHistory.trimEnd()}\n{:type :invoke, :process`
+  expect(await faultline('check', writeInput('half.edn', truncated), '--lenient')).toBe(0)
   expect(printed.out).toContain('note: the file is truncated')
 })
 

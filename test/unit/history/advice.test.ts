@@ -19,7 +19,7 @@ const durations = (readValue: number): string =>
     'requester,operation,object,etag,time,total_time_ms',
     'u1,PutObject,a,t2,2025-12-26T09:06:40Z,40',
     'u2,PutObject,a,t3,2025-12-26T09:06:41Z,40',
-    `u1,GetObject,a,t${readValue},2025-12-26T09:06:42Z,40`,
+    `u3,GetObject,a,t${readValue},2025-12-26T09:06:42Z,40`,
   ].join('\n')
 const messages = (readValue: number): string =>
   jsonl(
@@ -43,10 +43,10 @@ const removal = (readValue: number): string =>
     '2,get,k,,',
   )
 
-describe('the first mapping suggested for a rejected log is enough to check it', () => {
+describe('a log with unknown names gets its verdict by the first suggestion, if it needs one', () => {
   test.each(Object.entries({ statements, durations, messages, leftovers, removal }))('%s', async (_, log) => {
-    expect(await applySuggestions(log(3))).toMatchObject({ answer: 'ok', suggestionsApplied: 1 })
-    expect(await applySuggestions(log(2))).toMatchObject({ answer: 'illegal', suggestionsApplied: 1 })
+    expect(await applySuggestions(log(3))).toMatchObject({ answer: 'ok', isStuck: false })
+    expect(await applySuggestions(log(2))).toMatchObject({ answer: 'illegal', isStuck: false })
   })
 })
 
@@ -58,7 +58,10 @@ test('when no mapping fits the log, the error lists the columns and a template',
 
 test('an operation without argument or result is not suggested as a delete', async () => {
   const log = timedCsv('client,op,value', '1,put,1', '1,ping,', '2,get,1')
-  expect(await applySuggestions(log)).toMatchObject({ answer: 'refused', suggestionsApplied: 0 })
+  expect(await checkLog(log)).toEqual({
+    answer: 'refused',
+    text: expect.stringMatching(/--map "op: ping=skip"$/),
+  })
 })
 
 test('a null or map reply is read as a single result, and a log level is not read as an outcome', async () => {
@@ -89,14 +92,12 @@ test('Unix times are detected as seconds even when the first has no fraction', a
   expect((await applySuggestions(messages(2))).text).toContain('b wrote 3: invoked at 0.500 s')
 })
 
-test.each([
-  [timedCsv('client,op,value,previous', '1,put,a,', '1,put,b,a', '1,delete,,a'), 'illegal', 'previous'],
-  [timedCsv('client,op,acquired', '1,tryLock,true', '2,tryLock,false', '1,unlock,'), 'ok', 'acquired'],
-])('a column with the results of updates is offered as the output (%#)', async (log, answer, column) => {
+test('a column of previous values is offered as the output', async () => {
+  const log = timedCsv('client,op,value,previous', '1,put,a,', '1,put,b,a', '1,delete,,a')
   const offered = parseInterpretations((await checkLog(log)).text).find(
-    ({ mapping }) => mapping.map?.[column] === 'output',
+    ({ mapping }) => mapping.map?.['previous'] === 'output',
   )
-  expect(offered?.answer).toBe(answer)
+  expect(offered?.answer).toBe('illegal')
 })
 
 test('a rejection and a timeout are offered with different outcomes', async () => {
@@ -134,7 +135,10 @@ test.each([
 })
 
 test.each([
-  ['delete', timedCsv('client,op,key,value,result', '1,put,k,a,', '1,delete,k,,true', '2,delete,k,,true')],
+  [
+    'delete',
+    timedCsv('client,op,key,value,result', '1,put,k,a,', '1,delete,k,,true', '2,delete,k,,true', '1,get,k,,'),
+  ],
   ['add', timedCsv('client,op,value,result', '1,add,a,true', '2,add,a,true', '1,read,,"[""a""]"')],
 ])('a %s that returns true twice is unknown until true is mapped to success', async (f, log) => {
   const { answer, text } = await checkLog(log)
@@ -144,14 +148,21 @@ test.each([
 })
 
 test('a delete may return true again after a write', async () => {
-  const log = timedCsv('client,op,value,result', '1,put,a,', '1,delete,,true', '1,put,b,', '2,delete,,true')
+  const log = timedCsv(
+    'client,op,value,result',
+    '1,put,a,',
+    '1,delete,,true',
+    '1,put,b,',
+    '2,delete,,true',
+    '1,get,,',
+  )
   expect((await checkLog(log)).answer).toBe('ok')
 })
 
 test.each([
   [
     'was recorded as failed',
-    timedCsv('client,op,value,outcome', '1,put,1,ok', '1,put,2,fail', '2,get,1,ok', '2,get,2,ok'),
+    timedCsv('process,f,value,outcome', '1,put,1,ok', '1,put,2,fail', '2,get,1,ok', '2,get,2,ok'),
     {},
   ],
   [

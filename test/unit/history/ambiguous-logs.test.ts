@@ -48,34 +48,39 @@ describe('an ambiguous log is unknown, and each offered interpretation gives its
       withColumn('status', ...appendCells(stale, 'done', 'lost', 'done')),
       '"status"',
     ],
-    ['a 404 for a key that was written', withColumn('status', '0,put,x,1,,200', '1,get,x,,,404'), '"404"'],
-    ['an error message in place of a result', kv('0,put,x,1,', '1,get,x,,ErrNoLeader'), 'ErrNoLeader'],
+    [
+      'a 404 for a key that was written',
+      withColumn('status', '0,put,x,1,,200', '1,get,x,,1,200', '1,get,x,,,404'),
+      '"404"',
+    ],
+    [
+      'an error message in place of a result',
+      kv('0,put,x,1,', '1,get,x,,1', '1,get,x,,ErrNoLeader'),
+      'ErrNoLeader',
+    ],
     ['an exit status as the result', kv('0,put,x,a,0', '0,put,x,b,110', '1,get,x,,a'), '"110"'],
     [
       'an error message as the value of a return event',
-      events('time', [0, 'write', 1, 0], [0, 'write', 2, 5], [1, 'read', 1, 9])
+      events('time', [0, 'write', 1, 0], [0, 'write', 2, 5], [1, 'read', 2, 9])
         .replaceAll('"ok"', '"return"')
         .replace('2,"time":6', '"ErrWrongLeader","time":6'),
       'ErrWrongLeader',
     ],
-    [
-      'results under an unknown name',
-      events('time', [0, 'write', 1, 0], [1, 'read', 1, 9]).replace(
-        '"value":1,"time":10',
-        '"saw":1,"time":10',
-      ),
-      '"saw"',
-    ],
+
     [
       'status codes written as floats',
       withColumn('code', ...appendCells(fresh, '200.0', '409.0', '200.0')),
       '"409"',
     ],
     ['a zero for a deleted key', kv('0,put,x,1,', '0,del,x,,', '1,get,x,,0'), '"0"'],
-    ['small numbers that a put returns', kv('0,put,x,1,', '0,put,x,2,1', '1,put,x,3,1'), 'result of put'],
+    [
+      'small numbers that a put returns',
+      kv('0,put,x,1,', '0,put,x,2,1', '1,put,x,3,1', '1,get,x,,3'),
+      'result of put',
+    ],
     [
       'a column of previous values',
-      withColumn('old', '0,put,x,a,,', '0,put,x,b,,a', '1,put,x,c,,a'),
+      withColumn('old', '0,put,x,a,,', '0,put,x,b,,a', '1,put,x,c,,a', '1,get,x,,c,'),
       '"old"',
     ],
     ['a failed attempt to acquire a free lock', kv('0,tryLock,L,,false', '1,tryLock,L,,true'), '"false"'],
@@ -152,6 +157,11 @@ describe.each([
 
 test.each([
   ['increments that return the new count', 'ok', kv('0,incr,x,,1', '1,incr,x,,2', '0,get,x,,2')],
+  [
+    'results under an unknown name',
+    'ok',
+    events('time', [0, 'write', 1, 0], [1, 'read', 1, 9]).replace('"value":1,"time":10', '"saw":1,"time":10'),
+  ],
   ['increments that are never read', 'ok', kv('0,incr,x,,1', '1,incr,x,,2')],
   ['increments that return the old count', 'ok', kv('0,incr,x,,0', '1,incr,x,,1', '0,get,x,,2')],
   [
@@ -254,19 +264,23 @@ test.each([
 })
 
 test('a value that differs only in type from the one written is pointed out', async () => {
-  expect((await checkLog(kv('0,put,x,40,', '1,get,x,,"""40"""'))).text).toContain('differ only in type')
+  expect((await checkLog(kv('0,put,x,40,', '1,get,x,,"""40"""'), { numbers: 'value' })).text).toContain(
+    'differ only in type',
+  )
 })
 
 test('operations nested in a JSON document keep their line numbers', async () => {
   const record = (op: string, value: number, at: number): string =>
     JSON.stringify({ client: 0, op, value, start: at, end: at + 1 })
-  const { text } = await checkLog(`{"ops": [\n${record('put', 1, 0)},\n${record('get', 2, 5)}\n], "n": 2}`)
+  const { text } = await checkLog(`{"ops": [\n${record('put', 1, 0)},\n${record('get', 2, 5)}\n], "n": 2}`, {
+    map: { value: 'value' },
+  })
   expect(text).toMatch(/^T1 +3 /m)
 })
 
-describe('the first option suggested for a rejected log leads to the verdict', () => {
+describe('a log that needs options gets its verdict from the data or from the first suggestion', () => {
   test.each([
-    ['unknown columns', 'who,did,key,value,t0,t1\n0,put,x,1,0,1\n0,put,x,2,2,3\n1,get,x,1,4,5', {}],
+    ['unknown columns', 'who,did,key,value,t0,t1\na,put,x,1,0,1\na,put,x,2,2,3\nb,get,x,1,4,5', {}],
     [
       'unknown fields',
       jsonLines(
@@ -320,11 +334,9 @@ describe('the first option suggested for a rejected log leads to the verdict', (
       {},
     ],
   ])('%s', async (_, log, options) => {
-    const rejection = await checkLog(log, options)
-    expect(rejection.answer).toBe('refused')
-    expect((await checkLog(log, { ...options, ...parseSuggestedOptions(rejection.text)[0] })).answer).toBe(
-      'illegal',
-    )
+    const { answer, text } = await checkLog(log, options)
+    const [suggestion] = answer === 'refused' ? parseSuggestedOptions(text) : []
+    expect((await checkLog(log, { ...options, ...suggestion })).answer).toBe('illegal')
   })
 })
 

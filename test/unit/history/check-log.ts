@@ -14,7 +14,11 @@ export interface CheckLogResult {
 /** Returns the verdict and output of `faultline check` for these texts, named `a`, `b` and so on. */
 export async function checkLog(
   texts: string | readonly string[],
-  { model = 'auto', ...mapping }: Mapping & { model?: string; clockSkewMs?: number } = {},
+  {
+    model = 'auto',
+    initial = null,
+    ...mapping
+  }: Mapping & { model?: string; initial?: string | null; hasOwnModel?: boolean; clockSkewMs?: number } = {},
 ): Promise<CheckLogResult> {
   const session = new HistorySession({ cancelled: new Int32Array(1), memoryMb: 4096 }, () => undefined)
   const inputs = [texts]
@@ -22,7 +26,7 @@ export async function checkLog(
     .map((text, at) => streamInput(String.fromCharCode(97 + at), bytesOf(text), null))
   try {
     const summary = await session.openInputs('log', inputs, withMapping(openDefaults, mapping))
-    const assessment = await session.runChecks({ ...checkDefaults, model })
+    const assessment = await session.runChecks({ ...checkDefaults, model, initial })
     return {
       answer: overallHistoryAnswer(assessment.verdicts),
       text: checkLines(summary, assessment, 'en').join('\n'),
@@ -37,7 +41,7 @@ async function* bytesOf(text: string): AsyncGenerator<Uint8Array> {
   yield Buffer.from(text)
 }
 
-const shellWord = String.raw`(?:'(?:[^']|'\\'')*'|"[^"]*"|[^\s'"]*[^\s'".)])`
+const shellWord = String.raw`(?:'(?:[^']|'\\'')*'|"[^"]*"|[^\s'"]*[^\s'".;)])`
 const option = String.raw`--(map|order|numbers|model) (${shellWord})`
 
 /** Parses each sequence of options in a message, as a POSIX shell and the CLI would. */

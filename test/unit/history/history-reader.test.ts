@@ -350,7 +350,10 @@ describe('invalid input is rejected with its position', () => {
   test.each([
     ['', '1:1 an empty file, expected a history'],
     [' \n ', '1:1 an empty file, expected a history'],
-    ['hello', '1:1 "hello", expected EDN, JSON, a Jepsen log, or CSV with a header'],
+    [
+      'hello',
+      '1:1 "hello", expected EDN, JSON, a Jepsen log, CSV with a header, or key=value lines; any other text needs --pattern with a named group for each column',
+    ],
     ['[]', '1:1 no client operation, expected at least one'],
     ['{:process :nemesis :type :info :f :x}', '1:1 no client operation, expected at least one'],
     [

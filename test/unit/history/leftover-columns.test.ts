@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { parseSuggestedOptions, checkLog, applySuggestions, parseInterpretations } from './check-log.ts'
+import { parseSuggestedOptions, checkLog } from './check-log.ts'
 
 /** Builds a CSV table of sequential operations. */
 const table = (header: string, ...rows: string[]): string =>
@@ -10,36 +10,18 @@ const requests = (readValue: string, [a, b] = ['/kv/a', '/kv/b']): string =>
     'worker,method,path,body,resp_body',
     ...[`1,PUT,${a},v1,`, `2,PUT,${a},v2,`, `3,GET,${a},,${readValue}`, `1,PUT,${b},v3,`, `2,GET,${b},,v3`],
   )
-const oneColumn = (readValue: string): string =>
-  table('worker,method,path,body', '1,PUT,a,v1', '2,PUT,a,v2', `3,GET,a,${readValue}`)
 
 describe('unmapped columns in which read values match written values', () => {
-  test('are suggested as value and output, with the path as key', async () => {
-    const advice = parseSuggestedOptions((await checkLog(requests('v1'))).text)
-    expect(advice.map(({ map }) => map)).toEqual([{ path: 'key', body: 'value', resp_body: 'output' }])
-    expect(await applySuggestions(requests('v1'))).toMatchObject({ answer: 'illegal', suggestionsApplied: 1 })
-    expect(await applySuggestions(requests('v2'))).toMatchObject({ answer: 'ok', suggestionsApplied: 1 })
+  test('are read as value and output, with the path as key', async () => {
+    const { answer, text } = await checkLog(requests('v1'))
+    expect(parseSuggestedOptions(text)[0]!.map).toEqual({ path: 'key', body: 'value', resp_body: 'output' })
+    expect(answer).toBe('illegal')
+    expect((await checkLog(requests('v2'))).answer).toBe('ok')
   })
 
-  test('are also suggested when the key is a plain word', async () => {
-    expect(await applySuggestions(requests('v1', ['a', 'b']))).toMatchObject({
-      answer: 'illegal',
-      suggestionsApplied: 1,
-    })
+  test('are also found when the key is a plain word', async () => {
+    expect((await checkLog(requests('v1', ['a', 'b']))).answer).toBe('illegal')
   })
-
-  test.each(Object.entries({ requests, oneColumn }))(
-    'make a stale read unknown while they are ignored: %s',
-    async (_, log) => {
-      const { answer, text } = await checkLog(log('v1'), { map: { path: 'value' } })
-      expect(answer).toBe('unknown')
-      const { mapping } = parseInterpretations(text).find(
-        (interpretation) => interpretation.answer === 'illegal',
-      )!
-      expect(mapping.map).toMatchObject({ path: 'key', body: 'value' })
-      expect((await checkLog(log('v1'), mapping)).answer).toBe('illegal')
-    },
-  )
 
   test('are not suggested when they derive from the value, as sizes do', async () => {
     const log = table('client,op,value,sent_bytes,got_bytes', '1,put,v1,2,', '2,put,v22,3,', '3,get,v1,,3')
@@ -59,13 +41,15 @@ describe('a lock log with a flag for each attempt', () => {
     const { answer, text } = await checkLog(locks('client', '', 'c,try_lock,job,True'))
     expect(answer).toBe('illegal')
     expect(text).toContain('linearizable: c acquired the lock')
-    expect(text).toContain('--map acquired=output')
+    expect(text).toContain('False=info')
     expect(text).not.toMatch(/^T1 /m)
-    expect(text).toMatch(/^T4 +6 +c +acquire +true /m)
+    expect(text).toMatch(/^T4 +6 +c +acquire /m)
   })
 
-  test('is offered the flag as the output, even when releases also have it', async () => {
-    expect((await checkLog(locks('client', 'True'))).text).toContain('ok with --map acquired=output')
+  test('is offered the flag as the outcome, even when releases also have it', async () => {
+    expect((await checkLog(locks('client', 'True'))).text).toContain(
+      'ok with --map "acquired: True=ok, False=fail"',
+    )
   })
 
   test.each(['', 'True'])('gets neither a constant nor a flag suggested as the process', async (released) => {

@@ -20,8 +20,28 @@ type Row = { [column: string]: Json }
 export interface RandomLog {
   readonly answer: 'ok' | 'illegal'
   readonly files: readonly string[]
+  /** The true mapping. */
   readonly mapping: Mapping
+  /** The number of operations. */
+  readonly size: number
+  readonly form: (typeof forms)[number] | null
 }
+
+/** The odd seeds have one of these on top of their dialect, and are longer. */
+const forms = [
+  'pairs',
+  'prefix',
+  'pattern',
+  'tagged',
+  'status as result',
+  'bare duration',
+  'fault',
+  'start-up',
+  'placeholder',
+  'quoted',
+  'failed with error',
+  'not found',
+] as const
 
 function pick<T>(random: Prng, ...choices: readonly T[]): T {
   return choices[Math.floor(random.unit() * choices.length)]!
@@ -33,6 +53,7 @@ function operationsOf(
   tables: readonly string[],
   mayFail: boolean,
   isLegal: boolean,
+  counts: readonly number[],
 ): Operation[] {
   const store = new Map<string, number | null>()
   const operations: Operation[] = []
@@ -49,7 +70,7 @@ function operationsOf(
       returnMs: atMs + spread(),
     })
   }
-  const count = pick(random, 0, 2, 5, 12, 40)
+  const count = pick(random, ...counts)
   for (let at = 0; at < count; at++) {
     const [table, key] = [pick(random, ...tables), pick(random, 'x', 'y')]
     const f = pick(random, 'read', 'read', 'read', 'write', 'write', 'write', 'delete')
@@ -123,11 +144,24 @@ export function randomLog(seed: number): RandomLog {
   const isLegal = withProbability(0.5)
   const isComposite = withProbability(0.3)
   const mayFail = withProbability(0.7)
-  const operations = operationsOf(random, isComposite ? ['users', 'orders'] : ['users'], mayFail, isLegal)
-  const format = pick(random, 'csv', 'jsonl', 'json')
-  const layout = pick(random, 'interval', 'duration', 'events')
+  const counts = seed % 2 === 0 ? [0, 2, 5, 12, 40] : [5, 40, 160]
+  const operations = operationsOf(
+    random,
+    isComposite ? ['users', 'orders'] : ['users'],
+    mayFail,
+    isLegal,
+    counts,
+  )
+  const form = seed % 2 === 0 ? null : pick(prng(seed, 'form'), ...forms)
+  const isText = form === 'pairs' || form === 'pattern'
+  const anyFormat = pick(random, 'csv', 'jsonl', 'json')
+  const needsJson = form === 'tagged' || form === 'start-up' || form === 'quoted'
+  const format = isText || form === 'prefix' ? form : needsJson ? 'jsonl' : anyFormat
+  const anyLayout = pick(random, 'interval', 'duration', 'events')
+  const isWhole = form === 'tagged' || form === 'status as result' || form === 'fault'
+  const layout = form === 'bare duration' ? 'duration' : isWhole ? 'interval' : anyLayout
   const [request, reply] =
-    format !== 'csv' && withProbability(0.4)
+    format !== 'csv' && !isText && !isWhole && withProbability(0.4)
       ? pick(random, ['input.', 'output.'], ['req.', 'resp.'])
       : ['', '']
   const map: { [column: string]: string } = {}
@@ -155,7 +189,9 @@ export function randomLog(seed: number): RandomLog {
       layout === 'interval'
         ? column(`return_${unit}`, '', `end${suffix}`)
         : layout === 'duration'
-          ? column('duration_ms', '', 'latency_ms')
+          ? form === 'bare duration'
+            ? column('duration_us', '', 'duration')
+            : column('duration_ms', '', 'latency_ms')
           : '',
   }
   if (isComposite) map[names.table] = 'key'
@@ -179,7 +215,13 @@ export function randomLog(seed: number): RandomLog {
     ['send', 'recv'],
   )
   if (layout === 'events') values[names.type] = { [begin]: 'invoke', [end]: 'return' }
-  const [outcomeNames, cells] = pick(random, ...outcomeEncodings)
+  const anyEncoding = pick(random, ...outcomeEncodings)
+  const hasErrors = form === 'failed with error' || form === 'not found' || form === 'tagged'
+  const [outcomeNames, cells] = hasErrors
+    ? ([[form === 'tagged' ? `${names.output}.error` : 'error'], outcomeEncodings[4]![1]] as const)
+    : form === 'status as result'
+      ? ([null, ['ok', 'ErrWrongLeader', 'timeout']] as const)
+      : anyEncoding
   const outcomeName = outcomeNames === null ? names.output : reply + pick(random, ...outcomeNames)
   const cellOf = { ok: cells[0], fail: cells[1], info: cells[2] }
   if (mayFail)
@@ -188,6 +230,11 @@ export function randomLog(seed: number): RandomLog {
         cell === null && outcome === 'ok' ? [] : [[valueText(cell), outcome]],
       ),
     )
+  if (form === 'status as result') map[names.output] = 'outcome'
+  if (form === 'placeholder') values[names.output] = { ...values[names.output], '(nil)': 'null' }
+  if (form === 'not found') values[outcomeName] = { ...values[outcomeName], 'key not found': 'absent' }
+  if (form === 'failed with error' || form === 'not found') values['status'] = { failed: 'fail' }
+  if (form === 'fault') values[names.f]!['partition'] = 'skip'
   const valueOf = pick<(value: number) => Json>(
     random,
     (value) => value,
@@ -207,6 +254,17 @@ export function randomLog(seed: number): RandomLog {
     }
     const responseFields: Row = { [names.output]: entry.f === 'read' ? value : null }
     if (mayFail) responseFields[outcomeName] = cellOf[entry.outcome] ?? responseFields[outcomeName] ?? null
+    const isAbsent = entry.f === 'read' && entry.outcome === 'ok' && value === null
+    if (form === 'quoted' && entry.f === 'read' && value !== null)
+      responseFields[names.output] = valueText(value)
+    if (form === 'placeholder' && isAbsent) responseFields[names.output] = '(nil)'
+    if (form === 'not found') responseFields[outcomeName] = isAbsent ? 'key not found' : cellOf[entry.outcome]
+    if (form === 'failed with error' || form === 'not found')
+      responseFields['status'] = (responseFields[outcomeName] ?? null) === null ? 'ok' : 'failed'
+    if (form === 'status as result') {
+      requestFields[names.value] = value
+      responseFields[names.output] = cellOf[entry.outcome]
+    }
     const record = (atMs: number, row: Row) => ({ client: entry.client, atMs, row })
     if (layout === 'events')
       return [
@@ -218,7 +276,10 @@ export function randomLog(seed: number): RandomLog {
           ...responseFields,
         }),
       ]
-    const last = layout === 'interval' ? time(entry.returnMs) : entry.returnMs - entry.callMs
+    const last =
+      layout === 'interval'
+        ? time(entry.returnMs)
+        : (entry.returnMs - entry.callMs) * (form === 'bare duration' ? 1000 : 1)
     return [
       record(entry.returnMs, {
         ...requestFields,
@@ -228,20 +289,61 @@ export function randomLog(seed: number): RandomLog {
       }),
     ]
   })
+  if (form === 'fault') {
+    const row = { [names.process]: 'chaos', [names.f]: 'partition', [names.key]: 'n1' }
+    records.push({ client: 0, atMs: 95, row: { ...row, [names.call]: time(90), [names.end]: time(95) } })
+  }
   records.sort((a, b) => a.atMs - b.atMs)
   const perClient = [0, 1, 2].map((client) => records.filter((entry) => entry.client === client))
   const groups = pick(random, [records], [perClient.flat()], perClient)
-  const files = groups.map((group) =>
-    textOf(
-      format,
-      group.map(({ row }) => row),
-    ),
-  )
-  return { answer: isLegal ? 'ok' : 'illegal', files, mapping: { map, values, order: 'times' } }
+  const columns = [...new Set(records.flatMap(({ row }) => Object.keys(row)))]
+  const tagged = ({ [names.f]: f, [names.key]: key, [names.value]: value, ...row }: Row): Row => {
+    const { [names.output]: result = null, [outcomeName]: error = null, ...rest } = row
+    const op = { [f as string]: { [names.key]: key!, ...(value !== null && { [names.value]: value! }) } }
+    return { ...rest, [names.f]: op, [names.output]: error === null ? { Ok: result } : { Err: error } }
+  }
+  const files = groups.map((group) => {
+    const rows = group.map(({ row }) => (form === 'tagged' ? tagged(row) : row))
+    if (form === 'start-up' && rows.length > 0) rows.unshift({ level: 'info', msg: 'connected', servers: 3 })
+    return isText ? linesOf(format, columns, rows) : textOf(format, rows)
+  })
+  if (form === 'tagged')
+    for (const name of [names.key, names.value]) {
+      map[`${names.f}.${name}`] = map[name]!
+      delete map[name]
+    }
+  // These forms have no column for errors unless there is one.
+  const hasError = records.some(({ row }) => (row[outcomeName] ?? null) !== null)
+  if ((form === 'tagged' || form === 'pairs' || form === 'failed with error') && !hasError)
+    delete values[outcomeName]
+  const mapping: Mapping = {
+    map,
+    values,
+    order: 'times',
+    ...(form === 'quoted' && { numbers: 'unquoted' }),
+    ...(form === 'pattern' && {
+      patterns: [`^> ${columns.map((name) => `<(?<${name}>[^>]*)>`).join(' ')}$`],
+    }),
+  }
+  return { answer: isLegal ? 'ok' : 'illegal', files, mapping, form, size: operations.length }
+}
+
+function linesOf(format: string, columns: readonly string[], rows: readonly Row[]): string {
+  const pair = ([name, value]: [string, Json]): string[] =>
+    value === null
+      ? []
+      : [`${name}=${valueText(value).includes(' ') ? JSON.stringify(value) : valueText(value)}`]
+  const line = (row: Row): string =>
+    format === 'pairs'
+      ? Object.entries(row).flatMap(pair).join(' ')
+      : `> ${columns.map((name) => `<${valueText(row[name])}>`).join(' ')}`
+  return rows.length === 0 ? '' : ['starting the test', ...rows.map(line), ''].join('\n')
 }
 
 function textOf(format: string, rows: readonly Row[]): string {
   if (format === 'jsonl') return rows.map((row) => `${JSON.stringify(nested(row))}\n`).join('')
+  if (format === 'prefix')
+    return rows.map((row) => `[main] INFO kv.Client - ${JSON.stringify(nested(row))}\n`).join('')
   if (format === 'json') return JSON.stringify({ test: 'kv', log: rows.map(nested) }, null, 1)
   const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))]
   const cell = (value: Json = null): string =>

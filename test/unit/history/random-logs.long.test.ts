@@ -1,46 +1,80 @@
 import { expect, test } from 'vitest'
+import { withMapping, type Mapping, type ValueMap } from '../../../src/core/history/mapping.ts'
+import { scopeOf } from '../../../src/core/history/value-translation.ts'
 import { breadth } from '../../soak.ts'
-import { checkLog, applySuggestions, parseInterpretations } from './check-log.ts'
-import { randomLog } from './random-log.ts'
+import { checkLog, parseInterpretations, parseSuggestedOptions } from './check-log.ts'
+import { randomLog, type RandomLog } from './random-log.ts'
 
-const misreadSeed = 1966
-const logs = Array.from({ length: breadth(300, 2000) }, (_, seed) => ({ seed, ...randomLog(seed) })).filter(
-  ({ seed }) => seed !== misreadSeed,
-)
+/** In seed 1966, a success flag is empty where the outcome is unknown, and the times have an unknown name. */
+const seeds = new Set([1966, ...Array.from({ length: breadth(300, 2000) }, (_, seed) => seed)])
+const logs = [...seeds].map((seed) => ({ seed, ...randomLog(seed) }))
 
-// A known false violation: the log is correct.
-test.fails(`the log of seed ${misreadSeed} does not get the opposite verdict`, async () => {
-  const { files, answer } = randomLog(misreadSeed)
-  expect([answer, 'unknown', 'refused']).toContain((await checkLog(files)).answer)
-})
+/** The number of an option's statements that the author of the log knows to be false. */
+function falseStatements({ map = {}, values = {}, order }: Mapping, truth: Mapping): number {
+  const wrongColumns = Object.entries(map).filter(([column, target]) => {
+    const actual = truth.map![column] ?? 'outcome'
+    return actual !== target && !actual.startsWith(`${target}_`)
+  })
+  const wrongValues = Object.entries(values).flatMap(([subject, meanings]) => {
+    const actual: ValueMap = { chaos: 'nemesis', ...truth.values![scopeOf(subject).name] }
+    // To call a failure unknown is less than the truth, but not false.
+    return Object.entries(meanings).map(([text, meaning]) =>
+      meaning === (actual[text] ?? 'ok') ? 0 : meaning === 'info' && actual[text] === 'fail' ? 0.01 : 1,
+    )
+  })
+  return wrongValues.reduce(
+    (sum: number, count) => sum + count,
+    wrongColumns.length + Number(order === 'entries'),
+  )
+}
 
-test('a log in a random dialect never gets the opposite verdict, and every offered interpretation gives its predicted answer', async () => {
-  let decided = 0
-  for (const { seed, files, answer } of logs) {
-    const checked = await checkLog(files)
-    expect([answer, 'unknown', 'refused'], `seed ${seed}`).toContain(checked.answer)
-    if (checked.answer === answer) decided++
-    for (const interpretation of parseInterpretations(checked.text).slice(0, 2))
-      expect((await checkLog(files, interpretation.mapping)).answer, `seed ${seed}`).toBe(
-        interpretation.answer,
-      )
+/** The answers that a user gets who takes, at each step, the truest of the printed options. */
+async function answersOnAdvice({ files, mapping: truth }: RandomLog): Promise<string[]> {
+  const answers: string[] = []
+  for (let mapping: Mapping = {}; answers.length < 5;) {
+    const { answer, text } = await checkLog(files, mapping)
+    answers.push(answer)
+    if (answer === 'ok' || answer === 'illegal') break
+    if (text.includes('--pattern') && truth.patterns !== undefined) {
+      mapping = { patterns: truth.patterns }
+      continue
+    }
+    const offered = parseInterpretations(text)
+    for (const option of offered.slice(0, 2))
+      expect((await checkLog(files, withMapping(mapping, option.mapping))).answer, text).toBe(option.answer)
+    const isTemplate = /COLUMN|OPERATION/.test(text)
+    const options =
+      answer === 'unknown'
+        ? offered.map((item) => item.mapping)
+        : isTemplate
+          ? []
+          : parseSuggestedOptions(text)
+    const [truest] = options.toSorted((a, b) => falseStatements(a, truth) - falseStatements(b, truth))
+    // A single suggestion is pasted unread, but nobody confirms a false reading.
+    if (truest === undefined || (answer === 'unknown' && falseStatements(truest, truth) >= 1)) break
+    mapping = withMapping(mapping, truest)
   }
-  expect(decided).toBeGreaterThan(logs.length / 5)
+  return answers
+}
+
+test('the printed advice leads a log in a random dialect to its verdict, and never to the opposite one', async () => {
+  const results: { size: number; step: number }[] = []
+  for (const log of logs) {
+    const answers = await answersOnAdvice(log)
+    expect([log.answer, 'unknown', 'refused'], `seed ${log.seed}`).toContain(answers.at(-1))
+    results.push({ size: log.size, step: answers.indexOf(log.answer) })
+  }
+  const rightWithin = (steps: number, sizeMin: number): number => {
+    const counted = results.filter(({ size }) => size >= sizeMin)
+    return counted.filter(({ step }) => step >= 0 && step <= steps).length / counted.length
+  }
+  // A few operations cannot show whether a column is a key or a label, so short logs rightly get more questions.
+  expect(rightWithin(0, 40)).toBeGreaterThanOrEqual(0.65)
+  expect(rightWithin(0, 0)).toBeGreaterThanOrEqual(0.6)
+  expect(rightWithin(1, 0)).toBeGreaterThanOrEqual(0.95)
 })
 
 test('a log in a random dialect gets the correct verdict with the correct mapping', async () => {
   for (const { seed, files, answer, mapping } of logs)
     expect((await checkLog(files, mapping)).answer, `seed ${seed}`).toBe(answer)
-})
-
-test('applying the first suggestion to a log in a random dialect yields the correct verdict or unknown', async () => {
-  let advised = 0
-  for (const { seed, files, answer } of logs.slice(0, logs.length / 5)) {
-    const { suggestionsApplied, isStuck, ...checked } = await applySuggestions(files)
-    if (suggestionsApplied === 0) continue
-    advised++
-    expect([answer, 'unknown'], `seed ${seed}: ${checked.text}`).toContain(checked.answer)
-    expect(isStuck, `seed ${seed}`).toBe(false)
-  }
-  expect(advised).toBeGreaterThan(logs.length / 30)
 })

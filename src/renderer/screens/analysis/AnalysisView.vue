@@ -12,7 +12,7 @@ import HistoryVerdicts from './HistoryVerdicts.vue'
 import HistoryWelcome from './HistoryWelcome.vue'
 import HistoryProgressBar from './HistoryProgressBar.vue'
 import ReadingPreview from './ReadingPreview.vue'
-import { chooseFile } from '../../kit/file-dialog.ts'
+import { chooseFiles } from '../../kit/file-dialog.ts'
 import { usePanes } from '../../stores/ui/use-panes.ts'
 import { useAnalysis } from '../../stores/library/analysis.ts'
 import { useNotices } from '../../stores/ui/notices.ts'
@@ -38,20 +38,17 @@ onMounted(() =>
   }),
 )
 
-async function openFile(file: File | null | undefined): Promise<void> {
-  if (!file) return
-  await notices.attempt(() => analysis.openFile(file))
+async function openFiles(files: readonly File[]): Promise<void> {
+  if (files.length > 0) await notices.attempt(() => analysis.openFiles(...files))
 }
 
-async function pickFile(): Promise<void> {
-  await openFile(await chooseFile(''))
+async function pickFiles(): Promise<void> {
+  await openFiles(await chooseFiles(''))
 }
 
 async function onDrop(event: DragEvent): Promise<void> {
   dragDepth.value = 0
-  const [file, ...others] = event.dataTransfer?.files ?? []
-  if (others.length > 0) notices.showError(new Error(t('analysis.severalFiles')))
-  else await openFile(file)
+  await openFiles([...(event.dataTransfer?.files ?? [])])
 }
 </script>
 
@@ -72,7 +69,7 @@ async function onDrop(event: DragEvent): Promise<void> {
       @layout="!isNarrow && panes.onLayout($event)"
     >
       <SplitterPanel class="pane picture" :default-size="isNarrow ? 55 : panes.size(0)" :min-size="40">
-        <HistoryBar @open="pickFile" />
+        <HistoryBar @open="pickFiles" />
         <HistoryOverview />
         <HistoryTimeline />
         <HistoryLegend />
@@ -97,7 +94,7 @@ async function onDrop(event: DragEvent): Promise<void> {
       </SplitterPanel>
     </SplitterGroup>
     <div v-else-if="analysis.isBusy" class="waiting"><HistoryProgressBar /></div>
-    <HistoryWelcome v-else @open="pickFile" />
+    <HistoryWelcome v-else @open="pickFiles" />
   </div>
 </template>
 

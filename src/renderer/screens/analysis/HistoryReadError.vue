@@ -15,6 +15,20 @@ const position = computed(() => {
   return problem.column === null ? String(problem.line) : `${problem.line}:${problem.column}`
 })
 
+/** A pattern that does not compile is refused before anything is read, and must stay editable. */
+const unread = {
+  format: null,
+  encoding: null,
+  dialect: null,
+  layout: null,
+  columns: [],
+  ignored: [],
+  missing: [],
+  notes: [],
+  rows: [],
+}
+const reading = computed(() => problem.reading ?? (analysis.choices.patterns === undefined ? null : unread))
+
 function retry(event: Event): void {
   analysis.format = (event.target as HTMLSelectElement).value as HistoryFormat
   analysis.reopen().catch(notices.showError)
@@ -36,7 +50,7 @@ function retry(event: Event): void {
         </option>
       </select>
     </label>
-    <ReadingPreview v-if="problem.reading?.format" :reading="problem.reading" />
+    <ReadingPreview v-if="reading" :reading="reading" />
   </section>
 </template>
 

@@ -28,6 +28,8 @@ const valueMapInputs = reactive(new Map<string, string>())
 const lenient = ref(analysis.choices.lenient ?? false)
 const order = ref(analysis.choices.order ?? 'auto')
 const clockSkewMs = ref<number | ''>(analysis.choices.clockSkewMs ?? 0)
+/** One pattern per line. */
+const patterns = ref(analysis.choices.patterns?.join('\n') ?? '')
 const mappingBytesMax = 1_000_000
 
 /** Value maps that hold for one operation only, such as `result@put`, have no column of their own. */
@@ -42,6 +44,8 @@ const examples: { readonly [field: string]: string } = {
   outcome: '200=ok, 503=info',
   output: 'none=null',
 }
+
+const patternExample = String.raw`(?<process>\d+) (?<f>\w+) (?<key>\S+) (?<value>\S*) (?<call_ms>\d+) (?<return_ms>\d+)`
 
 const targets = computed(() => (reading.layout === null ? [] : columnTargets(reading.layout)))
 const dialect = computed(() => {
@@ -93,7 +97,9 @@ function editedMapping(): Mapping {
     if (text !== '' && parsed === null) throw new Error(t('analysis.badValues', { name: subject, text }))
     return parsed === null ? [] : [[subject, parsed]]
   })
+  const lines = patterns.value.split('\n').filter((line) => line.trim() !== '')
   return {
+    ...(lines.length > 0 && { patterns: lines }),
     map,
     values: Object.fromEntries(values),
     order: order.value,
@@ -102,6 +108,7 @@ function editedMapping(): Mapping {
 }
 
 async function readWith(mapping: Mapping): Promise<void> {
+  patterns.value = mapping.patterns?.join('\n') ?? ''
   analysis.choices = { ...mapping, lenient: lenient.value, clockSkewMs: Number(clockSkewMs.value) }
   await analysis.reopen()
 }
@@ -183,6 +190,17 @@ async function load(): Promise<void> {
       {{ subject }}
       <input class="scoped mono" :value="valuesText(subject)" @input="onValueMapInput(subject, $event)" />
     </label>
+    <label v-if="reading.format === null || reading.format === 'text'" class="patterns">
+      <span class="small soft">{{ t('analysis.patterns') }}</span>
+      <textarea
+        v-model="patterns"
+        class="mono"
+        rows="2"
+        spellcheck="false"
+        :placeholder="patternExample"
+        :disabled="!analysis.canReopen"
+      />
+    </label>
     <p v-if="!analysis.canReopen" class="small soft">{{ t('analysis.openHereToMap') }}</p>
     <div v-else class="actions">
       <button class="button" type="button" @click="apply">{{ t('analysis.readAgain') }}</button>
@@ -243,6 +261,11 @@ select {
 
 .scoped {
   flex: 1;
+}
+
+.patterns {
+  display: grid;
+  gap: 2px;
 }
 
 .skew {

@@ -14,7 +14,7 @@ import type {
 import { apiClient } from '../../api/api-client.ts'
 import { useStoredForm } from '../../kit/use-stored-form.ts'
 import { fetchOperations } from './fetch-operations.ts'
-import { sendFile } from './send-file.ts'
+import { sendFiles } from './send-file.ts'
 import { useHistoryModels } from './history-models.ts'
 
 const autoModel = 'auto'
@@ -112,10 +112,12 @@ export const useAnalysis = defineStore('analysis', () => {
     })
   }
 
-  async function openFile(file: File): Promise<void> {
-    if (interrupted?.source === null && interrupted.name === file.name) applyStored(interrupted)
+  /** Several files are one history. */
+  async function openFiles(...files: readonly File[]): Promise<void> {
+    const title = files.map((file) => file.name).join(', ')
+    if (interrupted?.source === null && interrupted.name === title) applyStored(interrupted)
     else resetOptions(null, autoModel)
-    await open(file.name, (isCurrent) => sendFile(file, isCurrent, (update) => (progress.value = update)))
+    await open(title, (isCurrent) => sendFiles(files, isCurrent, (update) => (progress.value = update)))
   }
 
   /** Opens a sample or a saved run, which needs no upload. */
@@ -238,7 +240,7 @@ export const useAnalysis = defineStore('analysis', () => {
     checkOptions,
     listen,
     restore,
-    openFile,
+    openFiles,
     openStored,
     reopen,
     runChecks,

@@ -1,0 +1,181 @@
+/** Finds the mappings that explain a log which cannot be read or fits no model, by trying them on its start. */
+import { UserError } from '../../contract/user-error.ts'
+import { validateRecording } from '../../core/check/history/validate-recording.ts'
+import { closestModel } from '../../core/check/history/model-choice.ts'
+import { anyShape } from '../../core/check/objects/operation-shape.ts'
+import type { Ambiguity } from '../../core/history/ambiguity/ambiguity.ts'
+import { columnCandidates } from '../../core/history/column-guesses.ts'
+import { counterevidence, explain, fillMin, timing } from '../../core/history/explanation.ts'
+import { sampleLength } from '../../core/history/history-format.ts'
+import { quoted } from '../../core/history/history-problem.ts'
+import { optionsText, withMapping, type Mapping } from '../../core/history/mapping.ts'
+import { mappingCandidates, needsConfirmation } from '../../core/history/mapping-candidates.ts'
+import { textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { readHistory, UnreadableHistory, type HistoryReadOptions } from './history-file.ts'
+import type { HistoryInput } from './history-inputs.ts'
+import { settle, type Settled } from './settled-reading.ts'
+
+export interface FoundMappings {
+  /** The mappings that explain the log, if the data alone supports them. */
+  readonly ambiguity: Ambiguity | null
+  /** Otherwise the options that the user has to confirm, if any work. */
+  readonly advice: CatalogueText | string | null
+}
+
+/** A mapping under which the log is well-formed and fits a model. */
+interface Trial {
+  readonly mapping: Mapping
+  readonly weight: number
+  readonly fill: number | null
+  readonly isExplained: boolean
+  readonly hasClients: boolean
+}
+
+const sampleBytesMax = 2 ** 17
+/** Bounds on the search. */
+const trialsMax = 300
+const trialBytesMax = 2 ** 23
+const depthMax = 8
+const readingsMax = 6
+const adviceMax = 3
+
+/** Returns the mappings to try next. Operations are renamed only if the history is close to a register's. */
+export function repairsOf(
+  result: Settled | UnreadableHistory,
+  hasSeveralFiles: boolean,
+  { hasOwnModel }: HistoryReadOptions,
+): Mapping[] {
+  if (result instanceof UnreadableHistory)
+    return [...(result.problem.repairs ?? []), ...columnCandidates(result.report, hasSeveralFiles)]
+  if (result.fittingModels.length > 0 || hasOwnModel === true) return []
+  const closest = closestModel(result.history)
+  const isNearRegister = closest === null || closest.initialShape === anyShape
+  return isNearRegister
+    ? mappingCandidates(result.recorded.operations, result.report.columns)
+    : [{ numbers: 'unquoted' }]
+}
+
+/** Extends the repairs until the log parses and fits a model, and keeps those that explain it best. */
+export async function searchMappings(
+  all: readonly HistoryInput[],
+  given: HistoryReadOptions,
+  repairs: readonly Mapping[],
+): Promise<FoundMappings> {
+  if (repairs.length === 0) return { ambiguity: null, advice: null }
+  const { inputs, options } = await sampleOf(all, given)
+  const bytes = inputs.reduce((sum, { bytesTotal }) => sum + bytesTotal!, 1)
+  let trialsLeft = Math.max(depthMax, Math.min(trialsMax, trialBytesMax / bytes))
+  const trials: Trial[] = []
+  const tried = new Set([''])
+  async function complete(mapping: Mapping, depth: number): Promise<void> {
+    if (depth > depthMax || tried.size === tried.add(optionsText(mapping)).size || trialsLeft-- <= 0) return
+    const result = await settle(withMapping(options, mapping), (mapped) => readHistory(inputs, mapped)).catch(
+      (error: unknown) => {
+        if (error instanceof UserError) return null
+        throw error
+      },
+    )
+    if (result === null) return
+    if (!(result instanceof UnreadableHistory)) trials.push(...trialOf(mapping, result))
+    for (const next of repairsOf(result, inputs.length > 1, options))
+      await complete(withMapping(mapping, next), depth + 1)
+  }
+  for (const repair of repairs) await complete(repair, 1)
+  const best = bestOf(trials)
+  const readings = best.map(({ mapping }) => mapping)
+  const isSupported = ({ mapping, isExplained }: Trial): boolean => isExplained && !needsConfirmation(mapping)
+  if (best.length > 0 && best.length <= readingsMax && trialsLeft >= 0 && best.every(isSupported))
+    return { ambiguity: layoutAmbiguity(readings), advice: null }
+  const texts = readings.slice(0, adviceMax).map((mapping): CatalogueText | string => optionsText(mapping))
+  const advice =
+    texts.length === 0
+      ? null
+      : texts.reduce((first, second) => textFor('logFormat.orElse', { first, second }))
+  return { ambiguity: null, advice }
+}
+
+/** A mapping that leaves no successful operation, or loses the times, is no reading of the log. */
+function trialOf(mapping: Mapping, { history, fittingModels, report }: Settled): Trial[] {
+  const { operations } = history
+  const losesTimes = history.order !== 'realtime' && report.ignored.length > 0
+  const isUsable = fittingModels.length > 0 && !losesTimes && validateRecording(history) === null
+  if (!isUsable || !operations.some(({ f, outcome }) => outcome === 'ok' && f !== 'write' && f !== 'delete'))
+    return []
+  const explanation = explain(operations)
+  // Any column with few values explains reads, so a guessed one must tell the writes apart.
+  const guessesValues = Object.values(mapping.map ?? {}).includes('value')
+  const weightMin = guessesValues ? explanation.explained.length / 2 : 0
+  const deletes = operations.filter(({ f }) => f === 'delete')
+  const processes = new Set(operations.map(({ process }) => process.replace(/\/\d+$/, ''))).size
+  return [
+    {
+      mapping,
+      // A value on a delete, and a read that never finds nothing after one, suggest a column that is always filled.
+      weight:
+        explanation.weight +
+        (deletes.length > 0 ? explanation.empty.length / 2 : 0) -
+        deletes.filter(({ input }) => input !== null).length,
+      fill: timing(operations).fill,
+      isExplained: explanation.weight > weightMin && counterevidence(explanation).length === 0,
+      hasClients: processes > 1 && (operations.length < 12 || processes <= operations.length / 2),
+    },
+  ]
+}
+
+/** Narrows the trials by each criterion that some of them meet. */
+function bestOf(trials: readonly Trial[]): readonly Trial[] {
+  const highest = (all: readonly Trial[], measure: 'weight' | 'fill'): number =>
+    Math.max(...all.map((trial) => trial[measure] ?? 0))
+  const criteria: ((trial: Trial, all: readonly Trial[]) => boolean)[] = [
+    ({ isExplained }) => isExplained,
+    ({ weight }, all) => weight >= 0.9 * highest(all, 'weight'),
+    ({ hasClients }) => hasClients,
+    ({ fill }, all) => highest(all, 'fill') < fillMin || (fill ?? 0) > highest(all, 'fill') / 100,
+    ({ mapping }) => !needsConfirmation(mapping),
+  ]
+  return criteria.reduce((all, criterion) => {
+    const meeting = all.filter((trial) => criterion(trial, all))
+    return meeting.length > 0 ? meeting : all
+  }, trials)
+}
+
+function layoutAmbiguity(readings: readonly Mapping[]): Ambiguity {
+  const names = new Set(readings.flatMap(({ map, values }) => Object.keys({ ...map, ...values })))
+  const meaning = ({ map, values }: Mapping, name: string): string =>
+    JSON.stringify([map?.[name], values?.[name]])
+  const open = [...names].filter((name) =>
+    readings.some((reading) => meaning(reading, name) !== meaning(readings[0]!, name)),
+  )
+  const question = textFor('logFormat.question.layout', {
+    columns: open.map(quoted).join(', '),
+    count: open.length,
+  })
+  return { kind: 'layout', question, readings, needsRereading: true }
+}
+
+async function sampleOf(
+  all: readonly HistoryInput[],
+  options: HistoryReadOptions,
+): Promise<{ inputs: HistoryInput[]; options: HistoryReadOptions }> {
+  const inputs: HistoryInput[] = []
+  let isTruncated = false
+  for (const input of all) {
+    const chunks: Uint8Array[] = []
+    let bytes = 0
+    for await (const chunk of input.chunks()) {
+      chunks.push(chunk.subarray(0, sampleBytesMax - bytes))
+      bytes += chunks.at(-1)!.length
+      if (bytes === sampleBytesMax) break
+    }
+    // A stream that failed to parse has buffered only the part that the reader consumed.
+    isTruncated ||= bytes !== input.bytesTotal && bytes > sampleLength
+    inputs.push({
+      name: input.name,
+      bytesTotal: bytes,
+      async *chunks() {
+        yield* chunks
+      },
+    })
+  }
+  return { inputs, options: { ...options, isSample: isTruncated } }
+}

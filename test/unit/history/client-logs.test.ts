@@ -1,0 +1,288 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { mappingJson } from '../../../src/core/history/mapping.ts'
+import { checkHistory } from '../../../src/library/index.ts'
+import { annotatedLog } from './annotated-log.ts'
+import { applySuggestions, checkLog, parseInterpretations } from './check-log.ts'
+
+const file = (name: string): string =>
+  readFileSync(new URL(`../../inputs/client-logs/${name}`, import.meta.url), 'utf8')
+/** Builds a CSV table of sequential operations. */
+const table = (header: string, ...rows: string[]): string =>
+  [`${header},start_ms,end_ms`, ...rows.map((row, at) => `${row},${10 * at},${10 * at + 4}`)].join('\n')
+const kv = (...rows: string[]): string => table('client,op,key,value,result', ...rows)
+const jsonLines = (...records: object[]): string => records.map((record) => JSON.stringify(record)).join('\n')
+const times = <T>(count: number, create: (index: number) => T[]): T[] =>
+  Array.from({ length: count }, (_, index) => create(index)).flat()
+
+test.each([
+  ['result-word.csv', 'ok', '2 reads checked'],
+  ['result-word-stale.csv', 'illegal', 'result=outcome'],
+  ['result-elsewhere.jsonl', 'ok', 'state=output'],
+  ['text-and-number.jsonl', 'ok', '--numbers unquoted'],
+  ['java-names.csv', 'illegal', 'threadName=process'],
+  ['failed-timeout.csv', 'ok', 'request timed out=info'],
+  ['empty-status.csv', 'ok', '""=info'],
+  ['go-error.csv', 'ok', 'context deadline exceeded=info'],
+  ['term-column.csv', 'ok', '3 reads checked'],
+  ['fault-row.csv', 'illegal', 'chaos=nemesis'],
+  ['logfmt.log', 'illegal', 'text, 3 operations'],
+  ['tagged-enum.jsonl', 'illegal', '1 key'],
+  ['stale.csv', 'illegal', '3 operations'],
+])('%s is %s without options', async (name, answer, part) => {
+  expect(await checkLog(file(name))).toEqual({ answer, text: expect.stringContaining(part) })
+})
+
+test.each([
+  ['empty-queue.csv', '-1=null', 'ok'],
+  ['not-found.jsonl', 'key not found=absent', 'illegal'],
+  ['duration-unit.csv', 'duration=duration_us', 'illegal'],
+])('%s is unknown, and with %s it is %s', async (name, part, answer) => {
+  const { text } = await checkLog(file(name))
+  const line = text.split('\n').find((item) => /^ +\d+\. /.test(item) && item.includes(part))!
+  const [reading] = parseInterpretations(line)
+  expect(reading!.answer).toBe(answer)
+  expect((await checkLog(file(name), reading!.mapping)).answer).toBe(answer)
+})
+
+describe('advice keeps the evidence', () => {
+  test('operations with unknown names are not all called writes', async () => {
+    expect((await checkLog(file('chinese-names.csv'))).text).toContain('写=write, 读=read')
+    expect(await applySuggestions(file('chinese-names.csv'))).toMatchObject({
+      answer: 'illegal',
+      suggestionsApplied: 1,
+    })
+  })
+
+  test('times with unknown names are used although the log has a status', async () => {
+    const log = file('java-names.csv').replace('startNanos,endNanos', 't0,t1')
+    expect((await checkLog(log, { map: { threadName: 'process' } })).answer).toBe('illegal')
+  })
+
+  test('an operation whose results were written is never skipped', async () => {
+    const { text } = await checkLog(kv('1,put,x,a,', '1,put,x,b,', '2,get,x,,b', '2,peek,x,,a'))
+    expect(text).toContain('peek=read')
+    expect(text).not.toContain('skip')
+  })
+})
+
+test('the columns of a Raft client raise no question', async () => {
+  const { answer, text } = await checkLog(annotatedLog(1500))
+  expect(answer).toBe('ok')
+  expect(text).not.toContain('other plausible readings')
+})
+
+describe('an ok', () => {
+  test('counts the reads that succeeded, and the results of other operations', async () => {
+    const log = table(
+      'client,op,value,result,status',
+      '1,put,1,,ok',
+      '2,get,,1,ok',
+      '2,get,,,timeout',
+      '3,cas,"[1,2]",true,ok',
+    )
+    expect((await checkLog(log)).text).toContain('1 read and 1 result of other operations checked.')
+  })
+
+  test.each([
+    [kv('1,put,x,a,', '1,put,x,b,'), /has no read.* put, in line 2\./],
+    [kv('1,put,x,a,', '1,get,x,,timeout'), /no read succeeded.* line 3\./],
+  ])('needs a successful read (%#)', async (log, sentence) => {
+    expect(await checkLog(log)).toEqual({ answer: 'unknown', text: expect.stringMatching(sentence) })
+  })
+})
+
+describe('reads of values that nobody wrote', () => {
+  const written = times(30, (index) => [`1,put,x,v${index},`, `2,get,x,,v${index}`])
+
+  test.each([
+    ['all different', (index: number) => `#${index}`],
+    ['all the same', () => 'v99'],
+    ['all empty', () => ''],
+  ])('are unknown if they are %s, and illegal once the column is confirmed', async (_, garbage) => {
+    const log = kv(...times(5, (index) => [`1,put,x,v${index},`, `2,get,x,,${garbage(index)}`]))
+    const { answer, text } = await checkLog(log)
+    expect(answer).toBe('unknown')
+    expect(text).toMatch(/5 of 5 reads.*written in line 2 is "v0" and the value read in line 3 is/)
+    expect(parseInterpretations(text)).toMatchObject([
+      { answer: 'illegal', mapping: { map: { result: 'output' } } },
+    ])
+    expect((await checkLog(log, { map: { result: 'output' } })).answer).toBe('illegal')
+  })
+
+  test('are a violation among reads that are explained', async () => {
+    expect((await checkLog(kv(...written, '2,get,x,,v99'))).answer).toBe('illegal')
+  })
+
+  test('are null if unwritten keys return the same, also as the initial value', async () => {
+    const log = kv('2,get,x,,(nil)', '2,get,y,,(nil)', ...written)
+    expect((await checkLog(log)).answer).toBe('ok')
+    expect((await checkLog(log, { initial: '(nil)' })).answer).toBe('ok')
+  })
+
+  test("are left as they are for the user's own model", async () => {
+    expect((await checkLog(kv('2,get,x,,0', ...written), { hasOwnModel: true })).text).not.toContain(
+      'assumed',
+    )
+  })
+})
+
+describe('a failed write that is read', () => {
+  const rows = (failure: string): string[] => ['1,write,1,ok,', `1,write,2,${failure}`, '2,read,2,ok,']
+
+  test.each([
+    ['process,f,value,outcome,error', 'fail,', 'illegal'],
+    ['process,f,value,outcome,error', 'fail,timed out', 'illegal'],
+    ['client,op,value,status,error', 'aborted,', 'illegal'],
+    ['client,op,value,status,error', 'fail,', 'unknown'],
+    ['client,op,value,status,error', 'failed,not the leader', 'unknown'],
+    ['client,op,value,status,error', 'failed,connection reset by peer', 'ok'],
+  ])('under %s with %s is %s', async (header, failure, answer) => {
+    expect((await checkLog(table(header, ...rows(failure)))).answer).toBe(answer)
+  })
+})
+
+test.each([
+  ['ms', 1],
+  ['us', 1000],
+  ['ns', 1e6],
+])('durations in %s are recognised by the gaps between calls', async (unit, perMs) => {
+  const rows = times(12, (index) => [`put,${index + 1}`, `get,${index + 1}`])
+  const log = [
+    'client,op,value,start,duration',
+    ...rows.map((row, at) => `1,${row},${1766770000000 + 10 * at},${8 * perMs}`),
+  ]
+  expect((await checkLog(log.join('\n'))).text).toMatch(
+    new RegExp(`assumed --map duration=duration_${unit}$`, 'm'),
+  )
+})
+
+describe('a column that reads never cross', () => {
+  const rows = times(10, (index) => [
+    `${index % 3},put,x,a${index},,a`,
+    `1,put,x,b${index},,b`,
+    `2,get,x,,a${index},a`,
+    `2,get,x,,b${index},b`,
+  ])
+
+  test('is a part of the key', async () => {
+    expect(await checkLog(table('client,op,key,value,result,bucket', ...rows))).toEqual({
+      answer: 'ok',
+      text: expect.stringContaining('assumed --map bucket=key,key=key'),
+    })
+  })
+
+  test('is not assumed to be one if each client has its own value, as in a split brain', async () => {
+    const sides = rows.map((row) => (row.endsWith('a') ? `1${row.slice(1)}` : `2${row.slice(1)}`))
+    expect((await checkLog(table('client,op,key,value,result,side', ...sides))).answer).toBe('unknown')
+  })
+})
+
+describe.each([
+  ['ok', 'b'],
+  ['illegal', 'a'],
+])('a log that is %s', (answer, read) => {
+  const operations = [
+    ['put', 'a'],
+    ['put', 'b'],
+    ['get', read],
+  ].map(([op, value], at) => ({
+    client: at,
+    op: op!,
+    key: 'x',
+    value: value!,
+    start: 2 * at,
+    end: 2 * at + 1,
+  }))
+  const lines = (format: (operation: (typeof operations)[number]) => string): string =>
+    operations.map(format).join('\n')
+  const pairs = (record: object, separator = ' '): string =>
+    Object.entries(record)
+      .map(([name, value]) => `${name}=${value}`)
+      .join(separator)
+
+  test.each(
+    Object.entries({
+      'pairs after a prefix': `starting\n${lines((op) => `2026/01/02 10:00:00 INFO ${pairs(op)} msg="all done"`)}`,
+      'pairs in braces': lines((op) => `Op{${pairs(op, ', ')}}`),
+      'JSON after a prefix': lines((op) => `[main] INFO Client - ${JSON.stringify(op)}`),
+      "events whose only time is the logger's": operations
+        .toReversed()
+        .map(
+          ({ start, end, ...op }) =>
+            `2026-01-02 10:00:0${start},000 ${pairs(op)} event=call\n2026-01-02 10:00:0${end},000 ${pairs(op)} event=return`,
+        )
+        .join('\n'),
+      'a start-up record': jsonLines({ level: 'info', msg: 'connected', pid: 7 }, ...operations, {
+        event: 'done',
+      }),
+      'positional variants': jsonLines(
+        ...operations.map(({ op, key, value, ...rest }) => ({
+          ...rest,
+          op: op === 'put' ? { Put: [key, value] } : { Get: key },
+          result: { Ok: op === 'put' ? 'Written' : { Value: value } },
+        })),
+      ),
+      'variants under another name': jsonLines(
+        ...operations.map(({ op, key, value, ...rest }) => ({
+          ...rest,
+          request: { [op]: op === 'put' ? { key, value } : { key } },
+          result: op === 'put' ? null : value,
+        })),
+      ),
+    }),
+  )('is read as %s', async (_, log) => {
+    expect((await checkLog(log)).answer).toBe(answer)
+  })
+
+  test('is read by patterns, which a mapping file keeps', async () => {
+    const log = `hello\n${lines(({ client, op, value, start, end }) => `10:00:0${start}..10:00:0${end} c${client} ${op === 'put' ? `put(${value})` : `get() -> ${value}`}`)}`
+    const head = String.raw`^(?<call>\S+)\.\.(?<return>\S+) (?<process>\w+) `
+    const patterns = [
+      String.raw`${head}(?<f>put)\((?<value>\w+)\)`,
+      String.raw`${head}(?<f>get)\(\) -> (?<output>\w+)`,
+    ]
+    expect((await checkLog(log)).text).toContain('--pattern')
+    expect(await checkLog(log, { patterns })).toEqual({
+      answer,
+      text: expect.stringContaining('skipped (1, first in line 1)'),
+    })
+    expect((await checkHistory(log, { mapping: JSON.parse(mappingJson({ patterns })) })).answer).toBe(answer)
+  })
+
+  test('keeps its verdict when the suggested records are skipped', async () => {
+    const log = jsonLines({ op: 'phase', name: 'warm-up' }, ...operations)
+    expect(await applySuggestions(log)).toMatchObject({
+      answer,
+      suggestionsApplied: 1,
+      text: expect.stringContaining('as the mapping says (1, first in line 1)'),
+    })
+  })
+})
+
+test('a cas may name its key first, and a step may keep the colon of its keyword', async () => {
+  const events = (...operations: [string, unknown, unknown][]): string =>
+    jsonLines(
+      ...operations.flatMap(([f, value, result]) => [
+        { process: 0, type: 'invoke', f, value },
+        { process: 0, type: 'ok', f, value: result },
+      ]),
+    )
+  const cas = events(['write', [7, 1], [7, 1]], ['cas', [7, 1, 2], [7, 1, 2]], ['read', [7, null], [7, 1]])
+  const steps = events(['txn', [[':w', 7, 1]], [[':w', 7, 1]]], ['txn', [[':r', 7, null]], [[':r', 7, null]]])
+  for (const log of [cas, steps]) expect((await checkLog(log)).answer).toBe('illegal')
+})
+
+test.each([
+  [String.raw`(?<f>\d+)`, /^a: line 1, column 1: found "aaaa.*expected a line that matches the pattern/],
+  ['^(?<f>(a+)+)$', /^a: line 1, column 1: found "aaaa.*expected a line that matches the pattern/],
+  ['(?<f>a', /^--pattern: .*missing closing \)/],
+  [String.raw`(?<f>a)\1`, /^--pattern: .*no backreferences/],
+  ['a+', /^--pattern: found no named group/],
+])('the pattern %s is refused', async (pattern, message) => {
+  const log = `${'a'.repeat(200)}!\n`.repeat(3)
+  expect(await checkLog(log, { patterns: [pattern] })).toEqual({
+    answer: 'refused',
+    text: expect.stringMatching(message),
+  })
+})
