@@ -1,19 +1,21 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import type { Disruption } from '../../../src/core/model/disruption.ts'
+import type { ResultText } from '../../../src/core/narrative/result/result-text.ts'
 import { runExperiment, saveAs } from '../../../src/host/run/run-experiment.ts'
 import { readRunFile } from '../../../src/host/recording/run-file.ts'
-import { faultline } from '../../bundle.ts'
+import { faultlineJson } from '../../bundle.ts'
 import { experimentFile } from '../../unit/findings/experiment-file.ts'
 import { scratchFolder } from '../../unit/host/scratch-folder.ts'
 
-const json = async (...parameters: string[]) => JSON.parse((await faultline(...parameters)).out)
+const json = faultlineJson<{ disruptions: Disruption[]; result: ResultText }>
 
 test('the JSON of a run and its saved report have the same blame', async () => {
   const [source, out] = ['a.json', 'a.faultline'].map((name) => join(scratchFolder(), name))
   writeFileSync(source!, JSON.stringify(experimentFile('view-service-down')))
   const { disruptions } = await json('run', source!, '--json', '--out', out!)
-  expect(disruptions[0].blame).toMatchObject({ method: 'rerun', sets: [['f1', 'f2']] })
+  expect(disruptions[0]!.blame).toMatchObject({ method: 'rerun', sets: [['f1', 'f2']] })
   expect((await json('report', out!, '--format', 'json')).disruptions).toEqual(disruptions)
 })
 
