@@ -63,6 +63,7 @@ test.each([
   [verdict('my-check', 'illegal'), 'my-check violated.'],
   [
     verdict('set', 'illegal', {
+      kind: 'lost-write',
       promised: false,
       sentence: textFor('set.lost'),
       witness: { ...noWitness, data: { lost: 12 } },
