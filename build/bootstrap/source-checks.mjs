@@ -5,6 +5,8 @@ import { fromRoot } from './repository.mjs'
 const oxlintConfig = [
   '--config',
   'build/oxlint.json',
+  // The patterns in the configuration apply only below its folder.
+  '--ignore-pattern=test/released',
   '--deny-warnings',
   '--report-unused-disable-directives',
 ]

@@ -111,9 +111,7 @@ function episodeOf(waits: readonly Wait[], { spells }: Analysis): Episode {
   const lasting = (nodesOf: (item: DisruptionEvidence) => readonly string[]): string[] => {
     const parts = scope === 'degraded' ? [conditions] : periods.map((period) => period.conditions)
     const common = parts.flatMap((part) =>
-      nodesOf(part[0]!.evidence).filter((node) =>
-        part.every((item) => nodesOf(item.evidence).includes(node)),
-      ),
+      nodesOf(part[0].evidence).filter((node) => part.every((item) => nodesOf(item.evidence).includes(node))),
     )
     return [...new Set(common)].sort(byName)
   }
