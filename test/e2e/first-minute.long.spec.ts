@@ -5,17 +5,21 @@ import { Workbench } from './workbench.ts'
 
 test.use({ reducedMotion: 'no-preference' })
 
-test('One click starts a cluster whose leader crashes, and the summary names the new leader', async ({
+test('One click starts a cluster whose leader crashes, and the summary gives the three answers', async ({
   app,
+  shell,
 }) => {
   const bench = new Workbench(app)
   await bench.button('start.seeLeaderDie').click()
   await bench.runToEnd()
-  await expect(app.getByTestId('story-head')).toContainText(
-    /Data safe\?\s*Yes, 0 writes lost\..*Served\?\s*(Not for|Unknown: this computer stalled).*Why\?/,
-  )
+  const answers = app.getByTestId('story-head')
+  await expect(answers).toContainText(/Data safe\?\s*Yes, 0 writes lost\..*Served\?.*Why\?/)
   await expectFewControls(app, 'the summary')
-  await expect(app.getByTestId('disruptions')).toContainText(/Ended when n\d took over/)
+  // The web edition simulates the run. In a live run, the machine's load decides which wait is the longest.
+  if (shell === 'page') {
+    await expect(answers).toContainText(/Served\?\s*Not for 0\.6 s/)
+    await expect(app.getByTestId('disruptions')).toContainText(/Ended when n\d took over/)
+  }
   await expect(app.getByTestId('quorum-track')).toContainText('has 4, needs 3')
   await expect(app.getByTestId('preset-description')).toContainText('Raft, five nodes')
   await bench.openSideTab('faults.title')
