@@ -8,6 +8,7 @@ import { checkRun } from '../../../src/core/experiment/run-checker.ts'
 import type { RecordedRun } from '../../../src/host/recording/recorded-run.ts'
 import { openRunFile, RunFileWriter } from '../../../src/host/recording/run-file.ts'
 import { RunRecorder, type CheckerNotice } from '../../../src/host/recording/run-recorder.ts'
+import { withBlame } from '../../../src/host/run/run-blame.ts'
 import { sampleRun } from './sample-run.ts'
 import { closeAfterTest, scratchFolder } from './scratch-folder.ts'
 
@@ -126,7 +127,9 @@ test('a run that is finished manually is measured up to that time, however late 
   portTraceSink(driver).end()
   await recorder.save({ ...run, experiment })
   const { record, close } = openRunFile(join(folders.runs, `${run.id}.faultline`))
-  expect(record.measures).toEqual(checkRun(experiment, run.events).measures)
+  const { measures } = await withBlame({ ...checkRun(experiment, run.events), experiment })
+  expect(record.measures).toEqual(measures)
+  expect(measures.disruptions[0]!.blame).toMatchObject({ method: 'rerun', sets: [['f1']] })
   expect(record.measures).not.toEqual(run.measures)
   close()
 })
@@ -151,6 +154,8 @@ test("events beyond the checker's capacity are buffered in the file and still ch
   const summary = await recorder.save(run)
   expect(summary.eventCount).toBe(run.events.length + manyEvents.length)
   const { record, close } = openRunFile(join(folders.runs, `${run.id}.faultline`), 'trusting')
-  expect(record).toMatchObject(checkRun(run.experiment, [...run.events, ...manyEvents]))
+  const { experiment } = run
+  const checked = checkRun(experiment, [...run.events, ...manyEvents])
+  expect(record).toMatchObject(await withBlame({ ...checked, experiment }))
   close()
 })
