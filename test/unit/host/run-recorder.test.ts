@@ -127,9 +127,9 @@ test('a run that is finished manually is measured up to that time, however late 
   portTraceSink(driver).end()
   await recorder.save({ ...run, experiment })
   const { record, close } = openRunFile(join(folders.runs, `${run.id}.faultline`))
-  expect(record.measures).toEqual(
-    (await withBlame({ experiment, ...checkRun(experiment, run.events) })).measures,
-  )
+  const { measures } = await withBlame({ ...checkRun(experiment, run.events), experiment })
+  expect(record.measures).toEqual(measures)
+  expect(measures.disruptions[0]!.blame).toMatchObject({ method: 'rerun', sets: [['f1']] })
   expect(record.measures).not.toEqual(run.measures)
   close()
 })
@@ -155,10 +155,7 @@ test("events beyond the checker's capacity are buffered in the file and still ch
   expect(summary.eventCount).toBe(run.events.length + manyEvents.length)
   const { record, close } = openRunFile(join(folders.runs, `${run.id}.faultline`), 'trusting')
   const { experiment } = run
-  const { verdicts, measures } = await withBlame({
-    experiment,
-    ...checkRun(experiment, [...run.events, ...manyEvents]),
-  })
-  expect(record).toMatchObject({ verdicts, measures })
+  const checked = checkRun(experiment, [...run.events, ...manyEvents])
+  expect(record).toMatchObject(await withBlame({ ...checked, experiment }))
   close()
 })
