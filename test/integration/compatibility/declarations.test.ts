@@ -51,6 +51,9 @@ function comparisonWith(released: string): string {
     // Its result is its argument, so it has the members and values that later releases allow.
     if (name === 'defineProtocol')
       return 'void ((protocol: Old.Protocol<1, { type: "a" }, "kv">) => New.defineProtocol(protocol))'
+    // The mappings that it suggests may have the values of later releases.
+    if (name === 'checkHistory')
+      return `New.checkHistory satisfies (...args: Parameters<typeof Old.checkHistory>) => Promise<Omit<Old.HistoryResult, 'readings'>>`
     if (kind === 'function') return `New.${name} satisfies typeof Old.${name}`
     const type = parameters === undefined ? name! : `${name}<${parameters.split(',').fill('any').join()}>`
     const keys = kind === 'interface' ? 'keyof ' : ''
