@@ -120,7 +120,7 @@ describe('counterexamples', () => {
     '%s: a lost write, with the times of its acknowledgement and of the read',
     (id) => {
       const { anomaly, verdict, lines, before, seen } = counterexample(id)
-      expect(anomaly).toBe('lost')
+      expect(anomaly).toBe('lost-write')
       expect(formatText(verdict.sentence, 'en')).toMatch(/^Lost write: /)
       expect(formatText(lines[0]!, 'en')).toMatch(
         /acknowledged to c\d at [\d.]+ s.* missing from the read by c\d (invoked )?at [\d.]+ s/,
@@ -134,7 +134,7 @@ describe('counterexamples', () => {
 
   test.each(['stale-read', 'dynamo-weak-quorums'])('%s: a stale read, and no loss', (id) => {
     const { anomaly, verdict, lostWrites } = counterexample(id)
-    expect(anomaly).toBe('stale')
+    expect(anomaly).toBe('stale-read')
     expect(formatText(verdict.sentence, 'en')).toMatch(/^Stale read: /)
     expect(lostWrites).toBe(0)
   })
