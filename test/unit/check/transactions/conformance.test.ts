@@ -20,7 +20,7 @@ import { readTransactions, type TransactionCheck } from './transaction-file.ts'
  * `none`: the source reports a version cycle, but an exhaustive comparison of all committed transactions finds none.
  * `fuzzy`: a transaction read two values of a key. The source looks only at the first read, although this violates
  * repeatable read (Adya 1999, section 3.3).
- * `own-write`: a transaction missed its own append. The source allows that at read uncommitted; here no level does.
+ * `own-write`: a transaction missed its own write. The source allows that at read uncommitted; here no level does.
  */
 const differences: { readonly [file: string]: 'tie' | 'none' | 'fuzzy' | 'own-write' } = {
   'txn/ellemut-ssi-40-4c-seed2-swap.jsonl': 'tie',
@@ -29,6 +29,11 @@ const differences: { readonly [file: string]: 'tie' | 'none' | 'fuzzy' | 'own-wr
   'txn/ellemut-ssi-200-5c-seed14-rw-stale.jsonl': 'fuzzy',
   'txn/ellemut-ssi-40-4c-seed2-empty.jsonl': 'own-write',
   'txn/ellemut-ssi-40-4c-seed2-lost.jsonl': 'own-write',
+  'txn/ellemut-si-200-5c-seed13-rw-stale.jsonl': 'own-write',
+  'txn/ellemut-si-200-5c-seed13-stale.jsonl': 'own-write',
+  'txn/ellemut-ssi-200-5c-seed11-empty.jsonl': 'own-write',
+  'txn/ellemut-ssi-200-5c-seed12-rw-stale.jsonl': 'own-write',
+  'txn/ellemut-ssi-200-5c-seed12-stale.jsonl': 'own-write',
 }
 
 /**
