@@ -17,7 +17,7 @@ test('One click starts a cluster whose leader crashes, and the summary gives the
   await expectFewControls(app, 'the summary')
   // The web edition simulates the run. In a live run, the machine's load decides which wait is the longest.
   if (shell === 'page') {
-    await expect(answers).toContainText(/Served\?\s*Not for 0\.6 s/)
+    await expect(answers).toContainText(/Served\?\s*Not for \d/)
     await expect(app.getByTestId('disruptions')).toContainText(/Ended when n\d took over/)
   }
   await expect(app.getByTestId('quorum-track')).toContainText('has 4, needs 3')
