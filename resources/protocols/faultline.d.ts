@@ -294,3 +294,93 @@ export interface Disruption {
 }
 /** Simulates and checks an experiment, given as the parsed JSON of an experiment file. Rejects if it is invalid or not for the simulated driver. */
 export function runExperiment(experiment: object): Promise<ExperimentResult>
+
+/** A loopback address. In a template string it is `host:port`. */
+export interface Address {
+  readonly host: string
+  readonly port: number
+  toString(): string
+}
+/** A program and its arguments. It runs in the node's folder, without a shell. */
+export type Command = readonly (string | number)[]
+/** A transaction step. `r` has null until it is read: then a list in `list-append`, a number in `rw-register`, or null if the key is missing. */
+export type Step = [f: 'r' | 'w' | 'append', key: string, value: number | number[] | null]
+export type SystemWorkload = 'register' | 'set' | 'list-append' | 'rw-register'
+export type SystemSettings = { readonly [name: string]: number | boolean | string }
+
+/** One node of a real system, with the port names `P` and the settings `S`. */
+export interface SystemNode<P extends string = string, S = SystemSettings> {
+  /** `n1`, `n2`, … */
+  readonly name: NodeId
+  /** From 0. */
+  readonly index: number
+  /** The working directory of the node's commands. It survives a kill, and is emptied by a wipe. */
+  readonly folder: string
+  readonly settings: S
+  readonly workload: SystemWorkload
+  /** Every node, including this one. */
+  readonly all: readonly SystemNode<P, S>[]
+  /** Where the node binds, and where clients connect. Network faults do not apply here. */
+  readonly listen: Record<P, Address>
+  /** Where this node must dial `peer`. `node.addressOf(node)` is what it advertises. Network faults apply here. */
+  addressOf(peer: SystemNode<P, S>): Record<P, Address>
+  /** Runs a command to its end as part of this node. Rejects unless it exits with 0. */
+  exec(command: Command): Promise<void>
+  /** Resolves when `connect` to this node has first succeeded. */
+  readonly connected: Promise<void>
+}
+
+/** An adapter: how to start a real system, and how to use it through a client `C`. */
+export interface System<P extends string = string, S = SystemSettings, C = any> {
+  readonly name: string
+  /** The default number of nodes. */
+  readonly nodes: number
+  /** A name for each TCP port of a node. */
+  readonly ports: readonly P[]
+  /** The defaults. An experiment overrides them under `config`. */
+  readonly settings?: S
+  /** How to install the system. It is shown if a program is missing. */
+  readonly install?: string
+  /** `per-peer`: nodes need not agree on each other's addresses, which permits network faults on macOS and Windows. */
+  readonly addressing?: 'shared' | 'per-peer'
+  /** With `leaders`, a client works only while its own node claims to lead, rightly or not. The default is `any`. */
+  readonly serves?: 'any' | 'leaders' | ((settings: S) => 'any' | 'leaders')
+  /** The checks or isolation levels that decide the exit code. The default is the workload's usual check. */
+  promises?(settings: S): string[]
+  /** The default is every workload whose operations the adapter has. */
+  readonly workloads?: readonly SystemWorkload[]
+  /** How long every node must be ready, with one leader, before the final reads. The default is 1000. */
+  readonly settleMs?: number
+  /** The time limit for the cluster to get ready, and to settle. The default is 60000. */
+  readonly startTimeoutMs?: number
+  /** Before a node's first start, and again after a wipe. */
+  prepare?(node: SystemNode<P, S>): unknown
+  /** The node's processes, which must stay in the foreground. They are killed, paused and cut off together. */
+  start(node: SystemNode<P, S>): readonly { command: Command; env?: Record<string, string> }[]
+  /** One connection to exactly this node, without retries or failover. Repeated until it succeeds. */
+  connect(node: SystemNode<P, S>): C | Promise<C>
+  close?(client: C): unknown
+  /** Once, on n1, when all nodes have connected. Repeated until it succeeds. */
+  form?(client: C, node: SystemNode<P, S>): unknown
+  /** The node's own opinion; null or an error while it is not ready. Omit it if no node leads. */
+  role?(client: C, node: SystemNode<P, S>): Promise<{ leads: boolean; epoch?: number } | null>
+  /** True only if the error proves that the operation had no effect. Any other error is an unknown outcome. */
+  hadNoEffect?(error: any): boolean
+  readonly register?: {
+    /** Null if the key was never written. */
+    read(client: C, key: string, node: SystemNode<P, S>): Promise<number | null>
+    write(client: C, key: string, value: number, node: SystemNode<P, S>): Promise<unknown>
+    /** Whether it found `from` and wrote `to`. */
+    cas?(client: C, key: string, from: number, to: number, node: SystemNode<P, S>): Promise<boolean>
+  }
+  readonly set?: {
+    add(client: C, key: string, value: number, node: SystemNode<P, S>): Promise<unknown>
+    read(client: C, key: string, node: SystemNode<P, S>): Promise<number[]>
+  }
+  /** Runs the steps in one transaction, and returns them with the values read. */
+  txn?(client: C, steps: Step[], node: SystemNode<P, S>): Promise<Step[]>
+  /** What an operator does, such as a promotion. An experiment schedules them like faults. */
+  readonly actions?: Record<string, (client: C, node: SystemNode<P, S>) => unknown>
+}
+/** Returns its argument, with the types inferred. Export the result as the default of a file for `faultline run --system`. */
+export function defineSystem<const P extends string, S = {}, C = unknown>(system: System<P, S, C>): System<P, S, C>

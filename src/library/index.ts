@@ -6,6 +6,8 @@ import type * as Api from 'faultline'
 
 export const defineProtocol: typeof Api.defineProtocol = (protocol) => protocol
 
+export const defineSystem: typeof Api.defineSystem = (system) => system
+
 export const testProtocol: typeof Api.testProtocol = async (protocol, options = {}) =>
   (await load(import('./protocol-test.ts'))).testDefinition(protocol, options)
 
