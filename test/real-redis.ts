@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { freePorts } from '../src/drivers/external/etcd/free-ports.ts'
+import { reservePorts } from '../src/drivers/external/network/ports.ts'
 
 /**
  * A private redis-server. Its port is outside the kernel's ephemeral range, so no other socket takes it while the
@@ -21,7 +21,7 @@ export class RealRedis {
   }
 
   static async start(program: string, folder: string, ...args: readonly string[]): Promise<RealRedis> {
-    const [port] = await freePorts(1)
+    const [port] = (await reservePorts(1)).ports
     const redis = new RealRedis(program, port!, folder, args)
     await redis.start()
     return redis

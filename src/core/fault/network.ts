@@ -117,6 +117,11 @@ export class Network<M extends Addressed = Addressed> {
     return active.counts
   }
 
+  /** The active rules, by id. */
+  get rules(): Map<string, NetworkRule> {
+    return new Map([...this.#rules].map(([id, { rule }]) => [id, rule]))
+  }
+
   /** The links that a rule or a latency affects. */
   faultyLinks(): Set<Link> {
     return new Set([
@@ -255,7 +260,8 @@ function lost(counts: RuleCounts): Route {
   return { kind: 'dropped', reason: 'loss' }
 }
 
-function delayBy({ meanUs, jitterUs, isTailed }: NetworkRule & { kind: 'delay' }, prng: Prng): number {
+/** One draw of the delay that a rule adds, in microseconds. */
+export function delayBy({ meanUs, jitterUs, isTailed }: NetworkRule & { kind: 'delay' }, prng: Prng): number {
   return isTailed === true
     ? paretoDelay(meanUs, prng)
     : Math.max(0, meanUs + prng.integer(-jitterUs, jitterUs))

@@ -23,7 +23,7 @@ import type { Effect, Note } from '../model/effect.ts'
 import type { InterventionAction } from '../model/intervention.ts'
 import type { Fault } from '../model/fault.ts'
 import { FaultDirector, type SupervisorSetup } from '../fault/director.ts'
-import { Network } from '../fault/network.ts'
+import { Network, type NetworkRule } from '../fault/network.ts'
 import { clientContractOf, completeConfig, type Config } from '../protocol/contract.ts'
 import type { DropReason, TraceEventBody, TraceEvent } from '../trace/event.ts'
 import { createFingerprint } from '../trace/fingerprint.ts'
@@ -299,6 +299,11 @@ export class Simulation {
   /** Whether a partition or a clog keeps messages from arriving now. */
   isCut(from: Address, to: Address): boolean {
     return this.#network.isCut(from, to) || this.#network.isClogged(from, to)
+  }
+
+  /** The active faults on links, by id. */
+  get networkRules(): ReadonlyMap<string, NetworkRule> {
+    return this.#network.rules
   }
 
   /** The durable contents of a node's disk. The caller must not modify them. */

@@ -149,7 +149,7 @@ export class ExternalRun {
         simulation.advance(Math.max(nowUs, simulation.nowUs))
         if (simulation.isFinished) return this.stop()
       } while (this.#pushOutput(simulation))
-      if (this.#areLinksChanged) this.#system.links?.((from, to) => simulation.isCut(from, to))
+      if (this.#areLinksChanged) this.#system.links?.(simulation.networkRules)
       this.#areLinksChanged = false
       this.#setTimer(simulation.nextAtUs, nowUs)
     } catch (error) {

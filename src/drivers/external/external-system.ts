@@ -8,6 +8,7 @@ import type { NodeView } from '../../core/model/node-view.ts'
 import type { StderrNote } from '../../core/model/process-note.ts'
 import type { CatalogueText } from '../../core/text/catalogue-text.ts'
 import type { Config } from '../../core/protocol/contract.ts'
+import type { NetworkRules } from './network/tcp-proxy.ts'
 import type { ProcessGroups } from './process-groups.ts'
 
 /** Passes a node's replies, messages and notes to the run. It does nothing once that incarnation has been killed. */
@@ -24,7 +25,7 @@ export interface ExternalSystem {
   input(node: NodeId, input: Input): void
   signal(node: NodeId, what: 'kill' | 'pause' | 'resume'): Promise<void>
   /** Called whenever a fault begins or ends, for a system whose nodes have connections of their own. */
-  links?(isCut: (from: NodeId, to: NodeId) => boolean): void
+  links?(rules: NetworkRules): void
   /** The known state of a running node besides its role. */
   describe?(node: NodeId): Partial<NodeView>
   /** Called once, however the run ends and even while `start` is pending, before the processes are killed. */

@@ -93,6 +93,12 @@ export class ProcessGroups {
     return pid !== undefined && this.#running.has(pid) ? processWaits(pid) : new Map()
   }
 
+  /** The running processes that were started for a node. */
+  pidsOf(node: NodeId): number[] {
+    const pid = this.#pids.get(node)
+    return pid !== undefined && this.#running.has(pid) ? [pid] : []
+  }
+
   /** While their output is not read, the processes block as soon as their pipes are full. */
   setReading(isReading: boolean): void {
     this.#isReading = isReading

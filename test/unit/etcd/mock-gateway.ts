@@ -3,7 +3,7 @@ import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { onTestFinished } from 'vitest'
-import { freePorts, loopbackUrl } from '../../../src/drivers/external/etcd/free-ports.ts'
+import { loopbackUrl, reservePorts } from '../../../src/drivers/external/network/ports.ts'
 
 export interface Received {
   readonly method: string
@@ -41,7 +41,7 @@ export async function mockGateway(
 
 /** Returns an endpoint on a closed port, outside the ephemeral range that other tests' sockets use. */
 export async function closedEndpoint(): Promise<string> {
-  const [port] = await freePorts(1)
+  const [port] = (await reservePorts(1)).ports
   return loopbackUrl(port!)
 }
 

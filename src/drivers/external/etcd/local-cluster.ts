@@ -7,20 +7,12 @@ import type { Input } from '../../../core/model/input.ts'
 import type { NodeView } from '../../../core/model/node-view.ts'
 import { textFor } from '../../../core/text/catalogue-text.ts'
 import { stderrNote, type ExternalSystem, type PushEffects, type SystemContext } from '../external-system.ts'
+import { LoopbackNetwork, proxyMethod } from '../network/loopback-network.ts'
+import { loopbackUrl } from '../network/ports.ts'
+import type { NetworkRules } from '../network/tcp-proxy.ts'
 import type { NodeProcess } from '../node-process.ts'
-import { freePorts, loopbackUrl } from './free-ports.ts'
 import { Gateway } from './gateway.ts'
 import { MemberClient, type Leaders } from './member-client.ts'
-import { PeerProxy, type PeerPorts } from './peer-proxy.ts'
-
-interface MemberPorts extends PeerPorts {
-  readonly client: number
-}
-
-interface Network {
-  readonly ports: ReadonlyMap<NodeId, MemberPorts>
-  readonly proxy: PeerProxy
-}
 
 interface Member {
   readonly process: NodeProcess
@@ -35,8 +27,8 @@ export class LocalCluster implements ExternalSystem {
   readonly #token = randomUUID()
   readonly #leaders: Leaders = new Map()
   readonly #members = new Map<NodeId, Member>()
-  #opening: Promise<Network> | null = null
-  #proxy: PeerProxy | null = null
+  #opening: Promise<LoopbackNetwork> | null = null
+  #network: LoopbackNetwork | null = null
   #isClosed = false
 
   constructor(context: SystemContext) {
@@ -45,16 +37,15 @@ export class LocalCluster implements ExternalSystem {
 
   /** The first start waits for a leader. A restart does not: the cluster may lack a quorum until a later fault heals. */
   async start(node: NodeId, push: PushEffects): Promise<void> {
-    const { ports, proxy } = await (this.#opening ??= this.#openNetwork())
+    const network = await (this.#opening ??= this.#openNetwork())
+    this.#network = network
     if (this.#isClosed) return
-    await proxy.listen(node).catch((error: unknown) => {
-      throw new UserError(textFor('etcd.memberCannotStart', { node, reason: reasonOf(error) }))
-    })
-    const process = await this.#spawn(node, ports, push)
+    await network.accept(node)
+    const process = await this.#spawn(node, network, push)
     if (this.#isClosed) return
     const keys = { prefix: '', isSerializable: this.#context.config['read'] === 'serializable' }
     const client = new MemberClient(
-      new Gateway(loopbackUrl(ports.get(node)!.client)),
+      new Gateway(loopbackUrl(network.listenPort(node, 'client'))),
       keys,
       push,
       this.#leaders,
@@ -72,14 +63,14 @@ export class LocalCluster implements ExternalSystem {
   async signal(node: NodeId, action: 'kill' | 'pause' | 'resume'): Promise<void> {
     const member = this.#members.get(node)
     if (action === 'kill') {
-      this.#proxy?.refuse(node)
+      this.#network?.refuse(node)
       member?.client.close()
     }
     await member?.process[action]()
   }
 
-  links(isCut: (from: NodeId, to: NodeId) => boolean): void {
-    this.#proxy?.setCuts(isCut)
+  links(rules: NetworkRules): void {
+    this.#network?.setRules(rules)
   }
 
   describe(node: NodeId): Partial<NodeView> {
@@ -92,25 +83,34 @@ export class LocalCluster implements ExternalSystem {
   async close(): Promise<void> {
     this.#isClosed = true
     for (const { client } of this.#members.values()) client.close()
-    this.#proxy?.close()
-  }
-
-  async #openNetwork(): Promise<Network> {
-    const { nodes } = this.#context
-    const free = await freePorts(3 * nodes.length)
-    const ports = new Map(
-      nodes.map((node) => [node, { client: free.pop()!, peer: free.pop()!, proxy: free.pop()! }]),
+    await this.#opening?.then(
+      (network) => network.close(),
+      () => {},
     )
-    this.#proxy = new PeerProxy(ports)
-    return { ports, proxy: this.#proxy }
   }
 
-  async #spawn(node: NodeId, ports: Network['ports'], push: PushEffects): Promise<NodeProcess> {
+  #openNetwork(): Promise<LoopbackNetwork> {
+    const { nodes, experiment, processes } = this.#context
+    return LoopbackNetwork.open({
+      nodes,
+      ports: ['client', 'peer'],
+      seed: experiment.seed,
+      // etcd cannot have an address per peer, but names itself in every request that carries Raft messages.
+      method: proxyMethod() === 'socket' ? 'socket' : 'header',
+      callerHeader: 'X-PeerURLs',
+      processesOf: (node) => processes.pidsOf(node),
+      onEvidence: () => {},
+      onFailure: (error) =>
+        this.#context.abort(nodes[0]!, textFor('proxy.failed', { reason: reasonOf(error) })),
+    })
+  }
+
+  async #spawn(node: NodeId, network: LoopbackNetwork, push: PushEffects): Promise<NodeProcess> {
     const missing = textFor('etcd.notInstalled')
     const member: NodeProcess = await this.#context.processes.spawn({
       node,
       command: 'etcd',
-      args: Object.entries(this.#flags(node, ports)).map(([name, value]) => `--${name}=${value}`),
+      args: Object.entries(this.#flags(node, network)).map(([name, value]) => `--${name}=${value}`),
       env: withoutEtcdSettings(),
       whenMissing: textFor('etcd.macOsHint', { problem: missing }),
       onStderr: (line) => push([stderrNote(line)]),
@@ -124,19 +124,18 @@ export class LocalCluster implements ExternalSystem {
   }
 
   /** The member's command-line flags. Settings whose defaults differ between etcd versions are set explicitly. */
-  #flags(node: NodeId, ports: Network['ports']): { readonly [name: string]: string } {
-    const { config, processes } = this.#context
-    const { client, peer, proxy } = ports.get(node)!
+  #flags(node: NodeId, network: LoopbackNetwork): { readonly [name: string]: string } {
+    const { config, processes, nodes } = this.#context
+    const client = loopbackUrl(network.listenPort(node, 'client'))
+    const peerUrl = (peer: NodeId): string => loopbackUrl(network.dialPort(node, peer, 'peer'))
     return {
       name: node,
       'data-dir': join(processes.folder, node),
-      'listen-client-urls': loopbackUrl(client),
-      'advertise-client-urls': loopbackUrl(client),
-      'listen-peer-urls': loopbackUrl(peer),
-      'initial-advertise-peer-urls': loopbackUrl(proxy),
-      'initial-cluster': [...ports]
-        .map(([name, memberPorts]) => `${name}=${loopbackUrl(memberPorts.proxy)}`)
-        .join(','),
+      'listen-client-urls': client,
+      'advertise-client-urls': client,
+      'listen-peer-urls': loopbackUrl(network.listenPort(node, 'peer')),
+      'initial-advertise-peer-urls': peerUrl(node),
+      'initial-cluster': nodes.map((peer) => `${peer}=${peerUrl(peer)}`).join(','),
       'initial-cluster-state': 'new',
       'initial-cluster-token': this.#token,
       'heartbeat-interval': String(config['heartbeatMs']),
