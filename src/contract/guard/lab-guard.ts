@@ -281,8 +281,8 @@ const stepGuard = v.variant(
  */
 export const labGuard = record({
   $schema: v.exactOptional(text(2_000)),
-  format: v.literal(2, (issue) =>
-    problem('validation.expectedFormat2', { input: describeValue(issue.input) }),
+  format: v.picklist([2, 3], (issue) =>
+    problem('validation.expectedLabFormat', { input: describeValue(issue.input) }),
   ),
   id,
   title: localised,

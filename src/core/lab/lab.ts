@@ -13,7 +13,7 @@ export type LocalizedText = { readonly [language in Language]: string }
  * Steps are done in order. Checks read recorded runs, never clicks.
  */
 export interface Lab {
-  readonly format: 2
+  readonly format: 2 | 3
   readonly id: string
   readonly title: LocalizedText
   /** The topic, in the terms of the literature. */

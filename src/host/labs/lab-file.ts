@@ -79,7 +79,7 @@ export function parseLab(text: string, sources: LabSources): Lab {
   const hashes = hasHistoryFile ? checkouts.map((checkout) => hashOfContent(contentWith(checkout))) : []
   const formerHashes = [...new Set(hashes)].filter((former) => former !== hash)
   const lab: Lab = {
-    format: 2,
+    format: file.format,
     languages,
     ...content,
     hash,

@@ -11,9 +11,9 @@ const freeInFormat1 = [
   ),
 ]
 
-/** Converts a parsed lab.json to format 2. Malformed parts pass through, so that the schema reports them in place. */
+/** Converts a lab.json of format 1 to format 2. Malformed parts pass through, so that the schema reports them in place. */
 export function migrateLab(value: unknown): unknown {
-  refuseNewerFormat(value, 2)
+  refuseNewerFormat(value, 3)
   if (formatOf(value) !== 1) return value
   const lab = value as JsonObject
   return {
