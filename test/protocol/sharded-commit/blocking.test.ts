@@ -130,3 +130,27 @@ it('neither a card nor a log marks a successful read as aborted', () => {
   expect(new Set(records.map(({ epoch }) => epoch))).toEqual(new Set(['READ ENDED', 'RELEASED']))
   expect(records.every(({ isReleased }) => isReleased)).toBe(true)
 })
+
+it('a duplicate prepare does not reopen a transaction that has ended in the log', () => {
+  const setup = setupOf(shardedCommit)
+  const faults: Fault[] = [
+    { kind: 'duplicate', links: 'all', probability: 1, lateMs: 100, atMs: 0, untilMs: durationMs },
+  ]
+  const simulation = new Simulation(
+    { ...setup, workload: { ...setup.workload, clients: 1, ratePerSecond: 10 }, faults },
+    () => undefined,
+  )
+  const ended = new Set<string>()
+  const reopened = new Set<string>()
+  for (let atUs = 1_000_000; atUs < 3_000_000; atUs += 10_000) {
+    simulation.advance(atUs)
+    for (const { node, view } of simulation.view())
+      for (const { index, epoch } of view!.log) {
+        const key = `${node} ${index}`
+        if (epoch === 'READ ENDED' || epoch === 'COMMITTED') ended.add(key)
+        else if (ended.has(key) && epoch !== 'RELEASED') reopened.add(`${key} ${epoch}`)
+      }
+  }
+  expect(ended.size).toBeGreaterThan(10)
+  expect([...reopened]).toEqual([])
+})

@@ -91,17 +91,24 @@ function factsOf(node: ShardedNode, part: GroupMembership): NodeView['facts'] {
 /** The latest transactions in the logs of the node's groups. */
 function transactionsOf(parts: readonly GroupMembership[]): LogRow[] {
   const rows = new Map<Txid, LogRow>()
+  const isRead = new Map<Txid, boolean>()
   for (const part of parts) {
     const { log, base, applied } = part.member.state
     const first = Math.max(0, log.length - logRowsMax)
-    log.slice(first).forEach((entry, i) => {
+    const seen = new Set<Txid>()
+    log.forEach((entry, i) => {
       const operation = entry.kind === 'command' ? entry.operation : null
       if (operation?.f !== 'append') return
       const command = operation.value as unknown as Command
-      const isApplied = base.index + first + i + 1 <= applied
+      // A duplicate or late prepare changes nothing about the transaction.
+      const isRepeated = command.kind === 'prepare' && seen.has(command.txid)
+      seen.add(command.txid)
+      if (isRepeated || i < first) return
+      if (command.kind === 'prepare') isRead.set(command.txid, command.reading)
+      const isApplied = base.index + i + 1 <= applied
       const isRefused =
         isApplied && command.kind === 'prepare' && !shardDataOf(part).prepared.has(command.txid)
-      const row = rowAfter(command, isApplied, rows.get(command.txid))
+      const row = rowAfter(command, isApplied, rows.get(command.txid), isRead.get(command.txid))
       rows.set(command.txid, isRefused ? { ...row, epoch: 'REFUSED', status: 'decided' } : row)
     })
   }
@@ -111,26 +118,32 @@ function transactionsOf(parts: readonly GroupMembership[]): LogRow[] {
     .map((row) => ({ ...row, index: txidText(String(row.index)) }))
 }
 
-const readText = 'read balances'
-
-/** An entry that is not applied yet is tentative, because a majority may lack it. */
-function rowAfter(command: Command, isApplied: boolean, before: LogRow | undefined): LogRow {
+/**
+ * An entry that is not applied yet is tentative, because a majority may lack it. `isRead` is undefined if the
+ * transaction's prepare is not among the entries shown.
+ */
+function rowAfter(
+  command: Command,
+  isApplied: boolean,
+  before: LogRow | undefined,
+  isRead: boolean | undefined,
+): LogRow {
   const { txid: index } = command
   const text = before?.text ?? ''
   switch (command.kind) {
     case 'prepare': {
       const changes = command.changes.map(({ account, delta }) => `${account}${delta < 0 ? '' : '+'}${delta}`)
-      const summary = command.reading ? readText : changes.join(' ')
+      const summary = command.reading ? 'read balances' : changes.join(' ')
       return { index, epoch: isApplied ? 'PREPARED' : 'PREPARING', text: summary, status: 'tentative' }
     }
     case 'decide':
       return decidedRow(index, command.decision, isApplied, requestCells(text, command))
     case 'finish':
-      // A read releases its locks by an abort, also if it succeeded. Only the prepare says that it is a read.
-      if (isApplied && command.decision !== 'commit' && [readText, ''].includes(text))
+      // A read releases its locks by an abort, also if it succeeded.
+      if (isApplied && command.decision !== 'commit' && isRead !== false)
         return {
           index,
-          epoch: text === '' ? 'RELEASED' : 'READ ENDED',
+          epoch: isRead === true ? 'READ ENDED' : 'RELEASED',
           text,
           status: 'decided',
           isReleased: true,
