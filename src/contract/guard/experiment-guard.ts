@@ -21,6 +21,7 @@ import {
   wholeNumber,
 } from './field.ts'
 import { codeGuard } from './code-guard.ts'
+import { systemNodesMax, systemWorkloads } from '../../core/model/system-bounds.ts'
 import { oneWayMsMax, siteNameLengthMax, sitesMax, type SiteLatency } from '../../core/model/sites.ts'
 
 /** The drivers that a user can choose between. */
@@ -152,6 +153,20 @@ const supervisor = record({
   resetAfterMs: durationMs,
 })
 
+export const systemManifestGuard = record({
+  name: text(200, 1),
+  nodes: wholeNumber(1, systemNodesMax),
+  settings: configGuard,
+  workloads: list(choice(systemWorkloads), systemWorkloads.length),
+  hasCas: flag(),
+  hasRoles: flag(),
+  actions: list(text(40, 1), 100),
+  serves: choice(['any', 'leaders']),
+  promises: v.nullable(list(text(60, 1), 100)),
+  settleMs: numberWithin(0, 3_600_000),
+  network: choice(['socket', 'per-peer', 'none']),
+})
+
 /**
  * The shape of an experiment file. `deeds` are interventions, `storm` is a random fault schedule, `launched` is the
  * command of an external program, and `secret` is the id of a lab with hidden settings. Node counts, settings and
@@ -163,6 +178,7 @@ export const experimentGuard = record({
   ),
   name: text(200, 1),
   protocol: text(60, 1),
+  system: v.exactOptional(systemManifestGuard),
   config: v.exactOptional(configGuard),
   mutant: v.exactOptional(v.nullable(text(100, 1))),
   nodes: v.exactOptional(

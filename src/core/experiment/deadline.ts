@@ -10,6 +10,7 @@ import { experimentDefaults, type Experiment } from './experiment.ts'
 import { presetBaselines } from './preset-baselines.ts'
 import { runSetup } from './run-setup.ts'
 import type { Protocol } from '../protocol/contract.ts'
+import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import { protocolOf } from '../protocol/protocol-of.ts'
 import { longestOneWayMs } from '../model/sites.ts'
 
@@ -35,6 +36,9 @@ export function baselineOf(experiment: Experiment, protocol: Protocol = protocol
   // start-up ends with the first answer.
   if (experiment.protocol === 'maelstrom')
     return { deadlineMs: experiment.deadlineMs ?? experiment.workload.policy.giveUpMs, startupMsMax: 0 }
+  // A real system has formed its cluster when the clients begin.
+  if (experiment.protocol === systemProtocol)
+    return { deadlineMs: experiment.deadlineMs ?? experiment.workload.policy.timeoutMs, startupMsMax: 0 }
   const key = baselineKey(experiment)
   const baseline = presetBaselines[key] ?? cache.get(key) ?? measureBaseline(experiment, protocol)
   if (cache.size >= cachedMax) cache.clear()

@@ -7,6 +7,7 @@ import type { Intervention } from '../model/intervention.ts'
 import type { Fault, FaultKind } from '../model/fault.ts'
 import type { SupervisorSettings } from '../recovery/supervisor.ts'
 import type { Config } from '../protocol/contract.ts'
+import type { SystemManifest } from '../protocol/external/system-manifest.ts'
 import type { Recording } from '../trace/recording.ts'
 import type { ProtocolCode } from '../code/manifest.ts'
 import type { Site, SiteLatency } from '../model/sites.ts'
@@ -83,6 +84,8 @@ export interface Experiment {
   readonly protocol: string
   /** A user's protocol, which runs only in the sandbox. If omitted, `protocol` names a built-in protocol. */
   readonly code?: ProtocolCode
+  /** With the protocol `system`, the adapter's description. It is replaced before every run, and names no adapter. */
+  readonly system?: SystemManifest
   /** Settings that differ from the protocol's defaults. */
   readonly config: Config
   /** The name of an injected bug, or null for the correct protocol. */

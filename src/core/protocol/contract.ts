@@ -25,6 +25,7 @@ import type { DurabilityRule } from '../trace/durability-rule.ts'
 import type { Invariant } from '../trace/invariant.ts'
 import type { ReplicaListener, ReplicaModel } from '../trace/replica-model.ts'
 import type { ProtocolCode } from '../code/manifest.ts'
+import type { SystemManifest } from './external/system-manifest.ts'
 import { delaysPerOperation, longestOneWayMs, type Placement } from '../model/sites.ts'
 
 /** One setting of a protocol. Numbers carry their unit in the name (`electionTimeoutMs`). */
@@ -53,6 +54,8 @@ export type ConfigField =
        * leave such a field alone.
        */
       readonly preferred?: string
+      /** Any other text is valid too. */
+      readonly isOpen?: true
     }
 
 export type ConfigValue = number | boolean | string
@@ -390,6 +393,8 @@ export interface Protocol<S = unknown, M extends Message = Message> extends Prot
 export interface ProtocolChoice {
   readonly protocol: string
   readonly code?: ProtocolCode
+  readonly system?: SystemManifest
+  readonly config?: Config
   /** The seed of a user's `ctx.random()`. */
   readonly seed?: number
 }

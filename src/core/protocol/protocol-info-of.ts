@@ -2,6 +2,8 @@ import { required } from '../base/assert.ts'
 import { protocolInfos } from './protocol-infos.ts'
 import type { ProtocolInfo, ProtocolChoice } from './contract.ts'
 import { externalInfos } from './external/external-infos.ts'
+import { systemInfo } from './external/system-info.ts'
+import { systemProtocol } from './external/system-manifest.ts'
 import { codeProtocolInfo } from './code-info.ts'
 
 /** Returns the `ProtocolInfo` of a validated experiment's protocol. */
@@ -10,8 +12,10 @@ export function protocolInfoOf(experiment: ProtocolChoice): ProtocolInfo {
 }
 
 /** Like `protocolInfoOf`, but returns null if this version does not know the protocol. */
-export function findProtocolInfo({ protocol, code }: ProtocolChoice): ProtocolInfo | null {
+export function findProtocolInfo(choice: ProtocolChoice): ProtocolInfo | null {
+  const { protocol, code } = choice
   if (code !== undefined) return codeProtocolInfo(code)
+  if (protocol === systemProtocol) return systemInfo(choice)
   return (
     protocolInfos.find(({ id }) => id === protocol) ?? externalInfos.find(({ id }) => id === protocol) ?? null
   )

@@ -1,5 +1,6 @@
 import { isBlockedNote, isCommandRejectedNote, isRepairNote, isRoleNote } from '../model/note.ts'
 import { isAbortNote } from '../model/process-note.ts'
+import { systemNoteOf } from '../model/system-note.ts'
 import type { TraceEventBody } from './event.ts'
 
 /**
@@ -30,7 +31,8 @@ function isInLightRecording(event: TraceEventBody): boolean {
         isBlockedNote(event.note) ||
         isRepairNote(event.note) ||
         isCommandRejectedNote(event.note) ||
-        isAbortNote(event.note)
+        isAbortNote(event.note) ||
+        systemNoteOf(event.note) !== null
       )
     default:
       return true

@@ -5,6 +5,7 @@ import { experimentGuard } from '../../contract/guard/experiment-guard.ts'
 import { labExperimentGuard, labGuard } from '../../contract/guard/lab-guard.ts'
 import { protocolInfos } from '../../core/protocol/protocol-infos.ts'
 import type { ProtocolInfo, ConfigField } from '../../core/protocol/contract.ts'
+import { systemProtocol } from '../../core/protocol/external/system-manifest.ts'
 import { externalInfos } from '../../core/protocol/external/external-infos.ts'
 
 export const schemaKinds = ['experiment', 'lab'] as const
@@ -34,7 +35,12 @@ function experimentSchema(): JsonSchema {
     ...shape,
     properties: {
       ...shape.properties,
-      protocol: { anyOf: [{ enum: systems.map(({ id }) => id) }, { type: 'string', pattern: '^custom-' }] },
+      protocol: {
+        anyOf: [
+          { enum: [...systems.map(({ id }) => id), systemProtocol] },
+          { type: 'string', pattern: '^custom-' },
+        ],
+      },
     },
     allOf: systems.map(protocolConstraints),
   }

@@ -56,6 +56,8 @@ function fieldProblem(field: ConfigField, value: ConfigValue): CatalogueText | n
     case 'flag':
       return typeof value === 'boolean' ? null : textFor('validation.notBoolean', { input: found })
     case 'choice':
+      if (field.isOpen === true)
+        return typeof value === 'string' ? null : textFor('system.notText', { input: found })
       return typeof value === 'string' && field.choices.includes(value)
         ? null
         : textFor('validation.unknownChoice', { input: found, options: field.choices.join(', ') })

@@ -5,6 +5,7 @@ import type { InterventionAction } from '../../model/intervention.ts'
 import { maelstromKinds, maelstromSettings } from '../../model/maelstrom-settings.ts'
 import { problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
+import { systemProtocol } from '../../protocol/external/system-manifest.ts'
 import { driverCapabilities, type Experiment } from '../experiment.ts'
 
 /** Returns why the system cannot be simulated, as a message without a final period; null if it can. */
@@ -16,6 +17,8 @@ export function simulationProblem({ id, external }: ProtocolInfo): CatalogueText
  * An external system requires the external driver and vice versa. It cannot use in-node features (`detector`, `disk`).
  */
 export function externalProblem(experiment: Experiment, info: ProtocolInfo): CatalogueText | null {
+  if (experiment.system !== undefined && experiment.protocol !== systemProtocol)
+    return problemAt('system', textFor('system.needsProtocol'))
   const { needsLaunch } = driverCapabilities[experiment.driver]
   const problem = simulationProblem(info)
   if (problem === null)

@@ -1,0 +1,50 @@
+/** The notes by which the run of a real system records what its faults did. Light recordings keep them. */
+import type { Note } from './effect.ts'
+import type { NodeId } from './identity.ts'
+
+export type SystemNote =
+  /** The signal was sent to that many processes of the node, or its folder was emptied. */
+  | { readonly kind: 'signalled'; readonly signal: 'kill' | 'pause' | 'wipe'; readonly processes: number }
+  /** An action of the adapter has returned or thrown. */
+  | { readonly kind: 'action'; readonly name: string; readonly error: string | null }
+  /** The network fault with this id held or delayed traffic between two nodes. */
+  | { readonly kind: 'acted'; readonly fault: string }
+  /** A connection between two nodes that does not pass through the proxy. */
+  | {
+      readonly kind: 'bypass'
+      readonly from: NodeId
+      readonly to: NodeId
+      readonly port: number
+      readonly portName: string | null
+    }
+  /** A partition held a caller that is no node's process. */
+  | { readonly kind: 'unidentified'; readonly to: NodeId; readonly portName: string }
+  /** Every operation that is invoked after this note is a final read. */
+  | { readonly kind: 'settled' }
+  /** No final reads follow. `unready` lists the nodes that did not answer. */
+  | { readonly kind: 'unsettled'; readonly leaders: number; readonly unready: string }
+
+const requiredFields: ReadonlyMap<string, { readonly [field: string]: 'string' | 'number' }> = new Map(
+  Object.entries({
+    signalled: { signal: 'string', processes: 'number' },
+    action: { name: 'string' },
+    acted: { fault: 'string' },
+    bypass: { from: 'string', to: 'string', port: 'number' },
+    unidentified: { to: 'string', portName: 'string' },
+    settled: {},
+    unsettled: { leaders: 'number', unready: 'string' },
+  } as const satisfies Record<SystemNote['kind'], object>),
+)
+
+/** Validates the shape, because the members of a note in a run file are not validated when it is opened. */
+export function systemNoteOf(note: Note): SystemNote | null {
+  const fields = requiredFields.get(note.kind)
+  if (fields === undefined) return null
+  const members = note as unknown as { readonly [field: string]: unknown }
+  // Primary-backup has a note of this name, about one request.
+  if (note.kind === 'settled' && 'client' in note) return null
+  if (note.kind === 'action' && members['error'] !== null && typeof members['error'] !== 'string') return null
+  return Object.entries(fields).every(([name, type]) => typeof members[name] === type)
+    ? (note as SystemNote)
+    : null
+}
