@@ -1,5 +1,6 @@
 import { textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../protocol/contract.ts'
+import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import { allFaults } from './all-faults.ts'
 import { reasonsOutsideModel } from './budget/outside-model.ts'
 import { violatedConfigRule } from './validation/config-problem.ts'
@@ -10,8 +11,9 @@ export interface RunLabel {
   /**
    * `unsafe`: a setting violates the protocol's own rules. `beyond`: a fault outside the protocol's fault model
    * occurred. `busy`: nodes waited for a processor, so timeouts may have fired without a fault.
+   * `untested`: the faults that a real system was not exposed to.
    */
-  readonly kind: 'unsafe' | 'beyond' | 'busy'
+  readonly kind: 'unsafe' | 'beyond' | 'busy' | 'untested'
   readonly details: readonly CatalogueText[]
 }
 
@@ -40,5 +42,24 @@ export function runLabels(
             ],
           } as const,
         ]),
+    ...(protocol.id === systemProtocol
+      ? [{ kind: 'untested', details: [untestedText(faultKinds)] } as const]
+      : []),
   ]
+}
+
+/** The kinds of fault that test each ability. */
+const testedBy = {
+  crashes: ['crash', 'rolling-restart'],
+  pauses: ['pause'],
+  partitions: ['partition', 'clog'],
+}
+
+function untestedText(faultKinds: readonly string[]): CatalogueText {
+  return Object.entries(testedBy)
+    .filter(([, kinds]) => !kinds.some((kind) => faultKinds.includes(kind)))
+    .reduceRight(
+      (rest, [name]) => textFor('system.untested.and', { first: textFor(`system.untested.${name}`), rest }),
+      textFor('system.untested'),
+    )
 }

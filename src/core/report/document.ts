@@ -1,6 +1,7 @@
 import { driverCapabilities, type Experiment } from '../experiment/experiment.ts'
 import type { TurningPoints } from '../debug/turning-point/turning-point.ts'
 import type { ShrunkFrom } from '../debug/shrink/shrink.ts'
+import { systemProtocol } from '../protocol/external/system-manifest.ts'
 import { runLabels, type RunLabel } from '../experiment/run-label.ts'
 import type { Measures } from '../measure/measures.ts'
 import { nodeIdsOf, type NodeId } from '../model/identity.ts'
@@ -108,6 +109,7 @@ export function reproduceLabel({ experiment }: ReportDocument): string {
 export function reproduceCommand({ experiment, situation }: ReportDocument): string {
   if (experiment.protocol === 'maelstrom')
     return 'faultline maelstrom test --experiment experiment.json --bin PROGRAM'
+  if (experiment.protocol === systemProtocol) return 'faultline run experiment.json --system ADAPTER'
   const source = situation?.isUnchanged === true ? situation.id : 'experiment.json'
   const driver = driverCapabilities[experiment.driver].needsLaunch ? '' : ` --driver ${experiment.driver}`
   return `faultline run ${source}${driver} --seed ${experiment.seed}`

@@ -129,7 +129,14 @@ export class UntimedClients {
       fold.observe(invoked)
       if (completed !== null) fold.observe(completed)
     }
-    const input = { setup, trace: [], history: fold.history, monitor: null, progress: () => undefined }
+    const input = {
+      setup,
+      trace: [],
+      history: fold.history,
+      monitor: null,
+      assurance: null,
+      progress: () => undefined,
+    }
     return setup.checks!.filter((check) => {
       const verdict = runBuiltInCheck(check, { ...input, budget: new CheckBudget(checkStepsMax) })
       this.evidence.hasBrokenCheck ||= verdict.kind === 'unsupported'

@@ -26,6 +26,13 @@ export interface CheckSetup extends ClusterContext {
   readonly specification?: Specification | undefined
   /** Present for a Maelstrom test, which has checks of its own. */
   readonly maelstrom?: MaelstromChecks | undefined
+  /** Present for a real system that an adapter runs. A pass then needs the evidence of `Assurance`. */
+  readonly system?: SystemChecks | undefined
+}
+
+export interface SystemChecks {
+  /** The number of faults that are scheduled for after the end of the workload. */
+  readonly unreachedFaults: number
 }
 
 export interface MaelstromChecks {

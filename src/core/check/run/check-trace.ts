@@ -2,6 +2,7 @@
 import { noWitness, type Verdict } from '../../model/verdict.ts'
 import { historyOf, type HistoryOperation } from '../../trace/history.ts'
 import type { Trace } from '../../trace/trace.ts'
+import { Assurance } from './assurance.ts'
 import { checkNames, clientChecks } from './check-names.ts'
 import type { CheckSetup } from './check-setup.ts'
 import { dispatchChecks, type CheckContext, type DispatchOptions } from '../dispatch.ts'
@@ -36,7 +37,8 @@ export function checkTrace(
   const history = isMonitored ? trace.history : historyOf(trace)
   const events = isMonitored ? [] : trace
   const monitor = isMonitored ? trace.processes : monitorProcesses(setup, trace)
-  const clientCheckNames = setup.maelstrom === undefined ? clientChecks(setup) : checks
+  const assurance = isMonitored ? trace.assurance : collectAssurance(setup, trace)
+  const clientCheckNames = setup.maelstrom === undefined && assurance === null ? clientChecks(setup) : checks
   const isCancelled = (): boolean => options.cancelled?.() === true
   const invariants = setup.invariants.filter(({ id }) => checks.includes(id))
   /** The verdicts of all invariants, computed when the first is needed. */
@@ -51,13 +53,14 @@ export function checkTrace(
     if (isCancelled()) return unknownVerdict(check, undecided('cancelled', 'check.cancelled', { steps: 0 }))
     if (!applicable.includes(check))
       return unknownVerdict(check, undecided('unsupported', 'check.not-fitting', { name: check }))
-    return runBuiltInCheck(check, { setup, trace: events, history, monitor, budget, progress })
+    return runBuiltInCheck(check, { setup, trace: events, history, monitor, assurance, budget, progress })
   }
   const runCheck = (check: string, context: CheckContext): Verdict => {
     const verdict = decide(check, context)
     const reported = clientCheckNames.includes(check)
       ? withViolationTime(markUnknownIfVacuous(withMissingWrite(verdict, history), history, setup), history)
       : verdict
+    if (assurance !== null) return assurance.assured(reported, history, setup.system!)
     return isGuaranteed(check, setup) ? reported : { ...reported, promised: false }
   }
   return dispatchChecks(
@@ -67,8 +70,8 @@ export function checkTrace(
 }
 
 /**
- * Turns a vacuous pass into `unknown`. The second test applies only to users' protocols, since only they declare a
- * consistency model.
+ * Turns a vacuous pass into `unknown`. The second test applies only to users' protocols, which declare a consistency
+ * model, and to their systems.
  */
 function markUnknownIfVacuous(
   verdict: Verdict,
@@ -76,7 +79,9 @@ function markUnknownIfVacuous(
   setup: CheckSetup,
 ): Verdict {
   const general = markUnknownIfNothingSucceeded(verdict, history)
-  return setup.consistency === undefined ? general : markUnknownIfUnserved(general, history)
+  return setup.consistency === undefined && setup.system === undefined
+    ? general
+    : markUnknownIfUnserved(general, history)
 }
 
 /** Sets the time of a violation to the last response in its counterexample, unless the check has already set a time. */
@@ -103,4 +108,11 @@ function monitorProcesses({ maelstrom, workload }: CheckSetup, trace: Trace): Pr
   const monitor = new ProcessMonitor(workload)
   for (const event of trace) monitor.observe(event)
   return monitor
+}
+
+function collectAssurance({ system }: CheckSetup, trace: Trace): Assurance | null {
+  if (system === undefined) return null
+  const assurance = new Assurance()
+  for (const event of trace) assurance.observe(event)
+  return assurance
 }

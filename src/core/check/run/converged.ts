@@ -1,9 +1,11 @@
 import { homeOf, type NodeId } from '../../model/identity.ts'
-import type { Verdict } from '../../model/verdict.ts'
+import { noWitness, type Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { CheckBudget } from '../check-budget.ts'
+import type { Assurance } from './assurance.ts'
 import { finalReads } from './findings.ts'
 import { checkConvergedHistory } from '../workload/converged-history.ts'
+import { isRead } from '../workload/final-reads.ts'
 import { checkRunHistory } from '../workload/workload-check.ts'
 import { workloadObjects } from '../workload/workload-object.ts'
 import { undecided } from '../../model/finding.ts'
@@ -37,4 +39,23 @@ export function checkConverged(
     count: unreadNodes.length,
   })
   return { ...verdict, ...reason }
+}
+
+/** A real system may apply an update of unknown outcome at any time, also between two final reads. */
+export function checkSystemConverged(
+  history: readonly HistoryOperation[],
+  budget: CheckBudget,
+  assurance: Assurance,
+): Verdict {
+  const gap = assurance.finalReadsGap(history)
+  if (gap !== null) return { check: 'converged', ...gap, witness: noWitness }
+  return checkRunHistory('converged', history, budget, ({ operations }) =>
+    checkConvergedHistory(
+      workloadObjects(operations, '').map(({ name, operations: own }) => ({
+        name,
+        reads: own.filter((op) => op.outcome === 'ok' && assurance.isFinalRead(history[op.index]!)),
+        late: own.filter((op) => op.outcome === 'info' && !isRead(op)),
+      })),
+    ),
+  )
 }

@@ -5,10 +5,11 @@ import type { Verdict } from '../../model/verdict.ts'
 import type { HistoryOperation } from '../../trace/history.ts'
 import type { Trace } from '../../trace/trace.ts'
 import { checkAgreement } from './agreement.ts'
+import type { Assurance } from './assurance.ts'
 import type { CheckBudget } from '../check-budget.ts'
 import { requestableLevels } from './check-names.ts'
 import type { CheckSetup } from './check-setup.ts'
-import { checkConverged } from './converged.ts'
+import { checkConverged, checkSystemConverged } from './converged.ts'
 import { checkDurableBeforeSend } from './durable-before-send.ts'
 import { checkLinearizable } from '../linearizable/linearizable.ts'
 import { checkCommittedOffsets } from '../maelstrom/committed-offsets.ts'
@@ -29,6 +30,7 @@ import { checkOrSet } from './or-set.ts'
 import { checkIsolationLevel } from './run-isolation.ts'
 import { checkSiblings } from './siblings.ts'
 import { checkSpecified } from './specified.ts'
+import { checkSystemSet } from './system-set.ts'
 import { checkBank, checkCounter, checkLog, checkSet } from './workload-checks.ts'
 
 export interface RunCheckInput {
@@ -37,6 +39,8 @@ export interface RunCheckInput {
   readonly history: readonly HistoryOperation[]
   /** Null unless the run is a Maelstrom test. */
   readonly monitor: ProcessMonitor | null
+  /** Null unless an adapter ran the system. */
+  readonly assurance: Assurance | null
   readonly budget: CheckBudget
   readonly progress: (part: number) => void
 }
@@ -49,8 +53,10 @@ interface RunChecker {
 
 const runCheckers: { readonly [check in ClientCheckName | 'durable-before-send']: RunChecker } = {
   set: {
-    standard: ({ history, budget, setup }) =>
-      checkSet(history, budget, { mayBeStale: setup.consistency === 'eventual' }),
+    standard: ({ history, budget, setup, assurance }) =>
+      assurance === null
+        ? checkSet(history, budget, { mayBeStale: setup.consistency === 'eventual' })
+        : checkSystemSet(history, budget, assurance),
     maelstrom: checkFinalSet,
   },
   linearizable: {
@@ -78,7 +84,10 @@ const runCheckers: { readonly [check in ClientCheckName | 'durable-before-send']
   echo: { maelstrom: checkEcho },
   'unique-ids': { maelstrom: checkUniqueIds },
   converged: {
-    standard: ({ history, budget, setup }) => checkConverged(history, budget, setup.nodes),
+    standard: ({ history, budget, setup, assurance }) =>
+      assurance === null
+        ? checkConverged(history, budget, setup.nodes)
+        : checkSystemConverged(history, budget, assurance),
     maelstrom: checkFinalStatesEqual,
   },
   'committed-offsets': { maelstrom: ({ history, budget }) => checkCommittedOffsets(history, budget) },

@@ -1,6 +1,7 @@
 import type { Verdict } from '../../model/verdict.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { HistoryFold, type HistoryOperation } from '../../trace/history.ts'
+import { Assurance } from './assurance.ts'
 import type { CheckSetup } from './check-setup.ts'
 import { DurabilityFold } from './durable-before-send.ts'
 import { InvariantFolds } from './invariant.ts'
@@ -14,6 +15,8 @@ import { isFullRecordingEvent, lightRecordingVerdict } from './recording.ts'
 export class TraceMonitor {
   /** Null unless the run is a Maelstrom test. */
   readonly processes: ProcessMonitor | null
+  /** Null unless an adapter ran the system. */
+  readonly assurance: Assurance | null
   readonly #history = new HistoryFold()
   readonly #durability: DurabilityFold
   readonly #invariants: InvariantFolds
@@ -22,6 +25,7 @@ export class TraceMonitor {
 
   constructor(setup: CheckSetup) {
     this.processes = setup.maelstrom === undefined ? null : new ProcessMonitor(setup.workload)
+    this.assurance = setup.system === undefined ? null : new Assurance()
     this.#durability = new DurabilityFold(setup)
     this.#invariants = new InvariantFolds(setup, setup.invariants)
   }
@@ -35,6 +39,7 @@ export class TraceMonitor {
     else if (kind !== 'delivered' && kind !== 'noted' && kind !== 'fired') this.#durability.observe(event)
     this.#invariants.observe(event)
     this.processes?.observe(event)
+    this.assurance?.observe(event)
   }
 
   /** The number of events seen. */

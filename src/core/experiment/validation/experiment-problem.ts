@@ -1,10 +1,12 @@
 /** Validates an experiment against its protocol. */
-import { checkNames } from '../../check/run/check-names.ts'
+import { checkNames, systemChecks } from '../../check/run/check-names.ts'
 import { faultKinds, isFaultSupported } from '../../fault/kinds/index.ts'
 import { isWithinBudget } from '../../model/budget.ts'
 import type { FaultKind } from '../../model/fault.ts'
 import { prefixed, problemAt, textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { ProtocolInfo } from '../../protocol/contract.ts'
+import { systemProtocol } from '../../protocol/external/system-manifest.ts'
+import { systemWorkloads } from '../../model/system-bounds.ts'
 import { configProblem, unsafeHint, mutantProblem } from './config-problem.ts'
 import { storedInterventionProblem } from './intervention-problem.ts'
 import { detectorProblem } from './detector-problem.ts'
@@ -31,6 +33,7 @@ export function experimentProblem(experiment: Experiment, protocol: ProtocolInfo
     faultsProblem(experiment, protocol) ??
     interventionsProblem(experiment, protocol) ??
     checksProblem(experiment, protocol) ??
+    promisesProblem(experiment) ??
     detectorProblem(experiment, protocol) ??
     protectionProblem(experiment) ??
     supervisorProblem(experiment.supervisor ?? null) ??
@@ -114,6 +117,7 @@ export function checksProblem(
     invariants: protocol.names.invariant.map((id) => ({ id })),
     copies: protocol.restMs !== undefined,
     consistency: protocol.code?.manifest.consistency,
+    system: protocol.id === systemProtocol ? { unreachedFaults: 0 } : undefined,
     maelstrom:
       protocol.id === 'maelstrom'
         ? { okFractionMin: 0, finalReadsUs: 0, quietUs: 0, timeoutUs: 0 }
@@ -134,6 +138,14 @@ export function checksProblem(
       )
   }
   return null
+}
+
+/** A misspelt promise must not fall back to the usual check unnoticed. */
+function promisesProblem({ system }: Experiment): CatalogueText | null {
+  if (system === undefined) return null
+  const names = [...new Set(systemWorkloads.flatMap(systemChecks))]
+  const name = system.promises?.find((promise) => !names.includes(promise))
+  return name === undefined ? null : textFor('system.unknownPromise', { name, names: names.join(', ') })
 }
 
 function faultsProblem(experiment: Experiment, protocol: ProtocolInfo): CatalogueText | null {

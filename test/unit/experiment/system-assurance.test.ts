@@ -1,0 +1,177 @@
+import { describe, expect, test } from 'vitest'
+import { experimentOf } from '../../../src/core/experiment/experiment-of.ts'
+import type { ExperimentFile } from '../../../src/core/experiment/experiment-file.ts'
+import type { Experiment } from '../../../src/core/experiment/experiment.ts'
+import { checkRun, RunChecker } from '../../../src/core/experiment/run-checker.ts'
+import { runLabels } from '../../../src/core/experiment/run-label.ts'
+import type { SystemManifest } from '../../../src/core/protocol/external/system-manifest.ts'
+import { protocolInfoOf } from '../../../src/core/protocol/protocol-info-of.ts'
+import { formatText } from '../../../src/core/text/format.ts'
+import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { noEffect } from '../../../src/core/trace/fault-effect.ts'
+
+const manifest: SystemManifest = {
+  name: 'Store',
+  nodes: 2,
+  settings: { mode: 'async' },
+  workloads: ['set', 'register', 'rw-register'],
+  hasCas: false,
+  hasRoles: true,
+  actions: ['promote'],
+  serves: 'any',
+  promises: null,
+  settleMs: 0,
+  network: 'socket',
+}
+
+function experimentWith(fields: Partial<ExperimentFile> = {}): Experiment {
+  const file = { name: 'test', protocol: 'system', system: manifest, durationSeconds: 1, ...fields }
+  const parsed = experimentOf(file)
+  if (parsed.kind === 'refused') throw new Error(formatText(parsed.sentence, 'en'))
+  return parsed.experiment
+}
+
+let count = 0
+function call(client: number, operation: object, value: unknown = null, outcome = 'ok'): object[] {
+  const ids = { client: `c${client}`, process: ++count, op: count }
+  const reason = outcome === 'ok' ? null : 'refused'
+  return [
+    { kind: 'invoked', ...ids, operation },
+    { kind: 'completed', ...ids, outcome, value, reason },
+  ]
+}
+const add = (element: number, outcome = 'ok') => call(1, { f: 'add', key: 's1', element }, null, outcome)
+const read = (client: number, value: number[] | null) =>
+  call(client, { f: 'read-set', key: 's1' }, value, value === null ? 'fail' : 'ok')
+const note = (fields: object, node = 'n1') => [{ kind: 'noted', node, note: fields }]
+const inject = (kind: string, fault = 'f1', more = {}) => [
+  {
+    kind: 'injected',
+    fault,
+    faultKind: kind,
+    targets: ['n1'],
+    action: { kind, target: 'n1', ...(kind === 'partition' && { shape: 'isolate' }), ...more },
+    sides: kind === 'partition' ? [['n1'], ['n2']] : [],
+  },
+]
+const heal = (faultKind: string) => [{ kind: 'healed', fault: 'f1', faultKind, effect: noEffect }]
+const acted = note({ kind: 'acted', fault: 'f1' })
+const killed = (processes: number, node = 'n1') =>
+  note({ kind: 'signalled', signal: 'kill', processes }, node)
+const settled = note({ kind: 'settled' })
+const bypass = note({ kind: 'bypass', from: 'n2', to: 'n1', port: 21_000, portName: 'data' })
+
+const passing = {
+  before: add(1),
+  fault: [...inject('partition'), ...acted, ...heal('partition')],
+  after: add(2),
+  end: settled,
+  finalReads: [...read(1, [1, 2]), ...read(2, [1, 2])],
+}
+
+function verdictsOf(change: Partial<typeof passing>, fields: Partial<ExperimentFile> = {}): string[] {
+  const experiment = experimentWith(fields)
+  const trace = Object.values({ ...passing, ...change })
+    .flat()
+    .map((body, i) => ({ ...body, seq: i + 1, timeUs: 100_000 * i }) as TraceEvent)
+  const { verdicts } = checkRun(experiment, trace)
+  const incremental = new RunChecker(experiment)
+  for (const event of trace) incremental.observe(event)
+  expect(incremental.assessment().verdicts).toEqual(verdicts)
+  return verdicts.map(({ check, answer, sentence }) => `${check} ${answer}: ${formatText(sentence, 'en')}`)
+}
+
+describe('the verdict on a real system', () => {
+  const crash = (...notes: object[]) => ({ fault: [...inject('crash'), ...notes, ...heal('crash')] })
+  const action = (error: string | null) => ({
+    fault: [
+      ...inject('action', 'f1', { name: 'promote' }),
+      ...note({ kind: 'action', name: 'promote', error }),
+    ],
+  })
+  const unsettled = (unready: string) => note({ kind: 'unsettled', leaders: 2, unready })
+
+  test.each<[string, Partial<typeof passing>, RegExp]>([
+    ['a partition that held traffic', {}, /^set ok/],
+    ['a crash that killed a process', crash(...killed(1)), /^set ok/],
+    ['an action that returned', action(null), /^set ok/],
+    ['a stale read at a replica', { after: [...add(2), ...read(2, [1])] }, /^set ok/],
+    ['a partition that held nothing', { fault: inject('partition') }, /unknown: Nothing shows .* 0.2 s/],
+    ['a crash that found no process', crash(...killed(0)), /unknown: Nothing shows/],
+    ['a signal to another node', crash(...killed(1, 'n2')), /unknown: Nothing shows/],
+    ['two crashes and one signal', crash(...killed(1), ...inject('crash', 'f2')), /unknown: Nothing shows/],
+    ['an action that threw', action('read-only'), /unknown: The action promote .* read-only/],
+    ['a bypass', { end: [...bypass, ...settled] }, /unknown: n2 connected to port 21000 of n1/],
+    [
+      'no success before the fault',
+      { before: add(3, 'fail'), after: [...add(1), ...add(2)] },
+      /unknown: .* before/,
+    ],
+    [
+      'no success after the fault',
+      { before: [...add(1), ...add(2)], after: add(3, 'fail') },
+      /unknown: .* after/,
+    ],
+    ['reads before the cluster settled', { end: [] }, /unknown: There are no final reads/],
+    ['two leaders at the end', { end: unsettled(''), finalReads: [] }, /unknown/],
+    [
+      'final reads that fail',
+      { after: [...add(2), ...read(1, [1, 2])], finalReads: read(1, null) },
+      /unknown: A final/,
+    ],
+    [
+      'a stale last read',
+      { after: [...add(2), ...read(2, [1])], end: unsettled('n2'), finalReads: [] },
+      /unknown: .* n2/,
+    ],
+    [
+      'the last final read behind',
+      { finalReads: [...read(1, [1, 2]), ...read(2, [1])] },
+      /unknown: .* differ/,
+    ],
+    [
+      'the first final read behind',
+      { finalReads: [...read(1, [1]), ...read(2, [1, 2])] },
+      /unknown: .* differ/,
+    ],
+    ['a lost write and a bypass', { end: [...bypass, ...settled], finalReads: read(1, [2]) }, /^set illegal/],
+    [
+      'an unwritten value and no final reads',
+      { after: read(1, [1, 9]), end: [], finalReads: [] },
+      /^set illegal/,
+    ],
+  ])('with %s', (_, change, expected) => {
+    expect(verdictsOf(change)).toEqual([expect.stringMatching(expected)])
+  })
+
+  test('is unknown if a scheduled fault never began', () => {
+    const faults = [{ kind: 'pause', target: 'n1', atMs: 5_000, untilMs: null }] as const
+    expect(verdictsOf({}, { faults })).toEqual([expect.stringMatching(/unknown: .* 1 scheduled fault/)])
+  })
+
+  test('does not call it divergence if a timed-out write lands between two final reads', () => {
+    const finalReads = [...read(1, [1, 2]), ...read(2, [1, 2, 3])]
+    const converged = (outcome: string) =>
+      verdictsOf({ after: [...add(2), ...add(3, outcome)], finalReads }, { checks: ['converged'] })[0]
+    expect(converged('info')).toMatch(/^converged unknown/)
+    expect(converged('ok')).toMatch(/^converged illegal/)
+  })
+
+  test('comes from the promises that apply to the workload, or else from its usual check', () => {
+    const checksOf = (kind: 'set' | 'register' | 'rw-register', promises: string[] | null) =>
+      checkRun(experimentWith({ system: { ...manifest, promises }, workload: { kind } }), []).verdicts.map(
+        ({ check }) => check,
+      )
+    expect(checksOf('register', null)).toEqual(['linearizable'])
+    expect(checksOf('rw-register', null)).toEqual(['strict-serializable'])
+    expect(checksOf('rw-register', ['linearizable', 'snapshot-isolation'])).toEqual(['snapshot-isolation'])
+    expect(checksOf('set', ['snapshot-isolation'])).toEqual(['set'])
+    expect(() => checksOf('set', ['linearisable'])).toThrow(/"linearisable", which is no check/)
+  })
+})
+
+test('the run of a real system lists the faults that it did not test', () => {
+  const experiment = experimentWith()
+  const [label] = runLabels(experiment, protocolInfoOf(experiment), ['partition'])
+  expect(formatText(label!.details[0]!, 'en')).toMatch(/^crashes, pauses, power loss \(fsync\), .*clock/)
+})
