@@ -38,6 +38,17 @@ export async function checkFile(inputPath: string, language: Language, terminal:
         language,
       ),
       ...experiments.flatMap((result) => experimentLines(result, language)),
+      ...steps.flatMap((step) =>
+        step.kind === 'puzzle'
+          ? [
+              '',
+              formatText(
+                problemAt(step.id, textFor('puzzle.solutionWins', { count: step.solution.length })),
+                language,
+              ),
+            ]
+          : [],
+      ),
       ...programs.flatMap(({ step, results }) => [
         '',
         `${step.id}:`,

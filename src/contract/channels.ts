@@ -10,6 +10,7 @@ import type { TurningPoints } from '../core/debug/turning-point/turning-point.ts
 import type { Experiment } from '../core/experiment/experiment.ts'
 import type { LabAnswer } from '../core/lab/answers.ts'
 import type { Lab, LabCheckResult } from '../core/lab/lab.ts'
+import type { PuzzleView } from '../core/lab/puzzle.ts'
 import type { SeedRange } from '../core/lab/program.ts'
 import type { SubmissionGrade } from '../core/lab/submission.ts'
 import type { FreeTextId } from '../core/lab/teacher-points.ts'
@@ -54,6 +55,7 @@ import {
 } from './guard/history-guard.ts'
 import { interventionActionGuard } from './guard/intervention-guard.ts'
 import { answerGuard, seedRangeGuard } from './guard/lab-guard.ts'
+import { moveNumberGuard, movesGuard } from './guard/puzzle-guard.ts'
 import { maelstromFormGuard } from './guard/maelstrom-guard.ts'
 import {
   language,
@@ -113,6 +115,7 @@ import type { TheoryBatch, TheoryPoint } from './theory.ts'
 import { UserError } from './user-error.ts'
 
 const experiment = shapeOf<Experiment>('', experimentGuard)
+const puzzleMoves = parameter<readonly string[]>('moves', movesGuard)
 const inlineFile = parameter<FileContent>('file', smallFile)
 const optionalDeadline = ['deadlineMs', v.optional(deadlineGuard)] as const
 
@@ -408,6 +411,16 @@ const channelTable = {
   'labs.saveCode': channel(['id', id], ['step', id], ['source', editedText]).returns<LabProgress>(),
   /** Runs the step's seeds as `code.test` does, and records the result. Null if `code.stop` ended it. */
   'labs.testCode': channel(['id', id], ['step', id], ['source', editedText]).returns<ProgramResult | null>(),
+  /** The student's own version of a puzzle, with their stored moves. */
+  'labs.puzzle': channel(['id', id], ['step', id]).returns<PuzzleView>(),
+  /** Replaces the stored moves. A shorter list undoes moves, and an impossible move is refused. */
+  'labs.play': channel(['id', id], ['step', id], puzzleMoves).returns<PuzzleView>(),
+  /** Records the number of the move at which the student expects the correct protocol to differ. The first is final. */
+  'labs.predict': channel(['id', id], ['step', id], ['move', moveNumberGuard]).returns<PuzzleView>(),
+  /** The stored moves as an experiment. */
+  'labs.playExperiment': channel(['id', id], ['step', id]).returns<Experiment>(),
+  /** Plays the puzzle that Home offers, and stores nothing. */
+  'labs.tryPuzzle': channel(puzzleMoves, ['predicted', v.nullable(moveNumberGuard)]).returns<PuzzleView>(),
   'labs.reset': channel(['id', id]).returns<LabProgress>(),
   /** A backup of the answers and passed steps of all labs, without runs. */
   'labs.exportProgress': channel().returns<FileContent>(),
@@ -457,6 +470,8 @@ export const savingChannels: ReadonlySet<string> = new Set<Channel>([
   'labs.answer',
   'labs.check',
   'labs.saveCode',
+  'labs.play',
+  'labs.predict',
   'labs.reset',
   'labs.importProgress',
   'labs.givePoints',

@@ -1,5 +1,6 @@
 import type { AttemptsByStep, GivenAnswer } from '../core/lab/answers.ts'
 import type { RecordedHistory } from '../core/history/recorded-history.ts'
+import type { StoredPlay } from '../core/lab/puzzle.ts'
 import type { TeacherPoints } from '../core/lab/teacher-points.ts'
 import type { Language } from '../core/text/language.ts'
 import type { CatalogueText } from '../core/text/catalogue-text.ts'
@@ -43,6 +44,8 @@ export interface LabProgress {
   readonly drafts?: { readonly [file: string]: string }
   /** The student's source by step id: the latest version that passed, or the latest tested version if none passed. */
   readonly programs?: { readonly [step: string]: string }
+  /** The moves in each puzzle, by step id. */
+  readonly plays?: { readonly [step: string]: StoredPlay }
 }
 
 /** The result of testing a student's code; `refused` if the code does not load. */

@@ -38,11 +38,12 @@ const core = [
   'core/i18n',
   'core/narrative',
   'core/lab',
+  'core/puzzle',
   'core/diagram',
   'core/report',
 ]
 
-const presentation = ['core/i18n', 'core/narrative', 'core/lab', 'core/diagram', 'core/report']
+const presentation = ['core/i18n', 'core/narrative', 'core/lab', 'core/puzzle', 'core/diagram', 'core/report']
 
 const rendererPackages = [
   '@codemirror/autocomplete',
@@ -93,6 +94,7 @@ export const sharedProtocolFolders: Readonly<Record<string, readonly string[]>> 
 export const loadableByRenderer: Readonly<Record<string, readonly RegExp[]>> = {
   'src/core/simulator/': [],
   'src/core/untimed/': [],
+  'src/core/puzzle/': [],
   'src/core/campaign/': [],
   'src/core/debug/explore/': [],
   'src/core/check/': [/(check-names|anomaly|isolation-level|linearization-points)\.ts$/],
@@ -251,7 +253,20 @@ export const importTable: Readonly<Record<string, ZoneRule>> = {
       'core/measure',
       'core/theory',
     ],
-    types: ['core/experiment', 'core/debug'],
+    types: ['core/driver', 'core/experiment', 'core/debug'],
+  },
+  'core/puzzle': {
+    zones: [
+      'core/base',
+      'core/text',
+      'core/model',
+      'core/trace',
+      'core/workload',
+      'core/check',
+      'core/simulator',
+      'core/experiment',
+      'core/lab',
+    ],
   },
   'core/diagram': {
     zones: [

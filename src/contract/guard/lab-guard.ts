@@ -22,6 +22,7 @@ import {
   wholeNumber,
 } from './field.ts'
 import { generatorGuard } from './generator-guard.ts'
+import { playsGuard, puzzleFields } from './puzzle-guard.ts'
 
 const textLengthMax = 20_000
 const name = text(100, 1)
@@ -265,6 +266,13 @@ const stepGuard = v.variant(
     observation,
     programming,
     record({
+      kind: v.literal('puzzle'),
+      id,
+      points,
+      experiment: labExperimentGuard,
+      ...puzzleFields(localised),
+    }),
+    record({
       kind: v.literal('explanation'),
       id,
       text: localised,
@@ -317,6 +325,7 @@ const progress = record({
   attempts: attemptsGuard,
   drafts: sourcesGuard,
   programs: sourcesGuard,
+  plays: playsGuard,
 })
 
 /** The stored progress of each lab, by its id. */

@@ -4,6 +4,7 @@ import { submissionKind } from '../submission-file.ts'
 import { experimentGuard } from './experiment-guard.ts'
 import { id, mapOf, problem, record, describeValue, text } from './field.ts'
 import { storedAnswersGuard, attemptsGuard, sourcesGuard } from './lab-guard.ts'
+import { playsGuard } from './puzzle-guard.ts'
 
 /** A live run is submitted as a whole file. */
 const fileLengthMax = 200_000_000
@@ -21,6 +22,7 @@ export const submissionGuard = record({
   answers: storedAnswersGuard,
   attempts: attemptsGuard,
   programs: sourcesGuard,
+  plays: playsGuard,
   runs: mapOf(
     record({
       id,

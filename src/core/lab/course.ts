@@ -13,3 +13,6 @@ export const course = [
   { subject: 'programming', labs: ['write-a-counter', 'write-abd', 'write-raft'] },
   { subject: 'examination', labs: ['find-the-planted-bug', 'design-a-store'] },
 ] as const satisfies readonly { readonly subject: string; readonly labs: readonly string[] }[]
+
+/** The puzzle that Home offers. It is the same for everybody. */
+export const homePuzzle = { lab: 'no-answer', step: 'pay-twice' } as const

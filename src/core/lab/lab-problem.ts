@@ -42,6 +42,7 @@ function stepProblem(step: LabStep, lab: Lab, notesOf: NotesOf): CatalogueText |
     case 'story':
     case 'free-text':
     case 'history':
+    case 'puzzle':
       return null
     case 'prediction':
     case 'question':
@@ -56,7 +57,9 @@ function stepProblem(step: LabStep, lab: Lab, notesOf: NotesOf): CatalogueText |
       return programmingProblem(step)
     case 'explanation':
       if (
-        lab.steps.some(({ id, kind }) => id === step.about && (kind === 'history' || kind === 'programming'))
+        lab.steps.some(
+          ({ id, kind }) => id === step.about && ['history', 'programming', 'puzzle'].includes(kind),
+        )
       )
         return placeholdersProblem('text', step.text, null, lab)
       if (experimentOf(lab, step.about) === null)

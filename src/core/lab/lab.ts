@@ -3,6 +3,7 @@ import type { GeneratorVersion } from '../model/generator.ts'
 import type { Language } from '../text/language.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { Requirements, SeedRange } from './program.ts'
+import type { PuzzleStep } from './puzzle.ts'
 import type { MeasureQuantity, NoteQuantity, Quantity } from './quantity.ts'
 
 /** Markdown. A language that the lab lacks holds the text of its first language. */
@@ -74,9 +75,10 @@ export type LabStep =
   | HistoryStep
   | FreeTextStep
   | ProgrammingStep
+  | PuzzleStep
   /**
    * A `{fact}` placeholder refers to the run of the experiment `about`, and `{step.fact}` to the run of another.
-   * `about` may also name a history or programming step.
+   * `about` may also name a history, programming or puzzle step.
    */
   | {
       readonly kind: 'explanation'

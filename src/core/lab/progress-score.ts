@@ -1,6 +1,7 @@
 /** The points that a student sees while taking a lab. */
 import { isClose, type AttemptsByStep, type GivenAnswer } from './answers.ts'
 import type { Lab } from './lab.ts'
+import type { StoredPlay } from './puzzle.ts'
 import { stepScore, type Score, type ScoredStep } from './score.ts'
 import { pendingSteps } from './spoilers.ts'
 
@@ -9,6 +10,7 @@ interface Progress {
   readonly answers: { readonly [step: string]: GivenAnswer }
   readonly runs: object
   readonly programs?: object
+  readonly plays?: { readonly [step: string]: StoredPlay }
   readonly attempts?: AttemptsByStep
 }
 
@@ -23,6 +25,10 @@ export function progressScore(lab: Pick<Lab, 'steps'>, step: ScoredStep, progres
   const score = (isRight: boolean): Score => stepScore(step, { isRight, passed, attempts })
   if (step.kind === 'experiment') return step.id in progress.runs ? score(passed) : null
   if (step.kind === 'programming') return step.id in (progress.programs ?? {}) ? score(passed) : null
+  if (step.kind === 'puzzle') {
+    const { best, points = 0 } = progress.plays?.[step.id] ?? {}
+    return best === undefined ? null : { ...score(false), points }
+  }
   if (answer === undefined) return null
   if (step.kind === 'free-text') return score(false)
   if (step.kind === 'question') return score(answer.first === step.correct)

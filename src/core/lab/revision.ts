@@ -67,6 +67,12 @@ function criteriaOf(step: LabStep): unknown[] {
         step.history.text,
         { check: step.check, level: step.level, initial: step.initial, correct: step.correct },
       ]
+    case 'puzzle': {
+      const { title: _title, text: _text, hints: _hints, why: _why, points: _points, ...rules } = step
+      const goal = step.goal.map((condition) => ({ ...condition, label: null }))
+      const correct = step.correct === undefined ? null : { ...step.correct, question: null }
+      return [{ ...rules, experiment: { ...step.experiment, name: '', notes: '' }, goal, correct }]
+    }
     case 'experiment': {
       const checks = step.checks.map((check) => ({ ...check, help: null }))
       const experiment = { ...step.experiment, name: '', notes: '' }

@@ -21,6 +21,7 @@ const defaultPoints: { readonly [kind in ScoredStep['kind']]: number } = {
   experiment: 3,
   'free-text': 3,
   observation: 4,
+  puzzle: 4,
   programming: 5,
 }
 

@@ -24,7 +24,7 @@ export function lastReadableStep(
 }
 
 /**
- * The numbers of the steps before `index` that still need an answer, a run or a test. A run or a test need not pass, so
+ * The numbers of the steps before `index` that still need an answer, a run or a test. A run, a test or a play need not pass, so
  * that a learner who is stuck can read the explanation. Nor need an observation, once it can earn no more points.
  */
 export function pendingSteps(
@@ -34,17 +34,20 @@ export function pendingSteps(
     passed,
     runs,
     programs = {},
+    plays = {},
     attempts = {},
   }: {
     readonly passed: readonly string[]
     readonly runs: object
     readonly programs?: object
+    readonly plays?: object
     readonly attempts?: AttemptsByStep
   },
 ): number[] {
   return steps.slice(0, index).flatMap((step, position) => {
     const { kind, id } = step
     if (step.kind === 'observation' && (attempts[id]?.count ?? 0) >= gradedAttemptsMax) return []
+    if (id in plays) return []
     const isDone =
       kind === 'story' || kind === 'explanation' || passed.includes(id) || id in runs || id in programs
     return isDone ? [] : [position + 1]

@@ -3,6 +3,7 @@ import type { Experiment } from '../experiment/experiment.ts'
 import type { CatalogueText } from '../text/catalogue-text.ts'
 import type { AttemptsByStep, GivenAnswer, LabAnswer } from './answers.ts'
 import type { LabCheckItem, LabStep } from './lab.ts'
+import type { StoredPlay } from './puzzle.ts'
 import type { Score } from './score.ts'
 import type { Uploader } from './uploader.ts'
 
@@ -20,6 +21,7 @@ export interface Submission {
   readonly runs: { readonly [step: string]: SubmittedRun }
   /** The source for each programming step. */
   readonly programs?: { readonly [step: string]: string }
+  readonly plays?: { readonly [step: string]: StoredPlay }
 }
 
 /** A simulated run is submitted as its experiment, which the grader replays. */

@@ -3,7 +3,8 @@ import { joinPath } from '#platform/files.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
 import type { Lab } from '../../core/lab/lab.ts'
-import { problemAt, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { playProblem } from '../../core/puzzle/puzzle-problem.ts'
+import { prefixed, problemAt, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
 import { readTextFile } from '../user-json.ts'
 import { historyProblem } from './lab-history.ts'
@@ -22,6 +23,9 @@ export interface LabFileCheck {
   readonly warnings: readonly CatalogueText[]
 }
 
+/** The number of students whose versions of a puzzle are played. */
+const puzzleStudents = 50
+
 /** Throws a `UserError` if the file cannot be read as a lab. */
 export async function checkLabFile(
   path: string,
@@ -36,6 +40,11 @@ export async function checkLabFile(
     for (const [index, step] of lab.steps.entries()) {
       const problem = step.kind === 'history' ? await historyProblem(step, `steps[${index}]`) : null
       if (problem !== null) problems.push(problem)
+    }
+    for (const [index, step] of lab.steps.entries()) {
+      const problem =
+        step.kind === 'puzzle' ? playProblem(lab.id, step, counts?.solution ?? puzzleStudents) : null
+      if (problem !== null) problems.push(prefixed(`steps[${index}].`, problem))
     }
     for (const step of lab.steps) if (step.kind === 'experiment') await loadCode(step.experiment)
     const experiments = verifyExperiments(lab, solutions, counts)

@@ -51,6 +51,8 @@ function fillStep(step: LabStep, factsByStep: { readonly [step: string]: Facts }
       const measured = factsByStep[stepId!]?.[fact]
       return typeof measured === 'number' ? { ...step, measured } : step
     }
+    case 'puzzle':
+      return { ...step, solution: [] }
     default:
       return step
   }

@@ -24,6 +24,7 @@ import { migrateLab } from './lab-migration.ts'
 import { LabError } from './lab-error.ts'
 import { completeTexts, hashedContent, type Completed } from './lab-texts.ts'
 import { programmingStep, readSourceFile } from './program-file.ts'
+import { puzzleProblems } from './puzzle-file.ts'
 
 /** The resources that a lab may refer to. `folder` holds its own files; null if it was opened as a single file. */
 export interface LabSources {
@@ -112,6 +113,16 @@ function completeStep(step: FileStep, path: string, file: CompleteFile, sources:
       const { sample: _sample, file: _file, ...fields } = step
       return { ...fields, ...resolveHistory(path, step, sources) }
     }
+    case 'puzzle': {
+      const name = `${file.title.en}: ${step.id}`
+      const puzzle = {
+        ...step,
+        experiment: resolveExperiment(`${path}.experiment`, step.experiment, name, sources),
+      }
+      const problems = puzzleProblems(puzzle)
+      if (problems.length > 0) throw new LabError(problems.map((problem) => prefixed(`${path}.`, problem)))
+      return puzzle
+    }
     case 'programming':
       return programmingStep(step, path, sources.folder)
     default:
@@ -187,7 +198,8 @@ function finalExperimentOf(
     return resolveExperiment('yourWay', { driver: 'live', ...yourWay }, name, sources)
   const last = steps.findLast((step) => step.kind === 'experiment')
   if (last === undefined) {
-    if (steps.some(({ kind }) => kind === 'history' || kind === 'programming')) return null
+    if (steps.some(({ kind }) => kind === 'history' || kind === 'programming' || kind === 'puzzle'))
+      return null
     throw new UserError(problemAt('steps', textFor('labFile.noPracticalStep')))
   }
   try {

@@ -153,6 +153,7 @@ function checkStep(
 ): readonly LabCheckItem[] | null {
   if (step.kind === 'experiment') return checkRun(withAnyStudent(step), folder)
   if (step.kind === 'programming') return [{ passed: false, sentence: textFor('labProgram.needsSubmission') }]
+  if (step.kind === 'puzzle') return [{ passed: false, sentence: textFor('puzzle.needsSubmission') }]
   if (step.kind !== 'question') return null
   const answer = answers?.[step.id]
   if (answer === undefined)

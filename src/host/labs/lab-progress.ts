@@ -15,6 +15,7 @@ import {
 } from '../../core/lab/answers.ts'
 import type { Lab, ObservationStep, ProgrammingStep } from '../../core/lab/lab.ts'
 import { numbersOf } from '../../core/lab/observation.ts'
+import type { StoredPlay } from '../../core/lab/puzzle.ts'
 import { currentLabId, firstRelease, secondRelease } from '../../core/lab/revision.ts'
 import { VersionedFile, type StoredFormat } from '../versioned-file.ts'
 
@@ -52,8 +53,8 @@ export class LabProgressStore {
 
   /** The revision that the learner's work was done for; null if there is no work. */
   revisionOf(lab: string): string | null {
-    const { answers, runs, programs } = this.of(lab)
-    return Object.keys({ ...answers, ...runs, ...programs }).length === 0
+    const { answers, runs, programs, plays } = this.of(lab)
+    return Object.keys({ ...answers, ...runs, ...programs, ...plays }).length === 0
       ? null
       : (this.#progress.revisions[lab] ?? null)
   }
@@ -155,15 +156,28 @@ export class LabProgressStore {
     })
   }
 
+  onPlayed(lab: Lab, stepId: string, play: StoredPlay, passed: boolean): LabProgress {
+    const before = this.of(lab.id)
+    return this.#set(lab, {
+      ...before,
+      plays: { ...before.plays, [stepId]: play },
+      passed: passed ? withStep(before.passed, stepId) : before.passed.filter((step) => step !== stepId),
+    })
+  }
+
   /** Clears the progress, except for the code, the attempts and the first answers whose result the learner has seen. */
   reset(lab: Lab): LabProgress {
     const before = this.of(lab.id)
     const { answers, runs } = before
     const { firstAnswers } = this.#progress
     const finalAnswers = { ...finalFirstAnswers(lab, answers, (id) => id in runs), ...firstAnswers?.[lab.id] }
-    return this.#set(lab, withDraftsOf(withAttemptsOf(emptyProgress, before), before), {
-      firstAnswers: { ...firstAnswers, [lab.id]: finalAnswers },
-    })
+    return this.#set(
+      lab,
+      withPredictionsOf(withDraftsOf(withAttemptsOf(emptyProgress, before), before), before),
+      {
+        firstAnswers: { ...firstAnswers, [lab.id]: finalAnswers },
+      },
+    )
   }
 
   /** Restores each lab of the backup that has not been started locally, or that has more passed steps in the backup. */
@@ -175,7 +189,10 @@ export class LabProgressStore {
       if (this.revisionOf(id) !== null && this.of(id).passed.length >= progress.passed.length) continue
       const revision = backup.revisions[id]
       if (revision !== undefined) revisions[id] = revision
-      labs[id] = withDraftsOf(withAttemptsOf(progress, this.of(id)), this.of(id))
+      labs[id] = withPredictionsOf(
+        withDraftsOf(withAttemptsOf(progress, this.of(id)), this.of(id)),
+        this.of(id),
+      )
       restored.push(id)
     }
     const firstAnswers = { ...backup.firstAnswers, ...this.#progress.firstAnswers }
@@ -222,6 +239,16 @@ function withAttemptsOf(progress: LabProgress, other: LabProgress): LabProgress 
   return higher.length === 0
     ? progress
     : { ...progress, attempts: { ...ownAttempts, ...Object.fromEntries(higher) } }
+}
+
+/** Returns `progress` with the puzzles' predictions of the second argument, which are final. */
+function withPredictionsOf(progress: LabProgress, { plays = {} }: LabProgress): LabProgress {
+  const kept = Object.entries(plays).flatMap(([step, { prediction }]): [string, StoredPlay][] =>
+    prediction === undefined ? [] : [[step, { moves: [], ...progress.plays?.[step], prediction }]],
+  )
+  return kept.length === 0
+    ? progress
+    : { ...progress, plays: { ...progress.plays, ...Object.fromEntries(kept) } }
 }
 
 /** Returns `progress` with its missing drafts filled in from the second argument. */

@@ -15,7 +15,17 @@ const textKeys = [
   ...['title', 'subtitle', 'systemModel', 'belief', 'summary', 'keep', 'term', 'definition'],
   ...['text', 'question', 'label', 'unit', 'hint', 'why', 'help'],
 ]
-const otherKeys = ['experiment', 'yourWay', 'facts', 'where', 'solution', 'wrongAttempts']
+const otherKeys = [
+  'experiment',
+  'yourWay',
+  'facts',
+  'where',
+  'solution',
+  'wrongAttempts',
+  'requests',
+  'config',
+  'value',
+]
 
 type PartialText = { readonly [L in Language]?: string }
 
@@ -25,7 +35,9 @@ export type Completed<T> = T extends PartialText
     ? LocalizedText
     : CompletedMembers<T>
   : CompletedMembers<T>
-type CompletedMembers<T> = T extends object ? { [K in keyof T]: Completed<T[K]> } : T
+type CompletedMembers<T> = T extends object
+  ? { [K in keyof T]: K extends 'requests' | 'where' | 'value' ? T[K] : Completed<T[K]> }
+  : T
 
 /**
  * A lab's languages are those of its title, and each of its texts must have exactly these. A missing app language
@@ -50,6 +62,13 @@ function completeValue(value: unknown, path: string, context: CompletionContext)
   const members = Object.entries(value).map(([key, member]: [string, unknown]) => {
     const memberPath = path === '' ? key : `${path}.${key}`
     if (otherKeys.includes(key)) return [key, member]
+    if (key === 'hints')
+      return [
+        key,
+        (member as PartialText[]).map((hint, index) =>
+          completeText(hint, `${memberPath}[${index}]`, context),
+        ),
+      ]
     if (textKeys.includes(key)) return [key, completeText(member as PartialText, memberPath, context)]
     return [key, completeValue(member, memberPath, context)]
   })
@@ -107,6 +126,11 @@ function findHtmlTag(markdown: string): string | null {
 
 /** Every text of a lab in each of its languages, with its path in the file. */
 export function textsOf(lab: Lab): { readonly path: string; readonly text: string }[] {
+  const translations = (text: unknown, path: string): ReturnType<typeof textsOf> =>
+    lab.languages.map((language) => ({
+      path: `${path}.${language}`,
+      text: (text as LocalizedText)[language],
+    }))
   const collect = (value: unknown, path: string): ReturnType<typeof textsOf> => {
     if (Array.isArray(value))
       return value.flatMap((item: unknown, index) => collect(item, `${path}[${index}]`))
@@ -114,11 +138,9 @@ export function textsOf(lab: Lab): { readonly path: string; readonly text: strin
     return Object.entries(value).flatMap(([key, member]: [string, unknown]) => {
       const memberPath = path === '' ? key : `${path}.${key}`
       if (member === null || [...otherKeys, 'history', 'images'].includes(key)) return []
-      if (!textKeys.includes(key)) return collect(member, memberPath)
-      return lab.languages.map((language) => ({
-        path: `${memberPath}.${language}`,
-        text: (member as LocalizedText)[language],
-      }))
+      if (key === 'hints')
+        return (member as unknown[]).flatMap((hint, index) => translations(hint, `${memberPath}[${index}]`))
+      return textKeys.includes(key) ? translations(member, memberPath) : collect(member, memberPath)
     })
   }
   return collect(lab, '')

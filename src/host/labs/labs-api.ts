@@ -27,6 +27,7 @@ import { archiveTeacherLab, earlierRevisions, isGradedAsCurrent } from './lab-re
 import { findLab, isShipped, installLab, stepOf } from './labs.ts'
 import { programsApi, type ProgramsApi } from './programs-api.ts'
 import { exportProgress, importProgress } from './progress-backup.ts'
+import { puzzlesApi, type PuzzlesApi } from './puzzles-api.ts'
 import { TeacherPointsStore } from './teacher-points-store.ts'
 
 type LabsApi = ApiSection<'labs'>
@@ -45,6 +46,11 @@ export function labsApi(
   return {
     ...studentApi(registry, progress, library),
     ...programsApi((id) => registry.find(id), progress, code),
+    ...puzzlesApi(
+      (id) => registry.find(id),
+      () => registry.current,
+      progress,
+    ),
     ...teacherApi(path, registry, progress, library),
   }
 }
@@ -82,6 +88,10 @@ class LabRegistry {
       const started = findRevision(this.revisions, lab.id, revision)
       return started === undefined || isGradedAsCurrent(started, lab) ? lab : started
     })
+  }
+
+  get current(): readonly Lab[] {
+    return this.#current
   }
 
   /** The current labs, followed by their earlier revisions. */
@@ -129,7 +139,7 @@ function studentApi(
   registry: LabRegistry,
   progress: LabProgressStore,
   library: LibraryThread,
-): Omit<LabsApi, TeacherChannel | keyof ProgramsApi> {
+): Omit<LabsApi, TeacherChannel | keyof ProgramsApi | keyof PuzzlesApi> {
   const histories = new CheckedHistories()
   const runFacts = new RunFacts(library)
   const revealedLabs = (): string[] =>

@@ -26,6 +26,9 @@ import { seedsProblem, type SeedRange } from '../../core/lab/program.ts'
 import { findRevision, firstRelease } from '../../core/lab/revision.ts'
 import { isScored, pointsOf, stepScore, totalScore } from '../../core/lab/score.ts'
 import type { GradedStep, Submission, SubmissionGrade, SubmittedRun } from '../../core/lab/submission.ts'
+import type { PuzzleStep } from '../../core/lab/puzzle.ts'
+import { puzzleResult } from '../../core/puzzle/puzzle-result.ts'
+import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { recordedExperiment } from '../recording/recording-guard.ts'
 import { parseJson, TruncatedJson } from '../user-json.ts'
@@ -81,7 +84,8 @@ export async function gradeSubmission(
     const work = { lab, submission, replays }
     const steps: GradedStep[] = []
     for (const step of lab.steps.filter(isScored))
-      if (step.kind === 'programming')
+      if (step.kind === 'puzzle') steps.push(gradePuzzle(step, work))
+      else if (step.kind === 'programming')
         steps.push(await gradeProgram({ ...step, seeds: seeds ?? step.seeds }, work, signal))
       else
         steps.push(await (step.kind === 'experiment' ? gradeExperiment(step, work) : gradeAnswer(step, work)))
@@ -215,6 +219,22 @@ async function replayOf(
 
 async function gradeExperiment(step: ExperimentStep, work: StudentWork): Promise<GradedStep> {
   return checkedStep(step, await checkRun(step, work), work)
+}
+
+function gradePuzzle(step: PuzzleStep, { lab, submission }: StudentWork): GradedStep {
+  const play = submission.plays?.[step.id] ?? { moves: [] }
+  const { passed, score, replay, problem } = puzzleResult(studentPuzzle(step), play)
+  return {
+    step: step.id,
+    kind: step.kind,
+    passed,
+    ...score,
+    answer: null,
+    wasRight: replay === null || replay.differsAt === null ? null : replay.predicted === replay.differsAt,
+    attempts: null,
+    run: null,
+    items: problem === null ? [] : [failedItem(problemAt(stepName(lab, step.id), problem))],
+  }
 }
 
 async function gradeProgram(

@@ -4,6 +4,8 @@ import { UserError } from '../../contract/user-error.ts'
 import { submissionExtension, submissionKind } from '../../contract/submission-file.ts'
 import type { SubmittedRun, Submission } from '../../core/lab/submission.ts'
 import type { Lab } from '../../core/lab/lab.ts'
+import { winProblem } from '../../core/puzzle/puzzle-result.ts'
+import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import type { LibraryThread } from '../run-store/library-thread.ts'
 import { safeFileName } from '../run-store/safe-file-name.ts'
@@ -15,7 +17,7 @@ export async function submissionFile(
   { student, studentId }: { readonly student: string; readonly studentId: string },
   { call }: LibraryThread,
 ): Promise<FileContent> {
-  const { answers, attempts, runs } = progress
+  const { answers, attempts, runs, plays } = progress
   const programs = submittedPrograms(lab, progress)
   const submitted: { [step: string]: SubmittedRun } = {}
   for (const step of lab.steps) {
@@ -35,7 +37,12 @@ export async function submissionFile(
     )
       throw new UserError(textFor('lab.runOfOtherName', { number: lab.steps.indexOf(step) + 1, student }))
   }
-  if (Object.keys({ ...answers, ...submitted, ...programs }).length === 0)
+  for (const [index, step] of lab.steps.entries()) {
+    const best = plays?.[step.id]?.best
+    if (step.kind === 'puzzle' && best !== undefined && winProblem(studentPuzzle(step), best) !== null)
+      throw new UserError(textFor('puzzle.wonUnderOtherName', { number: index + 1, student }))
+  }
+  if (Object.keys({ ...answers, ...submitted, ...programs, ...plays }).length === 0)
     throw new UserError(problemAt(lab.id, textFor('lab.nothingToSubmit')))
   const content: Submission = {
     kind: submissionKind,
@@ -48,6 +55,7 @@ export async function submissionFile(
     ...(attempts === undefined ? {} : { attempts }),
     runs: submitted,
     ...(Object.keys(programs).length === 0 ? {} : { programs }),
+    ...(plays === undefined ? {} : { plays }),
   }
   return {
     name: `${lab.id}-${safeFileName(`${student} ${studentId}`.trim(), 'student')}${submissionExtension}`,

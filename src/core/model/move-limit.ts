@@ -1,0 +1,2 @@
+/** The longest play of a puzzle. */
+export const movesMax = 200

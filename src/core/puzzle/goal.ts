@@ -1,0 +1,62 @@
+/** Decides a puzzle's goal after the last move. The end of a run would release the held messages, so it is not awaited. */
+import { jsonDifference } from '../base/json-difference.ts'
+import { unreachable } from '../base/unreachable.ts'
+import { checkTrace } from '../check/run/check-trace.ts'
+import { checkSetup } from '../experiment/run-setup.ts'
+import type { GoalCondition } from '../lab/puzzle.ts'
+import type { CatalogueText } from '../text/catalogue-text.ts'
+import { movesOf, playMoves, type Play } from './play.ts'
+
+export function isWon(play: Play): boolean {
+  return play.rules.goal.every((condition) => holds(condition, play))
+}
+
+export function holds(condition: GoalCondition, play: Play): boolean {
+  switch (condition.kind) {
+    case 'violated':
+      return findingOf(condition.check, play) !== null
+    case 'completed':
+      return (
+        play.trace.filter((event) => event.kind === 'completed' && event.outcome === condition.outcome)
+          .length >= condition.min
+      )
+    case 'noted': {
+      const { note, where = {}, min, max = Infinity } = condition
+      const { length } = play.trace.filter(
+        (event) => event.kind === 'noted' && event.note.kind === note && hasFields(event.note, where),
+      )
+      return length >= min && length <= max
+    }
+    case 'stored': {
+      const { view = null } = play.position.nodes.find(({ node }) => node === condition.node) ?? {}
+      return view !== null && hasFields(view.store, { [condition.key]: condition.value })
+    }
+    case 'quiet':
+      return play.position.messages.length === 0
+    case 'blocked': {
+      const copy = playMoves(play.rules, movesOf(play))
+      copy.letRun()
+      return copy.position.nodes.some(({ up, view }) => up && view?.shape === 'blocked')
+    }
+    default:
+      return unreachable(condition)
+  }
+}
+
+/** The finding of the first check that the goal names and the play violates. */
+export function violationOf(play: Play): CatalogueText | null {
+  const findings = play.rules.goal.map((condition) =>
+    condition.kind === 'violated' ? findingOf(condition.check, play) : null,
+  )
+  return findings.find((finding) => finding !== null) ?? null
+}
+
+function findingOf(check: string, { rules, trace }: Play): CatalogueText | null {
+  const [verdict] = checkTrace({ ...checkSetup(rules.experiment), checks: [check] }, trace)
+  return verdict?.answer === 'illegal' ? verdict.sentence : null
+}
+
+function hasFields(value: object, fields: object): boolean {
+  const members = new Map<string, unknown>(Object.entries(value))
+  return Object.entries(fields).every(([name, field]) => jsonDifference(members.get(name), field) === null)
+}

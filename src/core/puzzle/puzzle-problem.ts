@@ -1,0 +1,49 @@
+/** Verifies a teacher's puzzle by playing it. */
+import { studentSeed } from '../lab/for-student.ts'
+import { differsByStudent, type PuzzleStep } from '../lab/puzzle.ts'
+import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import { correctReplay, correctRules } from './correct-replay.ts'
+import { holds, isWon } from './goal.ts'
+import { Play, playMoves } from './play.ts'
+import { studentPuzzle, winAmong } from './student-puzzle.ts'
+
+/** The first problem, after its path in the step: of the puzzle as written, or else of one of so many students' puzzles. */
+export function playProblem(lab: string, step: PuzzleStep, studentCount: number): CatalogueText | null {
+  const problem = solutionProblem(studentPuzzle(step))
+  if (problem !== null || !differsByStudent(step)) return problem
+  for (let index = 1; index <= studentCount; index++) {
+    const puzzle = studentPuzzle({ ...step, seed: studentSeed(lab, `student ${index}`) })
+    const own = solutionProblem(puzzle)
+    if (own !== null) return problemAt('roles', textFor('puzzle.failsForStudent', { problem: own }))
+  }
+  return null
+}
+
+function solutionProblem(puzzle: PuzzleStep): CatalogueText | null {
+  const { opening, solution, correct } = puzzle
+  const start = new Play(puzzle)
+  if (start.openingProblem !== null) {
+    const index = start.openingProblem
+    const before = new Play({ ...puzzle, opening: opening.slice(0, index) })
+    return problemAt(`opening[${index}]`, notPossible(opening[index]!, before))
+  }
+  if (isWon(start)) return problemAt('goal', textFor('puzzle.wonWithoutMove'))
+  const play = playMoves(puzzle, solution)
+  const { length } = play.moves
+  if (length < solution.length) return problemAt(`solution[${length}]`, notPossible(solution[length]!, play))
+  const unmet = puzzle.goal.findIndex((condition) => !holds(condition, play))
+  if (unmet !== -1) return problemAt('solution', textFor('puzzle.goalNotMet', { index: unmet }))
+  const count = winAmong(puzzle, solution)!.length
+  if (count < length) return problemAt(`solution[${count}]`, textFor('puzzle.alreadyWon'))
+  if (correct === undefined) return null
+  if (winAmong({ ...puzzle, ...correctRules(puzzle, correct) }, solution) !== null)
+    return problemAt('correct', textFor('puzzle.winsOnCorrect'))
+  return correctReplay(puzzle, correct, solution).differsAt === null
+    ? problemAt('correct.differsIn', textFor('puzzle.noDifference'))
+    : null
+}
+
+function notPossible(move: string, play: Play): CatalogueText {
+  const moves = play.legalMoves().map(({ text }) => text)
+  return textFor('puzzle.notPossible', { move, moves: moves.join('; ') || textFor('validation.none') })
+}

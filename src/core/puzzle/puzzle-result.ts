@@ -1,0 +1,100 @@
+/** Grades a student's stored play by replaying it, for the board and for the teacher alike. */
+import {
+  movesMax,
+  spareMoves,
+  type PuzzleReplay,
+  type PuzzleStep,
+  type PuzzleView,
+  type StoredPlay,
+} from '../lab/puzzle.ts'
+import { pointsOf, roundedPoints, type Score } from '../lab/score.ts'
+import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import { correctReplay } from './correct-replay.ts'
+import { holds, isWon, violationOf } from './goal.ts'
+import { playMoves, type Play } from './play.ts'
+
+export interface PuzzleResult {
+  /** Won, and predicted if the puzzle asks for that. */
+  readonly passed: boolean
+  readonly score: Score
+  /** The length of the student's shortest win. */
+  readonly ownBest: number | null
+  readonly replay: PuzzleReplay | null
+  /** The reason why the step is not passed. */
+  readonly problem: CatalogueText | null
+}
+
+/** `puzzle` is the student's own. Half of the points are for a win, and the rest for a short one and the prediction. */
+export function puzzleResult(
+  puzzle: PuzzleStep,
+  { moves, best = moves, prediction }: StoredPlay,
+): PuzzleResult {
+  const pointsMax = pointsOf(puzzle)
+  const score = (share: number): Score => ({
+    points: roundedPoints(share * pointsMax),
+    pointsMax,
+    pointsPending: 0,
+  })
+  const lost = winProblem(puzzle, best)
+  if (lost !== null) return { passed: false, score: score(0), ownBest: null, replay: null, problem: lost }
+  const ownBest = best.length
+  const short = Number(ownBest <= puzzle.solution.length + spareMoves)
+  if (puzzle.correct === undefined)
+    return { passed: true, score: score((1 + short) / 2), ownBest, replay: null, problem: null }
+  const problem =
+    prediction === undefined ? textFor('puzzle.notPredicted') : predictionProblem(puzzle, prediction)
+  if (prediction === undefined || problem !== null)
+    return { passed: false, score: score((2 + short) / 4), ownBest, replay: null, problem }
+  const replay = { ...correctReplay(puzzle, puzzle.correct, prediction.moves), predicted: prediction.move }
+  // If these moves show no difference, the question has no wrong answer.
+  const right = Number((replay.differsAt ?? prediction.move) === prediction.move)
+  return { passed: true, score: score((2 + short + right) / 4), ownBest, replay, problem: null }
+}
+
+export function puzzleView(puzzle: PuzzleStep, stored: StoredPlay): PuzzleView {
+  const play = playMoves(puzzle, stored.moves)
+  const goal = puzzle.goal.map((condition) => holds(condition, play))
+  const { score, ownBest, replay } = puzzleResult(puzzle, stored)
+  const { opening, moves, position, budgetLeft } = play
+  const won = goal.every(Boolean)
+  return {
+    step: { ...puzzle, solution: [] },
+    opening,
+    moves,
+    position,
+    legalMoves: won || moves.length >= movesMax ? [] : play.legalMoves(),
+    budgetLeft,
+    goal,
+    isWon: won,
+    violation: violationOf(play),
+    bestKnown: puzzle.solution.length,
+    ownBest,
+    replay,
+    score: ownBest === null ? null : score,
+    problem: impossibleMove(play, stored.moves),
+  }
+}
+
+/** Null if all moves are possible and win. */
+export function winProblem(puzzle: PuzzleStep, moves: readonly string[]): CatalogueText | null {
+  const play = playMoves(puzzle, moves)
+  return (
+    impossibleMove(play, moves) ?? (isWon(play) ? null : textFor('puzzle.notWon', { count: moves.length }))
+  )
+}
+
+export function predictionProblem(
+  puzzle: PuzzleStep,
+  { moves, move }: NonNullable<StoredPlay['prediction']>,
+): CatalogueText | null {
+  const problem =
+    winProblem(puzzle, moves) ??
+    (move > moves.length ? textFor('puzzle.noSuchMove', { move, count: moves.length }) : null)
+  return problem === null ? null : problemAt(textFor('puzzle.prediction'), problem)
+}
+
+/** Names the move at which `playMoves` stopped; null if it made them all. */
+export function impossibleMove(play: Play, moves: readonly string[]): CatalogueText | null {
+  const move = moves[play.moves.length]
+  return move === undefined ? null : textFor('puzzle.impossibleMove', { number: play.moves.length + 1, move })
+}

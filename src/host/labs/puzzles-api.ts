@@ -1,0 +1,81 @@
+/** The channels with which a student plays a puzzle. */
+import type { AppApi } from '../../contract/channels.ts'
+import { UserError } from '../../contract/user-error.ts'
+import { homePuzzle } from '../../core/lab/course.ts'
+import type { Lab } from '../../core/lab/lab.ts'
+import type { PuzzleStep, PuzzleView, StoredPlay } from '../../core/lab/puzzle.ts'
+import { playMoves } from '../../core/puzzle/play.ts'
+import { predictionProblem, puzzleResult, puzzleView } from '../../core/puzzle/puzzle-result.ts'
+import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
+import { textFor } from '../../core/text/catalogue-text.ts'
+import type { LabProgressStore } from './lab-progress.ts'
+import { findLab, stepOf } from './labs.ts'
+
+export type PuzzlesApi = Pick<
+  AppApi,
+  'labs.puzzle' | 'labs.play' | 'labs.predict' | 'labs.playExperiment' | 'labs.tryPuzzle'
+>
+
+/** `find` returns a lab for the current student, and `current` the latest revisions. */
+export function puzzlesApi(
+  find: (id: string) => Lab,
+  current: () => readonly Lab[],
+  progress: LabProgressStore,
+): PuzzlesApi {
+  // Drawing a student's opening takes many replays.
+  const puzzles = new Map<string, PuzzleStep>()
+  const open = (id: string, stepId: string) => {
+    const lab = find(id)
+    const step = stepOf(lab, stepId, ['puzzle'])
+    const key = `${lab.hash} ${stepId} ${step.seed}`
+    const puzzle = puzzles.get(key) ?? studentPuzzle(step)
+    puzzles.set(key, puzzle)
+    const save = (play: StoredPlay): PuzzleView => {
+      const { passed, score } = puzzleResult(puzzle, play)
+      progress.onPlayed(lab, stepId, { ...play, points: score.points }, passed)
+      return puzzleView(puzzle, play)
+    }
+    return { puzzle, stored: progress.of(lab.id).plays?.[stepId] ?? { moves: [] }, save }
+  }
+  return {
+    'labs.puzzle': async (id, stepId) => {
+      const { puzzle, stored } = open(id, stepId)
+      return puzzleView(puzzle, stored)
+    },
+    'labs.play': async (id, stepId, moves) => {
+      const { puzzle, stored, save } = open(id, stepId)
+      return save(withMoves(puzzle, stored, moves))
+    },
+    'labs.predict': async (id, stepId, move) => {
+      const { puzzle, stored, save } = open(id, stepId)
+      return save(withPrediction(puzzle, stored, move))
+    },
+    'labs.playExperiment': async (id, stepId) => {
+      const { puzzle, stored } = open(id, stepId)
+      return playMoves(puzzle, stored.moves).experiment
+    },
+    'labs.tryPuzzle': async (moves, predicted) => {
+      const puzzle = studentPuzzle(stepOf(findLab(current(), homePuzzle.lab), homePuzzle.step, ['puzzle']))
+      const play = withMoves(puzzle, { moves: [] }, moves)
+      return puzzleView(puzzle, predicted === null ? play : withPrediction(puzzle, play, predicted))
+    },
+  }
+}
+
+/** Keeps the shortest win. A win under another name is replaced by the first one of this puzzle. */
+function withMoves(puzzle: PuzzleStep, stored: StoredPlay, moves: readonly string[]): StoredPlay {
+  const { problem, isWon } = puzzleView(puzzle, { moves })
+  if (problem !== null) throw new UserError(problem)
+  const isBest = isWon && moves.length < (puzzleResult(puzzle, stored).ownBest ?? Infinity)
+  return { ...stored, moves, ...(isBest && { best: moves }) }
+}
+
+/** The first prediction is final, because the replay reveals the answer. */
+function withPrediction(puzzle: PuzzleStep, stored: StoredPlay, move: number): StoredPlay {
+  if (puzzle.correct === undefined) throw new UserError(textFor('puzzle.asksNoPrediction'))
+  if (stored.prediction !== undefined && predictionProblem(puzzle, stored.prediction) === null) return stored
+  const prediction = { moves: stored.moves, move }
+  const problem = predictionProblem(puzzle, prediction)
+  if (problem !== null) throw new UserError(problem)
+  return { ...stored, prediction }
+}
