@@ -19,6 +19,10 @@ export function puzzlesBench(emit: (figure: Figure) => void): void {
       detail: `${odds.versions} versions`,
     })
     percent('random play', odds.random, `${(100 * odds.randomWithoutDrops).toFixed(1)} % if it never drops`)
-    percent('a classmate’s moves', odds.copied, `${(100 * odds.copiedWithSkips).toFixed(1)} % if impossible moves are skipped`)
+    percent(
+      'a classmate’s moves',
+      odds.copied,
+      `${(100 * odds.copiedWithSkips).toFixed(1)} % if impossible moves are skipped`,
+    )
   }
 }

@@ -23,8 +23,14 @@ export function puzzleOdds(lab: string, step: PuzzleStep, students: number, play
   const share = (results: readonly boolean[]): number => results.filter(Boolean).length / results.length
   const random = prng(1, step.id)
   const luck = (drops: boolean): number =>
-    share(puzzles.flatMap((puzzle) => Array.from({ length: playsPerStudent }, () => winsByLuck(puzzle, random, drops))))
-  const pairs = puzzles.flatMap((own) => puzzles.filter((other) => other !== own).map(({ solution }) => ({ own, solution })))
+    share(
+      puzzles.flatMap((puzzle) =>
+        Array.from({ length: playsPerStudent }, () => winsByLuck(puzzle, random, drops)),
+      ),
+    )
+  const pairs = puzzles.flatMap((own) =>
+    puzzles.filter((other) => other !== own).map(({ solution }) => ({ own, solution })),
+  )
   // The same pair of versions recurs often.
   const known = new Map<string, number>()
   const wins = pairs.map(({ own, solution }) => {
