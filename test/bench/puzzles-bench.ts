@@ -4,7 +4,7 @@ import type { Figure } from './figure.ts'
 const students = 50
 const playsPerStudent = 4
 
-/** For each built-in puzzle: who can win it, and how often luck or a classmate's moves win it in few enough moves. */
+/** For each built-in puzzle: who can win it, and how often random play or a classmate's moves win it in few enough moves. */
 export function puzzlesBench(emit: (figure: Figure) => void): void {
   for (const { lab, step } of builtInPuzzles()) {
     const odds = puzzleOdds(lab, step, students, playsPerStudent)

@@ -1,4 +1,4 @@
-/** A puzzle: time stands still, and the student decides what the network, the timers and the machines do next. */
+/** A puzzle: time is paused, and the student decides what the network, the timers and the machines do next. */
 import type { Json } from '../base/json.ts'
 import type { NodeStatusView } from '../driver/node-status.ts'
 import type { Experiment } from '../experiment/experiment.ts'

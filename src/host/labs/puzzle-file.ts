@@ -1,5 +1,6 @@
 /** Checks the names that a puzzle uses whenever its lab is loaded. `labs check-file` also plays it. */
 import { checkNames } from '../../core/check/run/check-names.ts'
+import { driverCapabilities } from '../../core/experiment/experiment.ts'
 import { checkSetup, runSetup } from '../../core/experiment/run-setup.ts'
 import { configProblem } from '../../core/experiment/validation/config-problem.ts'
 import { interventionProblem } from '../../core/experiment/validation/intervention-problem.ts'
@@ -11,7 +12,7 @@ import { prefixed, problemAt, textFor, type CatalogueText } from '../../core/tex
 /** Each problem begins with its path in the step. */
 export function puzzleProblems(step: PuzzleStep): CatalogueText[] {
   const { experiment, correct } = step
-  if (experiment.driver !== 'simulated' || experiment.code !== undefined)
+  if (!driverCapabilities[experiment.driver].isDeterministic || experiment.code !== undefined)
     return [problemAt('experiment', textFor('puzzle.needsBuiltIn'))]
   const { protocol, faults, deeds = [] } = runSetup(experiment)
   if (faults.length + deeds.length > 0) return [problemAt('experiment', textFor('puzzle.hasSchedule'))]

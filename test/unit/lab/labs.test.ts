@@ -29,7 +29,9 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('the lab %s', (id, lab)
         step,
       ).not.toEqual([])
     }
-    expect(JSON.stringify(lab)).not.toMatch(/"(solution|wrongAttempts)":/)
+    expect(JSON.stringify(lab.steps.filter(({ kind }) => kind !== 'puzzle'))).not.toMatch(
+      /"(solution|wrongAttempts)":/,
+    )
   })
 
   test('has a message for every note that it checks', () => {
@@ -73,9 +75,7 @@ test('only steps that need one particular run have a fixed seed, and they reject
     // One minute of random failures is too small a sample to separate five nodes from seven with every seed.
     'nines/target',
     // The texts of these steps explain one specific interleaving.
-    'r-plus-w/concurrent',
     'replicated-coordinator/replicated',
-    'three-of-five-disks/counted',
     'three-of-five-disks/no-op',
     'three-of-five-disks/right',
   ])

@@ -67,8 +67,6 @@ const derivedTimes: { [lab: string]: number[] } = {
   'three-of-five-disks': [2300, 2900],
   // The lease: the election timeout less the allowance for drift.
   'whose-clock': [900],
-  // The second ballot's phase 2: one round trip after 2 s.
-  'whose-value': [2400],
 }
 
 test('every time that a lab states in either language is one of its experiment', () => {

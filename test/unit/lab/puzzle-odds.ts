@@ -22,10 +22,10 @@ export function puzzleOdds(lab: string, step: PuzzleStep, students: number, play
   )
   const share = (results: readonly boolean[]): number => results.filter(Boolean).length / results.length
   const random = prng(1, step.id)
-  const luck = (drops: boolean): number =>
+  const atRandom = (drops: boolean): number =>
     share(
       puzzles.flatMap((puzzle) =>
-        Array.from({ length: playsPerStudent }, () => winsByLuck(puzzle, random, drops)),
+        Array.from({ length: playsPerStudent }, () => winsAtRandom(puzzle, random, drops)),
       ),
     )
   const pairs = puzzles.flatMap((own) =>
@@ -43,14 +43,14 @@ export function puzzleOdds(lab: string, step: PuzzleStep, students: number, play
   return {
     solvable: puzzles.filter((puzzle) => winProblem(puzzle, puzzle.solution) === null).length,
     versions: new Set(puzzles.map(({ opening, requests }) => JSON.stringify([opening, requests]))).size,
-    random: luck(true),
-    randomWithoutDrops: luck(false),
+    random: atRandom(true),
+    randomWithoutDrops: atRandom(false),
     copied: share(wins.map(({ asIs }) => asIs)),
     copiedWithSkips: share(wins.map(({ withSkips }) => withSkips)),
   }
 }
 
-function winsByLuck(puzzle: PuzzleStep, random: Prng, drops: boolean): boolean {
+function winsAtRandom(puzzle: PuzzleStep, random: Prng, drops: boolean): boolean {
   const play = new Play(puzzle)
   while (play.moves.length < puzzle.solution.length + spareMoves) {
     const moves = play.legalMoves().filter(({ kind }) => drops || kind !== 'drop')

@@ -1,0 +1,171 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, describe, expect, test } from 'vitest'
+import { UserError } from '../../../src/contract/user-error.ts'
+import { runSetup } from '../../../src/core/experiment/run-setup.ts'
+import { forStudent } from '../../../src/core/lab/for-student.ts'
+import type { PuzzleStep, StoredPlay } from '../../../src/core/lab/puzzle.ts'
+import { playMoves } from '../../../src/core/puzzle/play.ts'
+import { playProblem } from '../../../src/core/puzzle/puzzle-problem.ts'
+import { studentPuzzle } from '../../../src/core/puzzle/student-puzzle.ts'
+import { Simulation } from '../../../src/core/simulator/simulation.ts'
+import { formatText } from '../../../src/core/text/format.ts'
+import type { TraceEvent } from '../../../src/core/trace/event.ts'
+import { validExperiment } from '../../../src/host/experiments/experiment-text.ts'
+import { withFactsFilledIn } from '../../../src/host/labs/lab-explanation.ts'
+import { parseLab } from '../../../src/host/labs/lab-file.ts'
+import { LabProgressStore } from '../../../src/host/labs/lab-progress.ts'
+import { readLab, stepOf } from '../../../src/host/labs/labs.ts'
+import { puzzlesApi } from '../../../src/host/labs/puzzles-api.ts'
+import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
+import { breadth } from '../../soak.ts'
+import { builtInPuzzles, isWarmUp, puzzleOdds } from './puzzle-odds.ts'
+
+const path = 'resources/labs/whose-value/lab.json'
+const lab = readLab(path)
+const step = stepOf(lab, 'two-values', ['puzzle'])
+const puzzleOf = (student: string): PuzzleStep =>
+  studentPuzzle(stepOf(forStudent(lab, student), step.id, ['puzzle']))
+const { solution } = puzzleOf('Ada')
+/** P2c applies when the second proposer has its majority of promises. */
+const secondPromise = solution.findLastIndex((move) => move.endsWith('>n2 Promise')) + 1
+
+describe.each(builtInPuzzles().map(({ lab: id, step: puzzle }) => [puzzle.id, id, puzzle] as const))(
+  'the puzzle %s',
+  (_, id, puzzle) => {
+    test('can be won by each student, and not on the correct protocol', () => {
+      expect(playProblem(id, puzzle, breadth(2, 50))).toBeNull()
+    })
+
+    test('is an ordinary experiment whose run begins with the play’s events', () => {
+      const play = playMoves(puzzle, puzzle.solution)
+      const trace: TraceEvent[] = []
+      const experiment = validExperiment(JSON.parse(JSON.stringify(play.experiment)) as object)
+      new Simulation(runSetup(experiment), (event) => trace.push(event)).advance(play.trace.at(-1)!.timeUs)
+      const ofNodes = (events: TraceEvent[]) =>
+        events.filter(({ kind }) => kind !== 'injected' && kind !== 'healed')
+      expect(ofNodes(trace)).toEqual(ofNodes(play.trace))
+    })
+  },
+)
+
+test('outside the warm-ups, random play and a classmate’s moves rarely earn full points', () => {
+  const odds = builtInPuzzles()
+    .filter(({ step: puzzle }) => !isWarmUp(puzzle))
+    .map(({ lab: id, step: puzzle }) => puzzleOdds(id, puzzle, breadth(5, 30), 1))
+  const mean = (key: 'random' | 'copied'): number =>
+    odds.reduce((sum, item) => sum + item[key], 0) / odds.length
+  expect(mean('random')).toBeLessThan(0.05)
+  expect(mean('copied')).toBeLessThan(0.05)
+})
+
+describe('a student’s play', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'puzzle-'))
+  afterAll(() => rmSync(folder, { recursive: true }))
+  const start = (file: string, student = 'Ada') => {
+    const progress = new LabProgressStore(join(folder, file))
+    return {
+      progress,
+      api: puzzlesApi(
+        () => forStudent(lab, student),
+        () => [lab],
+        progress,
+      ),
+    }
+  }
+
+  test('survives a restart, a refused move and a change of name', async () => {
+    const { api } = start('restart.json')
+    await api['labs.play'](lab.id, step.id, solution)
+    await expect(api['labs.play'](lab.id, step.id, [solution[0]!, 'crash n1'])).rejects.toThrow(
+      'Move 2, “crash n1”',
+    )
+    const renamed = await start('restart.json', 'Grace').api['labs.puzzle'](lab.id, step.id)
+    expect(renamed).toMatchObject({ isWon: false, problem: { key: 'puzzle.impossibleMove' } })
+    const view = await start('restart.json').api['labs.puzzle'](lab.id, step.id)
+    expect(view.moves.map(({ move }) => move.text)).toEqual(solution)
+  })
+
+  test('keeps its win after an undo, and its first prediction after starting over', async () => {
+    const { api, progress } = start('final.json')
+    await expect(api['labs.predict'](lab.id, step.id, 1)).rejects.toThrow('No move was made')
+    await api['labs.play'](lab.id, step.id, solution)
+    expect((await api['labs.predict'](lab.id, step.id, 1)).replay).toMatchObject({ differsAt: secondPromise })
+    expect(await api['labs.play'](lab.id, step.id, [])).toMatchObject({ isWon: false, score: { points: 3 } })
+    progress.reset(lab)
+    await api['labs.play'](lab.id, step.id, solution)
+    expect((await api['labs.predict'](lab.id, step.id, secondPromise)).score).toMatchObject({ points: 3 })
+    expect(progress.of(lab.id).passed).toEqual([step.id])
+  })
+
+  test('never shows the solution', async () => {
+    const shown = [
+      (await start('secret.json').api['labs.puzzle'](lab.id, step.id)).step,
+      withFactsFilledIn(lab, {}),
+    ]
+    expect(JSON.stringify(shown)).not.toContain('"solution":["')
+  })
+})
+
+describe('a submitted play', () => {
+  const grade = async (play: StoredPlay, student = 'Ada') => {
+    const submission = {
+      kind: 'faultline-hand-in',
+      format: 1,
+      student,
+      lab: { id: lab.id, hash: lab.hash },
+      madeAt: '2026-01-01T00:00:00.000Z',
+      answers: {},
+      runs: {},
+      plays: { [step.id]: play },
+    }
+    const { steps } = await gradeSubmission('a.handin', JSON.stringify(submission), [lab])
+    const { points, items } = steps.find((graded) => graded.step === step.id)!
+    return { points, reason: items.map(({ sentence }) => formatText(sentence, 'en')).join() }
+  }
+  const prediction = { moves: solution, move: secondPromise }
+
+  test('earns half for the win, and a quarter each for its length and the prediction', async () => {
+    expect(await grade({ moves: solution, prediction })).toEqual({ points: 4, reason: '' })
+    expect((await grade({ moves: solution, prediction: { ...prediction, move: 1 } })).points).toBe(3)
+    const play = playMoves(puzzleOf('Ada'), solution)
+    for (let count = 0; count < 3; count++) play.take(play.legalMoves()[0]!.text)
+    expect((await grade({ moves: play.moves.map(({ move }) => move.text), prediction })).points).toBe(3)
+  })
+
+  test('earns nothing by the points that it claims, or under another name', async () => {
+    expect((await grade({ moves: solution.slice(0, -1), points: 4 })).points).toBe(0)
+    expect((await grade({ moves: solution, prediction }, 'Grace')).points).toBe(0)
+  })
+
+  test('is told which move is impossible, or that it has too many', async () => {
+    const { points, reason } = await grade({ moves: solution.with(2, 'restart n3') })
+    expect(points).toBe(0)
+    expect(reason).toMatch(/two-values.*Move 3, “restart n3”/)
+    await expect(grade({ moves: Array<string>(100_000).fill('wait') })).rejects.toThrow(
+      /plays\.two-values\.moves: .*200/,
+    )
+  })
+})
+
+test.each([
+  [{ solution: step.solution.slice(0, -1) }, 'solution: does not win'],
+  [{ solution: ['deliver n1>n2 Vote'] }, /solution\[0\]: .* deliver n1>n3 Prepare/],
+  [{ solution: [...step.solution, 'drop n1>n5 Prepare'] }, 'solution[12]: the puzzle is already won'],
+  [{ opening: [...step.opening, ...step.solution] }, 'goal: already holds'],
+  [{ opening: ['request C'] }, 'opening[0]: “request C”'],
+  [{ roles: [['n1', 'n2', 'n3']] }, 'roles: with these roles shuffled'],
+  [{ correct: { ...step.correct, differsIn: ['Prepare'] } }, 'correct.differsIn: '],
+  [{ hidden: ['Acepted'] }, 'hidden[0]: "Acepted"'],
+  [{ goal: [{ ...step.goal[0], check: 'R1' }] }, 'goal[0].check: "R1"'],
+  [{ requests: { A: { ...step.requests['A'], client: 'c9' } } }, 'requests.A.client: '],
+])('a teacher’s faulty puzzle is refused with the place: %#', (change, expected) => {
+  const file = JSON.parse(readFileSync(path, 'utf8')) as { steps: { id: string }[] }
+  const steps = file.steps.filter(({ id }) => id === step.id).map((original) => ({ ...original, ...change }))
+  expect(() => {
+    const changed = parseLab(JSON.stringify({ ...file, steps }), { presets: [], folder: null })
+    const problem = playProblem(lab.id, stepOf(changed, step.id, ['puzzle']), 5)
+    if (problem !== null) throw new UserError(problem)
+  }).toThrow(expected)
+})
