@@ -2,6 +2,7 @@ import { availableParallelism, loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
 import '../catalogue.ts'
 import { baselineBench } from './baseline-bench.ts'
+import { boardBench } from './board-bench.ts'
 import { builtInShortRunsBench } from './built-in-short-runs-bench.ts'
 import { campaignBench } from './campaign-bench.ts'
 import { causesBench } from './causes-bench.ts'
@@ -63,6 +64,7 @@ const benches: { readonly [name: string]: Bench } = {
     await pageEditionBench(emit)
     await pageBench(emit)
   },
+  board: boardBench,
   // Takes ten minutes, so it runs only when named.
   sandbox: sandboxBench,
   detectors: detectorsBench,

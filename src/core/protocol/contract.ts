@@ -337,6 +337,8 @@ export interface ProtocolInfo {
   configProblem(config: Config, nodes: number): CatalogueText | null
   /** The event feed's sentence for a note, or null to hide it. */
   explain(note: Note, node: NodeId): CatalogueText | null
+  /** A message in its sender's words, for puzzles. Without it, or for null, they list the message's fields. */
+  paraphrase?(message: Message): CatalogueText | null
 }
 
 /**

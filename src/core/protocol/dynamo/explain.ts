@@ -1,8 +1,9 @@
+import type { Message } from '../../model/message.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { DynamoNote } from './messages.ts'
+import type { DynamoMessage, DynamoNote } from './messages.ts'
 
 /** The event feed shows only unusual events: substitutes, hints, repairs and differences. */
 export function explain(rawNote: Note, node: NodeId): CatalogueText | null {
@@ -36,4 +37,14 @@ export function explain(rawNote: Note, node: NodeId): CatalogueText | null {
     default:
       return unreachable(note)
   }
+}
+
+export function paraphrase(sent: Message): CatalogueText | null {
+  const message = sent as DynamoMessage
+  if (!('key' in message)) return null
+  const { key, type } = message
+  if (!('versions' in message)) return textFor(`says.dynamo.${type}`, { key })
+  if (message.versions.length === 0) return textFor('says.dynamo.none', { key })
+  const value = message.versions.map((version) => JSON.stringify(version.value)).join(', ')
+  return textFor(`says.dynamo.${type}`, { key, value })
 }

@@ -13,7 +13,7 @@ import {
 } from '../contract.ts'
 import { phasesOfForward, tables } from './state.ts'
 import type { DynamoMessage } from './messages.ts'
-import { explain } from './explain.ts'
+import { explain, paraphrase } from './explain.ts'
 import { timeoutMsFor } from '../../model/sites.ts'
 import { lateMessageMs } from '../../model/client-contract.ts'
 
@@ -138,6 +138,7 @@ export const dynamoInfo: ProtocolInfo = {
     if (read > replicas) return textFor('dynamo.problem.read', { read, copies: replicas })
     return write > replicas ? textFor('dynamo.problem.write', { write, copies: replicas }) : null
   },
+  paraphrase,
   explain,
 }
 

@@ -1,8 +1,9 @@
+import type { Message } from '../../model/message.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { LeaseLockNote } from './messages.ts'
+import type { LeaseLockMessage, LeaseLockNote } from './messages.ts'
 
 /** The event feed shows only lock anomalies, because grants are too frequent. */
 export function explain(fact: Note, node: NodeId): CatalogueText | null {
@@ -39,4 +40,14 @@ export function explain(fact: Note, node: NodeId): CatalogueText | null {
     default:
       return unreachable(note)
   }
+}
+
+export function paraphrase(sent: Message): CatalogueText | null {
+  const message = sent as LeaseLockMessage
+  if (message.type === 'Fenced')
+    return textFor('says.lock.Fenced', { token: message.token, highest: message.highest })
+  if (['Expire', 'Withdraw', 'Replicate'].includes(message.type)) return null
+  const text = textFor(`says.lock.${message.type}`, 'value' in message ? { value: message.value } : {})
+  const hasToken = 'token' in message && message.token > 0 && message.type !== 'Released'
+  return hasToken ? textFor('says.lock.withToken', { text, token: message.token }) : text
 }

@@ -6,7 +6,7 @@ import type { MessagePurposes } from '../../model/purpose.ts'
 import { settingsText, type ProtocolInfo, type ConfigField } from '../contract.ts'
 import { layoutOf } from './membership.ts'
 import type { LeaseLockMessage } from './messages.ts'
-import { explain } from './explain.ts'
+import { explain, paraphrase } from './explain.ts'
 
 const nodesMax = 9
 /**
@@ -153,5 +153,6 @@ export const leaseLockInfo: ProtocolInfo = {
       safe: Math.floor(safe),
     })
   },
+  paraphrase,
   explain,
 }

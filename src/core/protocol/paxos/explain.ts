@@ -1,10 +1,11 @@
+import type { Message } from '../../model/message.ts'
 import { canonicalJson } from '../../base/canonical-json.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import { ballotText } from '../../model/ballot.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { PaxosNote } from './messages.ts'
+import type { PaxosMessage, PaxosNote } from './messages.ts'
 
 /** The event feed's sentence for a note; null for the notes that every decree produces. */
 export function explain(fact: Note, node: NodeId): CatalogueText | null {
@@ -32,4 +33,18 @@ export function explain(fact: Note, node: NodeId): CatalogueText | null {
     default:
       return unreachable(note)
   }
+}
+
+export function paraphrase(sent: Message): CatalogueText | null {
+  const message = sent as PaxosMessage
+  if (!('ballot' in message)) return null
+  const ballot = ballotText(message.ballot)
+  if (message.type === 'Prepare') return textFor('says.paxos.Prepare', { ballot })
+  if (message.type === 'Nack')
+    return textFor('says.paxos.Nack', { ballot, promised: ballotText(message.promised) })
+  if (message.type !== 'Promise')
+    return textFor(`says.paxos.${message.type}`, { ballot, value: canonicalJson(message.value) })
+  if (message.vote === null) return textFor('says.paxos.Promise', { ballot })
+  const vote = { value: canonicalJson(message.vote.value), earlier: ballotText(message.vote.ballot) }
+  return textFor('says.paxos.PromiseWithVote', { ballot, ...vote })
 }

@@ -8,7 +8,7 @@ import type { ProtocolInfo, Config, ConfigField } from '../contract.ts'
 import { majorityOf, rolesOf } from './membership.ts'
 import type { PaxosMessage } from './messages.ts'
 import { doublingsMax, tables } from './state.ts'
-import { explain } from './explain.ts'
+import { explain, paraphrase } from './explain.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'proposers', default: 0, min: 0, max: 9 },
@@ -97,6 +97,7 @@ export const paxosInfo: ProtocolInfo = {
   log: { holds: 'entries', tables: ['acceptor'], isKeptWhileOpen: true },
   card,
   configProblem,
+  paraphrase,
   explain,
 }
 
@@ -120,12 +121,16 @@ function configProblem(config: Config, nodes: number): CatalogueText | null {
   return null
 }
 
-/** The acceptor's state for one decree, and the value that the node has learned for it. */
+/** The acceptor's state for one decree, or else the proposer's, and the value that the node has learned for it. */
 function card(view: NodeView): NodeCard {
   const decree = view.facts.find(({ label }) => label === 'paxos.fact.decree')?.value
   const learned = Object.entries(view.store).find(([key]) => key === decree)
+  const isAcceptor = view.facts.some(
+    ({ label, value }) => label === 'paxos.fact.roles' && value.includes('A'),
+  )
+  const state = isAcceptor ? { promised: 'promised', accepted: 'accepted' } : { promises: 'promises' }
   return rowsCard([
-    ...factRows(view, 'paxos', { decree: 'decree', promised: 'promised', accepted: 'accepted' }),
+    ...factRows(view, 'paxos', { decree: 'decree', ...state }),
     cardItem(
       textFor('card.label.learned'),
       verbatim(learned === undefined ? '–' : JSON.stringify(learned[1])),

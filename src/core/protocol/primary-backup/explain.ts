@@ -1,8 +1,10 @@
+import { operationText } from '../../model/operation-text.ts'
+import type { Message } from '../../model/message.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
-import type { PrimaryBackupNote } from './messages.ts'
+import type { PrimaryBackupMessage, PrimaryBackupNote } from './messages.ts'
 
 /** The event feed shows views, failovers and lost writes. */
 export function explain(rawNote: Note, node: NodeId): CatalogueText | null {
@@ -48,4 +50,20 @@ export function explain(rawNote: Note, node: NodeId): CatalogueText | null {
     default:
       return unreachable(note)
   }
+}
+
+export function paraphrase(sent: Message): CatalogueText | null {
+  const message = sent as PrimaryBackupMessage
+  if (message.type === 'Ping') return textFor('says.backup.Ping', { view: message.view })
+  if (message.type === 'View' && message.view !== null)
+    return textFor('says.backup.View', { view: message.view.number, primary: message.view.primary })
+  if (message.type === 'Replicated' && message.answer === 'ok')
+    return textFor('says.backup.Replicated', { view: message.view, count: message.index })
+  if (message.type === 'Transfer' || message.type === 'Collected')
+    return textFor(`says.backup.${message.type}`, { view: message.view })
+  if (message.type === 'Collect') return textFor('says.backup.Collect', { view: message.view.number })
+  if (message.type !== 'Replicate') return null
+  if (message.records.length === 0) return textFor('says.backup.heartbeat', { view: message.view })
+  const records = message.records.map(({ operation }) => operationText(operation)).join(', ')
+  return textFor('says.backup.Replicate', { view: message.view, records })
 }

@@ -8,7 +8,7 @@ import { settingsText, type ProtocolInfo, type Config, type ConfigField } from '
 import { viewServiceOf } from './membership.ts'
 import { modes, tables } from './state.ts'
 import type { PrimaryBackupMessage } from './messages.ts'
-import { explain } from './explain.ts'
+import { explain, paraphrase } from './explain.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'choice', name: 'mode', default: 'synchronous', choices: modes },
@@ -128,6 +128,7 @@ export const primaryBackupInfo: ProtocolInfo = {
     return workload === 'set' ? ['set', 'linearizable'] : ['linearizable']
   },
   configProblem,
+  paraphrase,
   explain,
 }
 

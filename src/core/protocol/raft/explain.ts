@@ -1,9 +1,11 @@
+import { operationText } from '../../model/operation-text.ts'
+import type { Message } from '../../model/message.ts'
 import { unreachable } from '../../base/unreachable.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import type { Configuration } from './membership.ts'
-import type { RaftNote } from './messages.ts'
+import type { RaftMessage, RaftNote } from './messages.ts'
 import { isJoint } from './state.ts'
 
 /** The notation of etcd: `(n2 n3)&&(n1) learners n4`. */
@@ -59,4 +61,37 @@ export function explain(fact: Note, node: NodeId): CatalogueText | null {
     default:
       return unreachable(note)
   }
+}
+
+export function paraphrase(sent: Message): CatalogueText | null {
+  const message = sent as RaftMessage
+  const { term } = message
+  if (message.type === 'RequestVote') {
+    const { lastIndex: index, lastTerm } = message
+    return textFor(index === 0 ? 'says.raft.RequestVoteEmpty' : 'says.raft.RequestVote', {
+      term,
+      index,
+      lastTerm,
+    })
+  }
+  if (message.type === 'VoteResponse')
+    return textFor(message.granted ? 'says.raft.granted' : 'says.raft.denied', { term })
+  if (message.type === 'AppendResponse')
+    return message.success
+      ? textFor('says.raft.appended', { index: message.match })
+      : textFor('says.raft.notAppended', { term })
+  if (message.type !== 'Heartbeat' && message.type !== 'AppendEntries') return null
+  if (message.type === 'AppendEntries' && message.entries.length === 0 && message.prevIndex > 0)
+    return textFor('says.raft.probe', { term, index: message.prevIndex, entryTerm: message.prevTerm })
+  if (message.type === 'Heartbeat' || message.entries.length === 0)
+    return textFor('says.raft.Heartbeat', { term, commit: message.commit })
+  const entries = message.entries.map((entry) => {
+    const text = entry.kind === 'command' ? operationText(entry.operation) : entry.kind
+    return `${text} (t${entry.term})`
+  })
+  return textFor('says.raft.AppendEntries', {
+    term,
+    index: message.prevIndex + 1,
+    entries: entries.join(', '),
+  })
 }

@@ -1,4 +1,4 @@
-import { logCard, progressMarks } from '../../model/node-card.ts'
+import { factRows, logCard, progressMarks } from '../../model/node-card.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { majorityNeed, membersAfter } from '../../model/need.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
@@ -14,7 +14,7 @@ import {
   type DisabledInvariants,
 } from '../contract.ts'
 import type { RaftMessage } from './messages.ts'
-import { explain } from './explain.ts'
+import { explain, paraphrase } from './explain.ts'
 
 const nodesMax = 9
 
@@ -157,8 +157,12 @@ export const raftInfo: ProtocolInfo = {
   paperNames,
   tables: { hardState: 'name', log: 'index', snapshot: 'name' },
   log: { holds: 'entries', epoch: 't', tables: ['log'] },
-  card: (view) => logCard(view, progressMarks('committed', 'uncommitted'), 'committed'),
+  card: (view) => ({
+    ...logCard(view, progressMarks('committed', 'uncommitted'), 'committed'),
+    rows: view.log.length === 0 ? factRows(view, 'raft', { votedFor: 'votedFor' }) : [],
+  }),
   configProblem,
+  paraphrase,
   explain,
 }
 

@@ -1,8 +1,9 @@
+import type { Message } from '../../model/message.ts'
 import type { Note } from '../../model/effect.ts'
 import type { NodeId } from '../../model/identity.ts'
 import { textFor, type CatalogueText } from '../../text/catalogue-text.ts'
 import { explainNote } from '../atomic-commitment/explain.ts'
-import type { NoteOf, ThreePhaseNote } from './messages.ts'
+import type { ThreePhaseMessage, NoteOf, ThreePhaseNote } from './messages.ts'
 
 export function explain(rawNote: Note, node: NodeId): CatalogueText | null {
   const note = rawNote as ThreePhaseNote
@@ -47,4 +48,11 @@ function explainDecision(note: NoteOf<'decided'>, node: NodeId): CatalogueText |
 
 export function decisionKey(decision: string): string {
   return `three-phase-commit.decision.${decision}`
+}
+
+export function paraphrase(sent: Message): CatalogueText | null {
+  const message = sent as ThreePhaseMessage
+  if (message.type === 'Vote') return textFor(`says.vote.${message.vote}`)
+  if (message.type === 'StateReport') return textFor(`says.state.${message.state}`)
+  return ['Hello', 'Read', 'Values'].includes(message.type) ? null : textFor(`says.commit.${message.type}`)
 }

@@ -7,7 +7,7 @@ import type { MessagePurposes } from '../../model/purpose.ts'
 import { commitmentPaperNames } from '../atomic-commitment/explain.ts'
 import type { ProtocolInfo, ConfigField } from '../contract.ts'
 import type { ThreePhaseMessage } from './messages.ts'
-import { explain } from './explain.ts'
+import { explain, paraphrase } from './explain.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'choice', name: 'termination', default: 'skeen', choices: ['skeen', 'majority'] },
@@ -130,6 +130,7 @@ export const threePhaseCommitInfo: ProtocolInfo = {
     const least = vote + 2 * setting('responseTimeoutMs')
     return silence >= least ? null : textFor('three-phase-commit.problem.silenceTimeout', { silence, least })
   },
+  paraphrase,
   explain: (note, node) => explain(note, node),
 }
 

@@ -7,7 +7,7 @@ import type { MessagePurposes } from '../../model/purpose.ts'
 import { commitmentPaperNames } from '../atomic-commitment/explain.ts'
 import type { ProtocolInfo, ConfigField } from '../contract.ts'
 import type { TwoPhaseMessage } from './messages.ts'
-import { explain } from './explain.ts'
+import { explain, paraphrase } from './explain.ts'
 
 const configFields: readonly ConfigField[] = [
   { kind: 'number', name: 'voteTimeoutMs', default: 400, min: 5, max: 10_000 },
@@ -109,6 +109,7 @@ export const twoPhaseCommitInfo: ProtocolInfo = {
       vote: Number(voteTimeoutMs),
     })
   },
+  paraphrase,
   explain: (note, node) => explain(note, node),
 }
 

@@ -75,6 +75,12 @@ export const screens: Readonly<Record<ScreenId, Screen>> = {
     hasLink: true,
     help: 'teaching',
   },
+  puzzle: {
+    component: defineAsyncComponent(() => import('../../screens/puzzle/FirstPuzzleView.vue')),
+    title: 'board.title',
+    parent: 'start',
+    help: 'getting-started.puzzles',
+  },
   theory: {
     component: defineAsyncComponent(() => import('../../screens/theory/TheoryView.vue')),
     title: 'app.theory',

@@ -8,6 +8,7 @@ import { useLabs } from '../../stores/library/labs.ts'
 import LabLocked from './LabLocked.vue'
 import LabStepBody from './LabStepBody.vue'
 import StepMark from './StepMark.vue'
+import { stepState } from './step-state.ts'
 import FormulaText from '../../kit/FormulaText.vue'
 
 /** All steps of a lab, with the selected one open. A step after an unanswered prediction shows only why it is locked. */
@@ -15,15 +16,9 @@ const { lab } = defineProps<{ lab: Lab }>()
 const index = defineModel<number>({ required: true })
 const labs = useLabs()
 
-function stateOf(step: LabStep, stepIndex: number): 'now' | 'locked' | 'done' | 'open' {
-  if (stepIndex === index.value) return 'now'
-  if (labs.progress.passed.includes(step.id)) return 'done'
-  if (stepIndex > labs.lastReadable) return 'locked'
-  return !isScored(step) && stepIndex < index.value ? 'done' : 'open'
-}
-
 /** Returns the answer to show on a collapsed step. */
 function answerSummary(step: LabStep): string {
+  if (step.kind === 'puzzle') return step.title[currentLanguage.value]
   const answer = labs.progress.answers[step.id]?.last
   if (answer === undefined || !('question' in step) || step.kind === 'history' || step.kind === 'free-text')
     return ''
@@ -51,7 +46,7 @@ function pointsText(step: LabStep): string {
         :aria-current="i === index ? 'step' : undefined"
         @click="index = i"
       >
-        <StepMark :number="i + 1" :state="stateOf(step, i)" />
+        <StepMark :number="i + 1" :state="stepState(lab, i, index, labs.progress)" />
         <span class="name">{{ t(`step.${step.kind}`) }}</span>
         <FormulaText
           v-if="i !== index && i <= labs.lastReadable"

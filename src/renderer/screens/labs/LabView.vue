@@ -30,6 +30,7 @@ import LabBench from './LabBench.vue'
 import LabHistoryStage from './LabHistoryStage.vue'
 import StudentNameForm from './StudentNameForm.vue'
 import LabPoints from './LabPoints.vue'
+import LabPuzzle from './LabPuzzle.vue'
 import LabProgramStage from './LabProgramStage.vue'
 import LabStepList from './LabStepList.vue'
 import StartOverButton from './StartOverButton.vue'
@@ -87,7 +88,8 @@ watchEffect(() => {
 })
 watchEffect(() => {
   const kind = subject.value?.kind
-  labs.stageShowsRun = kind === 'experiment' || (kind === 'programming' && workbench.mode !== 'empty')
+  const hasRun = kind === 'experiment' || (kind === 'programming' && workbench.mode !== 'empty')
+  labs.stageShowsRun = hasRun && step.value?.kind !== 'puzzle'
 })
 const subtitle = computed(() => {
   if (lab.value === null) return ''
@@ -120,6 +122,10 @@ onMounted(() =>
       candidate.kind !== 'story' &&
       candidate.kind !== 'explanation' &&
       !labs.progress.passed.includes(candidate.id)
+    const inPlay = lab.value?.steps.findIndex(
+      (candidate) => isPending(candidate) && (labs.progress.plays?.[candidate.id]?.moves.length ?? 0) > 0,
+    )
+    if (inPlay !== undefined && inPlay !== -1) return void (selected.value = inPlay)
     // Resume at the first step that is not passed, unless the lab has not been started.
     if (labs.progress.passed.length === 0) return
     const firstPending = lab.value?.steps.findIndex(isPending) ?? 0
@@ -189,7 +195,13 @@ async function reset(): Promise<void> {
 </script>
 
 <template>
-  <SplitterGroup v-if="lab && step" class="lab" direction="horizontal" @layout="columns.onLayout">
+  <LabPuzzle
+    v-if="lab && step?.kind === 'puzzle' && selected === index && !needsStudentName"
+    v-model="selected"
+    :lab="lab"
+    :step="step"
+  />
+  <SplitterGroup v-else-if="lab && step" class="lab" direction="horizontal" @layout="columns.onLayout">
     <SplitterPanel class="text" :default-size="columns.size(0)" :min-size="26">
       <header class="head">
         <button class="button quiet small back" type="button" @click="navigation.go({ view: 'labs' })">

@@ -7,6 +7,7 @@ import { replayedFrame } from '../../stores/run/replayed-frame.ts'
 import { useMaelstromDraft } from '../../stores/actions/use-maelstrom-draft.ts'
 import { useCodeFiles } from '../../stores/actions/use-code-files.ts'
 import AppLink from '../../panels/controls/AppLink.vue'
+import { useNavigation } from '../../stores/ui/navigation.ts'
 import { useSettings } from '../../stores/ui/settings.ts'
 import { useRunControl } from '../../stores/actions/use-run-control.ts'
 import { useSandbox } from '../../stores/actions/use-sandbox.ts'
@@ -19,6 +20,7 @@ import PreviewCluster, { type SentMark } from './PreviewCluster.vue'
 const presets = usePresets()
 const { run } = useRunControl()
 const settings = useSettings()
+const navigation = useNavigation()
 const newExperiment = useNewExperiment()
 const editMaelstrom = useMaelstromDraft()
 const sandbox = useSandbox()
@@ -84,6 +86,9 @@ const previewFrames = [
       <span v-if="featuredPreset" class="soft after">{{
         t('start.after', { seconds: featuredPreset.experiment.durationSeconds })
       }}</span>
+      <button class="button puzzle" type="button" @click="navigation.go({ view: 'puzzle' })">
+        <Icon name="target" />{{ t('board.offer') }}<Icon name="next" />
+      </button>
       <div class="own">
         <button class="button" type="button" :title="t('editor.newHint')" @click="newExperiment()">
           {{ t('editor.new') }}
@@ -142,6 +147,15 @@ h1 {
 
 .after {
   margin-left: 16px;
+}
+
+.puzzle {
+  display: flex;
+  min-height: 32px;
+  margin-top: 12px;
+  border-color: var(--accent);
+  color: var(--accent);
+  font-weight: 600;
 }
 
 .own {

@@ -108,5 +108,5 @@ export const useLabs = defineStore('labs', () => {
   }
 
   const state = { summaries, next, opened, progress, lastReadable, isStageLocked, stageShowsRun }
-  return { ...state, load, open, answer, check, saveCode, testCode, reset, openFile }
+  return { ...state, noteWork, load, open, answer, check, saveCode, testCode, reset, openFile }
 })

@@ -15,6 +15,8 @@ export type ScreenRoute =
   | { readonly view: 'compare'; readonly left: string; readonly right: string }
   | { readonly view: 'labs' }
   | { readonly view: 'lab'; readonly id: string }
+  /** The puzzle that Home offers. */
+  | { readonly view: 'puzzle' }
   /** The submissions of a class. */
   | { readonly view: 'class' }
   | { readonly view: 'glossary'; readonly query?: string }
@@ -38,7 +40,11 @@ const runAccessByScreen: { readonly [View in ScreenRoute['view']]?: RunAccess } 
 export const useNavigation = defineStore('navigation', () => {
   const notices = useNotices()
   const route = shallowRef<ScreenRoute>({ view: 'start' })
-  const runAccess = computed(() => runAccessByScreen[route.value.view] ?? 'none')
+  /** Set while a screen that has a run shows something else in its place, such as a lab's puzzle. */
+  const isRunHidden = ref(false)
+  const runAccess = computed(() =>
+    isRunHidden.value ? 'none' : (runAccessByScreen[route.value.view] ?? 'none'),
+  )
   const paletteIsOpen = ref(false)
   const helpIsOpen = ref(false)
 
@@ -48,5 +54,5 @@ export const useNavigation = defineStore('navigation', () => {
     paletteIsOpen.value = false
   }
 
-  return { route, runAccess, paletteIsOpen, helpIsOpen, go }
+  return { route, runAccess, isRunHidden, paletteIsOpen, helpIsOpen, go }
 })

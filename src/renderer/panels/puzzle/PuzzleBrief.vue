@@ -1,0 +1,47 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { PuzzleView } from '../../../core/lab/puzzle.ts'
+import { messageName } from '../../../core/model/message-names.ts'
+import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
+import Prose from '../../kit/Prose.vue'
+import { currentLanguage, t } from '../../kit/text.ts'
+import PuzzleMoveList from './PuzzleMoveList.vue'
+
+/** The situation of a puzzle, its special rules, and the moves that were made before the student's. */
+const { view } = defineProps<{ view: PuzzleView }>()
+
+const protocol = computed(() => protocolInfoOf(view.step.experiment))
+const rules = computed(() => {
+  const { automatic, hidden, latestOnly } = view.step
+  const about = (key: string, types: readonly string[]): string[] =>
+    types.length === 0
+      ? []
+      : [t(key, { types: types.map((type) => messageName(protocol.value, type)).join(', ') })]
+  return [
+    ...about('board.automatic', automatic),
+    ...about('board.hidden', hidden),
+    ...(latestOnly ? [t('board.latestOnly')] : []),
+  ]
+})
+</script>
+
+<template>
+  <section>
+    <Prose :text="view.step.text[currentLanguage]" />
+    <details v-if="view.opening.length + rules.length > 0" class="soft small">
+      <summary>{{ t('board.opening') }}</summary>
+      <p v-for="rule in rules" :key="rule">{{ rule }}</p>
+      <PuzzleMoveList :protocol="protocol" :moves="view.opening" />
+    </details>
+  </section>
+</template>
+
+<style scoped>
+summary {
+  cursor: pointer;
+}
+
+details p {
+  margin: 4px 0;
+}
+</style>

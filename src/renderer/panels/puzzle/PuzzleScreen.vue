@@ -1,0 +1,446 @@
+<script setup lang="ts">
+import { useEventListener } from '@vueuse/core'
+import { computed, nextTick, onMounted, ref, shallowRef, useTemplateRef } from 'vue'
+import { spareMoves, type Move, type PuzzleView } from '../../../core/lab/puzzle.ts'
+import { protocolInfoOf } from '../../../core/protocol/protocol-info-of.ts'
+import Icon from '../../kit/Icon.vue'
+import Prose from '../../kit/Prose.vue'
+import { currentLanguage, localize, t } from '../../kit/text.ts'
+import { useNotices } from '../../stores/ui/notices.ts'
+import { effectLines, moveText } from './puzzle-text.ts'
+import PuzzleBoard from './PuzzleBoard.vue'
+import PuzzleBrief from './PuzzleBrief.vue'
+import PuzzleComparison from './PuzzleComparison.vue'
+import PuzzleMoveList from './PuzzleMoveList.vue'
+
+/** Where a play is kept. Each call returns the new state of the screen. */
+export interface PuzzleSource {
+  readonly load: () => Promise<PuzzleView>
+  readonly play: (moves: readonly string[]) => Promise<PuzzleView>
+  readonly predict: (move: number) => Promise<PuzzleView>
+}
+
+/** A puzzle from the first move to the comparison. The slot holds the buttons that lead on from its end. */
+const { source, isGraded = false } = defineProps<{ source: PuzzleSource; isGraded?: boolean }>()
+const notices = useNotices()
+const root = useTemplateRef<HTMLElement>('root')
+
+const view = shallowRef<PuzzleView | null>(null)
+const isBusy = ref(false)
+const hintCount = ref(0)
+const predicted = ref<number | null>(null)
+/** The number of the move that the comparison shows; null while the board is shown. */
+const compared = ref<number | null>(null)
+
+const protocol = computed(() => protocolInfoOf(view.value!.step.experiment))
+const moves = computed(() => view.value?.moves.map(({ move }) => move.text) ?? [])
+const replay = computed(() => (compared.value === null ? null : (view.value?.replay ?? null)))
+const question = computed(() =>
+  view.value?.isWon && view.value.replay === null ? view.value.step.correct?.question : undefined,
+)
+const isExplained = computed(
+  () => replay.value !== null || (view.value?.isWon === true && question.value === undefined),
+)
+const verdict = computed(() => {
+  if (replay.value === null) return null
+  const { predicted: chosen, differsAt: number } = replay.value
+  if (number === null) return { isRight: true, text: t('board.noDifference') }
+  const isRight = chosen === number
+  return { isRight, text: t(isRight ? 'board.right' : 'board.wrong', { predicted: chosen, number }) }
+})
+const last = computed(() => view.value?.moves.at(-1))
+const advice = computed(() => {
+  if (view.value?.legalMoves.length === 0) return t('board.stuck')
+  return t(view.value?.position.messages.length === 0 ? 'board.howToQuiet' : 'board.howTo')
+})
+
+/** A move's name depends on the position, so a click that comes before the previous move is drawn is ignored. */
+async function update(
+  request: () => Promise<PuzzleView>,
+  onDone?: (updated: PuzzleView) => void,
+): Promise<void> {
+  if (isBusy.value) return
+  isBusy.value = true
+  await notices.attempt(async () => {
+    view.value = await request()
+    onDone?.(view.value)
+  })
+  isBusy.value = false
+  await keepFocus()
+}
+
+/** The button of a move disappears with it. The focus then goes to the result, or to the newest message. */
+async function keepFocus(): Promise<void> {
+  await nextTick()
+  if (root.value === null || root.value.contains(document.activeElement)) return
+  const newest = `[data-message="${view.value?.position.messages.at(-1)?.id}"] [data-move]`
+  const targets = ['[data-result]', ...(moves.value.length > 0 ? [newest, '[data-move]'] : []), 'h1']
+  targets.flatMap((selector) => root.value!.querySelector<HTMLElement>(selector) ?? [])[0]?.focus()
+}
+
+function play(list: readonly string[]): Promise<void> {
+  return update(
+    () => source.play(list),
+    () => (predicted.value = compared.value = null),
+  )
+}
+
+const take = (move: Move): Promise<void> => play([...moves.value, move.text])
+const takeBack = (count: number): unknown => moves.value.length > 0 && play(moves.value.slice(0, -count))
+
+async function compare(number: number | null): Promise<void> {
+  compared.value = number
+  await keepFocus()
+}
+
+async function predict(): Promise<void> {
+  const number = predicted.value
+  if (number !== null)
+    await update(
+      () => source.predict(number),
+      (updated) => (compared.value = updated.replay?.differsAt ?? number),
+    )
+}
+
+/** The arrow keys go through the possible moves. */
+function focusMove(by: number): void {
+  const buttons = [...root.value!.querySelectorAll<HTMLElement>('[data-move], button[data-number]')]
+  const index = buttons.indexOf(document.activeElement as HTMLElement)
+  buttons.at(index === -1 ? 0 : (index + by) % buttons.length)?.focus()
+}
+
+useEventListener('keydown', (event) => {
+  const isUndo = (event.ctrlKey || event.metaKey) && event.key === 'z'
+  if (isUndo && replay.value === null && !(event.target instanceof HTMLInputElement)) takeBack(1)
+})
+onMounted(() => update(source.load))
+</script>
+
+<template>
+  <div
+    v-if="view"
+    ref="root"
+    class="puzzle"
+    data-testid="puzzle"
+    :data-won="view.isWon"
+    :data-moves="moves.length"
+    :aria-busy="isBusy"
+    @keydown.down.exact.prevent="focusMove(1)"
+    @keydown.up.exact.prevent="focusMove(-1)"
+  >
+    <div class="stack stage">
+      <div class="top">
+        <h1 tabindex="-1">{{ view.step.title[currentLanguage] }}</h1>
+        <ul v-if="!replay" class="goal" :aria-label="t('board.goal')">
+          <li v-for="({ label }, i) in view.step.goal" :key="i" :class="{ reached: view.goal[i] }">
+            <Icon :name="view.goal[i] ? 'check' : 'target'" />{{ label[currentLanguage] }}
+            <span class="small soft">{{ t(view.goal[i] ? 'board.reached' : 'board.notYet') }}</span>
+          </li>
+        </ul>
+      </div>
+      <p v-if="view.problem" class="problem" role="alert">{{ localize(view.problem) }}</p>
+      <PuzzleComparison
+        v-if="replay"
+        class="fill"
+        :model-value="compared!"
+        :step="view.step"
+        :replay="replay"
+        @update:model-value="compare"
+      />
+      <template v-else>
+        <PuzzleBoard class="fill" :view="view" @move="take" />
+        <div class="status" :class="{ won: view.isWon }" role="status">
+          <template v-if="view.isWon">
+            <strong class="win"><Icon name="check" />{{ t('board.won', { count: moves.length }) }}</strong>
+            <p v-if="view.violation">{{ localize(view.violation) }}</p>
+          </template>
+          <template v-else>
+            <p v-if="last" class="effects">
+              <strong>{{ moveText(protocol, last.move) }}</strong>
+              <span v-for="line in effectLines(protocol, last.events, view.step.hidden)" :key="line">{{
+                line
+              }}</span>
+            </p>
+            <p :class="last && view.legalMoves.length > 0 ? 'soft small' : 'advice'">{{ advice }}</p>
+          </template>
+        </div>
+      </template>
+    </div>
+
+    <div class="panel">
+      <section v-if="isExplained" :key="String(replay !== null)" data-result tabindex="-1">
+        <p v-if="verdict" class="verdict" :class="{ right: verdict.isRight }">
+          <Icon :name="verdict.isRight ? 'check' : 'cross'" />{{ verdict.text }}
+        </p>
+        <Prose :text="view.step.why[currentLanguage]" />
+        <p class="buttons"><slot :is-won="view.isWon" /></p>
+      </section>
+      <section v-else-if="question" class="question" data-result tabindex="-1">
+        <Prose :text="question[currentLanguage]" />
+        <p class="soft small">{{ t('board.pickMove') }}</p>
+      </section>
+      <PuzzleBrief v-else :view="view" />
+
+      <section v-if="replay">
+        <PuzzleMoveList
+          :protocol="protocol"
+          :moves="replay.frames.map(({ played }) => played)"
+          is-choice
+          :chosen="compared"
+          :differs-at="replay.differsAt"
+          @choose="compare"
+        />
+        <p class="buttons">
+          <button class="button" type="button" @click="compare(null)">{{ t('board.backToBoard') }}</button>
+        </p>
+      </section>
+      <section v-else class="play">
+        <p class="count">
+          <strong>{{ t('board.moves', { count: moves.length }) }}</strong>
+          <span class="soft">{{ t('board.best', { count: view.bestKnown }) }}</span>
+        </p>
+        <p v-if="isGraded && (view.ownBest ?? Infinity) > view.bestKnown + spareMoves" class="soft small">
+          {{ t('board.fullPoints', { count: view.bestKnown + spareMoves }) }}
+        </p>
+        <ul v-if="!view.isWon" class="budget small" :aria-label="t('board.budget')">
+          <li v-for="(count, kind) in view.budgetLeft" :key="kind">
+            {{ t(`board.budget.${kind}`, { count: count ?? 0 }) }}
+          </li>
+        </ul>
+        <PuzzleMoveList
+          class="list"
+          :protocol="protocol"
+          :moves="view.moves"
+          :is-choice="question !== undefined"
+          :chosen="predicted"
+          :tabindex="question === undefined && moves.length > 0 ? 0 : undefined"
+          @choose="predicted = $event"
+        />
+        <p class="buttons">
+          <button
+            v-if="question"
+            class="button primary wide"
+            type="button"
+            data-testid="predict"
+            :disabled="predicted === null"
+            @click="predict"
+          >
+            {{ predicted === null ? t('board.predictNone') : t('board.predict', { number: predicted }) }}
+          </button>
+          <button class="button undo" type="button" :disabled="moves.length === 0" @click="takeBack(1)">
+            <Icon name="undo" />{{ t('board.undo') }}
+          </button>
+          <button class="button" type="button" :disabled="moves.length === 0" @click="takeBack(moves.length)">
+            {{ t('board.startOver') }}
+          </button>
+          <button
+            v-if="view.replay"
+            class="button wide"
+            type="button"
+            @click="compare(view.replay.differsAt ?? 1)"
+          >
+            <Icon name="compare" />{{ t('board.compare') }}
+          </button>
+        </p>
+      </section>
+
+      <section v-if="!replay && !view.isWon && view.step.hints.length > 0">
+        <div aria-live="polite">
+          <template v-if="hintCount > 0">
+            <strong>{{ t('board.hint', { number: hintCount, count: view.step.hints.length }) }}</strong>
+            <Prose :text="view.step.hints[hintCount - 1]![currentLanguage]" />
+          </template>
+        </div>
+        <button
+          v-if="hintCount === 0 || view.step.hints.length > 1"
+          class="button"
+          type="button"
+          data-testid="hint"
+          @click="hintCount = (hintCount % view.step.hints.length) + 1"
+        >
+          <Icon name="question" />{{ t(hintCount === 0 ? 'board.firstHint' : 'board.nextHint') }}
+        </button>
+      </section>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.puzzle {
+  display: grid;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(260px, 25%, 380px);
+}
+
+[tabindex='-1'] {
+  outline: none;
+}
+
+.top {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: 6px 16px;
+  padding: 12px 20px 2px;
+}
+
+h1 {
+  font-size: 22px;
+  line-height: 32px;
+}
+
+.goal,
+.budget,
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px;
+}
+
+.goal li {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  padding: 5px 10px;
+  border: 1px dashed var(--line-strong);
+  border-radius: 6px;
+}
+
+.goal .reached {
+  border: 1px solid var(--ok);
+  background: var(--decided);
+}
+
+.problem {
+  padding: 0 20px 8px;
+  color: var(--violation);
+}
+
+.status {
+  display: grid;
+  align-content: center;
+  min-height: 58px;
+  padding: 6px 20px;
+  border-top: 1px solid var(--line);
+}
+
+.status.won {
+  padding-block: 12px;
+  border-color: var(--ok);
+  background: var(--decided);
+}
+
+.effects {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 10px;
+}
+
+.effects span {
+  padding-left: 10px;
+  border-left: 1px solid var(--line-strong);
+}
+
+.advice {
+  color: var(--accent);
+  font-size: 15px;
+}
+
+.win,
+.verdict {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  font-size: 20px;
+  line-height: 28px;
+}
+
+.win .icon {
+  width: 22px;
+  height: 22px;
+  stroke-width: 2.2;
+}
+
+.verdict {
+  margin-bottom: 8px;
+  font-size: 15px;
+  font-weight: 600;
+  line-height: 20px;
+}
+
+.verdict.right {
+  color: var(--ok);
+}
+
+.panel {
+  display: flex;
+  flex-direction: column;
+  overflow: auto;
+  border-left: 1px solid var(--line);
+  background: var(--panel);
+}
+
+.panel > * {
+  padding: 12px 16px;
+  border-bottom: 1px solid var(--line);
+}
+
+.panel > :last-child {
+  border-bottom: 0;
+}
+
+.question {
+  box-shadow: inset 3px 0 0 var(--accent);
+  font-size: 15px;
+}
+
+.play {
+  display: flex;
+  flex-direction: column;
+  gap: 4px;
+}
+
+.count {
+  display: flex;
+  justify-content: space-between;
+}
+
+.budget li {
+  padding: 2px 8px;
+  border-radius: 10px;
+  background: var(--raised);
+}
+
+.list:not(.choice) {
+  max-height: 28vh;
+  overflow: auto;
+}
+
+.buttons {
+  margin-top: 4px;
+}
+
+.undo {
+  flex: 1;
+}
+
+.wide {
+  width: 100%;
+  white-space: normal;
+}
+
+@media (width < 700px) {
+  .puzzle {
+    display: block;
+    overflow: auto;
+  }
+
+  .stage {
+    height: auto;
+  }
+
+  .stage > .fill {
+    flex: none;
+  }
+}
+</style>

@@ -1,0 +1,97 @@
+/** A puzzle's messages, moves and their effects in plain words. */
+import { unreachable } from '../../../core/base/unreachable.ts'
+import type { ClientOperation, HeldMessage, Move } from '../../../core/lab/puzzle.ts'
+import type { Request, Response } from '../../../core/model/envelope.ts'
+import { isClient } from '../../../core/model/identity.ts'
+import { messageName } from '../../../core/model/message-names.ts'
+import { isReadOnly, type Operation } from '../../../core/model/operation.ts'
+import { operationText } from '../../../core/model/operation-text.ts'
+import { narrate } from '../../../core/narrative/narration.ts'
+import { valueText } from '../../../core/narrative/sequence/fields.ts'
+import type { ProtocolInfo } from '../../../core/protocol/contract.ts'
+import { hasMessage } from '../../../core/text/catalogue.ts'
+import type { TraceEvent } from '../../../core/trace/event.ts'
+import { localize, t } from '../../kit/text.ts'
+
+export function requestText(operation: Operation): string {
+  const key = `board.operation.${operation.f}`
+  if (!hasMessage(key)) return operationText(operation)
+  const fields = Object.entries(operation).map(([name, value]): [string, string] => [
+    name,
+    name === 'value' ? JSON.stringify(value) : String(value as string | number),
+  ])
+  return t(key, Object.fromEntries(fields))
+}
+
+export function outcomeText({ operation, outcome, value }: ClientOperation): string {
+  if (outcome !== 'ok' || (value === null && !isReadOnly(operation)))
+    return t(`board.outcome.${outcome ?? 'pending'}`)
+  return value === null ? t('board.noValue') : JSON.stringify(value)
+}
+
+/** The content of a message: in its sender's words, or else as its fields. */
+export function contentText(protocol: ProtocolInfo, { from, to, message }: HeldMessage): string {
+  if (isClient(from)) {
+    const { seq, operation } = message as Request
+    return t('says.client.request', { seq, operation: requestText(operation) })
+  }
+  if (isClient(to)) {
+    const { seq, reply } = message as Response
+    if (reply.kind !== 'done' || reply.value === null) return t(`says.client.${reply.kind}`, { seq })
+    return t('says.client.value', { seq, value: JSON.stringify(reply.value) })
+  }
+  const paraphrase = protocol.paraphrase?.(message) ?? null
+  const { type: _, ...fields } = message
+  return paraphrase === null ? valueText(fields) : localize(paraphrase)
+}
+
+export function timerText(timer: string): string {
+  const [name = ''] = timer.split(' ')
+  return hasMessage(`board.timer.${name}`) ? t(`board.timer.${name}`) : t('board.timer', { name })
+}
+
+export function moveText(protocol: ProtocolInfo, move: Move): string {
+  const key = `board.move.${move.kind}`
+  switch (move.kind) {
+    case 'deliver':
+    case 'drop':
+    case 'duplicate': {
+      const { from, to, message } = move.message
+      return t(key, { from, to, type: messageName(protocol, message.type) })
+    }
+    case 'fire':
+      return t(key, { node: move.node, timer: timerText(move.timer) })
+    case 'crash':
+    case 'restart':
+      return t(key, { node: move.node })
+    case 'request':
+      return t(key, { client: move.client, operation: requestText(move.operation) })
+    case 'wait':
+      return t(key, { seconds: move.ms / 1000 })
+    default:
+      return unreachable(move)
+  }
+}
+
+/** One line for each narrated event and each message. Equal messages of one sender share a line. */
+export function effectLines(
+  protocol: ProtocolInfo,
+  events: readonly TraceEvent[],
+  hidden: readonly string[],
+): string[] {
+  const sent = events.flatMap((event) =>
+    event.kind === 'sent' && !hidden.includes(event.message.type)
+      ? [{ ...event, text: contentText(protocol, event) }]
+      : [],
+  )
+  const lines = events.flatMap((event) => {
+    if (event.kind === 'injected' || event.kind === 'healed') return []
+    const own = sent.find(({ seq }) => seq === event.seq)
+    if (own === undefined)
+      return narrate(event, (note, node) => protocol.explain(note, node)).map((text) => localize(text))
+    const { from, text } = own
+    const recipients = sent.filter((other) => other.from === from && other.text === text).map(({ to }) => to)
+    return [t('board.sends', { from, to: [...new Set(recipients)].sort().join(' '), text })]
+  })
+  return lines.length === 0 ? [t('board.noEffect')] : [...new Set(lines)]
+}
