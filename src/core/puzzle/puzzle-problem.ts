@@ -1,13 +1,22 @@
 /** Verifies a teacher's puzzle by playing it. */
 import { studentSeed } from '../lab/for-student.ts'
+import type { Lab } from '../lab/lab.ts'
 import { differsByStudent, type PuzzleStep } from '../lab/puzzle.ts'
-import { problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
+import { prefixed, problemAt, textFor, type CatalogueText } from '../text/catalogue-text.ts'
 import { correctReplay, correctRules } from './correct-replay.ts'
 import { holds, isWon } from './goal.ts'
 import { Play, playMoves } from './play.ts'
 import { studentPuzzle, winAmong } from './student-puzzle.ts'
 
-/** The first problem, after its path in the step: of the puzzle as written, or else of one of so many students' puzzles. */
+/** The problems of a lab's puzzles, each after its path in the file. */
+export function playProblems({ id, steps }: Lab, studentCount: number): CatalogueText[] {
+  return steps.flatMap((step, index) => {
+    const problem = step.kind === 'puzzle' ? playProblem(id, step, studentCount) : null
+    return problem === null ? [] : [prefixed(`steps[${index}].`, problem)]
+  })
+}
+
+/** The first problem of the puzzle as written, or else of one of so many students' versions. */
 export function playProblem(lab: string, step: PuzzleStep, studentCount: number): CatalogueText | null {
   const problem = solutionProblem(studentPuzzle(step))
   if (problem !== null || !differsByStudent(step)) return problem
@@ -19,7 +28,7 @@ export function playProblem(lab: string, step: PuzzleStep, studentCount: number)
   return null
 }
 
-function solutionProblem(puzzle: PuzzleStep): CatalogueText | null {
+export function solutionProblem(puzzle: PuzzleStep): CatalogueText | null {
   const { opening, solution, correct } = puzzle
   const start = new Play(puzzle)
   if (start.openingProblem !== null) {

@@ -51,10 +51,13 @@ export function puzzleResult(
   return { passed: true, score: score((2 + short + right) / 4), ownBest, replay, problem: null }
 }
 
-export function puzzleView(puzzle: PuzzleStep, stored: StoredPlay): PuzzleView {
+export function puzzleView(
+  puzzle: PuzzleStep,
+  stored: StoredPlay,
+  { score, ownBest, replay } = puzzleResult(puzzle, stored),
+): PuzzleView {
   const play = playMoves(puzzle, stored.moves)
   const goal = puzzle.goal.map((condition) => holds(condition, play))
-  const { score, ownBest, replay } = puzzleResult(puzzle, stored)
   const { opening, moves, position, budgetLeft } = play
   const won = goal.every(Boolean)
   return {

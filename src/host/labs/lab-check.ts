@@ -3,8 +3,8 @@ import { joinPath } from '#platform/files.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { fileBytesMax } from '../../contract/text-file.ts'
 import type { Lab } from '../../core/lab/lab.ts'
-import { playProblem } from '../../core/puzzle/puzzle-problem.ts'
-import { prefixed, problemAt, type CatalogueText } from '../../core/text/catalogue-text.ts'
+import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
+import { problemAt, type CatalogueText } from '../../core/text/catalogue-text.ts'
 import { loadCode } from '../../drivers/code/load-code.ts'
 import { readTextFile } from '../user-json.ts'
 import { historyProblem } from './lab-history.ts'
@@ -41,11 +41,7 @@ export async function checkLabFile(
       const problem = step.kind === 'history' ? await historyProblem(step, `steps[${index}]`) : null
       if (problem !== null) problems.push(problem)
     }
-    for (const [index, step] of lab.steps.entries()) {
-      const problem =
-        step.kind === 'puzzle' ? playProblem(lab.id, step, counts?.solution ?? puzzleStudents) : null
-      if (problem !== null) problems.push(prefixed(`steps[${index}].`, problem))
-    }
+    problems.push(...playProblems(lab, counts?.solution ?? puzzleStudents))
     for (const step of lab.steps) if (step.kind === 'experiment') await loadCode(step.experiment)
     const experiments = verifyExperiments(lab, solutions, counts)
     const programs = testsCode ? await verifyPrograms(lab, text, joinPath(path, '..')) : []

@@ -53,8 +53,9 @@ export class LabProgressStore {
 
   /** The revision that the learner's work was done for; null if there is no work. */
   revisionOf(lab: string): string | null {
-    const { answers, runs, programs, plays } = this.of(lab)
-    return Object.keys({ ...answers, ...runs, ...programs, ...plays }).length === 0
+    const { answers, runs, programs, plays = {} } = this.of(lab)
+    const hasPlayed = Object.values(plays).some(({ moves, best = moves }) => best.length > 0)
+    return !hasPlayed && Object.keys({ ...answers, ...runs, ...programs }).length === 0
       ? null
       : (this.#progress.revisions[lab] ?? null)
   }

@@ -14,6 +14,7 @@ import { fileBytesMax } from '../../contract/text-file.ts'
 import { course } from '../../core/lab/course.ts'
 import type { Lab, LabStep } from '../../core/lab/lab.ts'
 import { currentLabId } from '../../core/lab/revision.ts'
+import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
 import { problemAt, textFor } from '../../core/text/catalogue-text.ts'
 import { withDiskErrors } from '../../platform/disk-problem.ts'
 import { readPresets } from '../presets/presets.ts'
@@ -79,6 +80,8 @@ export function installLab(text: string, dataFolder: string): Lab {
   const lab = parseLab(text, { presets: readPresets(() => undefined), folder: null })
   if (isShipped(lab.id))
     throw new UserError(problemAt('id', textFor('labFile.idTakenByBuiltIn', { id: lab.id })))
+  const problems = playProblems(lab, 0)
+  if (problems.length > 0) throw new LabError(problems)
   const folder = joinPath(teacherLabsFolder(dataFolder), lab.id)
   withDiskErrors(folder, () => makeFolder(folder))
   writeAtomically(joinPath(folder, labFileName), text)

@@ -2,10 +2,18 @@
 import type { AppApi } from '../../contract/channels.ts'
 import { UserError } from '../../contract/user-error.ts'
 import { homePuzzle } from '../../core/lab/course.ts'
+import { stepName } from '../../core/lab/lab-names.ts'
 import type { Lab } from '../../core/lab/lab.ts'
 import type { PuzzleStep, PuzzleView, StoredPlay } from '../../core/lab/puzzle.ts'
+import { isWon } from '../../core/puzzle/goal.ts'
 import { playMoves } from '../../core/puzzle/play.ts'
-import { predictionProblem, puzzleResult, puzzleView } from '../../core/puzzle/puzzle-result.ts'
+import { solutionProblem } from '../../core/puzzle/puzzle-problem.ts'
+import {
+  impossibleMove,
+  predictionProblem,
+  puzzleResult,
+  puzzleView,
+} from '../../core/puzzle/puzzle-result.ts'
 import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
 import { textFor } from '../../core/text/catalogue-text.ts'
 import type { LabProgressStore } from './lab-progress.ts'
@@ -28,12 +36,12 @@ export function puzzlesApi(
     const lab = find(id)
     const step = stepOf(lab, stepId, ['puzzle'])
     const key = `${lab.hash} ${stepId} ${step.seed}`
-    const puzzle = puzzles.get(key) ?? studentPuzzle(step)
+    const puzzle = puzzles.get(key) ?? playablePuzzle(lab, step)
     puzzles.set(key, puzzle)
     const save = (play: StoredPlay): PuzzleView => {
-      const { passed, score } = puzzleResult(puzzle, play)
-      progress.onPlayed(lab, stepId, { ...play, points: score.points }, passed)
-      return puzzleView(puzzle, play)
+      const result = puzzleResult(puzzle, play)
+      progress.onPlayed(lab, stepId, { ...play, points: result.score.points }, result.passed)
+      return puzzleView(puzzle, play, result)
     }
     return { puzzle, stored: progress.of(lab.id).plays?.[stepId] ?? { moves: [] }, save }
   }
@@ -62,11 +70,20 @@ export function puzzlesApi(
   }
 }
 
+function playablePuzzle(lab: Lab, step: PuzzleStep): PuzzleStep {
+  const puzzle = studentPuzzle(step)
+  const problem = solutionProblem(puzzle)
+  // The problem itself could reveal the solution.
+  if (problem !== null) throw new UserError(textFor('puzzle.isFaulty', { step: stepName(lab, step.id) }))
+  return puzzle
+}
+
 /** Keeps the shortest win. A win under another name is replaced by the first one of this puzzle. */
 function withMoves(puzzle: PuzzleStep, stored: StoredPlay, moves: readonly string[]): StoredPlay {
-  const { problem, isWon } = puzzleView(puzzle, { moves })
+  const play = playMoves(puzzle, moves)
+  const problem = impossibleMove(play, moves)
   if (problem !== null) throw new UserError(problem)
-  const isBest = isWon && moves.length < (puzzleResult(puzzle, stored).ownBest ?? Infinity)
+  const isBest = isWon(play) && moves.length < (puzzleResult(puzzle, stored).ownBest ?? Infinity)
   return { ...stored, moves, ...(isBest && { best: moves }) }
 }
 

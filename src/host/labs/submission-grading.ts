@@ -27,6 +27,7 @@ import { findRevision, firstRelease } from '../../core/lab/revision.ts'
 import { isScored, pointsOf, stepScore, totalScore } from '../../core/lab/score.ts'
 import type { GradedStep, Submission, SubmissionGrade, SubmittedRun } from '../../core/lab/submission.ts'
 import type { PuzzleStep } from '../../core/lab/puzzle.ts'
+import { playProblems } from '../../core/puzzle/puzzle-problem.ts'
 import { puzzleResult } from '../../core/puzzle/puzzle-result.ts'
 import { studentPuzzle } from '../../core/puzzle/student-puzzle.ts'
 import { problemAt, textFor, type CatalogueText } from '../../core/text/catalogue-text.ts'
@@ -34,7 +35,7 @@ import { recordedExperiment } from '../recording/recording-guard.ts'
 import { parseJson, TruncatedJson } from '../user-json.ts'
 import { isCorrectAnswer, checkedHistory } from './lab-history.ts'
 import { isGradedAsCurrent } from './lab-revisions.ts'
-import { findLab, stepOf } from './labs.ts'
+import { findLab, isShipped, stepOf } from './labs.ts'
 import { testProgram } from './program-test.ts'
 import { SubmissionReplays, type SubmissionReplay } from './submission-replays.ts'
 
@@ -92,7 +93,11 @@ export async function gradeSubmission(
     const { student, madeAt } = submission
     const studentId = submission.studentId?.trim() || null
     const passed = steps.every((step) => step.passed)
-    const remarks = [...revisionRemarks, ...remarksOn(steps, lab)]
+    const remarks = [
+      ...revisionRemarks,
+      ...remarksOn(steps, lab),
+      ...(isShipped(lab.id) ? [] : playProblems(revision, 0)),
+    ]
     return { file, student, studentId, lab: lab.id, madeAt, passed, ...totalScore(steps), steps, remarks }
   } finally {
     replays.close()

@@ -16,7 +16,7 @@ import { validExperiment } from '../../../src/host/experiments/experiment-text.t
 import { withFactsFilledIn } from '../../../src/host/labs/lab-explanation.ts'
 import { parseLab } from '../../../src/host/labs/lab-file.ts'
 import { LabProgressStore } from '../../../src/host/labs/lab-progress.ts'
-import { readLab, stepOf } from '../../../src/host/labs/labs.ts'
+import { installLab, readLab, stepOf } from '../../../src/host/labs/labs.ts'
 import { puzzlesApi } from '../../../src/host/labs/puzzles-api.ts'
 import { gradeSubmission } from '../../../src/host/labs/submission-grading.ts'
 import { breadth } from '../../soak.ts'
@@ -97,6 +97,22 @@ describe('a student’s play', () => {
     await api['labs.play'](lab.id, step.id, solution)
     expect((await api['labs.predict'](lab.id, step.id, secondPromise)).score).toMatchObject({ points: 3 })
     expect(progress.of(lab.id).passed).toEqual([step.id])
+  })
+
+  test('cannot begin in a puzzle that is won without a move, and such a lab is not installed', async () => {
+    const opening = [...step.opening, ...step.solution]
+    const faulty = { ...lab, steps: [{ ...step, opening }] }
+    const api = puzzlesApi(
+      () => faulty,
+      () => [],
+      start('faulty.json').progress,
+    )
+    await expect(api['labs.puzzle'](lab.id, step.id)).rejects.toThrow(/two-values.* is faulty/)
+    const file = JSON.parse(readFileSync(path, 'utf8')) as { steps: { id: string }[] }
+    const steps = file.steps.map((item) => (item.id === step.id ? { ...item, opening } : item))
+    expect(() => installLab(JSON.stringify({ ...file, id: 'own', steps }), folder)).toThrow(
+      'goal: already holds',
+    )
   })
 
   test('never shows the solution', async () => {
